@@ -46,9 +46,10 @@ internal sealed class HostRig : IAsyncDisposable
         Assert.True(approval.GetProperty("keywordRequired").GetBoolean());
         meanwhile?.Invoke();
         var beside = follows?.Invoke() ?? Task.CompletedTask;
-        var ended = await EndedAsync((await Tools.DecideAsync(approval, new { decision = "approve", keyword = Word })).Answer, step);
-        await beside;
-        return (approval.GetProperty("plan"), ended);
+        var ended = EndedAsync((await Tools.DecideAsync(approval, new { decision = "approve", keyword = Word })).Answer, step);
+        // Whichever fails first tells why: the other may be waiting for it.
+        await foreach (var one in Task.WhenEach(beside, ended)) await one;
+        return (approval.GetProperty("plan"), await ended);
     }
 
     public async ValueTask DisposeAsync()

@@ -96,6 +96,21 @@ internal sealed class ToolRig : IAsyncDisposable
     /// <summary>Every guest as the simulated cluster itself has it: where, how it runs, its settings' digest, its snapshots.</summary>
     public async Task<Dictionary<int, string>> WorldAsync()
     {
+        for (var tries = 1; ; tries++)
+        {
+            try
+            {
+                return await ReadWorldAsync();
+            }
+            catch (HttpRequestException e) when (e.StatusCode is HttpStatusCode.InternalServerError && tries < 4)
+            {
+                // While the clock runs, a guest may leave its node between the list and the look at it.
+            }
+        }
+    }
+
+    private async Task<Dictionary<int, string>> ReadWorldAsync()
+    {
         Dictionary<int, string> world = [];
         foreach (var row in (await ProxmoxAsync("/cluster/resources?type=vm")).EnumerateArray())
         {

@@ -191,7 +191,7 @@ public sealed class UpgradeTests
         rig.Host.StandIn("apt-get", $$"""
             case "$*" in
               *--simulate*) echo "Inst alpha [1.0] (1.1 Debian:13.2/stable [all])";;
-              *) echo working; touch {{begun}}; until [ -e {{go}} ]; do sleep 0.05; done; echo all done; touch {{begun}}.ended;;
+              *) echo working; touch {{begun}}; until [ -e {{go}} ] || [ ! -e {{begun}} ]; do sleep 0.05; done; echo all done; touch {{begun}}.ended;;
             esac
             """);
         return (begun, go);
