@@ -194,7 +194,8 @@ internal static class Vocabulary
 
     // "Free space", "update history" and "the backup schedule" are things; what is done is done to something.
     private static bool IsVerb(IReadOnlyList<string> words, int at) =>
-        (at == 0 || words[at - 1] is not ("backup" or "backups" or "snapshot" or "snapshots")) && at + 1 < words.Count && words[at + 1] is var next && next is not ("me" or "us" or "on" or "about" or "of" or "for" or "in" or "is" or "are") && (Common(next) || !Covers(next));
+        (at == 0 || words[at - 1] is not ("backup" or "backups" or "snapshot" or "snapshots")) && at + 1 < words.Count && words[at + 1] is var next && next is not ("me" or "us" or "on" or "about" or "of" or "for" or "in")
+        && (Common(next) || !Covers(next) || words[at] is not "free" && next.TrimEnd('s') is "node" or "host" or "vm" or "container" or "guest" or "storage" or "update" or "package" or "certificate" or "alert" or "incident");
 
     // The backup, a snapshot, boot order, backup jobs; and "give me" wants to be told.
     private static bool IsNoun(IReadOnlyList<string> words, int at)
