@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using System.Threading.Channels;
 
 namespace Jarvis.Server.Agent;
 
@@ -23,8 +24,8 @@ internal sealed class ChatRun(string id, string session, string person) : IDispo
     /// <summary>Each character counts as one, and so does each other event.</summary>
     private long _end;
 
-    /// <summary>There while somebody waits for what happens next.</summary>
-    private TaskCompletionSource? _news;
+    /// <summary>How each reader is told that something happened: once is enough, however much it was.</summary>
+    private readonly List<Channel<bool>> _readers = [];
 
     public string Id => id;
 
@@ -87,53 +88,60 @@ internal sealed class ChatRun(string id, string session, string person) : IDispo
     /// <summary>All that happened after a cursor, then what happens, to its end. Pieces of text that came together are one.</summary>
     public async IAsyncEnumerable<RunEvent> ReadAsync(long cursor, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        var (next, spoke) = (Math.Max(0, cursor), 0L);
-        while (true)
+        var (next, spoke, fresh) = (Math.Max(0, cursor), 0L, new List<RunEvent>());
+        var news = Channel.CreateBounded<bool>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite, SingleReader = true });
+        // Asked once for all pieces, for each would have to be asked with an object of its own.
+        await using var stop = cancellationToken.UnsafeRegister(static writer => ((ChannelWriter<bool>)writer!).TryComplete(), news.Writer);
+        lock (_lock) _readers.Add(news);
+        try
         {
-            var (isText, over, news) = Look(next);
-            if (isText is null)
+            while (true)
             {
-                if (over) yield break;
-                await news!.WaitAsync(cancellationToken);
-                continue;
-            }
+                var (isText, over) = Look(next);
+                if (isText is null)
+                {
+                    if (over) yield break;
+                    if (!await news.Reader.WaitToReadAsync(CancellationToken.None)) cancellationToken.ThrowIfCancellationRequested();
+                    news.Reader.TryRead(out _);
+                    continue;
+                }
 
-            if (isText.Value && !over && spoke != 0 && TimeProvider.System.GetElapsedTime(spoke) is var since && since < Pace) await Task.Delay(Pace - since, TimeProvider.System, cancellationToken);
-            foreach (var told in From(next))
-            {
-                if (told.Happened is TurnEvent.Token) spoke = TimeProvider.System.GetTimestamp();
-                next = told.Cursor;
-                yield return told;
+                if (isText.Value && !over && spoke != 0 && TimeProvider.System.GetElapsedTime(spoke) is var since && since < Pace) await Task.Delay(Pace - since, TimeProvider.System, cancellationToken);
+                Take(next, fresh);
+                foreach (var told in fresh)
+                {
+                    if (told.Happened is TurnEvent.Token) spoke = TimeProvider.System.GetTimestamp();
+                    next = told.Cursor;
+                    yield return told;
+                }
+
+                fresh.Clear();
             }
+        }
+        finally
+        {
+            lock (_lock) _readers.Remove(news);
         }
     }
 
     public void Dispose() => _stop.Dispose();
 
     /// <summary>Whether text comes next or something else; null while nothing does.</summary>
-    private (bool? IsText, bool Over, Task? News) Look(long next)
+    private (bool? IsText, bool Over) Look(long next)
     {
-        lock (_lock)
-        {
-            if (next < _end) return (_parts[PartAt(next)].Happened is null, IsOver, null);
-            if (!IsOver) _news ??= new(TaskCreationOptions.RunContinuationsAsynchronously);
-            return (null, IsOver, _news?.Task);
-        }
+        lock (_lock) return (next < _end ? _parts[PartAt(next)].Happened is null : null, IsOver);
     }
 
-    private List<RunEvent> From(long next)
+    private void Take(long next, List<RunEvent> fresh)
     {
         lock (_lock)
         {
-            var fresh = new List<RunEvent>();
             for (var i = PartAt(next); i < _parts.Count; i++)
             {
                 var (at, said, happened) = _parts[i];
                 var (from, end) = ((int)Math.Max(0, next - at), i + 1 < _parts.Count ? _parts[i + 1].At : _end);
                 fresh.Add(new(id, end, happened ?? new TurnEvent.Token(_text.From(said + from, (int)(end - at) - from))));
             }
-
-            return fresh;
         }
     }
 
@@ -146,7 +154,6 @@ internal sealed class ChatRun(string id, string session, string person) : IDispo
 
     private void Wake()
     {
-        _news?.TrySetResult();
-        _news = null;
+        foreach (var reader in _readers) reader.Writer.TryWrite(true);
     }
 }

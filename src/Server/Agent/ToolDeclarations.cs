@@ -24,10 +24,12 @@ internal sealed class ToolDeclarations(SafetyKernel kernel, SmallProfile small)
             .OrderBy(t => t.Name, StringComparer.Ordinal),
     ]);
 
+    private int _tokens;
+
     /// <summary>By name, so that the prefix which providers keep stays the same.</summary>
     public IReadOnlyList<AITool> All => _all.Value;
 
     /// <summary>All of them, or the few that stand for all where a model could read little else.</summary>
     public IReadOnlyList<AITool> For(ModelCard? card) =>
-        card is not { CallsTools: true } ? [] : ContextBudget.TokensOf(All) > card.ContextTokens * MostOfContext ? small.All : All;
+        card is not { CallsTools: true } ? [] : (_tokens > 0 ? _tokens : _tokens = ContextBudget.TokensOf(All)) > card.ContextTokens * MostOfContext ? small.All : All;
 }

@@ -1,21 +1,19 @@
 namespace Jarvis.Server.Cluster;
 
-/// <summary>How near a name is to what somebody remembers of it.</summary>
+/// <summary>How near a name is to what somebody remembers of it. Thousands of names are looked at for each question, so that nothing is
+/// left behind for any of them.</summary>
 internal static class Fuzzy
 {
-    /// <summary>0 for no likeness, 100 for the same.</summary>
-    public static int Score(string wanted, string name) => Likeness(Plain(wanted), Plain(name));
+    private const int Usual = 128;
 
-    /// <summary>The same of two that are plain already.</summary>
-    public static int Likeness(string a, string b)
+    /// <summary>0 for no likeness, 100 for the same.</summary>
+    public static int Score(string wanted, string name) => Likeness(Plain(wanted), name);
+
+    /// <summary>The same where what is wanted is plain already.</summary>
+    public static int Likeness(string wanted, string name)
     {
-        if (a.Length == 0 || b.Length == 0) return 0;
-        if (a == b) return 100;
-        if (b.StartsWith(a, StringComparison.Ordinal)) return 85;
-        if (b.Contains(a, StringComparison.Ordinal)) return 70;
-        var allowed = a.Length < 3 ? 0 : a.Length < 6 ? 1 : 2;
-        var away = Distance(a, b, allowed);
-        return away <= allowed ? 60 - (10 * away) : 0;
+        Span<char> room = name.Length <= Usual ? stackalloc char[name.Length] : new char[name.Length];
+        return Likeness(wanted, room[..Plain(name, room)]);
     }
 
     /// <summary>Whether one letter too many or too few, or two that are swapped, make the one of the other: another letter makes another word.</summary>
@@ -24,32 +22,58 @@ internal static class Fuzzy
     /// <summary>Case and separators are what is forgotten first.</summary>
     public static string Plain(string text)
     {
-        Span<char> kept = text.Length <= 128 ? stackalloc char[text.Length] : new char[text.Length];
+        Span<char> room = text.Length <= Usual ? stackalloc char[text.Length] : new char[text.Length];
+        var kept = room[..Plain(text, room)];
+        return kept.SequenceEqual(text) ? text : new(kept);
+    }
+
+    /// <summary>That one of the texts which a name is when it is plain; null when it is none of them.</summary>
+    public static string? Among(HashSet<string> plain, string name)
+    {
+        Span<char> room = name.Length <= Usual ? stackalloc char[name.Length] : new char[name.Length];
+        return plain.GetAlternateLookup<ReadOnlySpan<char>>().TryGetValue(room[..Plain(name, room)], out var one) ? one : null;
+    }
+
+    private static int Plain(string text, Span<char> room)
+    {
         var count = 0;
         foreach (var letter in text)
         {
-            if (char.IsLetterOrDigit(letter)) kept[count++] = char.ToLowerInvariant(letter);
+            if (char.IsLetterOrDigit(letter)) room[count++] = char.ToLowerInvariant(letter);
         }
 
-        return kept[..count].SequenceEqual(text) ? text : new(kept[..count]);
+        return count;
+    }
+
+    private static int Likeness(ReadOnlySpan<char> a, ReadOnlySpan<char> b)
+    {
+        if (a.Length == 0 || b.Length == 0) return 0;
+        if (a.SequenceEqual(b)) return 100;
+        if (b.StartsWith(a)) return 85;
+        if (b.IndexOf(a) >= 0) return 70;
+        var allowed = a.Length < 3 ? 0 : a.Length < 6 ? 1 : 2;
+        var away = Distance(a, b, allowed);
+        return away <= allowed ? 60 - (10 * away) : 0;
     }
 
     /// <summary>Letters to add, drop, change or swap; anything above the limit is not counted out.</summary>
-    private static int Distance(string a, string b, int limit)
+    private static int Distance(ReadOnlySpan<char> a, ReadOnlySpan<char> b, int limit)
     {
         if (Math.Abs(a.Length - b.Length) > limit) return limit + 1;
         var width = b.Length + 1;
+        Span<int> rows = width <= Usual ? stackalloc int[3 * width] : new int[3 * width];
         // The row being counted, and the two before it.
-        var (last, before, row) = (new int[width], new int[width], new int[width]);
-        for (var j = 0; j < width; j++) before[j] = j;
+        var (last, before, row) = (0, width, 2 * width);
+        for (var j = 0; j < width; j++) rows[before + j] = j;
         for (var i = 1; i <= a.Length; i++)
         {
-            var least = row[0] = i;
+            var least = rows[row] = i;
             for (var j = 1; j < width; j++)
             {
-                row[j] = Math.Min(Math.Min(before[j] + 1, row[j - 1] + 1), before[j - 1] + (a[i - 1] == b[j - 1] ? 0 : 1));
-                if (i > 1 && j > 1 && a[i - 1] == b[j - 2] && a[i - 2] == b[j - 1]) row[j] = Math.Min(row[j], last[j - 2] + 1);
-                least = Math.Min(least, row[j]);
+                var one = Math.Min(Math.Min(rows[before + j] + 1, rows[row + j - 1] + 1), rows[before + j - 1] + (a[i - 1] == b[j - 1] ? 0 : 1));
+                if (i > 1 && j > 1 && a[i - 1] == b[j - 2] && a[i - 2] == b[j - 1]) one = Math.Min(one, rows[last + j - 2] + 1);
+                rows[row + j] = one;
+                least = Math.Min(least, one);
             }
 
             // A swap reaches back one row more, so that one more must be allowed before it is given up.
@@ -57,6 +81,6 @@ internal static class Fuzzy
             (last, before, row) = (before, row, last);
         }
 
-        return before[b.Length];
+        return rows[before + b.Length];
     }
 }

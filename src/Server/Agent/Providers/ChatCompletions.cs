@@ -1,4 +1,4 @@
-using System.Buffers;
+using System.IO.Pipelines;
 using System.Net.ServerSentEvents;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
@@ -18,7 +18,6 @@ internal readonly record struct ChatChunkCall(int Place, string? Id, string? Nam
 /// and all who wait for another then wait for the collector.</summary>
 internal sealed class ChatCompletions(HttpClient http, Uri endpoint, string key, string model, bool isOpenAi) : IChatClient
 {
-    private const int UsualBody = 16 * 1024;
     private static readonly JsonWriterOptions Plain = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
     private readonly Uri _address = new UriBuilder(endpoint) { Path = $"{endpoint.AbsolutePath.TrimEnd('/')}/chat/completions" }.Uri;
 
@@ -44,10 +43,9 @@ internal sealed class ChatCompletions(HttpClient http, Uri endpoint, string key,
         // The way to the server is its provider's.
     }
 
-    private async Task<HttpResponseMessage> SendAsync(ReadOnlyMemory<byte> body, CancellationToken cancellationToken)
+    private async Task<HttpResponseMessage> SendAsync(HttpContent body, CancellationToken cancellationToken)
     {
-        var request = new HttpRequestMessage(HttpMethod.Post, _address) { Content = new ReadOnlyMemoryContent(body) };
-        request.Content.Headers.ContentType = new("application/json");
+        var request = new HttpRequestMessage(HttpMethod.Post, _address) { Content = body };
         if (key.Length > 0) request.Headers.Authorization = new("Bearer", key);
         var response = await http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancellationToken);
         // An answer holds its request for as long as it flows.
@@ -55,10 +53,11 @@ internal sealed class ChatCompletions(HttpClient http, Uri endpoint, string key,
         return response;
     }
 
-    private ReadOnlyMemory<byte> Body(IEnumerable<ChatMessage> messages, ChatOptions options)
+    private StreamContent Body(IEnumerable<ChatMessage> messages, ChatOptions options)
     {
-        var body = new ArrayBufferWriter<byte>(UsualBody);
-        using var json = new Utf8JsonWriter(body, Plain);
+        // Its memory is used again as soon as it is sent, long before the model answers.
+        var body = new Pipe();
+        using var json = new Utf8JsonWriter(body.Writer, Plain);
         json.WriteStartObject();
         json.WriteStartArray("messages"u8);
         foreach (var message in messages) Write(json, message);
@@ -80,7 +79,8 @@ internal sealed class ChatCompletions(HttpClient http, Uri endpoint, string key,
         if (options.MaxOutputTokens is { } most) json.WriteNumber(isOpenAi ? "max_completion_tokens"u8 : "max_tokens"u8, most);
         json.WriteEndObject();
         json.Flush();
-        return body.WrittenMemory;
+        body.Writer.Complete();
+        return new(body.Reader.AsStream()) { Headers = { ContentType = new("application/json"), ContentLength = json.BytesCommitted } };
     }
 
     private static void Write(Utf8JsonWriter json, AIFunctionDeclaration tool)

@@ -22,13 +22,18 @@ internal static class Mentions
     /// <summary>The names in it, in their order; no word counts twice.</summary>
     public static IReadOnlyList<Mention> In(Said said, IReadOnlyList<ClusterView> clusters)
     {
-        var words = said.Words.Select(Fuzzy.Plain).ToList();
-        var may = Enumerable.Range(0, words.Count).SelectMany(at => Enumerable.Range(1, Math.Min(LongestName, words.Count - at)).Select(length => string.Concat(words.Skip(at).Take(length)))).ToHashSet(StringComparer.Ordinal);
+        var words = said.Words.Select(Fuzzy.Plain).ToArray();
+        var may = new HashSet<string>(StringComparer.Ordinal);
+        for (var at = 0; at < words.Length; at++)
+        {
+            for (var length = Math.Min(LongestName, words.Length - at); length > 0; length--) may.Add(string.Concat(words.AsSpan(at, length)));
+        }
+
         var names = clusters.Select(c => new Names(c, may)).ToList();
         var found = new List<Mention>();
         for (var at = 0; at < said.Words.Count;)
         {
-            var here = Longest(said.Words, at, names);
+            var here = Longest(said.Words, words, at, names);
             if (here is not null) found.Add(here);
             at += here?.Length ?? 1;
         }
@@ -54,13 +59,14 @@ internal static class Mentions
         return likest.Count == 0 ? null : likest[0] with { Or = [.. likest.Skip(1).Take(3)] };
     }
 
-    private static Mention? Longest(IReadOnlyList<string> words, int at, List<Names> clusters)
+    private static Mention? Longest(IReadOnlyList<string> words, string[] plain, int at, List<Names> clusters)
     {
         for (var length = Math.Min(LongestName, words.Count - at); length > 0; length--)
         {
-            var name = string.Concat(words.Skip(at).Take(length).Select(Fuzzy.Plain));
+            var name = string.Concat(plain.AsSpan(at, length));
             if (name.Length == 0 || length == 1 && Vocabulary.Common(words[at])) continue;
-            var found = clusters.SelectMany(c => c.Called(name, IsGroup(words, at, length))).ToList();
+            var found = new List<Mention>();
+            foreach (var names in clusters) found.AddRange(names.Called(name, IsGroup(words, at, length)));
             if (found.Count > 0) return found[0] with { At = at, Length = length, Or = [.. found.Skip(1)] };
             if (length == 1 && name.Length <= LongestNumber && int.TryParse(words[at], out var number) && Numbered(number, at, words, clusters) is { } one) return one;
         }

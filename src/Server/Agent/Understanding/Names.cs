@@ -17,16 +17,13 @@ internal sealed class Names
         _view = view;
         foreach (var guest in view.Guests)
         {
-            if (!guest.Missing && Fuzzy.Plain(guest.Name) is var plain && said.Contains(plain)) Add(plain, new(0, 0, true, view.Key, Guest: guest));
+            if (!guest.Missing && Fuzzy.Among(said, guest.Name) is { } plain) Add(plain, new(0, 0, true, view.Key, Guest: guest));
+            foreach (var tag in guest.Tags) if (Fuzzy.Among(said, tag) is { } group) Group(group, new(0, 0, true, view.Key, Tag: tag));
+            if (guest.Pool is { } pool && Fuzzy.Among(said, pool) is { } pooled) Group(pooled, new(0, 0, true, view.Key, Pool: pool));
         }
 
-        foreach (var thing in Hosts(view))
-        {
-            if (Fuzzy.Plain(thing.Called) is var plain && said.Contains(plain)) Add(plain, thing);
-        }
-
-        foreach (var tag in view.Guests.SelectMany(g => g.Tags).Distinct(StringComparer.Ordinal)) Group(new(0, 0, true, view.Key, Tag: tag));
-        foreach (var pool in view.Guests.Select(g => g.Pool).OfType<string>().Distinct(StringComparer.Ordinal)) Group(new(0, 0, true, view.Key, Pool: pool));
+        foreach (var node in view.Nodes) if (Fuzzy.Among(said, node.Name) is { } plain) Add(plain, new(0, 0, true, view.Key, Node: node));
+        foreach (var storage in view.Storages) if (!storage.Missing && Fuzzy.Among(said, storage.Name) is { } plain) Add(plain, new(0, 0, true, view.Key, Storage: storage));
     }
 
     /// <summary>What is called this; several when guests share the name.</summary>
@@ -47,11 +44,10 @@ internal sealed class Names
     public static IEnumerable<(int Score, Mention Mention)> Like(string word, ClusterView view)
     {
         var wanted = Fuzzy.Plain(word);
-        return from thing in view.Guests.Where(g => !g.Missing).Select(g => new Mention(0, 0, true, view.Key, Guest: g)).Concat(Hosts(view)) let score = Fuzzy.Likeness(wanted, Fuzzy.Plain(thing.Called)) where score >= LeastLikeness select (score, thing);
+        foreach (var guest in view.Guests) if (!guest.Missing && Fuzzy.Likeness(wanted, guest.Name) is >= LeastLikeness and var score) yield return (score, new(0, 0, true, view.Key, Guest: guest));
+        foreach (var node in view.Nodes) if (Fuzzy.Likeness(wanted, node.Name) is >= LeastLikeness and var score) yield return (score, new(0, 0, true, view.Key, Node: node));
+        foreach (var storage in view.Storages.Where(s => !s.Missing).DistinctBy(s => s.Name)) if (Fuzzy.Likeness(wanted, storage.Name) is >= LeastLikeness and var score) yield return (score, new(0, 0, true, view.Key, Storage: storage));
     }
-
-    private static IEnumerable<Mention> Hosts(ClusterView view) =>
-        view.Nodes.Select(n => new Mention(0, 0, true, view.Key, Node: n)).Concat(view.Storages.Where(s => !s.Missing).DistinctBy(s => s.Name).Select(s => new Mention(0, 0, true, view.Key, Storage: s)));
 
     // One name for a guest and a storage is one mention of both; for two guests it is two.
     private void Add(string plain, Mention one)
@@ -61,9 +57,8 @@ internal sealed class Names
         else here[0] = here[0] with { Node = here[0].Node ?? one.Node, Storage = here[0].Storage ?? one.Storage };
     }
 
-    private void Group(Mention one)
+    private void Group(string plain, Mention one)
     {
-        var plain = Fuzzy.Plain(one.Called);
         var here = _groups.GetValueOrDefault(plain, one);
         _groups[plain] = here with { Tag = here.Tag ?? one.Tag, Pool = here.Pool ?? one.Pool };
     }

@@ -139,6 +139,7 @@ internal sealed partial class Said
     {
         for (var i = 0; i < Words.Count; i++)
         {
+            if (!phrase.StartsWith(Words[i], StringComparison.Ordinal)) continue;
             var at = i;
             var same = true;
             foreach (var part in phrase.AsSpan().Split(' ')) same = same && at < Words.Count && phrase.AsSpan(part).SequenceEqual(Words[at++]);
