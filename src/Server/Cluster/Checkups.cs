@@ -108,11 +108,15 @@ internal sealed partial class Checkups(Lookups lookups, Backups backups, TimePro
         async client => [.. (await client.GetSnapshotsAsync(guest.Node, Lookups.TypeOf(guest), guest.Vmid, CancellationToken.None)).Where(s => s is { SnapTime: > 0 and < 253_402_300_800 } && s.Name != "current").Select(s => new KeptSnapshot(s.Name, DateTimeOffset.FromUnixTimeSeconds(s.SnapTime!.Value))).OrderBy(s => s.At)],
         cancellationToken);
 
-    /// <summary>The guests whose backup failed in a job of many, with the reason.</summary>
-    public Task<IReadOnlyDictionary<int, string>?> FailuresOfAsync(LiveCluster cluster, string upid, CancellationToken cancellationToken) => AskAsync<IReadOnlyDictionary<int, string>>(
-        cluster, $"failures of {upid}", 2,
-        async client => (await client.GetTaskLogTailAsync(Upid.Parse(upid), LogLines, CancellationToken.None)).Select(l => Failed().Match(l.T ?? "")).Where(m => m.Success)
-            .GroupBy(m => int.Parse(m.Groups[1].Value, CultureInfo.InvariantCulture)).ToDictionary(g => g.Key, g => g.Last().Groups[2].Value),
+    /// <summary>What became of each guest in a job of many.</summary>
+    public Task<BackupLog?> BackupLogAsync(LiveCluster cluster, string upid, CancellationToken cancellationToken) => AskAsync(
+        cluster, $"log of {upid}", 2,
+        async client =>
+        {
+            var lines = await client.GetTaskLogTailAsync(Upid.Parse(upid), LogLines, CancellationToken.None);
+            var ends = lines.Select(l => BackupEnd().Match(l.T ?? "")).Where(m => m.Success).GroupBy(m => int.Parse(m.Groups["vmid"].Value, CultureInfo.InvariantCulture));
+            return new BackupLog(ends.ToDictionary(g => g.Key, g => g.Last().Groups["why"] is { Success: true } why ? why.Value : null), lines.Count < LogLines);
+        },
         cancellationToken);
 
     private async Task<T?> AskAsync<T>(LiveCluster cluster, string what, int calls, Func<ProxmoxClient, Task<T>> ask, CancellationToken cancellationToken)
@@ -123,6 +127,9 @@ internal sealed partial class Checkups(Lookups lookups, Backups backups, TimePro
         health is null or "PASSED" or "OK" or "UNKNOWN" && left is < 10 ? string.Create(CultureInfo.InvariantCulture, $"{left:0} % of its life left") : health ?? "unknown",
         health is not (null or "PASSED" or "OK" or "UNKNOWN") || left is < 10);
 
-    [GeneratedRegex(@"ERROR: Backup of (?:VM|CT) (\d{3,9}) failed - (.{0,300})")]
-    private static partial Regex Failed();
+    [GeneratedRegex(@"ERROR: Backup of (?:VM|CT) (?<vmid>\d{3,9}) failed - (?<why>.{0,300})|INFO: Finished Backup of (?:VM|CT) (?<vmid>\d{3,9})")]
+    private static partial Regex BackupEnd();
 }
+
+/// <summary>The guests of a backup job, each with why it failed, or null; of a long log only the last ones.</summary>
+internal sealed record BackupLog(IReadOnlyDictionary<int, string?> Ends, bool IsWhole);

@@ -103,7 +103,7 @@ internal sealed partial class GuestEnds(Lookups lookups, ActingRights rights, Ss
     [GeneratedRegex(@"\bStarted (?:(?<vmid>\d{3,9})\.scope|pve-container@(?<vmid>\d{3,9})\.service)")]
     private static partial Regex Started();
 
-    [GeneratedRegex(@"(?:kvm|qemu[\w-]{0,40}|lxc-start)\[\d+\]: segfault|Out of memory: Killed process \d+ \((?:kvm|qemu|lxc|systemd|init)|oom-kill|died with signal|core-dump|Main process exited, code=(?:killed|dumped)|QEMU.{0,200}(?:exited|terminated) (?:with|on)")]
+    [GeneratedRegex(@"(?:kvm|qemu[\w-]{0,40}|lxc-start)\[\d+\]: segfault|Out of memory: Killed process \d+ \((?:kvm|qemu|lxc|systemd|init)|oom-kill|died with signal|core-dump|Main process exited, code=(?:killed|dumped)|QEMU.{0,200}(?:exited|terminated) (?:with|on)|QEMU\[\d+\]: .{0,300}[Aa]ssertion .{0,200}failed|traps: (?:kvm|CPU \d+/KVM)\[\d+\]|CPU \d+/KVM\[\d+\]: segfault")]
     private static partial Regex Deadly();
 
     [GeneratedRegex(@"(?:container |pve-container@|\b)(?<vmid>\d{3,9})(?:\.scope|\.service| died)")]

@@ -53,6 +53,8 @@ internal sealed partial class Temperatures(LiveClusters clusters, SshHosts hosts
             LogNotTold(host.Node, e.Message);
         }
 
+        // A hot node is the one that answers late: it is asked again for as long as its last answer counts.
+        if (celsius is null && _known.TryGetValue((host.Cluster, host.Node), out var last) && time.GetUtcNow() - last.At < Keep) return;
         // Between whole degrees nothing changes on a screen.
         _known[(host.Cluster, host.Node)] = (celsius is { } known ? Math.Round(known) : null, time.GetUtcNow());
     }

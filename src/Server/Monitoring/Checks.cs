@@ -19,7 +19,7 @@ internal sealed class Checks(LiveCluster cluster, IReadOnlyList<Alert> active, C
     private readonly Dictionary<(string Kind, string Of), IReadOnlyList<Condition>> _known = active.Where(a => a.Cluster == cluster.Key && Answers.Contains(a.Kind))
         .GroupBy(a => (a.Kind, PartOf(a))).ToDictionary(g => g.Key, g => (IReadOnlyList<Condition>)[.. g.Select(a => new Condition(a.Kind, a.Target, a.Node, a.Name, a.Severity, a.Summary, a.Why) { Moves = true })]);
     private readonly Dictionary<string, long> _asked = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, IReadOnlyDictionary<int, string>> _logs = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, BackupLog> _logs = new(StringComparer.Ordinal);
     private IReadOnlyDictionary<int, IReadOnlyList<DateTimeOffset>>? _backups;
 
     /// <summary>The kinds that it answers for.</summary>
@@ -125,25 +125,27 @@ internal sealed class Checks(LiveCluster cluster, IReadOnlyList<Alert> active, C
         var latest = view.Tasks.Max(t => t.EndedAt);
         foreach (var task in view.Tasks.Where(t => t.Type == "vzdump" && t.EndedAt is not null).OrderBy(t => t.EndedAt))
         {
-            if (task.State is TaskState.Ok or TaskState.Warning)
+            var worked = task.State is TaskState.Ok or TaskState.Warning;
+            var older = failed.Where(f => f.Value.At < task.StartedAt && f.Value.Condition.Node == task.Node).Select(f => f.Key).ToList();
+            if (worked && task.Target.Length > 0) failed.Remove($"guest/{task.Target}");
+            // What failed long ago was tried again, or is too old by now, which is told by itself.
+            if (worked ? task.Target.Length > 0 || older.Count == 0 : latest - task.EndedAt > OldFailure) continue;
+            // A job of several names its guests in its log alone.
+            if (!_logs.TryGetValue(task.Upid, out var log))
             {
-                if (task.Target.Length > 0) failed.Remove($"guest/{task.Target}");
-                // A job of several names none of them: it is tried again on the same node.
-                else foreach (var old in failed.Where(f => f.Value.At < task.StartedAt && f.Value.Condition.Node == task.Node).Select(f => f.Key).ToList()) failed.Remove(old);
+                await PauseAsync(cancellationToken);
+                if (await checkups.BackupLogAsync(cluster, task.Upid, cancellationToken) is { } read) _logs[task.Upid] = log = read;
             }
-            else
-            {
-                // What failed long ago was tried again, or is too old by now, which is told by itself.
-                if (latest - task.EndedAt > OldFailure) continue;
-                if (!_logs.TryGetValue(task.Upid, out var of))
-                {
-                    await PauseAsync(cancellationToken);
-                    if (await checkups.FailuresOfAsync(cluster, task.Upid, cancellationToken) is { } read) _logs[task.Upid] = of = read;
-                }
 
-                foreach (var (vmid, why) in of ?? new Dictionary<int, string>()) Add(task, vmid, why);
-                if (of is not { Count: > 0 } && int.TryParse(task.Target, NumberStyles.None, CultureInfo.InvariantCulture, out var only)) Add(task, only, task.ExitStatus ?? "no exit status");
+            foreach (var (vmid, why) in log?.Ends ?? new Dictionary<int, string?>())
+            {
+                if (why is not null) Add(task, vmid, why);
+                else if (older.Contains($"guest/{vmid}")) failed.Remove($"guest/{vmid}");
             }
+
+            // Where neither the log nor a storage tells, a job that long is taken for the one that failed before.
+            if (worked && log is { IsWhole: false }) foreach (var old in older.Where(o => Newest(o) is null)) failed.Remove(old);
+            if (int.TryParse(task.Target, NumberStyles.None, CultureInfo.InvariantCulture, out var only) && log?.Ends.GetValueOrDefault(only) is null) Add(task, only, task.ExitStatus ?? "no exit status");
         }
 
         foreach (var gone in _logs.Keys.Where(u => view.Tasks.All(t => t.Upid != u)).ToList()) _logs.Remove(gone);

@@ -8,15 +8,16 @@ internal sealed class Thresholds(string cluster, IReadOnlyList<Alert> active)
 {
     private static readonly TimeSpan Mean = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan LeastMean = TimeSpan.FromMinutes(4);
-    private static readonly TimeSpan LoadUnknown = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan LongestUnknown = TimeSpan.FromMinutes(10);
+    private static readonly string[] ToldLate = [Kinds.Processor, Kinds.Load, Kinds.Temperature];
     private static readonly TimeSpan LockWithoutTask = TimeSpan.FromMinutes(10);
     private readonly Dictionary<(string Measure, string Target), Gauge> _gauges = [];
     private readonly Dictionary<(string Kind, string Target), AlertSeverity> _before = active.Where(a => a.Cluster == cluster).ToDictionary(a => (a.Kind, a.Target), a => a.Severity);
     private readonly Dictionary<string, Queue<(TimeSpan At, double Cpu)>> _processors = new(StringComparer.Ordinal);
 
-    /// <summary>Loads that are too high, and since when they are not known any more.</summary>
-    private readonly Dictionary<string, (Condition Wrong, TimeSpan? Since)> _loads = active.Where(a => a.Cluster == cluster && a.Kind == Kinds.Load)
-        .ToDictionary(a => a.Target, a => (new Condition(a.Kind, a.Target, a.Node, a.Name, a.Severity, a.Summary, a.Why) { Moves = true }, (TimeSpan?)null), StringComparer.Ordinal);
+    /// <summary>What is too high of what nodes tell late, and since when it is not known any more.</summary>
+    private readonly Dictionary<(string Kind, string Target), (Condition Wrong, TimeSpan? Since)> _high = active.Where(a => a.Cluster == cluster && ToldLate.Contains(a.Kind))
+        .ToDictionary(a => (a.Kind, a.Target), a => (new Condition(a.Kind, a.Target, a.Node, a.Name, a.Severity, a.Summary, a.Why) { Moves = true }, (TimeSpan?)null));
     private readonly Dictionary<int, TimeSpan> _locks = [];
     private readonly Dictionary<string, int> _away = new(StringComparer.Ordinal);
     private readonly Dictionary<int, string> _targets = [];
@@ -38,7 +39,7 @@ internal sealed class Thresholds(string cluster, IReadOnlyList<Alert> active)
             else
             {
                 _processors.Remove(node.Name);
-                _loads.Remove($"node/{node.Name}");
+                foreach (var kind in ToldLate) _high.Remove((kind, $"node/{node.Name}"));
             }
         }
 
@@ -51,28 +52,24 @@ internal sealed class Thresholds(string cluster, IReadOnlyList<Alert> active)
     private void OfNode(ClusterView view, NodeView node, MonitorSettings settings, Look look, List<Condition> wrong)
     {
         var of = new Target($"node/{node.Name}", node.Name, node.Name, null);
-        if (MeanOf(node, look.At) is { } cpu) Hold(Measure.NodeProcessor, of, cpu * 100, "processor, mean of 5 minutes", v => $"The processor of {node.Name} is {v} busy.");
-        if (node is { Load: [_, var load, ..], MaxCpu: > 0 and var cores })
-        {
-            var count = wrong.Count;
-            Hold(Measure.NodeLoad, of, load / cores, "load of a core, mean of 5 minutes", v => $"The load of {node.Name} is {v}.");
-            if (wrong.Count > count) _loads[of.Id] = (wrong[^1], null);
-            else _loads.Remove(of.Id);
-        }
-        // A node that is under strain tells of it late: for a while all is as it was.
-        else if (_loads.TryGetValue(of.Id, out var before))
-        {
-            var since = before.Since ?? look.At;
-            _loads[of.Id] = before with { Since = since };
-            if (look.At - since < LoadUnknown) wrong.Add(before.Wrong);
-            else _loads.Remove(of.Id);
-        }
-
+        HoldLate(Measure.NodeProcessor, MeanOf(node, look.At) * 100, "processor, mean of 5 minutes", v => $"The processor of {node.Name} is {v} busy.");
+        HoldLate(Measure.NodeLoad, node is { Load: [_, var load, ..], MaxCpu: > 0 and var cores } ? load / cores : null, "load of a core, mean of 5 minutes", v => $"The load of {node.Name} is {v}.");
         if (Share(node.Memory, node.MaxMemory) is { } memory) Hold(Measure.NodeMemory, of, memory, "memory used", v => $"The memory of {node.Name} is {v} full.");
         if (Share(node.RootUsed, node.RootTotal) is { } root) Hold(Measure.NodeDisk, of, root, "root file system used", v => $"The root file system of {node.Name} is {v} full.");
-        if (node.Temperature is { } warm) Hold(Measure.Temperature, of, warm, "processor", v => $"The processor of {node.Name} is at {v}.");
+        HoldLate(Measure.Temperature, node.Temperature, "processor", v => $"The processor of {node.Name} is at {v}.");
 
         void Hold(Measure measure, Target target, double value, string what, Func<string, string> say) => this.Hold(view, measure, target, value, what, say, settings, look, wrong);
+
+        // A node under strain answers late, and a server that has just started has no mean yet: for a while all is as it was.
+        void HoldLate(Measure measure, double? value, string what, Func<string, string> say)
+        {
+            var (key, count) = ((measure.Kind, of.Id), wrong.Count);
+            var was = _high.Remove(key, out var before);
+            var since = before.Since ?? look.At;
+            if (value is { } known) Hold(measure, of, known, what, say);
+            else if (was && look.At - since < LongestUnknown) wrong.Add(before.Wrong);
+            if (wrong.Count > count) _high[key] = (wrong[^1], value is null ? since : null);
+        }
     }
 
     private void OfGuest(ClusterView view, GuestView guest, MonitorSettings settings, Look look, List<Condition> wrong)
@@ -88,6 +85,7 @@ internal sealed class Thresholds(string cluster, IReadOnlyList<Alert> active)
         }
 
         if (guest.HaState is "error") wrong.Add(new(Kinds.HighAvailability, id, guest.Node, of.Called, AlertSeverity.Critical, $"High availability has given {of.Called} up.", [new("state", "error", "started")]));
+        if (_before.Count > 0 && _before.Remove((Kinds.StaleLock, id))) _locks[guest.Vmid] = look.At - LockWithoutTask;
         if (guest.Lock is null or "suspended")
         {
             if (_locks.Count > 0) _locks.Remove(guest.Vmid);

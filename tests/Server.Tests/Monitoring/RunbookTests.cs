@@ -114,6 +114,29 @@ public sealed class RunbookTests
         await rig.SeesAsync("guest/102", i => i.State is IncidentState.Resolved, step: 2);
     }
 
+    [Fact]
+    public async Task A_failed_backup_is_made_good_only_by_a_job_that_has_its_guest()
+    {
+        await using var rig = await CureRig.StartAsync(level: 1);
+        var fault = await rig.FaultAsync("backup-fail", "104");
+        await BackUpAsync("104,105", TaskState.Failed);
+        await rig.EndAsync(fault);
+        await rig.SeesAsync("guest/104", _ => true, step: 5);
+
+        await BackUpAsync("105,106", TaskState.Ok);
+        await rig.PassAsync(TimeSpan.FromMinutes(12), 10);
+        Assert.Contains(rig.Alerts.Active, a => a is { Kind: Kinds.BackupFailed, Target: "guest/104" });
+
+        await BackUpAsync("104,105", TaskState.Ok);
+        await rig.SeesAsync("guest/104", i => i.State is IncidentState.Resolved, step: 10);
+
+        async Task BackUpAsync(string guests, TaskState end)
+        {
+            var job = await rig.Tools.PostAsync("/nodes/pve3/vzdump", ("vmid", guests), ("storage", "nfs"), ("mode", "snapshot"));
+            await rig.UntilAsync(() => rig.Seen.View.Tasks.Any(t => t.Upid == job && t.State == end), $"the end of the backup of {guests}", 10);
+        }
+    }
+
     /// <returns>Why it failed.</returns>
     private static async Task<string> FailToBackUpAsync(CureRig rig)
     {

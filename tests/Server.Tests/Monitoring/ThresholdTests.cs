@@ -7,7 +7,7 @@ public sealed class ThresholdTests
 {
     private const double Pause = 32;
     private readonly Views _views = new();
-    private readonly Thresholds _thresholds = new("lab", []);
+    private Thresholds _thresholds = new("lab", []);
     private MonitorSettings _settings = new();
     private TimeSpan _at;
     private string? _window;
@@ -185,6 +185,21 @@ public sealed class ThresholdTests
         Assert.Single(thresholds.Next(_views.Now, _settings, Look.Plain(default, default))!);
         Set("memory node/pve1", 79);
         Assert.Empty(thresholds.Next(_views.Now, _settings, Look.Plain(default, default))!);
+    }
+
+    [Fact]
+    public void What_takes_minutes_to_be_known_is_not_over_because_the_server_was_restarted()
+    {
+        Set("processor node/pve1", 97);
+        Set("temperature node/pve1", 90);
+        _views.Set(101, g => g with { Lock = "backup" });
+        for (var i = 0; i < 20; i++) Next();
+        _thresholds = new("lab", [.. Conditions().Select(c => new Alert { Id = c.Kind, Kind = c.Kind, Cluster = "lab", Target = c.Target, Name = c.Name, Severity = c.Severity, Summary = c.Summary, RaisedAt = default })]);
+        Node(n => n with { Temperature = null });
+
+        for (var i = 0; i < 19; i++) Assert.Equal(["processor node/pve1 Critical", "temperature node/pve1 Critical", "stale-lock guest/101 Warning"], Next());
+
+        Assert.Equal(["processor node/pve1 Critical", "stale-lock guest/101 Warning"], Next());
     }
 
     [Fact]
