@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test'
-import type { IncidentPage } from '../../src/contract/rest.gen.ts'
+import type { IncidentPage, SettingsPage } from '../../src/contract/rest.gen.ts'
 import { ask } from '../support/proxmox.ts'
 import { check, complaints, signIn } from '../support/screen.ts'
 import { send } from '../support/send.ts'
@@ -113,4 +113,39 @@ test('the cluster as it was before a guest stopped, and what a runbook would do 
   await runbook.getByRole('button', { name: 'What would it do?' }).click()
   await expect(runbook).toContainText(/starts/)
   expect(await stateOf(102)).toBe('stopped')
+})
+
+test('limits, maintenance windows and rounds are seen to on the screen', async ({ page }) => {
+  const press = (name: string) => page.getByRole('button', { name, exact: true }).first().click()
+  const settings = async () => (await server.api<SettingsPage>('/api/monitor/settings')).settings
+  await signIn(page, server.url, '/settings/monitoring')
+  await press('Change the limits of node-memory')
+  await page.getByLabel('Warning (%)').fill('120')
+  await press('Save')
+  await expect(page.getByRole('dialog')).toContainText('0 to 100')
+  await page.getByLabel('Warning (%)').fill('70,5')
+  await press('Save')
+  await expect(page.getByRole('dialog')).toBeHidden()
+  await expect(page.getByText('warns at 70.5 %')).toBeVisible()
+  await press('Change the limits of node-memory')
+  await page.getByLabel('Warning (%)').fill('60')
+  await page.getByLabel('Only for').fill('node/pve2')
+  await press('Save')
+  await expect.poll(settings).toMatchObject({
+    limits: { 'node-memory': { warning: 70.5 } },
+    targets: { 'lab node/pve2': { 'node-memory': { warning: 60 } } },
+  })
+  await press('Take back the limits of node-memory for lab node/pve2')
+  await expect.poll(async () => (await settings()).targets).toEqual({})
+
+  await press('Add a window')
+  await page.getByLabel('What (optional)').fill('node/pve2')
+  await page.getByRole('dialog').getByRole('button', { name: 'Add' }).click()
+  await expect.poll(() => server.api('/api/monitor/windows')).toMatchObject([{ target: 'node/pve2' }])
+  await press('End the window of node/pve2 in lab')
+  await expect(page.getByText('lab: node/pve2')).toBeHidden()
+
+  await page.getByRole('link', { name: 'Incidents' }).first().click()
+  await press('Make a round now')
+  await expect(page.getByRole('region', { name: 'Found on rounds' })).toContainText('A round is under way')
 })

@@ -21,17 +21,27 @@ export function Findings({ cluster }: { readonly cluster: string }) {
   useHappened(cluster, ['finding.', 'round.'], asked.reload)
   const may = useMay('operator')
   const { busy, refusal, run } = useOrder()
+  const last = `${cluster} ${asked.value?.reports[0]?.at}`
+  // The last report when a round was asked for: it is over when there is another.
+  const [askedAfter, setAskedAfter] = useState<string | null>(null)
+  const begin = async () => {
+    await makeRound()
+    setAskedAfter(last)
+  }
   return (
     <section className="panel detail-facts" aria-labelledby="incidents-findings">
       <div className="detail-title">
         <h2 id="incidents-findings">Found on rounds</h2>
         {may && (
-          <button type="button" className="btn" disabled={busy} onClick={() => void run(makeRound)}>
+          <button type="button" className="btn" disabled={busy} onClick={() => void run(begin)}>
             Make a round now
           </button>
         )}
       </div>
       <Refused refusal={refusal} />
+      {askedAfter === last && (
+        <p role="status">A round is under way. It asks Proxmox little at a time, and takes some minutes.</p>
+      )}
       <Told what="findings" asked={asked}>
         {({ items, reports }) => {
           const open = items.filter(({ state }) => state !== 'dismissed')
