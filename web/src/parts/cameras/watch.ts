@@ -9,9 +9,10 @@ const BEHIND = 1
 const FAR_BEHIND = 3
 const NEAR = 0.5
 
-/** Seconds that are kept once there are so many. */
-const KEPT = 10
-const MOST = 30
+/** Seconds that are kept once there are so many. Browsers remove up to the next keyframe, and some cameras
+ * send only one in twenty seconds. */
+const KEPT = 25
+const MOST = 40
 
 /** Before it is asked for again: a camera may be started anew, and so may Frigate. */
 const PAUSES = [1_000, 2_000, 4_000, 8_000, 16_000]
