@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Agent.Understanding;
 using Jarvis.Server.Events;
@@ -22,6 +21,9 @@ internal sealed partial class ChatOutcomes(SafetyKernel kernel, EventLog events,
 
     /// <summary>Of the calls whose end is told: the audit ids, or the ids of approvals.</summary>
     private readonly ConcurrentDictionary<string, byte> _awaited = new(StringComparer.Ordinal);
+
+    /// <summary>A call has ended after its answer: the conversation, and how, in one sentence without text from outside. Must not block.</summary>
+    public event Action<string, string>? Ended;
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
@@ -132,51 +134,38 @@ internal sealed partial class ChatOutcomes(SafetyKernel kernel, EventLog events,
 
         if (outcome is null) return;
         var answer = ToolAnswer.Of(outcome, call.Name, approval?.Tier ?? kernel.Invoker.Catalogue.Find(call.Name)?.Tier);
-        await episodes.NoteAsync(there.Person, call.Name, call.Args, answer.Status);
-        var what = approval?.Plan.Summary.TrimEnd('.') ?? call.Name;
-        var how = answer.Status switch
+        var command = CommandEnd.Of(answer);
+        await episodes.NoteAsync(there.Person, call.Name, call.Args, command?.Failure is null ? answer.Status : ToolStatus.Failed);
+        var named = episodes.InWords(call.Name, call.Args);
+        var what = approval?.Plan.Summary.TrimEnd('.') ?? named;
+        var how = command?.Failure ?? answer.Status switch
         {
             ToolStatus.Completed => "Done",
             ToolStatus.Failed => "It failed",
             ToolStatus.Unknown => "Whether it had its effect is not known",
             _ => "It was refused",
         };
-        var details = Details(answer);
+        var details = Details(answer, command);
         var text = $"{(approval is null ? "" : $"{approval.DecidedBy} approved it. ")}{how}: {what}.{details}";
-        await SayAsync(there, text, call with { Tier = answer.Tier, Status = answer.Status, Verdict = answer.Verdict, IsError = answer.IsError, Summary = null, AuditId = answer.AuditId, Milliseconds = null }, quotes: details.Length > 0 && answer.Status is not ToolStatus.Refused);
+        await SayAsync(there, text, call with { Tier = answer.Tier, Status = answer.Status, Verdict = answer.Verdict, IsError = answer.IsError, Summary = null, AuditId = answer.AuditId, Milliseconds = null }, quotes: details.Length > 0 && answer.Status is not ToolStatus.Refused, aloud: $"{how}: {named}.");
     }
 
     /// <summary>Why it did not end well; of a command or a picture, what it told.</summary>
-    private static string Details(ToolAnswer answer)
+    private static string Details(ToolAnswer answer, CommandEnd? command)
     {
         if (answer.Status is not ToolStatus.Completed) return answer.Text is { Length: > 0 } why ? $" {PlainText.Shown(why, 500)}" : "";
-        var gave = answer switch
-        {
-            { Tool: "analyze_camera_snapshot", Result: { } read } => read.Text("answer"),
-            { Result: { ValueKind: JsonValueKind.Object } result } => result.Text("output") is { } output ? $"{output}\n{result.Text("errors")}" : null,
-            { Text: { } cut } => Begun(cut, "output") is { Length: > 0 } output ? output : Begun(cut, "errors"),
-            _ => null,
-        };
-        return gave is not null && PlainText.Stripped(gave).Trim() is { Length: > 0 } text ? $"\n{(text.Length > LongestGiven ? $"{text[..LongestGiven]}…" : text)}" : "";
+        if (command is not null) return Shown(command.Output) + Shown(command.Errors);
+        return answer is { Tool: "analyze_camera_snapshot", Result: { } read } ? Shown(read.Text("answer") ?? "") : "";
     }
 
-    /// <summary>How a text within a result begins that was cut, and is JSON no more.</summary>
-    private static string? Begun(string cut, string name)
+    private static string Shown(string given) => PlainText.Stripped(given).Trim() switch
     {
-        var from = cut.IndexOf($"\"{name}\":\"", StringComparison.Ordinal) + name.Length + 4;
-        if (from < name.Length + 4) return null;
-        var (to, next) = (from, from);
-        while (next <= cut.Length && next - from <= LongestGiven + 1)
-        {
-            to = next;
-            if (next == cut.Length || cut[next] == '"') break;
-            next += cut[next] != '\\' ? 1 : next + 1 < cut.Length && cut[next + 1] == 'u' ? 6 : 2;
-        }
+        "" => "",
+        { Length: > LongestGiven } text => $"\n{text[..(char.IsLowSurrogate(text[LongestGiven]) ? LongestGiven - 1 : LongestGiven)]}…",
+        var text => $"\n{text}",
+    };
 
-        return JsonElement.Parse($"\"{cut[from..to]}\"").GetString();
-    }
-
-    private async Task SayAsync(Place there, string text, ChatToolLine call, bool quiet = false, bool quotes = false)
+    private async Task SayAsync(Place there, string text, ChatToolLine call, bool quiet = false, bool quotes = false, string? aloud = null)
     {
         // One at a time says something there; what is being said now ends first.
         while (runs.In(there.Session) is { } busy) await busy.Done.WaitAsync(CancellationToken.None).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -191,6 +180,7 @@ internal sealed partial class ChatOutcomes(SafetyKernel kernel, EventLog events,
         var before = await conversations.KeptAsync(there.Person, there.Session, CancellationToken.None);
         await conversations.AddAsync(there.Session, [new("outcome", text, null, [call], [told])], CancellationToken.None);
         runs.Tell(there.Person, new(ChatChangeKind.Added, there.Session, null));
+        if (aloud is not null) Ended?.Invoke(there.Session, aloud);
         if (!quiet && before is { Provider: { } provider and not Providers.BuiltIn.Name } && await people.NowAsync(there.Person, CancellationToken.None) is { } caller) chats.Comment(caller, there.Channel, there.Session, provider);
     }
 

@@ -48,7 +48,8 @@ internal sealed partial class Episodes(Memories memories, SafetyKernel kernel, L
         }
     }
 
-    private string InWords(string tool, JsonElement args)
+    /// <summary>A call as people say it, by names alone.</summary>
+    public string InWords(string tool, JsonElement args)
     {
         var named = new JsonObject();
         foreach (var name in Names)

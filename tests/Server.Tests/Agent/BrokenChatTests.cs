@@ -30,7 +30,7 @@ public sealed class BrokenChatTests
         var lines = await rig.LinesAsync(asked, l => l.Count == 4);
         Assert.Equal(["running", "refused"], lines[1].GetProperty("tools").EnumerateArray().Select(t => t.GetProperty("status").GetString()));
         Assert.True(lines[1].GetProperty("details").GetProperty("stopped").GetBoolean());
-        Assert.Equal("Done: start_vm.", lines[2].GetProperty("text").GetString());
+        Assert.Equal("Done: start spare (105).", lines[2].GetProperty("text").GetString());
         // Whoever goes on knows of both calls, and repeats neither.
         var told = rig.Llm.Seen.Last().Text;
         Assert.Contains("It may run on", told, StringComparison.Ordinal);
@@ -97,7 +97,7 @@ public sealed class BrokenChatTests
 
         Assert.Equal("serverStopped", lines[1].GetProperty("details").GetProperty("cut").GetString());
         Assert.Single(lines, l => IsOutcome(l) && l.GetProperty("text").GetString()!.StartsWith("Nobody decided in time", StringComparison.Ordinal));
-        Assert.Single(lines, l => IsOutcome(l) && l.GetProperty("text").GetString()!.Contains("start_vm", StringComparison.Ordinal));
+        Assert.Single(lines, l => IsOutcome(l) && l.GetProperty("text").GetString()!.Contains(": start ", StringComparison.Ordinal));
     }
 
     [Theory]

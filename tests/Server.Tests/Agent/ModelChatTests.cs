@@ -134,6 +134,20 @@ public sealed class ModelChatTests
     }
 
     [Fact]
+    public async Task An_approved_command_that_fails_without_a_word_is_not_called_done()
+    {
+        await using var rig = await LlmRig.StartAsync();
+        await rig.Tools.SendAsync(JsonSerializer.Serialize(new { password = TestServer.Password, keyword = "open sesame" }), path: "/api/keyword", method: HttpMethod.Put);
+        rig.Llm.Add(new Reply(new Block.Call("c1", "execute_in_guest", """{"guest":102,"command":"false"}""")), new Reply(new Block.Say("It waits for you.")), new Reply(new Block.Say("It failed.")));
+        var answer = await rig.AskAsync("please run false in vm 102", provider: "Claude");
+        var shown = await rig.Tools.Cluster.AskAsync($"/api/approvals/{answer.GetProperty("approvals")[0].GetString()}");
+
+        await rig.Tools.EndAsync((await rig.Tools.DecideAsync(shown, new { decision = "approve", seen = shown.GetProperty("seen").GetString(), keyword = "open sesame" })).Answer);
+
+        Assert.StartsWith("admin approved it. It ended with exit code 1: ", (await rig.LinesAsync(answer, l => l.Count == 4))[2].GetProperty("text").GetString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task An_answer_that_claims_what_has_no_receipt_is_marked()
     {
         await using var rig = await LlmRig.StartAsync();
