@@ -62,7 +62,7 @@ internal sealed class AgentLoop(SafetyKernel kernel, ChatPeople people, TimeProv
             var answers = new ToolAnswer[judged.Count];
             foreach (var asked in judged) yield return Started(asked);
             // Told as they end; none waits for another.
-            var reads = judged.Select((asked, i) => (asked, i)).Where(a => IsRead(a.asked)).Select(async a => (a.asked, a.i, Began: time.GetTimestamp(), Answer: await RunAsync(turn, speaker, a.asked, cancellationToken))).ToList();
+            var reads = judged.Select((asked, i) => (asked, i)).Where(a => IsRead(a.asked)).Select(async a => (a.asked, a.i, Began: time.GetTimestamp(), Answer: await RunAsync(turn, speaker, a.asked, Patience, cancellationToken))).ToList();
             await foreach (var read in Task.WhenEach(reads))
             {
                 var (asked, i, began, answer) = await read;
@@ -74,7 +74,9 @@ internal sealed class AgentLoop(SafetyKernel kernel, ChatPeople people, TimeProv
             {
                 if (IsRead(judged[i])) continue;
                 var began = time.GetTimestamp();
-                var answer = answers[i] = await RunAsync(turn, speaker, judged[i], cancellationToken);
+                // The next write may rest on this one: a snapshot, then an upgrade.
+                var hurried = turn.Turn.Channel is "voice" && kernel.Invoker.Catalogue.Find(judged[i].Call.Name) is { Reads: false } && judged.Skip(i + 1).All(IsRead);
+                var answer = answers[i] = await RunAsync(turn, speaker, judged[i], hurried ? PatienceAloud : Patience, cancellationToken);
                 acted |= answer.Status is not ToolStatus.Refused;
                 yield return Finished(judged[i], answer, time.GetElapsedTime(began));
                 if (answer.Approval is { } approval) yield return new TurnEvent.ApprovalNeeded(judged[i].Call.CallId, approval.Id, approval.Tool, approval.Tier, approval.KeywordRequired, approval.Plan.Summary, approval.ExpiresAt);
@@ -109,7 +111,7 @@ internal sealed class AgentLoop(SafetyKernel kernel, ChatPeople people, TimeProv
     internal static JsonElement Shown(FunctionCallContent call) => RawArguments.Of(call) is { } bytes ? JsonElement.Parse(bytes.Span) : JsonElement.Parse("{}");
 
     /// <summary>Every call gets exactly one answer; nothing throws out of here but the end of the turn.</summary>
-    private async Task<ToolAnswer> RunAsync(AgentTurn turn, Speaker speaker, Asked asked, CancellationToken cancellationToken)
+    private async Task<ToolAnswer> RunAsync(AgentTurn turn, Speaker speaker, Asked asked, TimeSpan patience, CancellationToken cancellationToken)
     {
         var (name, tier) = (asked.Call.Name, kernel.Invoker.Catalogue.Find(asked.Call.Name)?.Tier);
         var wrong = asked.TooMany ? $"At most {MostCalls} tools are called in one turn." : asked.Twice ? "Another call of this answer has the same id." : null;
@@ -126,7 +128,7 @@ internal sealed class AgentLoop(SafetyKernel kernel, ChatPeople people, TimeProv
         if (tier is not Tier.Green) turn.Writes?.Invoke(asked.Call.CallId);
         var outcome = await kernel.Invoker.InvokeAsync(name, bytes, caller, turn.Turn, cancellationToken);
         // What runs in Proxmox goes on when patience ends or the answer is stopped, and is told of when it does.
-        var (began, patience) = (time.GetTimestamp(), turn.Turn.Channel is "voice" && kernel.Invoker.Catalogue.Find(name) is { Reads: false } ? PatienceAloud : Patience);
+        var began = time.GetTimestamp();
         try
         {
             while (outcome is ToolOutcome.Running && patience - time.GetElapsedTime(began) is var left && left > TimeSpan.Zero) outcome = await kernel.Invoker.EndOfAsync(outcome.AuditId, cancellationToken).WaitAsync(left, time, cancellationToken) ?? outcome;

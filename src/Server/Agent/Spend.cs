@@ -68,6 +68,23 @@ internal sealed class Spend(AppDb db, IOptions<AgentOptions> options, FixedCaps 
         return id;
     }
 
+    /// <summary>Makes a call whose price is known before it. That is owed unless the call is turned away, also when nobody waits for its answer.</summary>
+    /// <exception cref="ProviderException">It would go over a cap, or cannot be written down.</exception>
+    public async Task<T> BuyAsync<T>(Charge charge, long micros, Func<Task<T>> call, CancellationToken cancellationToken)
+    {
+        var entry = await ReserveAsync(charge, micros, cancellationToken);
+        try
+        {
+            return await call();
+        }
+        catch (HttpRequestException)
+        {
+            // What cannot be given back stays spent.
+            await ReleaseAsync(entry).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            throw;
+        }
+    }
+
     /// <summary>Puts what the call did cost in the place of what was reserved.</summary>
     public Task SettleAsync(long id, Tokens tokens, long micros) => db.WriteAsync(
         connection => Run(

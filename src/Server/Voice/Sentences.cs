@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.RegularExpressions;
+using Jarvis.Server.Agent;
 
 namespace Jarvis.Server.Voice;
 
@@ -7,6 +8,8 @@ namespace Jarvis.Server.Voice;
 /// <param name="soon">Whether somebody waits for it: then a part of the first sentence may come by itself, for it is spoken sooner than the whole.</param>
 internal sealed partial class Sentences(bool soon = false)
 {
+    /// <summary>What listeners have in the place of the mark on an answer that claims a deed without a receipt.</summary>
+    public const string Unproven = "Careful: there is no record that this was done.";
     private const int Shortest = 4;
     private const int ShortestPart = 16;
     private static readonly string[] Abbreviations = ["e.g.", "i.e.", "vs.", "approx.", "ca.", "no.", "mr.", "dr.", "incl.", "max.", "min."];
@@ -27,6 +30,16 @@ internal sealed partial class Sentences(bool soon = false)
         _left.Append(text);
         return Whole(ended: false);
     }
+
+    /// <summary>Those that are to be said now of an answer. What was begun before a call does not wait for it.</summary>
+    public IReadOnlyList<string> Add(TurnEvent happened) => happened switch
+    {
+        TurnEvent.Token token => Add(token.Text),
+        TurnEvent.ToolStarted or TurnEvent.Finished => End(),
+        TurnEvent.Unproven => [.. End(), Unproven],
+        TurnEvent.Failed failed => [.. End(), failed.Message],
+        _ => [],
+    };
 
     /// <summary>What is left at the end.</summary>
     public IReadOnlyList<string> End() => Whole(ended: true);

@@ -3,12 +3,13 @@ using System.Runtime.InteropServices;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Jarvis.Server.Agent;
 using Jarvis.Server.Agent.Providers;
 
 namespace Jarvis.Server.Voice;
 
 /// <summary>The way to a server that understands speech, or speaks.</summary>
-internal sealed class SpeechServer(Uri address, string keyFile) : IDisposable
+internal sealed class SpeechServer(Uri address, string keyFile, string model, Spend? spend) : IDisposable
 {
     private const int LargestAnswer = 16 * 1024 * 1024;
     private readonly HttpClient _http = new(new SocketsHttpHandler { AllowAutoRedirect = false, UseCookies = false, ConnectTimeout = TimeSpan.FromSeconds(3), PooledConnectionLifetime = TimeSpan.FromMinutes(5) })
@@ -16,9 +17,25 @@ internal sealed class SpeechServer(Uri address, string keyFile) : IDisposable
         BaseAddress = new(address.AbsoluteUri.TrimEnd('/') + "/"), Timeout = TimeSpan.FromSeconds(20), MaxResponseContentBufferSize = LargestAnswer,
     };
 
-    /// <exception cref="HttpRequestException">It cannot be reached, or refuses.</exception>
+    /// <summary>Asks within the caps of what may be spent. The price is in millionths of a US dollar.</summary>
+    /// <exception cref="HttpRequestException">It cannot be reached, refuses, or would cost too much.</exception>
     /// <exception cref="InvalidDataException">It is a website.</exception>
-    public async Task<byte[]> PostAsync(string path, HttpContent content, string keyHeader, CancellationToken cancellationToken)
+    public async Task<byte[]> PostAsync(string path, HttpContent content, string keyHeader, decimal micros, CancellationToken cancellationToken)
+    {
+        if (spend is null || micros == 0) return await SendAsync(path, content, keyHeader, cancellationToken);
+        try
+        {
+            return await spend.BuyAsync(new(VoiceDesk.Channel, address.Authority, model), (long)Math.Ceiling(micros), () => SendAsync(path, content, keyHeader, cancellationToken), cancellationToken);
+        }
+        catch (ProviderException e)
+        {
+            throw new HttpRequestException(e.Message, e);
+        }
+    }
+
+    public void Dispose() => _http.Dispose();
+
+    private async Task<byte[]> SendAsync(string path, HttpContent content, string keyHeader, CancellationToken cancellationToken)
     {
         using var request = new HttpRequestMessage(HttpMethod.Post, new Uri(path, UriKind.Relative)) { Content = content };
         var source = new KeySource(keyFile, "", _ => null);
@@ -33,15 +50,13 @@ internal sealed class SpeechServer(Uri address, string keyFile) : IDisposable
         if (answer.Content.Headers.ContentType?.MediaType is "text/html") throw new InvalidDataException($"{address.Authority} answered with a web page.");
         return await answer.Content.ReadAsByteArrayAsync(cancellationToken);
     }
-
-    public void Dispose() => _http.Dispose();
 }
 
 /// <summary>Whisper, or another that understands speech, behind HTTP.</summary>
-internal sealed class Transcriber(VoiceOptions options) : IDisposable
+internal sealed class Transcriber(VoiceOptions options, Spend? spend = null) : IDisposable
 {
     private const int LongestText = 2_000;
-    private readonly SpeechServer _server = new(options.TranscriptionUrl!, options.TranscriptionKeyFile);
+    private readonly SpeechServer _server = new(options.TranscriptionUrl!, options.TranscriptionKeyFile, options.TranscriptionModel, spend);
 
     /// <summary>What people know it as.</summary>
     public string Name => $"{options.TranscriptionUrl!.Authority} {options.TranscriptionModel}";
@@ -58,7 +73,7 @@ internal sealed class Transcriber(VoiceOptions options) : IDisposable
         form.Add(new StringContent("en"), "language");
         if (openAi) form.Add(new StringContent(options.TranscriptionModel), "model");
         if (openAi) form.Add(new StringContent("json"), "response_format");
-        var answer = await _server.PostAsync(openAi ? "v1/audio/transcriptions" : "transcribe", form, "Authorization", cancellationToken);
+        var answer = await _server.PostAsync(openAi ? "v1/audio/transcriptions" : "transcribe", form, "Authorization", (decimal)speech.Length.TotalMinutes * options.TranscriptionUsdPerMinute * 1_000_000, cancellationToken);
         try
         {
             using var json = JsonDocument.Parse(answer);
@@ -76,9 +91,9 @@ internal sealed class Transcriber(VoiceOptions options) : IDisposable
 }
 
 /// <summary>One that speaks, behind HTTP.</summary>
-internal sealed class RemoteSpeech(VoiceOptions options) : ITextToSpeech, IDisposable
+internal sealed class RemoteSpeech(VoiceOptions options, Spend? spend = null) : ITextToSpeech, IDisposable
 {
-    private readonly SpeechServer _server = new(options.SpeechUrl!, options.SpeechKeyFile);
+    private readonly SpeechServer _server = new(options.SpeechUrl!, options.SpeechKeyFile, options.SpeechModel, spend);
 
     public string Name => $"{options.SpeechUrl!.Authority} {options.SpeechVoice} {options.SpeechModel}";
 
@@ -102,7 +117,7 @@ internal sealed class RemoteSpeech(VoiceOptions options) : ITextToSpeech, IDispo
         if (options.SpeechContract is SpeechContract.OpenAi && speed is not 1) body!["speed"] = speed;
         using var content = body is null ? new StringContent(text, Encoding.UTF8, "text/plain") : new StringContent(body.ToJsonString(), Encoding.UTF8, "application/json");
         var elevenLabs = options.SpeechContract is SpeechContract.ElevenLabs;
-        var sound = await _server.PostAsync(path, content, elevenLabs ? "xi-api-key" : "Authorization", cancellationToken);
+        var sound = await _server.PostAsync(path, content, elevenLabs ? "xi-api-key" : "Authorization", text.Length * options.SpeechUsdPerMillion, cancellationToken);
         if (!elevenLabs) return Sound.Read(sound);
         return sound.Length > 0 && sound.Length % 2 == 0 && sound[0] != '{' ? new(MemoryMarshal.Cast<byte, short>(sound).ToArray(), Sound.Speech) : throw new InvalidDataException("ElevenLabs answered with something else than sound.");
     }

@@ -36,11 +36,11 @@ internal sealed partial class VoiceDesk : IDisposable
     private readonly ConcurrentDictionary<string, string> _conversations = new(StringComparer.Ordinal);
     private int _sessions;
 
-    public VoiceDesk(Ears ears, ChatDesk chat, VoicePeople people, Challenges challenges, Announcer announcer, PhraseCache cache, IOptions<VoiceOptions> options, TimeProvider time, ILogger<VoiceDesk> log)
+    public VoiceDesk(Ears ears, ChatDesk chat, VoicePeople people, Challenges challenges, Announcer announcer, ChatOutcomes outcomes, Spend spend, PhraseCache cache, IOptions<VoiceOptions> options, TimeProvider time, ILogger<VoiceDesk> log)
     {
-        (_ears, _chat, _people, Challenges, Announcer, _cache, Time, _log) = (ears, chat, people, challenges, announcer, cache, time, log);
-        _transcriber = options.Value.TranscriptionUrl is null ? null : new(options.Value);
-        _speech = options.Value.SpeechUrl is null ? null : new(options.Value);
+        (_ears, _chat, _people, Challenges, Announcer, Outcomes, _cache, Time, _log) = (ears, chat, people, challenges, announcer, outcomes, cache, time, log);
+        _transcriber = options.Value.TranscriptionUrl is null ? null : new(options.Value, spend);
+        _speech = options.Value.SpeechUrl is null ? null : new(options.Value, spend);
         _wake = options.Value.WakeUrl is { } wake ? new(wake) : null;
         _engines = [.. _speech is null ? (ITextToSpeech[])[] : [_speech], .. RhVoice.Installed ? (ITextToSpeech[])[new RhVoice("slt")] : [], new Flite(options.Value.FliteVoice), new Espeak("en-us")];
         var file = Path.GetFullPath(Path.Combine(options.Value.ModelFolder is { Length: > 0 } folder ? folder : Path.Combine(AppContext.BaseDirectory, "models"), "silero_vad_v5.onnx"));
@@ -51,6 +51,8 @@ internal sealed partial class VoiceDesk : IDisposable
 
     /// <summary>Tells of what is worth being said aloud.</summary>
     public Announcer Announcer { get; }
+
+    public ChatOutcomes Outcomes { get; }
 
     public TimeProvider Time { get; }
 

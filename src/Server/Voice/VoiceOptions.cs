@@ -33,6 +33,10 @@ public sealed class VoiceOptions : IValidatableObject
     /// <summary>File that holds its key alone, on one line, if it wants one.</summary>
     public string TranscriptionKeyFile { get; set; } = "";
 
+    /// <summary>US dollars that it charges for a minute of speech, which count towards the caps on spending.</summary>
+    [Range(0.0, 100.0)]
+    public decimal TranscriptionUsdPerMinute { get; set; }
+
     /// <summary>openWakeWord, as <c>tcp://127.0.0.1:10400</c>, which is asked whether somebody said “hey Jarvis” to an open microphone when the embedded recognition did not hear it; empty for none.</summary>
     public Uri? WakeUrl { get; set; }
 
@@ -50,6 +54,10 @@ public sealed class VoiceOptions : IValidatableObject
 
     /// <summary>File that holds its key alone, on one line, if it wants one.</summary>
     public string SpeechKeyFile { get; set; } = "";
+
+    /// <summary>US dollars that it charges for a million characters, which count towards the caps on spending.</summary>
+    [Range(0.0, 10_000.0)]
+    public decimal SpeechUsdPerMillion { get; set; }
 
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
     {

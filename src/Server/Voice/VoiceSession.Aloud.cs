@@ -5,14 +5,16 @@ using Jarvis.Server.Notifications;
 
 namespace Jarvis.Server.Voice;
 
-/// <summary>What a device says without having been spoken to: alerts, and texts that somebody wants to hear.</summary>
+/// <summary>What a device says without having been spoken to: alerts, how calls ended that went on, and texts that somebody wants to hear.</summary>
 internal sealed partial class VoiceSession
 {
     private const int MostAlerts = 50;
+    private const int MostOutcomes = 5;
 
     /// <summary>What goes wrong together is told together.</summary>
     private static readonly TimeSpan Gathers = TimeSpan.FromMilliseconds(500);
     private readonly Channel<Notice> _alerts = Channel.CreateBounded<Notice>(new BoundedChannelOptions(MostAlerts) { FullMode = BoundedChannelFullMode.DropOldest });
+    private readonly Channel<string> _outcomes = Channel.CreateBounded<string>(new BoundedChannelOptions(MostOutcomes) { FullMode = BoundedChannelFullMode.DropOldest });
     private volatile VoiceWishes _wishes = new(AudioFormat.Opus);
 
     public bool Wish(VoiceWishes wishes) => _inputs.Writer.TryWrite(() =>
@@ -48,7 +50,7 @@ internal sealed partial class VoiceSession
         var sentences = new Sentences(soon: true);
         await foreach (var told in run.ReadAsync(0, cancellationToken))
         {
-            foreach (var one in told.Happened switch { TurnEvent.Token token => sentences.Add(token.Text), TurnEvent.Failed failed => [failed.Message], TurnEvent.Finished => sentences.End(), _ => [] }) yield return one;
+            foreach (var one in sentences.Add(told.Happened)) yield return one;
         }
     }
 
@@ -57,16 +59,25 @@ internal sealed partial class VoiceSession
         if (_wishes.Alerts && _alerts.Writer.TryWrite(notice)) _inputs.Writer.TryWrite(() => Task.CompletedTask);
     }
 
-    /// <summary>Says what waits, unless somebody speaks or is answered; after each thing that a device sends, and after each turn, it is looked at.</summary>
-    private void TellAlerts()
+    private void Keep(string conversation, string outcome)
     {
-        if (_alerts.Reader.Count == 0 || _capture is not null || !_turn.IsCompleted) return;
+        if (_run?.Session == conversation && _outcomes.Writer.TryWrite(outcome)) _inputs.Writer.TryWrite(() => Task.CompletedTask);
+    }
+
+    /// <summary>Says what waits, unless somebody speaks or is answered; after each thing that a device sends, and after each turn, it is looked at.</summary>
+    private void TellWaiting()
+    {
+        if (_alerts.Reader.Count + _outcomes.Reader.Count == 0 || _capture is not null || !_turn.IsCompleted) return;
         Say(async stop =>
         {
-            await Task.Delay(Gathers, _desk.Time, stop);
+            // Not while an open microphone takes what it hears for an answer: that would be these words.
+            var awake = _mode is VoiceMode.Wake && _awake.To < DateTimeOffset.MaxValue ? _awake.To - _desk.Time.GetUtcNow() : TimeSpan.Zero;
+            await Task.Delay(awake > Gathers ? awake : Gathers, _desk.Time, stop);
             List<Notice> all = [];
             while (_alerts.Reader.TryRead(out var one)) all.Add(one);
-            var said = await SpeakAsync(Guid.NewGuid().ToString("N"), SpokenAlerts.Of(all).ToAsyncEnumerable(), stop);
+            List<string> sentences = [.. SpokenAlerts.Of(all)];
+            while (_outcomes.Reader.TryRead(out var outcome)) sentences.AddRange(Sentences.Of(outcome));
+            var said = await SpeakAsync(Guid.NewGuid().ToString("N"), sentences.ToAsyncEnumerable(), stop);
             // What comes while people listen waits for the end, and is told together.
             await Task.Delay(said, _desk.Time, stop);
         });

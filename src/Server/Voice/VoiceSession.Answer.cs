@@ -13,6 +13,9 @@ internal sealed partial class VoiceSession
     private volatile CancellationTokenSource _speech = new();
     private volatile string? _speaking;
 
+    /// <summary>The last capture that was taken back, perhaps while it was still being understood.</summary>
+    private volatile int _cancelled;
+
     /// <summary>When something is meant for the assistant without saying so: not before its own speech is over.</summary>
     private (DateTimeOffset From, DateTimeOffset To) _awake;
 
@@ -21,7 +24,7 @@ internal sealed partial class VoiceSession
         await before;
         try
         {
-            if (spoke) await UnderstandAsync(capture, speech);
+            if (spoke) await UnderstandAsync(capture, number, speech);
             else if (_mode is VoiceMode.Push) await TellAsync(new VoiceNews.Failed("NOTHING_HEARD", "Nothing was said. Is the right microphone chosen?"));
         }
         catch (OperationCanceledException)
@@ -39,7 +42,7 @@ internal sealed partial class VoiceSession
         }
     }
 
-    private async Task UnderstandAsync(Capture capture, CancellationToken speech)
+    private async Task UnderstandAsync(Capture capture, int number, CancellationToken speech)
     {
         var meant = _mode is VoiceMode.Push || capture.Began >= _awake.From && capture.Began < _awake.To;
         await TellAsync(new VoiceNews.State(VoiceState.Transcribing));
@@ -47,7 +50,7 @@ internal sealed partial class VoiceSession
         if (!meant && !named) meant = await _desk.IsCalledAsync(capture, _gone.Token);
         var heard = await capture.EndAsync(meant || named, _gone.Token);
         var text = Call.Replace(heard.Text, "");
-        if (!meant && text.Length == heard.Text.Length) return;
+        if (number <= _cancelled || !meant && text.Length == heard.Text.Length) return;
         if (heard.Confidence < Capture.Sure)
         {
             await TellAsync(new VoiceNews.Failed("NOT_UNDERSTOOD", "That was not understood. Say it in other words, or type it."));
@@ -105,9 +108,10 @@ internal sealed partial class VoiceSession
         {
             if (told.Happened is TurnEvent.ApprovalNeeded needed) waiting.Add(needed);
             if (told.Happened is TurnEvent.Proposed) Await();
-            foreach (var sentence in told.Happened switch { TurnEvent.Token token => sentences.Add(token.Text), TurnEvent.Failed failed => [failed.Message], TurnEvent.Finished => sentences.End(), _ => [] })
+            foreach (var sentence in sentences.Add(told.Happened))
             {
-                if (words > MostWords) continue;
+                if (sentence is Sentences.Unproven) yield return sentence;
+                if (sentence is Sentences.Unproven || words > MostWords) continue;
                 words += sentence.Count(c => c == ' ') + 1;
                 yield return words > MostWords ? "The rest is on the screen." : sentence;
             }

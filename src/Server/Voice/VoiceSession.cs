@@ -33,6 +33,7 @@ internal sealed partial class VoiceSession : IAsyncDisposable
     {
         (_desk, _person, _activity) = (desk, person, activity);
         _desk.Announcer.Told += Keep;
+        _desk.Outcomes.Ended += Keep;
         _running = Task.Run(RunAsync);
     }
 
@@ -56,6 +57,7 @@ internal sealed partial class VoiceSession : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         _desk.Announcer.Told -= Keep;
+        _desk.Outcomes.Ended -= Keep;
         _inputs.Writer.TryComplete();
         await _gone.CancelAsync();
         await _running;
@@ -72,7 +74,7 @@ internal sealed partial class VoiceSession : IAsyncDisposable
                 try
                 {
                     await take();
-                    TellAlerts();
+                    TellWaiting();
                 }
                 catch (Exception e) when (e is MissingException or InvalidOperationException or InvalidDataException)
                 {
@@ -159,6 +161,7 @@ internal sealed partial class VoiceSession : IAsyncDisposable
         Quiet();
         Forget();
         _open &= _mode is VoiceMode.Wake;
+        _cancelled = _captures;
         _run?.Cancel();
         await TellAsync(new VoiceNews.State(_open ? VoiceState.Listening : VoiceState.Idle));
     }

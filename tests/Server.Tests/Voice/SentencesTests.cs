@@ -1,3 +1,4 @@
+using Jarvis.Server.Agent;
 using Jarvis.Server.Voice;
 
 namespace Jarvis.Server.Tests.Voice;
@@ -15,7 +16,7 @@ public sealed class SentencesTests
         foreach (var size in new[] { 1, 3, answer.Length })
         {
             var sentences = new Sentences();
-            List<string> heard = [.. answer.Chunk(size).SelectMany(part => sentences.Add(new(part)))];
+            List<string> heard = [.. answer.Chunk(size).SelectMany(part => sentences.Add(new string(part)))];
             Assert.Equal(said, string.Join('|', heard.Concat(sentences.End())));
         }
     }
@@ -30,8 +31,20 @@ public sealed class SentencesTests
         foreach (var size in new[] { 1, answer.Length })
         {
             var sentences = new Sentences(soon: true);
-            List<string> heard = [.. answer.Chunk(size).SelectMany(part => sentences.Add(new(part)))];
+            List<string> heard = [.. answer.Chunk(size).SelectMany(part => sentences.Add(new string(part)))];
             Assert.Equal(said, string.Join('|', heard.Concat(sentences.End())));
         }
+    }
+
+    [Fact]
+    public void What_was_begun_is_said_before_a_call_a_doubt_and_a_failure()
+    {
+        var sentences = new Sentences();
+
+        Assert.Equal(["Let me check."], After("Let me check.", new TurnEvent.ToolStarted("c1", "get_vms", default, null)));
+        Assert.Equal(["I restarted nas.", Sentences.Unproven], After("I restarted nas.", new TurnEvent.Unproven("I restarted nas.")));
+        Assert.Equal(["Plex is", "It broke off."], After("Plex is", new TurnEvent.Failed("CUT", "It broke off.")));
+
+        string[] After(string text, TurnEvent happened) => [.. sentences.Add(new TurnEvent.Token(text)), .. sentences.Add(happened)];
     }
 }

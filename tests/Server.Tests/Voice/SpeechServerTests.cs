@@ -1,5 +1,7 @@
+using Jarvis.Server.Agent;
 using Jarvis.Server.Tests.Agent;
 using Jarvis.Server.Voice;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Jarvis.Server.Tests.Voice;
@@ -62,6 +64,45 @@ public sealed class SpeechServerTests
         var failure = await Assert.ThrowsAsync<MissingException>(() => new Mouth([remote, remote], TimeProvider.System).Say("Hello.", Stop).WholeAsync());
 
         Assert.Contains("answered with HTTP 503", failure.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Speech_that_is_paid_for_stays_within_the_caps()
+    {
+        await using var server = await SpeechDouble.StartAsync(Manner.Right);
+        await using var jarvis = await TestServer.StartAsync([("Agent:DailyUsd", "0.1")]);
+        using var key = await KeyAsync();
+        var spend = jarvis.Services.GetRequiredService<Spend>();
+        using var remote = new RemoteSpeech(new() { SpeechUrl = server.Address, SpeechKeyFile = key.File("key"), SpeechUsdPerMillion = 10_000 }, spend);
+        using var transcriber = new Transcriber(new() { TranscriptionUrl = server.Address, TranscriptionKeyFile = key.File("key"), TranscriptionUsdPerMinute = 0.3m }, spend);
+        var sixSeconds = new Sound(new short[6 * Sound.Microphone], Sound.Microphone);
+
+        // What is turned away costs nothing.
+        Assert.False(await IsBoughtAsync("Refused."));
+        Assert.True(await IsBoughtAsync("Hello."));
+        await transcriber.HearAsync(sixSeconds, Stop);
+
+        Assert.False(await IsBoughtAsync("Hello."));
+        Assert.Contains("0.09 USD of today's 0.10 USD", (await Assert.ThrowsAsync<HttpRequestException>(() => transcriber.HearAsync(sixSeconds, Stop))).Message, StringComparison.Ordinal);
+
+        async Task<bool> IsBoughtAsync(string text) => (await new Mouth([remote, new Espeak("en-us")], jarvis.Time).Say(text, Stop).WholeAsync()).Samples.SequenceEqual(SpeechDouble.Said.Samples);
+    }
+
+    [Fact]
+    public async Task What_is_taken_back_while_a_server_listens_to_it_is_not_asked()
+    {
+        await using var server = await SpeechDouble.StartAsync(Manner.Slow);
+        await using var rig = await TestDevice.RigAsync(("Voice:TranscriptionUrl", server.Address.ToString()));
+        await using var device = await TestDevice.ConnectAsync(rig);
+        await device.SpeakAsync(await Clips.SayAsync("start v m one oh five"));
+        await device.AskAsync("End");
+        await device.UntilAsync(() => device.State == "transcribing");
+
+        await device.AskAsync("Cancel");
+
+        await device.UntilAsync(() => device.State == "idle");
+        await device.SayAsync(rig, "how is the cluster");
+        Assert.Equal("how is the cluster", Assert.Single((await rig.Cluster.AskAsync("/api/chat/sessions")).EnumerateArray()).GetProperty("title").GetString());
     }
 
     private static async Task<TestFolder> KeyAsync()

@@ -22,7 +22,12 @@ internal sealed class TestDevice : IAsyncDisposable
     private TestDevice(HubConnection connection)
     {
         _connection = connection;
-        connection.On<string>("State", state => Note($"state {state}", () => (State, Turns) = (state, Turns + (state == "transcribing" ? 1 : 0))));
+        connection.On<string>("State", state => Note($"state {state}", () =>
+        {
+            // What was spoken before is no answer to this.
+            if (state == "transcribing") Ended = null;
+            (State, Turns) = (state, Turns + (state == "transcribing" ? 1 : 0));
+        }));
         connection.On<string, string>("Answering", (session, _) => Note("answering", () => Session = session));
         connection.On<string>("Partial", text => Note("partial", () => Partial = text));
         connection.On<string, double, string>("Transcript", (text, _, engine) => Note($"transcript {text}", () => (Transcript, Engine) = (text, engine)));
@@ -30,6 +35,7 @@ internal sealed class TestDevice : IAsyncDisposable
         {
             if (_speech.Count == 0) FirstSpeech = Stopwatch.GetTimestamp();
             _speech.Add((run, sentence, packet, bytes));
+            if (sentence == 0 && packet == 0) Begun++;
         }));
         connection.On<string>("SpeechEnd", run => Note($"end {run}", () => (Ended, Ends) = (run, Ends + 1)));
         connection.On<string, string, string>("Failed", (code, message, _) => Note($"failed {code} {message}", () => (Failure, Words) = (code, message)));
@@ -50,6 +56,9 @@ internal sealed class TestDevice : IAsyncDisposable
     public string? Engine { get; private set; }
 
     public string? Ended { get; private set; }
+
+    /// <summary>How often something began to be spoken.</summary>
+    public int Begun { get; private set; }
 
     /// <summary>How often something was spoken to its end.</summary>
     public int Ends { get; private set; }
@@ -105,9 +114,10 @@ internal sealed class TestDevice : IAsyncDisposable
     public async Task<string?> SayAsync(ToolRig rig, short[] clip)
     {
         Forget();
+        var before = Turns;
         await SpeakAsync(clip);
         await AskAsync("End");
-        await rig.Running(UntilAsync(() => (Ended ?? Failure) is not null && State == "idle"));
+        await rig.Running(UntilAsync(() => (Failure is not null || Turns > before && Ended is not null) && State == "idle"));
         return Transcript;
     }
 

@@ -31,7 +31,7 @@ public sealed class VoiceHubTests
     }
 
     [Fact]
-    public async Task Nobody_waits_in_silence_for_what_takes_long()
+    public async Task Nobody_waits_in_silence_for_what_takes_long_and_its_end_is_said()
     {
         await using var rig = await TestDevice.RigAsync();
         await using var device = await TestDevice.ConnectAsync(rig);
@@ -41,6 +41,11 @@ public sealed class VoiceHubTests
         var answer = (await rig.Cluster.AskAsync($"/api/chat/sessions/{device.Session}")).GetProperty("lines").EnumerateArray().Last();
         Assert.Contains("I have begun to back up cache", answer.GetProperty("text").GetString(), StringComparison.Ordinal);
         Assert.InRange(answer.GetProperty("tools")[0].GetProperty("milliseconds").GetDouble(), 5_000, 15_000);
+
+        device.Forget();
+        await rig.Cluster.SeesAsync(rig.Cluster.Clusters.Only!, _ => device.Ends == 2);
+        Assert.InRange(device.Heard().Length.TotalSeconds, 1, 4);
+        Assert.Equal("Done: back up cache.", (await rig.Cluster.AskAsync($"/api/chat/sessions/{device.Session}")).GetProperty("lines").EnumerateArray().Last().GetProperty("text").GetString());
     }
 
     [Fact]
@@ -108,7 +113,7 @@ public sealed class VoiceHubTests
 
         rig.Cluster.Server.Time.Advance(device.Heard().Length + TimeSpan.FromSeconds(1));
         await device.SendAsync(clip);
-        await rig.Running(device.UntilAsync(() => device is { Turns: 3, Ends: 2 }));
+        await rig.Running(device.UntilAsync(() => device is { Turns: 3, Ends: >= 2 }));
         await StopsAsync(rig, 104);
     }
 

@@ -91,7 +91,8 @@ export function followTurns(page: Page): () => Turn {
     for (const { target, arguments: told } of callsIn(payload)) {
       if (target === 'Audio') turn.sent += (told[0] as Uint8Array).length / 32_000
       if (target === 'Transcript') turn.heard = told[0] as string
-      if (target === 'SpeechEnd' || target === 'Failed') turn.over = true
+      // How an earlier call ended may be said in between.
+      if ((target === 'SpeechEnd' && turn.heard) || target === 'Failed') turn.over = true
     }
   }
   page.on('websocket', (socket) => {

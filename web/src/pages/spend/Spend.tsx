@@ -113,7 +113,7 @@ function Conversations({ lines }: { lines: readonly SpendLine[] }) {
   }, [told, reload])
   const titles = new Map((asked.value ?? []).map(({ id, title }) => [id, title]))
   const rows = sums(lines, ({ session }) => {
-    if (session === '' || titles.has(session)) return session
+    if (session === '' || session === 'voice' || titles.has(session)) return session
     return /^(?:round|incident) /.test(session) ? 'monitor' : 'others'
   })
   return (
@@ -126,6 +126,7 @@ function Conversations({ lines }: { lines: readonly SpendLine[] }) {
             rows={rows.slice(0, SHOWN)}
             name={({ key }) => {
               if (key === '') return 'Trials of models in the settings'
+              if (key === 'voice') return 'Speech, heard and spoken'
               if (key === 'monitor') return 'Rounds, and causes of incidents'
               if (key === 'others') return 'Of other people, or deleted'
               return <a href={`/chat/${key}`}>{titles.get(key)}</a>
