@@ -10,8 +10,8 @@ internal sealed partial class Temperatures(LiveClusters clusters, SshHosts hosts
     private static readonly TimeSpan Every = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan Keep = TimeSpan.FromMinutes(2);
 
-    /// <summary>A node that does not tell, or lets nobody in, is left in peace for so long.</summary>
-    private static readonly TimeSpan Again = TimeSpan.FromMinutes(10);
+    /// <summary>A node that does not tell, or lets nobody in, is left in peace for so long: less than an alert outlasts its last number.</summary>
+    private static readonly TimeSpan Again = TimeSpan.FromMinutes(7);
 
     private readonly ConcurrentDictionary<(string Cluster, string Node), (double? Celsius, DateTimeOffset At)> _known = new();
 

@@ -59,14 +59,14 @@ internal sealed partial class VoiceSession
 
         await TellAsync(new VoiceNews.Transcript(heard with { Text = text }));
         if (text.Length == 0) StayAwake(TimeSpan.Zero);
-        else await AnswerAsync(text, speech);
+        else await AnswerAsync(text, number, speech);
     }
 
-    private async Task AnswerAsync(string text, CancellationToken speech)
+    private async Task AnswerAsync(string text, int number, CancellationToken speech)
     {
         var interrupted = _run is { IsOver: false } running && running.Cancel();
         if (_run is not null) await _run.Done.WaitAsync(_gone.Token);
-        if (Silence.IsMatch(text) && (interrupted || !Refusal.IsMatch(text))) return;
+        if (number <= _cancelled || Silence.IsMatch(text) && (interrupted || !Refusal.IsMatch(text))) return;
         if (await _desk.Challenges.AnswerAsync(_person.By, text, _gone.Token) is { } decided)
         {
             await SpeakAsync(Guid.NewGuid().ToString("N"), new[] { decided }.ToAsyncEnumerable(), speech);
@@ -76,6 +76,7 @@ internal sealed partial class VoiceSession
         await TellAsync(new VoiceNews.State(VoiceState.Thinking));
         var (run, refused) = await _desk.AskAsync(_person, text, _gone.Token);
         _run = run;
+        if (number <= _cancelled) run?.Cancel();
         if (run is null)
         {
             await TellAsync(new VoiceNews.Failed(refused!.Code, refused.Message));
@@ -89,6 +90,8 @@ internal sealed partial class VoiceSession
     /// <summary>Gives how long it speaks.</summary>
     private async Task<TimeSpan> SpeakAsync(string run, IAsyncEnumerable<string> sentences, CancellationToken cancellationToken)
     {
+        // A question that was interrupted is not asked by what is said later.
+        if (_awake.From == DateTimeOffset.MaxValue) _awake = default;
         _speaking = run;
         var speaking = new Speaking(_desk.NewMouth(_wishes), _format, run, async news =>
         {

@@ -43,7 +43,9 @@ public sealed class VoiceHubTests
         Assert.InRange(answer.GetProperty("tools")[0].GetProperty("milliseconds").GetDouble(), 5_000, 15_000);
 
         device.Forget();
-        await rig.Cluster.SeesAsync(rig.Cluster.Clusters.Only!, _ => device.Ends == 2);
+        // Those who speak are given up on by the same clock, so it hurries only until the backup is over.
+        await rig.EndAsync(await rig.Cluster.AskAsync($"/api/tools/runs/{answer.GetProperty("tools")[0].GetProperty("auditId").GetString()}"));
+        await rig.Running(device.UntilAsync(() => device.Ends == 2));
         Assert.InRange(device.Heard().Length.TotalSeconds, 1, 4);
         Assert.Equal("Done: back up cache.", (await rig.Cluster.AskAsync($"/api/chat/sessions/{device.Session}")).GetProperty("lines").EnumerateArray().Last().GetProperty("text").GetString());
     }

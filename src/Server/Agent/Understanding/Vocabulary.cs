@@ -195,7 +195,23 @@ internal static class Vocabulary
     // "Free space", "update history" and "the backup schedule" are things; what is done is done to something.
     private static bool IsVerb(IReadOnlyList<string> words, int at) =>
         (at == 0 || words[at - 1] is not ("backup" or "backups" or "snapshot" or "snapshots")) && at + 1 < words.Count && words[at + 1] is var next && next is not ("me" or "us" or "on" or "about" or "of" or "for" or "in")
-        && (Common(next) || !Covers(next) || words[at] is not "free" && next.TrimEnd('s') is "node" or "host" or "vm" or "container" or "guest" or "storage" or "update" or "package" or "certificate" or "alert" or "incident");
+        && !IsSpokenOf(words, at) && (Common(next) || !Covers(next) || words[at] is not "free" && IsThing(next));
+
+    /// <summary>Whether the word of a deed, with what it is done to, is what a sentence tells of: “upgrade node pve2 did not work”.</summary>
+    public static bool IsSpokenOf(IReadOnlyList<string> words, int at) => words.Skip(at + 1).SkipWhile(w => w is "" or Said.Name or "on" || IsThing(w)).Take(2).ToList() switch
+    {
+        // "Restart failed services."
+        ["failed", var next] => Common(next) || next is "last" or "yesterday" or "today",
+        [_, "you"] => false,
+        [var verb, ..] => verb is "failed" || FollowsSubject(verb),
+        _ => false,
+    };
+
+    private static bool IsThing(string word) => word.TrimEnd('s') is "node" or "host" or "vm" or "container" or "guest" or "storage" or "update" or "package" or "certificate" or "alert" or "incident";
+
+    private static bool FollowsSubject(string word) =>
+        word is "is" or "are" or "was" or "were" or "did" or "does" or "has" or "had" or "will" or "would" or "can" or "could" or "should" or "must" or "may" or "might" or "never" or "still"
+            or "broke" or "took" or "takes" or "went" or "got" or "hangs" or "keeps" or "seems" or "fails";
 
     // The backup, a snapshot, boot order, backup jobs; and "give me" wants to be told.
     private static bool IsNoun(IReadOnlyList<string> words, int at)

@@ -97,7 +97,7 @@ internal static class Wishes
         if (Vocabulary.IsDeed(bare, 0))
         {
             // "Stop asking me", "stop restarting plex"; "restart of plex done?"; "upgrade did not work".
-            if (bare.Count > 1 && (IsGerund(bare[1]) || bare[1] is "of" || FollowsSubject(bare[1]))) return Wish.Question;
+            if (bare.Count > 1 && (IsGerund(bare[1]) || bare[1] is "of" || Vocabulary.IsSpokenOf(bare, 0))) return Wish.Question;
             if (IsPast(bare[0])) return courtesies.Any(c => c.EndsWith("if you", StringComparison.Ordinal)) ? Wish.Request : Wish.Question;
             return !IsGerund(bare[0]) ? wish : courtesies.Any(c => c.EndsWith("mind", StringComparison.Ordinal) || c is "try" or "have a go at") ? Wish.Request : Wish.Question;
         }
@@ -150,10 +150,6 @@ internal static class Wishes
 
         return false;
     }
-
-    private static bool FollowsSubject(string word) =>
-        word is "is" or "are" or "was" or "were" or "did" or "does" or "has" or "had" or "will" or "would" or "can" or "could" or "should" or "must" or "may" or "might" or "never" or "still"
-            or "broke" or "took" or "takes" or "went" or "got" or "hangs" or "keeps" or "seems" or "fails";
 
     private static bool IsPast(string word) => word.EndsWith("ed", StringComparison.Ordinal) && word is not ("need" or "feed" or "speed");
 
