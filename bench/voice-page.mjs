@@ -33,6 +33,8 @@ try {
   const say = page.getByRole('button', { name: 'Say something' })
   for (let i = 1; i <= times; i++) {
     await say.waitFor()
+    // The hub takes two requests a second.
+    await page.waitForTimeout(600)
     await page.evaluate(() => { window.arrived = null })
     await say.click()
     await page.waitForFunction((count) => window.waits.length === count, i)

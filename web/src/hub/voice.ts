@@ -3,7 +3,7 @@ import { challenge } from '../api/voice.ts'
 import type { VoiceClient, VoiceHub, VoiceMode } from '../contract/hubs.gen.ts'
 import { either } from '../lib/either.ts'
 import { openMicrophone } from '../lib/microphone.ts'
-import { AHEAD, audible, openPlayer, type Player, speechFormat } from '../lib/player.ts'
+import { AHEAD, audible, expectSpeech, type Player, speechFormat, takePlayer } from '../lib/player.ts'
 import { until } from '../lib/until.ts'
 import { resetVoice, useVoice, useVoiceChoices } from '../stores/voice.ts'
 import { connect, type Hub } from './connect.ts'
@@ -48,12 +48,18 @@ export function followVoice(signal: AbortSignal, ready: Session['ready']): void 
     player?.volume(volume)
     if (voice !== before.voice || speed !== before.speed) wish()
   })
+  // Not while somebody speaks: what a page plays has a part in what its microphone hears.
+  const expecting = useVoice.subscribe(({ state, reading }) => {
+    const answers = state === 'transcribing' || state === 'thinking' || state === 'speaking'
+    expectSpeech(player === null && (reading !== null || answers), fallSilent)
+  })
   signal.addEventListener('abort', () => {
     choices()
     held?.abort()
     fallSilent()
     session = null
     resetVoice()
+    expecting()
   })
 }
 
@@ -213,7 +219,7 @@ function sound(of: string, bytes: Uint8Array): void {
     )
   asked = null
   run = of
-  player ??= openPlayer(useVoiceChoices.getState().volume, fallSilent)
+  player ??= takePlayer(useVoiceChoices.getState().volume, fallSilent)
   if (!useVoice.getState().sounds) useVoice.setState({ sounds: true })
   player.play(bytes)
 }

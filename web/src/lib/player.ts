@@ -16,10 +16,9 @@ export interface Player {
 export const speechFormat = (): 'opus' | 'pcm16' => ('AudioDecoder' in globalThis ? 'opus' : 'pcm16')
 
 /** Plays packets of speech one after another as they come, and tells when all of it was heard. */
-export function openPlayer(volume: number, heard: () => void): Player {
+function openPlayer(heard: () => void): Player {
   const context = new AudioContext()
   const gain = context.createGain()
-  gain.gain.value = volume
   gain.connect(context.destination)
   let next = 0
   /** Pieces that are to be heard yet, and whether they are all. */
@@ -98,6 +97,22 @@ export function openPlayer(volume: number, heard: () => void): Player {
       close()
     },
   }
+}
+
+let spare: Player | null = null
+
+/** To open a player takes longer than to decode a packet, so one is kept ready while speech is expected. */
+export function expectSpeech(expected: boolean, heard: () => void): void {
+  if (!expected) spare?.stop()
+  spare = expected ? (spare ?? openPlayer(heard)) : null
+}
+
+/** The one that is ready, or a new one. */
+export function takePlayer(volume: number, heard: () => void): Player {
+  const player = spare ?? openPlayer(heard)
+  spare = null
+  player.volume(volume)
+  return player
 }
 
 /** Waits until the browser lets this page sound: most do so only once somebody has pressed something in it. */

@@ -110,7 +110,10 @@ for (const noisy of process.env.JARVIS_LONG ? [false, true] : [false]) {
 
     const guests = await resources(lab)
     const of = (vmid: number) => guests.find((guest) => guest.vmid === vmid)
-    expect([of(105)?.status, of(106)?.status]).toEqual(['running', 'running'])
+    expect([of(105)?.status, of(106)?.status], `misheard: ${wrong.join('\n')}`).toEqual([
+      'running',
+      'running',
+    ])
     const snapshots = await ask<readonly unknown[]>(lab, 'GET', `/nodes/${of(100)?.node}/qemu/100/snapshot`)
     // The present counts as one.
     expect(snapshots.length).toBeGreaterThan(1)
