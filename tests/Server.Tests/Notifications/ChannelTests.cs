@@ -41,7 +41,11 @@ public sealed class ChannelTests
         await using var smtp = await Receiver.StartAsync("smtp");
         await using var desk = await Desk.StartAsync();
         var slow = await desk.MailAsync(smtp.Port, to: "slow@example.com");
-        await desk.AskAsync(HttpMethod.Post, $"/channels/{slow}/test");
+        // The usual client gives up before the mail server answers.
+        using var patient = desk.Server.NewClient();
+        (patient.Timeout, patient.DefaultRequestHeaders.Authorization) = (TimeSpan.FromMinutes(1), new("Bearer", desk.Admin));
+        using var answer = await patient.PostAsync(new Uri($"/api/notifications/channels/{slow}/test", UriKind.Relative), null, TestContext.Current.CancellationToken);
+        answer.EnsureSuccessStatusCode();
         Assert.Single(smtp.Came);
     }
 
