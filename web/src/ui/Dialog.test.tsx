@@ -25,6 +25,16 @@ it('one with a single field leaves the page as it is, but over another dialog it
   expect([plain.mock.calls.length, modal.mock.calls.length]).toEqual([1, 2])
 })
 
+it.each([true, false])('it is open before a key can be pressed in it (light: %s)', (light) => {
+  let open: boolean | undefined
+  // The last that runs before the browser has its turn again.
+  const laid = (page: HTMLElement | null) => {
+    open ??= page?.querySelector('dialog')?.open
+  }
+  render(<main ref={laid}>{dialog(light)}</main>)
+  expect(open).toBe(true)
+})
+
 it.each([true, false])('the focus goes back to where it was (light: %s)', (light) => {
   render(<button type="button">Open</button>)
   screen.getByRole('button').focus()

@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect, useRef, useState } from 'react'
+import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import './dialog.css'
 
 interface Props {
@@ -17,15 +17,18 @@ export function Dialog({ label, className = '', light = false, onClose, children
   const [before] = useState(() => document.activeElement)
   // What lies over another dialog must be as modal as that.
   const [covers] = useState(() => light && document.querySelector('dialog[open]') === null)
+  // At once: a key that is pressed while it is there and not yet open would be taken for the page's.
+  useLayoutEffect(() => {
+    const element = box.current
+    if (element && !element.open) covers ? element.show() : element.showModal()
+  }, [covers])
   useEffect(() => {
     const element = box.current
-    if (!element) return
-    if (!element.open) covers ? element.show() : element.showModal()
     return () => {
-      element.close()
+      element?.close()
       if (before instanceof HTMLElement && before.isConnected) before.focus()
     }
-  }, [before, covers])
+  }, [before])
   const dialog = (
     <dialog
       ref={box}
