@@ -42,8 +42,9 @@ internal sealed class PhraseCache(DataFolder data, TimeProvider time) : IAsyncDi
         if (text.Length > LongestText) yield break;
         var sound = Sound.Of(parts);
         KeepNear(key, sound);
+        var now = time.GetUtcNow();
         // Nobody waits for a disk to hear it.
-        lock (_lock) _keeping = _keeping.ContinueWith(_ => Keep(file, sound), TaskScheduler.Default);
+        lock (_lock) _keeping = _keeping.ContinueWith(_ => Keep(file, sound, now), TaskScheduler.Default);
     }
 
     public async ValueTask DisposeAsync()
@@ -66,14 +67,14 @@ internal sealed class PhraseCache(DataFolder data, TimeProvider time) : IAsyncDi
         }
     }
 
-    private void Keep(string file, Sound sound)
+    private void Keep(string file, Sound sound, DateTimeOffset said)
     {
         try
         {
             _folder.Ensure();
             var draft = $"{file}.{Guid.NewGuid():N}.new";
             File.WriteAllBytes(draft, sound.ToWav());
-            File.SetLastWriteTimeUtc(draft, time.GetUtcNow().UtcDateTime);
+            File.SetLastWriteTimeUtc(draft, said.UtcDateTime);
             File.Move(draft, file, overwrite: true);
             foreach (var (at, old) in new DirectoryInfo(_folder.Path).GetFiles().OrderByDescending(f => f.LastWriteTimeUtc).Index())
             {

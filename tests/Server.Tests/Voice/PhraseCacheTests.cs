@@ -50,6 +50,8 @@ public sealed class PhraseCacheTests : IDisposable
         }
 
         Assert.Equal(500, Files.Length);
+        // Each is as old as what it says, however late it was written.
+        Assert.Distinct(Files.Select(File.GetLastWriteTimeUtc));
         await using var again = new PhraseCache(new(_folder.Path), _time);
         await again.SayAsync(new Counting(this, "a"), "Number 509.", 1, Stop).WholeAsync();
         Assert.Equal(510, _said);
