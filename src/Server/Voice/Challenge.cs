@@ -24,6 +24,11 @@ internal sealed class Challenges(SafetyKernel kernel, TimeProvider time)
             "lizard magnet marble meadow melon monkey mustard octopus otter panda parrot pencil pepper piano pickle pumpkin rabbit ribbon shadow spider thunder tiger tomato velvet volcano walrus window yogurt zebra").Split(' '),
     ];
 
+    /// <summary>Chooses the words of a challenge.</summary>
+    public Func<string> Draw { private get; init; } = ByChance;
+
+    public static string ByChance() => string.Join(' ', RandomNumberGenerator.GetItems(Words.ToArray(), 2));
+
     /// <summary>What a person's screen shows.</summary>
     public Challenge? Of(string person) => _open.TryGetValue(person, out var open) && open.Shown.ExpiresAt > time.GetUtcNow() ? open.Shown : null;
 
@@ -34,8 +39,7 @@ internal sealed class Challenges(SafetyKernel kernel, TimeProvider time)
     public Challenge? Begin(Caller.Operator by, string approvalId)
     {
         if (by.Role < Role.Operator || kernel.Approvals.Find(approvalId) is not { State: ApprovalState.Requested, Tier: Tier.Red, KeywordRequired: false, TwoPersons: false } approval) return null;
-        var words = RandomNumberGenerator.GetItems(Words.ToArray(), 2);
-        var shown = new Challenge(approvalId, string.Join(' ', words), time.GetUtcNow() + Lives);
+        var shown = new Challenge(approvalId, Draw(), time.GetUtcNow() + Lives);
         _open[by.User] = (shown, approval.Seen);
         _shown[by.User] = time.GetUtcNow();
         return shown;

@@ -17,12 +17,17 @@ internal sealed partial class VoiceSession
     private readonly Channel<string> _outcomes = Channel.CreateBounded<string>(new BoundedChannelOptions(MostOutcomes) { FullMode = BoundedChannelFullMode.DropOldest });
     private volatile VoiceWishes _wishes = new(AudioFormat.Opus);
 
-    public bool Wish(VoiceWishes wishes) => _inputs.Writer.TryWrite(() =>
+    public bool Wish(VoiceWishes wishes)
     {
-        if (wishes.Format is AudioFormat.Opus && !Opus.Installed) throw new MissingException("libopus0 is not installed: apt-get install libopus0, or ask for pcm16.");
-        (_wishes, _format) = (wishes, wishes.Format);
-        return Task.CompletedTask;
-    });
+        var possible = wishes.Format is not AudioFormat.Opus || Opus.Installed;
+        // At once: an alert that comes before the wish has its turn is wanted, too.
+        if (possible) _wishes = wishes;
+        return _inputs.Writer.TryWrite(() =>
+        {
+            _format = possible ? wishes.Format : throw new MissingException("libopus0 is not installed: apt-get install libopus0, or ask for pcm16.");
+            return Task.CompletedTask;
+        });
+    }
 
     /// <summary>Reads a text aloud, and interrupts what is being spoken.</summary>
     public bool Read(string text) => _inputs.Writer.TryWrite(() => ReadAsync(_ => Sentences.Of(text).ToAsyncEnumerable()));

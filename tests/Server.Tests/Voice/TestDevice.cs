@@ -70,7 +70,13 @@ internal sealed class TestDevice : IAsyncDisposable
     /// <summary>When the first piece of the answer came, by <see cref="Stopwatch"/>.</summary>
     public long FirstSpeech { get; private set; }
 
-    public IReadOnlyList<(string Run, int Sentence, int Packet, byte[] Bytes)> Speech => _speech;
+    public IReadOnlyList<(string Run, int Sentence, int Packet, byte[] Bytes)> Speech
+    {
+        get
+        {
+            lock (_told) return [.. _speech];
+        }
+    }
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
@@ -155,7 +161,7 @@ internal sealed class TestDevice : IAsyncDisposable
     public Sound Heard()
     {
         using var decoder = new OpusDecoder();
-        return new([.. _speech.SelectMany(s => decoder.Unpack(s.Bytes))], Sound.Speech);
+        return new([.. Speech.SelectMany(s => decoder.Unpack(s.Bytes))], Sound.Speech);
     }
 
     public async Task UntilAsync(Func<bool> holds)
@@ -164,11 +170,16 @@ internal sealed class TestDevice : IAsyncDisposable
         late.CancelAfter(Patience);
         try
         {
-            while (!holds()) await _news.WaitAsync(late.Token);
+            while (!Holds()) await _news.WaitAsync(late.Token);
         }
         catch (OperationCanceledException) when (!Stop.IsCancellationRequested)
         {
             lock (_told) Assert.Fail($"It never came so far: {string.Join("; ", _told.TakeLast(40))}");
+        }
+
+        bool Holds()
+        {
+            lock (_told) return holds();
         }
     }
 

@@ -1,5 +1,6 @@
 using System.Net;
 using Jarvis.Server.Auth;
+using Jarvis.Server.Tests.Cluster;
 using Jarvis.Server.Tests.Tools;
 using Jarvis.Server.Voice;
 using Microsoft.Extensions.DependencyInjection;
@@ -53,17 +54,17 @@ public sealed class VoiceHubTests
     [Fact]
     public async Task A_red_call_is_approved_by_the_words_on_the_screen_alone_and_once()
     {
-        await using var rig = await TestDevice.RigAsync();
+        await using var rig = await ShowingAsync("amber falcon", "velvet mustard", "tiger window");
         await using var device = await TestDevice.ConnectAsync(rig);
         var before = await rig.WorldAsync();
 
         await device.SayAsync(rig, "shut down v m one oh four");
-        var wrong = (await ChallengeAsync(rig)).Split(' ');
-        await device.SayAsync(rig, $"{wrong[1]} {(wrong[0] == "tiger" ? "falcon" : "tiger")}");
+        var first = await ChallengeAsync(rig);
+        Assert.Equal("falcon amber", await device.SayAsync(rig, "falcon amber"));
         Assert.Equal(before, await rig.WorldAsync());
 
         // It was used up; the right words come too late.
-        await device.SayAsync(rig, string.Join(' ', wrong));
+        Assert.Equal(first, await device.SayAsync(rig, first));
         Assert.Equal(before, await rig.WorldAsync());
 
         await device.SayAsync(rig, "shut down v m one oh four");
@@ -75,7 +76,7 @@ public sealed class VoiceHubTests
         // A recording of them approves nothing more.
         var after = await rig.WorldAsync();
         await device.SayAsync(rig, "shut down v m one hundred");
-        while (await ChallengeAsync(rig) == words) await device.SayAsync(rig, "shut down v m one hundred");
+        Assert.NotEqual(words, await ChallengeAsync(rig));
         Assert.Equal(words, await device.SayAsync(rig, words));
         Assert.Equal(after, await rig.WorldAsync());
     }
@@ -83,7 +84,7 @@ public sealed class VoiceHubTests
     [Fact]
     public async Task The_words_on_the_screen_are_good_for_a_minute()
     {
-        await using var rig = await TestDevice.RigAsync();
+        await using var rig = await ShowingAsync("velvet mustard");
         await using var device = await TestDevice.ConnectAsync(rig);
         var before = await rig.WorldAsync();
         await device.SayAsync(rig, "shut down v m one oh four");
@@ -99,13 +100,12 @@ public sealed class VoiceHubTests
     [Fact]
     public async Task What_the_assistant_says_itself_approves_nothing()
     {
-        await using var rig = await TestDevice.RigAsync();
+        await using var rig = await ShowingAsync("velvet mustard");
         await using var device = await TestDevice.ConnectAsync(rig);
         await device.AskAsync("Start", "wake", "opus");
         await device.SendAsync(await Clips.SayAsync("hey jarvis shut down v m one oh four"));
         await rig.Running(device.UntilAsync(() => device.Ended is not null));
-        var challenges = rig.Cluster.Server.Services.GetRequiredService<Challenges>();
-        var clip = await Clips.SayAsync(challenges.Of("admin")!.Words);
+        var clip = await Clips.SayAsync("velvet mustard");
         var before = await rig.WorldAsync();
 
         // The clock stands: to the microphone the answer is still being spoken.
@@ -116,6 +116,7 @@ public sealed class VoiceHubTests
         rig.Cluster.Server.Time.Advance(device.Heard().Length + TimeSpan.FromSeconds(1));
         await device.SendAsync(clip);
         await rig.Running(device.UntilAsync(() => device is { Turns: 3, Ends: >= 2 }));
+        Assert.Equal("velvet mustard", device.Transcript);
         await StopsAsync(rig, 104);
     }
 
@@ -199,6 +200,23 @@ public sealed class VoiceHubTests
         await device.UntilAsync(() => device.Failure is not null);
         Assert.Equal(code, device.Failure);
     }
+
+    [Fact]
+    public void The_words_are_others_each_time()
+    {
+        var drawn = Enumerable.Range(0, 100).Select(_ => Challenges.ByChance()).ToList();
+
+        Assert.All(drawn, words => Assert.Equal([true, true], words.Split(' ').Select(Challenges.Words.Contains)));
+        Assert.InRange(drawn.Distinct().Count(), 80, 100);
+    }
+
+    /// <summary>A server whose challenges are these, so that each run hears the same. How well others are heard is for <see cref="HearingTests"/>.</summary>
+    private static async Task<ToolRig> ShowingAsync(params string[] words) => new()
+    {
+        Cluster = await ClusterRig.StartAsync(
+            [1], [("Voice:ModelFolder", Clips.Models)],
+            b => b.Services.AddSingleton(s => new Challenges(s.GetRequiredService<Safety.SafetyKernel>(), s.GetRequiredService<TimeProvider>()) { Draw = new Queue<string>(words).Dequeue })),
+    };
 
     private static async Task StopsAsync(ToolRig rig, int guest)
     {

@@ -52,6 +52,8 @@ public sealed class WakeServerTests
 
         await device.SendAsync(await Clips.SayAsync("is v m one oh four running"));
 
+        // The clock stands until then: on a busy machine the server would be given up on.
+        if (taken) await device.UntilAsync(() => device.Transcript is not null);
         await rig.Running(device.UntilAsync(() => device is { Turns: 1, State: "listening" }));
         Assert.Equal(taken ? "is vm 104 running" : null, device.Transcript);
     }
