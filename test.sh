@@ -80,6 +80,8 @@ tally() {
 
 finish() {
   echo
+  # Once more, for of a long log often only the end is kept.
+  grep -hs -A 8 '\[FAIL\]$' "$results"/*.log | cut -c 1-400 | head -60 || true
   for what in "${broken[@]+"${broken[@]}"}"; do echo "broken: $what"; done
   failed=$((failed + ${#broken[@]}))
   if ((skipped)); then echo "$passed passed, $failed failed, $skipped skipped"; else echo "$passed passed, $failed failed"; fi
@@ -137,11 +139,14 @@ for project in tests/*/*.csproj; do
   log="$results/$name.log"
   code=0
   # They wait half of the time.
-  timeout --kill-after=10 $((1500 * patience)) "artifacts/bin/$name/debug/Jarvis.$name" -noColor -noLogo -maxThreads "$((2 * $(nproc)))" -result-trx "$results/$name.trx" \
-    </dev/null >"$log" 2>&1 || code=$?
+  timeout --kill-after=10 $((1500 * patience)) "artifacts/bin/$name/debug/Jarvis.$name" -noColor -noLogo -maxThreads "$((2 * $(nproc)))" \
+    -longRunning 120 -result-trx "$results/$name.trx" </dev/null >"$log" 2>&1 || code=$?
+  if ((code == 124 || code == 137)); then
+    broken+=("$name was ended; what ran for long before that:"$'\n'"$(grep -F '[Long Running Test]' "$log" | tail -4 || true)")
+  fi
   counts=$(sed -n 's/^ *Jarvis\.[^ ]* *Total: \([0-9]*\), Errors: \([0-9]*\), Failed: \([0-9]*\), Skipped: \([0-9]*\), Not Run: \([0-9]*\).*/\1 \2 \3 \4 \5/p' "$log" | tail -1)
   read -r total errors bad skip not_run <<<"${counts:-0 0 0 0 0}"
-  if ((code != 0)); then grep -v '^ *\(Discover\|Starting\|Finished\)' "$log" | tail -120; fi
+  if ((code != 0)); then grep -A 25 '\[FAIL\]$' "$log" | tail -200 || tail -60 "$log"; fi
   tally "$name" "$code" "$((total - bad - skip - not_run))" "$((bad + errors))" "$((skip + not_run))"
 done
 

@@ -182,6 +182,7 @@ internal sealed class ToolRig : IAsyncDisposable
     {
         while (await Task.WhenAny(task, Task.Delay(Pause, TimeProvider.System, Stop)) != task)
         {
+            Stop.ThrowIfCancellationRequested();
             // Of those that wait at once one moves the clock, or it would run away.
             var moved = _moved;
             if (Stopwatch.GetElapsedTime(moved) >= Pause && Interlocked.CompareExchange(ref _moved, Stopwatch.GetTimestamp(), moved) == moved) Cluster.Server.Time.Advance(Step);
