@@ -95,7 +95,7 @@ internal sealed class SafetyStore(string folder, TimeProvider time, SafeClock cl
     /// <summary>Is written soon, together with others: for what has no effect.</summary>
     public void Post(AuditEntry entry)
     {
-        bool full;
+        int waiting;
         lock (_queue)
         {
             if (_closed)
@@ -104,11 +104,12 @@ internal sealed class SafetyStore(string folder, TimeProvider time, SafeClock cl
                 return;
             }
             _pending.Add(entry with { At = time.GetUtcNow() });
-            full = _pending.Count >= MostPending;
+            waiting = _pending.Count;
             _group ??= time.CreateTimer(static store => ((SafetyStore)store!).Flush(), this, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
-            if (_pending.Count == 1) _group.Change(GroupEvery, Timeout.InfiniteTimeSpan);
         }
-        if (full) Flush();
+        // Not under that lock: a simulated clock runs what is due on this thread, and a flush takes the two locks the other way round.
+        if (waiting == 1) _group.Change(GroupEvery, Timeout.InfiniteTimeSpan);
+        if (waiting >= MostPending) Flush();
     }
 
     /// <summary>Writes what waits; what cannot be written is counted and let go.</summary>
