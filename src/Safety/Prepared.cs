@@ -43,13 +43,12 @@ internal sealed record Prepared
 }
 
 /// <summary>Binds, resolves, raises, plans and foresees; changes nothing.</summary>
-internal sealed class Preparation(ToolCatalogue catalogue, HostDelegates host, TimeProvider time)
+internal sealed class Preparation(ToolCatalogue catalogue, HostDelegates host, TimeSpan within, TimeProvider time)
 {
     private const int MostTargets = 500;
 
     /// <summary>Targets of a plan that are looked at side by side.</summary>
     private const int AtOnce = 8;
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
 
     /// <exception cref="MalformedException">The arguments are not what the tool takes, or name what does not exist.</exception>
     public async Task<Prepared> PrepareAsync(Tool tool, ReadOnlyMemory<byte> json, CancellationToken cancellationToken)
@@ -66,7 +65,7 @@ internal sealed class Preparation(ToolCatalogue catalogue, HostDelegates host, T
 
     private async Task<Prepared> ReadyAsync(Tool tool, ReadOnlyMemory<byte> json, CancellationToken cancellationToken)
     {
-        using var patience = new CancellationTokenSource(Patience, time);
+        using var patience = new CancellationTokenSource(within, time);
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, patience.Token);
         var bound = Binder.Bind(tool.Fields, json.Span);
         var touched = new List<Touched>();

@@ -24,6 +24,9 @@ public sealed record SafetyOptions
 
     public TimeSpan BreakGlassLives { get; init; } = TimeSpan.FromMinutes(10);
 
+    /// <summary>A call whose targets and plan take longer to find is refused.</summary>
+    public TimeSpan PlanWithin { get; init; } = TimeSpan.FromSeconds(10);
+
     /// <summary>A run that takes longer is answered as running and goes on.</summary>
     public TimeSpan AnswerWithin { get; init; } = TimeSpan.FromSeconds(15);
 

@@ -27,7 +27,7 @@ internal sealed class Works
         Shelf = new OutputShelf(time);
         _rules = Of(options, null, []);
         Store = new SafetyStore(folder, time, Clock, host.Tell) { Opened = w => Policy = PolicyDesk.Read(w.Switches.Policy()) };
-        Preparation = new Preparation(catalogue, host, time);
+        Preparation = new Preparation(catalogue, host, options.PlanWithin, time);
         Runs = new Runs(this);
     }
 

@@ -20,6 +20,10 @@ public sealed class GateOptions
     [Range(1, 60)]
     public int ApprovalMinutes { get; set; } = 5;
 
+    /// <summary>Seconds in which cluster and hosts must have told what a call would do, or it is refused; more for hosts behind a slow line.</summary>
+    [Range(1, 120)]
+    public int PlanSeconds { get; set; } = 10;
+
     /// <summary>Guests that are never stopped, changed or removed: a number, or an exact name.</summary>
     public List<string> ProtectedGuests { get; set; } = [];
 

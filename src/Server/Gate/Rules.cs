@@ -10,6 +10,7 @@ internal static class Rules
         WritesPerHour = options.WritesPerHour,
         RequestsPerMinute = options.RequestsPerMinute,
         ApprovalLives = TimeSpan.FromMinutes(options.ApprovalMinutes),
+        PlanWithin = TimeSpan.FromSeconds(options.PlanSeconds),
         Protected =
         [
             .. options.ProtectedGuests.Select(g => g.All(char.IsAsciiDigit) ? Guest() with { Id = g } : Guest() with { Name = g }),

@@ -65,9 +65,9 @@ public sealed class AccountTests
             }
 
             // What runs as root is ended as root: the account itself could not.
-            Assert.True((await RunAsync(new("systemctl", "stop", "slow") { AsRoot = true, Timeout = TimeSpan.FromSeconds(1) })).TimedOut);
+            Assert.True((await RunAsync(new("systemctl", "stop", "slow") { AsRoot = true, Timeout = TimeSpan.FromSeconds(3) })).TimedOut);
             var process = (await File.ReadAllTextAsync(seen.File("slow"), Stop)).Trim();
-            while (Directory.Exists($"/proc/{process}")) await Task.Delay(Look, TimeProvider.System, Stop);
+            while (CommandTests.Lives(process)) await Task.Delay(Look, TimeProvider.System, Stop);
 
             var transfers = services.GetRequiredService<FileTransfers>();
             Assert.Equal("/home/jarvis/notes", (await transfers.WriteAsync(host, "/home/jarvis/notes", "text", Stop)).Path);

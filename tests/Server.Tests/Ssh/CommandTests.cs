@@ -46,7 +46,7 @@ public sealed class CommandTests
         // Deaf to being asked, so that it must be made to end.
         string[] deaf = ["sh", "-c", $"trap '' TERM; sleep 600 & echo $$ $! >> {pids}; echo begun; wait; wait; sleep 600"];
 
-        var late = await rig.RunAsync(new(deaf) { Timeout = TimeSpan.FromSeconds(1) });
+        var late = await rig.RunAsync(new(deaf) { Timeout = TimeSpan.FromSeconds(3) });
         Assert.Equal((null, true, "begun\n"), (late.ExitCode, late.TimedOut, late.Output));
         Assert.All(await PidsAsync(pids, 1), pid => Assert.False(Lives(pid), pid));
 
@@ -168,7 +168,7 @@ public sealed class CommandTests
     }
 
     /// <summary>A process that nobody has buried yet does not.</summary>
-    private static bool Lives(string pid)
+    internal static bool Lives(string pid)
     {
         try
         {

@@ -28,7 +28,7 @@ public sealed class BrowserFileTests
         Assert.Equal(["a b.bin"], Directory.GetFileSystemEntries(folder).Select(Path.GetFileName));
 
         var running = rig.ApproveAsync("upload_file", new { node = "pve1", path = $"{folder}/a b.bin", upload = Id, size = Content.Length });
-        Assert.Equal(HttpStatusCode.NoContent, await GiveWhenWantedAsync(rig, Content));
+        Assert.Equal(HttpStatusCode.NoContent, await GiveWhenWantedAsync(rig, Content, running));
         var (_, answer) = await running;
         Assert.True(answer.GetProperty("outcome").GetString() == "completed", answer.ToString());
         Assert.Equal(($"{folder}/a b (1).bin", Convert.ToHexStringLower(SHA256.HashData(Content))), (answer.GetProperty("result").GetProperty("path").GetString(), answer.GetProperty("result").GetProperty("sha256").GetString()));
@@ -44,7 +44,7 @@ public sealed class BrowserFileTests
         await using var rig = await HostRig.StartAsync();
         var folder = Folder(rig);
         var running = rig.ApproveAsync("upload_file", new { node = "pve1", path = $"{folder}/file", upload = Id, size = what == "more" ? Content.Length - 1 : Content.Length + 1 }, step: TimeSpan.FromSeconds(what == "nothing" ? 1 : 0));
-        if (what != "nothing") await GiveWhenWantedAsync(rig, Content);
+        if (what != "nothing") await GiveWhenWantedAsync(rig, Content, running);
         var (_, answer) = await running;
         Assert.True(answer.GetProperty("outcome").GetString() == "failed", answer.ToString());
         Assert.Contains(why, answer.GetProperty("why").GetString(), StringComparison.Ordinal);
@@ -83,10 +83,11 @@ public sealed class BrowserFileTests
     private static Task<HttpResponseMessage> ExportAsync(HostRig rig, string path) =>
         rig.Tools.Running(rig.Tools.Cluster.AskAsync(HttpMethod.Post, "/api/files/export", new { node = "pve1", path }));
 
-    private static async Task<HttpStatusCode> GiveWhenWantedAsync(HostRig rig, byte[] content)
+    private static async Task<HttpStatusCode> GiveWhenWantedAsync(HostRig rig, byte[] content, Task<(JsonElement Plan, JsonElement Answer)> running)
     {
         while (true)
         {
+            if (running.IsCompleted) Assert.Fail($"It ended before the file was wanted: {(await running).Answer}");
             using var wanted = await rig.Tools.Cluster.AskAsync(HttpMethod.Get, $"/api/files/uploads/{Id}");
             if (await wanted.Content.ReadAsStringAsync(ToolRig.Stop) == "true") return await GiveAsync(rig, content);
             await Task.Delay(Look, TimeProvider.System, ToolRig.Stop);

@@ -13,6 +13,9 @@ internal sealed class HostRig : IAsyncDisposable
     public const string Word = "correct horse";
     private static readonly TimeSpan Step = TimeSpan.FromMilliseconds(25);
 
+    /// <summary>The clock runs four times as fast while a call is waited for, and OpenSSH does not: these are the usual ten seconds.</summary>
+    private static readonly (string, string) Plans = ("Safety:PlanSeconds", "40");
+
     public required Sshd Host { get; init; }
 
     public required ToolRig Tools { get; init; }
@@ -22,7 +25,7 @@ internal sealed class HostRig : IAsyncDisposable
     public static async Task<HostRig> StartAsync(WebSource? web = null, params (string Key, string Value)[] more)
     {
         var host = await Sshd.StartAsync();
-        var rig = new HostRig { Host = host, Tools = new() { Cluster = await ClusterRig.StartAsync([1], [.. host.Settings("pve1"), .. host.Settings("pve2", 1), .. web?.Settings ?? [], .. more], web is null ? null : web.Adjust) } };
+        var rig = new HostRig { Host = host, Tools = new() { Cluster = await ClusterRig.StartAsync([1], [Plans, .. host.Settings("pve1"), .. host.Settings("pve2", 1), .. web?.Settings ?? [], .. more], web is null ? null : web.Adjust) } };
         var contacts = rig.Tools.Cluster.Server.Services.GetRequiredService<SshContacts>();
         foreach (var node in new[] { "pve1", "pve2" }) Assert.True(await contacts.AcceptAsync("lab1", node, await host.FingerprintAsync(), "admin", ToolRig.Stop));
         await rig.Tools.SendAsync(JsonSerializer.Serialize(new { password = TestServer.Password, keyword = Word }), path: "/api/keyword", method: HttpMethod.Put);

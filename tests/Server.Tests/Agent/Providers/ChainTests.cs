@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Diagnostics.Metrics;
 using Jarvis.Server.Agent.Providers;
@@ -99,11 +100,12 @@ public sealed class ChainTests
     public async Task Logs_and_traces_tell_who_and_how_much_and_never_what()
     {
         await using var rig = await ProviderRig.StartAsync();
-        var traced = new List<Activity>();
+        // Those of all tests that run meanwhile.
+        var traced = new ConcurrentQueue<Activity>();
         using var listener = new ActivityListener
         {
             ShouldListenTo = s => s.Name == TelemetryClient.Source, Sample = (ref _) => ActivitySamplingResult.AllDataAndRecorded,
-            ActivityStopped = a => { lock (traced) traced.Add(a); },
+            ActivityStopped = traced.Enqueue,
         };
         ActivitySource.AddActivityListener(listener);
         rig.Llm.Add(new Reply(new Block.Say("The answer is private."), new Block.Call("toolu_1", "get_node", """{"vmid":4711}""")));
