@@ -33,6 +33,9 @@ internal sealed class ChatRun(string id, string session, string person) : IDispo
 
     public string Person => person;
 
+    /// <summary>Its end was told; it is over once it is kept.</summary>
+    public bool IsGiven { get; private set; }
+
     public bool IsOver { get; private set; }
 
     /// <summary>When it was over, by <see cref="Environment.TickCount64"/>.</summary>
@@ -69,6 +72,7 @@ internal sealed class ChatRun(string id, string session, string person) : IDispo
             else
             {
                 _parts.Add((_end++, _text.Length, happened));
+                IsGiven |= happened is TurnEvent.Finished or TurnEvent.Failed;
             }
 
             Wake();

@@ -33,6 +33,8 @@ internal sealed class Chats(Conversations conversations, ChatRuns runs, Speakers
     {
         if (asked.SessionId is { } known && await conversations.PersonOfAsync(known, cancellationToken) != asked.Caller.User) return null;
         var id = asked.SessionId ?? await conversations.BeginAsync(asked.Caller.User, asked.Message, cancellationToken);
+        // Whoever was told that the last answer is at its end may ask again.
+        if (runs.In(id) is { IsGiven: true } last) await last.Done.WaitAsync(cancellationToken);
         try
         {
             return runs.Start(id, asked.Caller.User, run => AnswerAsync(asked, id, run));

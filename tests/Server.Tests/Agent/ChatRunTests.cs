@@ -3,7 +3,9 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Text;
 using System.Text.Json;
+using System.Threading.Channels;
 using Jarvis.Server.Agent;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Agent;
 
@@ -30,6 +32,24 @@ public sealed class ChatRunTests
 
         Assert.Empty(await ReadAsync(run, long.MaxValue));
         Assert.False(run.Cancel());
+    }
+
+    [Fact]
+    public async Task A_question_is_refused_during_an_answer_and_taken_as_soon_as_its_end_was_told()
+    {
+        await using var server = await TestServer.StartAsync();
+        var id = await server.Services.GetRequiredService<Conversations>().BeginAsync("admin", "hello", Stop);
+        var question = new ChatQuestion((await server.Services.GetRequiredService<ChatPeople>().NowAsync("admin", Stop))!, "chat", "help", id, null, null);
+        var (chats, answer) = (server.Services.GetRequiredService<Chats>(), Channel.CreateUnbounded<TurnEvent>());
+        var first = server.Services.GetRequiredService<ChatRuns>().Start(id, "admin", _ => answer.Reader.ReadAllAsync(Stop));
+        await Assert.ThrowsAsync<ChatBusyException>(() => chats.AskAsync(question, Stop));
+
+        await answer.Writer.WriteAsync(new TurnEvent.Finished("stop"), Stop);
+        await first.ReadAsync(0, Stop).FirstAsync(Stop);
+        var next = chats.AskAsync(question, Stop);
+        answer.Writer.Complete();
+
+        Assert.NotNull(await next);
     }
 
     [Fact]
