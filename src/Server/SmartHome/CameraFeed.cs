@@ -277,10 +277,11 @@ internal sealed partial class CameraFeed(Nvr nvr, CameraStore store, Doorman doo
         {
             await Task.Delay(doorman.NextDue is null ? seldom : often, time, cancellationToken);
             await TellLateAsync();
-            if (!(doorman.NextDue <= time.GetUtcNow())) continue;
+            var asked = time.GetUtcNow();
+            if (!(doorman.NextDue <= asked)) continue;
             // Without the broker nobody has told yet whom Frigate recognised since it was last asked.
             if (!_told) await ReadAsync(line, cancellationToken);
-            foreach (var arrival in doorman.Due(await store.RulesAsync(cancellationToken))) await TellAsync((arrival, null));
+            foreach (var arrival in doorman.Due(await store.RulesAsync(cancellationToken), asked)) await TellAsync((arrival, null));
         }
     }
 

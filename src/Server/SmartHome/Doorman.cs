@@ -94,12 +94,12 @@ internal sealed class Doorman(TimeProvider time)
         return seen is null ? default : See(seen with { Name = name }, rules);
     }
 
-    /// <summary>Those who have waited long enough and are still unknown.</summary>
-    public IReadOnlyList<Arrival> Due(CameraRules rules)
+    /// <summary>Those who had waited long enough when their faces were asked for, or by now, and are still unknown.</summary>
+    public IReadOnlyList<Arrival> Due(CameraRules rules, DateTimeOffset? asked = null)
     {
         lock (_gate)
         {
-            var now = time.GetUtcNow();
+            var now = asked ?? time.GetUtcNow();
             return [.. _waiting.Values.Where(g => g.Due <= now).OrderBy(g => g.Due).ToList().Select(g => Tell(g, rules)).OfType<Arrival>()];
         }
     }

@@ -36,6 +36,8 @@ public sealed class DoormanTests
         _door.See(somebody, _rules);
         Pass(3);
 
+        // An answer that was long on its way says nothing of the last second.
+        Assert.Empty(_door.Due(_rules, asked: _door.NextDue - TimeSpan.FromSeconds(1)));
         Assert.Null(Assert.Single(_door.Due(_rules)).Who);
 
         var (told, face) = _door.See(somebody with { Name = "Ben" }, _rules);
