@@ -11,6 +11,8 @@ const AWAY = 'The server cannot be reached at the moment; nothing was sent. It i
 const PATIENCE = 10_000
 
 let hub: Hub<ChatHub, ChatClient> | null = null
+/** How often each conversation was asked for. */
+const reads = new Map<string, number>()
 
 /** Follows conversations from when somebody looks at them. */
 export async function followChats(
@@ -67,16 +69,20 @@ function changed({ kind, sessionId, runId }: ChatChange): void {
 /** Reads a conversation anew; the answer that is being given in it is followed. */
 export async function read(id: string): Promise<void> {
   const asker = epoch()
+  const mine = (reads.get(id) ?? 0) + 1
+  reads.set(id, mine)
+  // An older answer that comes last would bring back what is over.
+  const counts = () => epoch() === asker && reads.get(id) === mine
   try {
     const { lines, runId } = await conversation(id)
-    if (epoch() !== asker) return
+    if (!counts()) return
     const live = useChats.getState().live[id]
     setTalk(id, { lines, refusal: null })
     // What is over is among the lines by now.
     if (live && live.runId !== runId) setLive(id, null)
     if (runId !== null) follow(runId, id)
   } catch (problem) {
-    if (epoch() === asker)
+    if (counts())
       setTalk(id, { lines: useChats.getState().talks[id]?.lines ?? null, refusal: refusalOf(problem) })
   }
 }
