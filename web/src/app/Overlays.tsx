@@ -1,4 +1,4 @@
-import { type ComponentType, useEffect, useState } from 'react'
+import { type ComponentType, useEffect, useLayoutEffect, useState } from 'react'
 import { lay, type Overlay, useOverlay } from '../stores/overlay.ts'
 import { Boundary } from '../ui/Boundary.tsx'
 import { press } from './keys.ts'
@@ -29,7 +29,8 @@ export function Overlays() {
   // Whoever opens it types at once, so it has to be there already.
   const Palette = useOverlayPart('palette', true)
   const KeyMap = useOverlayPart('keys', false)
-  useEffect(() => {
+  // Before the page is seen, or the first key is lost.
+  useLayoutEffect(() => {
     document.addEventListener('keydown', press)
     return () => document.removeEventListener('keydown', press)
   }, [])
