@@ -146,7 +146,7 @@ for project in tests/*/*.csproj; do
   fi
   counts=$(sed -n 's/^ *Jarvis\.[^ ]* *Total: \([0-9]*\), Errors: \([0-9]*\), Failed: \([0-9]*\), Skipped: \([0-9]*\), Not Run: \([0-9]*\).*/\1 \2 \3 \4 \5/p' "$log" | tail -1)
   read -r total errors bad skip not_run <<<"${counts:-0 0 0 0 0}"
-  if ((code != 0)); then grep -A 25 '\[FAIL\]$' "$log" | tail -200 || tail -60 "$log"; fi
+  if ((code != 0)); then grep -A 25 '\[FAIL\]$' "$log" | tail -200 || true; tail -40 "$log"; fi
   tally "$name" "$code" "$((total - bad - skip - not_run))" "$((bad + errors))" "$((skip + not_run))"
 done
 

@@ -32,7 +32,7 @@ public sealed class KeywordTests
         Assert.True(await StepIsDoneAsync(server, admin));
         using (var cleared = await server.SendAsync(HttpMethod.Put, "/api/keyword", new { password = TestServer.Password, keyword = (string?)null }, admin)) Assert.Equal(HttpStatusCode.OK, cleared.StatusCode);
         Assert.False(await IsSetAsync(server, admin));
-        Assert.DoesNotContain(Word, server.Log.ToString(), StringComparison.Ordinal);
+        Assert.DoesNotContain(Word, string.Concat(server.Log.All), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -51,6 +51,8 @@ public sealed class KillSwitchTests
         var rows = (await rig.Cluster.AskAsync("/api/audit")).GetProperty("items").EnumerateArray().Select(r => r.GetProperty("verdict").GetString()).ToList();
         Assert.Equal(["ALLOW_LOGGED", "ALLOW_LOGGED", "KILL_OFF", "KILL_ON"], rows);
         Assert.True((await rig.Cluster.AskAsync("/api/audit/verify")).GetProperty("whole").GetBoolean());
+        // It is posted, and stored some time soon.
+        while ((await rig.Cluster.AskAsync("/api/events?type=run.ended")).GetProperty("items").GetArrayLength() == 0) await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, ToolRig.Stop);
         var types = (await rig.Cluster.AskAsync("/api/events?limit=100")).GetProperty("items").EnumerateArray().Select(e => e.GetProperty("type").GetString()).ToList();
         Assert.Equal(2, types.Count(t => t == "safety.kill-switch"));
         Assert.Contains("run.ended", types);

@@ -167,12 +167,15 @@ public sealed class MonitorTests
         await PassAsync(rig, TimeSpan.FromMinutes(6));
         Assert.DoesNotContain(Book(rig).Active, a => a.Target == "node/pve1");
 
+        rig.Signed = await rig.Server.SignInAsync();
         using var ended = await rig.AskAsync(HttpMethod.Delete, $"/api/monitor/windows/{id}");
         Assert.Equal(HttpStatusCode.NoContent, ended.StatusCode);
         await RaisedAsync(rig, a => a is { Kind: Kinds.ServiceFailed, Target: "node/pve1" });
 
         // What was told of before it was worked on stays so.
+        rig.Signed = await rig.Server.SignInAsync();
         using var later = await rig.AskAsync(HttpMethod.Post, "/api/monitor/windows", new { target = "node/pve2" });
+        later.EnsureSuccessStatusCode();
         await PassAsync(rig, TimeSpan.FromMinutes(6));
         Assert.Contains(Book(rig).Active, a => a.Target == "node/pve2");
     }

@@ -22,6 +22,7 @@ public sealed class ChannelTests
         var tried = await desk.AskAsync(HttpMethod.Post, $"/channels/{mail}/test");
 
         Assert.Contains("OK", tried.GetProperty("said").GetString(), StringComparison.Ordinal);
+        await desk.UntilAsync(() => smtp.Came.Count > 0, TimeSpan.Zero);
         Assert.Equal("[Jarvis] A test of Mail", Assert.Single(smtp.Came).GetProperty("subject").GetString());
         await desk.IncidentAsync("Open", Hostile, severity: "Critical");
         await desk.UntilAsync(() => smtp.Came.Count == 2);
@@ -80,6 +81,7 @@ public sealed class ChannelTests
         await desk.AskAsync(HttpMethod.Post, $"/channels/{right}/test");
         var refused = (await desk.AskAsync(HttpMethod.Post, $"/channels/{wrong}/test", status: HttpStatusCode.UnprocessableEntity)).GetProperty("detail").GetString();
 
+        await desk.UntilAsync(() => hook.Came.Count > 0, TimeSpan.Zero);
         Assert.Equal("A test of Right", Assert.Single(hook.Came).GetProperty("message").GetProperty("title").GetString());
         Assert.Contains("HTTP 400", refused, StringComparison.Ordinal);
         Assert.DoesNotContain("secret-path", $"{refused}{await desk.AskAsync(HttpMethod.Get, "/")}{string.Concat(desk.Server.Log.All)}", StringComparison.Ordinal);

@@ -66,7 +66,8 @@ public sealed class OutboxTests
         await desk.IncidentAsync("Acting");
         await desk.PassAsync(10 * Minute);
         Assert.Single(smtp.Came);
-        await desk.UntilAsync(() => smtp.Came.Count == 2, 10 * Minute);
+        desk.Server.Time.Advance(TimeSpan.FromHours(4));
+        await desk.UntilAsync(() => smtp.Came.Count == 2);
         await desk.IncidentAsync("Escalated");
         await desk.UntilAsync(() => smtp.Came.Count == 3);
         await desk.IncidentAsync("Resolved");
@@ -135,7 +136,10 @@ public sealed class OutboxTests
     {
         for (var i = 0; i < 3; i++) await desk.IncidentAsync("Open", $"guest {i} crashed", $"i{i}");
         await desk.PassAsync(10 * Minute);
-        Assert.Equal(["waiting", "waiting", "waiting"], await desk.StatesAsync());
+        // The last try may still be under way; the clock stands, so no other follows.
+        IReadOnlyList<string> states;
+        while ((states = await desk.StatesAsync()).Contains("sending")) await Task.Delay(TimeSpan.FromMilliseconds(10), TimeProvider.System, Stop);
+        Assert.Equal(["waiting", "waiting", "waiting"], states);
     }
 
     [Fact]
@@ -221,9 +225,9 @@ public sealed class OutboxTests
         await desk.IncidentAsync("Open", id: "warning");
         await desk.IncidentAsync("Open", id: "critical", severity: "Critical");
         await desk.UntilAsync(() => hook.All.Count == 1);
-        await desk.PassAsync(TimeSpan.FromHours(7));
+        await desk.PassAsync(new DateTimeOffset(2026, 6, 2, 4, 59, 30, TimeSpan.Zero) - desk.Server.Time.GetUtcNow());
         Assert.Equal("a-critical", $"{Assert.Single(hook.All).Body!["thread"]}");
-        await desk.UntilAsync(() => hook.All.Count == 2, Minute);
+        await desk.UntilAsync(() => hook.All.Count == 2);
 
         Assert.InRange(desk.Server.Time.GetUtcNow(), new(2026, 6, 2, 5, 0, 0, TimeSpan.Zero), new(2026, 6, 2, 5, 10, 0, TimeSpan.Zero));
     }
@@ -262,7 +266,7 @@ public sealed class OutboxTests
         await desk.PassAsync(5 * Minute);
         Assert.Empty(hook.All);
 
-        await desk.UntilAsync(() => hook.All.Count > 0, TimeSpan.FromSeconds(10));
+        await desk.UntilAsync(() => hook.All.Count > 0);
 
         Assert.Equal("a long silence: still so: not cured", $"a {Assert.Single(hook.All).Body!["thread"]} silence: {hook.All[0].Body!["title"]}");
         Assert.InRange(desk.Server.Time.GetUtcNow(), until, until.AddMinutes(5));

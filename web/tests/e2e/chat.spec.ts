@@ -35,10 +35,12 @@ test('a newcomer asks, has something started, and is shown the plan of what does
   await message.press('Enter')
   await expect(log).toContainText('You asked, so I did nothing.')
   expect(await statuses()).toEqual(before)
+  await expect(log).toHaveAttribute('aria-busy', 'false')
   await message.fill('yes')
   await message.press('Enter')
   await expect.poll(statuses, { timeout: 20_000 }).toEqual({ ...before, 105: 'running' })
   await expect(log).toContainText('Done: start')
+  await expect(log).toHaveAttribute('aria-busy', 'false')
 
   await message.fill('please shut down vm 104')
   await message.press('Enter')

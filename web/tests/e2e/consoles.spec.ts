@@ -88,6 +88,9 @@ test('a machine without a serial port says how it gets one, and the palette find
   await signIn(page, server.url, '/c/lab')
   await page.keyboard.press('Control+k')
   await page.keyboard.type('console of web')
+  await expect(page.getByRole('listbox', { name: 'Found' }).getByRole('option').first()).toContainText(
+    'Console of web',
+  )
   await page.keyboard.press('Enter')
   await expect(page.getByRole('region', { name: 'Terminal on web' })).toContainText(
     'qm set 100 -serial0 socket',

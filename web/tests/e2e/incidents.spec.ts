@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test'
-import type { IncidentPage, SettingsPage } from '../../src/contract/rest.gen.ts'
+import type { IncidentPage, MonitorStatus, SettingsPage } from '../../src/contract/rest.gen.ts'
 import { ask } from '../support/proxmox.ts'
 import { check, complaints, signIn } from '../support/screen.ts'
 import { send } from '../support/send.ts'
@@ -19,6 +19,12 @@ const stateOf = async (vmid: number) => (await lab.state<Lab>()).state.guests[vm
 test.beforeEach(async () => {
   lab = await Simulator.start('--scenario', 'three-nodes')
   server = await Server.start([{ key: 'lab', name: 'Lab', simulator: lab }])
+  // A guest that was never seen running has not crashed.
+  await expect
+    .poll(async () => (await server.api<MonitorStatus>('/api/monitor/status')).clusters[0]?.lookedAt, {
+      timeout: 2 * SEEN,
+    })
+    .toBeTruthy()
 })
 
 test.afterEach(async () => {

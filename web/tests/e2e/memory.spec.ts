@@ -23,13 +23,12 @@ test('what the chat was told is seen, found, changed, forgotten, had back, expor
   await expect(page.getByText('Nothing is remembered yet')).toBeVisible()
   await page.goto(`${server.url}/chat`)
   const message = page.getByLabel('Message')
-  for (const fact of ['backups go to tank', 'the nas stands in the cellar']) {
+  for (const [i, fact] of ['backups go to tank', 'the nas stands in the cellar'].entries()) {
     await message.fill(`remember that ${fact}`)
     await message.press('Enter')
     await expect(page.getByRole('log')).toContainText(fact)
-    await expect(
-      page.getByRole('log').getByText('I’ll remember that.').or(page.getByText("I'll remember that.")).last(),
-    ).toBeVisible()
+    await expect(page.getByRole('log').getByText(/I['’]ll remember that/)).toHaveCount(i + 1)
+    await expect(page.getByRole('log')).toHaveAttribute('aria-busy', 'false')
   }
 
   await page.goto(`${server.url}/settings/memory`)

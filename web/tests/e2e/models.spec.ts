@@ -32,6 +32,7 @@ const log = (page: Page) => page.getByRole('log')
 const ask = async (page: Page, words: string, who?: string) => {
   if (who) await page.getByLabel('Who answers').selectOption(who)
   await page.getByLabel('Message').fill(words)
+  await expect(page.locator('[role="log"][aria-busy="true"]')).toHaveCount(0)
   await page.getByLabel('Message').press('Enter')
 }
 

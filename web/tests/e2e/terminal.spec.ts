@@ -52,14 +52,15 @@ test('a terminal on a node runs, is resized, outlives its connection and a reloa
   await type(page, 'top')
   await expect(said(page)).toContainText('Tasks:')
   await page.keyboard.press('Control+c')
-  await type(page, 'clear; stty size')
-  await expect(said(page)).toContainText(/\d+ \d+/)
-  const small = /(\d+) \d+/.exec((await said(page).textContent()) ?? '')?.[1]
+  await expect(said(page)).toContainText(/ready>\s*$/)
+  await type(page, 'clear; echo small=$(stty size)')
+  await expect(said(page)).toContainText(/small=\d+ \d+/)
+  const small = /small=(\d+)/.exec((await said(page).textContent()) ?? '')?.[1]
   await page.getByRole('button', { name: 'Larger', exact: true }).click()
   await page.locator('.pane-screen').click()
-  await type(page, 'clear; stty size')
+  await type(page, 'clear; echo large=$(stty size)')
   await expect(async () => {
-    const large = /(\d+) \d+/.exec((await said(page).textContent()) ?? '')?.[1]
+    const large = /large=(\d+)/.exec((await said(page).textContent()) ?? '')?.[1]
     expect(Number(large)).toBeGreaterThan(Number(small) + 10)
   }).toPass()
   await page.getByRole('button', { name: 'Smaller', exact: true }).click()
