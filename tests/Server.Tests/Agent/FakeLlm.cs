@@ -57,6 +57,9 @@ internal sealed record Reply(params Block[] Blocks)
 /// <summary>A request that was taken or refused.</summary>
 internal sealed record Asked(string Path, string Text, JsonObject Body, DateTimeOffset At)
 {
+    /// <summary>The headers by which it is let in and understood.</summary>
+    public string Signed { get; init; } = "";
+
     private IEnumerable<JsonNode> Messages => (Body["messages"] as JsonArray ?? []).OfType<JsonNode>();
 
     /// <summary>All that the model is told, without what it has said itself.</summary>
@@ -131,7 +134,10 @@ internal sealed class FakeLlm : IAsyncDisposable
         }
 
         var body = JsonNode.Parse(text) as JsonObject ?? [];
-        var asked = new Asked(context.Request.Path, text, body, _time.GetUtcNow());
+        var asked = new Asked(context.Request.Path, text, body, _time.GetUtcNow())
+        {
+            Signed = string.Join('\n', context.Request.Headers.Select(h => $"{h.Key.ToLowerInvariant()}: {h.Value}").Where(h => h.Split('-', ':') is ["anthropic" or "authorization", ..] or ["x", "api", ..]).Order(StringComparer.Ordinal)),
+        };
         Seen.Enqueue(asked);
         _arrived.Writer.TryWrite(asked);
         if (context.Request.Headers.Authorization != $"Bearer {Key}" && context.Request.Headers["x-api-key"] != Key)

@@ -1,66 +1,22 @@
-using System.IO.Pipelines;
-using System.Net.ServerSentEvents;
-using System.Runtime.CompilerServices;
+using System.Net.Http.Headers;
 using System.Runtime.InteropServices;
-using System.Text.Encodings.Web;
 using System.Text.Json;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Agent.Providers;
 
-/// <summary>What a chunk of an answer says besides its text.</summary>
-internal sealed record ChatChunk(IReadOnlyList<ChatChunkCall> Calls, string? Finish, Tokens? Tokens);
-
-/// <summary>A part of a call; its place tells which one goes on.</summary>
-internal readonly record struct ChatChunkCall(int Place, string? Id, string? Name, string? Arguments);
-
-/// <summary>OpenAI's chat API, as all who took it over understand it. Its maker's client needs 6.7 KB of memory for each piece of an answer,
-/// and all who wait for another then wait for the collector.</summary>
-internal sealed class ChatCompletions(HttpClient http, Uri endpoint, string key, string model, bool isOpenAi) : IChatClient
+/// <summary>OpenAI's chat API, as all who took it over understand it.</summary>
+internal sealed class ChatCompletions(HttpClient http, Uri endpoint, string key, string model, bool isOpenAi) : EventStreamClient(http, endpoint, "chat/completions")
 {
-    private static readonly JsonWriterOptions Plain = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
-    private readonly Uri _address = new UriBuilder(endpoint) { Path = $"{endpoint.AbsolutePath.TrimEnd('/')}/chat/completions" }.Uri;
-
-    public Task<ChatResponse> GetResponseAsync(IEnumerable<ChatMessage> messages, ChatOptions? options = null, CancellationToken cancellationToken = default) =>
-        GetStreamingResponseAsync(messages, options, cancellationToken).ToChatResponseAsync(cancellationToken);
-
-    /// <summary>One update for each chunk; what is no text is a <see cref="ChatChunk"/> in its raw representation.</summary>
-    public async IAsyncEnumerable<ChatResponseUpdate> GetStreamingResponseAsync(
-        IEnumerable<ChatMessage> messages, ChatOptions? options = null, [EnumeratorCancellation] CancellationToken cancellationToken = default)
+    protected override void Sign(HttpRequestHeaders headers)
     {
-        using var response = await SendAsync(Body(messages, options ?? new()), cancellationToken);
-        await foreach (var item in SseParser.Create(await response.Content.ReadAsStreamAsync(cancellationToken), Read).EnumerateAsync(cancellationToken))
-        {
-            if (item.Data is not { } update) yield break;
-            yield return update;
-        }
+        if (key.Length > 0) headers.Authorization = new("Bearer", key);
     }
 
-    public object? GetService(Type serviceType, object? serviceKey = null) => null;
-
-    public void Dispose()
+    protected override void Write(Utf8JsonWriter json, IEnumerable<ChatMessage> messages, ChatOptions options)
     {
-        // The way to the server is its provider's.
-    }
-
-    private async Task<HttpResponseMessage> SendAsync(HttpContent body, CancellationToken cancellationToken)
-    {
-        var request = new HttpRequestMessage(HttpMethod.Post, _address) { Content = body };
-        if (key.Length > 0) request.Headers.Authorization = new("Bearer", key);
-        var response = await http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancellationToken);
-        // An answer holds its request for as long as it flows.
-        request.Content = null;
-        return response;
-    }
-
-    private StreamContent Body(IEnumerable<ChatMessage> messages, ChatOptions options)
-    {
-        // Its memory is used again as soon as it is sent, long before the model answers.
-        var body = new Pipe();
-        using var json = new Utf8JsonWriter(body.Writer, Plain);
-        json.WriteStartObject();
         json.WriteStartArray("messages"u8);
-        foreach (var message in messages) Write(json, message);
+        foreach (var message in Alternating(messages)) Write(json, message);
         json.WriteEndArray();
         json.WriteString("model"u8, model);
         json.WriteBoolean("stream"u8, true);
@@ -77,10 +33,19 @@ internal sealed class ChatCompletions(HttpClient http, Uri endpoint, string key,
 
         // OpenAI has a newer name for it, which others do not read.
         if (options.MaxOutputTokens is { } most) json.WriteNumber(isOpenAi ? "max_completion_tokens"u8 : "max_tokens"u8, most);
-        json.WriteEndObject();
-        json.Flush();
-        body.Writer.Complete();
-        return new(body.Reader.AsStream()) { Headers = { ContentType = new("application/json"), ContentLength = json.BytesCommitted } };
+    }
+
+    // Templates of some models take no two messages of a person's one after another.
+    private static List<ChatMessage> Alternating(IEnumerable<ChatMessage> messages)
+    {
+        var all = new List<ChatMessage>();
+        foreach (var message in messages)
+        {
+            if (message.Role == ChatRole.User && all is [.., { Role: var before } last] && before == ChatRole.User) all[^1] = new(ChatRole.User, $"{last.Text}\n\n{message.Text}");
+            else all.Add(message);
+        }
+
+        return all;
     }
 
     private static void Write(Utf8JsonWriter json, AIFunctionDeclaration tool)
@@ -163,13 +128,8 @@ internal sealed class ChatCompletions(HttpClient http, Uri endpoint, string key,
         json.WriteEndObject();
     }
 
-    /// <summary>Null at the end.</summary>
-    private static ChatResponseUpdate? Read(string kind, ReadOnlySpan<byte> data)
+    protected override ChatResponseUpdate Read(JsonElement chunk)
     {
-        if (data.SequenceEqual("[DONE]"u8)) return null;
-        var reader = new Utf8JsonReader(data);
-        using var document = JsonDocument.ParseValue(ref reader);
-        var chunk = document.RootElement;
         // Some tell of it and then end as if all had been said.
         if (Of(chunk, "error"u8).ValueKind is JsonValueKind.Object or JsonValueKind.String) throw new InvalidDataException("The server failed within its answer.");
         var choice = Of(chunk, "choices"u8) is { ValueKind: JsonValueKind.Array } choices && choices.GetArrayLength() > 0 ? choices[0] : default;
@@ -195,10 +155,4 @@ internal sealed class ChatCompletions(HttpClient http, Uri endpoint, string key,
 
     private static Tokens? TokensOf(JsonElement usage) => usage.ValueKind is not JsonValueKind.Object ? null
         : new(Number(usage, "prompt_tokens"u8), Number(Of(usage, "prompt_tokens_details"u8), "cached_tokens"u8), 0, Number(usage, "completion_tokens"u8));
-
-    private static JsonElement Of(JsonElement holder, ReadOnlySpan<byte> name) => holder.ValueKind is JsonValueKind.Object && holder.TryGetProperty(name, out var held) ? held : default;
-
-    private static string? Text(JsonElement holder, ReadOnlySpan<byte> name) => Of(holder, name) is { ValueKind: JsonValueKind.String } text ? text.GetString() : null;
-
-    private static long Number(JsonElement holder, ReadOnlySpan<byte> name) => Of(holder, name) is { ValueKind: JsonValueKind.Number } number ? number.GetInt64() : 0;
 }

@@ -25,48 +25,11 @@ internal sealed class OpenAiCompatible(OpenAiCompatibleOptions options, KeySourc
     public override IChatClient Open(ModelCard model)
     {
         if (!key.TryRead(out var secret, out var mistake) && key.Expected) throw new ProviderException(Name, Trouble.Key, $"{Name} has no key: {mistake}.");
-        return new Turns(Name, new TimeoutClient(new ChatCompletions(_http.Value, _endpoint, secret, model.Id, _endpoint.Host == "api.openai.com"), Name, limits, time), model);
+        return new WholeTurn(Name, model, new TimeoutClient(new ChatCompletions(_http.Value, _endpoint, secret, model.Id, _endpoint.Host == "api.openai.com"), Name, limits, time));
     }
 
     public void Dispose()
     {
         if (_http.IsValueCreated) _http.Value.Dispose();
-    }
-
-    private sealed class Turns(string provider, IChatClient inner, ModelCard model) : WholeTurn(provider, inner)
-    {
-        protected override (IEnumerable<ChatMessage> Messages, ChatOptions Options) Prepare(IReadOnlyList<ChatMessage> messages, ChatOptions options)
-        {
-            if (!model.CallsTools) (options.Tools, options.ToolMode) = (null, null);
-            options.MaxOutputTokens ??= model.MaxOutputTokens;
-            return (Alternating(messages.Select(m => m.Contents.Any(c => c is TextReasoningContent) ? new ChatMessage(m.Role, [.. m.Contents.Where(c => c is not TextReasoningContent)]) : m)), options);
-        }
-
-        // Templates of some models take no two messages of a person's one after another.
-        private static List<ChatMessage> Alternating(IEnumerable<ChatMessage> messages)
-        {
-            var all = new List<ChatMessage>();
-            foreach (var message in messages)
-            {
-                if (message.Role == ChatRole.User && all is [.., { Role: var before } last] && before == ChatRole.User) all[^1] = new(ChatRole.User, $"{last.Text}\n\n{message.Text}");
-                else all.Add(message);
-            }
-
-            return all;
-        }
-
-        protected override void Read(object raw, TurnParts parts)
-        {
-            if (raw is not ChatChunk chunk) return;
-            foreach (var call in chunk.Calls)
-            {
-                parts.Start(call.Place, call.Id, call.Name);
-                if (call.Arguments is { Length: > 0 } json) parts.Add(call.Place, json);
-            }
-
-            // Some write an empty one with every piece.
-            if (chunk.Finish is { Length: > 0 } finish) parts.Finish = TurnParts.FinishOf(finish);
-            parts.Tokens = chunk.Tokens ?? parts.Tokens;
-        }
     }
 }

@@ -13,12 +13,25 @@ internal sealed partial class TurnParts
     private readonly Dictionary<long, Part> _open = [];
 
     /// <summary>Set by the vendor's last word; without it the turn was cut.</summary>
-    public ChatFinishReason? Finish { get; set; }
+    public ChatFinishReason? Finish { get; private set; }
 
-    public Tokens? Tokens { get; set; }
+    public Tokens? Tokens { get; private set; }
+
+    public void Add(ChatChunk chunk)
+    {
+        foreach (var call in chunk.Calls)
+        {
+            Start(call.Place, call.Id, call.Name);
+            _open[call.Place].Json.Append(call.Arguments);
+        }
+
+        // Some write an empty one with every piece.
+        if (chunk.Finish is { Length: > 0 } finish) Finish = FinishOf(finish);
+        if (chunk.Tokens is { } told) Tokens = told.Input == 0 && Tokens is { } before ? before with { Output = told.Output } : told;
+    }
 
     /// <summary>A call begins, or one of the same place goes on when neither id nor name is new.</summary>
-    public void Start(long place, string? id, string? name)
+    private void Start(long place, string? id, string? name)
     {
         if (_open.TryGetValue(place, out var open) && (string.IsNullOrEmpty(id) || id == open.Id))
         {
@@ -29,14 +42,8 @@ internal sealed partial class TurnParts
         _calls.Add(_open[place] = new(id ?? "") { Name = name ?? "" });
     }
 
-    public void Add(long place, string json)
-    {
-        if (!_open.ContainsKey(place)) Start(place, null, null);
-        _open[place].Json.Append(json);
-    }
-
     /// <summary>A finish as vendors write it, kept when it is none of those that have a name here.</summary>
-    public static ChatFinishReason FinishOf(string reason) => reason switch
+    private static ChatFinishReason FinishOf(string reason) => reason switch
     {
         "end_turn" or "stop_sequence" or "stop" => ChatFinishReason.Stop,
         "tool_use" or "tool_calls" or "function_call" => ChatFinishReason.ToolCalls,
