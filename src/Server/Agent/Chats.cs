@@ -71,7 +71,7 @@ internal sealed class Chats(Conversations conversations, ChatRuns runs, Speakers
 
         try
         {
-            var context = _contexts.GetValueOrDefault(id).Of ?? Context.Empty;
+            var context = ContextOf(id, asked);
             var views = clusters.All.Select(c => c.Current.View).ToList();
             var house = things.Names();
             var meant = Meaning.Of(asked.Message, context, views, time.GetUtcNow(), house);
@@ -92,8 +92,8 @@ internal sealed class Chats(Conversations conversations, ChatRuns runs, Speakers
             await foreach (var happened in GiveAsync(caller, turn, who, memory, history, id, kept, known, answer, () => builtIn.Proposal?.All ?? answer.Refused, run)) yield return happened;
 
             var next = builtIn.Next;
-            if (builtIn.Proposal is null && answer.Refused is [_, ..] refused) next = next with { Proposal = new(refused, Topic.Deed, true) { Deed = Deed.Change, Untrusted = turn.Tainted } };
-            else if (answer.Provider != BuiltIn.Name) next = next with { Proposal = null, About = (meant as Understood.Calls)?.About ?? next.About };
+            if (builtIn.Proposal is null && answer is { Proposals: [_, ..], Refused: [_, ..] refused }) next = next with { Proposal = new(refused, Topic.Deed, true) { Deed = Deed.Change, Untrusted = turn.Tainted } };
+            else if (answer.Provider != BuiltIn.Name) next = next with { About = (meant as Understood.Calls)?.About ?? next.About };
             Keep(id, next);
         }
         finally
@@ -190,6 +190,16 @@ internal sealed class Chats(Conversations conversations, ChatRuns runs, Speakers
     // A yes to what was offered says that, unless text from outside had a hand in it.
     private static string SaidIn(string message, Understood meant) =>
         meant is Understood.Calls { Deed: not null, Exact: true, Untrusted: false } wish ? string.Join('\n', [message, .. wish.All.Select(w => w.Arguments["text"]?.ToString()).OfType<string>()]) : message;
+
+    /// <summary>An offer stands for the next message, whatever becomes of that one; it goes with the lines that a message takes the place of.</summary>
+    private Context ContextOf(string id, ChatQuestion asked)
+    {
+        var context = _contexts.GetValueOrDefault(id).Of ?? Context.Empty;
+        if (context.Proposal is null) return context;
+        var without = context with { Proposal = null };
+        Keep(id, without);
+        return asked.From is null ? context : without;
+    }
 
     // Of too many, the one that was used longest ago is forgotten.
     private void Keep(string id, Context context)

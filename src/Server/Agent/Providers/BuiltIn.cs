@@ -14,7 +14,7 @@ internal sealed class BuiltIn(LiveClusters clusters, HouseNames house, Context b
     private Understood _meant = new Understood.Nothing();
 
     /// <summary>What has been spoken of, after this turn.</summary>
-    public Context Next { get; private set; } = before;
+    public Context Next { get; private set; } = before with { Proposal = null };
 
     /// <summary>What could be done if the operator says yes; null when nothing was proposed.</summary>
     public Understood.Calls? Proposal { get; private set; }
@@ -50,7 +50,7 @@ internal sealed class BuiltIn(LiveClusters clusters, HouseNames house, Context b
             yield break;
         }
 
-        _meant = Meaning.Of(last.Text, Next, Views(clusters), time.GetUtcNow(), house);
+        _meant = Meaning.Of(last.Text, before, Views(clusters), time.GetUtcNow(), house);
         if (_meant is Understood.Calls calls && (calls.Deed is null || calls.Exact))
         {
             Next = Next.After(calls);
@@ -105,9 +105,7 @@ internal sealed class BuiltIn(LiveClusters clusters, HouseNames house, Context b
             case Understood.Missing missing: return missing.Question;
             case Understood.Greeting: return "At your service. Ask me about any node, guest, storage, backup or task, or tell me what to do.";
             case Understood.Help: return Capabilities;
-            default:
-                Next = Next with { Proposal = null };
-                return $"I did not understand that. I am Jarvis' built-in wits, not a language model. {Capabilities}";
+            default: return $"I did not understand that. I am Jarvis' built-in wits, not a language model. {Capabilities}";
         }
     }
 

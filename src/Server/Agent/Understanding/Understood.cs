@@ -91,7 +91,7 @@ internal sealed record Context
     /// <summary>What was asked last, to be asked again of something else.</summary>
     public Understood.Calls? Read { get; init; }
 
-    /// <summary>What was offered last, and waits for a yes.</summary>
+    /// <summary>What the last answer offered, and waits for a yes.</summary>
     public Understood.Calls? Proposal { get; init; }
 
     /// <summary>The memory that was spoken of last, by its id.</summary>

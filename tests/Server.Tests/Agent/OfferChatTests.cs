@@ -1,0 +1,50 @@
+using System.Text.Json;
+
+namespace Jarvis.Server.Tests.Agent;
+
+/// <summary>What was offered is done at a yes, and at nothing else.</summary>
+public sealed class OfferChatTests
+{
+    private static Reply Starts => new(new Block.Call("c1", "start_vm", """{"guest":105}"""));
+
+    [Fact]
+    public async Task An_offer_stands_for_the_next_message_only()
+    {
+        await using var rig = await LlmRig.StartAsync();
+        var before = await rig.Tools.WorldAsync();
+        foreach (var between in (string[])["no", "never mind", "hello", "help", "stop the other one"])
+        {
+            var offer = await OfferAsync(rig);
+            await rig.AskAsync(between, offer, "built-in");
+
+            NothingCalled(await rig.AskAsync("ok", offer, "built-in"));
+        }
+
+        var replaced = await OfferAsync(rig);
+        NothingCalled(await rig.AskAsync("yes", replaced, "built-in", from: 1));
+        Assert.Equal(before, await rig.Tools.WorldAsync());
+    }
+
+    [Fact]
+    public async Task What_an_answer_that_failed_never_showed_is_not_done_at_a_yes()
+    {
+        await using var rig = await LlmRig.StartAsync();
+        var before = await rig.Tools.WorldAsync();
+        rig.Llm.Add(Starts, Starts with { Stop = "max_tokens" });
+        var failed = await rig.AskAsync("I think the thing numbered 105 feels lonely tonight", provider: "Claude");
+        Assert.Empty(failed.GetProperty("proposals").EnumerateArray());
+
+        NothingCalled(await rig.AskAsync("yes", failed, "built-in"));
+
+        Assert.Equal(before, await rig.Tools.WorldAsync());
+    }
+
+    private static async Task<JsonElement> OfferAsync(LlmRig rig)
+    {
+        var offer = await rig.AskAsync("can I start vm 105?", provider: "built-in");
+        Assert.Single(offer.GetProperty("proposals").EnumerateArray());
+        return offer;
+    }
+
+    private static void NothingCalled(JsonElement answer) => Assert.Empty(answer.GetProperty("tools").EnumerateArray());
+}
