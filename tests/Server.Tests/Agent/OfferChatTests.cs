@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Jarvis.Server.Agent.Understanding;
 
 namespace Jarvis.Server.Tests.Agent;
 
@@ -38,6 +39,26 @@ public sealed class OfferChatTests
 
         Assert.Equal(before, await rig.Tools.WorldAsync());
     }
+
+    [Fact]
+    public async Task What_only_begins_as_a_yes_is_a_message_of_its_own()
+    {
+        await using var rig = await LlmRig.StartAsync();
+        var before = await rig.Tools.WorldAsync();
+
+        foreach (var said in (string[])["sure, tomorrow", "confirm db is running?", "sure?", "do it later", "yes, start files"]) await rig.AskAsync(said, await OfferAsync(rig), "built-in");
+
+        var world = await rig.Tools.WorldAsync();
+        Assert.Equal(before[105], world[105]);
+        Assert.Contains(" running ", world[106], StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(true, "start_vm", "yes", "Yes!", "ok", "yes please", "please do", "sure, go ahead", "yes, do it", "ok, do it now", "yes, thank you", "go ahead and do it", "yes, start it", "yes, start it up", "make it so")]
+    [InlineData(true, "shutdown_vm", "yes, shut it down")]
+    [InlineData(false, "start_vm", "yes, start plex", "yes, stop it", "yes, start it tomorrow", "yes but later", "yes and no", "ok?", "thanks", "correct the name", "proceed with plex", "do not", "absolutely not")]
+    public void A_yes_is_plain_or_none(bool agrees, string tool, params string[] said) =>
+        Assert.All(said, s => Assert.True(agrees == Assent.Is(Said.Of(s), new([new(tool, [])], Topic.Deed, true) { Deed = Deed.Change }), s));
 
     private static async Task<JsonElement> OfferAsync(LlmRig rig)
     {
