@@ -21,6 +21,7 @@ internal sealed class Speakers(ProviderList list, ProviderChain chain, LiveClust
     {
         var without = new Speaker(BuiltIn.Name, builtIn, null);
         if (asked.Provider == BuiltIn.Name) return (new([without], ["You chose it."]), null);
+        if (meant.ByCode) return (new([without], ["It refers to what was offered or done here, which needs no model."]), null);
         if (asked.Provider is null && options.Value.FastPath && IsPlain(asked.Message, meant)) return (new([without], ["It was understood exactly, without a model."]), null);
         var all = await chain.InOrderAsync([], session, cancellationToken);
         var toolsBefore = kept.Lines.LastOrDefault(l => l.Role is "assistant")?.Messages.SelectMany(m => m.Contents).OfType<FunctionCallContent>().Any() is true;

@@ -60,6 +60,24 @@ public sealed class OfferChatTests
     public void A_yes_is_plain_or_none(bool agrees, string tool, params string[] said) =>
         Assert.All(said, s => Assert.True(agrees == Assent.Is(Said.Of(s), new([new(tool, [])], Topic.Deed, true) { Deed = Deed.Change }), s));
 
+    [Theory]
+    [InlineData("Claude", "true")]
+    [InlineData(null, "false")]
+    public async Task A_yes_runs_what_was_shown_whoever_answers_otherwise(string? provider, string fastPath)
+    {
+        await using var rig = await LlmRig.StartAsync(("Agent:FastPath", fastPath));
+        var before = await rig.Tools.WorldAsync();
+        rig.Llm.Add(Starts, new Reply(new Block.Say("I put it before you.")), new Reply(new Block.Call("c2", "start_container", """{"guest":106}""")), new Reply(new Block.Say("I thought better of it.")));
+        var offer = await rig.AskAsync("can I start vm 105?", provider: provider);
+
+        await rig.AskAsync("yes", offer, provider);
+
+        var world = await rig.Tools.WorldAsync();
+        Assert.Contains(" running ", world[105], StringComparison.Ordinal);
+        Assert.Equal(before[106], world[106]);
+        Assert.Equal(2, rig.Llm.Seen.Count);
+    }
+
     private static async Task<JsonElement> OfferAsync(LlmRig rig)
     {
         var offer = await rig.AskAsync("can I start vm 105?", provider: "built-in");

@@ -65,7 +65,7 @@ internal static class Meaning
         if (said.Words.Count <= 3 && said.Words[0] is "hello" or "hi" or "hey" or "thanks" or "thank" or "jarvis" or "evening" or "morning" or "cheers" && said.Words.Skip(1).All(w => w is "there" or "you" or "jarvis" or "sir" or "morning" or "evening" or "again")) return new Understood.Greeting();
         if (context.Proposal is { } proposal)
         {
-            if (Assent.Is(said, proposal)) return proposal with { Exact = true };
+            if (Assent.Is(said, proposal)) return proposal with { Exact = true, ByCode = true };
             if (said.Words is ["no", ..] and { Count: <= 3 } || said.Begins("cancel", "never mind", "nevermind", "forget it", "do not")) return new Understood.Missing("All right, nothing is done.");
         }
 

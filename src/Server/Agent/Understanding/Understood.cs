@@ -20,6 +20,9 @@ internal abstract record Understood
     {
     }
 
+    /// <summary>It refers to what code has recorded of the conversation, and no model is asked to read it in its own way.</summary>
+    public bool ByCode { get; init; }
+
     /// <summary>These calls, and what to say of what they give. <c>Exact</c> is false where a name or a wish was guessed at;
     /// <c>About</c> is what "it" means next.</summary>
     public sealed record Calls(IReadOnlyList<Wanted> All, Topic Topic, bool Exact) : Understood
