@@ -9,7 +9,7 @@ internal static class AgentSetup
     public static IHostApplicationBuilder AddAgent(this IHostApplicationBuilder builder)
     {
         builder.AddSchema("agent", Conversations.Tables, Conversations.Details, Conversations.Noted).AddPersonalTable("chats");
-        builder.Services.AddSingleton<Conversations>().AddSingleton<AgentLoop>().AddSingleton<Chats>().AddSingleton<ChatDesk>().AddSingleton<Speakers>().AddSingleton<SystemPrompt>().AddSingleton<ToolDeclarations>().AddSingleton<SmallProfile>().AddSingleton<Recollection>().AddSingleton<Episodes>().AddSingleton<ShortWords>().AddSingleton<PictureReader>();
+        builder.Services.AddSingleton<Conversations>().AddSingleton<AgentLoop>().AddSingleton<Chats>().AddSingleton<ChatDesk>().AddSingleton<Speakers>().AddSingleton<SystemPrompt>().AddSingleton<ToolDeclarations>().AddSingleton<SmallProfile>().AddSingleton<Recollection>().AddSingleton<Episodes>().AddSingleton<LastDeed>().AddSingleton<ShortWords>().AddSingleton<PictureReader>();
         builder.Services.AddSingleton<ChatRuns>().AddHostedService(s => s.GetRequiredService<ChatRuns>()).AddHostedService<Reflections>().AddHostedService<PastIncidents>();
         builder.Services.AddSingleton<ChatOutcomes>().AddHostedService(s => s.GetRequiredService<ChatOutcomes>());
         builder.Services.AddSingleton<Summariser>().AddHostedService(s => s.GetRequiredService<Summariser>());

@@ -21,7 +21,7 @@ public enum ChatCut { ServerStopped, Length, Withheld }
 /// <summary>What an answer has come to so far, gathered from its events.</summary>
 internal sealed class Answer(ChatRun? run, TimeProvider time) : IDisposable
 {
-    private const string Question = "DENY_QUESTION";
+    public const string Question = "DENY_QUESTION";
     private static readonly TimeSpan Pace = TimeSpan.FromMilliseconds(250);
 
     private readonly GrowingText _text = new();

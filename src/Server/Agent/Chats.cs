@@ -16,7 +16,7 @@ internal sealed record ChatQuestion(Caller.Model Caller, string Channel, string 
 internal sealed record ChatThings(Func<string, IReadOnlyList<Target>> Find, Func<HouseNames> Names);
 
 /// <summary>Answers people in their conversations: one answer at a time in each.</summary>
-internal sealed class Chats(Conversations conversations, ChatRuns runs, Speakers speakers, AgentLoop loop, SystemPrompt prompt, ToolDeclarations declarations, SmallProfile small, LiveClusters clusters, Recollection recollection, Episodes episodes, Summariser summariser, Spend spend, ChatThings things, TimeProvider time)
+internal sealed class Chats(Conversations conversations, ChatRuns runs, Speakers speakers, AgentLoop loop, SystemPrompt prompt, ToolDeclarations declarations, SmallProfile small, LiveClusters clusters, Recollection recollection, Episodes episodes, LastDeed lastDeed, Summariser summariser, Spend spend, ChatThings things, TimeProvider time)
 {
     private const int MostContexts = 1_000;
     private const string Unanswered = "The server stopped before this was answered. What was done is in the audit.";
@@ -72,6 +72,7 @@ internal sealed class Chats(Conversations conversations, ChatRuns runs, Speakers
         try
         {
             var context = ContextOf(id, asked);
+            if (Undoing.IsMeant(Said.Of(asked.Message))) context = context with { Done = await lastDeed.InAsync(caller.User, id, kept, stop) };
             var views = clusters.All.Select(c => c.Current.View).ToList();
             var house = things.Names();
             var meant = Meaning.Of(asked.Message, context, views, time.GetUtcNow(), house);

@@ -127,7 +127,7 @@ public sealed class BrokenChatTests
 
     private static bool IsOutcome(JsonElement line) => line.GetProperty("role").GetString() == "outcome";
 
-    private static async Task BeginsAsync(ClusterRig rig)
+    internal static async Task BeginsAsync(ClusterRig rig)
     {
         for (var i = 0; (await rig.AskAsync("/api/tools/runs")).GetArrayLength() == 0; i++)
         {

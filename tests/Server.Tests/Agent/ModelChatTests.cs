@@ -267,6 +267,33 @@ internal sealed class LlmRig : IAsyncDisposable
         return answer;
     }
 
+    /// <summary>The answer that is being given in the newest conversation.</summary>
+    public async Task<string?> RunAsync() =>
+        (await Tools.Cluster.AskAsync($"/api/chat/sessions/{(await Tools.Cluster.AskAsync("/api/chat/sessions"))[0].GetProperty("id").GetString()}")).GetProperty("runId").GetString();
+
+    /// <summary>Stops that answer, and gives what it had come to.</summary>
+    public async Task<JsonElement> StopAsync(Task<HttpResponseMessage> asking)
+    {
+        using (var cancelled = await Tools.Cluster.AskAsync(HttpMethod.Post, $"/api/chat/runs/{await RunAsync()}/cancel")) Assert.Equal(HttpStatusCode.NoContent, cancelled.StatusCode);
+        using var answer = await asking;
+        return JsonElement.Parse(await answer.Content.ReadAsStringAsync(ToolRig.Stop));
+    }
+
+    /// <summary>Approves or denies the one call of an answer that waits, and waits until its outcome is told.</summary>
+    public async Task DecideAsync(JsonElement answer, string decision)
+    {
+        var id = Assert.Single(answer.GetProperty("approvals").EnumerateArray()).GetString()!;
+        var shown = await Tools.Cluster.AskAsync($"/api/approvals/{id}");
+        var (status, decided) = await Tools.DecideAsync(shown, new { decision, seen = shown.GetProperty("seen").GetString() });
+        Assert.True((int)status < 300, $"{status} {decided}");
+        if (decision is "approve") await Tools.EndAsync(decided);
+        await LinesAsync(answer, lines =>
+        {
+            Tools.Cluster.Server.Time.Advance(TimeSpan.FromMilliseconds(250));
+            return lines.Any(l => l.GetProperty("role").GetString() == "outcome" && l.GetRawText().Contains(id, StringComparison.Ordinal));
+        });
+    }
+
     /// <summary>The lines of a conversation, once they are as told.</summary>
     public async Task<List<JsonElement>> LinesAsync(JsonElement of, Func<List<JsonElement>, bool> are)
     {

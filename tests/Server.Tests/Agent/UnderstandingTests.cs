@@ -1,5 +1,7 @@
 using System.Diagnostics;
+using System.Text.Json;
 using System.Text.Json.Nodes;
+using Jarvis.Server.Agent;
 using Jarvis.Server.Agent.Understanding;
 
 namespace Jarvis.Server.Tests.Agent;
@@ -72,7 +74,7 @@ public sealed class UnderstandingTests(ITestOutputHelper output)
 
         static Context Spoken(Context before, string said) => Meaning.Of(said, before, Lab.Clusters, Lab.Now, Lab.House) switch
         {
-            Understood.Calls calls => before.After(calls) with { Done = calls is { Deed: not null, Exact: true, All: [var done] } ? done : before.Done },
+            Understood.Calls calls => before.After(calls) with { Done = calls is { Deed: not null, Exact: true, All: [var done] } ? [new(done.Tool, JsonElement.Parse(done.Arguments.ToJsonString()), done.Tool, ToolStatus.Completed)] : before.Done },
             Understood.Would would => before.After(would.Deed) with { Proposal = would.Deed },
             _ => before,
         };

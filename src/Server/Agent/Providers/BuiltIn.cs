@@ -84,8 +84,6 @@ internal sealed class BuiltIn(LiveClusters clusters, HouseNames house, Context b
     private string Conclude(IReadOnlyList<ToolAnswer> answers)
     {
         if (_meant is not Understood.Calls calls) return "";
-        // Only what the gate says was done can be taken back.
-        if (calls.Deed is not null && answers is [{ Status: ToolStatus.Completed }] && calls.All is [var done]) Next = Next with { Done = done };
         if (Keeping.SpokenOf(answers) is { } memory) Next = Next with { Memory = memory };
         return new Telling(calls, time.GetUtcNow()).Of(answers);
     }

@@ -26,15 +26,6 @@ internal static partial class Keeping
         return context.Proposal is not null ? null : context.Memory is { } last ? ById(last) : new Understood.Missing("What shall I forget? Ask what I remember about something, and name it by its number.");
     }
 
-    /// <summary>What takes back that something was remembered or forgotten; null when it was something else.</summary>
-    public static Understood.Calls? Undone(Wanted done, Context context) => done.Tool switch
-    {
-        "remember" when context.Memory is { } id => ById(id),
-        "forget" when done.Arguments["undo"] is null => Deed("forget", new() { ["id"] = done.Arguments["id"]?.DeepClone(), ["undo"] = true }, Understanding.Deed.Remember),
-        "forget" => Deed("forget", new() { ["id"] = done.Arguments["id"]?.DeepClone() }, Understanding.Deed.Forget),
-        _ => null,
-    };
-
     /// <summary>The one memory that an answer was about.</summary>
     public static long? SpokenOf(IReadOnlyList<ToolAnswer> answers) => answers switch
     {

@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using Jarvis.Server.Cluster;
 
 namespace Jarvis.Server.Agent.Understanding;
@@ -69,36 +68,7 @@ internal static class Meaning
             if (said.Words is ["no", ..] and { Count: <= 3 } || said.Begins("cancel", "never mind", "nevermind", "forget it", "do not")) return new Understood.Missing("All right, nothing is done.");
         }
 
-        if (said.Words.Count <= 5 && (said.Words[0] is "undo" || said.HasPhrase("take that back", "revert that", "undo that", "undo it", "reverse that", "put it back"))) return Undone(context);
-        return null;
-    }
-
-    /// <summary>What takes back what was done last.</summary>
-    private static Understood Undone(Context context)
-    {
-        if (context.Done is not { } done) return new Understood.Missing("There is nothing to take back: I have done nothing in this conversation yet.");
-        if (Keeping.Undone(done, context) is { } kept) return kept;
-        var kind = done.Tool.EndsWith("_vm", StringComparison.Ordinal) ? "vm" : "container";
-        JsonObject? only = done.Arguments["guest"] is { } guest ? new() { ["guest"] = guest.DeepClone() } : null;
-        if (only is not null && done.Arguments["cluster"] is { } cluster) only["cluster"] = cluster.DeepClone();
-        (Wanted Back, Deed Deed)? back = (done.Tool, only) switch
-        {
-            (_, null) => null,
-            ("start_vm" or "start_container", _) => (new($"shutdown_{kind}", only), Deed.Shutdown),
-            ("shutdown_vm" or "shutdown_container" or "stop_vm" or "stop_container", _) => (new($"start_{kind}", only), Deed.Start),
-            ("suspend_vm", _) => (new("resume_vm", only), Deed.Resume),
-            ("resume_vm", _) => (new("suspend_vm", only), Deed.Suspend),
-            ("create_snapshot", _) => (new("delete_snapshot", With(only, "name", done.Arguments["name"])), Deed.DeleteSnapshot),
-            _ => null,
-        };
-        return back is { } one ? new Understood.Calls([one.Back], Topic.Deed, true) { About = context.About, Deed = one.Deed }
-            : new Understood.Missing($"I can't take {done.Tool} back by itself; tell me what you want instead.");
-
-        static JsonObject With(JsonObject to, string name, JsonNode? value)
-        {
-            to[name] = value?.DeepClone();
-            return to;
-        }
+        return Undoing.IsMeant(said) ? Undoing.Of(said, context, Supposes(said)) : null;
     }
 
     // "What if I rebooted pve2?" supposes a deed; "when was it restarted?" asks about one that is done.

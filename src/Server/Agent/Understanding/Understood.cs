@@ -100,8 +100,8 @@ internal sealed record Context
     /// <summary>The memory that was spoken of last, by its id.</summary>
     public long? Memory { get; init; }
 
-    /// <summary>What was done last, with the arguments that it was done with.</summary>
-    public Wanted? Done { get; init; }
+    /// <summary>The calls of the last deed; looked up for a message that takes it back.</summary>
+    public IReadOnlyList<Done> Done { get; init; } = [];
 
     /// <summary>What is spoken of once this was understood.</summary>
     public Context After(Understood.Calls calls) => this with
