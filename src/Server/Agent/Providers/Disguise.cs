@@ -4,7 +4,8 @@ using System.Text.RegularExpressions;
 
 namespace Jarvis.Server.Agent.Providers;
 
-/// <summary>Puts aliases in the place of names, and names in the place of aliases. Names are found at the borders of words, whatever their case.</summary>
+/// <summary>Puts aliases in the place of names, and names in the place of aliases. Names are found at the borders of words, whatever their case;
+/// an escape of JSON is a border too, though it ends in a letter or a digit.</summary>
 internal sealed partial class Disguise
 {
     /// <summary>Without vowels, so that a code never reads as the beginning of a kind.</summary>
@@ -42,6 +43,7 @@ internal sealed partial class Disguise
             }
             else
             {
+                if (at > 0 && text[at - 1] is '\\') end = at + EscapeIn(text.AsSpan(at, end - at));
                 hidden.Append(text, at, end - at);
                 at = end;
             }
@@ -55,10 +57,11 @@ internal sealed partial class Disguise
     /// <summary>How many characters at the end of a text may be the beginning of an alias.</summary>
     public static int Unfinished(string text)
     {
-        for (var from = Math.Max(0, text.Length - Kinds.Max(k => k.Length) - CodeLength); from < text.Length; from++)
+        var whole = 0;
+        foreach (var alias in Alias().EnumerateMatches(text)) whole = alias.Index + alias.Length;
+        for (var from = Math.Max(whole, text.Length - Kinds.Max(k => k.Length) - CodeLength); from < text.Length; from++)
         {
             var end = text.AsSpan(from);
-            if (from > 0 && char.IsLetterOrDigit(text[from - 1])) continue;
             foreach (var kind in Kinds)
             {
                 if (end.Length <= kind.Length ? kind.AsSpan().StartsWith(end, StringComparison.OrdinalIgnoreCase)
@@ -69,6 +72,14 @@ internal sealed partial class Disguise
         return 0;
     }
 
+    /// <summary>How much of a word behind a backslash is its escape; all of it where it begins with none.</summary>
+    private static int EscapeIn(ReadOnlySpan<char> word) => word switch
+    {
+        ['b' or 'f' or 'n' or 'r' or 't', ..] => 1,
+        ['u', _, _, _, _, ..] => 5,
+        _ => word.Length,
+    };
+
     private static bool Stands(string name, string text, int at) =>
         string.Compare(text, at, name, 0, name.Length, StringComparison.OrdinalIgnoreCase) == 0 && (at + name.Length == text.Length || !char.IsLetterOrDigit(text[at + name.Length]));
 
@@ -78,6 +89,6 @@ internal sealed partial class Disguise
         return at;
     }
 
-    [GeneratedRegex(@"\b(?:cluster|node|guest|storage|address)-[b-df-hj-km-np-tv-xz2-9]{5}", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    [GeneratedRegex(@"(?:cluster|node|guest|storage|address)-[b-df-hj-km-np-tv-xz2-9]{5}", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex Alias();
 }

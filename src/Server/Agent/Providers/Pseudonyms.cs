@@ -76,7 +76,7 @@ internal sealed partial class Pseudonyms(AppDb db, LiveClusters clusters)
         where match.Value.Length == 17 && match.Value[2] is ':' or '-' || IPAddress.TryParse(match.Value, out var address) && !IPAddress.IsLoopback(address) && (address.AddressFamily is AddressFamily.InterNetworkV6 || match.Value.Count(c => c == '.') == 3)
         select match.Value;
 
-    /// <summary>IPv4, MAC, and what may be IPv6.</summary>
-    [GeneratedRegex(@"\b(?:\d{1,3}(?:\.\d{1,3}){3}|[0-9a-f]{2}(?:[:-][0-9a-f]{2}){5}|[0-9a-f]{1,4}(?::{1,2}[0-9a-f]{1,4}){1,7}(?:::)?)(?![0-9a-z])", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    /// <summary>IPv4, MAC, and what may be IPv6; also right behind an escape of JSON.</summary>
+    [GeneratedRegex(@"(?<=^|[^0-9a-z]|\\[bfnrt]|\\u[0-9a-f]{4})(?:\d{1,3}(?:\.\d{1,3}){3}|[0-9a-f]{2}(?:[:-][0-9a-f]{2}){5}|[0-9a-f]{1,4}(?::{1,2}[0-9a-f]{1,4}){1,7}(?:::)?)(?![0-9a-z])", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex Address();
 }

@@ -17,6 +17,7 @@ public sealed class PseudonymTests
     [InlineData("why is NAS slow?", "why is guest-bcdfg slow?")]
     [InlineData("nas-2, nas.lan and nas_old on pve1:/mnt; pve12 and unasked stay", "guest-hjkmn, guest-bcdfg.lan and guest-bcdfg_old on node-pqrst:/mnt; pve12 and unasked stay")]
     [InlineData("""{"name":"home-assistant","ip":"10.0.0.5/24","other":"10.0.0.50"}""", """{"name":"guest-vwxz2","ip":"address-34567/24","other":"10.0.0.50"}""")]
+    [InlineData(@"\u0027nas\u0027\nnas\r\n\tpve1\\n10.0.0.5 \\pve1\nas \nunasked", @"\u0027guest-bcdfg\u0027\nguest-bcdfg\r\n\tnode-pqrst\\naddress-34567 \\node-pqrst\guest-bcdfg \nunasked")]
     [InlineData("the node", "the guest-66666")]
     [InlineData("", "")]
     public void Names_are_hidden_where_they_stand_as_words(string text, string hidden) => Assert.Equal(hidden, Known.Hide(text));
@@ -50,6 +51,22 @@ public sealed class PseudonymTests
         });
     }
 
+    [Theory]
+    [InlineData("Claude")]
+    [InlineData("Qwen")]
+    public async Task What_stands_behind_an_escape_in_a_result_is_hidden_as_well(string provider)
+    {
+        await using var rig = await LlmRig.StartAsync(("Agent:Claude:HideNames", "true"), ("Agent:OpenAiCompatible:0:HideNames", "true"), ("Agent:OpenAiCompatible:0:ContextTokens", "128000"));
+        await rig.Tools.ChangeAsync("/nodes/pve3/qemu/104/config", ("description", "heliotrope 'spare'\npve2\n192.168.1.5 <192.168.1.6>\nfd00:77::5"));
+        rig.Llm.Add(new Reply(new Block.Call("c1", "get_guest_config", """{"guest":104}""")), new Reply(new Block.Say("Odd notes.")));
+
+        await rig.AskAsync("tell me a tale of vm 104 and its notes", provider: provider);
+
+        var sent = rig.Llm.Seen.Last().News;
+        Assert.Contains("heliotrope", sent, StringComparison.Ordinal);
+        Assert.All((string[])["spare", "pve2", "192.168", "fd00:"], clear => Assert.DoesNotContain(clear, sent, StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task A_secret_in_a_message_is_blanked_before_it_is_kept_or_sent()
     {
@@ -66,7 +83,7 @@ public sealed class PseudonymTests
     [Fact]
     public void However_an_answer_is_cut_into_pieces_no_alias_is_missed()
     {
-        const string text = "Guest-bcdfg and node-pqrst: a guest, the node-local time, cluster- and address-34567";
+        const string text = @"Guest-bcdfg and node-pqrst\nguest-hjkmn\u0027node-pqrst: a guest, the node-local time, cluster- and address-34567";
         for (var size = 1; size < 20; size++)
         {
             var (held, shown) = ("", "");
@@ -78,7 +95,7 @@ public sealed class PseudonymTests
                 held = held[^unfinished..];
             }
 
-            Assert.Equal("nas and pve1: a guest, the node-local time, cluster- and 10.0.0.5", shown + Known.Show(held));
+            Assert.Equal(@"nas and pve1\nnas-2\u0027pve1: a guest, the node-local time, cluster- and 10.0.0.5", shown + Known.Show(held));
         }
     }
 }
