@@ -3,6 +3,7 @@ using System.Runtime.CompilerServices;
 using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Agent.Providers;
+using Jarvis.Server.Agent.Understanding;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Agent;
@@ -146,10 +147,14 @@ internal sealed class AgentLoop(SafetyKernel kernel, ChatPeople people, TimeProv
     {
         var begun = new ToolAnswer { Tool = ToolDeclarations.ReadMore, Status = ToolStatus.Failed, Verdict = "ALLOW", AuditId = "", Tier = Tier.Green };
         using var given = JsonDocument.Parse(arguments);
-        if (!given.RootElement.TryGetProperty("handle", out var handle) || handle.ValueKind != JsonValueKind.String) return begun with { Text = "It takes the handle that a cut result was given with, and an offset." };
-        var offset = given.RootElement.TryGetProperty("offset", out var at) && at.TryGetInt32(out var skip) && skip > 0 ? skip : 0;
+        // Models write numbers in quotes, too.
+        if (given.RootElement.Text("handle") is not { } handle || !int.TryParse(given.RootElement.Text("offset") ?? "0", NumberStyles.None, CultureInfo.InvariantCulture, out var offset))
+        {
+            return begun with { Text = "It takes the handle that a cut result was given with, and an offset: a whole number from 0 on." };
+        }
+
         var most = ContextBudget.PieceFor(speaker.Card);
-        if ((kernel.Invoker.More(handle.GetString()!, turn.Caller, offset, most) ?? Earlier(turn, handle.GetString()!, offset, most)) is not { } piece) return begun with { Text = "It is kept no longer; call the tool again." };
+        if ((kernel.Invoker.More(handle, turn.Caller, offset, most) ?? Earlier(turn, handle, offset, most)) is not { } piece) return begun with { Text = "It is kept no longer; call the tool again." };
         var rest = piece.Length < most ? "" : string.Create(CultureInfo.InvariantCulture, $"\n(goes on at offset {offset + most})");
         return begun with { Status = ToolStatus.Completed, Text = turn.Turn.Wrap(ToolDeclarations.ReadMore, piece) + rest };
     }

@@ -101,6 +101,22 @@ public sealed partial class RequestTests
         Assert.All(rig.Llm.Seen.SelectMany(s => s.Body["messages"]!.AsArray()).Where(m => m!["role"]!.GetValue<string>() == "tool"), m => Assert.InRange(m!["content"]!.GetValue<string>().Length, 1, 8_192 * 0.15 * 3.2 + 300));
     }
 
+    [Fact]
+    public async Task Whatever_a_model_gives_as_an_offset_it_gets_a_result_and_goes_on()
+    {
+        await using var rig = await LlmRig.StartAsync();
+        string[] offsets = ["\"40\"", "null", "\"the rest\"", "1.5"];
+        rig.Llm.Add(
+            new Reply(new Block.Call("c1", "get_cluster_status", "{}")),
+            new Reply([.. offsets.Select((offset, i) => new Block.Call($"more{i}", "read_more", $$"""{"handle":"c1","offset":{{offset}}}"""))]),
+            new Reply(new Block.Say("I have read it.")));
+
+        var answer = await rig.AskAsync("tell me a tale", provider: "Claude");
+
+        Assert.Equal("I have read it.", answer.GetProperty("text").GetString());
+        Assert.Equal(["completed", "completed", "completed", "failed", "failed"], answer.GetProperty("tools").EnumerateArray().Select(t => t.GetProperty("status").GetString()));
+    }
+
     [GeneratedRegex(@"(?:handle (?<handle>\w+) and|goes on at) offset (?<offset>\d+)")]
     private static partial Regex MoreOf();
 
