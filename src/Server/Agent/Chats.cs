@@ -143,7 +143,7 @@ internal sealed class Chats(Conversations conversations, ChatRuns runs, Speakers
                 if (happened is not TurnEvent.Routed) await known;
                 // Before the end, so that they are kept with the answer.
                 if (happened is TurnEvent.Finished) foreach (var wanted in offered()) yield return answer.Noted(new TurnEvent.Proposed(wanted.Tool, JsonElement.Parse(wanted.Arguments.ToJsonString())));
-                if (happened is TurnEvent.Finished && answer.Provider != BuiltIn.Name && Receipts.Unproven(answer, history, clusters) is { } claim) yield return answer.Noted(new TurnEvent.Unproven(claim));
+                if (happened is TurnEvent.Finished or TurnEvent.Failed or TurnEvent.Routed { Provider: BuiltIn.Name } && Unproven(answer, history) is { } claim) yield return answer.Noted(claim);
                 if (happened is TurnEvent.Finished or TurnEvent.Failed && answer.Usage is not null && caller.Role >= Role.Operator && await spend.NowAsync(run.Stopped) is var state) yield return answer.Noted(answer.Usage with { LeftMicros = state.Left });
                 if (happened is TurnEvent.Finished or TurnEvent.Failed) yield return answer.Noted(answer.Took);
                 if (answer.Noted(happened) is not TurnEvent.Usage) yield return happened;
@@ -157,6 +157,7 @@ internal sealed class Chats(Conversations conversations, ChatRuns runs, Speakers
             if (!ended)
             {
                 answer.BreakOff();
+                if (Unproven(answer, history) is { } claim) run.Tell(answer.Noted(claim));
                 answer.Noted(run.Stopped.IsCancellationRequested ? runs.Cancelled : ChatRuns.Fault);
             }
 
@@ -166,6 +167,10 @@ internal sealed class Chats(Conversations conversations, ChatRuns runs, Speakers
             foreach (var call in answer.Tools.Where(t => t.IsOpen)) GoesOn?.Invoke(call, id, caller.User, turn.Channel);
         }
     }
+
+    /// <summary>Asked when models have said their last, however that came about: what they claimed until then was read.</summary>
+    private TurnEvent.Unproven? Unproven(Answer answer, List<ChatMessage> history) =>
+        answer is { Provider: not (null or BuiltIn.Name), Details.Unproven: null } && Receipts.Unproven(answer, history, clusters) is { } sentence ? new(sentence) : null;
 
     private async Task KeepAsync(string id, List<ChatMessage> said, Turn turn, Answer answer, bool ended)
     {

@@ -12,6 +12,8 @@ namespace Jarvis.Server.Tests.Agent;
 /// <summary>Answers that did not come to their end, and what is told of them and of their calls.</summary>
 public sealed class BrokenChatTests
 {
+    private const string Claim = "I have restarted vm 104.";
+
     [Fact]
     public async Task A_write_outlives_the_answer_that_was_stopped_and_its_end_is_told()
     {
@@ -71,6 +73,48 @@ public sealed class BrokenChatTests
 
         Assert.Equal(cut, answer.GetProperty("cut").GetString());
         Assert.Equal(cut, (await rig.LinesAsync(answer, l => l.Count == 2))[1].GetProperty("details").GetProperty("cut").GetString());
+    }
+
+    [Theory]
+    [InlineData("lost")]
+    [InlineData("cut in a call")]
+    [InlineData("ended without a model")]
+    public async Task A_claim_without_a_receipt_is_marked_in_an_answer_that_failed(string how)
+    {
+        await using var rig = await LlmRig.StartAsync();
+        var claims = new Reply(new Block.Say($"{Claim} Now I look."), new Block.Call("c1", "get_cluster_status", "{}"));
+        rig.Llm.Add(how switch
+        {
+            "lost" => claims with { CutAt = LlmWire.Bytes(claims, anthropic: true, "m").AsSpan().IndexOf("tool_use"u8), EndsCleanly = true },
+            "cut in a call" => claims with { Stop = "max_tokens" },
+            _ => claims,
+        });
+
+        var answer = await rig.AskAsync("tell me a tale", provider: "Claude");
+
+        Assert.Equal(how is "ended without a model", answer.GetProperty("error").GetString() is null);
+        Assert.Equal(Claim, answer.GetProperty("unproven").GetString());
+        Assert.Equal(Claim, (await rig.LinesAsync(answer, l => l.Count == 2))[1].GetProperty("details").GetProperty("unproven").GetString());
+    }
+
+    [Fact]
+    public async Task A_claim_without_a_receipt_is_marked_in_an_answer_that_was_stopped()
+    {
+        await using var rig = await LlmRig.StartAsync();
+        rig.Llm.Add(new Reply(new Block.Say($"{Claim} And"), new Block.Say("so on")) { PauseAfter = "so on" });
+        var asking = rig.Tools.Cluster.AskAsync(HttpMethod.Post, "/api/chat", new { message = "tell me a tale", provider = "Claude" });
+        await rig.Llm.NextAsync();
+        var said = "";
+        await foreach (var told in rig.Tools.Cluster.Server.Services.GetRequiredService<ChatRuns>().Find((await rig.RunAsync())!, "admin")!.ReadAsync(0, ToolRig.Stop))
+        {
+            if ((said += (told.Happened as TurnEvent.Token)?.Text).Contains(Claim, StringComparison.Ordinal)) break;
+        }
+
+        var answer = await rig.StopAsync(asking);
+
+        Assert.Equal(Claim, answer.GetProperty("unproven").GetString());
+        var kept = (await rig.LinesAsync(answer, l => l.Count == 2))[1].GetProperty("details");
+        Assert.Equal((true, Claim), (kept.GetProperty("stopped").GetBoolean(), kept.GetProperty("unproven").GetString()));
     }
 
     [Fact]
