@@ -44,8 +44,8 @@ internal sealed partial class Reflections(Conversations conversations, Speakers 
     private async Task NoteAsync(Unnoted of, CancellationToken cancellationToken)
     {
         if (await conversations.LinesAsync(of.Person, of.Id, all: false, cancellationToken) is not { } lines) return;
-        var spoke = options.Value.SummariseByModel && lines.Any(l => l.Provider is not (null or BuiltIn.Name));
-        var words = spoke && await conversations.KeptAsync(of.Person, of.Id, cancellationToken) is { } kept ? await AskAsync(of.Id, kept, cancellationToken) : null;
+        var spoke = lines.Select(l => l.Provider).OfType<string>().Where(p => p is not BuiltIn.Name).ToList();
+        var words = options.Value.SummariseByModel && spoke.Count > 0 && await conversations.KeptAsync(of.Person, of.Id, cancellationToken) is { } kept ? await AskAsync(of.Id, spoke, kept, cancellationToken) : null;
         // Noted first: what fails now would fail again, and cost again.
         await conversations.NoteAsync(of.Id, of.LastLine, cancellationToken);
         var (summary, facts) = Parts(words ?? Digest(lines));
@@ -66,9 +66,9 @@ internal sealed partial class Reflections(Conversations conversations, Speakers 
         }
     }
 
-    private async Task<string?> AskAsync(string session, Kept kept, CancellationToken cancellationToken)
+    private async Task<string?> AskAsync(string session, IReadOnlyList<string> spoke, Kept kept, CancellationToken cancellationToken)
     {
-        if (await speakers.CheapestAsync(session, cancellationToken) is not { Card: { } card } speaker) return null;
+        if (await speakers.CheapestAsync(session, spoke, cancellationToken) is not { Card: { } card } speaker) return null;
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         patience.CancelAfter(Patience);
         try

@@ -37,6 +37,14 @@ internal sealed class Speakers(ProviderList list, ProviderChain chain, LiveClust
     /// <summary>Who puts things into few words for the least money; null when no model can be asked now.</summary>
     public async Task<Speaker?> CheapestAsync(string session, CancellationToken cancellationToken) => Cheapest(await chain.InOrderAsync([], session, cancellationToken));
 
+    /// <summary>The same for a conversation in which these spoke: what was said only to who costs nothing is not sent to who does.</summary>
+    public async Task<Speaker?> CheapestAsync(string session, IReadOnlyList<string> spoke, CancellationToken cancellationToken)
+    {
+        var all = await chain.InOrderAsync([], session, cancellationToken);
+        var paid = all.Any(c => c.Card is { Price.IsFree: false } && spoke.Contains(c.Name));
+        return Cheapest(all.Where(c => paid || c.Card is { Price.IsFree: true }));
+    }
+
     /// <summary>Everybody, in their order, with why one cannot be asked now.</summary>
     public async Task<IReadOnlyList<ChatProvider>> AllAsync(Role role, CancellationToken cancellationToken) =>
         [.. (await chain.InOrderAsync([], "", cancellationToken)).Select(c => new ChatProvider(c.Name, c.Card?.Id, WhyNot(c, role))), new(BuiltIn.Name, null, null)];

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Jarvis.Server.Agent;
+using Jarvis.Server.Agent.Providers;
 using Jarvis.Server.Events;
 using Jarvis.Server.Memory;
 using Jarvis.Server.Tests.Tools;
@@ -150,6 +151,22 @@ public sealed class MemoryChatTests
         Assert.Equal(2, (await rig.Tools.Cluster.Server.Services.GetRequiredService<Spend>().LinesAsync(today, today, ToolRig.Stop)).Sum(l => l.Calls));
     }
 
+    [Theory]
+    [InlineData("Qwen", "Asked: “tell me a tale of my cat Proxy”.", 0)]
+    [InlineData("Claude", "They spoke of tales.", 2)]
+    public async Task What_was_said_only_to_a_free_model_is_not_sent_to_a_paid_one_when_the_free_one_is_down(string provider, string summary, int paid)
+    {
+        await using var rig = await LlmRig.StartAsync(("Memory:SummariseByModel", "true"), ("Agent:FirstTokenSeconds", "1800"));
+        rig.Llm.Add(new Reply(new Block.Say("Once upon a time.")), new Reply(new Block.Say("They spoke of tales.")));
+        await rig.AskAsync("tell me a tale of my cat Proxy", provider: provider);
+        var health = rig.Tools.Cluster.Server.Services.GetRequiredService<ProviderHealth>();
+
+        var rows = await RowsAsync(rig, 1, () => health.Failed(new("Qwen", Trouble.Down, "It is down.", retryAfter: TimeSpan.FromMinutes(5))));
+
+        Assert.Equal($"conversation {summary} False", Assert.Single(rows));
+        Assert.Equal(paid, rig.Llm.Seen.Count(s => s.Path == "/v1/messages"));
+    }
+
     [Fact]
     public async Task Without_a_model_code_notes_what_was_asked_and_done()
     {
@@ -160,7 +177,7 @@ public sealed class MemoryChatTests
         Assert.Empty(rig.Llm.Seen);
     }
 
-    private static async Task<List<string>> RowsAsync(LlmRig rig, int count)
+    private static async Task<List<string>> RowsAsync(LlmRig rig, int count, Action? meanwhile = null)
     {
         var memories = rig.Tools.Cluster.Server.Services.GetRequiredService<Memories>();
         for (var i = 0; ; i++)
@@ -169,6 +186,7 @@ public sealed class MemoryChatTests
             var rows = (await memories.ListAsync("admin", null, 50, ToolRig.Stop)).Where(r => r.Source != PastIncidents.Source).ToList();
             if (rows.Count >= count) return [.. rows.Select(r => $"{r.Tier.ToString().ToLowerInvariant()} {r.Text} {r.Proposed}")];
             Assert.True(i < 400, $"There are {rows.Count} memories still.");
+            meanwhile?.Invoke();
             // While a model is asked, its time must not run out.
             if (rig.Llm.Seen.IsEmpty || !rig.Llm.Script.IsEmpty) rig.Tools.Cluster.Server.Time.Advance(TimeSpan.FromMinutes(1));
             await Task.Delay(TimeSpan.FromMilliseconds(25), TimeProvider.System, ToolRig.Stop);
