@@ -4,6 +4,7 @@ using System.Globalization;
 using System.Text;
 using System.Text.Json;
 using System.Threading.Channels;
+using Jarvis.Safety;
 using Jarvis.Server.Agent;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -39,7 +40,7 @@ public sealed class ChatRunTests
     {
         await using var server = await TestServer.StartAsync();
         var id = await server.Services.GetRequiredService<Conversations>().BeginAsync("admin", "hello", Stop);
-        var question = new ChatQuestion((await server.Services.GetRequiredService<ChatPeople>().NowAsync("admin", Stop))!, "chat", "help", id, null, null);
+        var question = new ChatQuestion(new() { User = "admin", Role = Role.Admin }, "chat", "help", id, null, null);
         var (chats, answer) = (server.Services.GetRequiredService<Chats>(), Channel.CreateUnbounded<TurnEvent>());
         var first = server.Services.GetRequiredService<ChatRuns>().Start(id, "admin", _ => answer.Reader.ReadAllAsync(Stop));
         await Assert.ThrowsAsync<ChatBusyException>(() => chats.AskAsync(question, Stop));
