@@ -1,3 +1,4 @@
+using System.Numerics.Tensors;
 using System.Runtime.InteropServices;
 using Jarvis.Safety;
 using Jarvis.Server.Persistence;
@@ -137,15 +138,16 @@ public sealed class Memories(AppDb db, IOptions<MemoryOptions> options, TimeProv
     public Task ExpireAsync(CancellationToken cancellationToken) => db.WriteAsync(
         connection => Run(connection, "DELETE FROM memories WHERE expires_at <= $now OR forgotten_at <= $now - $undo", ("$now", Now), ("$undo", (long)Undo.TotalMilliseconds)), cancellationToken);
 
-    /// <summary>Every living row of a person's that was accepted, and for each expression the ids of rows in which it is found.</summary>
-    internal Task<(IReadOnlyList<Weighed> Rows, IReadOnlyList<IReadOnlyList<long>> Found)> WeighAsync(string person, IReadOnlyList<string> expressions, CancellationToken cancellationToken) => db.ReadAsync<(IReadOnlyList<Weighed>, IReadOnlyList<IReadOnlyList<long>>)>(
+    /// <summary>Every living row of a person's that was accepted, with how like a meaning it is, and for each expression the ids of rows in which it is found.
+    /// The meaning is asked for only when there is a row.</summary>
+    internal Task<(IReadOnlyList<Weighed> Rows, IReadOnlyList<IReadOnlyList<long>> Found)> WeighAsync(string person, Lazy<float[]?> meaning, IReadOnlyList<string> expressions, CancellationToken cancellationToken) => db.ReadAsync<(IReadOnlyList<Weighed>, IReadOnlyList<IReadOnlyList<long>>)>(
         connection =>
         {
             using var command = Command(connection, $"SELECT {Columns}, vector FROM memories WHERE {Living} AND proposed = 0", ("$person", person), ("$now", Now));
             using var reader = command.ExecuteReader();
             var all = new List<Weighed>();
-            while (reader.Read()) all.Add(new(Row(reader), reader.IsDBNull(9) ? null : MemoryMarshal.Cast<byte, float>(reader.GetFieldValue<byte[]>(9)).ToArray()));
-            return (all, all.Count == 0 ? [] : [.. expressions.Select(e => Matches(connection, e))]);
+            while (reader.Read()) all.Add(new(Row(reader), meaning.Value is { } asked && MemoryMarshal.Cast<byte, float>(reader.Bytes(9)) is { IsEmpty: false } vector ? TensorPrimitives.Dot<float>(asked, vector) : 0));
+            return (all, all.Count == 0 ? [] : Matches(connection, expressions));
         },
         cancellationToken);
 
@@ -212,13 +214,19 @@ public sealed class Memories(AppDb db, IOptions<MemoryOptions> options, TimeProv
         return changed;
     }
 
-    private static List<long> Matches(SqliteConnection connection, string expression)
+    private static List<List<long>> Matches(SqliteConnection connection, IReadOnlyList<string> expressions)
     {
-        using var command = Command(connection, "SELECT rowid FROM memory_words WHERE memory_words MATCH $words", ("$words", expression));
-        using var reader = command.ExecuteReader();
-        var ids = new List<long>();
-        while (reader.Read()) ids.Add(reader.GetInt64(0));
-        return ids;
+        using var command = Command(connection, "SELECT rowid FROM memory_words WHERE memory_words MATCH $words", ("$words", ""));
+        var found = new List<List<long>>();
+        foreach (var expression in expressions)
+        {
+            command.Parameters[0].Value = expression;
+            using var reader = command.ExecuteReader();
+            found.Add([]);
+            while (reader.Read()) found[^1].Add(reader.GetInt64(0));
+        }
+
+        return found;
     }
 
     private static List<Remembered> Read(SqliteCommand command)
@@ -250,5 +258,5 @@ public sealed class Memories(AppDb db, IOptions<MemoryOptions> options, TimeProv
     }
 }
 
-/// <summary>A memory, and its meaning where that was measured.</summary>
-internal sealed record Weighed(Remembered Memory, float[]? Vector);
+/// <summary>A memory, and how like what was asked its meaning is: at most 1, and 0 where that is not measured.</summary>
+internal sealed record Weighed(Remembered Memory, float Likeness);

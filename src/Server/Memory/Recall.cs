@@ -1,5 +1,4 @@
 using System.Collections.Frozen;
-using System.Numerics.Tensors;
 
 namespace Jarvis.Server.Memory;
 
@@ -41,14 +40,13 @@ internal sealed class Recall(Memories memories, Meanings meanings, TimeProvider 
     {
         if (question.Length > LongestQuestion) question = question[..LongestQuestion];
         if (meanings.Installed) await MeasureAsync(MeasuredWhileAsked, cancellationToken);
-        var words = Words(question);
-        var (rows, found) = await memories.WeighAsync(person, [.. words.Select(w => w.Expression)], cancellationToken);
+        var (words, asked) = (Words(question), new Lazy<float[]?>(() => meanings.Of(question)));
+        var (rows, found) = await memories.WeighAsync(person, asked, [.. words.Select(w => w.Expression)], cancellationToken);
         if (rows.Count == 0) return [];
-        var (asked, now, fit) = (meanings.Of(question), time.GetUtcNow(), new Dictionary<long, double>(rows.Count));
+        var (now, fit) = (time.GetUtcNow(), new Dictionary<long, double>(rows.Count));
         foreach (var row in rows)
         {
-            fit[row.Memory.Id] = (asked is not null && row.Vector is { } vector ? TensorPrimitives.Dot<float>(asked, vector) : 0)
-                + (names.Any(n => Names(row.Memory.Text, n)) ? OfNames : 0) + OfAge * Math.Exp(-(now - row.Memory.At).TotalDays / Month);
+            fit[row.Memory.Id] = row.Likeness + (names.Any(n => Names(row.Memory.Text, n)) ? OfNames : 0) + OfAge * Math.Exp(-(now - row.Memory.At).TotalDays / Month);
         }
 
         foreach (var (word, ids) in words.Zip(found))
@@ -58,7 +56,7 @@ internal sealed class Recall(Memories memories, Meanings meanings, TimeProvider 
             foreach (var id in here) fit[id] += word.Weight * Math.Log((rows.Count + Usual) / here.Count);
         }
 
-        var least = Math.Max(asked is null ? LeastByWords : LeastByMeaning, fit.Values.Max() * LeastOfBest);
+        var least = Math.Max(asked.Value is null ? LeastByWords : LeastByMeaning, fit.Values.Max() * LeastOfBest);
         return [.. rows.Select(r => new Recalled(r.Memory, fit[r.Memory.Id], fit[r.Memory.Id] >= least)).OrderByDescending(r => r.Fit).Take(most)];
     }
 

@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Numerics.Tensors;
 
 namespace Jarvis.Server.Memory;
@@ -10,7 +11,9 @@ internal sealed class SentenceEncoder(EncoderWeights weights, SentencePieces pie
     private const int Hidden = 1_536;
     private const int Heads = 4;
     private const int MostPieces = 128;
-    private const int Block = 16_384;
+
+    /// <summary>Numbers of a matrix that are read at once: they stay in the processor's cache while all pieces go through them.</summary>
+    private const int Block = 32 * Hidden;
     private const string Model = "module/Encoder_en/";
     private const string Applied = "module_apply_default/Encoder_en/KonaTransformer/Encode/";
     private const string Whole = "/ConcatPartitions/concat";
@@ -22,17 +25,19 @@ internal sealed class SentenceEncoder(EncoderWeights weights, SentencePieces pie
     /// <summary>A vector of length 1; all zeros for no text.</summary>
     public float[] Encode(string text)
     {
-        var ids = pieces.Split(text);
+        var (ids, meaning) = (pieces.Split(text), new float[Size]);
         if (ids.Count > MostPieces) ids.RemoveRange(MostPieces, ids.Count - MostPieces);
-        if (ids.Count == 0) return new float[Size];
+        if (ids.Count == 0) return meaning;
 
-        var layers = Layer(1, Layer(0, Embed(ids), ids.Count, Embedded), ids.Count, Size);
-        var mean = new float[Size];
-        for (var at = 0; at < ids.Count; at++) TensorPrimitives.Add(mean, Row(layers, at, Size), mean);
-        TensorPrimitives.Divide(mean, ids.Count, mean);
+        using var room = new Room();
+        var first = Attended(room, 0, Embed(room, ids), Embedded);
+        TensorPrimitives.Add(first, Narrowed(room, 0, Widened(room, 0, first)), first);
+        // Of the last layer only the mean counts, and its last step gives the same for the mean as for each piece.
+        var last = Attended(room, 1, first, Size);
+        var mean = Narrowed(room, 1, Mean(Widened(room, 1, last), Hidden));
+        TensorPrimitives.Add(mean, Mean(last, Size), mean);
 
-        var meaning = Through($"{Model}hidden_layers/tanh_layer_0/weights", $"{Model}hidden_layers/tanh_layer_0/bias", mean, 1, Size, Size);
-        TensorPrimitives.Tanh(meaning, meaning);
+        TensorPrimitives.Tanh(Through(room, $"{Model}hidden_layers/tanh_layer_0/weights", $"{Model}hidden_layers/tanh_layer_0/bias", mean, Size, Size), meaning);
         TensorPrimitives.Divide(meaning, TensorPrimitives.Norm(meaning), meaning);
         return meaning;
     }
@@ -40,10 +45,10 @@ internal sealed class SentenceEncoder(EncoderWeights weights, SentencePieces pie
     public void Dispose() => weights.Dispose();
 
     /// <summary>What each piece means by itself, and where it stands as waves of many lengths.</summary>
-    private float[] Embed(List<int> ids)
+    private Span<float> Embed(Room room, List<int> ids)
     {
-        var made = new float[ids.Count * Embedded];
-        var waves = new float[Embedded / 2];
+        var made = room.For(ids.Count * Embedded);
+        var waves = room.For(Embedded / 2);
         weights.Read($"{Applied}TransformerStack/Layer_0/AddTimingSignal/TimingSignal/ExpandDims_1", 0, waves);
         for (var at = 0; at < ids.Count; at++)
         {
@@ -61,50 +66,73 @@ internal sealed class SentenceEncoder(EncoderWeights weights, SentencePieces pie
         return made;
     }
 
-    /// <summary>Each piece looks at all others, then is thought over by itself; what it was before is added to both.</summary>
-    private float[] Layer(int number, float[] x, int count, int size)
+    /// <summary>Each piece looks at all others; what it was before is added.</summary>
+    private Span<float> Attended(Room room, int number, Span<float> x, int size)
     {
-        var (layer, stack) = ($"{Applied}Layer_{number}/TransformerLayer/", $"{Applied}TransformerStack/Layer_{number}/TransformerLayer/FFN/");
-        var kernels = $"{Model}KonaTransformer/Encode/Layer_{number}/TransformerLayer/MultiheadAttention/";
-        var seen = Attend(Through($"{kernels}qkv_transform_single/kernel/part_0", $"{layer}MultiheadAttention/qkv_transform_single/bias{Whole}", Normal($"{layer}layer_prepostprocess/layer_norm/layer_norm", x, count, size), count, size, 3 * size), count, size);
-        var y = Through($"{kernels}output_transform_single/kernel/part_0", $"{layer}MultiheadAttention/output_transform_single/bias{Whole}", seen, count, size, Size);
-        TensorPrimitives.Add(y, size == Size ? x : Through($"{layer}dense/kernel{Whole}", $"{layer}dense/bias{Whole}", x, count, size, Size), y);
-
-        var hidden = Through($"{stack}conv1/Tensordot/Reshape_1", $"{layer}FFN/conv1/bias{Whole}", Normal($"{layer}FFN/layer_prepostprocess/layer_norm/layer_norm", y, count, Size), count, Size, Hidden);
-        TensorPrimitives.Max(hidden, 0, hidden);
-        TensorPrimitives.Add(y, Through($"{stack}conv2/Tensordot/Reshape_1", $"{layer}FFN/conv2/bias{Whole}", hidden, count, Hidden, Size), y);
+        var (layer, kernels) = (Layer(number), $"{Model}KonaTransformer/Encode/Layer_{number}/TransformerLayer/MultiheadAttention/");
+        var seen = Attend(room, Through(room, $"{kernels}qkv_transform_single/kernel/part_0", $"{layer}MultiheadAttention/qkv_transform_single/bias{Whole}", Normal(room, $"{layer}layer_prepostprocess/layer_norm/layer_norm", x, size), size, 3 * size), size);
+        var y = Through(room, $"{kernels}output_transform_single/kernel/part_0", $"{layer}MultiheadAttention/output_transform_single/bias{Whole}", seen, size, Size);
+        TensorPrimitives.Add(y, size == Size ? x : Through(room, $"{layer}dense/kernel{Whole}", $"{layer}dense/bias{Whole}", x, size, Size), y);
         return y;
     }
 
-    /// <param name="asked">Of each piece what it looks for, what it is found by, and what it gives, one after another.</param>
-    /// <param name="count">Pieces.</param>
-    /// <param name="size">Numbers in each of the three.</param>
-    private static float[] Attend(float[] asked, int count, int size)
+    /// <summary>Each piece is thought over by itself, in more numbers.</summary>
+    private Span<float> Widened(Room room, int number, Span<float> y)
     {
-        var (head, seen, shares) = (size / Heads, new float[count * size], new float[count]);
+        var hidden = Through(room, $"{Stack(number)}conv1/Tensordot/Reshape_1", $"{Layer(number)}FFN/conv1/bias{Whole}", Normal(room, $"{Layer(number)}FFN/layer_prepostprocess/layer_norm/layer_norm", y, Size), Size, Hidden);
+        TensorPrimitives.Max(hidden, 0, hidden);
+        return hidden;
+    }
+
+    private Span<float> Narrowed(Room room, int number, Span<float> hidden) => Through(room, $"{Stack(number)}conv2/Tensordot/Reshape_1", $"{Layer(number)}FFN/conv2/bias{Whole}", hidden, Hidden, Size);
+
+    private static string Layer(int number) => $"{Applied}Layer_{number}/TransformerLayer/";
+
+    private static string Stack(int number) => $"{Applied}TransformerStack/Layer_{number}/TransformerLayer/FFN/";
+
+    /// <summary>The mean of rows, in the place of the first.</summary>
+    private static Span<float> Mean(Span<float> rows, int size)
+    {
+        var mean = rows[..size];
+        for (var at = 1; at < rows.Length / size; at++) TensorPrimitives.Add(mean, Row(rows, at, size), mean);
+        TensorPrimitives.Divide(mean, rows.Length / size, mean);
+        return mean;
+    }
+
+    /// <param name="room">Where it is reckoned.</param>
+    /// <param name="asked">Of each piece what it looks for, what it is found by, and what it gives, one after another.</param>
+    /// <param name="size">Numbers in each of the three.</param>
+    private static Span<float> Attend(Room room, Span<float> asked, int size)
+    {
+        var (head, count) = (size / Heads, asked.Length / (3 * size));
+        var seen = room.For(count * size);
+        var shares = room.For(count);
+        seen.Clear();
         for (var at = 0; at < count; at++)
         {
             for (var from = 0; from < size; from += head)
             {
-                for (var other = 0; other < count; other++) shares[other] = TensorPrimitives.Dot<float>(Part(at, from), Part(other, size + from)) / MathF.Sqrt(head);
+                for (var other = 0; other < count; other++) shares[other] = TensorPrimitives.Dot<float>(Part(asked, at, from), Part(asked, other, size + from)) / MathF.Sqrt(head);
                 TensorPrimitives.SoftMax(shares, shares);
-                var sum = seen.AsSpan(at * size + from, head);
-                for (var other = 0; other < count; other++) TensorPrimitives.MultiplyAdd(Part(other, 2 * size + from), shares[other], sum, sum);
+                var sum = seen.Slice(at * size + from, head);
+                for (var other = 0; other < count; other++) TensorPrimitives.MultiplyAdd(Part(asked, other, 2 * size + from), shares[other], sum, sum);
             }
         }
 
         return seen;
 
-        ReadOnlySpan<float> Part(int at, int from) => asked.AsSpan(at * 3 * size + from, head);
+        ReadOnlySpan<float> Part(Span<float> of, int at, int from) => of.Slice(at * 3 * size + from, head);
     }
 
     /// <summary>Each row moved to a mean of 0 and a spread of 1, then as the model scales it.</summary>
-    private float[] Normal(string name, float[] x, int count, int size)
+    private Span<float> Normal(Room room, string name, Span<float> x, int size)
     {
-        var (scale, bias, made) = (new float[size], new float[size], new float[x.Length]);
+        var scale = room.For(size);
+        var bias = room.For(size);
+        var made = room.For(x.Length);
         weights.Read($"{name}_scale{Whole}", 0, scale);
         weights.Read($"{name}_bias{Whole}", 0, bias);
-        for (var at = 0; at < count; at++)
+        for (var at = 0; at < x.Length / size; at++)
         {
             var row = Row(made, at, size);
             TensorPrimitives.Subtract(Row(x, at, size), TensorPrimitives.Sum<float>(Row(x, at, size)) / size, row);
@@ -116,24 +144,41 @@ internal sealed class SentenceEncoder(EncoderWeights weights, SentencePieces pie
     }
 
     /// <summary>Each row times a matrix, whose rows are read a block at a time, plus a bias.</summary>
-    private float[] Through(string kernel, string bias, float[] x, int count, int from, int to)
+    private Span<float> Through(Room room, string kernel, string bias, Span<float> x, int from, int to)
     {
-        var (made, block, rows) = (new float[count * to], new float[Block / to * to], Block / to);
+        var (count, rows) = (x.Length / from, Block / to);
+        var made = room.For(count * to);
         weights.Read(bias, 0, Row(made, 0, to));
         for (var at = 1; at < count; at++) Row(made, 0, to).CopyTo(Row(made, at, to));
         for (var first = 0; first < from; first += rows)
         {
-            var many = Math.Min(rows, from - first);
-            weights.Read(kernel, first * to, block.AsSpan(0, many * to));
-            for (var at = 0; at < count; at++)
-            {
-                var sum = Row(made, at, to);
-                for (var i = 0; i < many; i++) TensorPrimitives.MultiplyAdd(Row(block, i, to), x[at * from + first + i], sum, sum);
-            }
+            var block = room.Weights[..(Math.Min(rows, from - first) * to)];
+            weights.Read(kernel, first * to, block);
+            MatrixProduct.Add(x[first..], from, block, to, made);
         }
 
         return made;
     }
 
-    private static Span<float> Row(float[] of, int at, int size) => of.AsSpan(at * size, size);
+    private static Span<float> Row(Span<float> of, int at, int size) => of.Slice(at * size, size);
+
+    /// <summary>Memory for one sentence that is used again: a megabyte left behind by each would have all answers wait for the collector.</summary>
+    private sealed class Room : IDisposable
+    {
+        private readonly List<float[]> _rented = [ArrayPool<float>.Shared.Rent(Block)];
+
+        public Span<float> Weights => _rented[0];
+
+        /// <summary>Not cleared.</summary>
+        public Span<float> For(int numbers)
+        {
+            _rented.Add(ArrayPool<float>.Shared.Rent(numbers));
+            return _rented[^1].AsSpan(0, numbers);
+        }
+
+        public void Dispose()
+        {
+            foreach (var one in _rented) ArrayPool<float>.Shared.Return(one);
+        }
+    }
 }

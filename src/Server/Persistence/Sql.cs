@@ -13,6 +13,9 @@ internal static class Sql
         return command;
     }
 
+    /// <summary>A column as SQLite holds it, without a copy, and empty for null; it is gone with the next row.</summary>
+    public static ReadOnlySpan<byte> Bytes(this SqliteDataReader reader, int column) => SQLitePCL.raw.sqlite3_column_blob(reader.Handle, column);
+
     public static void Run(this SqliteConnection connection, string sql, params ReadOnlySpan<object?> values)
     {
         using var command = connection.Command(sql, values);
