@@ -32,7 +32,8 @@ internal static class ChatApi
     public static void MapChatApi(this IEndpointRouteBuilder app)
     {
         var chat = app.MapGroup("/api/chat").WithTags("Chat").RequireAuthorization("viewer");
-        chat.MapPost("", AskAsync).WithMetadata(new RequestSizeLimitAttribute(LongestBody)).Produces<ChatAnswer>().ProducesProblem(400).ProducesProblem(404).ProducesProblem(409)
+        // The desk checks a message, whichever way it comes.
+        chat.MapPost("", AskAsync).DisableValidation().WithMetadata(new RequestSizeLimitAttribute(LongestBody)).Produces<ChatAnswer>().ProducesProblem(400).ProducesProblem(404).ProducesProblem(409)
             .WithSummary("Asks something, or for something to be done; with Accept: text/event-stream the answer comes piece by piece.");
         chat.MapGet("/providers", ProvidersAsync).WithSummary("Who may be asked, in their order.");
         chat.MapGet("/runs/{id}", Attach).ProducesProblem(404).WithSummary("An answer that is being given, or was just given, as events after a cursor.");

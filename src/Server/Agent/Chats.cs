@@ -72,21 +72,21 @@ internal sealed class Chats(Conversations conversations, ChatRuns runs, Speakers
         try
         {
             var context = ContextOf(id, asked);
-            if (Undoing.IsMeant(Said.Of(asked.Message))) context = context with { Done = await lastDeed.InAsync(caller.User, id, kept, stop) };
-            var views = clusters.All.Select(c => c.Current.View).ToList();
+            var message = new Utterance(asked.Message, [.. clusters.All.Select(c => c.Current.View)]);
+            if (Undoing.IsMeant(message.Said)) context = context with { Done = await lastDeed.InAsync(caller.User, id, kept, stop) };
             var house = things.Names();
-            var meant = Meaning.Of(asked.Message, context, views, time.GetUtcNow(), house);
+            var meant = Meaning.Of(message, context, time.GetUtcNow(), house);
             var exact = meant is Understood.Calls { Deed: not null, Exact: true };
             // Whoever has something noted wants nothing else done.
             var acts = exact && meant is Understood.Calls { Deed: not (Deed.Remember or Deed.Forget) };
             using var builtIn = new BuiltIn(clusters, house, context, time);
             using var answer = new Answer(run, time);
-            var turn = new Turn(asked.Channel, id) { IsQuestion = !acts && Meaning.WishOf(asked.Message, views) is not Wish.Request, Progress = answer.Progress, AnswerAtOnce = true, Said = SaidIn(asked.Message, meant) };
+            var turn = new Turn(asked.Channel, id) { IsQuestion = !acts && Meaning.WishOf(message) is not Wish.Request, Progress = answer.Progress, AnswerAtOnce = true, Said = SaidIn(asked.Message, meant) };
             if (kept.Tainted) turn.Mark("the conversation so far");
             if (meant is Understood.Calls { Deed: not null, Exact: true, Untrusted: false } wish) Ask(turn, wish);
-            var who = await speakers.ForAsync(asked, meant, house, id, kept, builtIn, stop);
+            var who = await speakers.ForAsync(asked, message, meant, house, id, kept, builtIn, stop);
             // Whoever needs no model needs no memory either.
-            var memory = who.Spoken.Speakers[0].Card is null ? null : await recollection.OfAsync(caller.User, asked.Message, turn, stop);
+            var memory = who.Spoken.Speakers[0].Card is null ? null : await recollection.OfAsync(caller.User, message, turn, stop);
             var history = kept.History;
             if (kept.Unanswered) history.Add(new(ChatRole.Assistant, Unanswered));
             history.Add(question);

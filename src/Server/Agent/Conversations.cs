@@ -101,7 +101,7 @@ internal sealed class Conversations(AppDb db, TimeProvider time)
             using var command = Command(connection, "SELECT number, role, provider, messages FROM chat_lines WHERE chat = $id AND number > $line ORDER BY number DESC LIMIT $most", ("$id", id), ("$line", line), ("$most", MostLines));
             using var reader = command.ExecuteReader();
             var lines = new List<KeptLine>();
-            while (reader.Read()) lines.Add(new(reader.GetInt32(0), reader.GetString(1), reader.IsDBNull(2) ? null : reader.GetString(2), JsonSerializer.Deserialize<List<ChatMessage>>(reader.GetFieldValue<byte[]>(3), AIJsonUtilities.DefaultOptions)!));
+            while (reader.Read()) lines.Add(new(reader.GetInt32(0), reader.GetString(1), reader.IsDBNull(2) ? null : reader.GetString(2), JsonSerializer.Deserialize<List<ChatMessage>>(reader.Bytes(3), AIJsonUtilities.DefaultOptions)!));
             lines.Reverse();
             return new(summary, lines, tainted);
         },

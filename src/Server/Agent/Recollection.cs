@@ -1,24 +1,23 @@
 using System.Globalization;
 using Jarvis.Safety;
 using Jarvis.Server.Agent.Understanding;
-using Jarvis.Server.Cluster;
 using Jarvis.Server.Memory;
 
 namespace Jarvis.Server.Agent;
 
 /// <summary>What is remembered of a person that may matter to a question, as a model is told of it.</summary>
-internal sealed class Recollection(Recall recall, LiveClusters clusters)
+internal sealed class Recollection(Recall recall)
 {
     private const int MostTokens = 600;
     private const int OfMarks = 60;
     private const int MostRows = 40;
 
     /// <summary>Whole lines, each with its date; null when there are none. What may hold text from outside is marked as such, and so is the turn.</summary>
-    public async Task<string?> OfAsync(string person, string question, Turn turn, CancellationToken cancellationToken)
+    public async Task<string?> OfAsync(string person, Utterance question, Turn turn, CancellationToken cancellationToken)
     {
-        var names = Mentions.In(Said.Of(question), [.. clusters.All.Select(c => c.Current.View)]).Select(m => m.Guest?.Name ?? m.Node?.Name ?? m.Storage?.Name).OfType<string>().ToHashSet(StringComparer.OrdinalIgnoreCase);
+        var names = question.Named.Select(m => m.Guest?.Name ?? m.Node?.Name ?? m.Storage?.Name).OfType<string>().ToHashSet(StringComparer.OrdinalIgnoreCase);
         var (own, outside, left) = (new List<string>(), new List<string>(), MostTokens - OfMarks);
-        foreach (var found in await recall.FindAsync(person, question, names, MostRows, cancellationToken))
+        foreach (var found in await recall.FindAsync(person, question.Said.Text, names, MostRows, cancellationToken))
         {
             // Facts and wishes matter also where the question is not like them; they are few, and there is room.
             var memory = found.Memory;

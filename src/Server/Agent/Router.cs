@@ -1,6 +1,5 @@
 using System.Collections.Frozen;
 using Jarvis.Server.Agent.Understanding;
-using Jarvis.Server.Cluster;
 
 namespace Jarvis.Server.Agent;
 
@@ -40,9 +39,9 @@ internal static class Router
 
     private static readonly string[] Chat = ["thanks", "thank you", "thank", "good night", "good morning", "hello", "joke", "poem", "you are funny", "capital of", "funny", "talk about something else", "bored", "sandwich", "cook", "story"];
 
-    public static Route Of(string message, IReadOnlyList<ClusterView> clusters, HouseNames house, bool toolsBefore, string? chosen, IReadOnlyList<Routable> available)
+    public static Route Of(Utterance message, Understood meant, HouseNames house, bool toolsBefore, string? chosen, IReadOnlyList<Routable> available)
     {
-        var (score, reasons) = Weigh(message, clusters, house, toolsBefore);
+        var (score, reasons) = Weigh(message, meant, house, toolsBefore);
         var cluster = score >= Enough;
         // What is about the cluster never goes first to one who could only talk of it.
         var order = cluster
@@ -54,19 +53,17 @@ internal static class Router
         return new([.. order.Select(a => a.Name)], [why], cluster);
     }
 
-    private static (int Score, List<string> Reasons) Weigh(string message, IReadOnlyList<ClusterView> clusters, HouseNames house, bool toolsBefore)
+    private static (int Score, List<string> Reasons) Weigh(Utterance message, Understood meant, HouseNames house, bool toolsBefore)
     {
-        var said = Said.Of(message);
-        var named = Mentions.In(said, clusters);
-        var words = said.Without(named).Words;
+        var (said, named, words, clusters) = (message.Said, message.Named, message.Rest.Words, message.Clusters);
         var (score, reasons) = (0, new List<string>());
         Add(named.Count > 0 ? 3 : 0, $"it names {string.Join(" and ", named.Select(m => m.Called).Distinct())}");
         var thing = (HouseNames.In(said, house.Cameras, clusters) ?? HouseNames.In(said, house.Things, clusters))?.Thing;
         Add(thing is null ? 0 : 2, $"it names {thing?.Name} in the house");
         if (named.Count == 0 && Enumerable.Range(0, said.Words.Count).Any(i => !Nouns.Contains(said.Words[i]) && Mentions.Like(said, i, clusters) is not null)) Add(2, "a word is like a name there");
         // General knowledge names things too; only a name of something that is here outweighs that.
-        var talk = said.HasPhrase(General) || said.HasPhrase(Chat) || IsPleasantry(message) || named.Count == 0 && IsDefinition(said);
-        Add(!talk && (named.Count > 0 || Meaning.Covers(message, clusters)) && Meaning.Of(message, Context.Empty, clusters, DateTimeOffset.UnixEpoch) is Understood.Calls or Understood.Would or Understood.Missing ? 2 : 0, "it asks for what is known here");
+        var talk = said.HasPhrase(General) || said.HasPhrase(Chat) || IsPleasantry(said.Text) || named.Count == 0 && IsDefinition(said);
+        Add(!talk && (named.Count > 0 || Meaning.Covers(message)) && meant is Understood.Calls or Understood.Would or Understood.Missing ? 2 : 0, "it asks for what is known here");
         var nouns = words.Where(Nouns.Contains).Distinct().ToList();
         var own = nouns.Any(Own.Contains);
         Add(Math.Min(nouns.Count, MostNouns) + (own ? 1 : 0) + (nouns.Count > 0 && said.Words.Count <= 2 ? 1 : 0), $"it speaks of {string.Join(", ", nouns)}");

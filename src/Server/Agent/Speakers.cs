@@ -1,7 +1,6 @@
 using Jarvis.Safety;
 using Jarvis.Server.Agent.Providers;
 using Jarvis.Server.Agent.Understanding;
-using Jarvis.Server.Cluster;
 using Microsoft.Extensions.AI;
 using Microsoft.Extensions.Options;
 
@@ -12,20 +11,20 @@ internal sealed record Spoken(IReadOnlyList<Speaker> Speakers, IReadOnlyList<str
 
 /// <summary>Chooses who answers: whom the person chose, what understands exactly without a model, or the models that can be asked now; and at
 /// the end always what needs none.</summary>
-internal sealed class Speakers(ProviderList list, ProviderChain chain, LiveClusters clusters, IOptions<AgentOptions> options)
+internal sealed class Speakers(ProviderList list, ProviderChain chain, IOptions<AgentOptions> options)
 {
     /// <summary>Who may be chosen.</summary>
     public async Task<IReadOnlyList<string>> NamesAsync(CancellationToken cancellationToken) => [.. (await list.AllAsync(cancellationToken)).Select(p => p.Name), BuiltIn.Name];
 
-    public async Task<(Spoken Spoken, Speaker? Summariser)> ForAsync(ChatQuestion asked, Understood meant, HouseNames house, string session, Kept kept, BuiltIn builtIn, CancellationToken cancellationToken)
+    public async Task<(Spoken Spoken, Speaker? Summariser)> ForAsync(ChatQuestion asked, Utterance message, Understood meant, HouseNames house, string session, Kept kept, BuiltIn builtIn, CancellationToken cancellationToken)
     {
         var without = new Speaker(BuiltIn.Name, builtIn, null);
         if (asked.Provider == BuiltIn.Name) return (new([without], ["You chose it."]), null);
         if (meant.ByCode) return (new([without], ["It refers to what was offered or done here, which needs no model."]), null);
-        if (asked.Provider is null && options.Value.FastPath && IsPlain(asked.Message, meant)) return (new([without], ["It was understood exactly, without a model."]), null);
+        if (asked.Provider is null && options.Value.FastPath && IsPlain(message, meant)) return (new([without], ["It was understood exactly, without a model."]), null);
         var all = await chain.InOrderAsync([], session, cancellationToken);
         var toolsBefore = kept.Lines.LastOrDefault(l => l.Role is "assistant")?.Messages.SelectMany(m => m.Contents).OfType<FunctionCallContent>().Any() is true;
-        var route = Router.Of(asked.Message, [.. clusters.All.Select(c => c.Current.View)], house, toolsBefore, asked.Provider, [.. all.Select(c => new Routable(c.Name, c.Card is null or { CallsTools: true }, c.Card?.Price.IsFree is true))]);
+        var route = Router.Of(message, meant, house, toolsBefore, asked.Provider, [.. all.Select(c => new Routable(c.Name, c.Card is null or { CallsTools: true }, c.Card?.Price.IsFree is true))]);
         var candidates = route.Preference.Select(n => all.First(c => c.Name == n)).ToList();
         var able = candidates.Where(c => c is { Client: not null, Card: not null }).ToList();
         List<string> reasons = [.. candidates.TakeWhile(c => c.Client is null).Select(c => WhyNot(c, asked.Caller.Role)!)];
@@ -54,11 +53,11 @@ internal sealed class Speakers(ProviderList list, ProviderChain chain, LiveClust
         (await chain.InOrderAsync([name], session, cancellationToken)) is [{ Client: not null, Card: not null } first, ..] && first.Name == name ? Of(first) : null;
 
     // A deed is exact or none; of a question a word that means nothing here may be the one that matters.
-    private bool IsPlain(string message, Understood meant) => meant switch
+    private static bool IsPlain(Utterance message, Understood meant) => meant switch
     {
         Understood.Calls { Exact: true, Deed: not null } or Understood.Help or Understood.Greeting => true,
         Understood.Calls { Exact: true, Topic: Topic.Memories or Topic.Home } => true,
-        Understood.Calls { Exact: true } => Meaning.Covers(message, [.. clusters.All.Select(c => c.Current.View)]),
+        Understood.Calls { Exact: true } => Meaning.Covers(message),
         _ => false,
     };
 

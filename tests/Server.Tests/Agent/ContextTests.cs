@@ -48,8 +48,8 @@ public sealed class ContextTests
     {
         Routable[] all = [new("Claude", true, false), new("Qwen", true, true), new("Talker", false, true)];
 
-        Assert.DoesNotContain("Claude", Router.Of("why is nas slow?", Lab.Clusters, Lab.House, false, "Qwen", all).Preference);
-        Assert.Contains("Qwen", Router.Of("why is nas slow?", Lab.Clusters, Lab.House, false, "Claude", all).Preference);
+        Assert.DoesNotContain("Claude", Lab.Route("why is nas slow?", false, "Qwen", all).Preference);
+        Assert.Contains("Qwen", Lab.Route("why is nas slow?", false, "Claude", all).Preference);
     }
 
     [Fact]

@@ -1,3 +1,4 @@
+using Jarvis.Server.Agent;
 using Jarvis.Server.Agent.Understanding;
 using Jarvis.Server.Cluster;
 
@@ -36,6 +37,13 @@ internal static class Lab
             new("light.hall", "Hall light"), new("light.porch", "Porch light"), new("switch.coffee_machine", "Coffee machine"), new("cover.blinds", "Living room blinds"), new("sensor.outdoor", "Outdoors"),
             new("climate.bedroom", "Bedroom"), new("lock.front_door", "Front door"), new("media_player.plex", "Plex"), new("scene.movie_night", "Movie night"),
         ]);
+
+    /// <summary>Where a message goes that begins with nothing spoken of.</summary>
+    public static Route Route(string text, bool toolsBefore, string? chosen, IReadOnlyList<Routable> available)
+    {
+        var message = new Utterance(text, Clusters);
+        return Router.Of(message, Meaning.Of(message, Context.Empty, Now, House), House, toolsBefore, chosen, available);
+    }
 
     private static GuestView Guest(int vmid, string name, string node, GuestType type, GuestStatus status = GuestStatus.Running, string[]? tags = null, string? pool = null) =>
         new() { Vmid = vmid, Name = name, Node = node, Type = type, Status = status, Tags = tags ?? [], Pool = pool };

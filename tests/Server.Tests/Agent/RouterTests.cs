@@ -11,7 +11,7 @@ public sealed class RouterTests(ITestOutputHelper output)
     {
         var rows = Rows();
         var wrong = (from row in rows
-                     let route = Router.Of(row[0], Lab.Clusters, Lab.House, row.Length > 2 && row[2] == "tools", null, All)
+                     let route = Lab.Route(row[0], row.Length > 2 && row[2] == "tools", null, All)
                      where (row[1] == "cluster") != route.Cluster
                      select $"{row[0]}: wanted {row[1]}; {string.Join(' ', route.Reasons)}").ToList();
         output.WriteLine($"{rows.Count - wrong.Count} of {rows.Count} routed right, {100.0 * (rows.Count - wrong.Count) / rows.Count:0.0} %\n{string.Join('\n', wrong)}");
@@ -24,14 +24,14 @@ public sealed class RouterTests(ITestOutputHelper output)
     public void What_is_about_the_cluster_never_goes_to_one_without_tools() =>
         Assert.All(Rows().Where(r => r[1] == "cluster"), row =>
         {
-            var route = Router.Of(row[0], Lab.Clusters, Lab.House, row.Length > 2, null, All);
+            var route = Lab.Route(row[0], row.Length > 2, null, All);
             if (route.Cluster) Assert.DoesNotContain("Talker", route.Preference);
         });
 
     [Fact]
     public void No_request_to_do_something_goes_to_one_without_tools()
     {
-        var talked = Rows("wishes.tsv").Where(r => r[1] == "request" && Router.Of(r[0], Lab.Clusters, Lab.House, false, null, All).Preference.Contains("Talker")).Select(r => r[0]).ToList();
+        var talked = Rows("wishes.tsv").Where(r => r[1] == "request" && Lab.Route(r[0], false, null, All).Preference.Contains("Talker")).Select(r => r[0]).ToList();
 
         Assert.True(talked.Count == 0, string.Join('\n', talked));
     }
@@ -39,9 +39,9 @@ public sealed class RouterTests(ITestOutputHelper output)
     [Fact]
     public void Talk_goes_first_to_what_costs_nothing_and_a_choice_wins()
     {
-        Assert.Equal("Qwen", Router.Of("tell me a joke", Lab.Clusters, Lab.House, false, null, All).Preference[0]);
-        Assert.Equal("Claude", Router.Of("why is nas slow?", Lab.Clusters, Lab.House, false, null, All).Preference[0]);
-        Assert.Equal(["Claude", "Qwen", "Talker"], Router.Of("tell me a joke", Lab.Clusters, Lab.House, false, "Claude", All).Preference);
+        Assert.Equal("Qwen", Lab.Route("tell me a joke", false, null, All).Preference[0]);
+        Assert.Equal("Claude", Lab.Route("why is nas slow?", false, null, All).Preference[0]);
+        Assert.Equal(["Claude", "Qwen", "Talker"], Lab.Route("tell me a joke", false, "Claude", All).Preference);
     }
 
     private static List<string[]> Rows(string file = "routes.tsv")

@@ -16,7 +16,7 @@ public sealed class UnderstandingTests(ITestOutputHelper output)
         output.WriteLine($"{rows.Count - wrong.Count} of {rows.Count} phrasings understood, {100.0 * (rows.Count - wrong.Count) / rows.Count:0.0} %\n{string.Join('\n', wrong)}");
 
         var reads = rows.Where(r => Of(r[0]) is Understood.Calls { Deed: null, Exact: true }).ToList();
-        var odd = reads.Where(r => !Meaning.Covers(r[0], Lab.Clusters)).Select(r => r[0]).ToList();
+        var odd = reads.Where(r => !Meaning.Covers(new(r[0], Lab.Clusters))).Select(r => r[0]).ToList();
         output.WriteLine($"{reads.Count - odd.Count} of {reads.Count} questions understood to the last word\n{string.Join('\n', odd)}");
         Assert.True(rows.Count >= 300);
         Assert.True(wrong.Count <= rows.Count / 20, string.Join('\n', wrong));
@@ -47,14 +47,14 @@ public sealed class UnderstandingTests(ITestOutputHelper output)
     [InlineData(Wish.Question, "Upgrade did not work on pve2. Why?", "Sync was slow last night. What happened?", "update broke plex", "Restart took ages on nas. Why?", "upgrade is stuck", "free storage on pve1")]
     [InlineData(Wish.Question, "I want to see if an update is available for pve1", "I need help because the upgrade is stuck on pve2", "Update packages failed on pve1. Why?", "Upgrade node pve2 did not work. Why?")]
     internal void What_only_a_model_can_do_is_a_wish_as_well(Wish wish, params string[] said) =>
-        Assert.All(said, s => Assert.True(wish is Wish.Request == Meaning.WishOf(s, Lab.Clusters) is Wish.Request, s));
+        Assert.All(said, s => Assert.True(wish is Wish.Request == Meaning.WishOf(new(s, Lab.Clusters)) is Wish.Request, s));
 
     [Fact]
     public void No_question_is_a_wish_for_a_model()
     {
         var questions = Rows("wishes.tsv").Where(r => r[1] == "question").Select(r => r[0]).Concat(Rows("builtin.tsv").Select(r => r[0]).Where(r => Of(r) is Understood.Calls { Deed: null } && Vocabulary.DeedIn(Jarvis.Server.Agent.Understanding.Said.Of(r).Words) is null));
 
-        Assert.DoesNotContain(questions, q => Meaning.WishOf(q, Lab.Clusters) is Wish.Request);
+        Assert.DoesNotContain(questions, q => Meaning.WishOf(new(q, Lab.Clusters)) is Wish.Request);
     }
 
     [Fact]
@@ -64,7 +64,7 @@ public sealed class UnderstandingTests(ITestOutputHelper output)
         var wrong = (from row in rows
                      let turns = row[0].Split(" >> ")
                      let context = turns[..^1].Aggregate(Context.Empty, Spoken)
-                     let got = Said(Meaning.Of(turns[^1], context, Lab.Clusters, Lab.Now, Lab.House))
+                     let got = Said(Meaning.Of(new(turns[^1], Lab.Clusters), context, Lab.Now, Lab.House))
                      where !Same(row[1], got)
                      select $"{row[0]}\n   wanted {row[1]}\n   got    {got}").ToList();
         output.WriteLine($"{rows.Count - wrong.Count} of {rows.Count} follow-ups understood\n{string.Join('\n', wrong)}");
@@ -72,7 +72,7 @@ public sealed class UnderstandingTests(ITestOutputHelper output)
         Assert.True(rows.Count >= 30);
         Assert.True(wrong.Count <= rows.Count / 20, string.Join('\n', wrong));
 
-        static Context Spoken(Context before, string said) => Meaning.Of(said, before, Lab.Clusters, Lab.Now, Lab.House) switch
+        static Context Spoken(Context before, string said) => Meaning.Of(new(said, Lab.Clusters), before, Lab.Now, Lab.House) switch
         {
             Understood.Calls calls => before.After(calls) with { Done = calls is { Deed: not null, Exact: true, All: [var done] } ? [new(done.Tool, JsonElement.Parse(done.Arguments.ToJsonString()), done.Tool, ToolStatus.Completed)] : before.Done },
             Understood.Would would => before.After(would.Deed) with { Proposal = would.Deed },
@@ -86,13 +86,13 @@ public sealed class UnderstandingTests(ITestOutputHelper output)
         var phrases = Rows("builtin.tsv").Select(r => r[0]).ToList();
         var lab = Lab.Clusters[0];
         var many = lab with { Guests = [.. lab.Guests, .. Enumerable.Range(0, 5_000).Select(i => lab.Guests[0] with { Vmid = 1_000 + i, Name = $"customer-{i:0000}-{(i % 3 == 0 ? "db" : "app")}", Tags = [$"team-{i % 40}"] })] };
-        foreach (var phrase in phrases.Take(50)) Meaning.Of(phrase, Context.Empty, [many], Lab.Now, Lab.House);
+        foreach (var phrase in phrases.Take(50)) Meaning.Of(new(phrase, [many]), Context.Empty, Lab.Now, Lab.House);
 
         var took = new List<double>();
         foreach (var phrase in phrases)
         {
             var start = Stopwatch.GetTimestamp();
-            Meaning.Of(phrase, Context.Empty, [many], Lab.Now, Lab.House);
+            Meaning.Of(new(phrase, [many]), Context.Empty, Lab.Now, Lab.House);
             took.Add(Stopwatch.GetElapsedTime(start).TotalMilliseconds);
         }
 
@@ -105,7 +105,7 @@ public sealed class UnderstandingTests(ITestOutputHelper output)
     // What is only noted changes nothing that it speaks of.
     private static IEnumerable<Understood.Calls> Deeds(Understood understood) => understood is Understood.Calls { Deed: not (null or Deed.Remember or Deed.Forget) } calls ? [calls] : [];
 
-    private static Understood Of(string phrase) => Meaning.Of(phrase, Context.Empty, Lab.Clusters, Lab.Now, Lab.House);
+    private static Understood Of(string phrase) => Meaning.Of(new(phrase, Lab.Clusters), Context.Empty, Lab.Now, Lab.House);
 
     private static string Said(string phrase) => Said(Of(phrase));
 

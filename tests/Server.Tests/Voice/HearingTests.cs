@@ -158,7 +158,7 @@ public sealed class HearingTests
         var strange = from phrase in Phrases.All
                       where !phrase.StartsWith(Phrases.Wake, StringComparison.Ordinal) && !phrase.Contains("{code}", StringComparison.Ordinal)
                       let said = names.Aggregate(phrase, (text, place) => text.Replace(place.Key, place.Value[0], StringComparison.Ordinal))
-                      where !VoiceSession.Silence.IsMatch(said) && Meaning.Of(said, Context.Empty, Lab.Clusters, Lab.Now, Lab.House) is Understood.Nothing && Meaning.Of(said, offered, Lab.Clusters, Lab.Now, Lab.House) is Understood.Nothing
+                      where !VoiceSession.Silence.IsMatch(said) && Meaning.Of(new(said, Lab.Clusters), Context.Empty, Lab.Now, Lab.House) is Understood.Nothing && Meaning.Of(new(said, Lab.Clusters), offered, Lab.Now, Lab.House) is Understood.Nothing
                       select said;
         Assert.Empty(strange);
     }

@@ -50,7 +50,7 @@ internal sealed class BuiltIn(LiveClusters clusters, HouseNames house, Context b
             yield break;
         }
 
-        _meant = Meaning.Of(last.Text, before, Views(clusters), time.GetUtcNow(), house);
+        _meant = Meaning.Of(new(last.Text, Views(clusters)), before, time.GetUtcNow(), house);
         if (_meant is Understood.Calls calls && (calls.Deed is null || calls.Exact))
         {
             Next = Next.After(calls);

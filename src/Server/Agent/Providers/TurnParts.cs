@@ -53,8 +53,9 @@ internal sealed partial class TurnParts
     };
 
     /// <summary>The calls in their order. Ids and names are made such that every wire takes them back, and each id is there once.</summary>
-    public IEnumerable<AIContent> Calls(IReadOnlySet<string> declared)
+    public IEnumerable<AIContent> Calls(IList<AITool> declared)
     {
+        if (_calls.Count == 0) yield break;
         var twice = _calls.Where(c => c.Id.Length > 0).GroupBy(c => c.Id).Where(g => g.Count() > 1).Select(g => g.Key).ToHashSet();
         var cut = Finish != ChatFinishReason.Stop && Finish != ChatFinishReason.ToolCalls ? $"The answer ended ({Finish}) before its calls were complete." : null;
         var given = new HashSet<string>();
@@ -64,7 +65,7 @@ internal sealed partial class TurnParts
             var name = Odd.Replace(call.Name, "_");
             if (name.Length is 0 or > LongestId) name = name.Length == 0 ? "_" : name[..LongestId];
             var flaw = cut ?? (i >= MostCalls ? $"More than {MostCalls} calls came in one turn." : twice.Contains(call.Id) ? "Two calls have the same id."
-                : !declared.Contains(call.Name) ? RawArguments.Undeclared : null);
+                : !declared.Any(t => t.Name == call.Name) ? RawArguments.Undeclared : null);
             yield return RawArguments.Call(id, name, call.Json.Length == 0 ? "{}" : call.Json.ToString(), flaw);
         }
     }

@@ -13,7 +13,6 @@ internal sealed class WholeTurn(string provider, ModelCard model, IChatClient in
     public override async IAsyncEnumerable<ChatResponseUpdate> GetStreamingResponseAsync(
         IEnumerable<ChatMessage> messages, ChatOptions? options = null, [EnumeratorCancellation] CancellationToken cancellationToken = default)
     {
-        var declared = (options?.Tools ?? []).Select(t => t.Name).ToHashSet(StringComparer.Ordinal);
         var parts = new TurnParts();
         await using var updates = base.GetStreamingResponseAsync([.. messages.Select(Plain)], Sorted(options), cancellationToken).GetAsyncEnumerator(cancellationToken);
         while (true)
@@ -35,7 +34,7 @@ internal sealed class WholeTurn(string provider, ModelCard model, IChatClient in
         }
 
         if (parts.Finish is null) throw new ProviderException(provider, Trouble.Cut, $"{provider}'s answer broke off before its end.");
-        List<AIContent> rest = [.. parts.Calls(declared)];
+        List<AIContent> rest = [.. parts.Calls(options?.Tools ?? [])];
         if (parts.Tokens is { } tokens) rest.Add(new UsageContent(Details(tokens)));
         yield return new(ChatRole.Assistant, rest) { FinishReason = parts.Finish };
     }
@@ -58,8 +57,14 @@ internal sealed class WholeTurn(string provider, ModelCard model, IChatClient in
     {
         var sorted = options?.Clone() ?? new();
         sorted.MaxOutputTokens ??= model.MaxOutputTokens;
-        sorted.Tools = model.CallsTools && sorted.Tools is { Count: > 0 } tools ? [.. tools.OrderBy(t => t.Name, StringComparer.Ordinal)] : null;
+        sorted.Tools = model.CallsTools && sorted.Tools is { Count: > 0 } tools ? IsSorted(tools) ? tools : [.. tools.OrderBy(t => t.Name, StringComparer.Ordinal)] : null;
         return sorted;
+    }
+
+    private static bool IsSorted(IList<AITool> tools)
+    {
+        for (var i = 1; i < tools.Count; i++) if (string.CompareOrdinal(tools[i - 1].Name, tools[i].Name) > 0) return false;
+        return true;
     }
 
     // A result that was stored and read again is a JSON element, which would be quoted once more.

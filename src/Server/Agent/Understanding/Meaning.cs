@@ -1,5 +1,3 @@
-using Jarvis.Server.Cluster;
-
 namespace Jarvis.Server.Agent.Understanding;
 
 /// <summary>What a message means, told from its words, what there is and what was spoken of before. The same words about the same
@@ -8,16 +6,16 @@ internal static class Meaning
 {
     private const int FewWords = 6;
 
-    public static Understood Of(string message, Context context, IReadOnlyList<ClusterView> clusters, DateTimeOffset now, HouseNames? house = null)
+    public static Understood Of(Utterance message, Context context, DateTimeOffset now, HouseNames? house = null)
     {
-        var whole = Said.Of(message);
+        var (whole, clusters) = (message.Said, message.Clusters);
         if (Reminding.Of(whole, now) is { } reminder) return reminder;
         if (Keeping.Of(whole, context) is { } kept) return kept;
         if (Talk(whole, context) is { } talk) return talk;
         if (Household.Of(whole) is { } home) return home;
         if (Watching.Of(whole, house ?? HouseNames.None, clusters, now) is { } watched) return watched;
         if (Appliances.Of(whole, house ?? HouseNames.None, clusters) is { } appliance) return appliance;
-        var mentions = Referents.Of(whole, context, clusters);
+        var mentions = Referents.Of(message, context);
         if (mentions is null) return new Understood.Missing("Which one do you mean? Name it, or give its number.");
         // A word that stands for something spoken of before is left to be read; a name is not.
         var said = Vocabulary.Spelled(whole.Without([.. mentions.Where(m => m.Length > 0)]));
@@ -43,19 +41,14 @@ internal static class Meaning
     }
 
     /// <summary>Whether a message wants something done, for what only a model may understand.</summary>
-    public static Wish WishOf(string message, IReadOnlyList<ClusterView> clusters)
+    public static Wish WishOf(Utterance message)
     {
-        var whole = Said.Of(message);
-        var said = Vocabulary.Spelled(whole.Without([.. Mentions.In(whole, clusters)]));
+        var said = Vocabulary.Spelled(message.Rest);
         return Wishes.Of(said).Wish is Wish.Request ? Wish.Request : Wishes.Of(Vocabulary.WithAllDeeds(said)).Wish;
     }
 
     /// <summary>Whether every word of a message is a name or one that means something here: nothing of it was passed over.</summary>
-    public static bool Covers(string message, IReadOnlyList<ClusterView> clusters)
-    {
-        var said = Said.Of(message);
-        return said.Without([.. Mentions.In(said, clusters)]).Words.All(w => !IsContent(w) || Vocabulary.Covers(w) || w.All(c => !char.IsLetter(c)));
-    }
+    public static bool Covers(Utterance message) => message.Rest.Words.All(w => !IsContent(w) || Vocabulary.Covers(w) || w.All(c => !char.IsLetter(c)));
 
     private static Understood? Talk(Said said, Context context)
     {

@@ -65,9 +65,9 @@ internal static class Mentions
         {
             var name = string.Concat(plain.AsSpan(at, length));
             if (name.Length == 0 || length == 1 && Vocabulary.Common(words[at])) continue;
-            var found = new List<Mention>();
-            foreach (var names in clusters) found.AddRange(names.Called(name, IsGroup(words, at, length)));
-            if (found.Count > 0) return found[0] with { At = at, Length = length, Or = [.. found.Skip(1)] };
+            List<Mention>? found = null;
+            foreach (var names in clusters) if (names.Knows(name)) (found ??= []).AddRange(names.Called(name, IsGroup(words, at, length)));
+            if (found is [var first, ..]) return first with { At = at, Length = length, Or = [.. found.Skip(1)] };
             if (length == 1 && name.Length <= LongestNumber && int.TryParse(words[at], out var number) && Numbered(number, at, words, clusters) is { } one) return one;
         }
 

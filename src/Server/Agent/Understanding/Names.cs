@@ -18,13 +18,15 @@ internal sealed class Names
         foreach (var guest in view.Guests)
         {
             if (!guest.Missing && Fuzzy.Among(said, guest.Name) is { } plain) Add(plain, new(0, 0, true, view.Key, Guest: guest));
-            foreach (var tag in guest.Tags) if (Fuzzy.Among(said, tag) is { } group) Group(group, new(0, 0, true, view.Key, Tag: tag));
+            for (var i = 0; i < guest.Tags.Count; i++) if (Fuzzy.Among(said, guest.Tags[i]) is { } group) Group(group, new(0, 0, true, view.Key, Tag: guest.Tags[i]));
             if (guest.Pool is { } pool && Fuzzy.Among(said, pool) is { } pooled) Group(pooled, new(0, 0, true, view.Key, Pool: pool));
         }
 
         foreach (var node in view.Nodes) if (Fuzzy.Among(said, node.Name) is { } plain) Add(plain, new(0, 0, true, view.Key, Node: node));
         foreach (var storage in view.Storages) if (!storage.Missing && Fuzzy.Among(said, storage.Name) is { } plain) Add(plain, new(0, 0, true, view.Key, Storage: storage));
     }
+
+    public bool Knows(string plain) => _things.ContainsKey(plain) || _groups.ContainsKey(plain);
 
     /// <summary>What is called this; several when guests share the name.</summary>
     public IReadOnlyList<Mention> Called(string plain, bool orGroup)

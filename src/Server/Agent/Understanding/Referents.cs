@@ -8,9 +8,9 @@ internal static class Referents
     private const int Few = 4;
 
     /// <summary>Null when it means something that nobody has named.</summary>
-    public static IReadOnlyList<Mention>? Of(Said said, Context context, IReadOnlyList<ClusterView> clusters)
+    public static IReadOnlyList<Mention>? Of(Utterance message, Context context)
     {
-        var named = Mentions.In(said, clusters);
+        var (said, named, clusters) = (message.Said, message.Named, message.Clusters);
         if (named.Count == 0 && said.Find("the other") is >= 0 and var other && said.Words.ElementAtOrDefault(other + 2) is null or "one") return context.Earlier is { } earlier ? [Stands(earlier)] : null;
         if (context.About is not { } about) return named.Count > 0 ? named : Guessed(said, clusters);
         var all = said.Has("them", "they", "both", "these", "those", "their") ? [about, .. context.Also] : new List<Mention> { about };

@@ -37,12 +37,15 @@ internal sealed partial class Said
     private static readonly FrozenSet<string> Closers = FrozenSet.ToFrozenSet(
         ["thanks", "thank", "you", "jarvis", "sir", "mate", "cheers", "now", "right", "away", "immediately", "asap", "quickly", "again", "too", "then", "for", "me"], StringComparer.Ordinal);
 
-    private Said(string text, IReadOnlyList<string> words, IReadOnlyList<char> breaks, bool asks, bool polite, bool followsOn) => (Text, Words, Breaks, Asks, Polite, FollowsOn) = (text, words, breaks, asks, polite, followsOn);
+    /// <summary>Hundreds of words and phrases are looked for in each message.</summary>
+    private readonly string[] _words;
+
+    private Said(string text, string[] words, IReadOnlyList<char> breaks, bool asks, bool polite, bool followsOn) => (Text, _words, Breaks, Asks, Polite, FollowsOn) = (text, words, breaks, asks, polite, followsOn);
 
     /// <summary>As it was written.</summary>
     public string Text { get; }
 
-    public IReadOnlyList<string> Words { get; }
+    public IReadOnlyList<string> Words => _words;
 
     /// <summary>What stands before each word: a space, a comma for what parts clauses, or the mark that ended a sentence: . or ?.</summary>
     public IReadOnlyList<char> Breaks { get; }
@@ -82,7 +85,7 @@ internal sealed partial class Said
         words.Cut(0, first);
         // "for me" and "thank you" at the end; what is left must still say something.
         while (words.Count > 2 && Closers.Contains(words[^1]) && !(words[^1] is "you" or "me" && words[^2] is not ("thank" or "for"))) words.Cut(words.Count - 1, 1);
-        return new(text, words.Words, words.Breaks, plain.TrimEnd('"', '\'', ')', ' ', '!').EndsWith('?'), polite, followsOn);
+        return new(text, [.. words.Words], words.Breaks, plain.TrimEnd('"', '\'', ')', ' ', '!').EndsWith('?'), polite, followsOn);
     }
 
     // Contractions are written out: what is not, are not.
@@ -115,15 +118,15 @@ internal sealed partial class Said
     public Said Part(int from, int to) => new(Text, [.. Words.Skip(from).Take(to - from)], [.. Breaks.Skip(from).Take(to - from)], to < Words.Count ? Breaks[to] is '?' : Asks, Polite, FollowsOn);
 
     /// <summary>The same, with what misspelled words are likest to.</summary>
-    public Said Spelled(IReadOnlyList<string> words) => new(Text, words, Breaks, Asks, Polite, FollowsOn) { Respelled = true };
+    public Said Spelled(IReadOnlyList<string> words) => new(Text, [.. words], Breaks, Asks, Polite, FollowsOn) { Respelled = true };
 
     /// <summary>The same, with these words for its own.</summary>
-    public Said As(IReadOnlyList<string> words) => new(Text, words, Breaks, Asks, Polite, FollowsOn);
+    public Said As(IReadOnlyList<string> words) => new(Text, [.. words], Breaks, Asks, Polite, FollowsOn);
 
     /// <summary>One of these stands anywhere in it.</summary>
     public bool Has(params ReadOnlySpan<string> any)
     {
-        foreach (var word in Words)
+        foreach (var word in _words)
         {
             foreach (var one in any)
             {
@@ -137,12 +140,12 @@ internal sealed partial class Said
     /// <summary>These words stand in it, one after another; returns where, or -1.</summary>
     public int Find(string phrase)
     {
-        for (var i = 0; i < Words.Count; i++)
+        for (var i = 0; i < _words.Length; i++)
         {
-            if (!phrase.StartsWith(Words[i], StringComparison.Ordinal)) continue;
+            if (_words[i] is [var first, ..] && !phrase.StartsWith(first) || !phrase.StartsWith(_words[i], StringComparison.Ordinal)) continue;
             var at = i;
             var same = true;
-            foreach (var part in phrase.AsSpan().Split(' ')) same = same && at < Words.Count && phrase.AsSpan(part).SequenceEqual(Words[at++]);
+            foreach (var part in phrase.AsSpan().Split(' ')) same = same && at < _words.Length && phrase.AsSpan(part).SequenceEqual(_words[at++]);
             if (same) return i;
         }
 
