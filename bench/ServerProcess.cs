@@ -11,12 +11,12 @@ internal sealed class ServerProcess : IAsyncDisposable
     public const string Password = "a-password-for-the-bench-alone";
     private static readonly TimeSpan LongestStart = TimeSpan.FromSeconds(60);
     private readonly Child _child;
-    private readonly DirectoryInfo? _own;
+    private readonly bool _ownsData;
 
-    private ServerProcess(Child child, DirectoryInfo? own, Uri address)
+    private ServerProcess(Child child, DirectoryInfo data, bool ownsData, Uri address)
     {
         _child = child;
-        _own = own;
+        (Data, _ownsData) = (data, ownsData);
         Address = address;
         Http = new(new SocketsHttpHandler { UseCookies = false }) { BaseAddress = address, Timeout = TimeSpan.FromSeconds(30) };
     }
@@ -24,6 +24,8 @@ internal sealed class ServerProcess : IAsyncDisposable
     public Uri Address { get; }
 
     public HttpClient Http { get; }
+
+    public DirectoryInfo Data { get; }
 
     /// <summary>What a hub asks of a browser; set by signing in.</summary>
     public string? Cookie { get; private set; }
@@ -76,7 +78,7 @@ internal sealed class ServerProcess : IAsyncDisposable
     {
         Http.Dispose();
         await _child.DisposeAsync();
-        _own?.Delete(recursive: true);
+        if (_ownsData) Data.Delete(recursive: true);
     }
 
     /// <summary>As <c>kill -9</c> does.</summary>
@@ -91,11 +93,12 @@ internal sealed class ServerProcess : IAsyncDisposable
         environment["JARVIS_ADMIN_PASSWORD_FILE"] = password;
         environment["Jarvis__Web__Root"] = rig.WebRoot;
         // As ./jarvis starts it.
-        environment["DOTNET_GCgen0size"] = Environment.GetEnvironmentVariable("DOTNET_GCgen0size") ?? "0x600000";
+        environment["DOTNET_GCGen0MaxBudget"] = Environment.GetEnvironmentVariable("DOTNET_GCGen0MaxBudget") ?? "0x200000";
+        environment["DOTNET_GCGen1MaxBudget"] = Environment.GetEnvironmentVariable("DOTNET_GCGen1MaxBudget") ?? "0x100000";
         environment["MALLOC_ARENA_MAX"] = "2";
         var address = new Uri($"http://127.0.0.1:{FreePort()}");
         var child = Child.Start(rig.Server, ["--Server:Port", $"{address.Port}", "--Data:Folder", data.FullName], environment);
-        var server = new ServerProcess(child, keep is null ? data : null, address);
+        var server = new ServerProcess(child, data, keep is null, address);
         try
         {
             await server.ReadyAsync(cancellationToken);

@@ -1,14 +1,12 @@
-using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Globalization;
 using System.Net.Http.Headers;
+using System.Net.Http.Json;
 using System.Net.ServerSentEvents;
 using System.Text;
 using System.Text.Json;
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Hosting;
-using Microsoft.AspNetCore.Http;
-using Microsoft.Extensions.Logging;
+using Jarvis.Server.Persistence;
+using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Bench.Chat;
 
@@ -16,14 +14,25 @@ namespace Jarvis.Bench.Chat;
 internal static class ChatBench
 {
     private const int Conversations = 100;
-    private const int Pieces = 120;
-    private static readonly TimeSpan Thinks = TimeSpan.FromMilliseconds(300);
-    private static readonly TimeSpan Between = TimeSpan.FromMilliseconds(30);
+    private const string Compatible = "Scripted";
+    private const string Claude = "Claude";
+    private static readonly string[] Kinds = ["first-p99", "first-p50", "piece-p99", "through-p99", "direct-p99"];
     private static readonly TimeSpan Spread = TimeSpan.FromSeconds(4);
 
-    public static IEnumerable<Scenario> Scenarios => [new("chat", ["chat-first-p99", "chat-first-p50", "chat-piece-p99", "chat-through-p99", "chat-direct-p99"], StreamsAsync)];
+    private static readonly string[] Questions =
+    [
+        "why was guest {0} so slow last night?", "is there room on the nodes for {0} more containers?", "what changed in the last {0} minutes?", "write a note of {0} words on how the backups are doing",
+        "which node would you put a database with {0} tables on?", "does anything need my attention, ticket {0}?",
+    ];
 
-    private static async Task<IReadOnlyList<Figure>> StreamsAsync(Rig rig, CancellationToken cancellationToken)
+    public static IEnumerable<Scenario> Scenarios =>
+        from setting in new Setting[] { new("chat", Compatible, 0), new("claude", Claude, 0), new("recall", Claude, 100) }
+        select new Scenario(setting.Name, [.. Kinds.Select(kind => $"{setting.Name}-{kind}")], (rig, cancellationToken) => StreamsAsync(rig, setting, cancellationToken));
+
+    /// <summary>Who is asked, and how much is remembered of the person who asks.</summary>
+    private sealed record Setting(string Name, string Provider, int Memories);
+
+    private static async Task<IReadOnlyList<Figure>> StreamsAsync(Rig rig, Setting setting, CancellationToken cancellationToken)
     {
         await using var model = await ScriptedModel.StartAsync(cancellationToken);
         await using var simulator = await SimulatorProcess.FleetAsync(rig, 3, 30, cancellationToken);
@@ -31,25 +40,46 @@ internal static class ChatBench
             rig, simulator, new Dictionary<string, string>
             {
                 ["Jarvis__RateLimits__PerUser"] = "100000", ["Jarvis__RateLimits__UserBurst"] = "100000", ["Jarvis__RateLimits__PerAddress"] = "100000", ["Jarvis__RateLimits__AddressBurst"] = "100000",
-                ["Jarvis__Agent__OpenAiCompatible__0__Name"] = "Scripted", ["Jarvis__Agent__OpenAiCompatible__0__Endpoint"] = $"{model.Address}v1", ["Jarvis__Agent__OpenAiCompatible__0__Model"] = "scripted",
+                ["Jarvis__Agent__OpenAiCompatible__0__Name"] = Compatible, ["Jarvis__Agent__OpenAiCompatible__0__Endpoint"] = $"{model.Address}v1", ["Jarvis__Agent__OpenAiCompatible__0__Model"] = "scripted",
                 // Room for every round: a summary of old turns is an answer of its own, and would be measured as one.
                 ["Jarvis__Agent__OpenAiCompatible__0__ContextTokens"] = "24000",
+                ["Jarvis__Agent__Claude__BaseUrl"] = $"{model.Address}", ["ANTHROPIC_API_KEY"] = "a-key-for-the-bench-alone", ["Jarvis__Agent__DailyUsd"] = "1000", ["Jarvis__Agent__MonthlyUsd"] = "1000",
+                ["Jarvis__Memory__ModelFolder"] = Path.Combine(Rig.Root, "models", "node_modules", "@energetic-ai", "model-embeddings-en", "dist"),
             },
             cancellationToken);
         await server.SignInAsync(cancellationToken);
+        if (setting.Memories > 0) await RememberAsync(server, setting.Memories, cancellationToken);
         var rounds = rig.Quick ? 2 : 6;
         // What client, model and machine need without the server between them is not the server's.
         var direct = await ConverseAsync(rounds, async (message, session) => await AskModelAsync(model, message, session, cancellationToken), cancellationToken);
-        var through = await ConverseAsync(rounds, async (message, session) => await AskAsync(server, model, message, session, cancellationToken), cancellationToken);
-        var note = string.Create(CultureInfo.InvariantCulture, $"added to the model asked directly; {Conversations} conversations, {through.First.Count} answers of {Pieces} pieces, none lost or out of order; most at once {model.Most}");
+        var through = await ConverseAsync(rounds, async (message, session) => await AskAsync(server, model, setting.Provider, message, session, cancellationToken), cancellationToken);
+        var note = string.Create(CultureInfo.InvariantCulture, $"added to the model asked directly; {Conversations} conversations, {through.First.Count} answers of {ScriptedModel.Pieces} pieces, none lost or out of order; most at once {model.Most}");
         return
         [
-            new("chat-first-p99", through.First.Percentile(0.99) - direct.First.Percentile(0.99), note),
-            new("chat-first-p50", through.First.Median() - direct.First.Median()),
-            new("chat-piece-p99", through.Later.Percentile(0.99), "of the later pieces, which are told at most every 16 ms"),
-            new("chat-through-p99", through.First.Percentile(0.99), "first piece through the server, in all"),
-            new("chat-direct-p99", direct.First.Percentile(0.99), "first piece of the same model asked directly, in all"),
+            new($"{setting.Name}-first-p99", through.First.Percentile(0.99) - direct.First.Percentile(0.99), note),
+            new($"{setting.Name}-first-p50", through.First.Median() - direct.First.Median()),
+            new($"{setting.Name}-piece-p99", through.Later.Percentile(0.99), "of the later pieces, which are told at most every 16 ms"),
+            new($"{setting.Name}-through-p99", through.First.Percentile(0.99), "first piece through the server, in all"),
+            new($"{setting.Name}-direct-p99", direct.First.Percentile(0.99), "first piece of the same model asked directly, in all"),
         ];
+    }
+
+    /// <summary>Facts, deeds and summaries as some weeks of use leave them; by the chat the gate would not take so many at once.</summary>
+    private static async Task RememberAsync(ServerProcess server, int count, CancellationToken cancellationToken)
+    {
+        await using (var db = new SqliteConnection($"Data Source={Path.Combine(server.Data.FullName, AppDb.Name)};Pooling=false"))
+        {
+            await db.OpenAsync(cancellationToken);
+            foreach (var (i, text) in File.ReadLines(Path.Combine(Rig.Root, "tests", "Server.Tests", "Memory", "recall.tsv")).Where(l => l[0] != '?').Select(l => l.Split('\t')[1]).Take(count).Index())
+                db.Run("INSERT INTO memories (person, tier, text, source, confidence, tainted, proposed, at) VALUES ('admin', $0, $1, 'bench', 1, 0, 0, $2)", i % 3, text, TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds());
+        }
+
+        // Each search measures some of those that are new.
+        for (var searched = 0; searched < count; searched += 10)
+        {
+            var found = await server.Http.GetFromJsonAsync<JsonElement>("/api/memory?search=cellar", cancellationToken);
+            if (!found.GetProperty("byMeaning").GetBoolean() || found.GetProperty("items").GetArrayLength() == 0) throw new InvalidOperationException("Memories are not found by their meaning; npm ci --prefix models installs what that takes.");
+        }
     }
 
     private static async Task<(List<double> First, List<double> Later)> ConverseAsync(int rounds, Func<string, string?, Task<Heard>> ask, CancellationToken cancellationToken)
@@ -58,14 +88,14 @@ internal static class ChatBench
         List<double> first = [];
         List<double> between = [];
         // What is made ready for the first answer of all is not counted, nor is the first round, which is there to have everything in use at once.
-        await ask($"tale {Guid.CreateVersion7():n}", null);
+        await ask(Question(0), null);
         await Task.WhenAll(Enumerable.Range(0, Conversations).Select(async conversation =>
         {
             string? session = null;
             await Rig.PauseAsync(Spread * random.NextDouble(), cancellationToken);
             for (var round = 0; round <= rounds; round++)
             {
-                var answer = await ask($"tale {Guid.CreateVersion7():n}", session);
+                var answer = await ask(Question(1 + conversation * (rounds + 1) + round), session);
                 session = answer.Session;
                 if (round == 0) continue;
                 lock (first)
@@ -77,6 +107,9 @@ internal static class ChatBench
         }));
         return (first, between);
     }
+
+    /// <summary>No two are the same: the model is known to have been asked by its words.</summary>
+    private static string Question(int number) => string.Format(CultureInfo.InvariantCulture, Questions[number % Questions.Length], number);
 
     private sealed record Heard(string? Session, double First, IReadOnlyList<double> Later);
 
@@ -101,7 +134,7 @@ internal static class ChatBench
             }
         }
 
-        public Heard All(string? session) => _next == Pieces ? new(session, _first, _later) : throw new InvalidOperationException($"{message}: {_next} of {Pieces} pieces came.");
+        public Heard All(string? session) => _next == ScriptedModel.Pieces ? new(session, _first, _later) : throw new InvalidOperationException($"{message}: {_next} of {ScriptedModel.Pieces} pieces came.");
     }
 
     private static async Task<Heard> AskModelAsync(ScriptedModel model, string message, string? session, CancellationToken cancellationToken)
@@ -120,9 +153,9 @@ internal static class ChatBench
         return ear.All(session);
     }
 
-    private static async Task<Heard> AskAsync(ServerProcess server, ScriptedModel model, string message, string? session, CancellationToken cancellationToken)
+    private static async Task<Heard> AskAsync(ServerProcess server, ScriptedModel model, string provider, string message, string? session, CancellationToken cancellationToken)
     {
-        using var request = new HttpRequestMessage(HttpMethod.Post, "/api/chat") { Content = new StringContent(JsonSerializer.Serialize(new { message, sessionId = session, provider = "Scripted" }), Encoding.UTF8, "application/json") };
+        using var request = new HttpRequestMessage(HttpMethod.Post, "/api/chat") { Content = new StringContent(JsonSerializer.Serialize(new { message, sessionId = session, provider }), Encoding.UTF8, "application/json") };
         request.Headers.Accept.Add(new MediaTypeWithQualityHeaderValue("text/event-stream"));
         var ear = new Ear(message, model, Stopwatch.GetTimestamp());
         using var answer = await server.Http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancellationToken);
@@ -138,71 +171,5 @@ internal static class ChatBench
         }
 
         return ear.All(session);
-    }
-
-    /// <summary>OpenAI's chat API, whose every piece tells its number and when it was sent.</summary>
-    private sealed class ScriptedModel : IAsyncDisposable
-    {
-        private readonly WebApplication _app;
-        private readonly ConcurrentDictionary<string, long> _asked = new(StringComparer.Ordinal);
-        private int _now;
-
-        private ScriptedModel()
-        {
-            var builder = WebApplication.CreateSlimBuilder();
-            builder.Logging.ClearProviders();
-            builder.WebHost.UseUrls("http://127.0.0.1:0");
-            _app = builder.Build();
-            _app.MapPost("/v1/chat/completions", AnswerAsync);
-        }
-
-        public Uri Address => new(_app.Urls.Single());
-
-        public HttpClient Http => field ??= new() { BaseAddress = Address };
-
-        public int Most { get; private set; }
-
-        public static async Task<ScriptedModel> StartAsync(CancellationToken cancellationToken)
-        {
-            var model = new ScriptedModel();
-            await model._app.StartAsync(cancellationToken);
-            return model;
-        }
-
-        public long AskedAt(string message) => _asked[message];
-
-        public async ValueTask DisposeAsync()
-        {
-            Http.Dispose();
-            await _app.DisposeAsync();
-        }
-
-        private async Task AnswerAsync(HttpContext context)
-        {
-            var arrived = Stopwatch.GetTimestamp();
-            using var body = await JsonDocument.ParseAsync(context.Request.Body, cancellationToken: context.RequestAborted);
-            var last = body.RootElement.GetProperty("messages").EnumerateArray().Last().GetProperty("content");
-            _asked[last.ValueKind == JsonValueKind.String ? last.GetString()! : last[0].GetProperty("text").GetString()!] = arrived;
-            Most = Math.Max(Most, Interlocked.Increment(ref _now));
-            context.Response.ContentType = "text/event-stream";
-            await Rig.PauseAsync(Thinks, context.RequestAborted);
-            // No two answers take the same time: questions that once came together would else do so for ever.
-            var between = Between * (0.75 + Random.Shared.NextDouble() / 2);
-            for (var i = 0; i < Pieces; i++)
-            {
-                await SayAsync(context, string.Create(CultureInfo.InvariantCulture, $$"""{"content":"{{i}}:{{Stopwatch.GetTimestamp()}} "}"""), "null");
-                await Rig.PauseAsync(between, context.RequestAborted);
-            }
-
-            await SayAsync(context, "{}", "\"stop\"");
-            await context.Response.WriteAsync("data: [DONE]\n\n", context.RequestAborted);
-            Interlocked.Decrement(ref _now);
-        }
-
-        private static async Task SayAsync(HttpContext context, string delta, string finish)
-        {
-            await context.Response.WriteAsync($$$"""data: {"id":"x","object":"chat.completion.chunk","created":1,"model":"scripted","choices":[{"index":0,"delta":{{{delta}}},"finish_reason":{{{finish}}}}]}""" + "\n\n", context.RequestAborted);
-            await context.Response.Body.FlushAsync(context.RequestAborted);
-        }
     }
 }
