@@ -18,7 +18,7 @@ public sealed class MemoryOptions
     /// <summary>Facts that a model proposes are remembered at once, without being accepted by their person.</summary>
     public bool AcceptProposals { get; set; }
 
-    /// <summary>Conversations in which a model spoke are put in short by the cheapest one that is set up, which may also propose facts;
+    /// <summary>Conversations in which a model spoke are put in short by the cheapest one that is set up (one that costs money only where such a one spoke), which may also propose facts;
     /// otherwise code notes what was asked and done.</summary>
     public bool SummariseByModel { get; set; } = true;
 
