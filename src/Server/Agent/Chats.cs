@@ -81,7 +81,7 @@ internal sealed class Chats(Conversations conversations, ChatRuns runs, Speakers
             var acts = exact && meant is Understood.Calls { Deed: not (Deed.Remember or Deed.Forget) };
             using var builtIn = new BuiltIn(clusters, house, context, time);
             using var answer = new Answer(run, time);
-            var turn = new Turn(asked.Channel, id) { IsQuestion = !acts && Meaning.WishOf(message) is not Wish.Request, Progress = answer.Progress, AnswerAtOnce = true, Said = SaidIn(asked.Message, meant) };
+            var turn = new Turn(asked.Channel, id) { IsQuestion = !acts && message.Wish is not Wish.Request, Progress = answer.Progress, AnswerAtOnce = true, Said = SaidIn(asked.Message, meant) };
             if (kept.Tainted) turn.Mark("the conversation so far");
             if (meant is Understood.Calls { Deed: not null, Exact: true, Untrusted: false } wish) Ask(turn, wish);
             var who = await speakers.ForAsync(asked, message, meant, house, id, kept, builtIn, stop);

@@ -47,14 +47,24 @@ public sealed class UnderstandingTests(ITestOutputHelper output)
     [InlineData(Wish.Question, "Upgrade did not work on pve2. Why?", "Sync was slow last night. What happened?", "update broke plex", "Restart took ages on nas. Why?", "upgrade is stuck", "free storage on pve1")]
     [InlineData(Wish.Question, "I want to see if an update is available for pve1", "I need help because the upgrade is stuck on pve2", "Update packages failed on pve1. Why?", "Upgrade node pve2 did not work. Why?")]
     internal void What_only_a_model_can_do_is_a_wish_as_well(Wish wish, params string[] said) =>
-        Assert.All(said, s => Assert.True(wish is Wish.Request == Meaning.WishOf(new(s, Lab.Clusters)) is Wish.Request, s));
+        Assert.All(said, s => Assert.True(wish is Wish.Request == new Utterance(s, Lab.Clusters).Wish is Wish.Request, s));
+
+    [Theory]
+    [InlineData("should I upgrade pve2?", "can I update pve1?", "did the update run on pve1?", "is there an update for pve1", "updates on pve1", "update on plex?", "update me on plex", "how do I restart pveproxy on pve1?", "did pveproxy restart on pve1")]
+    [InlineData("don't upgrade pve2", "never update plex", "upgrade pve2 tomorrow", "upgrade pve2 if it is empty", "upgrade the kernel on pve2", "update docker in plex", "upgrade pve2 failed", "upgrade nas", "install htop on pve1")]
+    public void Software_is_serviced_only_on_a_plain_request_for_all_of_it(params string[] said) =>
+        Assert.All(said, s => Assert.DoesNotContain(Deeds(Of(s)), c => c.Exact));
+
+    [Fact]
+    public void A_request_that_takes_a_model_is_not_answered_by_a_status() =>
+        Assert.StartsWith("I can't do that", Assert.IsType<Understood.Missing>(Of("install htop on pve1")).Question, StringComparison.Ordinal);
 
     [Fact]
     public void No_question_is_a_wish_for_a_model()
     {
         var questions = Rows("wishes.tsv").Where(r => r[1] == "question").Select(r => r[0]).Concat(Rows("builtin.tsv").Select(r => r[0]).Where(r => Of(r) is Understood.Calls { Deed: null } && Vocabulary.DeedIn(Jarvis.Server.Agent.Understanding.Said.Of(r).Words) is null));
 
-        Assert.DoesNotContain(questions, q => Meaning.WishOf(new(q, Lab.Clusters)) is Wish.Request);
+        Assert.DoesNotContain(questions, q => new Utterance(q, Lab.Clusters).Wish is Wish.Request);
     }
 
     [Fact]

@@ -111,8 +111,8 @@ internal sealed class BuiltIn(LiveClusters clusters, HouseNames house, Context b
 
     private const string Capabilities =
         "I can tell you how the cluster, a node, a guest or a storage is (“how is pve1?”, “why is nas slow?”, “how full is tank?”), list and compare (“which containers are stopped?”, “what uses the most memory?”), "
-        + "look up backups, snapshots, tasks, events, updates, disks, services, certificates and history (“which guests have no backup?”, “what happened last night?”), "
-        + "and act, with your consent where it is needed: start, shut down, restart, snapshot, roll back, back up, move, clone and change guests, restart or empty a node (“snapshot db before I upgrade it”). "
+        + "look up backups, snapshots, tasks, events, updates, disks, temperatures, services, certificates and history (“which guests have no backup?”, “what happened last night?”), "
+        + "and act, with your consent where it is needed: start, shut down, restart, snapshot, roll back, back up, move, clone and change guests, restart, upgrade or empty a node (“snapshot db before I upgrade it”). "
         + "Of the house I know who is at home or at the door, show what a camera sees, and lock doors and turn on lights (“who is at the door?”, “turn off the porch light”). "
         + "What you want me to keep in mind I remember (“remember that backups go to tank”).";
 }

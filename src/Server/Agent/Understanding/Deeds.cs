@@ -91,7 +91,7 @@ internal sealed partial class Deeds(Said said, IReadOnlyList<Mention> mentions, 
         var given = (said.HasPhrase("call it", "name it") ? After("it") : After("called", "named", "as", "name")) ?? (After("snapshot") is { } next && next.Contains('-') ? next : null);
         var name = given is not null && SnapshotName(given) is { } named ? named : Occasion() is { } occasion ? SnapshotName(occasion)! : $"jarvis-{now.UtcDateTime.ToString("yyyyMMdd-HHmm", CultureInfo.InvariantCulture)}";
         var made = Guest(of, ("name", name));
-        if (said.HasPhrase("with memory", "including memory", "with ram", "with its memory", "including ram") && of.Guest!.Type is GuestType.Vm) made["with_memory"] = true;
+        if (said.HasPhrase("with memory", "including memory", "with ram", "with its memory", "including ram", "include ram", "include memory") && of.Guest!.Type is GuestType.Vm) made["with_memory"] = true;
         return made;
     }
 
@@ -107,7 +107,7 @@ internal sealed partial class Deeds(Said said, IReadOnlyList<Mention> mentions, 
     private Understood.Calls WithSnapshot(string tool, Mention guest, Deed deed, bool exact)
     {
         var name = After("called", "named", "snapshot", "to", "point") is { } one && !Vocabulary.Common(one) && one is not ("snapshot" or "last" or "latest" or "of" or "previous") ? one
-            : deed is Deed.DeleteSnapshot && Before("snapshot") is { } before && !Vocabulary.Common(before) && !Vocabulary.Knows(before) && before is not ("old" or "oldest" or "new" or "first" or "unused") ? before : null;
+            : Before("snapshot") is { } before && !Vocabulary.Common(before) && !Vocabulary.Knows(before) && before is not ("previous" or "earlier" or "good" or "old" or "oldest" or "new" or "first" or "unused") ? before : null;
         return name is not null ? Named(tool, Guest(guest, ("name", name)), guest, deed, exact)
             : new Understood.Calls([new("get_snapshots", Guest(guest))], Topic.Snapshots, exact) { About = guest, Guess = $"Name the one that is meant, as in “{(deed is Deed.Rollback ? "roll" : "delete the snapshot NAME of")} {guest.Guest!.Name}{(deed is Deed.Rollback ? " back to NAME" : "")}”." };
     }
@@ -123,8 +123,9 @@ internal sealed partial class Deeds(Said said, IReadOnlyList<Mention> mentions, 
 
     private Understood Clone(Mention guest, bool exact)
     {
-        if ((said.HasPhrase("call it", "name it") ? After("it") : After("called", "named", "as", "to", "name")) is not { } name || Vocabulary.Common(name)) return new Understood.Missing($"What shall the copy of {guest.Guest!.Name} be called?");
+        if ((said.HasPhrase("call it", "name it") ? After("it") : said.HasPhrase("call the", "name the") ? said.Words[^1] : After("called", "named", "as", "to", "name")) is not { } name || Vocabulary.Common(name)) return new Understood.Missing($"What shall the copy of {guest.Guest!.Name} be called?");
         var made = Guest(guest, ("name", name));
+        if (said.Has("full", "linked")) made["full"] = said.Has("full");
         if (mentions.FirstOrDefault(m => m.Node is not null && m != guest && said.Words.ElementAtOrDefault(m.At - 1) is "on" or "onto") is { } on) made["target_node"] = on.Node!.Name;
         return Named("clone_guest", made, guest, Deed.Clone, exact);
     }
@@ -243,7 +244,7 @@ internal sealed partial class Deeds(Said said, IReadOnlyList<Mention> mentions, 
     }
 
     // Where a guest is sent: what stands behind "to" beside a guest, and can hold one.
-    private bool IsDestination(Mention of) => of.At > 0 && said.Words[of.At - 1] is "to" or "onto" or "on" && (of.Node is not null || of.Storage is not null) && mentions.Any(m => m != of && m.Guest is not null);
+    private bool IsDestination(Mention of) => said.Words.Take(of.At).LastOrDefault(w => w is not ("the" or "storage" or "node")) is "to" or "onto" or "on" && (of.Node is not null || of.Storage is not null) && mentions.Any(m => m != of && m.Guest is not null);
 
     private bool IsOrigin(Mention of) => of.At > 0 && said.Words[of.At - 1] is "from";
 

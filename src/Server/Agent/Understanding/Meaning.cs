@@ -5,6 +5,7 @@ namespace Jarvis.Server.Agent.Understanding;
 internal static class Meaning
 {
     private const int FewWords = 6;
+    private const string Beyond = "I can't do that without a language model, and have done nothing. The page Tools has all that can be done by hand; say “help” for what I can do.";
 
     public static Understood Of(Utterance message, Context context, DateTimeOffset now, HouseNames? house = null)
     {
@@ -19,6 +20,7 @@ internal static class Meaning
         if (mentions is null) return new Understood.Missing("Which one do you mean? Name it, or give its number.");
         // A word that stands for something spoken of before is left to be read; a name is not.
         var said = Vocabulary.Spelled(whole.Without([.. mentions.Where(m => m.Length > 0)]));
+        if (Servicing.Of(said, mentions, clusters) is { } serviced) return serviced;
         var (wish, from) = Wishes.Of(said);
         if (wish is not Wish.Question || Supposes(said))
         {
@@ -26,6 +28,9 @@ internal static class Meaning
             {
                 case Understood.Calls { Deed: not null } calls when wish is Wish.Question:
                     return new Understood.Would(calls);
+                // "I want to copy some films, how full is tank?"
+                case Understood.Missing when said.Asks && mentions.All(m => m.Guest is null) && said.Words.Index().Any(w => w.Item is "how" or "what" or "which" && said.Breaks[w.Index] is not ' '):
+                    break;
                 case { } done when wish is not Wish.Question:
                     return done;
             }
@@ -33,18 +38,17 @@ internal static class Meaning
 
         var topics = new Topics(said, mentions, clusters, now);
         if (whole.FollowsOn && context.Read is { } read && whole.Words.Count <= FewWords && (topics.Again(read) ?? (said.Words.Any(IsContent) ? null : topics.Follow(read.Topic))) is { } followed) return followed;
-        if (topics.Of() is { } found) return wish is Wish.Question && said.Begins("do not", "never") && found.Guess is null ? found with { Guess = "All right, nothing is done." } : found;
+        if (topics.Of() is { } found)
+        {
+            // "Install htop on pve1" is not answered by how pve1 is.
+            if (found is { Topic: Topic.Status, About: not null } && Vocabulary.DeedIn(said.Words) is null && message.Wish is Wish.Request) return new Understood.Missing(Beyond);
+            return wish is Wish.Question && said.Begins("do not", "never") && found.Guess is null ? found with { Guess = "All right, nothing is done." } : found;
+        }
+
         // "Snapshots?" after a word about nas is of nas.
         if (mentions.Count == 0 && context.About is { } about && whole.Words.Count <= FewWords && new Topics(said, [about with { At = 0, Length = 0 }], clusters, now).Of() is { Topic: not Topic.Status } more) return more;
         return said.Begins("how is", "how are", "is", "status of", "where is", "ping", "check", "tell me about", "show me") && Vocabulary.Strange(said) is [var strange]
             ? new Understood.Missing($"I know nothing here that is called “{strange}”. Ask “which guests are there?” for all names, or “find {strange}” to search.") : new Understood.Nothing();
-    }
-
-    /// <summary>Whether a message wants something done, for what only a model may understand.</summary>
-    public static Wish WishOf(Utterance message)
-    {
-        var said = Vocabulary.Spelled(message.Rest);
-        return Wishes.Of(said).Wish is Wish.Request ? Wish.Request : Wishes.Of(Vocabulary.WithAllDeeds(said)).Wish;
     }
 
     /// <summary>Whether every word of a message is a name or one that means something here: nothing of it was passed over.</summary>

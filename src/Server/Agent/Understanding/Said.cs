@@ -20,10 +20,10 @@ internal sealed partial class Said
         ["what's"] = "what is", ["who's"] = "who is", ["where's"] = "where is", ["how's"] = "how is", ["when's"] = "when is", ["why's"] = "why is", ["which's"] = "which is", ["there's"] = "there is", ["here's"] = "here is",
         ["it's"] = "it is", ["that's"] = "that is", ["he's"] = "he is", ["she's"] = "she is", ["let's"] = "let us", ["lets"] = "let us", ["can't"] = "can not", ["cannot"] = "can not", ["won't"] = "will not", ["wont"] = "will not", ["ain't"] = "is not",
         ["gimme"] = "give me", ["lemme"] = "let me", ["wanna"] = "want to", ["gonna"] = "going to", ["gotta"] = "have to", ["dunno"] = "do not know", ["cos"] = "because", ["cuz"] = "because",
-        ["pls"] = "please", ["plz"] = "please", ["plss"] = "please", ["pleas"] = "please", ["thx"] = "thanks", ["ty"] = "thanks", ["tnx"] = "thanks", ["u"] = "you", ["ya"] = "you", ["ur"] = "your", ["r"] = "are",
+        ["pls"] = "please", ["plz"] = "please", ["plss"] = "please", ["pleas"] = "please", ["plese"] = "please", ["thx"] = "thanks", ["ty"] = "thanks", ["tnx"] = "thanks", ["u"] = "you", ["ya"] = "you", ["ur"] = "your", ["r"] = "are",
         ["shutdown"] = "shut down", ["shutdowns"] = "shut downs", ["reboot"] = "restart", ["rebooting"] = "restarting", ["rebooted"] = "restarted", ["reboots"] = "restarts", ["relaunch"] = "restart", ["vm's"] = "vm",
         ["poweroff"] = "power off", ["poweron"] = "power on", ["rollback"] = "roll back", ["startup"] = "start up", ["and/or"] = "or", ["favor"] = "favour", ["ok"] = "okay", ["snap"] = "snapshot", ["snaps"] = "snapshots",
-        ["mem"] = "memory", ["disc"] = "disk", ["discs"] = "disks", ["hypervisor"] = "host", ["tmrw"] = "tomorrow", ["&"] = "and",
+        ["mem"] = "memory", ["datastore"] = "storage", ["datastores"] = "storages", ["runing"] = "running", ["disc"] = "disk", ["discs"] = "disks", ["hypervisor"] = "host", ["tmrw"] = "tomorrow", ["&"] = "and",
     }.ToFrozenDictionary(StringComparer.Ordinal);
 
     private static readonly FrozenSet<string> Negated = FrozenSet.ToFrozenSet(["is", "are", "was", "were", "do", "does", "did", "has", "have", "had", "can", "could", "would", "should", "must"], StringComparer.Ordinal);

@@ -96,7 +96,7 @@ internal static partial class Spans
 
     /// <summary>A range of the metrics' history, as its argument spells it.</summary>
     public static string? RangeIn(Said said) =>
-        said.HasPhrase("last hour", "past hour", "an hour") ? "hour" : said.Has("today", "yesterday") || said.Has("lately", "recently") || said.HasPhrase("last day", "past day", "last night", "24 hours", "a day") ? "day" : said.Has("week") || said.HasPhrase("7 days") ? "week"
+        said.HasPhrase("last hour", "past hour", "an hour") ? "hour" : said.Has("today", "yesterday") || said.Has("lately", "recently") || said.HasPhrase("last day", "past day", "last night", "24 hours", "24h", "a day") ? "day" : said.Has("week") || said.HasPhrase("7 days") ? "week"
         : said.Has("month") || said.HasPhrase("30 days") ? "month" : said.Has("year") ? "year" : said.Has("hours") ? "day" : said.Has("days") ? "week" : null;
 
     /// <summary>"older than 3 days", "in the last week".</summary>

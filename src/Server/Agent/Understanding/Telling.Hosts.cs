@@ -19,11 +19,15 @@ internal sealed partial class Telling
         "get_ha_status" => string.Join(' ', (r.ValueKind is JsonValueKind.Array || r.Part("items") is not null ? r.Rows() : [r]).Select(Ha)) + Unread(r),
         "get_replication" => Replication(r),
         "get_network" => Network(r),
+        "get_node_temperature" => Temperatures(r),
         _ => PlainText.Shown(r.GetRawText(), 1_500),
     }));
 
     private static string Updates(JsonElement of) => of.Number("total") is 0 ? $"{of.Text("node")} is up to date."
         : $"{of.Text("node")} has {Told.Many((int)(of.Number("total") ?? 0), "update")}, {of.Number("likelySecurity")} of them likely for security: {Told.List(of.Rows("packages").Select(p => p.Text("package") ?? ""), 8)}.";
+
+    private static string Temperatures(JsonElement of) =>
+        $"{of.Text("node")}, the hottest first: {Told.List(of.Rows("sensors").Select(s => string.Create(CultureInfo.InvariantCulture, $"{s.Text("sensor")} {s.Number("celsius"):0} °C")), 4)}.";
 
     private static string Certificates(JsonElement of)
     {

@@ -16,7 +16,7 @@ internal sealed partial class Topics(Said said, IReadOnlyList<Mention> mentions,
 
     /// <summary>Null when nothing here answers it.</summary>
     public Understood.Calls? Of() =>
-        Find() ?? Log() ?? Spent() ?? Then() ?? Backups() ?? Snapshots() ?? OnStorage() ?? Node() ?? Tasks() ?? Alerts() ?? Happened() ?? Who() ?? History() ?? Slow() ?? Most() ?? Full() ?? OfEach() ?? Lists() ?? OfNodes() ?? OfStorage() ?? Everything();
+        Find() ?? Log() ?? Spent() ?? Then() ?? Underway() ?? Backups() ?? Snapshots() ?? OnStorage() ?? Node() ?? Tasks() ?? Alerts() ?? Happened() ?? Who() ?? History() ?? Slow() ?? Most() ?? Full() ?? OfEach() ?? Lists() ?? OfNodes() ?? OfStorage() ?? Everything();
 
     /// <summary>The same question about something else, or another about the same: "and its disks?", "and hermes?".</summary>
     public Understood.Calls? Follow(Topic topic) => Of(topic, _guest ?? _node ?? _storage);
@@ -56,6 +56,7 @@ internal sealed partial class Topics(Said said, IReadOnlyList<Mention> mentions,
         Topic.Ha => "get_ha_status",
         Topic.Replication => "get_replication",
         Topic.Network => "get_network",
+        Topic.Temperature => "get_node_temperature",
         Topic.Tasks => "get_recent_tasks",
         Topic.Events => "get_events",
         _ => null,
@@ -84,24 +85,32 @@ internal sealed partial class Topics(Said said, IReadOnlyList<Mention> mentions,
         return Read("get_cluster_at", Topic.Then, null, new() { ["time"] = Spans.Text(moment) });
     }
 
+    // "Is the migration done?", "is the backup still running?"
+    private Understood.Calls? Underway() =>
+        said.Has("migration", "migrations", "restore", "clone", "backup", "backups") && said.Begins("is", "are", "has", "did", "any") && (said.Has("finished", "finish", "progress", "underway") || said.HasPhrase("still running", "still going", "done yet") || said.Has("migration", "migrations"))
+            && !said.Has("failed", "fail", "errors", "night")
+            ? Read("get_recent_tasks", Topic.Tasks, _guest, _guest is { } guest ? Guest(guest) : []) : null;
+
     private Understood.Calls? Backups()
     {
-        if (!said.Has("backup", "backups", "backed", "restorable", "vzdump", "unprotected") && !said.HasPhrase("back up")) return null;
-        var lacking = said.HasPhrase("no backup", "no backups", "without backup", "without a backup", "without backups", "not backed", "never backed", "missing backup", "missing backups", "not have a backup", "not have backups", "lack", "lacks", "unprotected", "lacking", "have no", "has no", "without any", "not being backed", "no recent backup", "not protected", "need a backup", "needs a backup", "need backing up");
+        // What is back up runs again.
+        if (!said.Has("backup", "backups", "backed", "restorable", "vzdump", "unprotected") && (!said.HasPhrase("back up") || said.Begins("is", "are") && !said.HasPhrase("to back up") || said.Has("come", "came"))) return null;
+        var lacking = said.Has("forgot", "forgotten") || said.HasPhrase("no backup", "no backups", "without backup", "without a backup", "without backups", "not backed", "never backed", "missing backup", "missing backups", "not have a backup", "not have backups", "lack", "lacks", "unprotected", "lacking", "have no", "has no", "without any", "not being backed", "no recent backup", "not protected", "need a backup", "needs a backup", "need backing up");
         if (said.Has("failed", "fail", "failing", "errors", "error", "succeed", "succeeded", "successful", "work", "worked", "ran") && _guest is null) return Read("get_recent_tasks", Topic.FailedTasks, null, new() { ["errors_only"] = true });
         if (_guest is { } one && said.Has("failed", "fail", "failing", "error", "errors")) return Read("get_recent_tasks", Topic.FailedTasks, one, Guest(one, ("errors_only", true)));
         var made = _guest is { } guest && !lacking ? Guest(guest) : [];
         var storage = mentions.FirstOrDefault(m => m.Storage is not null && m.At > 0 && said.Words[m.At - 1] is "on" or "in" or "at" or "the" or "from" or "to" && (m.Guest is null || m != _guest || said.HasPhrase($"on {said.Words[m.At]}", $"in {said.Words[m.At]}")));
-        if (storage is not null && (storage.Guest is null || storage.Guest == _guest?.Guest)) made = new() { ["storage"] = storage.Storage!.Name };
+        if (storage is { Guest: null }) made["storage"] = storage.Storage!.Name;
+        else if (storage is not null && storage.Guest == _guest?.Guest) made = new() { ["storage"] = storage.Storage!.Name };
         if (Spans.DaysIn(said) is { } days) made["max_age_days"] = days;
         return Read("get_backups", lacking || Spans.DaysIn(said) is not null ? Topic.NoBackup : Topic.Backups, _guest, made);
     }
 
-    private Understood.Calls? Snapshots() => said.Has("snapshot", "snapshots") && _guest is { } guest ? Read("get_snapshots", Topic.Snapshots, guest, Guest(guest)) : null;
+    private Understood.Calls? Snapshots() => (said.Has("snapshot", "snapshots") || said.Has("roll", "revert") && said.Words[^1] is "to") && _guest is { } guest ? Read("get_snapshots", Topic.Snapshots, guest, Guest(guest)) : null;
 
     private Understood.Calls? OnStorage()
     {
-        var kind = said.Has("iso", "isos") || said.HasPhrase("install image", "install images", "installation media") ? "iso" : said.Has("template", "templates") && !said.HasPhrase("vm template") ? "vztmpl" : said.Has("images") && _storage is not null ? "images" : null;
+        var kind = said.Has("iso", "isos") || said.HasPhrase("install image", "install images", "installation media") ? "iso" : said.Has("template", "templates") && !said.HasPhrase("vm template") ? "vztmpl" : (said.Has("images") || said.HasPhrase("vm disks")) && _storage is not null ? "images" : null;
         var what = kind is not null || said.HasPhrase("what is on", "what is stored", "what lies", "contents of", "content of", "stored on", "files on", "whats on", "what do we have on", "what is in") || _storage is not null && _guest is null && !said.Has("most", "which") && said.HasPhrase("taking up", "takes up", "using up", "uses up", "eating up", "filling up", "fills up") && said.Begins("what");
         if (!what) return null;
         if (_storage is { } storage) return Read("get_storage_content", Topic.Content, storage, kind is null ? new() { ["storage"] = storage.Storage!.Name } : new() { ["storage"] = storage.Storage!.Name, ["content"] = kind });
@@ -113,16 +122,17 @@ internal sealed partial class Topics(Said said, IReadOnlyList<Mention> mentions,
     /// <summary>What belongs to a node, or to all of them.</summary>
     private Understood.Calls? Node()
     {
-        var topic = said.Has("update", "updates", "updated", "updating", "upgrading", "patching", "upgrade", "upgrades", "outdated", "patches", "patch", "packages", "package", "up-to-date", "patched") || said.HasPhrase("up to date") || said.Has("newer", "newest", "latest") && said.Has("version", "versions", "release") && _guest is null ? Topic.Updates
+        var topic = said.Has("update", "updates", "updated", "updating", "upgrading", "patching", "upgrade", "upgrades", "outdated", "patches", "patch", "packages", "package", "up-to-date", "patched") || said.HasPhrase("up to date") && !said.Has("replication", "replicas") || said.Has("newer", "newest", "latest") && said.Has("version", "versions", "release") && _guest is null ? Topic.Updates
+            : _guest is null && (said.Has("temperature", "temperatures", "temp", "temps", "hot", "warm", "overheating") && (_node is not null || said.Has("node", "nodes", "host", "hosts", "server", "servers", "cpu", "cpus"))) ? Topic.Temperature
             : said.Has("certificate", "certificates", "cert", "certs", "tls", "ssl") ? Topic.Certificates
-            : said.Has("journal", "syslog", "dmesg") || said.Has("log", "logs") && _guest is null && (_node is not null || Unit() is not null) ? Topic.Journal
+            : said.Has("journal", "syslog", "dmesg") || said.Has("log", "logs") && !said.Has("event", "task") && _guest is null && (_node is not null || Unit() is not null) ? Topic.Journal
             : said.Has("service", "services", "daemon", "daemons", "systemd", "units") || _guest is null && Unit() is not null ? Topic.Services
             : said.Has("smart", "wearout", "ssd", "ssds", "nvme", "hdd", "hdds", "wear") || said.HasPhrase("physical disk", "physical disks", "disk health", "hard drive", "hard drives", "health of the disks") || said.Has("disk", "disks", "drive", "drives") && _guest is null && (_node is not null && !said.Has("full", "space", "free", "usage", "root") || said.Has("health", "healthy", "dying", "die", "dies", "dead", "fail", "failing", "worn", "bad", "broken")) ? Topic.Disks
-            : said.Has("zfs", "zpool", "zpools", "scrub", "resilver") ? Topic.Zfs
+            : said.Has("zfs", "zpool", "zpools", "scrub", "scrubbed", "resilver") ? Topic.Zfs
             : said.Has("ceph", "osd", "osds") ? Topic.Ceph
             : said.Has("ha") || said.HasPhrase("high availability", "failover") ? Topic.Ha
             : said.Has("replication", "replications", "replicated", "replicating", "replicas") ? Topic.Replication
-            : _guest is null && said.Has("bridge", "bridges", "vlan", "vlans", "nic", "nics", "bond", "bonds", "interface", "interfaces") || said.Has("network", "networks") && _guest is null && Flows() is null ? Topic.Network : (Topic?)null;
+            : _guest is null && said.Has("bridge", "bridges", "vlan", "vlans", "nic", "nics", "bond", "bonds", "interface", "interfaces") || _guest is null && _node is not null && said.Has("ip", "ips", "address", "addresses") || said.Has("network", "networks") && _guest is null && Flows() is null ? Topic.Network : (Topic?)null;
         if (topic is not { } what || NodeTool(what) is not { } tool) return null;
         // Of these one asks as a whole; the others need a node, and without one all are asked.
         if (_node is null && _guest is { Guest: { } guest } && what is Topic.Ha or Topic.Replication) return Read(tool, what, _guest, []);
@@ -139,7 +149,7 @@ internal sealed partial class Topics(Said said, IReadOnlyList<Mention> mentions,
         return made;
     }
 
-    private string? Unit() => said.Words.FirstOrDefault(w => w is "pvedaemon" or "pveproxy" or "corosync" or "sshd" or "ssh" or "pvestatd" or "cron" or "postfix" or "chrony" or "pve-cluster" or "pve-firewall" or "pve-ha-lrm" or "pve-ha-crm" or "spiceproxy" or "ksmtuned" || w.EndsWith(".service", StringComparison.Ordinal));
+    private string? Unit() => said.Words.FirstOrDefault(Vocabulary.IsService);
 
     private Understood.Calls? Tasks()
     {
@@ -153,7 +163,7 @@ internal sealed partial class Topics(Said said, IReadOnlyList<Mention> mentions,
 
     /// <summary>What is wrong at this moment stands in the alerts; what was wrong, in the events.</summary>
     private Understood.Calls? Alerts() =>
-        said.Has("alert", "alerts", "alarm", "alarms", "incident", "incidents") && (_guest ?? _node) is null && Spans.FromIn(said, now) is null && Spans.ToIn(said, now) is null
+        (said.Has("alert", "alerts", "alarm", "alarms", "incident", "incidents") || said.Has("warning", "warnings", "critical") && (said.Has("active", "open", "current", "currently", "moment") || said.Text.Contains("right now", StringComparison.OrdinalIgnoreCase))) && (_guest ?? _node) is null && Spans.FromIn(said, now) is null && Spans.ToIn(said, now) is null
             && !said.Has("was", "were", "had", "last", "past", "latest", "recent", "recently", "history", "old")
             ? Read(said.Has("incident", "incidents") ? "get_incidents" : "get_alerts", Topic.Wrong, null, []) : null;
 
@@ -170,7 +180,7 @@ internal sealed partial class Topics(Said said, IReadOnlyList<Mention> mentions,
 
     /// <summary>Who did it, and why it came to be so: that is in the event log.</summary>
     private Understood.Calls? Who() =>
-        (_guest ?? _node) is not null && (Vocabulary.DeedIn(said.Words) is not null || said.Has("crash", "crashed", "died"))
+        (_guest ?? _node) is not null && !said.Begins("how much", "how many cores", "how many cpus") && !said.Has("leave") && (Vocabulary.DeedIn(said.Words) is not null || said.Has("crash", "crashed", "died"))
             && (said.Has("who", "whose", "why", "caused", "reason", "somebody", "someone", "anybody", "anyone", "crash", "crashed", "died") || said.HasPhrase("how often", "how many times", "how come", "did i", "did you", "have you", "what made"))
             ? Events([], Topic.Events) : null;
 
@@ -264,7 +274,7 @@ internal sealed partial class Topics(Said said, IReadOnlyList<Mention> mentions,
     {
         return Of(
             said.Has("disk", "disks", "drive", "drives", "volume", "volumes", "space") ? said.Has("usage", "space", "full", "free", "left", "used", "filling") ? Topic.Full : Topic.Disk
-            : said.Has("config", "configuration", "configured", "settings", "setting", "cores", "core", "vcpus", "cpus", "boot", "onboot", "autostart", "assigned", "allocated", "hardware", "tags", "notes", "description", "count", "bios", "os", "type", "bridge", "mac", "vlan") && !said.Has("running") ? Topic.Settings
+            : said.Has("config", "configuration", "configured", "settings", "setting", "cores", "core", "vcpus", "cpus", "boot", "onboot", "autostart", "assigned", "allocated", "hardware", "specs", "assign", "automatically", "tags", "notes", "description", "count", "bios", "os", "type", "bridge", "mac", "vlan") && !said.Has("running") ? Topic.Settings
             : said.Has("ip", "ips", "address", "addresses") ? Topic.Address
             : said.Has("memory", "ram") ? Topic.Memory
             : said.Has("cpu", "processor", "load", "busy") ? Topic.Cpu
@@ -276,7 +286,7 @@ internal sealed partial class Topics(Said said, IReadOnlyList<Mention> mentions,
 
     private Understood.Calls? Lists()
     {
-        if (said.Has("version") && mentions.Count == 0) return null;
+        if (said.Has("version", "kernel") && _guest is null) return null;
         // "Is there enough memory on pve1 for another vm?" is about the node.
         if (_node is not null && said.Has("memory", "ram", "cpu", "load", "room") && said.Has("enough", "free", "left", "room", "another", "spare")) return null;
         var (vms, containers) = (said.Has("vm", "vms") || said.HasPhrase("virtual machine", "virtual machines", "machines"), said.Has("container", "containers", "lxc", "lxcs", "ct", "cts"));

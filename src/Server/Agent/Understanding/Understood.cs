@@ -10,7 +10,7 @@ internal sealed record Wanted(string Tool, JsonObject Arguments);
 internal enum Topic
 {
     Status, Memory, Cpu, Disk, Network, Uptime, Place, Address, Settings, Snapshots, Backups, NoBackup, Tasks, FailedTasks, TaskLog, Events, Problems, Wrong, Slow, List, Count, Most, Full, Content,
-    Updates, Services, Journal, Certificates, Disks, Zfs, Ceph, Ha, Replication, History, Then, Found, Version, Quorum, Spend, Memories, Home, Deed,
+    Updates, Services, Journal, Certificates, Disks, Zfs, Ceph, Ha, Replication, Temperature, History, Then, Found, Version, Quorum, Spend, Memories, Home, Deed,
 }
 
 /// <summary>What somebody is taken to mean.</summary>

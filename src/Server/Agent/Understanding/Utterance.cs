@@ -5,6 +5,8 @@ namespace Jarvis.Server.Agent.Understanding;
 /// <summary>A message beside what there is: read once for all who look at it before a model is asked.</summary>
 internal sealed class Utterance(string text, IReadOnlyList<ClusterView> clusters)
 {
+    private Wish? _wish;
+
     public Said Said { get; } = Said.Of(text);
 
     public IReadOnlyList<ClusterView> Clusters => clusters;
@@ -14,4 +16,10 @@ internal sealed class Utterance(string text, IReadOnlyList<ClusterView> clusters
 
     /// <summary>Its words but for those names.</summary>
     public Said Rest => field ??= Said.Without(Named);
+
+    /// <summary>Those, with what is misspelled read as the likest.</summary>
+    public Said Spelled => field ??= Vocabulary.Spelled(Rest);
+
+    /// <summary>Whether it wants something done, also where only a model may understand what.</summary>
+    public Wish Wish => _wish ??= Wishes.Of(Spelled).Wish is Wish.Request ? Wish.Request : Wishes.Of(Vocabulary.WithAllDeeds(Spelled)).Wish;
 }

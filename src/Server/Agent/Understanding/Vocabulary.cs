@@ -48,7 +48,7 @@ internal static class Vocabulary
             .. "trend trending trends type units unprotected unresponsive up-to-date updated updates upgraded upgrades upid uptimes use uses valid vcpus virtual vlan vlans volume volumes vzdump vztmpl warning warnings wear".Split(' '),
             .. "alongside another anybody anyone assistant attention available caused changed changes compute configured consumes consumers crash crashed description files filled happen happens headroom lacks lightest loaded occurred often reads reason share someone spare things times together until upload whose worried worry write writes".Split(' '),
             .. "written above afternoon below couple entries exceeding fewer lately months overnight smaller percent three seven eight twelve sixteen twenty thirty fifty hundred compare room monday tuesday wednesday thursday friday saturday sunday".Split(' '),
-            .. "updating upgrading patching schedule schedules scheduled unusual unused orphaned outage seems reachable unreachable degraded testing data clean balance".Split(' '),
+            .. "updating upgrading patching schedule schedules scheduled unusual specs temp temps temperatures overheating scrubbed migration migrations finished progress unused orphaned outage seems reachable unreachable degraded testing data clean balance".Split(' '),
             .. "spent spend spending budget cost costs model models tokens wearout weekly well work worked workload workloads works worn zpool zpools".Split(' '),
         ], StringComparer.Ordinal);
 
@@ -77,9 +77,9 @@ internal static class Vocabulary
     // In the third person nobody asks for anything: what starts and backups are is a question.
     private static readonly FrozenDictionary<string, Deed> Verbs = Forms(
         (Deed.Start, "start started starting boot booted booting launch launched launching wake activate activated activating"),
-        (Deed.Shutdown, "stop stopped stopping halt halted halting"),
+        (Deed.Shutdown, "shutdown stop stopped stopping halt halted halting"),
         (Deed.Stop, "kill killed killing terminate terminated terminating force-stop hard-stop"),
-        (Deed.Restart, "restart restarted restarting bounce bounced bouncing cycle cycling power-cycle reset resetting kick"),
+        (Deed.Restart, "restart reboot restarted restarting bounce bounced bouncing cycle cycling power-cycle reset resetting kick"),
         (Deed.Suspend, "suspend suspended suspending pause paused pausing freeze freezing hibernate"),
         (Deed.Resume, "resume resumed resuming unpause unpaused unpausing unfreeze unsuspend continue"),
         (Deed.Snapshot, "snapshot snapshotted snapshotting checkpoint"),
@@ -98,7 +98,7 @@ internal static class Vocabulary
 
     /// <summary>What is done by nobody but a model.</summary>
     private static readonly FrozenSet<string> Beyond = FrozenSet.ToFrozenSet(
-        (string[])[.. "install reinstall uninstall update upgrade patch run execute download upload clean clear free prune trim fix repair replace configure mount unmount schedule acknowledge silence mute snooze renew sync".Split(' ')], StringComparer.Ordinal);
+        (string[])[.. "install reinstall uninstall apply refresh update upgrade patch run execute download upload clean clear free prune trim fix repair replace configure mount unmount schedule acknowledge silence mute snooze renew sync".Split(' ')], StringComparer.Ordinal);
 
     /// <summary>Verbs of two words, the second of which may stand behind the object: turn jellyfin off.</summary>
     private static readonly (string First, string Second, Deed Deed)[] Pairs =
@@ -118,9 +118,9 @@ internal static class Vocabulary
         ("restore", "snapshot", Deed.Rollback), ("revert", "snapshot", Deed.Rollback),
         ("want", "snapshot", Deed.Snapshot), ("need", "snapshot", Deed.Snapshot), ("like", "snapshot", Deed.Snapshot), ("want", "backup", Deed.Backup), ("need", "backup", Deed.Backup), ("like", "backup", Deed.Backup),
         ("sure", "running", Deed.Start), ("sure", "started", Deed.Start), ("sure", "up", Deed.Start), ("sure", "on", Deed.Start), ("sure", "stopped", Deed.Shutdown), ("sure", "off", Deed.Shutdown), ("need", "running", Deed.Start), ("want", "running", Deed.Start), ("need", "up", Deed.Start), ("want", "up", Deed.Start), ("need", "online", Deed.Start),
-        ("start", "up", Deed.Start), ("get", "going", Deed.Start), ("let", "run", Deed.Start), ("let", "continue", Deed.Resume), ("let", "go", Deed.Resume), ("shut", "off", Deed.Shutdown), ("get", "rid", Deed.Destroy), ("save", "backup", Deed.Backup), ("add", "tag", Deed.Change), ("remove", "tag", Deed.Change), ("delete", "tag", Deed.Change), ("put", "on", Deed.Migrate), ("put", "onto", Deed.Migrate), ("put", "sleep", Deed.Suspend), ("get", "off", Deed.Evacuate), ("make", "cores", Deed.Change), ("make", "memory", Deed.Change), ("make", "gb", Deed.Change), ("upgrade", "cores", Deed.Change), ("upgrade", "memory", Deed.Change), ("upgrade", "ram", Deed.Change), ("upgrade", "gb", Deed.Change), ("needs", "cores", Deed.Change), ("needs", "memory", Deed.Change), ("needs", "ram", Deed.Change),
+        ("start", "up", Deed.Start), ("get", "going", Deed.Start), ("let", "run", Deed.Start), ("let", "continue", Deed.Resume), ("let", "go", Deed.Resume), ("shut", "off", Deed.Shutdown), ("get", "rid", Deed.Destroy), ("save", "backup", Deed.Backup), ("add", "tag", Deed.Change), ("remove", "tag", Deed.Change), ("delete", "tag", Deed.Change), ("put", "on", Deed.Migrate), ("put", "onto", Deed.Migrate), ("put", "sleep", Deed.Suspend), ("get", "off", Deed.Evacuate), ("make", "cores", Deed.Change), ("make", "memory", Deed.Change), ("make", "gb", Deed.Change), ("make", "bigger", Deed.Resize), ("make", "larger", Deed.Resize), ("upgrade", "cores", Deed.Change), ("upgrade", "memory", Deed.Change), ("upgrade", "ram", Deed.Change), ("upgrade", "gb", Deed.Change), ("needs", "cores", Deed.Change), ("needs", "memory", Deed.Change), ("needs", "ram", Deed.Change),
         ("take", "copy", Deed.Clone), ("create", "copy", Deed.Clone), ("create", "clone", Deed.Clone), ("make", "clone", Deed.Clone), ("remove", "lock", Deed.Unlock), ("clear", "lock", Deed.Unlock), ("release", "lock", Deed.Unlock), ("delete", "lock", Deed.Unlock),
-        ("power", "cycle", Deed.Restart), ("make", "vm", Deed.Create), ("make", "container", Deed.Create), ("make", "copy", Deed.Clone), ("empty", "node", Deed.Evacuate), ("pull", "plug", Deed.Stop), ("force", "off", Deed.Stop), ("hard", "stop", Deed.Stop), ("force", "stop", Deed.Stop),
+        ("kick", "backup", Deed.Backup), ("kick", "snapshot", Deed.Snapshot), ("power", "cycle", Deed.Restart), ("make", "vm", Deed.Create), ("make", "container", Deed.Create), ("make", "copy", Deed.Clone), ("empty", "node", Deed.Evacuate), ("pull", "plug", Deed.Stop), ("force", "off", Deed.Stop), ("hard", "stop", Deed.Stop), ("force", "stop", Deed.Stop),
         ("move", "everything", Deed.Evacuate), ("move", "off", Deed.Evacuate), ("clear", "out", Deed.Evacuate), ("put", "maintenance", Deed.Evacuate), ("add", "memory", Deed.Change), ("add", "ram", Deed.Change), ("add", "cores", Deed.Change), ("add", "core", Deed.Change),
     ];
 
@@ -142,6 +142,10 @@ internal static class Vocabulary
     public static bool IsGuestNoun(string word) =>
         word is "vm" or "vms" or "ct" or "cts" or "container" or "containers" or "lxc" or "lxcs" or "guest" or "guests" or "machine" or "machines" or "node" or "nodes" or "host" or "hosts" or "server" or "servers" or "box" or "boxes"
             or "everything" or "thing" or "things" or "stuff" or "system" or "instance" or "virtual" or "pool" or "workloads" or "number" or "id";
+
+    /// <summary>A service of a node, by its name.</summary>
+    public static bool IsService(string word) =>
+        word is "pvedaemon" or "pveproxy" or "corosync" or "sshd" or "ssh" or "pvestatd" or "cron" or "postfix" or "chrony" or "pve-cluster" or "pve-firewall" or "pve-ha-lrm" or "pve-ha-crm" or "spiceproxy" or "ksmtuned" || word.EndsWith(".service", StringComparison.Ordinal);
 
     public static bool IsUnit(string word) => Units.Contains(word);
 
@@ -220,7 +224,7 @@ internal static class Vocabulary
         return words[at] switch
         {
             "give" => behind is "me" or "us" || words.Skip(at + 1).Take(NearBy).Any(w => Verbs.TryGetValue(w, out var deed) && deed is Deed.Restart or Deed.Start or Deed.Snapshot or Deed.Backup),
-            "tag" => before is "the" or "a" or "with" or "have" or "has" or "no" or "which",
+            "tag" => before is Said.Name && behind is "" || before is "the" or "a" or "with" or "have" or "has" or "no" or "which",
             "kick" or "reset" => before is "the" && behind is "off" or "button",
             "backup" or "snapshot" => before is "the" or "a" or "an" or "last" or "latest" or "newest" or "any" or "no" or "recent" or "every" or "our" or "my" or "its" or "previous" or "good" or "without" or "have" or "has" or "failed" or "which"
                 || behind is "status" or "job" or "jobs" or "report" or "overview" or "history" or "list" or "storage" or "schedule" or "server" or "age" or "coverage" or "health" or "failed" or "fail" or "tasks" or "task" or "audit" or "state",
