@@ -5,7 +5,7 @@ using System.Text.Json;
 namespace Jarvis.Server.Agent.Providers;
 
 /// <summary>The way to a provider. Certificates are always verified, no redirect is followed, an answer has a largest size, and what fails
-/// is said in plain words before a vendor's client sees it.</summary>
+/// is said in plain words before the answer is read.</summary>
 internal sealed class ProviderHttp(string provider, Func<string> keyPlace, HttpMessageHandler inner) : DelegatingHandler(inner)
 {
     private const int LargestAnswer = 16 * 1024 * 1024;
@@ -30,7 +30,10 @@ internal sealed class ProviderHttp(string provider, Func<string> keyPlace, HttpM
         HttpResponseMessage response;
         try
         {
-            response = await base.SendAsync(request, cancellationToken);
+            var sent = base.SendAsync(request, cancellationToken);
+            // While the model reads, nobody waits for us. A collection that is nearly due is made now, or it would fall into the next question.
+            GC.Collect(0, GCCollectionMode.Optimized);
+            response = await sent;
         }
         catch (OperationCanceledException e) when (e.InnerException is TimeoutException)
         {
@@ -91,7 +94,7 @@ internal sealed class ProviderHttp(string provider, Func<string> keyPlace, HttpM
             if (!document.RootElement.TryGetProperty("error", out var error)) return ".";
             var text = error.ValueKind == JsonValueKind.String ? error.GetString() : error.TryGetProperty("message", out var message) ? message.GetString() : null;
             if (string.IsNullOrWhiteSpace(text)) return ".";
-            foreach (var secret in Secrets(request)) text = text.Replace(secret, "…", StringComparison.Ordinal);
+            if (request.Headers.Authorization?.Parameter is { Length: > 0 } secret) text = text.Replace(secret, "…", StringComparison.Ordinal);
             text = string.Concat(text.Select(c => char.IsControl(c) ? ' ' : c));
             return $": {(text.Length > LongestWords ? $"{text[..LongestWords]}…" : text)}";
         }
@@ -100,9 +103,6 @@ internal sealed class ProviderHttp(string provider, Func<string> keyPlace, HttpM
             return ".";
         }
     }
-
-    private static IEnumerable<string> Secrets(HttpRequestMessage request) =>
-        new[] { request.Headers.Authorization?.Parameter, request.Headers.TryGetValues("x-api-key", out var keys) ? keys.FirstOrDefault() : null }.OfType<string>().Where(s => s.Length > 0);
 
     /// <summary>Ends an answer that is too long, and says of one that breaks off whose it was.</summary>
     private sealed class BoundedStream(string provider, long left, Stream inner) : Stream
