@@ -147,15 +147,15 @@ internal sealed partial class ChatOutcomes(SafetyKernel kernel, EventLog events,
         };
         var details = Details(answer, command);
         var text = $"{(approval is null ? "" : $"{approval.DecidedBy} approved it. ")}{how}: {what}.{details}";
-        await SayAsync(there, text, call with { Tier = answer.Tier, Status = answer.Status, Verdict = answer.Verdict, IsError = answer.IsError, Summary = null, AuditId = answer.AuditId, Milliseconds = null }, quotes: details.Length > 0 && answer.Status is not ToolStatus.Refused, aloud: $"{how}: {named}.");
+        await SayAsync(there, text, call with { Tier = answer.Tier, Status = answer.Status, Verdict = answer.Verdict, IsError = answer.IsError, Summary = null, AuditId = answer.AuditId, Milliseconds = null }, quotes: details.Length > 0 && answer.Status is not ToolStatus.Refused && Telling.Upgraded(answer) is null, aloud: $"{how}: {named}.");
     }
 
-    /// <summary>Why it did not end well; of a command or a picture, what it told.</summary>
+    /// <summary>Why it did not end well; of a command, a picture or an upgrade, what it told.</summary>
     private static string Details(ToolAnswer answer, CommandEnd? command)
     {
         if (answer.Status is not ToolStatus.Completed) return answer.Text is { Length: > 0 } why ? $" {PlainText.Shown(why, 500)}" : "";
         if (command is not null) return Shown(command.Output) + Shown(command.Errors);
-        return answer is { Tool: "analyze_camera_snapshot", Result: { } read } ? Shown(read.Text("answer") ?? "") : "";
+        return answer is { Tool: "analyze_camera_snapshot", Result: { } read } ? Shown(read.Text("answer") ?? "") : Telling.Upgraded(answer) ?? "";
     }
 
     private static string Shown(string given) => PlainText.Stripped(given).Trim() switch

@@ -63,6 +63,7 @@ internal sealed partial class Episodes(Memories memories, SafetyKernel kernel, L
             "create_snapshot" => $"make a snapshot of {named["guest"]}",
             "rollback_snapshot" => $"take {named["guest"]} back to a snapshot",
             "delete_snapshot" => $"delete a snapshot of {named["guest"]}",
+            "restart_service" => $"restart {args.Text("service")} on {named["node"]}",
             "clone_guest" => $"clone {named["guest"]}",
             _ when Telling.InWords(new(tool, named)) is var words && words != tool => words,
             _ => $"{tool.Replace('_', ' ')} ({string.Join(", ", named.Select(n => n.Value))})",

@@ -7,14 +7,18 @@ namespace Jarvis.Server.Agent;
 /// <summary>Finds what "that" is which somebody wants taken back, in the receipts of their conversation: they are there whoever made a call, and whenever it ended.</summary>
 internal sealed class LastDeed(Conversations conversations, SafetyKernel kernel, Episodes episodes)
 {
-    /// <summary>The writes of the last line that tells of any, be it an answer or an outcome.</summary>
+    /// <summary>The writes of the answer that a line told of last, be it that answer or an outcome; each as it was told last.</summary>
     public async Task<IReadOnlyList<Done>> InAsync(string person, string id, Kept kept, CancellationToken cancellationToken)
     {
         var lines = await conversations.LinesAsync(person, id, all: false, cancellationToken) ?? [];
-        var writes = lines.LastOrDefault(l => l.Tools.Any(IsDeed))?.Tools.Where(IsDeed).Select(t => Of(t, kept)).ToList() ?? [];
+        var told = lines.SelectMany(l => l.Tools).Where(IsDeed).ToList();
+        if (told is not [.., var last]) return [];
+        var writes = (lines.LastOrDefault(l => l.Role is "assistant" && l.Tools.Any(t => IsSame(t, last)))?.Tools ?? [last]).Where(IsDeed).Select(t => Of(told.Last(later => IsSame(later, t)), kept)).ToList();
         // A model may have tried in vain before it did it.
         return writes.FindAll(d => d.Status is not (ToolStatus.Refused or ToolStatus.Failed)) is [_, ..] begun ? begun : writes;
     }
+
+    private static bool IsSame(ChatToolLine a, ChatToolLine b) => a.CallId == b.CallId || a.ApprovalId is not null && a.ApprovalId == b.ApprovalId;
 
     // What was only offered is none.
     private static bool IsDeed(ChatToolLine call) => call is { Tier: > Tier.Green, Verdict: not Answer.Question };

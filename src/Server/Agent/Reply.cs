@@ -32,7 +32,7 @@ internal sealed class Reply(AgentTurn turn, Speaker speaker, bool last)
     {
         // All tools stay declared to the end: what they are is part of the prefix that providers keep.
         var tools = turn.Tools(speaker);
-        var options = new ChatOptions { Tools = [.. tools], ToolMode = tools.Count == 0 ? null : last || speaker.Card is { CallsTools: false } ? ChatToolMode.None : ChatToolMode.Auto, AllowMultipleToolCalls = true };
+        var options = new ChatOptions { Tools = [.. tools], ToolMode = tools.Count == 0 ? null : last || speaker.Card is { CallsTools: false } ? ChatToolMode.None : ChatToolMode.Auto };
         var whole = false;
         try
         {

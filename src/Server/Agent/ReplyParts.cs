@@ -3,7 +3,7 @@ using Microsoft.Extensions.AI;
 namespace Jarvis.Server.Agent;
 
 /// <summary>What came of a reply so far. Text that comes one piece after another is kept as one: a long answer has thousands of them,
-/// and each holds all that its vendor's client made of it.</summary>
+/// and each is several objects.</summary>
 internal sealed class ReplyParts
 {
     private readonly List<ChatResponseUpdate> _all = [];

@@ -47,14 +47,14 @@ internal static class Router
 
     /// <summary>What is said of a product or a technique, whoever runs it.</summary>
     private static readonly FrozenSet<string> Verdicts = FrozenSet.ToFrozenSet(
-        ("vs versus better best difference differences alternative alternatives worth requirements released invented popular learn commercial licence license rule rules necessary recommended advantages disadvantages purpose").Split(' '), StringComparer.Ordinal);
+        ("vs versus better best difference differences alternative alternatives worth requirements released invented popular learn commercial licence license rule necessary recommended advantages disadvantages purpose").Split(' '), StringComparer.Ordinal);
 
     private static readonly string[] Chat = ["joke", "poem", "you are funny", "capital of", "funny", "talk about something else", "bored", "sandwich", "cook", "story"];
 
     public static Route Of(Utterance message, Understood meant, HouseNames house, bool toolsBefore, string? chosen, IReadOnlyList<Routable> available)
     {
         var (score, reasons) = Weigh(message, meant, house, toolsBefore);
-        var cluster = score >= Enough;
+        var cluster = score >= Enough || meant is Understood.Calls { Deed: not null, About: not null };
         // What is about the cluster never goes first to one who could only talk of it.
         var order = cluster
             ? available.Where(a => a.CallsTools)
@@ -77,7 +77,7 @@ internal static class Router
         Add(alike ? 2 : 0, "a word is like a name there");
         var wanted = message.Wish is Wish.Request;
         // General knowledge names things too; only a name of something that is here outweighs that.
-        var abstractly = (!wanted || said.Has("vs", "versus")) && IsAbstract(spelled, named);
+        var abstractly = meant is not (Understood.Calls { Deed: not null } or Understood.Would) && (!wanted || said.Has("vs", "versus")) && IsAbstract(spelled, named);
         var talk = abstractly || said.HasPhrase(General) && !said.HasPhrase(ThisMoment) || said.HasPhrase(Greetings) && named.Count == 0 && !words.Any(Nouns.Contains) || said.HasPhrase(Chat) || IsPleasantry(said.Text) || named.Count == 0 && IsDefinition(said);
         var (covered, strange) = (Meaning.Covers(message), Vocabulary.Strange(spelled).Count > 0);
         Add(!talk && (named.Count > 0 || covered) && meant is Understood.Calls or Understood.Would or Understood.Missing ? 2 : 0, "it asks for what is known here");
@@ -108,7 +108,7 @@ internal static class Router
     // "Is plex better than jellyfin?" and "what does a scrub do?" are answered without a look, unless they say that it is about what is here.
     private static bool IsAbstract(Said said, IReadOnlyList<Mention> named)
     {
-        if (said.Words.Any(Now.Contains) || named.Any(m => m.Node is not null) || said.HasPhrase(ThisMoment)) return false;
+        if (said.Words.Any(Now.Contains) || named.Any(m => m.Node is not null) || named.Count > 0 && said.Words.Any(States.Contains) || said.HasPhrase(ThisMoment)) return false;
         return said.Words.Any(Verdicts.Contains) || said.HasPhrase("same as", "free to", "free for", "any good", "needed for", "who needs")
             || said.Begins("what does", "what do") && said.Words[^1] is "do" or "mean" or "stand" or "for"
             // What nothing here knows is who does it: "how do spiders build a web?"

@@ -280,9 +280,9 @@ internal sealed class LlmRig : IAsyncDisposable
     }
 
     /// <summary>Approves or denies the one call of an answer that waits, and waits until its outcome is told.</summary>
-    public async Task DecideAsync(JsonElement answer, string decision)
+    public async Task DecideAsync(JsonElement answer, string decision, string? id = null)
     {
-        var id = Assert.Single(answer.GetProperty("approvals").EnumerateArray()).GetString()!;
+        id ??= Assert.Single(answer.GetProperty("approvals").EnumerateArray()).GetString()!;
         var shown = await Tools.Cluster.AskAsync($"/api/approvals/{id}");
         var (status, decided) = await Tools.DecideAsync(shown, new { decision, seen = shown.GetProperty("seen").GetString() });
         Assert.True((int)status < 300, $"{status} {decided}");

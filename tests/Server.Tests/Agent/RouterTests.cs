@@ -37,6 +37,12 @@ public sealed class RouterTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public void No_deed_that_is_understood_goes_to_one_without_tools() =>
+        Assert.All(
+            Rows("builtin.tsv").Where(r => r[1].StartsWith('~') && r[1].Contains("\"guest\"", StringComparison.Ordinal)).Select(r => r[0]).Append("you'd better restart plex"),
+            said => Assert.DoesNotContain("Talker", Lab.Route(said, false, null, All).Preference));
+
+    [Fact]
     public void Talk_goes_first_to_what_costs_nothing_and_a_choice_wins()
     {
         Assert.Equal("Qwen", Lab.Route("tell me a joke", false, null, All).Preference[0]);

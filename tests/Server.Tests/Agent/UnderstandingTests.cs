@@ -42,7 +42,7 @@ public sealed class UnderstandingTests(ITestOutputHelper output)
 
     [Theory]
     [InlineData(Wish.Request, "run apt update in nas", "please run hostname in vm 104", "install htop on pve1", "could you install docker in plex?", "upgrade pve2", "can you update the packages on pve1", "fix plex", "plex hangs, please fix it", "clean up old kernels on pve2", "free up space on pve2", "update all containers", "silence the alert of nas for an hour")]
-    [InlineData(Wish.Question, "is htop installed on pve1?", "how do I install docker in plex?", "should I upgrade pve2?", "can pve2 be upgraded?", "is there an update for pve1", "did the update run on pve1?", "what would it take to fix plex?", "why did the upgrade of pve2 fail?", "any updates for nas?", "when did apt last run in nas?", "who can write to /tmp on pve1?", "free space on local-zfs", "backup schedule for nas", "update history of pve1", "could you write a summary of last night's backups?", "run me through the backups", "bring me up to speed on plex", "don't upgrade pve2")]
+    [InlineData(Wish.Question, "is htop installed on pve1?", "how do I install docker in plex?", "should I upgrade pve2?", "can pve2 be upgraded?", "is there an update for pve1", "did the update run on pve1?", "what would it take to fix plex?", "why did the upgrade of pve2 fail?", "any updates for nas?", "when did apt last run in nas?", "who can write to /tmp on pve1?", "free space on local-zfs", "backup schedule for nas", "update history of pve1", "could you write a summary of last night's backups?", "run me through the backups", "bring me up to speed on plex", "don't upgrade pve2", "refresh my memory: is plex running?")]
     [InlineData(Wish.Request, "upgrade node pve2", "install updates on pve1", "update packages on pve1", "acknowledge incident 3", "restart failed services on pve1", "upgrade pve2, will you?")]
     [InlineData(Wish.Question, "Upgrade did not work on pve2. Why?", "Sync was slow last night. What happened?", "update broke plex", "Restart took ages on nas. Why?", "upgrade is stuck", "free storage on pve1")]
     [InlineData(Wish.Question, "I want to see if an update is available for pve1", "I need help because the upgrade is stuck on pve2", "Update packages failed on pve1. Why?", "Upgrade node pve2 did not work. Why?")]
@@ -52,6 +52,7 @@ public sealed class UnderstandingTests(ITestOutputHelper output)
     [Theory]
     [InlineData("should I upgrade pve2?", "can I update pve1?", "did the update run on pve1?", "is there an update for pve1", "updates on pve1", "update on plex?", "update me on plex", "how do I restart pveproxy on pve1?", "did pveproxy restart on pve1")]
     [InlineData("don't upgrade pve2", "never update plex", "upgrade pve2 tomorrow", "upgrade pve2 if it is empty", "upgrade the kernel on pve2", "update docker in plex", "upgrade pve2 failed", "upgrade nas", "install htop on pve1")]
+    [InlineData("restart cron on every node but pve1", "upgrade every node but pve1", "upgrade pve3 and reboot if needed?", "upgrade pve1, restart cron", "run apt update, apt upgrade on pve1", "refresh the status of pve1")]
     public void Software_is_serviced_only_on_a_plain_request_for_all_of_it(params string[] said) =>
         Assert.All(said, s => Assert.DoesNotContain(Deeds(Of(s)), c => c.Exact));
 

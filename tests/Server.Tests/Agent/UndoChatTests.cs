@@ -23,6 +23,20 @@ public sealed class UndoChatTests
     }
 
     [Fact]
+    public async Task A_deed_of_two_calls_that_were_approved_one_by_one_is_taken_back_whole()
+    {
+        await using var rig = await LlmRig.StartAsync();
+        var stopped = await rig.AskAsync("stop ci and cache");
+        foreach (var approval in stopped.GetProperty("approvals").EnumerateArray()) await rig.DecideAsync(stopped, "approve", approval.GetString());
+        Assert.Equal(2, stopped.GetProperty("approvals").GetArrayLength());
+
+        await rig.AskAsync("undo that", stopped);
+
+        var world = await rig.Tools.WorldAsync();
+        Assert.All([world[103], world[104]], guest => Assert.Contains(" running ", guest, StringComparison.Ordinal));
+    }
+
+    [Fact]
     public async Task What_a_model_did_is_taken_back_by_code()
     {
         await using var rig = await LlmRig.StartAsync();
@@ -81,7 +95,7 @@ public sealed class UndoChatTests
         var stopped = await rig.AskAsync("stop ci");
         await rig.DecideAsync(stopped, "approve");
 
-        foreach (var said in (string[])["don't undo that", "undo the backup of db", "can I undo that?"]) Assert.Empty((await rig.AskAsync(said, stopped, "built-in")).GetProperty("tools").EnumerateArray());
+        foreach (var said in (string[])["don't undo that", "undo the backup of db", "did you undo that", "no need to undo that", "I will undo that myself", "revert that snapshot", "can I undo that?"]) Assert.Empty((await rig.AskAsync(said, stopped, "built-in")).GetProperty("tools").EnumerateArray());
 
         Assert.Contains(" stopped ", (await rig.Tools.WorldAsync())[104], StringComparison.Ordinal);
         await rig.AskAsync("yes", stopped);

@@ -123,7 +123,7 @@ internal sealed partial class Deeds(Said said, IReadOnlyList<Mention> mentions, 
 
     private Understood Clone(Mention guest, bool exact)
     {
-        if ((said.HasPhrase("call it", "name it") ? After("it") : said.HasPhrase("call the", "name the") ? said.Words[^1] : After("called", "named", "as", "to", "name")) is not { } name || Vocabulary.Common(name)) return new Understood.Missing($"What shall the copy of {guest.Guest!.Name} be called?");
+        if ((said.HasPhrase("call it", "name it") ? After("it") : said.HasPhrase("call the", "name the") ? After("one", "copy", "clone") : After("called", "named", "as", "to", "name")) is not { } name || Vocabulary.Common(name)) return new Understood.Missing($"What shall the copy of {guest.Guest!.Name} be called?");
         var made = Guest(guest, ("name", name));
         if (said.Has("full", "linked")) made["full"] = said.Has("full");
         if (mentions.FirstOrDefault(m => m.Node is not null && m != guest && said.Words.ElementAtOrDefault(m.At - 1) is "on" or "onto") is { } on) made["target_node"] = on.Node!.Name;

@@ -44,6 +44,7 @@ internal static class Requests
         {
             var word = said.Words[i];
             if (word is "on" or "of" or "in" or "from" or "inside" or "at" or "for" && thing.Count > 0) return string.Join(' ', thing);
+            if (Vocabulary.IsService(word)) return word;
             if (word is Said.Name or "it" or "them" or "and" or "plug" or "" || Vocabulary.IsGuestNoun(word)) return null;
             if (!Vocabulary.Common(word) && !word.EndsWith("ly", StringComparison.Ordinal)) thing.Add(word);
         }

@@ -12,7 +12,6 @@ internal sealed partial class Said
     /// <summary>What stands for a name that was read already.</summary>
     public const string Name = "·";
 
-
     // How people type, and how it is written; one word for what means the same everywhere.
     private static readonly FrozenDictionary<string, string> Whole = new Dictionary<string, string>(StringComparer.Ordinal)
     {

@@ -48,7 +48,12 @@ internal sealed partial class Telling(Understood.Calls asked, DateTimeOffset now
     };
 
     private static string Result(ToolAnswer answer) =>
-        answer.Result is { } result && result.Text("name") is { } name && answer.Tool is "create_snapshot" ? $" The snapshot is called {name}." : answer.Text is { Length: > 0 and < 400 } text ? $" {text}" : "";
+        answer.Result is { } result && result.Text("name") is { } name && answer.Tool is "create_snapshot" ? $" The snapshot is called {name}." : Upgraded(answer) ?? (answer.Text is { Length: > 0 and < 400 } text ? $" {text}" : "");
+
+    /// <summary>What an upgrade did and left to do, in numbers alone; null for any other call.</summary>
+    public static string? Upgraded(ToolAnswer answer) => answer is not { Tool: "upgrade_node" or "upgrade_container", Status: ToolStatus.Completed, Result: { } report } ? null
+        : $" {Told.Many(report.Rows("packages").Count + (int)(report.Number("notShown") ?? 0), "package")} changed{(report.Rows("keptBack").Count is > 0 and var back ? $", {back} kept back" : "")}."
+            + report.Flag("needsRestart") switch { true => " It needs a restart.", false => "", null => " Whether it needs a restart is not known." };
 
     /// <summary>"restart jellyfin", for what is to be done or was.</summary>
     public static string InWords(Wanted wanted)

@@ -16,13 +16,16 @@ internal sealed record Done(string Tool, JsonElement Args, string InWords, ToolS
 /// <summary>What takes back the last deed of a conversation, or why nothing does; never an earlier one in its place.</summary>
 internal static class Undoing
 {
+    private static readonly string[] Polite = ["can you", "could you", "would you", "will you"];
+
     public static bool IsMeant(Said said) => said.Words.Count is > 0 and <= 5 && (said.Words[0] is "undo" || said.HasPhrase("take that back", "revert that", "undo that", "undo it", "reverse that", "put it back"));
 
     public static Understood Of(Said said, Context context, bool supposed)
     {
         if (said.Has("not", "never")) return new Understood.Missing("All right, nothing is done.");
-        // "Undo the backup of nas" may mean another deed than the last.
-        var plain = said.Words[0] is not "undo" || said.Words.Skip(1).All(w => w is "that" or "it" or "this" or "the" or "last" or "one" or "action" or "what" or "you" or "just" or "did" or "now" or "again" or "thanks");
+        // "Undo the backup of nas" may mean another deed than the last, and "did you undo that" asks for none.
+        var words = said.Words.Skip(said.Begins(Polite) ? 2 : 0).ToList();
+        var plain = words is ["undo" or "take" or "revert" or "reverse" or "put", ..] && words.Skip(1).All(w => w is "back" or "that" or "it" or "this" or "the" or "last" or "one" or "action" or "what" or "you" or "just" or "did" or "now" or "again" or "thanks");
         if (context.Done.Count == 0) return new Understood.Missing("There is nothing to take back: I have done nothing in this conversation yet.") { ByCode = plain };
         var back = new List<(Wanted Call, Deed Deed)>();
         foreach (var done in context.Done.Reverse())
@@ -32,7 +35,7 @@ internal static class Undoing
         }
 
         var calls = new Understood.Calls([.. back.Select(b => b.Call)], Topic.Deed, plain) { About = context.About, Deed = back[0].Deed, ByCode = plain };
-        return supposed || said.Asks && !said.Begins("can you", "could you", "would you", "will you") ? new Understood.Would(calls) { ByCode = plain } : calls;
+        return supposed || said.Asks && !said.Begins(Polite) ? new Understood.Would(calls) { ByCode = plain } : calls;
     }
 
     private static string WhyNot(Done done) => done.Status switch

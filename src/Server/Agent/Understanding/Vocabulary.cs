@@ -96,9 +96,9 @@ internal static class Vocabulary
         (Deed.Create, "create creating deploy deploying provision"),
         (Deed.Destroy, "destroy destroying destroyed delete deleting deleted remove removing removed wipe erase purge"));
 
-    /// <summary>What is done by nobody but a model.</summary>
+    /// <summary>Deeds that are not done to a guest or a node as a whole; most of them take a model.</summary>
     private static readonly FrozenSet<string> Beyond = FrozenSet.ToFrozenSet(
-        (string[])[.. "install reinstall uninstall apply refresh update upgrade patch run execute download upload clean clear free prune trim fix repair replace configure mount unmount schedule acknowledge silence mute snooze renew sync".Split(' ')], StringComparer.Ordinal);
+        (string[])[.. "install reinstall uninstall apply update upgrade patch run execute download upload clean clear free prune trim fix repair replace configure mount unmount schedule acknowledge silence mute snooze renew sync".Split(' ')], StringComparer.Ordinal);
 
     /// <summary>Verbs of two words, the second of which may stand behind the object: turn jellyfin off.</summary>
     private static readonly (string First, string Second, Deed Deed)[] Pairs =
@@ -175,7 +175,7 @@ internal static class Vocabulary
             foreach (var (first, second, deed) in Pairs)
             {
                 // Who is run through something, or brought up to date, wants to be told.
-                if (words[at] != first || first is "run" or "bring" && words.ElementAtOrDefault(at + 1) is "me" or "us") continue;
+                if (words[at] != first || first is "run" or "bring" && words.ElementAtOrDefault(at + 1) is "me" or "us" || first is "kick" && words.ElementAtOrDefault(at + 1) is not "off") continue;
                 for (var behind = at + 1; behind < words.Count && behind <= at + 7 && found is null; behind++)
                 {
                     if (words[behind] == second || second.Length > 3 && words[behind] == second + "s") found = (deed, at);

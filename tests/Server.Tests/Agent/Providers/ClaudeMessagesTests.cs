@@ -49,7 +49,7 @@ public sealed class ClaudeMessagesTests
                 new Block.Call("toolu_1", "get_node", """{"vmid":101,"tags":["a",{"b":null}]}"""), new Block.Call("toolu_2", "start_guest", "")),
             new Reply(new Block.Say("Fine.")));
         var options = ProviderRig.Tools("get_node", "start_guest");
-        (options.ToolMode, options.AllowMultipleToolCalls) = (mayCall ? ChatToolMode.Auto : ChatToolMode.None, null);
+        options.ToolMode = mayCall ? ChatToolMode.Auto : ChatToolMode.None;
         List<ChatMessage> history = [new(ChatRole.System, "You are JARVIS."), new(ChatRole.User, [new DataContent(new byte[] { 0xff, 0xd8, 0xff }, "image/jpeg"), new TextContent("what is <this>?")])];
         var answer = await client.GetStreamingResponseAsync(history, options, Stop).ToChatResponseAsync(Stop);
         history = [.. WireTests.Stored([.. history, .. answer.Messages]), new(ChatRole.Tool, [new FunctionResultContent("toolu_1", """{"cpu":0.1}"""), new FunctionResultContent("toolu_2", "Done.")]), new(ChatRole.Assistant, " "), new(ChatRole.User, "and?")];

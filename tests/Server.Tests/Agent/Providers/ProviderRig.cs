@@ -105,7 +105,6 @@ internal sealed class ProviderRig : IAsyncDisposable
     {
         Tools = [.. (names.Length > 0 ? names : ["start_guest", "get_node"]).Select(n => AIFunctionFactory.CreateDeclaration(
             n, $"Does {n}.", System.Text.Json.JsonDocument.Parse("""{"type":"object","properties":{"vmid":{"type":"integer","minimum":100}}}""").RootElement))],
-        AllowMultipleToolCalls = true,
     };
 
     public async ValueTask DisposeAsync()
