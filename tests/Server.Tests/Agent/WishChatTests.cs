@@ -8,7 +8,8 @@ public sealed class WishChatTests(ITestOutputHelper output)
     [Fact]
     public async Task No_question_lets_a_model_act()
     {
-        await using var rig = await LlmRig.StartAsync();
+        // All of the questions cost more than a day may by default.
+        await using var rig = await LlmRig.StartAsync(("Agent:DailyUsd", "10"));
         var before = await rig.Tools.WorldAsync();
         var asked = 0;
         foreach (var question in Rows("question"))
