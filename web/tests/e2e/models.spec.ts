@@ -21,7 +21,6 @@ test.afterAll(async () => {
 })
 
 test.beforeEach(() => void models.reset())
-
 const start = (settings: Record<string, string>) =>
   Server.start([{ key: 'lab', name: 'Lab', simulator: lab }], settings)
 const statuses = async () =>
