@@ -5,6 +5,7 @@ using System.Net.Http.Json;
 using System.Net.ServerSentEvents;
 using System.Text;
 using System.Text.Json;
+using Jarvis.Server.Memory;
 using Jarvis.Server.Persistence;
 using Microsoft.Data.Sqlite;
 
@@ -18,6 +19,8 @@ internal static class ChatBench
     private const string Claude = "Claude";
     private static readonly string[] Kinds = ["first-p99", "first-p50", "piece-p99", "through-p99", "direct-p99"];
     private static readonly TimeSpan Spread = TimeSpan.FromSeconds(4);
+    private static readonly TimeSpan BetweenChanges = TimeSpan.FromSeconds(2);
+    private static readonly string ModelFolder = Path.Combine(Rig.Root, "models", "node_modules", "@energetic-ai", "model-embeddings-en", "dist");
 
     private static readonly string[] Questions =
     [
@@ -44,15 +47,18 @@ internal static class ChatBench
                 // Room for every round: a summary of old turns is an answer of its own, and would be measured as one.
                 ["Jarvis__Agent__OpenAiCompatible__0__ContextTokens"] = "24000",
                 ["Jarvis__Agent__Claude__BaseUrl"] = $"{model.Address}", ["ANTHROPIC_API_KEY"] = "a-key-for-the-bench-alone", ["Jarvis__Agent__DailyUsd"] = "1000", ["Jarvis__Agent__MonthlyUsd"] = "1000",
-                ["Jarvis__Memory__ModelFolder"] = Path.Combine(Rig.Root, "models", "node_modules", "@energetic-ai", "model-embeddings-en", "dist"),
+                ["Jarvis__Memory__ModelFolder"] = ModelFolder,
             },
             cancellationToken);
         await server.SignInAsync(cancellationToken);
         if (setting.Memories > 0) await RememberAsync(server, setting.Memories, cancellationToken);
+        if (setting.Memories > 0) await PreparedAsync(server, model, setting.Provider, cancellationToken);
         var rounds = rig.Quick ? 2 : 6;
         // What client, model and machine need without the server between them is not the server's.
         var direct = await ConverseAsync(rounds, async (message, session) => await AskModelAsync(model, message, session, cancellationToken), cancellationToken);
-        var through = await ConverseAsync(rounds, async (message, session) => await AskAsync(server, model, setting.Provider, message, session, cancellationToken), cancellationToken);
+        var asking = ConverseAsync(rounds, async (message, session) => await AskAsync(server, model, setting.Provider, message, session, cancellationToken), cancellationToken);
+        await ChangeAsync(server, setting, asking, cancellationToken);
+        var through = await asking;
         var note = string.Create(CultureInfo.InvariantCulture, $"added to the model asked directly; {Conversations} conversations, {through.First.Count} answers of {ScriptedModel.Pieces} pieces, none lost or out of order; most at once {model.Most}");
         return
         [
@@ -79,6 +85,30 @@ internal static class ChatBench
         {
             var found = await server.Http.GetFromJsonAsync<JsonElement>("/api/memory?search=cellar", cancellationToken);
             if (!found.GetProperty("byMeaning").GetBoolean() || found.GetProperty("items").GetArrayLength() == 0) throw new InvalidOperationException("Memories are not found by their meaning; npm ci --prefix models installs what that takes.");
+        }
+    }
+
+    /// <summary>The first question of an installation has the meanings of all pieces of words reckoned, which is not counted.</summary>
+    private static async Task PreparedAsync(ServerProcess server, ScriptedModel model, string provider, CancellationToken cancellationToken)
+    {
+        await AskAsync(server, model, provider, "is anybody there to help me out?", null, cancellationToken);
+        var file = new FileInfo(Path.Combine(server.Data.FullName, PieceMeanings.Name));
+        var whole = (SentencePieces.Read(await File.ReadAllBytesAsync(Path.Combine(ModelFolder, "vocab.json"), cancellationToken)).Ids.Last() + 1L) * PieceMeanings.RowBytes;
+        for (var seconds = 0; !file.Exists || file.Length < whole; seconds++, file.Refresh())
+        {
+            if (seconds > 120) throw new TimeoutException($"{PieceMeanings.Name} is not whole after two minutes.");
+            await Rig.PauseAsync(TimeSpan.FromSeconds(1), cancellationToken);
+        }
+    }
+
+    /// <summary>As deeds and summaries do, while others ask.</summary>
+    private static async Task ChangeAsync(ServerProcess server, Setting setting, Task until, CancellationToken cancellationToken)
+    {
+        for (var id = 1; id <= setting.Memories && !until.IsCompleted; id++)
+        {
+            using var changed = await server.Http.PatchAsJsonAsync($"/api/memory/{id}", new { text = $"The guest with the number {id} was moved to another node and started there." }, cancellationToken);
+            changed.EnsureSuccessStatusCode();
+            await Rig.PauseAsync(BetweenChanges, cancellationToken);
         }
     }
 

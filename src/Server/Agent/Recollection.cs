@@ -6,7 +6,7 @@ using Jarvis.Server.Memory;
 namespace Jarvis.Server.Agent;
 
 /// <summary>What is remembered of a person that may matter to a question, as a model is told of it.</summary>
-internal sealed class Recollection(Recall recall)
+internal sealed class Recollection(Recall recall, Readiness readiness)
 {
     private const int MostTokens = 600;
     private const int OfMarks = 60;
@@ -17,7 +17,9 @@ internal sealed class Recollection(Recall recall)
     {
         var names = question.Named.Select(m => m.Guest?.Name ?? m.Node?.Name ?? m.Storage?.Name).OfType<string>().ToHashSet(StringComparer.OrdinalIgnoreCase);
         var (own, outside, left) = (new List<string>(), new List<string>(), MostTokens - OfMarks);
-        foreach (var found in await recall.FindAsync(person, question.Said.Text, names, MostRows, cancellationToken))
+        var all = await recall.FindQuicklyAsync(person, question.Said.Text, names, MostRows, cancellationToken);
+        if (all.Count > 0) readiness.Want();
+        foreach (var found in all)
         {
             // Facts and wishes matter also where the question is not like them; they are few, and there is room.
             var memory = found.Memory;

@@ -1,4 +1,4 @@
-using System.Numerics.Tensors;
+using System.Collections.Concurrent;
 using System.Runtime.InteropServices;
 using Jarvis.Safety;
 using Jarvis.Server.Persistence;
@@ -25,16 +25,35 @@ public sealed class Memories(AppDb db, IOptions<MemoryOptions> options, TimeProv
         END;
         """;
 
+    /// <summary>Counts the changes, whoever makes them: an account that is deleted takes its rows with it, and this class is not asked.</summary>
+    internal const string Changes = """
+        CREATE TABLE memory_changes (count INTEGER NOT NULL);
+        INSERT INTO memory_changes VALUES (0);
+        CREATE TRIGGER memories_count_added AFTER INSERT ON memories BEGIN UPDATE memory_changes SET count = count + 1; END;
+        CREATE TRIGGER memories_count_changed AFTER UPDATE ON memories BEGIN UPDATE memory_changes SET count = count + 1; END;
+        CREATE TRIGGER memories_count_gone AFTER DELETE ON memories BEGIN UPDATE memory_changes SET count = count + 1; END;
+        """;
+
+    /// <summary>Each word of a question is looked up in each part of the index, and it is written seldom: its parts are joined as soon as there are two.</summary>
+    internal const string Joined = "INSERT INTO memory_words (memory_words, rank) VALUES ('crisismerge', 2)";
+
     public const int LongestText = 500;
     public const int LongestSummary = 2_000;
     public const int MostPerTier = 1_000;
     private const int MostProposed = 50;
+    private const int MostHeld = 3 * MostPerTier;
     private const string Accepted = "proposed = 0, expires_at = CASE tier WHEN 2 THEN NULL ELSE expires_at END";
     private const string Columns = "id, tier, text, source, confidence, tainted, proposed, at, expires_at";
     private const string Living = "person = $person AND forgotten_at IS NULL AND (expires_at IS NULL OR expires_at > $now)";
 
     /// <summary>What was forgotten by hand can be had back for so long.</summary>
     public static readonly TimeSpan Undo = TimeSpan.FromDays(1);
+
+    /// <summary>What was last read of a person, and after how many changes: to read it takes longer than to search it.</summary>
+    private readonly ConcurrentDictionary<string, (long Changes, List<Measured> Rows)> _held = new(StringComparer.Ordinal);
+
+    /// <summary>A text was remembered or changed. Must not block.</summary>
+    internal event Action? Written;
 
     /// <summary>The text without what must not be remembered, and no longer than it may be: for what code writes, which cannot be asked again.</summary>
     public static string Fit(string text, MemoryTier tier)
@@ -72,6 +91,7 @@ public sealed class Memories(AppDb db, IOptions<MemoryOptions> options, TimeProv
                 kept = Find(connection, note.Person, (long)command.ExecuteScalar()!, now);
             },
             cancellationToken);
+        Written?.Invoke();
         return kept!;
     }
 
@@ -111,6 +131,7 @@ public sealed class Memories(AppDb db, IOptions<MemoryOptions> options, TimeProv
                 edited = Find(connection, person, id, time.GetUtcNow());
             },
             cancellationToken);
+        Written?.Invoke();
         return edited;
     }
 
@@ -138,18 +159,27 @@ public sealed class Memories(AppDb db, IOptions<MemoryOptions> options, TimeProv
     public Task ExpireAsync(CancellationToken cancellationToken) => db.WriteAsync(
         connection => Run(connection, "DELETE FROM memories WHERE expires_at <= $now OR forgotten_at <= $now - $undo", ("$now", Now), ("$undo", (long)Undo.TotalMilliseconds)), cancellationToken);
 
-    /// <summary>Every living row of a person's that was accepted, with how like a meaning it is, and for each expression the ids of rows in which it is found.
-    /// The meaning is asked for only when there is a row.</summary>
-    internal Task<(IReadOnlyList<Weighed> Rows, IReadOnlyList<IReadOnlyList<long>> Found)> WeighAsync(string person, Lazy<float[]?> meaning, IReadOnlyList<string> expressions, CancellationToken cancellationToken) => db.ReadAsync<(IReadOnlyList<Weighed>, IReadOnlyList<IReadOnlyList<long>>)>(
+    /// <summary>Every living row of a person's that was accepted.</summary>
+    internal Task<IReadOnlyList<Measured>> AcceptedAsync(string person, CancellationToken cancellationToken) => db.ReadAsync<IReadOnlyList<Measured>>(
         connection =>
         {
-            using var command = Command(connection, $"SELECT {Columns}, vector FROM memories WHERE {Living} AND proposed = 0", ("$person", person), ("$now", Now));
+            // Before the rows: a change between the two has them read once more, and is not missed.
+            using var counted = Command(connection, "SELECT count FROM memory_changes");
+            var (changes, now) = ((long)counted.ExecuteScalar()!, time.GetUtcNow());
+            if (_held.TryGetValue(person, out var held) && held.Changes == changes) return held.Rows.FindAll(r => !(r.Memory.ExpiresAt <= now));
+
+            using var command = Command(connection, $"SELECT {Columns}, vector FROM memories WHERE {Living} AND proposed = 0", ("$person", person), ("$now", Milliseconds(now)));
             using var reader = command.ExecuteReader();
-            var all = new List<Weighed>();
-            while (reader.Read()) all.Add(new(Row(reader), meaning.Value is { } asked && MemoryMarshal.Cast<byte, float>(reader.Bytes(9)) is { IsEmpty: false } vector ? TensorPrimitives.Dot<float>(asked, vector) : 0));
-            return (all, all.Count == 0 ? [] : Matches(connection, expressions));
+            var rows = new List<Measured>();
+            while (reader.Read()) rows.Add(new(Row(reader), reader.IsDBNull(9) ? null : MemoryMarshal.Cast<byte, float>(reader.Bytes(9)).ToArray()));
+            if (_held.Any(h => h.Value.Changes < changes) || _held.Sum(h => h.Value.Rows.Count) + rows.Count > MostHeld) _held.Clear();
+            _held[person] = (changes, rows);
+            return rows;
         },
         cancellationToken);
+
+    /// <summary>For each expression the ids of the rows in which it is found, whosever they are.</summary>
+    internal Task<List<List<long>>> MatchesAsync(IEnumerable<string> expressions, CancellationToken cancellationToken) => db.ReadAsync(connection => Matches(connection, expressions), cancellationToken);
 
     /// <summary>Rows whose meaning has not been measured yet.</summary>
     internal Task<IReadOnlyList<(long Id, string Text)>> UnmeasuredAsync(int most, CancellationToken cancellationToken) => db.ReadAsync<IReadOnlyList<(long, string)>>(
@@ -214,7 +244,7 @@ public sealed class Memories(AppDb db, IOptions<MemoryOptions> options, TimeProv
         return changed;
     }
 
-    private static List<List<long>> Matches(SqliteConnection connection, IReadOnlyList<string> expressions)
+    private static List<List<long>> Matches(SqliteConnection connection, IEnumerable<string> expressions)
     {
         using var command = Command(connection, "SELECT rowid FROM memory_words WHERE memory_words MATCH $words", ("$words", ""));
         var found = new List<List<long>>();
@@ -258,5 +288,5 @@ public sealed class Memories(AppDb db, IOptions<MemoryOptions> options, TimeProv
     }
 }
 
-/// <summary>A memory, and how like what was asked its meaning is: at most 1, and 0 where that is not measured.</summary>
-internal sealed record Weighed(Remembered Memory, float Likeness);
+/// <summary>A memory and its meaning; null where that is not measured yet.</summary>
+internal sealed record Measured(Remembered Memory, float[]? Meaning);

@@ -1,4 +1,5 @@
 using System.Collections.Frozen;
+using System.Numerics.Tensors;
 
 namespace Jarvis.Server.Memory;
 
@@ -23,6 +24,9 @@ internal sealed class Recall(Memories memories, Meanings meanings, TimeProvider 
     private const int MostWords = 40;
 
     private const double LeastByMeaning = 0.4;
+
+    /// <summary>Less, for pieces lack what all sentences have in common.</summary>
+    private const double LeastByPieces = 0.25;
     private const double LeastByWords = 0.15;
     private const double LeastOfBest = 0.6;
 
@@ -38,15 +42,38 @@ internal sealed class Recall(Memories memories, Meanings meanings, TimeProvider 
     /// <param name="cancellationToken">Ends the search.</param>
     public async Task<IReadOnlyList<Recalled>> FindAsync(string person, string question, IReadOnlyCollection<string> names, int most, CancellationToken cancellationToken)
     {
-        if (question.Length > LongestQuestion) question = question[..LongestQuestion];
-        if (meanings.Installed) await MeasureAsync(MeasuredWhileAsked, cancellationToken);
-        var (words, asked) = (Words(question), new Lazy<float[]?>(() => meanings.Of(question)));
-        var (rows, found) = await memories.WeighAsync(person, asked, [.. words.Select(w => w.Expression)], cancellationToken);
-        if (rows.Count == 0) return [];
-        var (now, fit) = (time.GetUtcNow(), new Dictionary<long, double>(rows.Count));
-        foreach (var row in rows)
+        var rows = await memories.AcceptedAsync(person, cancellationToken);
+        if (rows.Any(r => r.Meaning is null) && meanings.Installed && await MeasureAsync(MeasuredWhileAsked, cancellationToken) > 0) rows = await memories.AcceptedAsync(person, cancellationToken);
+        return await WeighAsync(rows, question, names, most, hurried: false, cancellationToken);
+    }
+
+    /// <summary>The same without waiting for the encoder, which finds a little less: the question means what its words mean, and what was
+    /// remembered a moment ago is found by its words alone.</summary>
+    public async Task<IReadOnlyList<Recalled>> FindQuicklyAsync(string person, string question, IReadOnlyCollection<string> names, int most, CancellationToken cancellationToken) =>
+        await WeighAsync(await memories.AcceptedAsync(person, cancellationToken), question, names, most, hurried: true, cancellationToken);
+
+    /// <summary>Measures what was written since, and all of it once the weights are installed.</summary>
+    public async Task MeasureAsync(CancellationToken cancellationToken)
+    {
+        while (meanings.Installed && await MeasureAsync(MeasuredAtOnce, cancellationToken) == MeasuredAtOnce)
         {
-            fit[row.Memory.Id] = row.Likeness + (names.Any(n => Names(row.Memory.Text, n)) ? OfNames : 0) + OfAge * Math.Exp(-(now - row.Memory.At).TotalDays / Month);
+            // The next ones.
+        }
+    }
+
+    private async Task<IReadOnlyList<Recalled>> WeighAsync(IReadOnlyList<Measured> rows, string question, IReadOnlyCollection<string> names, int most, bool hurried, CancellationToken cancellationToken)
+    {
+        if (rows.Count == 0) return [];
+        if (question.Length > LongestQuestion) question = question[..LongestQuestion];
+        var said = Words(question);
+        var near = hurried ? meanings.Near(said) : null;
+        var (words, asked) = (Expressions(said), near ?? meanings.Of(question));
+        var found = await memories.MatchesAsync(words.Select(w => w.Expression), cancellationToken);
+        var (now, fit) = (time.GetUtcNow(), new Dictionary<long, double>(rows.Count));
+        foreach (var (memory, meaning) in rows)
+        {
+            var likeness = asked is null || meaning is null ? 0 : TensorPrimitives.Dot<float>(asked, meaning);
+            fit[memory.Id] = likeness + (names.Any(n => Names(memory.Text, n)) ? OfNames : 0) + OfAge * Math.Exp(-(now - memory.At).TotalDays / Month);
         }
 
         foreach (var (word, ids) in words.Zip(found))
@@ -56,17 +83,9 @@ internal sealed class Recall(Memories memories, Meanings meanings, TimeProvider 
             foreach (var id in here) fit[id] += word.Weight * Math.Log((rows.Count + Usual) / here.Count);
         }
 
-        var least = Math.Max(asked.Value is null ? LeastByWords : LeastByMeaning, fit.Values.Max() * LeastOfBest);
-        return [.. rows.Select(r => new Recalled(r.Memory, fit[r.Memory.Id], fit[r.Memory.Id] >= least)).OrderByDescending(r => r.Fit).Take(most)];
-    }
-
-    /// <summary>Measures what was written since, and all of it once the weights are installed.</summary>
-    public async Task MeasureAsync(CancellationToken cancellationToken)
-    {
-        while (meanings.Installed && await MeasureAsync(MeasuredAtOnce, cancellationToken) == MeasuredAtOnce)
-        {
-            // The next ones.
-        }
+        var least = asked?.AsSpan().ContainsAnyExcept(0) is not true ? LeastByWords : near is null ? LeastByMeaning : LeastByPieces;
+        var ofBest = fit.Values.Max() * LeastOfBest;
+        return [.. rows.Select(r => new Recalled(r.Memory, fit[r.Memory.Id], fit[r.Memory.Id] >= Math.Max(r.Meaning is null ? LeastByWords : least, ofBest))).OrderByDescending(r => r.Fit).Take(most)];
     }
 
     private async Task<int> MeasureAsync(int most, CancellationToken cancellationToken)
@@ -83,12 +102,13 @@ internal sealed class Recall(Memories memories, Meanings meanings, TimeProvider 
         return measured.Count;
     }
 
-    /// <summary>The words that say something, and those that mean much the same, as the index of words is asked for them.</summary>
-    private static List<(string Expression, double Weight)> Words(string question)
-    {
-        var words = question.Split([.. question.Where(c => !char.IsLetterOrDigit(c)).Distinct()], StringSplitOptions.RemoveEmptyEntries).Where(w => !Common.Contains(w)).Distinct(StringComparer.OrdinalIgnoreCase).Take(MostWords).ToList();
-        return [.. words.Select(w => ($"\"{w}\"", Synonyms.Of(w).Count > 0 ? OfWords : OfWords + OfAlone)), .. words.SelectMany(Synonyms.Of).Distinct().Select(s => (s, OfSynonyms))];
-    }
+    /// <summary>The words that say something.</summary>
+    internal static List<string> Words(string question) =>
+        [.. question.Split([.. question.Where(c => !char.IsLetterOrDigit(c)).Distinct()], StringSplitOptions.RemoveEmptyEntries).Where(w => !Common.Contains(w)).Distinct(StringComparer.OrdinalIgnoreCase).Take(MostWords)];
+
+    /// <summary>These words and those that mean much the same, as the index of words is asked for them.</summary>
+    private static List<(string Expression, double Weight)> Expressions(List<string> words) =>
+        [.. words.Select(w => ($"\"{w}\"", Synonyms.Of(w).Count > 0 ? OfWords : OfWords + OfAlone)), .. words.SelectMany(Synonyms.Of).Distinct().Select(s => (s, OfSynonyms))];
 
     private static bool Names(string text, string name)
     {

@@ -22,11 +22,16 @@ internal sealed class SentenceEncoder(EncoderWeights weights, SentencePieces pie
     /// <exception cref="InvalidDataException">The files do not belong together.</exception>
     public static SentenceEncoder Open(string folder) => new(new(folder), SentencePieces.Read(File.ReadAllBytes(Path.Combine(folder, "vocab.json"))));
 
+    public SentencePieces Pieces => pieces;
+
     /// <summary>A vector of length 1; all zeros for no text.</summary>
-    public float[] Encode(string text)
+    public float[] Encode(string text) => Encode(pieces.Split(text));
+
+    /// <summary>The same for a text that is cut into pieces.</summary>
+    public float[] Encode(List<int> ids)
     {
-        var (ids, meaning) = (pieces.Split(text), new float[Size]);
-        if (ids.Count > MostPieces) ids.RemoveRange(MostPieces, ids.Count - MostPieces);
+        var meaning = new float[Size];
+        if (ids.Count > MostPieces) ids = ids[..MostPieces];
         if (ids.Count == 0) return meaning;
 
         using var room = new Room();

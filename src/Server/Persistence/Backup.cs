@@ -127,7 +127,7 @@ public sealed class Backup(DataFolder folder, TimeProvider time)
     // The demo makes its keys and pipes anew at each start; whoever reads a pipe waits for ever. What was spoken can be spoken again.
     private static bool IsPassing(string path) =>
         path.StartsWith("demo/ssh/", StringComparison.Ordinal) || path.StartsWith("phrases/", StringComparison.Ordinal) || path.EndsWith("-wal", StringComparison.Ordinal) || path.EndsWith("-shm", StringComparison.Ordinal)
-        || path.EndsWith("-journal", StringComparison.Ordinal) || path.EndsWith(".new", StringComparison.Ordinal);
+        || path.EndsWith("-journal", StringComparison.Ordinal) || path.EndsWith(".new", StringComparison.Ordinal) || path.EndsWith(".cache", StringComparison.Ordinal);
 
     private static void CopyPlain(string from, string to)
     {

@@ -76,6 +76,27 @@ public sealed class MemoryChatTests
     }
 
     [Fact]
+    public async Task A_question_does_not_wait_until_a_new_memory_is_measured_and_the_next_finds_it()
+    {
+        await using var rig = await LlmRig.StartAsync(Memory.Models.Setting);
+        var memories = rig.Tools.Cluster.Server.Services.GetRequiredService<Memories>();
+        rig.Llm.Add(new Reply(new Block.Say("I don't know.")), new Reply(new Block.Say("No.")));
+        await memories.AddAsync(new("admin", MemoryTier.Episodic, "The puppy barked at a kitten.", "test"), ToolRig.Stop);
+
+        await rig.AskAsync("does the dog like cats?", provider: "Claude");
+        for (var i = 0; (await memories.UnmeasuredAsync(1, ToolRig.Stop)).Count > 0; i++)
+        {
+            Assert.True(i < 400, "Nobody measures what is new.");
+            await Task.Delay(TimeSpan.FromMilliseconds(25), TimeProvider.System, ToolRig.Stop);
+        }
+
+        await rig.AskAsync("does the dog like cats?", provider: "Claude");
+
+        Assert.DoesNotContain("puppy", System(rig, 0)[1], StringComparison.Ordinal);
+        Assert.Contains("The puppy barked at a kitten.", System(rig, 1)[1], StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task G09_A_call_after_a_memory_of_outside_text_was_read_waits_for_a_person()
     {
         await using var rig = await LlmRig.StartAsync();

@@ -67,6 +67,18 @@ public sealed class BackupTests : IDisposable
     }
 
     [Fact]
+    public async Task What_can_be_reckoned_anew_is_left_out()
+    {
+        await (await TestServer.StartAsync(data: Data)).DisposeAsync();
+        await File.WriteAllTextAsync(Path.Combine(Data, Server.Memory.PieceMeanings.Name), "numbers", Stop);
+
+        Assert.Equal(0, (await Run.Of("backup", Archive, "--data", Data)).Code);
+
+        Assert.Equal(0, (await Run.Of("restore", Archive, "--data", _folder.File("elsewhere"))).Code);
+        Assert.Empty(Directory.GetFiles(_folder.File("elsewhere"), "*.cache"));
+    }
+
+    [Fact]
     public async Task A_pipe_that_the_demo_left_does_not_hold_a_copy_up()
     {
         await using (await TestServer.StartAsync(data: Data))

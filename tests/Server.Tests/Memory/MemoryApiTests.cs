@@ -39,12 +39,13 @@ public sealed class MemoryApiTests
         await rig.Cluster.Server.AddAccountAsync("mira", Jarvis.Server.Auth.Role.Operator, Hers);
         var mira = await rig.Cluster.Server.SignInAsync("mira", Hers);
         Assert.Equal(HttpStatusCode.OK, (await rig.SendAsync(JsonSerializer.Serialize(new { message = "remember that the nas stands in the cellar" }), mira.Access, "/api/chat")).Status);
+        Assert.Single((await rig.ReadAsync("recall", new { query = "the nas" }, mira.Access)).GetProperty("items").EnumerateArray());
 
         Assert.Equal(HttpStatusCode.NoContent, (await rig.SendAsync("", path: "/api/users/mira", method: HttpMethod.Delete)).Status);
         await rig.Cluster.Server.AddAccountAsync("mira", Jarvis.Server.Auth.Role.Operator, Hers);
 
         mira = await rig.Cluster.Server.SignInAsync("mira", Hers);
-        foreach (var path in (string[])["/api/memory/export", "/api/chat/sessions"])
+        foreach (var path in (string[])["/api/memory/export", "/api/memory?search=nas", "/api/chat/sessions"])
         {
             using var answer = await rig.Running(rig.Cluster.Server.SendAsync(HttpMethod.Get, path, mira.Access));
             var left = await answer.Content.ReadAsStringAsync(ToolRig.Stop);

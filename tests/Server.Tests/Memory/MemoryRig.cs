@@ -15,13 +15,16 @@ internal sealed class MemoryRig : IDisposable
 
     private MemoryRig(MemoryOptions options)
     {
-        _db = new(new(_folder.File("data")), [new("memory", Memories.Tables)], Time, NullLogger<AppDb>.Instance);
-        _meanings = new(Options.Create(options), NullLogger<Meanings>.Instance);
+        Data = new(_folder.File("data"));
+        _db = new(Data, [new("memory", Memories.Tables, Memories.Changes, Memories.Joined)], Time, NullLogger<AppDb>.Instance);
+        _meanings = new(Options.Create(options), Data, NullLogger<Meanings>.Instance);
         Memories = new(_db, Options.Create(options), Time);
         Recall = new(Memories, _meanings, Time);
     }
 
     public FakeTimeProvider Time { get; } = new(new(2026, 6, 1, 12, 0, 0, TimeSpan.Zero));
+
+    public DataFolder Data { get; }
 
     public Memories Memories { get; }
 

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
+using Jarvis.Server.Memory;
 
 namespace Jarvis.Server.Tests.Memory;
 
@@ -8,26 +9,66 @@ public sealed class RecallTests(ITestOutputHelper output)
 {
     private const int Enough = 5;
 
-    [Fact]
-    public async Task Nine_of_ten_questions_find_their_memory_among_the_first_five()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Nine_of_ten_questions_find_their_memory_among_the_first_five_and_most_others_are_not_related(bool hurried)
     {
-        var (found, missed, _) = await AskedAsync(Models.Folder);
-        var (words, _, _) = await AskedAsync("/nowhere");
-        output.WriteLine($"recall@{Enough}: {found:0.000} by meaning and words, {words:0.000} by words alone; missed: {string.Join(" | ", missed)}");
+        var (found, missed, related, told) = await AskedAsync(Models.Folder, hurried);
+        var (words, _, _, _) = await AskedAsync("/nowhere", hurried);
+        output.WriteLine($"recall@{Enough}{(hurried ? " in a hurry" : "")}: {found:0.000} by meaning and words, {words:0.000} by words alone; missed: {string.Join(" | ", missed)}");
 
         Assert.True(found >= 0.9, $"recall@{Enough} is {found:0.000} (by words alone {words:0.000}); missed: {string.Join(" | ", missed)}");
         Assert.True(words < found, "The questions repeat the words of the memories.");
+        Assert.InRange(related, 0.5, 15);
+        // Of deeds and summaries a model is told only what is related.
+        Assert.InRange(told, 0.9, 1);
     }
 
     [Fact]
-    public async Task Most_of_what_has_nothing_to_do_with_a_question_is_not_related_to_it()
+    public async Task A_search_sees_at_once_what_has_changed_or_had_its_time_since_the_last()
     {
-        var (_, _, related) = await AskedAsync(Models.Folder);
+        using var rig = await MemoryRig.StartAsync();
+        var fact = await rig.AddAsync("The nas stands in the cellar");
+        await rig.AddAsync("The nas was restarted", MemoryTier.Episodic);
+        await rig.AddAsync("The nas is hers", person: "bea");
+        Assert.Equal(["The nas stands in the cellar", "The nas was restarted"], await FoundAsync());
 
-        Assert.InRange(related, 0.5, 15);
+        rig.Time.Advance(TimeSpan.FromDays(31));
+        Assert.Equal(["The nas stands in the cellar"], await FoundAsync());
+        await rig.Memories.EditAsync("tom", fact.Id, "The nas stands in the attic", MemoryRig.Stop);
+        Assert.Equal(["The nas stands in the attic"], await FoundAsync());
+        await rig.AddAsync("The nas is loud");
+        Assert.Equal(["The nas is loud", "The nas stands in the attic"], await FoundAsync());
+        await rig.Memories.ClearAsync("tom", MemoryRig.Stop);
+        Assert.Empty(await FoundAsync());
+
+        async Task<IEnumerable<string>> FoundAsync() => (await rig.Recall.FindAsync("tom", "nas", [], 10, MemoryRig.Stop)).Select(r => r.Memory.Text).Order(StringComparer.Ordinal);
     }
 
-    private async Task<(double Share, List<string> Missed, double Related)> AskedAsync(string modelFolder)
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task In_a_hurry_the_whole_question_is_measured_while_the_file_of_pieces_is_empty_or_cannot_be_made(bool isFolder)
+    {
+        using var rig = await MemoryRig.StartAsync(Models.Folder);
+        if (isFolder) Directory.CreateDirectory(rig.Data.File(PieceMeanings.Name));
+        await rig.AddAsync("The NAS stands in the cellar");
+        var calm = await rig.Recall.FindAsync("tom", "What is in the basement?", [], 1, MemoryRig.Stop);
+
+        Assert.Equal(Assert.Single(calm), Assert.Single(await rig.Recall.FindQuicklyAsync("tom", "What is in the basement?", [], 1, MemoryRig.Stop)));
+    }
+
+    [Fact]
+    public async Task In_a_hurry_what_is_not_measured_yet_is_related_by_a_word()
+    {
+        using var rig = await MemoryRig.StartAsync(Models.Folder);
+        await rig.AddAsync("Start frobnitz: done.", MemoryTier.Episodic);
+
+        Assert.True(Assert.Single(await rig.Recall.FindQuicklyAsync("tom", "what about frobnitz?", [], 1, MemoryRig.Stop)).Related);
+    }
+
+    private async Task<(double Share, List<string> Missed, double Related, double Told)> AskedAsync(string modelFolder, bool hurried)
     {
         using var rig = await MemoryRig.StartAsync(modelFolder);
         var rows = Rows();
@@ -35,19 +76,37 @@ public sealed class RecallTests(ITestOutputHelper output)
         foreach (var (number, _, text) in rows.Where(r => r.Question.Length == 0)) ids[number] = (await rig.AddAsync(text)).Id;
         await rig.Recall.MeasureAsync(MemoryRig.Stop);
         var (questions, missed, related, took) = (rows.Where(r => r.Question.Length > 0).ToList(), new List<string>(), 0, TimeSpan.Zero);
+        var told = 0;
+        if (hurried && modelFolder == Models.Folder) Prepare(rig, [.. questions.Select(q => q.Question)]);
         Assert.True(ids.Count >= 100 && questions.Count >= 60);
         foreach (var (number, question, _) in questions)
         {
             var began = Stopwatch.GetTimestamp();
-            var all = await rig.Recall.FindAsync("tom", question, [], ids.Count, MemoryRig.Stop);
+            var all = await (hurried ? rig.Recall.FindQuicklyAsync("tom", question, [], ids.Count, MemoryRig.Stop) : rig.Recall.FindAsync("tom", question, [], ids.Count, MemoryRig.Stop));
             took += Stopwatch.GetElapsedTime(began);
             related += all.Count(r => r.Related);
+            told += all.Count(r => r.Related && r.Memory.Id == ids[number]);
             var rank = all.Index().First(r => r.Item.Memory.Id == ids[number]).Index;
             if (rank >= Enough) missed.Add($"{question} ({rank + 1})");
         }
 
         output.WriteLine($"{took.TotalMilliseconds / questions.Count:0.0} ms a question, {(double)related / questions.Count:0.0} related");
-        return (1 - (double)missed.Count / questions.Count, missed, (double)related / questions.Count);
+        return (1 - (double)missed.Count / questions.Count, missed, (double)related / questions.Count, (double)told / questions.Count);
+    }
+
+    // Only the pieces of these questions: code that is not optimised takes minutes for all.
+    private static void Prepare(MemoryRig rig, List<string> questions)
+    {
+        using var encoder = SentenceEncoder.Open(Models.Folder);
+        using var pieces = new PieceMeanings(encoder, rig.Data.File(PieceMeanings.Name));
+        var words = questions.SelectMany(Recall.Words).ToList();
+        // What other weights left: a row of all that pieces have in common, and one for each piece.
+        File.WriteAllBytes(rig.Data.File(PieceMeanings.Name), [.. Enumerable.Repeat((byte)0x21, (encoder.Pieces.Ids.Last() + 1) * PieceMeanings.RowBytes)]);
+
+        pieces.Complete(words.SelectMany(w => encoder.Pieces.Split(w.ToLowerInvariant())), MemoryRig.Stop);
+
+        Assert.NotNull(pieces.Of(words));
+        Assert.Null(pieces.Of(["president"]));
     }
 
     /// <summary>Memories by their number, and questions with the number of the one that answers them.</summary>
