@@ -1,5 +1,6 @@
 using System.Security.Claims;
 using Jarvis.Safety;
+using Jarvis.Server.Agent.Providers;
 
 namespace Jarvis.Server.Agent;
 
@@ -19,6 +20,7 @@ internal sealed class ChatDesk(Chats chats, ChatRuns runs, Conversations convers
 
     public async Task<(ChatRun? Run, ChatRefusal? Refused)> AskAsync(ClaimsPrincipal? user, ChatRequest request, string channel, CancellationToken cancellationToken)
     {
+        Lull.End();
         if (people.Of(user) is not { } caller) return (null, new(403, "CHAT_PERSON", "Only a signed-in person can chat."));
         var message = request.Message?.Trim() ?? "";
         if (message.Length is 0 or > ChatApi.LongestMessage) return (null, new(400, "CHAT_MESSAGE", $"A message has 1 to {ChatApi.LongestMessage:N0} characters."));

@@ -30,10 +30,8 @@ internal sealed class ProviderHttp(string provider, Func<string> keyPlace, HttpM
         HttpResponseMessage response;
         try
         {
-            var sent = base.SendAsync(request, cancellationToken);
-            // While the model reads, nobody waits for us. A collection that is nearly due is made now, or it would fall into the next question.
-            GC.Collect(0, GCCollectionMode.Optimized);
-            response = await sent;
+            Lull.Begin();
+            response = await base.SendAsync(request, cancellationToken);
         }
         catch (OperationCanceledException e) when (e.InnerException is TimeoutException)
         {
