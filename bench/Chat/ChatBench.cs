@@ -60,6 +60,7 @@ internal static class ChatBench
         await ChangeAsync(server, setting, asking, cancellationToken);
         var through = await asking;
         var note = string.Create(CultureInfo.InvariantCulture, $"added to the model asked directly; {Conversations} conversations, {through.First.Count} answers of {ScriptedModel.Pieces} pieces, none lost or out of order; most at once {model.Most}");
+        if (setting.Memories > 0) note += $"; a memory changes every {BetweenChanges.Seconds} s; not while the meanings of pieces are first made";
         return
         [
             new($"{setting.Name}-first-p99", through.First.Percentile(0.99) - direct.First.Percentile(0.99), note),

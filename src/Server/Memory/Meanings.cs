@@ -10,6 +10,7 @@ internal sealed partial class Meanings : IDisposable
     private readonly Lazy<SentenceEncoder?> _encoder;
     private readonly Lazy<PieceMeanings> _pieces;
     private readonly string _folder;
+    private readonly string _cache;
     private readonly ILogger<Meanings> _log;
     private volatile bool _withoutPieces;
 
@@ -17,11 +18,15 @@ internal sealed partial class Meanings : IDisposable
     {
         _folder = Path.GetFullPath(options.Value.ModelFolder is { Length: > 0 } folder ? folder : Path.Combine(AppContext.BaseDirectory, "models"));
         (_log, _encoder) = (log, new(Open));
-        _pieces = new(() => new(_encoder.Value!, data.File(PieceMeanings.Name)));
+        _cache = data.File(PieceMeanings.Name);
+        _pieces = new(() => new(_encoder.Value!, _cache));
     }
 
     /// <summary>Whether there is what it takes; tells it without loading anything.</summary>
     public bool Installed => _encoder.IsValueCreated ? _encoder.Value is not null : File.Exists(Path.Combine(_folder, "model.json"));
+
+    /// <summary>Whether <see cref="Prepare"/> was begun, also before this start.</summary>
+    public bool WasPrepared => File.Exists(_cache);
 
     /// <summary>Null where the weights are not installed.</summary>
     public float[]? Of(string text) => _encoder.Value?.Encode(text);
@@ -34,7 +39,7 @@ internal sealed partial class Meanings : IDisposable
         return meaning;
     }
 
-    /// <summary>Makes what <see cref="Near"/> needs, which takes half a minute once in an installation.</summary>
+    /// <summary>Makes what <see cref="Near"/> needs, which takes half a minute; what an earlier start made is checked in a second or two.</summary>
     public void Prepare(CancellationToken cancellationToken) => WithPieces(pieces => pieces.Complete(_encoder.Value!.Pieces.Ids, cancellationToken));
 
     public void Dispose()
@@ -49,7 +54,7 @@ internal sealed partial class Meanings : IDisposable
         {
             if (!_withoutPieces && _encoder.Value is not null) use(_pieces.Value);
         }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or KeyNotFoundException)
         {
             _withoutPieces = true;
             LogSlow(PieceMeanings.Name, e.Message);

@@ -60,7 +60,7 @@ internal sealed class PieceMeanings(SentenceEncoder encoder, string path) : IDis
         var some = encoder.Pieces.Ids.Where((_, i) => i % Sampled == 0).ToList();
         foreach (var id in some) TensorPrimitives.MultiplyAdd(Among(id), 1f / some.Count, common, common);
         // Other weights or other words around a piece show in this row, and none of the others would be right.
-        if (!TryRead(Common, row) || TensorPrimitives.Distance<float>(row, common) > 1e-3f)
+        if (!TryRead(Common, row) || TensorPrimitives.Distance<float>(row, common) is not <= 1e-3f)
         {
             RandomAccess.SetLength(_file, 0);
             Write(Common, common);

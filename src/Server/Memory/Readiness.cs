@@ -11,26 +11,38 @@ internal sealed partial class Readiness(Memories memories, Recall recall, Meanin
     private readonly Channel<bool> _written = Channel.CreateBounded<bool>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
 
     /// <summary>From now on.</summary>
-    public void Want() => _wanted.TrySetResult();
-
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    public void Want()
     {
-        await _wanted.Task.WaitAsync(stoppingToken);
-        memories.Written += () => _written.Writer.TryWrite(true);
-        await MeasureAsync(stoppingToken);
-        await Task.Factory.StartNew(() => meanings.Prepare(stoppingToken), stoppingToken, TaskCreationOptions.LongRunning, TaskScheduler.Default);
-        await foreach (var _ in _written.Reader.ReadAllAsync(stoppingToken)) await MeasureAsync(stoppingToken);
+        if (_wanted.TrySetResult()) _written.Writer.TryWrite(true);
+    }
+
+    protected override Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        memories.Written += () =>
+        {
+            if (_wanted.Task.IsCompleted || meanings.WasPrepared) _written.Writer.TryWrite(true);
+        };
+        return Task.WhenAll(PrepareAsync(stoppingToken), MeasureAsync(stoppingToken));
+    }
+
+    private async Task PrepareAsync(CancellationToken cancellationToken)
+    {
+        await _wanted.Task.WaitAsync(cancellationToken);
+        await Task.Factory.StartNew(() => meanings.Prepare(cancellationToken), cancellationToken, TaskCreationOptions.LongRunning, TaskScheduler.Default);
     }
 
     private async Task MeasureAsync(CancellationToken cancellationToken)
     {
-        try
+        await foreach (var _ in _written.Reader.ReadAllAsync(cancellationToken))
         {
-            await recall.MeasureAsync(cancellationToken);
-        }
-        catch (Exception e) when (e is SqliteException or IOException)
-        {
-            LogUnmeasured(e.Message);
+            try
+            {
+                await recall.MeasureAsync(cancellationToken);
+            }
+            catch (Exception e) when (e is SqliteException or IOException or KeyNotFoundException)
+            {
+                LogUnmeasured(e.Message);
+            }
         }
     }
 

@@ -100,8 +100,8 @@ public sealed class RecallTests(ITestOutputHelper output)
         using var encoder = SentenceEncoder.Open(Models.Folder);
         using var pieces = new PieceMeanings(encoder, rig.Data.File(PieceMeanings.Name));
         var words = questions.SelectMany(Recall.Words).ToList();
-        // What other weights left: a row of all that pieces have in common, and one for each piece.
-        File.WriteAllBytes(rig.Data.File(PieceMeanings.Name), [.. Enumerable.Repeat((byte)0x21, (encoder.Pieces.Ids.Last() + 1) * PieceMeanings.RowBytes)]);
+        // What a damaged disk left: no number at all, in each row.
+        File.WriteAllBytes(rig.Data.File(PieceMeanings.Name), [.. Enumerable.Repeat((byte)0xFF, (encoder.Pieces.Ids.Last() + 1) * PieceMeanings.RowBytes)]);
 
         pieces.Complete(words.SelectMany(w => encoder.Pieces.Split(w.ToLowerInvariant())), MemoryRig.Stop);
 
