@@ -66,7 +66,8 @@ internal sealed class Recall(Memories memories, Meanings meanings, TimeProvider 
         if (rows.Count == 0) return [];
         if (question.Length > LongestQuestion) question = question[..LongestQuestion];
         var said = Words(question);
-        var near = hurried ? meanings.Near(said) : null;
+        // "What did we do?" has no word to go by.
+        var near = hurried && said.Count > 0 ? meanings.Near(said) : null;
         var (words, asked) = (Expressions(said), near ?? meanings.Of(question));
         var found = await memories.MatchesAsync(words.Select(w => w.Expression), cancellationToken);
         var (now, fit) = (time.GetUtcNow(), new Dictionary<long, double>(rows.Count));

@@ -68,6 +68,33 @@ public sealed class RecallTests(ITestOutputHelper output)
         Assert.True(Assert.Single(await rig.Recall.FindQuicklyAsync("tom", "what about frobnitz?", [], 1, MemoryRig.Stop)).Related);
     }
 
+    [Fact]
+    public async Task In_a_hurry_a_question_of_common_words_alone_is_measured_whole()
+    {
+        using var rig = await MemoryRig.StartAsync(Models.Folder);
+        await rig.AddAsync("We did a restart of the nas.", MemoryTier.Episodic);
+        var calm = await rig.Recall.FindAsync("tom", "what did we do?", [], 1, MemoryRig.Stop);
+
+        Assert.Equal(Assert.Single(calm), Assert.Single(await rig.Recall.FindQuicklyAsync("tom", "what did we do?", [], 1, MemoryRig.Stop)));
+    }
+
+    [Fact]
+    public async Task Odd_characters_stop_neither_a_search_nor_the_measuring()
+    {
+        using var rig = await MemoryRig.StartAsync(Models.Folder);
+        string[] odd = ["nas \uFFFE\uFFFF", "nas \uD83D", "nas \"* OR (", "nas 漢字 İß ǆ", "nas \0"];
+        foreach (var text in odd) await rig.AddAsync(text, MemoryTier.Episodic);
+
+        await rig.Recall.MeasureAsync(MemoryRig.Stop);
+
+        // The last is cut within a character.
+        foreach (var question in odd.Append($"{new string('x', 1_999)}😀"))
+        {
+            Assert.Equal(odd.Length, (await rig.Recall.FindAsync("tom", question, [], 10, MemoryRig.Stop)).Count);
+            Assert.Equal(odd.Length, (await rig.Recall.FindQuicklyAsync("tom", question, [], 10, MemoryRig.Stop)).Count);
+        }
+    }
+
     private async Task<(double Share, List<string> Missed, double Related, double Told)> AskedAsync(string modelFolder, bool hurried)
     {
         using var rig = await MemoryRig.StartAsync(modelFolder);
