@@ -46,6 +46,6 @@ internal sealed partial class Readiness(Memories memories, Recall recall, Meanin
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "The newest memories are found by their words alone for now. {Why}")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "The meaning of the newest memories is not measured; they are found by their words alone until it is tried again, within an hour. {Why}")]
     private partial void LogUnmeasured(string why);
 }
