@@ -20,8 +20,8 @@ internal sealed class Challenges(SafetyKernel kernel, TimeProvider time)
     /// <summary>They sound unlike one another, and like nothing else that is said here.</summary>
     public static IReadOnlyList<string> Words { get; } =
     [
-        .. ("amber apple banjo basket blanket butter cactus candle carpet castle cherry circus cobalt coral cotton dolphin eagle falcon forest garlic ginger hammer harbor honey island jacket jungle ladder lantern lemon " +
-            "lizard magnet marble meadow melon monkey mustard octopus otter panda parrot pencil pepper piano pickle pumpkin rabbit ribbon shadow spider thunder tiger tomato velvet volcano walrus window yogurt zebra").Split(' '),
+        .. ("amber apple banjo basket blanket butter cactus candle carpet castle cherry circus cobalt coral cotton dinosaur eagle falcon forest garlic ginger hammer harbor honey island jacket jungle ladder lantern lemon " +
+            "lizard magnet marmalade meadow melon monkey mustard octopus ostrich panda parrot pencil pepper piano pickle pumpkin rabbit ribbon shadow spider thunder tiger tomato velvet volcano walrus window yogurt zebra").Split(' '),
     ];
 
     /// <summary>Chooses the words of a challenge.</summary>
