@@ -54,7 +54,7 @@ internal sealed partial class Meanings : IDisposable
         {
             if (!_withoutPieces && _encoder.Value is not null) use(_pieces.Value);
         }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException or KeyNotFoundException)
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
             _withoutPieces = true;
             LogSlow(PieceMeanings.Name, e.Message);

@@ -39,7 +39,7 @@ internal sealed partial class Readiness(Memories memories, Recall recall, Meanin
             {
                 await recall.MeasureAsync(cancellationToken);
             }
-            catch (Exception e) when (e is SqliteException or IOException or KeyNotFoundException)
+            catch (Exception e) when (e is SqliteException or IOException)
             {
                 LogUnmeasured(e.Message);
             }

@@ -48,7 +48,7 @@ internal sealed class Recall(Memories memories, Meanings meanings, TimeProvider 
     }
 
     /// <summary>The same without waiting for the encoder, which finds a little less: the question means what its words mean, and what was
-    /// remembered a moment ago is found by its words alone.</summary>
+    /// remembered a moment ago is found by its words alone. Only a question of nothing but common words waits.</summary>
     public async Task<IReadOnlyList<Recalled>> FindQuicklyAsync(string person, string question, IReadOnlyCollection<string> names, int most, CancellationToken cancellationToken) =>
         await WeighAsync(await memories.AcceptedAsync(person, cancellationToken), question, names, most, hurried: true, cancellationToken);
 
@@ -66,7 +66,7 @@ internal sealed class Recall(Memories memories, Meanings meanings, TimeProvider 
         if (rows.Count == 0) return [];
         if (question.Length > LongestQuestion) question = question[..LongestQuestion];
         var said = Words(question);
-        // "What did we do?" has no word to go by.
+        // "Who am I?" has no word to go by.
         var near = hurried && said.Count > 0 ? meanings.Near(said) : null;
         var (words, asked) = (Expressions(said), near ?? meanings.Of(question));
         var found = await memories.MatchesAsync(words.Select(w => w.Expression), cancellationToken);

@@ -19,8 +19,23 @@ internal sealed class SentenceEncoder(EncoderWeights weights, SentencePieces pie
     private const string Whole = "/ConcatPartitions/concat";
 
     /// <exception cref="IOException">A file is missing or cannot be read.</exception>
-    /// <exception cref="InvalidDataException">The files do not belong together.</exception>
-    public static SentenceEncoder Open(string folder) => new(new(folder), SentencePieces.Read(File.ReadAllBytes(Path.Combine(folder, "vocab.json"))));
+    /// <exception cref="InvalidDataException">The files do not belong together, or are another model's.</exception>
+    public static SentenceEncoder Open(string folder)
+    {
+        var pieces = SentencePieces.Read(File.ReadAllBytes(Path.Combine(folder, "vocab.json")));
+        var encoder = new SentenceEncoder(new(folder), pieces);
+        try
+        {
+            // Any piece asks for every tensor, so that no later text finds one missing.
+            encoder.Encode([0]);
+            return encoder;
+        }
+        catch (KeyNotFoundException e)
+        {
+            encoder.Dispose();
+            throw new InvalidDataException($"{folder} holds the weights of another model than Universal Sentence Encoder Lite. {e.Message}", e);
+        }
+    }
 
     public SentencePieces Pieces => pieces;
 

@@ -69,13 +69,18 @@ public sealed class RecallTests(ITestOutputHelper output)
     }
 
     [Fact]
-    public async Task In_a_hurry_a_question_of_common_words_alone_is_measured_whole()
+    public async Task In_a_hurry_a_question_of_common_words_alone_finds_by_meaning()
     {
         using var rig = await MemoryRig.StartAsync(Models.Folder);
-        await rig.AddAsync("We did a restart of the nas.", MemoryTier.Episodic);
-        var calm = await rig.Recall.FindAsync("tom", "what did we do?", [], 1, MemoryRig.Stop);
+        foreach (var fact in (string[])["Backups run at night", "My name is Tom", "The nas stands in the cellar"])
+        {
+            await rig.AddAsync(fact);
+            rig.Time.Advance(TimeSpan.FromDays(1));
+        }
 
-        Assert.Equal(Assert.Single(calm), Assert.Single(await rig.Recall.FindQuicklyAsync("tom", "what did we do?", [], 1, MemoryRig.Stop)));
+        await rig.Recall.MeasureAsync(MemoryRig.Stop);
+
+        Assert.Equal("My name is Tom", Assert.Single(await rig.Recall.FindQuicklyAsync("tom", "who am I?", [], 1, MemoryRig.Stop)).Memory.Text);
     }
 
     [Fact]
@@ -86,13 +91,31 @@ public sealed class RecallTests(ITestOutputHelper output)
         foreach (var text in odd) await rig.AddAsync(text, MemoryTier.Episodic);
 
         await rig.Recall.MeasureAsync(MemoryRig.Stop);
+        Prepare(rig, [.. odd]);
 
+        Assert.Empty(await rig.Memories.UnmeasuredAsync(1, MemoryRig.Stop));
         // The last is cut within a character.
         foreach (var question in odd.Append($"{new string('x', 1_999)}😀"))
         {
             Assert.Equal(odd.Length, (await rig.Recall.FindAsync("tom", question, [], 10, MemoryRig.Stop)).Count);
             Assert.Equal(odd.Length, (await rig.Recall.FindQuicklyAsync("tom", question, [], 10, MemoryRig.Stop)).Count);
         }
+    }
+
+    [Fact]
+    public async Task With_the_weights_of_another_model_memories_are_found_by_their_words()
+    {
+        using var folder = new TestFolder();
+        foreach (var file in Directory.EnumerateFiles(Models.Folder)) File.Copy(file, folder.File(Path.GetFileName(file)));
+        var model = await File.ReadAllTextAsync(folder.File("model.json"), MemoryRig.Stop);
+        await File.WriteAllTextAsync(folder.File("model.json"), model.Replace("tanh_layer_0", "last_layer_0", StringComparison.Ordinal), MemoryRig.Stop);
+        using var rig = await MemoryRig.StartAsync(folder.File("."));
+        await rig.AddAsync("The nas was restarted", MemoryTier.Episodic);
+
+        await rig.Recall.MeasureAsync(MemoryRig.Stop);
+
+        Assert.True(Assert.Single(await rig.Recall.FindAsync("tom", "nas", [], 1, MemoryRig.Stop)).Related);
+        Assert.True(Assert.Single(await rig.Recall.FindQuicklyAsync("tom", "nas", [], 1, MemoryRig.Stop)).Related);
     }
 
     private async Task<(double Share, List<string> Missed, double Related, double Told)> AskedAsync(string modelFolder, bool hurried)
