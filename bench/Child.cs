@@ -27,9 +27,19 @@ internal sealed class Child : IAsyncDisposable
 
     public bool HasExited => _process.HasExited;
 
-    public static Child Start(string program, IEnumerable<string> arguments, IReadOnlyDictionary<string, string> environment)
+    public static Child Start(
+        string program,
+        IEnumerable<string> arguments,
+        IReadOnlyDictionary<string, string> environment
+    )
     {
-        if (!File.Exists(program)) throw new FileNotFoundException($"{program} is not there; start the benchmark by bench/run.sh, which publishes it.");
+        if (!File.Exists(program))
+        {
+            throw new FileNotFoundException(
+                $"{program} is not there; start the benchmark by bench/run.sh, which publishes it."
+            );
+        }
+
         var info = new ProcessStartInfo(program, arguments)
         {
             RedirectStandardOutput = true,
@@ -37,15 +47,24 @@ internal sealed class Child : IAsyncDisposable
             RedirectStandardInput = true,
             WorkingDirectory = Path.GetDirectoryName(program),
         };
-        foreach (var (name, value) in environment) info.Environment[name] = value;
-        var child = new Child(new Process { StartInfo = info, EnableRaisingEvents = true }) { StartedAt = Stopwatch.GetTimestamp() };
+        foreach (var (name, value) in environment)
+        {
+            info.Environment[name] = value;
+        }
+
+        var child = new Child(new Process { StartInfo = info, EnableRaisingEvents = true })
+        {
+            StartedAt = Stopwatch.GetTimestamp(),
+        };
         child._process.OutputDataReceived += (_, e) => child.Keep(e.Data);
         child._process.ErrorDataReceived += (_, e) => child.Keep(e.Data, error: true);
         child._process.Exited += (_, _) =>
         {
             // What it said last may still be on its way here.
             child._process.WaitForExit();
-            child._firstLine.TrySetException(new InvalidOperationException($"{program} ended while starting.\n{child.Tail(8)}"));
+            child._firstLine.TrySetException(
+                new InvalidOperationException($"{program} ended while starting.\n{child.Tail(8)}")
+            );
         };
         child._process.Start();
         child._process.StandardInput.Close();
@@ -56,7 +75,11 @@ internal sealed class Child : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        if (_gone) return;
+        if (_gone)
+        {
+            return;
+        }
+
         _gone = true;
         if (!_process.HasExited)
         {
@@ -71,8 +94,19 @@ internal sealed class Child : IAsyncDisposable
 
     private void Keep(string? line, bool error = false)
     {
-        if (line is null) return;
-        if (_lines.Count < MostLines) _lines.Enqueue(new(Stopwatch.GetTimestamp(), line));
-        if (!error) _firstLine.TrySetResult(line);
+        if (line is null)
+        {
+            return;
+        }
+
+        if (_lines.Count < MostLines)
+        {
+            _lines.Enqueue(new(Stopwatch.GetTimestamp(), line));
+        }
+
+        if (!error)
+        {
+            _firstLine.TrySetResult(line);
+        }
     }
 }

@@ -16,7 +16,11 @@ internal static class Evaluate
         await using var fleet = await Fleet.StartAsync(rig, cancellationToken);
         var builder = new SnapshotBuilder();
         var view = new LiveCluster(new("bench", "bench", false, ClusterOrigin.Configuration), 10).Current.View;
-        var (tracker, thresholds, settings) = (new StateTracker([]), new Thresholds("bench", []), new MonitorSettings());
+        var (tracker, thresholds, settings) = (
+            new StateTracker([]),
+            new Thresholds("bench", []),
+            new MonitorSettings()
+        );
         List<double> took = [];
         var wrong = 0;
         for (var i = 0; i < rig.Repetitions * 4; i++)
@@ -26,14 +30,31 @@ internal static class Evaluate
             var now = reading.At;
             view = builder.Next(view, reading);
             view = view with { Header = view.Header with { ObservedAt = now, Quorate = true } };
-            var kept = view.Guests.ToDictionary(g => g.Vmid, g => (IReadOnlyList<DateTimeOffset>)[.. Enumerable.Range(0, Backups).Select(d => now.AddDays(-d - 0.3))]);
+            var kept = view.Guests.ToDictionary(
+                g => g.Vmid,
+                g => (IReadOnlyList<DateTimeOffset>)[.. Enumerable.Range(0, Backups).Select(d => now.AddDays(-d - 0.3))]
+            );
             var look = Look.Plain(TimeSpan.FromSeconds(32 * i), now);
             var started = Stopwatch.GetTimestamp();
             wrong = tracker.Next(view, look)!.Wrong.Count + thresholds.Next(view, settings, look)!.Count;
-            foreach (var guest in view.Guests) if (Checks.OfBackups(guest, kept[guest.Vmid], now, Measure.BackupAge.Usual) is not null) wrong++;
+            foreach (var guest in view.Guests)
+            {
+                if (Checks.OfBackups(guest, kept[guest.Vmid], now, Measure.BackupAge.Usual) is not null)
+                {
+                    wrong++;
+                }
+            }
+
             took.Add(Stopwatch.GetElapsedTime(started).TotalMilliseconds);
         }
 
-        return [new("evaluate-5000", took.Skip(rig.Repetitions).Median(), $"{view.Nodes.Count} nodes, {view.Guests.Count} guests; {wrong} things are wrong")];
+        return
+        [
+            new(
+                "evaluate-5000",
+                took.Skip(rig.Repetitions).Median(),
+                $"{view.Nodes.Count} nodes, {view.Guests.Count} guests; {wrong} things are wrong"
+            ),
+        ];
     }
 }

@@ -21,20 +21,29 @@ internal sealed class Fleet : IAsyncDisposable
                 StatusAge = TimeSpan.Zero,
                 TasksAge = TimeSpan.Zero,
             },
-            TimeProvider.System);
+            TimeProvider.System
+        );
     }
 
-    public static async Task<Fleet> StartAsync(Rig rig, CancellationToken cancellationToken) => new(await SimulatorProcess.FleetAsync(rig, 100, 5_000, cancellationToken));
+    public static async Task<Fleet> StartAsync(Rig rig, CancellationToken cancellationToken) =>
+        new(await SimulatorProcess.FleetAsync(rig, 100, 5_000, cancellationToken));
 
     /// <summary>Lets ten seconds go by there.</summary>
-    public Task AdvanceAsync(CancellationToken cancellationToken) => _simulator.AdvanceAsync(TimeSpan.FromSeconds(10), cancellationToken);
+    public Task AdvanceAsync(CancellationToken cancellationToken) =>
+        _simulator.AdvanceAsync(TimeSpan.FromSeconds(10), cancellationToken);
 
     public async Task<ClusterReading> ReadAsync(CancellationToken cancellationToken)
     {
         var resources = _client.GetResourcesAsync(cancellationToken);
         var status = _client.GetClusterStatusAsync(cancellationToken);
         var tasks = _client.GetClusterTasksAsync(cancellationToken);
-        return new(TimeProvider.System.GetUtcNow(), await resources, await status, await tasks, new Dictionary<string, Proxmox.Wire.NodeStatus>());
+        return new(
+            TimeProvider.System.GetUtcNow(),
+            await resources,
+            await status,
+            await tasks,
+            new Dictionary<string, Proxmox.Wire.NodeStatus>()
+        );
     }
 
     public async ValueTask DisposeAsync()

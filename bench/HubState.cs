@@ -18,10 +18,22 @@ internal sealed class HubState
     {
         lock (_lock)
         {
-            if (arrival.Target == "Guests") _early.Add((State.Argument(arrival, 1)!.GetValue<long>(), State.Argument(arrival, 2)!));
-            else if (arrival.Target == "Snapshot") Begin(State.Argument(arrival, 0)!, State.Argument(arrival, 1)!.GetValue<long>());
-            else if (arrival.Target == "Delta") Change(State.Argument(arrival, 2)!, State.Argument(arrival, 1)!.GetValue<long>());
-            else if (arrival.Target == "Failed") _troubles.Add($"the hub said {State.Argument(arrival, 0)}: {State.Argument(arrival, 1)}");
+            if (arrival.Target == "Guests")
+            {
+                _early.Add((State.Argument(arrival, 1)!.GetValue<long>(), State.Argument(arrival, 2)!));
+            }
+            else if (arrival.Target == "Snapshot")
+            {
+                Begin(State.Argument(arrival, 0)!, State.Argument(arrival, 1)!.GetValue<long>());
+            }
+            else if (arrival.Target == "Delta")
+            {
+                Change(State.Argument(arrival, 2)!, State.Argument(arrival, 1)!.GetValue<long>());
+            }
+            else if (arrival.Target == "Failed")
+            {
+                _troubles.Add($"the hub said {State.Argument(arrival, 0)}: {State.Argument(arrival, 1)}");
+            }
         }
     }
 
@@ -30,7 +42,10 @@ internal sealed class HubState
     {
         get
         {
-            lock (_lock) return [.. _troubles];
+            lock (_lock)
+            {
+                return [.. _troubles];
+            }
         }
     }
 
@@ -39,10 +54,11 @@ internal sealed class HubState
     {
         lock (_lock)
         {
-            return new HashSet<string>(
-            [
+            return new HashSet<string>([
                 .. _nodes.Select(n => $"node {n.Key} {Text(n.Value, "status")}{Gone(n.Value)}"),
-                .. _guests.Select(g => $"guest {g.Key} {Text(g.Value, "name")} on {Text(g.Value, "node")} {Text(g.Value, "status")}{Gone(g.Value)}"),
+                .. _guests.Select(g =>
+                    $"guest {g.Key} {Text(g.Value, "name")} on {Text(g.Value, "node")} {Text(g.Value, "status")}{Gone(g.Value)}"
+                ),
                 .. _storages.Select(s => $"storage {s.Key} {Text(s.Value, "status")}{Gone(s.Value)}"),
             ]);
         }
@@ -50,18 +66,26 @@ internal sealed class HubState
 
     public IReadOnlyList<string> NodeNames() => Keys(_nodes, _ => true);
 
-    public IReadOnlyList<string> StorageNames(bool shared) => Keys(_storages, s => s["shared"]!.GetValue<bool>() == shared);
+    public IReadOnlyList<string> StorageNames(bool shared) =>
+        Keys(_storages, s => s["shared"]!.GetValue<bool>() == shared);
 
-    public IReadOnlyList<string> Running(string type) => Keys(_guests, g => Text(g, "type") == type && Text(g, "status") == "running");
+    public IReadOnlyList<string> Running(string type) =>
+        Keys(_guests, g => Text(g, "type") == type && Text(g, "status") == "running");
 
     public string NameOf(string vmid)
     {
-        lock (_lock) return Text(_guests[vmid], "name");
+        lock (_lock)
+        {
+            return Text(_guests[vmid], "name");
+        }
     }
 
     private IReadOnlyList<string> Keys(Dictionary<string, JsonObject> rows, Func<JsonObject, bool> wanted)
     {
-        lock (_lock) return [.. rows.Where(r => wanted(r.Value)).Select(r => r.Key).Order(StringComparer.Ordinal)];
+        lock (_lock)
+        {
+            return [.. rows.Where(r => wanted(r.Value)).Select(r => r.Key).Order(StringComparer.Ordinal)];
+        }
     }
 
     private void Begin(JsonNode view, long sequence)
@@ -69,7 +93,11 @@ internal sealed class HubState
         _nodes.Clear();
         _guests.Clear();
         _storages.Clear();
-        foreach (var (_, guests) in _early.Where(e => e.Sequence == sequence)) Put(new JsonObject { ["guests"] = guests.DeepClone() }, _nodes, _guests, _storages);
+        foreach (var (_, guests) in _early.Where(e => e.Sequence == sequence))
+        {
+            Put(new JsonObject { ["guests"] = guests.DeepClone() }, _nodes, _guests, _storages);
+        }
+
         _early.Clear();
         Put(view, _nodes, _guests, _storages);
         _sequence = sequence;
@@ -77,27 +105,71 @@ internal sealed class HubState
 
     private void Change(JsonNode delta, long sequence)
     {
-        if (sequence != _sequence + 1) _troubles.Add($"sequence {sequence} came after {_sequence}");
+        if (sequence != _sequence + 1)
+        {
+            _troubles.Add($"sequence {sequence} came after {_sequence}");
+        }
+
         _sequence = sequence;
         Put(delta, _nodes, _guests, _storages);
         Move(delta["guestNumbers"]);
-        foreach (var name in Array(delta["removedNodes"])) _nodes.Remove(name.ToString());
-        foreach (var vmid in Array(delta["removedGuests"])) _guests.Remove(vmid.ToString());
-        foreach (var id in Array(delta["removedStorages"])) _storages.Remove(id.ToString());
+        foreach (var name in Array(delta["removedNodes"]))
+        {
+            _nodes.Remove(name.ToString());
+        }
+
+        foreach (var vmid in Array(delta["removedGuests"]))
+        {
+            _guests.Remove(vmid.ToString());
+        }
+
+        foreach (var id in Array(delta["removedStorages"]))
+        {
+            _storages.Remove(id.ToString());
+        }
     }
 
-    private static void Put(JsonNode from, Dictionary<string, JsonObject> nodes, Dictionary<string, JsonObject> guests, Dictionary<string, JsonObject> storages)
+    private static void Put(
+        JsonNode from,
+        Dictionary<string, JsonObject> nodes,
+        Dictionary<string, JsonObject> guests,
+        Dictionary<string, JsonObject> storages
+    )
     {
-        foreach (var row in Array(from["nodes"])) nodes[Text(row, "name")] = row.AsObject();
-        foreach (var row in Array(from["guests"])) guests[row["vmid"]!.ToString()] = row.AsObject();
-        foreach (var row in Array(from["storages"])) storages[Text(row, "id")] = row.AsObject();
+        foreach (var row in Array(from["nodes"]))
+        {
+            nodes[Text(row, "name")] = row.AsObject();
+        }
+
+        foreach (var row in Array(from["guests"]))
+        {
+            guests[row["vmid"]!.ToString()] = row.AsObject();
+        }
+
+        foreach (var row in Array(from["storages"]))
+        {
+            storages[Text(row, "id")] = row.AsObject();
+        }
     }
 
     private void Move(JsonNode? numbers)
     {
-        if (numbers is null) return;
+        if (numbers is null)
+        {
+            return;
+        }
+
         (string Field, double Unit)[] columns =
-            [("cpu", 0.001), ("memory", Mebibyte), ("memoryHost", Mebibyte), ("disk", Mebibyte), ("netIn", 1), ("netOut", 1), ("diskRead", 1), ("diskWrite", 1)];
+        [
+            ("cpu", 0.001),
+            ("memory", Mebibyte),
+            ("memoryHost", Mebibyte),
+            ("disk", Mebibyte),
+            ("netIn", 1),
+            ("netOut", 1),
+            ("diskRead", 1),
+            ("diskWrite", 1),
+        ];
         foreach (var (i, vmid) in Array(numbers["vmids"]).Index())
         {
             if (!_guests.TryGetValue(vmid.ToString(), out var guest))
@@ -114,7 +186,8 @@ internal sealed class HubState
         }
     }
 
-    private static IEnumerable<JsonNode> Array(JsonNode? node) => node is JsonArray array ? array.OfType<JsonNode>() : [];
+    private static IEnumerable<JsonNode> Array(JsonNode? node) =>
+        node is JsonArray array ? array.OfType<JsonNode>() : [];
 
     private static string Text(JsonNode row, string field) => row[field]?.ToString() ?? "";
 

@@ -14,10 +14,29 @@ internal static class Matrix
         let cell = $"{size.Guests}.{screens}"
         select new Scenario(
             "matrix." + cell,
-            [.. from figure in (string[])["calls", "cadence", "cpu", "private", "rss", .. screens > 0 ? ["snapshot", "delta"] : Array.Empty<string>()] select $"{figure}.{cell}"],
-            (rig, ct) => CellAsync(rig, size.Nodes, size.Guests, screens, cell, ct));
+            [
+                .. from figure in (string[])
+                    [
+                        "calls",
+                        "cadence",
+                        "cpu",
+                        "private",
+                        "rss",
+                        .. screens > 0 ? ["snapshot", "delta"] : Array.Empty<string>(),
+                    ]
+                select $"{figure}.{cell}",
+            ],
+            (rig, ct) => CellAsync(rig, size.Nodes, size.Guests, screens, cell, ct)
+        );
 
-    private static async Task<IReadOnlyList<Figure>> CellAsync(Rig rig, int nodes, int guests, int count, string cell, CancellationToken cancellationToken)
+    private static async Task<IReadOnlyList<Figure>> CellAsync(
+        Rig rig,
+        int nodes,
+        int guests,
+        int count,
+        string cell,
+        CancellationToken cancellationToken
+    )
     {
         await using var simulator = await SimulatorProcess.FleetAsync(rig, nodes, guests, cancellationToken);
         await using var server = await ServerProcess.WatchingAsync(rig, simulator, cancellationToken);
@@ -35,7 +54,9 @@ internal static class Matrix
         var requests = await simulator.RequestsAsync(cancellationToken);
         screens.Check();
 
-        var reads = requests.Where(r => r.Key.EndsWith("/cluster/resources", StringComparison.Ordinal)).Sum(r => r.Value);
+        var reads = requests
+            .Where(r => r.Key.EndsWith("/cluster/resources", StringComparison.Ordinal))
+            .Sum(r => r.Value);
         List<Figure> figures =
         [
             new($"calls.{cell}", requests[""] / seconds * 10),
@@ -47,8 +68,21 @@ internal static class Matrix
         if (count > 0)
         {
             var deltas = screens.Of("Delta", since).ToList();
-            figures.Add(new($"snapshot.{cell}", screens.Of("Guests").Concat(screens.Of("Snapshot")).Sum(s => s.Bytes) / 1000.0 / screens.Of("Snapshot").Count()));
-            figures.Add(new($"delta.{cell}", deltas.Sum(d => d.Bytes) / 1000.0 / count / (seconds / 10), $"{deltas.Count / count} deltas a screen"));
+            figures.Add(
+                new(
+                    $"snapshot.{cell}",
+                    screens.Of("Guests").Concat(screens.Of("Snapshot")).Sum(s => s.Bytes)
+                        / 1000.0
+                        / screens.Of("Snapshot").Count()
+                )
+            );
+            figures.Add(
+                new(
+                    $"delta.{cell}",
+                    deltas.Sum(d => d.Bytes) / 1000.0 / count / (seconds / 10),
+                    $"{deltas.Count / count} deltas a screen"
+                )
+            );
         }
 
         return figures;

@@ -26,11 +26,14 @@ internal sealed class ProcessLoad : IAsyncDisposable
     public double PeakResidentMegabytes { get; private set; }
 
     /// <summary>Per cent of one core since the start.</summary>
-    public double Cpu => (Ticks(_process) - _ticksAtStart) / TicksPerSecond / Stopwatch.GetElapsedTime(_since).TotalSeconds * 100;
+    public double Cpu =>
+        (Ticks(_process) - _ticksAtStart) / TicksPerSecond / Stopwatch.GetElapsedTime(_since).TotalSeconds * 100;
 
     public static (double Private, double Resident) Megabytes(int process)
     {
-        var fields = File.ReadLines($"/proc/{process}/status").Select(l => l.Split(':', 2)).ToDictionary(p => p[0], p => p[1]);
+        var fields = File.ReadLines($"/proc/{process}/status")
+            .Select(l => l.Split(':', 2))
+            .ToDictionary(p => p[0], p => p[1]);
         return (Kilobytes(fields["RssAnon"]) / 1000, Kilobytes(fields["VmRSS"]) / 1000);
     }
 
@@ -49,17 +52,18 @@ internal sealed class ProcessLoad : IAsyncDisposable
             var (anonymous, resident) = Megabytes(_process);
             PeakPrivateMegabytes = Math.Max(PeakPrivateMegabytes, anonymous);
             PeakResidentMegabytes = Math.Max(PeakResidentMegabytes, resident);
-        }
-        while (await timer.WaitForNextTickAsync(_stop.Token));
+        } while (await timer.WaitForNextTickAsync(_stop.Token));
     }
 
     // kB in /proc are KiB
-    private static double Kilobytes(string field) => double.Parse(field.Replace("kB", "", StringComparison.Ordinal).Trim(), CultureInfo.InvariantCulture) * 1.024;
+    private static double Kilobytes(string field) =>
+        double.Parse(field.Replace("kB", "", StringComparison.Ordinal).Trim(), CultureInfo.InvariantCulture) * 1.024;
 
     private static double Ticks(int process)
     {
         var stat = File.ReadAllText($"/proc/{process}/stat");
         var fields = stat[(stat.LastIndexOf(')') + 2)..].Split(' ');
-        return double.Parse(fields[11], CultureInfo.InvariantCulture) + double.Parse(fields[12], CultureInfo.InvariantCulture);
+        return double.Parse(fields[11], CultureInfo.InvariantCulture)
+            + double.Parse(fields[12], CultureInfo.InvariantCulture);
     }
 }

@@ -29,9 +29,10 @@ internal sealed class Rig(bool quick, string? built, TextWriter progress)
     public static Task PauseAsync(TimeSpan time, CancellationToken cancellationToken) =>
         Task.Delay(time, TimeProvider.System, cancellationToken);
 
-    private static string Program(string name, string? built) => built is null
-        ? Path.Combine(Root, "artifacts", "bench", name.ToLowerInvariant(), "Jarvis." + name)
-        : Path.Combine(Root, "artifacts", "bin", name, built, "Jarvis." + name);
+    private static string Program(string name, string? built) =>
+        built is null
+            ? Path.Combine(Root, "artifacts", "bench", name.ToLowerInvariant(), "Jarvis." + name)
+            : Path.Combine(Root, "artifacts", "bin", name, built, "Jarvis." + name);
 
     private static string Here([CallerFilePath] string file = "") => Path.GetDirectoryName(file)!;
 }
@@ -44,6 +45,8 @@ internal static class Numbers
     public static double Percentile(this IEnumerable<double> values, double share)
     {
         var sorted = values.Order().ToList();
-        return sorted.Count == 0 ? double.NaN : sorted[Math.Clamp((int)Math.Ceiling(share * sorted.Count) - 1, 0, sorted.Count - 1)];
+        return sorted.Count == 0
+            ? double.NaN
+            : sorted[Math.Clamp((int)Math.Ceiling(share * sorted.Count) - 1, 0, sorted.Count - 1)];
     }
 }

@@ -27,10 +27,18 @@ internal sealed class Screen : IAsyncDisposable
     /// <summary>Ends when the connection does; faulted if it broke.</summary>
     public Task Ended => _running;
 
-    public static async Task<Screen> OpenAsync(ServerProcess server, bool keepContent, Action<Arrival> arrived, CancellationToken cancellationToken)
+    public static async Task<Screen> OpenAsync(
+        ServerProcess server,
+        bool keepContent,
+        Action<Arrival> arrived,
+        CancellationToken cancellationToken
+    )
     {
         var screen = new Screen(keepContent, arrived);
-        screen._socket.Options.SetRequestHeader("Cookie", server.Cookie ?? throw new InvalidOperationException("Sign in first."));
+        screen._socket.Options.SetRequestHeader(
+            "Cookie",
+            server.Cookie ?? throw new InvalidOperationException("Sign in first.")
+        );
         screen._socket.Options.SetRequestHeader("Origin", server.Address.GetLeftPart(UriPartial.Authority));
         await screen._socket.ConnectAsync(new Uri($"ws://{server.Address.Authority}/hubs/cluster"), cancellationToken);
         await screen._socket.SendAsync(Handshake, WebSocketMessageType.Binary, true, cancellationToken);
@@ -41,7 +49,17 @@ internal sealed class Screen : IAsyncDisposable
     /// <summary>Invokes a hub method without arguments and without waiting for its answer.</summary>
     public Task SendAsync(string method, CancellationToken cancellationToken)
     {
-        byte[] message = [0x96, 0x01, 0x80, 0xc0, (byte)(0xa0 | method.Length), .. Encoding.ASCII.GetBytes(method), 0x90, 0x90];
+        byte[] message =
+        [
+            0x96,
+            0x01,
+            0x80,
+            0xc0,
+            (byte)(0xa0 | method.Length),
+            .. Encoding.ASCII.GetBytes(method),
+            0x90,
+            0x90,
+        ];
         return WriteAsync([(byte)message.Length, .. message], cancellationToken);
     }
 
@@ -57,7 +75,10 @@ internal sealed class Screen : IAsyncDisposable
     private async Task PingAsync(CancellationToken cancellationToken)
     {
         using var timer = new PeriodicTimer(PingEvery, TimeProvider.System);
-        while (await timer.WaitForNextTickAsync(cancellationToken)) await WriteAsync(Ping, cancellationToken);
+        while (await timer.WaitForNextTickAsync(cancellationToken))
+        {
+            await WriteAsync(Ping, cancellationToken);
+        }
     }
 
     private async Task WriteAsync(byte[] bytes, CancellationToken cancellationToken)
@@ -80,20 +101,38 @@ internal sealed class Screen : IAsyncDisposable
         while (true)
         {
             var chunk = await _socket.ReceiveAsync(received.GetMemory(16 * 1024), cancellationToken);
-            if (chunk.MessageType == WebSocketMessageType.Close) throw new WebSocketException($"The server closed the connection: {_socket.CloseStatus} {_socket.CloseStatusDescription}");
+            if (chunk.MessageType == WebSocketMessageType.Close)
+            {
+                throw new WebSocketException(
+                    $"The server closed the connection: {_socket.CloseStatus} {_socket.CloseStatusDescription}"
+                );
+            }
+
             received.Advance(chunk.Count);
             var at = Stopwatch.GetTimestamp();
             var rest = received.WrittenMemory;
             if (!shakenHands)
             {
                 var end = rest.Span.IndexOf((byte)0x1e);
-                if (end < 0) continue;
-                if (end > 2) throw new WebSocketException($"The hub refused: {Encoding.UTF8.GetString(rest.Span[..end])}");
+                if (end < 0)
+                {
+                    continue;
+                }
+
+                if (end > 2)
+                {
+                    throw new WebSocketException($"The hub refused: {Encoding.UTF8.GetString(rest.Span[..end])}");
+                }
+
                 rest = rest[(end + 1)..];
                 shakenHands = true;
             }
 
-            while (TryTake(ref rest) is { } message) Tell(message, at);
+            while (TryTake(ref rest) is { } message)
+            {
+                Tell(message, at);
+            }
+
             var left = rest.ToArray();
             received.ResetWrittenCount();
             received.Write(left);
@@ -108,8 +147,16 @@ internal sealed class Screen : IAsyncDisposable
         {
             var b = buffer.Span[i];
             length |= (b & 0x7f) << (7 * i);
-            if (b >= 0x80) continue;
-            if (buffer.Length < i + 1 + length) return null;
+            if (b >= 0x80)
+            {
+                continue;
+            }
+
+            if (buffer.Length < i + 1 + length)
+            {
+                return null;
+            }
+
             var message = buffer.Slice(i + 1, length);
             buffer = buffer[(i + 1 + length)..];
             return message;
@@ -121,12 +168,31 @@ internal sealed class Screen : IAsyncDisposable
     private void Tell(ReadOnlyMemory<byte> message, long at)
     {
         var bytes = message.Span;
-        if (bytes.Length > 1 && bytes[1] == 7) throw new WebSocketException("The hub closed the connection.");
+        if (bytes.Length > 1 && bytes[1] == 7)
+        {
+            throw new WebSocketException("The hub closed the connection.");
+        }
+
         // [1, {}, nil, "Target", …]: an invocation without headers or id, as a server sends it
-        if (bytes.Length < 5 || bytes[1] != 1 || bytes[2] != 0x80 || bytes[3] != 0xc0 || (bytes[4] & 0xe0) != 0xa0) return;
+        if (bytes.Length < 5 || bytes[1] != 1 || bytes[2] != 0x80 || bytes[3] != 0xc0 || (bytes[4] & 0xe0) != 0xa0)
+        {
+            return;
+        }
+
         var target = string.Intern(Encoding.ASCII.GetString(bytes.Slice(5, bytes[4] & 0x1f)));
         _arrived(new(target, at, message.Length + Framing(message.Length), _keepContent ? message.ToArray() : default));
     }
 
-    private static int Framing(int length) => (length < 126 ? 2 : length < 65_536 ? 4 : 10) + (length < 128 ? 1 : length < 16_384 ? 2 : length < 2_097_152 ? 3 : 4);
+    private static int Framing(int length) =>
+        (
+            length < 126 ? 2
+            : length < 65_536 ? 4
+            : 10
+        )
+        + (
+            length < 128 ? 1
+            : length < 16_384 ? 2
+            : length < 2_097_152 ? 3
+            : 4
+        );
 }

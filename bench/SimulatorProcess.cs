@@ -20,8 +20,20 @@ internal sealed class SimulatorProcess : IAsyncDisposable
         _child = child;
         Endpoints = [.. ready["endpoints"]!.AsArray().Select(e => e!.GetValue<string>())];
         Fingerprints = [.. ready["fingerprints"]!.AsObject().Select(f => f.Value!.GetValue<string>()).Distinct()];
-        _admin = new() { BaseAddress = new(ready["admin"]!.GetValue<string>().TrimEnd('/') + "/"), Timeout = TimeSpan.FromSeconds(30) };
-        _api = new(new SocketsHttpHandler { SslOptions = { RemoteCertificateValidationCallback = (_, leaf, _, _) => leaf is not null && Pinned(leaf) } })
+        _admin = new()
+        {
+            BaseAddress = new(ready["admin"]!.GetValue<string>().TrimEnd('/') + "/"),
+            Timeout = TimeSpan.FromSeconds(30),
+        };
+        _api = new(
+            new SocketsHttpHandler
+            {
+                SslOptions =
+                {
+                    RemoteCertificateValidationCallback = (_, leaf, _, _) => leaf is not null && Pinned(leaf),
+                },
+            }
+        )
         {
             Timeout = TimeSpan.FromSeconds(5),
         };
@@ -37,13 +49,29 @@ internal sealed class SimulatorProcess : IAsyncDisposable
 
     public string TokenFile { get; }
 
-    public static Task<SimulatorProcess> FleetAsync(Rig rig, int nodes, int guests, CancellationToken cancellationToken) =>
-        StartAsync(rig, ["--scenario", "fleet", "--nodes", $"{nodes}", "--guests", $"{guests}", "--single-endpoint"], cancellationToken);
+    public static Task<SimulatorProcess> FleetAsync(
+        Rig rig,
+        int nodes,
+        int guests,
+        CancellationToken cancellationToken
+    ) =>
+        StartAsync(
+            rig,
+            ["--scenario", "fleet", "--nodes", $"{nodes}", "--guests", $"{guests}", "--single-endpoint"],
+            cancellationToken
+        );
 
-    public static async Task<SimulatorProcess> StartAsync(Rig rig, IEnumerable<string> arguments, CancellationToken cancellationToken)
+    public static async Task<SimulatorProcess> StartAsync(
+        Rig rig,
+        IEnumerable<string> arguments,
+        CancellationToken cancellationToken
+    )
     {
         var child = Child.Start(
-            rig.Simulator, [.. arguments, "--listen", "127.0.0.1:0", "--admin-port", "0", "--token", Token], new Dictionary<string, string>());
+            rig.Simulator,
+            [.. arguments, "--listen", "127.0.0.1:0", "--admin-port", "0", "--token", Token],
+            new Dictionary<string, string>()
+        );
         try
         {
             var line = await child.FirstLine.WaitAsync(TimeSpan.FromSeconds(60), cancellationToken);
@@ -62,20 +90,40 @@ internal sealed class SimulatorProcess : IAsyncDisposable
     {
         var counts = await _admin.GetFromJsonAsync<JsonObject>("requests", cancellationToken) ?? [];
         var byPath = counts["byPath"]?.AsObject() ?? [];
-        return byPath.ToDictionary(p => p.Key, p => p.Value!.GetValue<long>()).Append(new("", counts["total"]!.GetValue<long>())).ToDictionary();
+        return byPath
+            .ToDictionary(p => p.Key, p => p.Value!.GetValue<long>())
+            .Append(new("", counts["total"]!.GetValue<long>()))
+            .ToDictionary();
     }
 
     public async Task ResetRequestsAsync(CancellationToken cancellationToken) =>
         (await _admin.DeleteAsync("requests", cancellationToken)).EnsureSuccessStatusCode();
 
-    public async Task<string> FaultAsync(string kind, string? target, JsonObject? parameters, CancellationToken cancellationToken)
+    public async Task<string> FaultAsync(
+        string kind,
+        string? target,
+        JsonObject? parameters,
+        CancellationToken cancellationToken
+    )
     {
         var fault = new JsonObject { ["kind"] = kind };
-        if (target is not null) fault["target"] = target;
-        if (parameters is not null) fault["params"] = parameters;
+        if (target is not null)
+        {
+            fault["target"] = target;
+        }
+
+        if (parameters is not null)
+        {
+            fault["params"] = parameters;
+        }
+
         using var answer = await _admin.PostAsJsonAsync("faults", fault, cancellationToken);
         var body = await answer.Content.ReadAsStringAsync(cancellationToken);
-        if (!answer.IsSuccessStatusCode) throw new InvalidOperationException($"The simulator refused {kind} on {target}: {body}");
+        if (!answer.IsSuccessStatusCode)
+        {
+            throw new InvalidOperationException($"The simulator refused {kind} on {target}: {body}");
+        }
+
         return JsonNode.Parse(body)!["id"]!.ToString();
     }
 
@@ -83,7 +131,10 @@ internal sealed class SimulatorProcess : IAsyncDisposable
     public async Task EndFaultAsync(string id, CancellationToken cancellationToken)
     {
         using var answer = await _admin.DeleteAsync("faults/" + id, cancellationToken);
-        if (answer.StatusCode != HttpStatusCode.NotFound) answer.EnsureSuccessStatusCode();
+        if (answer.StatusCode != HttpStatusCode.NotFound)
+        {
+            answer.EnsureSuccessStatusCode();
+        }
     }
 
     /// <summary>Asks as another client of Proxmox does, and gives the data of its answer.</summary>
@@ -96,15 +147,20 @@ internal sealed class SimulatorProcess : IAsyncDisposable
     }
 
     public async Task AdvanceAsync(TimeSpan by, CancellationToken cancellationToken) =>
-        (await _admin.PostAsJsonAsync("time", new { advance = by.TotalSeconds }, cancellationToken)).EnsureSuccessStatusCode();
+        (
+            await _admin.PostAsJsonAsync("time", new { advance = by.TotalSeconds }, cancellationToken)
+        ).EnsureSuccessStatusCode();
 
     /// <summary>Every row of the cluster, in the words of <see cref="HubState.Rows"/>: nodes and guests as they truly
     /// are, storages as the API tells them.</summary>
     public async Task<IReadOnlySet<string>> RowsAsync(CancellationToken cancellationToken)
     {
         var truth = await _admin.GetFromJsonAsync<JsonObject>("state", cancellationToken);
-        var nodes = truth!["state"]!["nodes"]!.AsObject().ToDictionary(n => n.Key, n => n.Value!["power"]!.ToString() == "On");
-        return nodes.Select(n => $"node {n.Key} {(n.Value ? "online" : "offline")}")
+        var nodes = truth!["state"]!["nodes"]!
+            .AsObject()
+            .ToDictionary(n => n.Key, n => n.Value!["power"]!.ToString() == "On");
+        return nodes
+            .Select(n => $"node {n.Key} {(n.Value ? "online" : "offline")}")
             .Concat(truth["state"]!["guests"]!.AsObject().Select(g => Guest(g.Key, g.Value!, nodes)))
             .Concat(await StoragesAsync(cancellationToken))
             .ToHashSet();
@@ -118,13 +174,19 @@ internal sealed class SimulatorProcess : IAsyncDisposable
         _folder.Delete(recursive: true);
     }
 
-    private bool Pinned(X509Certificate leaf) => Fingerprints.Any(f =>
-        f.Replace(":", "", StringComparison.Ordinal).Equals(leaf.GetCertHashString(HashAlgorithmName.SHA256), StringComparison.OrdinalIgnoreCase));
+    private bool Pinned(X509Certificate leaf) =>
+        Fingerprints.Any(f =>
+            f.Replace(":", "", StringComparison.Ordinal)
+                .Equals(leaf.GetCertHashString(HashAlgorithmName.SHA256), StringComparison.OrdinalIgnoreCase)
+        );
 
     private static string Guest(string vmid, JsonNode guest, Dictionary<string, bool> nodes)
     {
         var node = guest["node"]!.ToString();
-        var status = !nodes[node] ? "unknown" : guest["status"]!.ToString() == "stopped" ? "stopped" : "running";
+        var status =
+            !nodes[node] ? "unknown"
+            : guest["status"]!.ToString() == "stopped" ? "stopped"
+            : "running";
         return $"guest {vmid} {guest["config"]!["name"] ?? guest["config"]!["hostname"]} on {node} {status}";
     }
 
@@ -134,13 +196,19 @@ internal sealed class SimulatorProcess : IAsyncDisposable
         {
             try
             {
-                var answer = await _api.GetFromJsonAsync<JsonObject>(endpoint + "/api2/json/cluster/resources?type=storage", cancellationToken);
+                var answer = await _api.GetFromJsonAsync<JsonObject>(
+                    endpoint + "/api2/json/cluster/resources?type=storage",
+                    cancellationToken
+                );
                 // A shared storage has a row for each node; one that reaches it is enough.
                 return from row in answer!["data"]!.AsArray()
-                       group row["status"]!.ToString() by row["shared"]?.ToString() == "1" ? row["storage"]!.ToString() : $"{row["node"]}/{row["storage"]}" into rows
-                       select $"storage {rows.Key} {(rows.Contains("available") ? "available" : rows.First())}";
+                    group row["status"]!.ToString() by row["shared"]?.ToString() == "1"
+                        ? row["storage"]!.ToString()
+                        : $"{row["node"]}/{row["storage"]}" into rows
+                    select $"storage {rows.Key} {(rows.Contains("available") ? "available" : rows.First())}";
             }
-            catch (Exception e) when (e is HttpRequestException or TaskCanceledException && !cancellationToken.IsCancellationRequested)
+            catch (Exception e)
+                when (e is HttpRequestException or TaskCanceledException && !cancellationToken.IsCancellationRequested)
             {
                 // this node is down, ask the next
             }

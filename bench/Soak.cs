@@ -22,8 +22,15 @@ internal static partial class Soak
         var origin = TimeProvider.System.GetUtcNow().ToString("yyyy-MM-dd'T'HH:mm:ss'Z'", CultureInfo.InvariantCulture);
         var speed = Speed.ToString(CultureInfo.InvariantCulture);
         await using var simulator = await SimulatorProcess.StartAsync(
-            rig, ["--scenario", "homelab", "--speed", speed, "--clock-origin", origin], cancellationToken);
-        var clock = new Dictionary<string, string> { ["Jarvis__Demo__ClockSpeed"] = speed, ["Jarvis__Demo__ClockOrigin"] = origin };
+            rig,
+            ["--scenario", "homelab", "--speed", speed, "--clock-origin", origin],
+            cancellationToken
+        );
+        var clock = new Dictionary<string, string>
+        {
+            ["Jarvis__Demo__ClockSpeed"] = speed,
+            ["Jarvis__Demo__ClockOrigin"] = origin,
+        };
         await using var server = await ServerProcess.WatchingAsync(rig, simulator, clock, cancellationToken);
         await server.SignInAsync(cancellationToken);
         var state = new HubState();
@@ -39,17 +46,38 @@ internal static partial class Soak
             .. Errors(server, memory.Blinded),
             .. Grew(memory.Samples, length),
         ];
-        if (screen.Ended.IsCompleted) failures.Add("the screen lost its connection");
-        if (server.HasExited) failures.Add("the server ended");
-        foreach (var failure in failures.Take(50)) Console.WriteLine($"failed: {failure}");
-        Console.WriteLine(string.Create(
-            CultureInfo.InvariantCulture,
-            $"soak of {length.TotalMinutes:0.#} min at speed {speed}: {memory.Faults} faults, {state.Rows().Count} rows equal, private memory {memory.Samples[0].Megabytes:0} → {memory.Samples[^1].Megabytes:0} MB, {failures.Count} failed"));
+        if (screen.Ended.IsCompleted)
+        {
+            failures.Add("the screen lost its connection");
+        }
+
+        if (server.HasExited)
+        {
+            failures.Add("the server ended");
+        }
+
+        foreach (var failure in failures.Take(50))
+        {
+            Console.WriteLine($"failed: {failure}");
+        }
+
+        Console.WriteLine(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"soak of {length.TotalMinutes:0.#} min at speed {speed}: {memory.Faults} faults, {state.Rows().Count} rows equal, private memory {memory.Samples[0].Megabytes:0} → {memory.Samples[^1].Megabytes:0} MB, {failures.Count} failed"
+            )
+        );
         return failures.Count == 0 ? 0 : 1;
     }
 
     private static async Task<Lived> LiveThroughAsync(
-        Rig rig, SimulatorProcess simulator, ServerProcess server, HubState state, TimeSpan length, CancellationToken cancellationToken)
+        Rig rig,
+        SimulatorProcess simulator,
+        ServerProcess server,
+        HubState state,
+        TimeSpan length,
+        CancellationToken cancellationToken
+    )
     {
         var plan = Timeline.For(state);
         Dictionary<Planned, (string Id, long Since)> active = [];
@@ -61,8 +89,11 @@ internal static partial class Soak
         {
             foreach (var fault in plan.Where(f => f.From <= share && f.Until > share && !active.ContainsKey(f)))
             {
-                active[fault] = (await simulator.FaultAsync(fault.Kind, fault.Target, fault.Parameters, cancellationToken), Stopwatch.GetTimestamp());
-                rig.Say($"{share,6:0.0%} {fault.Kind} {fault.Target}");
+                active[fault] = (
+                    await simulator.FaultAsync(fault.Kind, fault.Target, fault.Parameters, cancellationToken),
+                    Stopwatch.GetTimestamp()
+                );
+                rig.Say($"{share, 6:0.0%} {fault.Kind} {fault.Target}");
             }
 
             foreach (var (fault, (id, since)) in active.Where(f => f.Key.Until <= share).ToList())
@@ -70,7 +101,10 @@ internal static partial class Soak
                 await simulator.EndFaultAsync(id, cancellationToken);
                 active.Remove(fault);
                 done++;
-                if (fault.Blinds) blinded.Add((since, Stopwatch.GetTimestamp() + (long)(Grace.TotalSeconds * Stopwatch.Frequency)));
+                if (fault.Blinds)
+                {
+                    blinded.Add((since, Stopwatch.GetTimestamp() + (long)(Grace.TotalSeconds * Stopwatch.Frequency)));
+                }
             }
 
             samples.Add(new(share, ProcessLoad.Megabytes(server.Id).Private));
@@ -81,16 +115,31 @@ internal static partial class Soak
     }
 
     /// <summary>Waits until both sides tell the same; what still differs if they never do.</summary>
-    private static async Task<IReadOnlyList<string>> SettledAsync(SimulatorProcess simulator, HubState state, CancellationToken cancellationToken)
+    private static async Task<IReadOnlyList<string>> SettledAsync(
+        SimulatorProcess simulator,
+        HubState state,
+        CancellationToken cancellationToken
+    )
     {
         var since = Stopwatch.GetTimestamp();
         while (true)
         {
             var there = await simulator.RowsAsync(cancellationToken);
             var here = state.Rows();
-            if (there.Count > 0 && here.SetEquals(there)) return [];
+            if (there.Count > 0 && here.SetEquals(there))
+            {
+                return [];
+            }
+
             if (Stopwatch.GetElapsedTime(since) > LongestSettling)
-                return [.. here.Except(there).Select(r => $"only the screen has: {r}"), .. there.Except(here).Select(r => $"only the simulator has: {r}")];
+            {
+                return
+                [
+                    .. here.Except(there).Select(r => $"only the screen has: {r}"),
+                    .. there.Except(here).Select(r => $"only the simulator has: {r}"),
+                ];
+            }
+
             await Rig.PauseAsync(Every, cancellationToken);
         }
     }
@@ -99,9 +148,18 @@ internal static partial class Soak
     {
         foreach (var (line, next) in server.Log.Zip(server.Log.Skip(1)))
         {
-            if (!Error.IsMatch(line.Text)) continue;
-            var excused = line.Text.StartsWith("fail", StringComparison.Ordinal) && blinded.Any(b => line.At >= b.From && line.At <= b.Until);
-            if (!excused) yield return $"in the log: {line.Text} {next.Text.Trim()}";
+            if (!Error.IsMatch(line.Text))
+            {
+                continue;
+            }
+
+            var excused =
+                line.Text.StartsWith("fail", StringComparison.Ordinal)
+                && blinded.Any(b => line.At >= b.From && line.At <= b.Until);
+            if (!excused)
+            {
+                yield return $"in the log: {line.Text} {next.Text.Trim()}";
+            }
         }
     }
 
@@ -110,7 +168,12 @@ internal static partial class Soak
         var early = samples.Where(s => s.Share is > 0.1 and < 0.25).Select(s => s.Megabytes).Median();
         var late = samples.Where(s => s.Share > 0.9).Select(s => s.Megabytes).Median();
         if (late > early * (1 + GrowthShare) + GrowthMegabytes)
-            yield return string.Create(CultureInfo.InvariantCulture, $"private memory grew from {early:0.0} to {late:0.0} MB in {length.TotalMinutes:0.#} min");
+        {
+            yield return string.Create(
+                CultureInfo.InvariantCulture,
+                $"private memory grew from {early:0.0} to {late:0.0} MB in {length.TotalMinutes:0.#} min"
+            );
+        }
     }
 
     [GeneratedRegex("^(fail|crit): |^Unhandled exception")]
@@ -118,5 +181,9 @@ internal static partial class Soak
 
     private sealed record Sample(double Share, double Megabytes);
 
-    private sealed record Lived(IReadOnlyList<Sample> Samples, IReadOnlyList<(long From, long Until)> Blinded, int Faults);
+    private sealed record Lived(
+        IReadOnlyList<Sample> Samples,
+        IReadOnlyList<(long From, long Until)> Blinded,
+        int Faults
+    );
 }

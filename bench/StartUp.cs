@@ -4,10 +4,7 @@ namespace Jarvis.Bench;
 internal static class StartUp
 {
     public static IEnumerable<Scenario> Scenarios =>
-    [
-        new("start", ["start-ready"], StartAsync),
-        new("demo", ["demo-ready", "demo-private", "demo-rss"], DemoAsync),
-    ];
+        [new("start", ["start-ready"], StartAsync), new("demo", ["demo-ready", "demo-private", "demo-rss"], DemoAsync)];
 
     private static async Task<IReadOnlyList<Figure>> StartAsync(Rig rig, CancellationToken cancellationToken)
     {
@@ -36,7 +33,11 @@ internal static class StartUp
         return
         [
             new("demo-ready", seconds.Median(), $"slowest {seconds.Max():0.00} s"),
-            new("demo-private", memory.Select(m => m.Private).Median(), "server and simulator in one process, when ready"),
+            new(
+                "demo-private",
+                memory.Select(m => m.Private).Median(),
+                "server and simulator in one process, when ready"
+            ),
             new("demo-rss", memory.Select(m => m.Resident).Median()),
         ];
     }

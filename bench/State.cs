@@ -9,11 +9,15 @@ namespace Jarvis.Bench;
 internal static class State
 {
     public static IEnumerable<Scenario> Scenarios =>
-    [
-        new("state", ["state-wire", "state-rest-wire", "state-rest-plain", "state-rest-p95", "delta-all-500"], FiveHundredAsync),
-        new("first-state", ["first-state-2000"], FirstStateAsync),
-        new("fan-out", ["fan-out-p99", "fan-out-spread"], FanOutAsync),
-    ];
+        [
+            new(
+                "state",
+                ["state-wire", "state-rest-wire", "state-rest-plain", "state-rest-p95", "delta-all-500"],
+                FiveHundredAsync
+            ),
+            new("first-state", ["first-state-2000"], FirstStateAsync),
+            new("fan-out", ["fan-out-p99", "fan-out-spread"], FanOutAsync),
+        ];
 
     private static async Task<IReadOnlyList<Figure>> FiveHundredAsync(Rig rig, CancellationToken cancellationToken)
     {
@@ -50,14 +54,26 @@ internal static class State
 
         // The guests that stand still in this tick are counted as if they had moved like the others.
         await Rig.PauseAsync(TimeSpan.FromSeconds(25), cancellationToken);
-        var largest = screens.Of("Delta").Where(d => !d.Content.IsEmpty).Select(d => (d.Bytes, Moved: Moved(d))).MaxBy(d => d.Moved);
+        var largest = screens
+            .Of("Delta")
+            .Where(d => !d.Content.IsEmpty)
+            .Select(d => (d.Bytes, Moved: Moved(d)))
+            .MaxBy(d => d.Moved);
         return
         [
             new("state-wire", screens.Of("Snapshot").Max(s => s.Bytes) / 1000.0, "snapshot on the hub"),
-            new("state-rest-wire", wire / 1000.0, string.Join(' ', answer.Content.Headers.ContentEncoding.DefaultIfEmpty("not compressed"))),
+            new(
+                "state-rest-wire",
+                wire / 1000.0,
+                string.Join(' ', answer.Content.Headers.ContentEncoding.DefaultIfEmpty("not compressed"))
+            ),
             new("state-rest-plain", plain / 1000.0),
             new("state-rest-p95", medians.Median(), $"median of {medians.Count} rounds of 200"),
-            new("delta-all-500", largest.Moved == 0 ? double.NaN : largest.Bytes / 1000.0 * 500 / largest.Moved, $"{largest.Bytes} bytes with {largest.Moved} moved, scaled to 500"),
+            new(
+                "delta-all-500",
+                largest.Moved == 0 ? double.NaN : largest.Bytes / 1000.0 * 500 / largest.Moved,
+                $"{largest.Bytes} bytes with {largest.Moved} moved, scaled to 500"
+            ),
         ];
     }
 
@@ -72,7 +88,18 @@ internal static class State
         {
             var first = new TaskCompletionSource<Arrival>(TaskCreationOptions.RunContinuationsAsynchronously);
             var started = Stopwatch.GetTimestamp();
-            await using var screen = await Screen.OpenAsync(server, false, a => { if (a.Target == "Snapshot") first.TrySetResult(a); }, cancellationToken);
+            await using var screen = await Screen.OpenAsync(
+                server,
+                false,
+                a =>
+                {
+                    if (a.Target == "Snapshot")
+                    {
+                        first.TrySetResult(a);
+                    }
+                },
+                cancellationToken
+            );
             var arrival = await first.Task.WaitAsync(TimeSpan.FromSeconds(30), cancellationToken);
             times.Add(Stopwatch.GetElapsedTime(started, arrival.At).TotalMilliseconds);
         }
@@ -96,19 +123,43 @@ internal static class State
         screens.Check();
         List<double> waits = [];
         List<double> spreads = [];
-        foreach (var published in screens.Of("Delta", since).Where(d => !d.Content.IsEmpty).OrderBy(d => d.At).SkipLast(1))
+        foreach (
+            var published in screens.Of("Delta", since).Where(d => !d.Content.IsEmpty).OrderBy(d => d.At).SkipLast(1)
+        )
         {
-            if (Moved(published) == 0) continue;
-            var observed = DateTimeOffset.Parse(Argument(published, 2)!["observedAt"]!.GetValue<string>(), System.Globalization.CultureInfo.InvariantCulture);
-            var near = screens.Of("Delta", since).Where(d => Math.Abs(Stopwatch.GetElapsedTime(d.At, published.At).TotalSeconds) < 2).ToList();
-            if (near.Count < clients) throw new InvalidDataException($"Only {near.Count} of {clients} screens had the delta within two seconds.");
-            waits.AddRange(near.Select(d => (clock - observed + Stopwatch.GetElapsedTime(since, d.At)).TotalMilliseconds));
+            if (Moved(published) == 0)
+            {
+                continue;
+            }
+
+            var observed = DateTimeOffset.Parse(
+                Argument(published, 2)!["observedAt"]!.GetValue<string>(),
+                System.Globalization.CultureInfo.InvariantCulture
+            );
+            var near = screens
+                .Of("Delta", since)
+                .Where(d => Math.Abs(Stopwatch.GetElapsedTime(d.At, published.At).TotalSeconds) < 2)
+                .ToList();
+            if (near.Count < clients)
+            {
+                throw new InvalidDataException(
+                    $"Only {near.Count} of {clients} screens had the delta within two seconds."
+                );
+            }
+
+            waits.AddRange(
+                near.Select(d => (clock - observed + Stopwatch.GetElapsedTime(since, d.At)).TotalMilliseconds)
+            );
             spreads.Add(Stopwatch.GetElapsedTime(near.Min(d => d.At), near.Max(d => d.At)).TotalMilliseconds);
         }
 
         return
         [
-            new("fan-out-p99", waits.Percentile(0.99), $"{waits.Count} arrivals, from the answer of Proxmox to the last byte"),
+            new(
+                "fan-out-p99",
+                waits.Percentile(0.99),
+                $"{waits.Count} arrivals, from the answer of Proxmox to the last byte"
+            ),
             new("fan-out-spread", spreads.Median(), "first to last screen"),
         ];
     }

@@ -31,6 +31,13 @@ internal static class Tick
         }
 
         var warm = rounds.Skip(rig.Repetitions).ToList();
-        return [new("tick-5000", warm.Select(r => r.Total).Median(), $"{warm.Select(r => r.Fetch).Median():0} ms of it asking and parsing; {changed} guests moved")];
+        return
+        [
+            new(
+                "tick-5000",
+                warm.Select(r => r.Total).Median(),
+                $"{warm.Select(r => r.Fetch).Median():0} ms of it asking and parsing; {changed} guests moved"
+            ),
+        ];
     }
 }

@@ -6,7 +6,19 @@ namespace Jarvis.Bench;
 internal sealed record Planned(string Kind, string? Target, double From, double Until, JsonObject? Parameters = null)
 {
     private static readonly string[] Blinding =
-        ["slow", "errors", "truncate", "garble", "reset", "token-revoked", "node-off", "node-reboot", "node-hang", "quorum-lost", "partition"];
+    [
+        "slow",
+        "errors",
+        "truncate",
+        "garble",
+        "reset",
+        "token-revoked",
+        "node-off",
+        "node-reboot",
+        "node-hang",
+        "quorum-lost",
+        "partition",
+    ];
 
     /// <summary>Whether reads may fail while it lasts.</summary>
     public bool Blinds => Blinding.Contains(Kind);

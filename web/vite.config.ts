@@ -22,7 +22,9 @@ function compressed(): Plugin {
     },
     writeBundle: () => {
       for (const name of readdirSync(folder, { recursive: true, encoding: 'utf8' })) {
-        if (!/\.(?:js|css|html|svg|webmanifest)$/.test(name)) continue
+        if (!/\.(?:js|css|html|svg|webmanifest)$/.test(name)) {
+          continue
+        }
         const content = readFileSync(join(folder, name))
         writeFileSync(join(folder, `${name}.gz`), gzipSync(content, { level: 9 }))
         writeFileSync(join(folder, `${name}.br`), brotliCompressSync(content))
@@ -75,7 +77,9 @@ const ahead: Plugin = {
     handler: (html, { bundle = {} }) => {
       const files = ['app', 'hub', 'screen'].map((name) => {
         const chunk = Object.values(bundle).find((file) => file.type === 'chunk' && file.name === name)
-        if (!chunk) throw new Error(`no chunk is called ${name}`)
+        if (!chunk) {
+          throw new Error(`no chunk is called ${name}`)
+        }
         return `/${chunk.fileName}`
       })
       return html.replace('src="/look.js"', `$& data-ahead="${files.join(' ')}"`)

@@ -16,13 +16,25 @@ internal sealed class ScriptedModel : IAsyncDisposable
     private static readonly TimeSpan Thinks = TimeSpan.FromMilliseconds(300);
     private static readonly TimeSpan Between = TimeSpan.FromMilliseconds(30);
 
-    private static readonly Wire OpenAi = new("", piece => Chunk($$"""{"content":"{{piece}}"}""", "null"), Chunk("{}", "\"stop\"") + "data: [DONE]\n\n");
+    private static readonly Wire OpenAi = new(
+        "",
+        piece => Chunk($$"""{"content":"{{piece}}"}""", "null"),
+        Chunk("{}", "\"stop\"") + "data: [DONE]\n\n"
+    );
 
     private static readonly Wire Anthropic = new(
-        Event("message_start", """ "message":{"id":"x","type":"message","role":"assistant","model":"scripted","content":[],"stop_reason":null,"stop_sequence":null,"usage":{"input_tokens":100,"output_tokens":1}}""")
-        + Event("content_block_start", """ "index":0,"content_block":{"type":"text","text":""}"""),
+        Event(
+            "message_start",
+            """ "message":{"id":"x","type":"message","role":"assistant","model":"scripted","content":[],"stop_reason":null,"stop_sequence":null,"usage":{"input_tokens":100,"output_tokens":1}}"""
+        ) + Event("content_block_start", """ "index":0,"content_block":{"type":"text","text":""}"""),
         piece => Event("content_block_delta", $$""" "index":0,"delta":{"type":"text_delta","text":"{{piece}}"}"""),
-        Event("content_block_stop", """ "index":0""") + Event("message_delta", """ "delta":{"stop_reason":"end_turn","stop_sequence":null},"usage":{"output_tokens":120}""") + "event: message_stop\ndata: {\"type\":\"message_stop\"}\n\n");
+        Event("content_block_stop", """ "index":0""")
+            + Event(
+                "message_delta",
+                """ "delta":{"stop_reason":"end_turn","stop_sequence":null},"usage":{"output_tokens":120}"""
+            )
+            + "event: message_stop\ndata: {\"type\":\"message_stop\"}\n\n"
+    );
 
     private readonly WebApplication _app;
     private readonly ConcurrentDictionary<string, long> _asked = new(StringComparer.Ordinal);
@@ -65,10 +77,14 @@ internal sealed class ScriptedModel : IAsyncDisposable
     private async Task AnswerAsync(HttpContext context, Wire wire)
     {
         var arrived = Stopwatch.GetTimestamp();
-        using (var body = await JsonDocument.ParseAsync(context.Request.Body, cancellationToken: context.RequestAborted))
+        using (
+            var body = await JsonDocument.ParseAsync(context.Request.Body, cancellationToken: context.RequestAborted)
+        )
         {
             var last = body.RootElement.GetProperty("messages").EnumerateArray().Last().GetProperty("content");
-            _asked[last.ValueKind == JsonValueKind.String ? last.GetString()! : last[0].GetProperty("text").GetString()!] = arrived;
+            _asked[
+                last.ValueKind == JsonValueKind.String ? last.GetString()! : last[0].GetProperty("text").GetString()!
+            ] = arrived;
         }
 
         Most = Math.Max(Most, Interlocked.Increment(ref _now));
@@ -78,7 +94,11 @@ internal sealed class ScriptedModel : IAsyncDisposable
         var between = Between * (0.75 + Random.Shared.NextDouble() / 2);
         for (var i = 0; i < Pieces; i++)
         {
-            await context.Response.WriteAsync((i == 0 ? wire.Head : "") + wire.Piece(string.Create(CultureInfo.InvariantCulture, $"{i}:{Stopwatch.GetTimestamp()} ")), context.RequestAborted);
+            await context.Response.WriteAsync(
+                (i == 0 ? wire.Head : "")
+                    + wire.Piece(string.Create(CultureInfo.InvariantCulture, $"{i}:{Stopwatch.GetTimestamp()} ")),
+                context.RequestAborted
+            );
             await context.Response.Body.FlushAsync(context.RequestAborted);
             await Rig.PauseAsync(between, context.RequestAborted);
         }
@@ -88,7 +108,8 @@ internal sealed class ScriptedModel : IAsyncDisposable
     }
 
     private static string Chunk(string delta, string finish) =>
-        $$"""data: {"id":"x","object":"chat.completion.chunk","created":1,"model":"scripted","choices":[{"index":0,"delta":{{delta}},"finish_reason":{{finish}}}]}""" + "\n\n";
+        $$"""data: {"id":"x","object":"chat.completion.chunk","created":1,"model":"scripted","choices":[{"index":0,"delta":{{delta}},"finish_reason":{{finish}}}]}"""
+        + "\n\n";
 
     private static string Event(string type, string rest) => $"event: {type}\ndata: {{\"type\":\"{type}\",{rest}}}\n\n";
 }

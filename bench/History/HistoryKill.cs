@@ -15,7 +15,9 @@ internal static class HistoryKill
 
     public static async Task<int> RunAsync(int rounds, CancellationToken cancellationToken)
     {
-        long told = 0, missing = 0, wrong = 0;
+        long told = 0,
+            missing = 0,
+            wrong = 0;
         for (var round = 0; round < rounds; round++)
         {
             var folder = Directory.CreateTempSubdirectory("jarvis-history-kill-").FullName;
@@ -30,7 +32,18 @@ internal static class HistoryKill
                 Directory.Delete(folder, recursive: true);
             }
         }
-        Console.WriteLine(JsonSerializer.Serialize(new { rounds, ticksWritten = told, missing, wrong }));
+
+        Console.WriteLine(
+            JsonSerializer.Serialize(
+                new
+                {
+                    rounds,
+                    ticksWritten = told,
+                    missing,
+                    wrong,
+                }
+            )
+        );
         return missing == 0 && wrong == 0 && told > 0 ? 0 : 1;
     }
 
@@ -43,9 +56,23 @@ internal static class HistoryKill
         await history.WrittenAsync(cancellationToken);
         for (var tick = 0; ; tick++)
         {
-            history.Record(new HistorySample("lab", time.Now, [.. Enumerable.Range(0, Targets).Select(t => new HistoryPoint($"guest/{t}", Memory: Value(t, tick)))]));
+            history.Record(
+                new HistorySample(
+                    "lab",
+                    time.Now,
+                    [
+                        .. Enumerable
+                            .Range(0, Targets)
+                            .Select(t => new HistoryPoint($"guest/{t}", Memory: Value(t, tick))),
+                    ]
+                )
+            );
             time.Now += TimeSpan.FromSeconds(10);
-            if (tick % 6 != 0 || tick == 0) continue;
+            if (tick % 6 != 0 || tick == 0)
+            {
+                continue;
+            }
+
             await history.WrittenAsync(cancellationToken);
             Console.Out.WriteLine(tick.ToString(CultureInfo.InvariantCulture));
         }
@@ -61,29 +88,53 @@ internal static class HistoryKill
         {
             // The last line may have been cut short by the kill, so the one before it counts.
             (last, ticks) = (ticks, int.Parse(line, CultureInfo.InvariantCulture));
-            if (++seen == lines) child.Kill();
+            if (++seen == lines)
+            {
+                child.Kill();
+            }
         }
+
         await child.WaitForExitAsync(cancellationToken);
         return last;
     }
 
-    private static async Task<(long Missing, long Wrong)> CheckAsync(string folder, int ticks, CancellationToken cancellationToken)
+    private static async Task<(long Missing, long Wrong)> CheckAsync(
+        string folder,
+        int ticks,
+        CancellationToken cancellationToken
+    )
     {
         var time = new SetTime(Begin.AddSeconds(ticks * 10L));
         using var history = new MetricHistory(new DataFolder(folder), time, NullLogger<MetricHistory>.Instance);
         await history.StartAsync(cancellationToken);
         await history.WrittenAsync(cancellationToken);
-        long missing = 0, wrong = 0;
+        long missing = 0,
+            wrong = 0;
         var from = Math.Max(0, ticks - 720);
         for (var target = 0; target < Targets; target += 9)
         {
-            var series = await history.ReadAsync("lab", $"guest/{target}", [Metric.Memory], Begin.AddSeconds(from * 10L), time.Now, 10_000, cancellationToken);
+            var series = await history.ReadAsync(
+                "lab",
+                $"guest/{target}",
+                [Metric.Memory],
+                Begin.AddSeconds(from * 10L),
+                time.Now,
+                10_000,
+                cancellationToken
+            );
             for (var i = 0; i < series.Times.Count && from + i < ticks; i++)
             {
-                if (series.Values[Metric.Memory][i] is not { } value) missing++;
-                else if (Math.Abs(value - Value(target, from + i)) > 0.6) wrong++;
+                if (series.Values[Metric.Memory][i] is not { } value)
+                {
+                    missing++;
+                }
+                else if (Math.Abs(value - Value(target, from + i)) > 0.6)
+                {
+                    wrong++;
+                }
             }
         }
+
         await history.StopAsync(cancellationToken);
         return (missing, wrong);
     }

@@ -20,10 +20,14 @@ internal abstract class Shell(CancellationToken cancellationToken) : IAsyncDispo
     public abstract Task TypeAsync(string text);
 
     /// <summary>Waits until the last that was said is this.</summary>
-    public Task SaysAsync(string text) => UntilAsync(() =>
-    {
-        lock (_lock) return _last.EndsWith(text, StringComparison.Ordinal);
-    });
+    public Task SaysAsync(string text) =>
+        UntilAsync(() =>
+        {
+            lock (_lock)
+            {
+                return _last.EndsWith(text, StringComparison.Ordinal);
+            }
+        });
 
     public virtual ValueTask DisposeAsync()
     {
@@ -35,7 +39,10 @@ internal abstract class Shell(CancellationToken cancellationToken) : IAsyncDispo
     {
         while (!holds())
         {
-            if (!await _news.WaitAsync(Patience, cancellationToken)) throw new TimeoutException($"Nothing more came; the last was: {_last}");
+            if (!await _news.WaitAsync(Patience, cancellationToken))
+            {
+                throw new TimeoutException($"Nothing more came; the last was: {_last}");
+            }
         }
     }
 
@@ -63,7 +70,13 @@ internal sealed class PlainShell : Shell
     public PlainShell(Sshd sshd, CancellationToken cancellationToken)
         : base(cancellationToken)
     {
-        _ssh = Process.Start(new ProcessStartInfo("ssh", [.. sshd.Options, "-tt", Sshd.Target]) { RedirectStandardInput = true, RedirectStandardOutput = true })!;
+        _ssh = Process.Start(
+            new ProcessStartInfo("ssh", [.. sshd.Options, "-tt", Sshd.Target])
+            {
+                RedirectStandardInput = true,
+                RedirectStandardOutput = true,
+            }
+        )!;
         _reading = ReadAsync();
     }
 
@@ -84,6 +97,9 @@ internal sealed class PlainShell : Shell
     private async Task ReadAsync()
     {
         var buffer = new byte[32 * 1024];
-        while (await _ssh.StandardOutput.BaseStream.ReadAsync(buffer, Stop) is var read and > 0) Said(buffer.AsSpan(0, read));
+        while (await _ssh.StandardOutput.BaseStream.ReadAsync(buffer, Stop) is var read and > 0)
+        {
+            Said(buffer.AsSpan(0, read));
+        }
     }
 }

@@ -12,48 +12,90 @@ internal sealed class Sshd : IAsyncDisposable
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("jarvis-ssh-");
     private Child? _child;
 
-    private Sshd()
-    {
-    }
+    private Sshd() { }
 
     public int Port { get; } = FreePort();
 
     public string KeyFile => At("user");
 
     /// <summary>What OpenSSH's own clients are started with.</summary>
-    public string[] Options => ["-q", "-i", KeyFile, "-o", "StrictHostKeyChecking=no", "-o", "UserKnownHostsFile=/dev/null", "-o", string.Create(CultureInfo.InvariantCulture, $"Port={Port}")];
+    public string[] Options =>
+        [
+            "-q",
+            "-i",
+            KeyFile,
+            "-o",
+            "StrictHostKeyChecking=no",
+            "-o",
+            "UserKnownHostsFile=/dev/null",
+            "-o",
+            string.Create(CultureInfo.InvariantCulture, $"Port={Port}"),
+        ];
 
     public static string Target => $"{Environment.UserName}@127.0.0.1";
 
     /// <summary>The settings that lead every node here.</summary>
-    public IReadOnlyDictionary<string, string> Settings => new Dictionary<string, string>
-    {
-        ["Ssh:Hosts:0:Address"] = "127.0.0.1", ["Ssh:Hosts:0:Port"] = Port.ToString(CultureInfo.InvariantCulture), ["Ssh:Hosts:0:User"] = Environment.UserName, ["Ssh:Hosts:0:KeyFile"] = KeyFile,
-    };
+    public IReadOnlyDictionary<string, string> Settings =>
+        new Dictionary<string, string>
+        {
+            ["Ssh:Hosts:0:Address"] = "127.0.0.1",
+            ["Ssh:Hosts:0:Port"] = Port.ToString(CultureInfo.InvariantCulture),
+            ["Ssh:Hosts:0:User"] = Environment.UserName,
+            ["Ssh:Hosts:0:KeyFile"] = KeyFile,
+        };
 
     public static async Task<Sshd> StartAsync(CancellationToken cancellationToken)
     {
         var server = new Sshd();
         try
         {
-            foreach (var key in new[] { "host", "user" }) await RunAsync("ssh-keygen", ["-q", "-t", "ed25519", "-N", "", "-f", server.At(key)], cancellationToken);
-            await File.WriteAllTextAsync(server.At("conf"), string.Create(CultureInfo.InvariantCulture, $"""
-                Port {server.Port}
-                ListenAddress 127.0.0.1
-                HostKey {server.At("host")}
-                AuthorizedKeysFile {server.At("user.pub")}
-                PidFile none
-                StrictModes no
-                UsePAM no
-                Subsystem sftp internal-sftp
-                SetEnv HOME={server._folder.FullName}
+            foreach (var key in new[] { "host", "user" })
+            {
+                await RunAsync(
+                    "ssh-keygen",
+                    ["-q", "-t", "ed25519", "-N", "", "-f", server.At(key)],
+                    cancellationToken
+                );
+            }
 
-                """), cancellationToken);
-            if (Environment.IsPrivilegedProcess) Directory.CreateDirectory("/run/sshd");
-            server._child = Child.Start("/usr/sbin/sshd", ["-D", "-e", "-f", server.At("conf")], new Dictionary<string, string>());
+            await File.WriteAllTextAsync(
+                server.At("conf"),
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"""
+                    Port {server.Port}
+                    ListenAddress 127.0.0.1
+                    HostKey {server.At("host")}
+                    AuthorizedKeysFile {server.At("user.pub")}
+                    PidFile none
+                    StrictModes no
+                    UsePAM no
+                    Subsystem sftp internal-sftp
+                    SetEnv HOME={server._folder.FullName}
+
+                    """
+                ),
+                cancellationToken
+            );
+            if (Environment.IsPrivilegedProcess)
+            {
+                Directory.CreateDirectory("/run/sshd");
+            }
+
+            server._child = Child.Start(
+                "/usr/sbin/sshd",
+                ["-D", "-e", "-f", server.At("conf")],
+                new Dictionary<string, string>()
+            );
             while (!server._child.Lines.Any(l => l.Text.StartsWith("Server listening", StringComparison.Ordinal)))
             {
-                if (server._child.HasExited) throw new InvalidOperationException($"The SSH server ended while starting.\n{server._child.Tail(8)}");
+                if (server._child.HasExited)
+                {
+                    throw new InvalidOperationException(
+                        $"The SSH server ended while starting.\n{server._child.Tail(8)}"
+                    );
+                }
+
                 await Rig.PauseAsync(TimeSpan.FromMilliseconds(20), cancellationToken);
             }
 
@@ -70,12 +112,15 @@ internal sealed class Sshd : IAsyncDisposable
     public string At(string name) => Path.Combine(_folder.FullName, name);
 
     /// <summary>Of the host's key, as <c>ssh-keygen -l</c> prints it.</summary>
-    public async Task<string> FingerprintAsync(CancellationToken cancellationToken) => (await RunAsync("ssh-keygen", ["-lf", At("host.pub")], cancellationToken)).Split(' ')[1];
+    public async Task<string> FingerprintAsync(CancellationToken cancellationToken) =>
+        (await RunAsync("ssh-keygen", ["-lf", At("host.pub")], cancellationToken)).Split(' ')[1];
 
     /// <summary>What a program says, which has to succeed.</summary>
     public static async Task<string> RunAsync(string program, string[] arguments, CancellationToken cancellationToken)
     {
-        using var process = Process.Start(new ProcessStartInfo(program, arguments) { RedirectStandardOutput = true, RedirectStandardError = true })!;
+        using var process = Process.Start(
+            new ProcessStartInfo(program, arguments) { RedirectStandardOutput = true, RedirectStandardError = true }
+        )!;
         var errors = process.StandardError.ReadToEndAsync(cancellationToken);
         var output = await process.StandardOutput.ReadToEndAsync(cancellationToken);
         await process.WaitForExitAsync(cancellationToken);
@@ -84,7 +129,11 @@ internal sealed class Sshd : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        if (_child is not null) await _child.DisposeAsync();
+        if (_child is not null)
+        {
+            await _child.DisposeAsync();
+        }
+
         _folder.Delete(recursive: true);
     }
 

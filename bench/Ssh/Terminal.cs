@@ -15,12 +15,15 @@ internal sealed class Terminal : Shell
     private Terminal(ServerProcess server, CancellationToken cancellationToken)
         : base(cancellationToken)
     {
-        _hub = new HubConnectionBuilder().WithUrl(new Uri(server.Address, "/hubs/terminal"), o =>
-        {
-            o.Headers["Cookie"] = server.Cookie ?? throw new InvalidOperationException("Sign in first.");
-            o.Headers["Origin"] = server.Address.GetLeftPart(UriPartial.Authority);
-            (o.SkipNegotiation, o.Transports) = (true, HttpTransportType.WebSockets);
-        }).AddMessagePackProtocol(o => o.SerializerOptions = MessagePackSerializerOptions.Standard).Build();
+        _hub = new HubConnectionBuilder()
+            .WithUrl(new Uri(server.Address, "/hubs/terminal"), o =>
+            {
+                o.Headers["Cookie"] = server.Cookie ?? throw new InvalidOperationException("Sign in first.");
+                o.Headers["Origin"] = server.Address.GetLeftPart(UriPartial.Authority);
+                (o.SkipNegotiation, o.Transports) = (true, HttpTransportType.WebSockets);
+            })
+            .AddMessagePackProtocol(o => o.SerializerOptions = MessagePackSerializerOptions.Standard)
+            .Build();
         _hub.On<byte[], long>("Output", async (bytes, cursor) =>
         {
             Said(bytes);
@@ -30,7 +33,12 @@ internal sealed class Terminal : Shell
         _hub.On<string, string, string>("Failed", (_, why, _) => End(why));
     }
 
-    public static async Task<Terminal> OpenAsync(ServerProcess server, string cluster, string node, CancellationToken cancellationToken)
+    public static async Task<Terminal> OpenAsync(
+        ServerProcess server,
+        string cluster,
+        string node,
+        CancellationToken cancellationToken
+    )
     {
         var terminal = new Terminal(server, cancellationToken);
         await terminal._hub.StartAsync(cancellationToken);
@@ -45,7 +53,10 @@ internal sealed class Terminal : Shell
     public async Task EndsAsync()
     {
         await UntilAsync(() => _end is not null);
-        if (_end != "exit 0") throw new InvalidOperationException(_end);
+        if (_end != "exit 0")
+        {
+            throw new InvalidOperationException(_end);
+        }
     }
 
     public override async ValueTask DisposeAsync()

@@ -30,13 +30,18 @@ internal sealed class Speaker : IAsyncDisposable
     private Speaker(ServerProcess server, CancellationToken stop)
     {
         _stop = stop;
-        _hub = new HubConnectionBuilder().WithUrl(new Uri(server.Address, "/hubs/voice"), o =>
-        {
-            o.Headers["Cookie"] = server.Cookie ?? throw new InvalidOperationException("Sign in first.");
-            o.Headers["Origin"] = server.Address.GetLeftPart(UriPartial.Authority);
-            (o.SkipNegotiation, o.Transports) = (true, HttpTransportType.WebSockets);
-        }).AddMessagePackProtocol(o => o.SerializerOptions = MessagePackSerializerOptions.Standard).Build();
-        _hub.On<string, int, int, byte[]>("Speech", (_, _, _, _) => Interlocked.CompareExchange(ref _first, Stopwatch.GetTimestamp(), 0));
+        _hub = new HubConnectionBuilder()
+            .WithUrl(new Uri(server.Address, "/hubs/voice"), o =>
+            {
+                o.Headers["Cookie"] = server.Cookie ?? throw new InvalidOperationException("Sign in first.");
+                o.Headers["Origin"] = server.Address.GetLeftPart(UriPartial.Authority);
+                (o.SkipNegotiation, o.Transports) = (true, HttpTransportType.WebSockets);
+            })
+            .AddMessagePackProtocol(o => o.SerializerOptions = MessagePackSerializerOptions.Standard)
+            .Build();
+        _hub.On<string, int, int, byte[]>("Speech", (_, _, _, _) =>
+            Interlocked.CompareExchange(ref _first, Stopwatch.GetTimestamp(), 0)
+        );
         _hub.On<string>("SpeechEnd", _ => _ended = true);
         _hub.On<string>("State", state => _over = state == "transcribing" ? Stopwatch.GetTimestamp() : _over);
         _hub.On<string, double, string>("Transcript", (text, _, _) =>
@@ -47,15 +52,25 @@ internal sealed class Speaker : IAsyncDisposable
         _hub.On<string, string, string>("Failed", (code, why, _) =>
         {
             _failed = why;
-            if (code == "NOT_UNDERSTOOD") _heard.TrySetResult("");
-            else _heard.TrySetException(new InvalidOperationException(why));
+            if (code == "NOT_UNDERSTOOD")
+            {
+                _heard.TrySetResult("");
+            }
+            else
+            {
+                _heard.TrySetException(new InvalidOperationException(why));
+            }
         });
     }
 
     /// <param name="server">By its last sign-in.</param>
     /// <param name="mode">Whether the microphone is open, or a button is held.</param>
     /// <param name="cancellationToken">Gives up.</param>
-    public static async Task<Speaker> ConnectAsync(ServerProcess server, string mode, CancellationToken cancellationToken)
+    public static async Task<Speaker> ConnectAsync(
+        ServerProcess server,
+        string mode,
+        CancellationToken cancellationToken
+    )
     {
         var speaker = new Speaker(server, cancellationToken);
         await speaker._hub.StartAsync(cancellationToken);
@@ -78,9 +93,20 @@ internal sealed class Speaker : IAsyncDisposable
             var left = question.Samples.AsSpan(Math.Min(at * Frame, question.Samples.Length));
             left[..Math.Min(Frame, left.Length)].CopyTo(samples);
             await _hub.SendAsync("Audio", MemoryMarshal.AsBytes(samples.AsSpan()).ToArray(), _sent++, _stop);
-            if (at == last) said = Stopwatch.GetTimestamp();
-            if (_failed is { } why) throw new InvalidOperationException(why);
-            if (said != 0 && Stopwatch.GetElapsedTime(said) > Patience) throw new TimeoutException("A question was not answered.");
+            if (at == last)
+            {
+                said = Stopwatch.GetTimestamp();
+            }
+
+            if (_failed is { } why)
+            {
+                throw new InvalidOperationException(why);
+            }
+
+            if (said != 0 && Stopwatch.GetElapsedTime(said) > Patience)
+            {
+                throw new TimeoutException("A question was not answered.");
+            }
         }
 
         return new(After(_over), After(_understood), After(_first));
@@ -92,7 +118,11 @@ internal sealed class Speaker : IAsyncDisposable
     /// <returns>What was understood; nothing when it was taken for something else.</returns>
     public async Task<string> SayAsync(short[] clip)
     {
-        foreach (var part in clip.Chunk(Frame)) await _hub.SendAsync("Audio", MemoryMarshal.AsBytes(part.AsSpan()).ToArray(), _sent++, _stop);
+        foreach (var part in clip.Chunk(Frame))
+        {
+            await _hub.SendAsync("Audio", MemoryMarshal.AsBytes(part.AsSpan()).ToArray(), _sent++, _stop);
+        }
+
         await _hub.InvokeAsync("End", _stop);
         return await _heard.Task.WaitAsync(Patience, _stop);
     }

@@ -34,7 +34,8 @@ internal sealed class AnswerCache(TimeProvider time)
     }
 
     private bool IsUsable(Entry entry, TimeSpan maxAge) =>
-        !entry.Answer!.IsCompleted || (entry.Answer.IsCompletedSuccessfully && time.GetElapsedTime(entry.Started) <= maxAge);
+        !entry.Answer!.IsCompleted
+        || (entry.Answer.IsCompletedSuccessfully && time.GetElapsedTime(entry.Started) <= maxAge);
 
     private async Task<T> FetchAsync<T>(string path, Entry entry, Func<Task<T>> fetch)
     {

@@ -40,6 +40,7 @@ internal readonly record struct ApiPath(string Template, string Value)
 
     public bool IsBelowNode => Template.StartsWith("/nodes/", StringComparison.Ordinal);
 
-    public bool IsSecret => Template.StartsWith("/access/", StringComparison.Ordinal)
+    public bool IsSecret =>
+        Template.StartsWith("/access/", StringComparison.Ordinal)
         || Template.EndsWith("proxy", StringComparison.Ordinal);
 }

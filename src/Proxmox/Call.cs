@@ -4,8 +4,15 @@ namespace Jarvis.Proxmox;
 internal sealed record Call(HttpMethod Method, ApiPath Path, Endpoint Endpoint, Func<string, string> Redact)
 {
     public ProxmoxException Failure(
-        ProxmoxFailure kind, string message, Exception? inner = null, int? status = null, string? reason = null,
-        string? excerpt = null, IReadOnlyDictionary<string, string>? errors = null, string? presented = null)
+        ProxmoxFailure kind,
+        string message,
+        Exception? inner = null,
+        int? status = null,
+        string? reason = null,
+        string? excerpt = null,
+        IReadOnlyDictionary<string, string>? errors = null,
+        string? presented = null
+    )
     {
         var where = $"{Method} {Path.Value} at {Endpoint.Address.Authority}";
         return new ProxmoxException(kind, $"{where}: {Redact(message)}", inner)

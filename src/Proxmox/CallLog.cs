@@ -36,24 +36,44 @@ internal sealed class CallLog(TimeProvider time, Action<FinishedCall>? finished)
             AnswerTime = Total(recent),
             Paths =
             [
-                .. recent.GroupBy(call => (call.Method, call.Path)).OrderByDescending(group => group.Count()).Select(group =>
-                    new PathStatistics(
-                        group.Key.Method, group.Key.Path, group.Count(), Failures(group), group.Sum(call => call.Bytes),
-                        Total(group) / group.Count(), group.Max(call => call.Duration))),
+                .. recent
+                    .GroupBy(call => (call.Method, call.Path))
+                    .OrderByDescending(group => group.Count())
+                    .Select(group => new PathStatistics(
+                        group.Key.Method,
+                        group.Key.Path,
+                        group.Count(),
+                        Failures(group),
+                        group.Sum(call => call.Bytes),
+                        Total(group) / group.Count(),
+                        group.Max(call => call.Duration)
+                    )),
             ],
             Endpoints =
             [
-                .. endpoints.GroupJoin(recent, endpoint => endpoint.Address, call => call.Endpoint, (endpoint, made) =>
-                    new EndpointStatistics(
-                        endpoint.Address, endpoint.InUse, endpoint.CoolsUntil, made.Count(), Failures(made),
-                        made.Sum(call => call.Bytes), made.Any() ? Total(made) / made.Count() : TimeSpan.Zero)),
+                .. endpoints.GroupJoin(
+                    recent,
+                    endpoint => endpoint.Address,
+                    call => call.Endpoint,
+                    (endpoint, made) =>
+                        new EndpointStatistics(
+                            endpoint.Address,
+                            endpoint.InUse,
+                            endpoint.CoolsUntil,
+                            made.Count(),
+                            Failures(made),
+                            made.Sum(call => call.Bytes),
+                            made.Any() ? Total(made) / made.Count() : TimeSpan.Zero
+                        )
+                ),
             ],
         };
     }
 
     private static int Failures(IEnumerable<FinishedCall> calls) => calls.Count(call => call.Failure is not null);
 
-    private static TimeSpan Total(IEnumerable<FinishedCall> calls) => TimeSpan.FromTicks(calls.Sum(call => call.Duration.Ticks));
+    private static TimeSpan Total(IEnumerable<FinishedCall> calls) =>
+        TimeSpan.FromTicks(calls.Sum(call => call.Duration.Ticks));
 
     private void Trim()
     {

@@ -3,7 +3,14 @@ namespace Jarvis.Proxmox;
 /// <summary>One finished request. <paramref name="Path"/> is the template, as <c>/nodes/{node}/status</c>;
 /// <paramref name="Status"/> is 0 when no answer came; <paramref name="Bytes"/> are counted after decompression.</summary>
 public readonly record struct FinishedCall(
-    string Method, string Path, Uri Endpoint, int Status, TimeSpan Duration, long Bytes, ProxmoxFailure? Failure);
+    string Method,
+    string Path,
+    Uri Endpoint,
+    int Status,
+    TimeSpan Duration,
+    long Bytes,
+    ProxmoxFailure? Failure
+);
 
 /// <summary>What the client asked of Proxmox within the last minute.</summary>
 public sealed record CallStatistics
@@ -24,8 +31,22 @@ public sealed record CallStatistics
 }
 
 public sealed record PathStatistics(
-    string Method, string Path, int Calls, int Failures, long Bytes, TimeSpan MeanAnswerTime, TimeSpan MaxAnswerTime);
+    string Method,
+    string Path,
+    int Calls,
+    int Failures,
+    long Bytes,
+    TimeSpan MeanAnswerTime,
+    TimeSpan MaxAnswerTime
+);
 
 /// <summary>An endpoint's calls; <paramref name="CoolsUntil"/> is set while it is left alone after a failure.</summary>
 public sealed record EndpointStatistics(
-    Uri Endpoint, bool InUse, DateTimeOffset? CoolsUntil, int Calls, int Failures, long Bytes, TimeSpan MeanAnswerTime);
+    Uri Endpoint,
+    bool InUse,
+    DateTimeOffset? CoolsUntil,
+    int Calls,
+    int Failures,
+    long Bytes,
+    TimeSpan MeanAnswerTime
+);

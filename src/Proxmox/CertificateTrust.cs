@@ -36,7 +36,10 @@ internal sealed class CertificateTrust
         var digits = fingerprint.Replace(":", "", StringComparison.Ordinal).Replace(" ", "", StringComparison.Ordinal);
         return digits.Length == 64 && digits.All(char.IsAsciiHexDigit)
             ? string.Join(':', digits.ToUpperInvariant().Chunk(2).Select(pair => new string(pair)))
-            : throw new ArgumentException($"'{fingerprint}' is not a SHA-256 fingerprint: 32 hex pairs.", nameof(fingerprint));
+            : throw new ArgumentException(
+                $"'{fingerprint}' is not a SHA-256 fingerprint: 32 hex pairs.",
+                nameof(fingerprint)
+            );
     }
 
     public X509ChainPolicy ChainPolicy()
@@ -79,6 +82,7 @@ internal sealed class CertificateTrust
     public IReadOnlyCollection<string> Learned => learned;
 
     private static bool IsFingerprint(string? text) =>
-        text is { Length: 95 } && text.All(letter => letter == ':' || char.IsAsciiHexDigit(letter))
+        text is { Length: 95 }
+        && text.All(letter => letter == ':' || char.IsAsciiHexDigit(letter))
         && text.Count(char.IsAsciiHexDigit) == 64;
 }

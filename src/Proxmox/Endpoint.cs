@@ -26,11 +26,18 @@ internal sealed class Endpoint : IDisposable
 
     public static void Check(Uri address)
     {
-        if (!address.IsAbsoluteUri || address.Scheme != Uri.UriSchemeHttps || address.UserInfo.Length > 0
-            || address.AbsolutePath != "/" || address.Query.Length > 0)
+        if (
+            !address.IsAbsoluteUri
+            || address.Scheme != Uri.UriSchemeHttps
+            || address.UserInfo.Length > 0
+            || address.AbsolutePath != "/"
+            || address.Query.Length > 0
+        )
         {
             throw new ArgumentException(
-                $"'{address}' cannot be an endpoint: it must look like https://host:8006.", nameof(address));
+                $"'{address}' cannot be an endpoint: it must look like https://host:8006.",
+                nameof(address)
+            );
         }
     }
 
@@ -69,31 +76,32 @@ internal sealed class Endpoint : IDisposable
         Terminals.Dispose();
     }
 
-    private SocketsHttpHandler Handler(ProxmoxOptions options, TimeSpan lifetime, int mostConnections) => new()
-    {
-        AutomaticDecompression = DecompressionMethods.GZip | DecompressionMethods.Deflate,
-        AllowAutoRedirect = false,
-        UseCookies = false,
-        UseProxy = false,
-        ConnectTimeout = options.ConnectTimeout,
-        MaxConnectionsPerServer = mostConnections,
-        MaxResponseHeadersLength = 64,
-        PooledConnectionIdleTimeout = TimeSpan.FromSeconds(4),
-        PooledConnectionLifetime = lifetime,
-        SslOptions = new SslClientAuthenticationOptions
+    private SocketsHttpHandler Handler(ProxmoxOptions options, TimeSpan lifetime, int mostConnections) =>
+        new()
         {
-            EnabledSslProtocols = SslProtocols.Tls12 | SslProtocols.Tls13,
-            CertificateChainPolicy = trust.ChainPolicy(),
-            RemoteCertificateValidationCallback = (_, certificate, _, errors) =>
+            AutomaticDecompression = DecompressionMethods.GZip | DecompressionMethods.Deflate,
+            AllowAutoRedirect = false,
+            UseCookies = false,
+            UseProxy = false,
+            ConnectTimeout = options.ConnectTimeout,
+            MaxConnectionsPerServer = mostConnections,
+            MaxResponseHeadersLength = 64,
+            PooledConnectionIdleTimeout = TimeSpan.FromSeconds(4),
+            PooledConnectionLifetime = lifetime,
+            SslOptions = new SslClientAuthenticationOptions
             {
-                if (certificate is not null && trust.Accepts(certificate, errors))
+                EnabledSslProtocols = SslProtocols.Tls12 | SslProtocols.Tls13,
+                CertificateChainPolicy = trust.ChainPolicy(),
+                RemoteCertificateValidationCallback = (_, certificate, _, errors) =>
                 {
-                    return true;
-                }
+                    if (certificate is not null && trust.Accepts(certificate, errors))
+                    {
+                        return true;
+                    }
 
-                RefusedFingerprint = certificate is null ? null : CertificateTrust.FingerprintOf(certificate);
-                return false;
+                    RefusedFingerprint = certificate is null ? null : CertificateTrust.FingerprintOf(certificate);
+                    return false;
+                },
             },
-        },
-    };
+        };
 }

@@ -21,7 +21,14 @@ internal sealed class EndpointSet : IDisposable
         this.options = options;
         this.trust = trust;
         this.time = time;
-        all = [.. options.Endpoints.Concat(options.LearnedEndpoints).Distinct().Take(Most).Select(address => new Endpoint(address, trust, options))];
+        all =
+        [
+            .. options
+                .Endpoints.Concat(options.LearnedEndpoints)
+                .Distinct()
+                .Take(Most)
+                .Select(address => new Endpoint(address, trust, options)),
+        ];
     }
 
     /// <summary>Adds addresses that are not known yet, behind the others.</summary>
@@ -29,7 +36,11 @@ internal sealed class EndpointSet : IDisposable
     {
         lock (gate)
         {
-            foreach (var address in addresses.Where(address => all.Count < Most && all.TrueForAll(known => known.Address != address)))
+            foreach (
+                var address in addresses.Where(address =>
+                    all.Count < Most && all.TrueForAll(known => known.Address != address)
+                )
+            )
             {
                 all.Add(new Endpoint(address, trust, options));
             }
@@ -44,7 +55,8 @@ internal sealed class EndpointSet : IDisposable
             var now = time.GetUtcNow();
             return
             [
-                .. Enumerable.Range(0, all.Count)
+                .. Enumerable
+                    .Range(0, all.Count)
                     .Select(offset => all[(inUse + offset) % all.Count])
                     .OrderBy(endpoint => endpoint.CoolsUntil > now ? endpoint.CoolsUntil : DateTimeOffset.MinValue),
             ];
@@ -57,7 +69,12 @@ internal sealed class EndpointSet : IDisposable
         lock (gate)
         {
             var now = time.GetUtcNow();
-            return [.. all.Where((endpoint, index) => index != inUse && endpoint.CoolsUntil <= now).OrderBy(_ => Random.Shared.Next()).Take(most)];
+            return
+            [
+                .. all.Where((endpoint, index) => index != inUse && endpoint.CoolsUntil <= now)
+                    .OrderBy(_ => Random.Shared.Next())
+                    .Take(most),
+            ];
         }
     }
 
@@ -97,8 +114,14 @@ internal sealed class EndpointSet : IDisposable
             var now = time.GetUtcNow();
             return
             [
-                .. all.Select((endpoint, index) => (
-                    endpoint.Address, index == inUse, endpoint.CoolsUntil > now ? endpoint.CoolsUntil : (DateTimeOffset?)null)),
+                .. all.Select(
+                    (endpoint, index) =>
+                        (
+                            endpoint.Address,
+                            index == inUse,
+                            endpoint.CoolsUntil > now ? endpoint.CoolsUntil : (DateTimeOffset?)null
+                        )
+                ),
             ];
         }
     }

@@ -14,13 +14,24 @@ internal sealed class Form
     {
         if (value is not null)
         {
-            text.Append(IsEmpty ? "" : "&").Append(Uri.EscapeDataString(name)).Append('=').Append(Uri.EscapeDataString(value));
+            text.Append(IsEmpty ? "" : "&")
+                .Append(Uri.EscapeDataString(name))
+                .Append('=')
+                .Append(Uri.EscapeDataString(value));
         }
 
         return this;
     }
 
-    public Form Add(string name, bool? value) => Add(name, value is { } flag ? flag ? "1" : "0" : null);
+    public Form Add(string name, bool? value) =>
+        Add(
+            name,
+            value is { } flag
+                ? flag
+                    ? "1"
+                    : "0"
+                : null
+        );
 
     public Form Add(string name, long? value) => Add(name, value?.ToString(CultureInfo.InvariantCulture));
 

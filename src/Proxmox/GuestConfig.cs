@@ -6,7 +6,18 @@ namespace Jarvis.Proxmox;
 /// <summary>A guest's settings: each key in Proxmox's spelling, and the common ones by name.</summary>
 public sealed class GuestConfig
 {
-    private static readonly string[] DiskKeys = ["scsi", "virtio", "sata", "ide", "efidisk", "tpmstate", "rootfs", "mp", "unused"];
+    private static readonly string[] DiskKeys =
+    [
+        "scsi",
+        "virtio",
+        "sata",
+        "ide",
+        "efidisk",
+        "tpmstate",
+        "rootfs",
+        "mp",
+        "unused",
+    ];
 
     internal GuestConfig(IReadOnlyDictionary<string, JsonElement> settings) =>
         Settings = settings.ToDictionary(setting => setting.Key, setting => TextOf(setting.Value));
@@ -47,7 +58,8 @@ public sealed class GuestConfig
     /// <summary>Whether the guest agent is switched on.</summary>
     public bool HasAgent => this["agent"] is { } agent && PropertyString.Parse(agent, "enabled")["enabled"] == "1";
 
-    public IReadOnlyList<string> Tags => this["tags"]?.Split([';', ',', ' '], StringSplitOptions.RemoveEmptyEntries) ?? [];
+    public IReadOnlyList<string> Tags =>
+        this["tags"]?.Split([';', ',', ' '], StringSplitOptions.RemoveEmptyEntries) ?? [];
 
     /// <summary>Drives and mount points by key, as <c>scsi0</c>; the volume is under <c>file</c> or <c>volume</c>.</summary>
     public IReadOnlyDictionary<string, PropertyString> Disks => Numbered(DiskKeys, "volume");
@@ -56,25 +68,35 @@ public sealed class GuestConfig
 
     public string? this[string key] => Settings.GetValueOrDefault(key);
 
-    private static string TextOf(JsonElement value) => value.ValueKind switch
-    {
-        JsonValueKind.String => value.GetString()!,
-        JsonValueKind.True => "1",
-        JsonValueKind.False => "0",
-        JsonValueKind.Null => "",
-        _ => value.GetRawText(),
-    };
+    private static string TextOf(JsonElement value) =>
+        value.ValueKind switch
+        {
+            JsonValueKind.String => value.GetString()!,
+            JsonValueKind.True => "1",
+            JsonValueKind.False => "0",
+            JsonValueKind.Null => "",
+            _ => value.GetRawText(),
+        };
 
     private int? Number(string key, string part = "value") =>
-        this[key] is { } text && int.TryParse(
-            PropertyString.Parse(text, part)[part], NumberStyles.Integer, CultureInfo.InvariantCulture, out var number)
+        this[key] is { } text
+        && int.TryParse(
+            PropertyString.Parse(text, part)[part],
+            NumberStyles.Integer,
+            CultureInfo.InvariantCulture,
+            out var number
+        )
             ? number
             : null;
 
-    private Dictionary<string, PropertyString> Numbered(string[] prefixes, string defaultKey) => Settings
-        .Where(setting => Array.Exists(prefixes, prefix =>
-            setting.Key.StartsWith(prefix, StringComparison.Ordinal)
-            && (setting.Key.Length == prefix.Length || int.TryParse(setting.Key.AsSpan(prefix.Length), out _)))
-            && setting.Key != "scsihw")
-        .ToDictionary(setting => setting.Key, setting => PropertyString.Parse(setting.Value, defaultKey));
+    private Dictionary<string, PropertyString> Numbered(string[] prefixes, string defaultKey) =>
+        Settings
+            .Where(setting =>
+                Array.Exists(prefixes, prefix =>
+                    setting.Key.StartsWith(prefix, StringComparison.Ordinal)
+                    && (setting.Key.Length == prefix.Length || int.TryParse(setting.Key.AsSpan(prefix.Length), out _))
+                )
+                && setting.Key != "scsihw"
+            )
+            .ToDictionary(setting => setting.Key, setting => PropertyString.Parse(setting.Value, defaultKey));
 }

@@ -16,9 +16,11 @@ internal sealed class LooseNullable<T>(ReadScalar<T> read) : JsonConverter<T?>
 {
     public override bool HandleNull => true;
 
-    public override T? Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) => read(ref reader);
+    public override T? Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
+        read(ref reader);
 
-    public override void Write(Utf8JsonWriter writer, T? value, JsonSerializerOptions options) => throw new NotSupportedException();
+    public override void Write(Utf8JsonWriter writer, T? value, JsonSerializerOptions options) =>
+        throw new NotSupportedException();
 }
 
 internal sealed class Loose<T>(ReadScalar<T> read) : JsonConverter<T>
@@ -27,7 +29,8 @@ internal sealed class Loose<T>(ReadScalar<T> read) : JsonConverter<T>
     public override T Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
         read(ref reader) ?? throw new JsonException($"A {typeof(T).Name} was expected.");
 
-    public override void Write(Utf8JsonWriter writer, T value, JsonSerializerOptions options) => throw new NotSupportedException();
+    public override void Write(Utf8JsonWriter writer, T value, JsonSerializerOptions options) =>
+        throw new NotSupportedException();
 }
 
 internal static class LooseScalars
@@ -64,8 +67,13 @@ internal static class LooseScalars
             return whole;
         }
 
-        if (reader.TokenType == JsonTokenType.String && !reader.HasValueSequence && !reader.ValueIsEscaped
-            && Utf8Parser.TryParse(reader.ValueSpan, out whole, out var used) && used == reader.ValueSpan.Length)
+        if (
+            reader.TokenType == JsonTokenType.String
+            && !reader.HasValueSequence
+            && !reader.ValueIsEscaped
+            && Utf8Parser.TryParse(reader.ValueSpan, out whole, out var used)
+            && used == reader.ValueSpan.Length
+        )
         {
             return whole;
         }
@@ -75,16 +83,23 @@ internal static class LooseScalars
             : null;
     }
 
-    public static double? ReadDouble(ref Utf8JsonReader reader) => reader.TokenType switch
-    {
-        JsonTokenType.Number => Finite(reader.GetDouble()),
-        JsonTokenType.String => double.TryParse(
-            reader.GetString(), NumberStyles.Float, CultureInfo.InvariantCulture, out var number) ? Finite(number) : null,
-        JsonTokenType.True => 1,
-        JsonTokenType.False => 0,
-        JsonTokenType.Null => null,
-        _ => throw new JsonException($"A number was expected, not {reader.TokenType}."),
-    };
+    public static double? ReadDouble(ref Utf8JsonReader reader) =>
+        reader.TokenType switch
+        {
+            JsonTokenType.Number => Finite(reader.GetDouble()),
+            JsonTokenType.String => double.TryParse(
+                reader.GetString(),
+                NumberStyles.Float,
+                CultureInfo.InvariantCulture,
+                out var number
+            )
+                ? Finite(number)
+                : null,
+            JsonTokenType.True => 1,
+            JsonTokenType.False => 0,
+            JsonTokenType.Null => null,
+            _ => throw new JsonException($"A number was expected, not {reader.TokenType}."),
+        };
 
     private static double? Finite(double number) => double.IsFinite(number) ? number : null;
 }
@@ -101,7 +116,10 @@ internal sealed class PooledText : JsonConverter<string>
         {
             JsonTokenType.String => ReadText(ref reader),
             JsonTokenType.Number => Encoding.ASCII.GetString(
-                reader.HasValueSequence ? System.Buffers.BuffersExtensions.ToArray(reader.ValueSequence) : reader.ValueSpan),
+                reader.HasValueSequence
+                    ? System.Buffers.BuffersExtensions.ToArray(reader.ValueSequence)
+                    : reader.ValueSpan
+            ),
             JsonTokenType.True => "1",
             JsonTokenType.False => "0",
             _ => throw new JsonException($"A text was expected, not {reader.TokenType}."),
@@ -110,8 +128,11 @@ internal sealed class PooledText : JsonConverter<string>
     public override void Write(Utf8JsonWriter writer, string value, JsonSerializerOptions options) =>
         throw new NotSupportedException();
 
-    public override string ReadAsPropertyName(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
-        ReadText(ref reader);
+    public override string ReadAsPropertyName(
+        ref Utf8JsonReader reader,
+        Type typeToConvert,
+        JsonSerializerOptions options
+    ) => ReadText(ref reader);
 
     private string ReadText(ref Utf8JsonReader reader)
     {

@@ -6,9 +6,7 @@ public sealed class PropertyString
 {
     private readonly Dictionary<string, string> parts = [];
 
-    private PropertyString()
-    {
-    }
+    private PropertyString() { }
 
     public IReadOnlyDictionary<string, string> Parts => parts;
 

@@ -14,21 +14,29 @@ public sealed partial class ProxmoxClient
         GetResourcesAsync(options.StatusAge, cancellationToken);
 
     /// <summary>As above; <paramref name="maxAge"/> says how old a kept answer may be, zero asks Proxmox.</summary>
-    public Task<IReadOnlyList<ClusterResource>> GetResourcesAsync(TimeSpan maxAge, CancellationToken cancellationToken) =>
-        ReadAsync<IReadOnlyList<ClusterResource>>(ApiPath.Of("/cluster/resources"), maxAge, cancellationToken);
+    public Task<IReadOnlyList<ClusterResource>> GetResourcesAsync(
+        TimeSpan maxAge,
+        CancellationToken cancellationToken
+    ) => ReadAsync<IReadOnlyList<ClusterResource>>(ApiPath.Of("/cluster/resources"), maxAge, cancellationToken);
 
     public Task<IReadOnlyList<ClusterStatusRow>> GetClusterStatusAsync(CancellationToken cancellationToken) =>
         GetClusterStatusAsync(options.StatusAge, cancellationToken);
 
-    public Task<IReadOnlyList<ClusterStatusRow>> GetClusterStatusAsync(TimeSpan maxAge, CancellationToken cancellationToken) =>
-        ReadAsync<IReadOnlyList<ClusterStatusRow>>(ApiPath.Of("/cluster/status"), maxAge, cancellationToken);
+    public Task<IReadOnlyList<ClusterStatusRow>> GetClusterStatusAsync(
+        TimeSpan maxAge,
+        CancellationToken cancellationToken
+    ) => ReadAsync<IReadOnlyList<ClusterStatusRow>>(ApiPath.Of("/cluster/status"), maxAge, cancellationToken);
 
     /// <summary>Looks for a node that has quorum, for when the one in use has none, and stays with it. Who is cut off takes all others for gone.</summary>
     /// <returns>Whether there is one.</returns>
     public async Task<bool> SeekQuorumAsync(CancellationToken cancellationToken)
     {
         // All at once and not for long: that quorum is lost must not be told late because of nodes that are off.
-        await foreach (var asked in Task.WhenEach(endpoints.OthersAtRandom(MostAskedForQuorum).Select(e => HasQuorumAsync(e, cancellationToken))))
+        await foreach (
+            var asked in Task.WhenEach(
+                endpoints.OthersAtRandom(MostAskedForQuorum).Select(e => HasQuorumAsync(e, cancellationToken))
+            )
+        )
         {
             if (await asked is not { } endpoint)
             {
@@ -47,15 +55,20 @@ public sealed partial class ProxmoxClient
     public Task<IReadOnlyList<ClusterTask>> GetClusterTasksAsync(CancellationToken cancellationToken) =>
         GetClusterTasksAsync(options.TasksAge, cancellationToken);
 
-    public Task<IReadOnlyList<ClusterTask>> GetClusterTasksAsync(TimeSpan maxAge, CancellationToken cancellationToken) =>
-        ReadAsync<IReadOnlyList<ClusterTask>>(ApiPath.Of("/cluster/tasks"), maxAge, cancellationToken);
+    public Task<IReadOnlyList<ClusterTask>> GetClusterTasksAsync(
+        TimeSpan maxAge,
+        CancellationToken cancellationToken
+    ) => ReadAsync<IReadOnlyList<ClusterTask>>(ApiPath.Of("/cluster/tasks"), maxAge, cancellationToken);
 
     public Task<VersionInfo> GetVersionAsync(CancellationToken cancellationToken) =>
         ReadAsync<VersionInfo>(ApiPath.Of("/version"), options.StatusAge, cancellationToken);
 
     public Task<IReadOnlyList<ClusterLogRow>> GetClusterLogAsync(int most, CancellationToken cancellationToken) =>
         ReadAsync<IReadOnlyList<ClusterLogRow>>(
-            ApiPath.Of("/cluster/log").With(new Form().Add("max", most)), options.TasksAge, cancellationToken);
+            ApiPath.Of("/cluster/log").With(new Form().Add("max", most)),
+            options.TasksAge,
+            cancellationToken
+        );
 
     /// <summary>A vmid that is free now; creating with it may still lose a race.</summary>
     public Task<int> GetNextIdAsync(CancellationToken cancellationToken) =>
@@ -64,13 +77,24 @@ public sealed partial class ProxmoxClient
     /// <summary>The datacenter's options, as Proxmox has them.</summary>
     public Task<IReadOnlyDictionary<string, JsonElement>> GetClusterOptionsAsync(CancellationToken cancellationToken) =>
         ReadAsync<IReadOnlyDictionary<string, JsonElement>>(
-            ApiPath.Of("/cluster/options"), options.StorageAge, cancellationToken);
+            ApiPath.Of("/cluster/options"),
+            options.StorageAge,
+            cancellationToken
+        );
 
     public Task<IReadOnlyList<HaStatusRow>> GetHaStatusAsync(CancellationToken cancellationToken) =>
-        ReadAsync<IReadOnlyList<HaStatusRow>>(ApiPath.Of("/cluster/ha/status/current"), options.StatusAge, cancellationToken);
+        ReadAsync<IReadOnlyList<HaStatusRow>>(
+            ApiPath.Of("/cluster/ha/status/current"),
+            options.StatusAge,
+            cancellationToken
+        );
 
     public Task<IReadOnlyList<HaResource>> GetHaResourcesAsync(CancellationToken cancellationToken) =>
-        ReadAsync<IReadOnlyList<HaResource>>(ApiPath.Of("/cluster/ha/resources"), options.StorageAge, cancellationToken);
+        ReadAsync<IReadOnlyList<HaResource>>(
+            ApiPath.Of("/cluster/ha/resources"),
+            options.StorageAge,
+            cancellationToken
+        );
 
     /// <summary>From Proxmox VE 9; <see cref="ProxmoxFailure.NotSupported"/> before.</summary>
     public Task<IReadOnlyList<HaRule>> GetHaRulesAsync(CancellationToken cancellationToken) =>
@@ -81,21 +105,36 @@ public sealed partial class ProxmoxClient
 
     public Task<IReadOnlyList<UncoveredGuest>> GetUncoveredGuestsAsync(CancellationToken cancellationToken) =>
         ReadAsync<IReadOnlyList<UncoveredGuest>>(
-            ApiPath.Of("/cluster/backup-info/not-backed-up"), options.StorageAge, cancellationToken);
+            ApiPath.Of("/cluster/backup-info/not-backed-up"),
+            options.StorageAge,
+            cancellationToken
+        );
 
     public Task<IReadOnlyList<ReplicationJob>> GetReplicationJobsAsync(CancellationToken cancellationToken) =>
-        ReadAsync<IReadOnlyList<ReplicationJob>>(ApiPath.Of("/cluster/replication"), options.StorageAge, cancellationToken);
+        ReadAsync<IReadOnlyList<ReplicationJob>>(
+            ApiPath.Of("/cluster/replication"),
+            options.StorageAge,
+            cancellationToken
+        );
 
     /// <summary>Null where Ceph is not installed or not set up.</summary>
     public async Task<CephStatus?> GetCephStatusAsync(CancellationToken cancellationToken)
     {
         try
         {
-            return await ReadAsync<CephStatus>(ApiPath.Of("/cluster/ceph/status"), options.StorageAge, cancellationToken);
+            return await ReadAsync<CephStatus>(
+                ApiPath.Of("/cluster/ceph/status"),
+                options.StorageAge,
+                cancellationToken
+            );
         }
-        catch (ProxmoxException failure) when (failure is { Kind: ProxmoxFailure.ServerError, Reason: { } reason }
-            && (reason.Contains("not installed", StringComparison.Ordinal)
-                || reason.Contains("not initialized", StringComparison.Ordinal)))
+        catch (ProxmoxException failure)
+            when (failure is { Kind: ProxmoxFailure.ServerError, Reason: { } reason }
+                && (
+                    reason.Contains("not installed", StringComparison.Ordinal)
+                    || reason.Contains("not initialized", StringComparison.Ordinal)
+                )
+            )
         {
             return null;
         }
@@ -116,7 +155,14 @@ public sealed partial class ProxmoxClient
         var path = ApiPath.Of("/cluster/status");
         try
         {
-            var rows = (await FetchFromAsync<IReadOnlyList<ClusterStatusRow>>(endpoint, path, LongestSearch < options.Timeout ? LongestSearch : options.Timeout, cancellationToken)).Data!;
+            var rows = (
+                await FetchFromAsync<IReadOnlyList<ClusterStatusRow>>(
+                    endpoint,
+                    path,
+                    LongestSearch < options.Timeout ? LongestSearch : options.Timeout,
+                    cancellationToken
+                )
+            ).Data!;
             return rows.Any(row => row is { Type: "cluster", Quorate: true }) ? endpoint : null;
         }
         catch (ProxmoxException failure)

@@ -9,7 +9,11 @@ namespace Jarvis.Proxmox;
 public sealed partial class ProxmoxClient
 {
     /// <summary>First contact: shakes hands and hangs up. No credential and no request is sent.</summary>
-    public static async Task<ProbeResult> ProbeAsync(Uri endpoint, TimeSpan timeout, CancellationToken cancellationToken)
+    public static async Task<ProbeResult> ProbeAsync(
+        Uri endpoint,
+        TimeSpan timeout,
+        CancellationToken cancellationToken
+    )
     {
         Endpoint.Check(endpoint);
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
@@ -38,11 +42,19 @@ public sealed partial class ProxmoxClient
     }
 
     /// <summary>Whether what presents this certificate answers as Proxmox VE does to somebody who is not signed in.</summary>
-    public static async Task<bool> IsProxmoxAsync(Uri endpoint, string fingerprint, TimeSpan timeout, CancellationToken cancellationToken)
+    public static async Task<bool> IsProxmoxAsync(
+        Uri endpoint,
+        string fingerprint,
+        TimeSpan timeout,
+        CancellationToken cancellationToken
+    )
     {
         var options = new ProxmoxOptions
         {
-            Endpoints = [endpoint], Fingerprints = [fingerprint], Credential = new ProxmoxCredential.Token(static () => ""), ConnectTimeout = timeout,
+            Endpoints = [endpoint],
+            Fingerprints = [fingerprint],
+            Credential = new ProxmoxCredential.Token(static () => ""),
+            ConnectTimeout = timeout,
         };
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         limit.CancelAfter(timeout);
@@ -54,8 +66,10 @@ public sealed partial class ProxmoxClient
             {
                 using var request = new HttpRequestMessage(HttpMethod.Get, new Uri(endpoint, path));
                 using var answer = await connection.Reads.SendAsync(request, limit.Token);
-                if (answer.Headers.Server.ToString().StartsWith("pve-api-daemon", StringComparison.Ordinal)
-                    || (path != "/" && answer.StatusCode == HttpStatusCode.Unauthorized))
+                if (
+                    answer.Headers.Server.ToString().StartsWith("pve-api-daemon", StringComparison.Ordinal)
+                    || (path != "/" && answer.StatusCode == HttpStatusCode.Unauthorized)
+                )
                 {
                     return true;
                 }
@@ -63,14 +77,20 @@ public sealed partial class ProxmoxClient
 
             return false;
         }
-        catch (Exception broken) when (broken is HttpRequestException or IOException
-            || (broken is OperationCanceledException && !cancellationToken.IsCancellationRequested))
+        catch (Exception broken)
+            when (broken is HttpRequestException or IOException
+                || (broken is OperationCanceledException && !cancellationToken.IsCancellationRequested)
+            )
         {
             return false;
         }
     }
 
-    private static async Task<ProbeResult> ShakeHandsAsync(Stream stream, Uri endpoint, CancellationToken cancellationToken)
+    private static async Task<ProbeResult> ShakeHandsAsync(
+        Stream stream,
+        Uri endpoint,
+        CancellationToken cancellationToken
+    )
     {
         ProbeResult? result = null;
         await using var tls = new SslStream(stream);
@@ -89,13 +109,17 @@ public sealed partial class ProxmoxClient
                     return result is not null;
                 },
             },
-            cancellationToken);
+            cancellationToken
+        );
         return result ?? throw new AuthenticationException("no certificate was presented");
     }
 
     private static ProbeResult Describe(X509Certificate2 leaf, X509Chain? chain, SslPolicyErrors errors)
     {
-        var problems = chain?.ChainStatus.Select(status => status.StatusInformation.Trim()).Where(text => text.Length > 0) ?? [];
+        var problems = chain
+            ?.ChainStatus.Select(status => status.StatusInformation.Trim())
+            .Where(text => text.Length > 0)
+            ?? [];
         return new ProbeResult
         {
             Fingerprint = CertificateTrust.FingerprintOf(leaf),
@@ -103,8 +127,13 @@ public sealed partial class ProxmoxClient
             Issuer = leaf.Issuer,
             Names =
             [
-                .. leaf.Extensions.OfType<X509SubjectAlternativeNameExtension>()
-                    .SelectMany(names => names.EnumerateDnsNames().Concat(names.EnumerateIPAddresses().Select(address => address.ToString()))),
+                .. leaf
+                    .Extensions.OfType<X509SubjectAlternativeNameExtension>()
+                    .SelectMany(names =>
+                        names
+                            .EnumerateDnsNames()
+                            .Concat(names.EnumerateIPAddresses().Select(address => address.ToString()))
+                    ),
             ],
             NotBefore = leaf.NotBefore,
             NotAfter = leaf.NotAfter,
@@ -112,7 +141,9 @@ public sealed partial class ProxmoxClient
             Problems =
             [
                 .. problems.Distinct(),
-                .. errors.HasFlag(SslPolicyErrors.RemoteCertificateNameMismatch) ? ["It was issued for another name."] : (string[])[],
+                .. errors.HasFlag(SslPolicyErrors.RemoteCertificateNameMismatch)
+                    ? ["It was issued for another name."]
+                    : (string[])[],
             ],
         };
     }

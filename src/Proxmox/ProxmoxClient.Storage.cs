@@ -12,12 +12,18 @@ public sealed partial class ProxmoxClient
     public Task<IReadOnlyList<StorageStatus>> GetStoragesAsync(string node, CancellationToken cancellationToken) =>
         GetStoragesAsync(node, options.StorageAge, cancellationToken);
 
-    public Task<IReadOnlyList<StorageStatus>> GetStoragesAsync(string node, TimeSpan maxAge, CancellationToken cancellationToken) =>
-        NodeAsync<IReadOnlyList<StorageStatus>>("/nodes/{node}/storage", node, maxAge, cancellationToken);
+    public Task<IReadOnlyList<StorageStatus>> GetStoragesAsync(
+        string node,
+        TimeSpan maxAge,
+        CancellationToken cancellationToken
+    ) => NodeAsync<IReadOnlyList<StorageStatus>>("/nodes/{node}/storage", node, maxAge, cancellationToken);
 
     public Task<StorageStatus> GetStorageAsync(string node, string storage, CancellationToken cancellationToken) =>
         ReadAsync<StorageStatus>(
-            ApiPath.Of("/nodes/{node}/storage/{storage}/status", node, storage), options.StorageAge, cancellationToken);
+            ApiPath.Of("/nodes/{node}/storage/{storage}/status", node, storage),
+            options.StorageAge,
+            cancellationToken
+        );
 
     /// <param name="node">A node that has the storage.</param>
     /// <param name="storage">The storage's id.</param>
@@ -25,38 +31,77 @@ public sealed partial class ProxmoxClient
     /// <param name="vmid">Only volumes of this guest.</param>
     /// <param name="cancellationToken">Ends the wait.</param>
     public Task<IReadOnlyList<StorageVolume>> GetStorageContentAsync(
-        string node, string storage, string? content, int? vmid, CancellationToken cancellationToken) =>
+        string node,
+        string storage,
+        string? content,
+        int? vmid,
+        CancellationToken cancellationToken
+    ) =>
         ReadAsync<IReadOnlyList<StorageVolume>>(
-            ApiPath.Of("/nodes/{node}/storage/{storage}/content", node, storage)
+            ApiPath
+                .Of("/nodes/{node}/storage/{storage}/content", node, storage)
                 .With(new Form().Add("content", content).Add("vmid", vmid)),
-            options.StorageAge, cancellationToken);
+            options.StorageAge,
+            cancellationToken
+        );
 
     /// <summary>As it is now: no answer that began before is joined or taken.</summary>
-    public Task<IReadOnlyList<StorageVolume>> GetStorageContentNowAsync(string node, string storage, string? content, CancellationToken cancellationToken) =>
+    public Task<IReadOnlyList<StorageVolume>> GetStorageContentNowAsync(
+        string node,
+        string storage,
+        string? content,
+        CancellationToken cancellationToken
+    ) =>
         ReadOnceAsync<IReadOnlyList<StorageVolume>>(
-            ApiPath.Of("/nodes/{node}/storage/{storage}/content", node, storage).With(new Form().Add("content", content)), cancellationToken);
+            ApiPath
+                .Of("/nodes/{node}/storage/{storage}/content", node, storage)
+                .With(new Form().Add("content", content)),
+            cancellationToken
+        );
 
     /// <summary>Deletes a volume, as a backup; null when it is gone already.</summary>
-    public Task<Upid?> DeleteVolumeAsync(string node, string storage, string volume, CancellationToken cancellationToken) =>
+    public Task<Upid?> DeleteVolumeAsync(
+        string node,
+        string storage,
+        string volume,
+        CancellationToken cancellationToken
+    ) =>
         MayStartAsync(
-            HttpMethod.Delete, ApiPath.Of("/nodes/{node}/storage/{storage}/content/{volume}", node, storage, volume),
-            new Form(), cancellationToken);
+            HttpMethod.Delete,
+            ApiPath.Of("/nodes/{node}/storage/{storage}/content/{volume}", node, storage, volume),
+            new Form(),
+            cancellationToken
+        );
 
     public Task<IReadOnlyList<RrdPoint>> GetStorageRrdAsync(
-        string node, string storage, RrdSpan span, RrdFold fold, CancellationToken cancellationToken) =>
-        RrdAsync(ApiPath.Of("/nodes/{node}/storage/{storage}/rrddata", node, storage), span, fold, cancellationToken);
+        string node,
+        string storage,
+        RrdSpan span,
+        RrdFold fold,
+        CancellationToken cancellationToken
+    ) => RrdAsync(ApiPath.Of("/nodes/{node}/storage/{storage}/rrddata", node, storage), span, fold, cancellationToken);
 
     /// <summary>Fetches an image or template from an address onto a storage.</summary>
     public Task<Upid> DownloadToStorageAsync(
-        string node, string storage, string content, string fileName, Uri source, CancellationToken cancellationToken) =>
+        string node,
+        string storage,
+        string content,
+        string fileName,
+        Uri source,
+        CancellationToken cancellationToken
+    ) =>
         StartAsync(
-            HttpMethod.Post, ApiPath.Of("/nodes/{node}/storage/{storage}/download-url", node, storage),
-            new Form().Add("content", content).Add("filename", fileName).Add("url", source.AbsoluteUri), cancellationToken);
+            HttpMethod.Post,
+            ApiPath.Of("/nodes/{node}/storage/{storage}/download-url", node, storage),
+            new Form().Add("content", content).Add("filename", fileName).Add("url", source.AbsoluteUri),
+            cancellationToken
+        );
 
     /// <summary>Backs a guest up; null when there was nothing to do on this node.</summary>
     public Task<Upid?> BackUpAsync(string node, int vmid, BackupRequest request, CancellationToken cancellationToken) =>
         MayStartAsync(
-            HttpMethod.Post, ApiPath.Of("/nodes/{node}/vzdump", node),
+            HttpMethod.Post,
+            ApiPath.Of("/nodes/{node}/vzdump", node),
             new Form()
                 .Add("vmid", vmid)
                 .Add("storage", request.Storage)
@@ -65,5 +110,6 @@ public sealed partial class ProxmoxClient
                 .Add("notes-template", request.Notes)
                 .Add("protected", request.Protected)
                 .Add("remove", request.Prune),
-            cancellationToken);
+            cancellationToken
+        );
 }

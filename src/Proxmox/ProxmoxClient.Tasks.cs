@@ -16,11 +16,19 @@ public sealed partial class ProxmoxClient
         ReadOnceAsync<TaskState>(TaskPath("/status", upid), cancellationToken);
 
     /// <summary>Lines of a task's log; a limit of 0 means all.</summary>
-    public Task<IReadOnlyList<TaskLogLine>> GetTaskLogAsync(Upid upid, int start, int limit, CancellationToken cancellationToken) =>
-        ReadOnceAsync<IReadOnlyList<TaskLogLine>>(LogPath(upid, start, limit), cancellationToken);
+    public Task<IReadOnlyList<TaskLogLine>> GetTaskLogAsync(
+        Upid upid,
+        int start,
+        int limit,
+        CancellationToken cancellationToken
+    ) => ReadOnceAsync<IReadOnlyList<TaskLogLine>>(LogPath(upid, start, limit), cancellationToken);
 
     /// <summary>The last lines of a task's log.</summary>
-    public async Task<IReadOnlyList<TaskLogLine>> GetTaskLogTailAsync(Upid upid, int lines, CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<TaskLogLine>> GetTaskLogTailAsync(
+        Upid upid,
+        int lines,
+        CancellationToken cancellationToken
+    )
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(lines);
         var first = await FetchAsync<IReadOnlyList<TaskLogLine>>(LogPath(upid, 0, lines), cancellationToken);
@@ -34,33 +42,48 @@ public sealed partial class ProxmoxClient
         WriteAsync(HttpMethod.Delete, TaskPath("", upid), new Form(), cancellationToken);
 
     /// <summary>A node's finished tasks, newest first; running ones too when asked for.</summary>
-    public Task<IReadOnlyList<ClusterTask>> GetNodeTasksAsync(string node, TaskFilter filter, CancellationToken cancellationToken) =>
+    public Task<IReadOnlyList<ClusterTask>> GetNodeTasksAsync(
+        string node,
+        TaskFilter filter,
+        CancellationToken cancellationToken
+    ) =>
         ReadAsync<IReadOnlyList<ClusterTask>>(
-            ApiPath.Of("/nodes/{node}/tasks", node).With(new Form()
-                .Add("source", filter.IncludeRunning ? "all" : "archive")
-                .Add("limit", filter.Limit)
-                .Add("vmid", filter.VmId)
-                .Add("errors", filter.ErrorsOnly ? true : null)
-                .Add("typefilter", filter.Type)
-                .Add("since", filter.Since?.ToUnixTimeSeconds())
-                .Add("until", filter.Until?.ToUnixTimeSeconds())),
-            options.TasksAge, cancellationToken);
+            ApiPath
+                .Of("/nodes/{node}/tasks", node)
+                .With(
+                    new Form()
+                        .Add("source", filter.IncludeRunning ? "all" : "archive")
+                        .Add("limit", filter.Limit)
+                        .Add("vmid", filter.VmId)
+                        .Add("errors", filter.ErrorsOnly ? true : null)
+                        .Add("typefilter", filter.Type)
+                        .Add("since", filter.Since?.ToUnixTimeSeconds())
+                        .Add("until", filter.Until?.ToUnixTimeSeconds())
+                ),
+            options.TasksAge,
+            cancellationToken
+        );
 
     /// <summary>Follows a task on its node to the end. With <paramref name="onLine"/> every log line is handed over as it comes.
     /// A node that cannot be asked for <see cref="ProxmoxOptions.TaskPatience"/> ends it with an unknown outcome.</summary>
-    public Task<TaskResult> WaitAsync(Upid upid, Action<TaskLogLine>? onLine, CancellationToken cancellationToken) => WatchAsync(
-        upid,
-        onLine is null
-            ? null
-            : line =>
-            {
-                onLine(line);
-                return ValueTask.CompletedTask;
-            },
-        cancellationToken);
+    public Task<TaskResult> WaitAsync(Upid upid, Action<TaskLogLine>? onLine, CancellationToken cancellationToken) =>
+        WatchAsync(
+            upid,
+            onLine is null
+                ? null
+                : line =>
+                {
+                    onLine(line);
+                    return ValueTask.CompletedTask;
+                },
+            cancellationToken
+        );
 
     private async Task<TaskResult> WatchAsync(
-        Upid upid, Func<TaskLogLine, ValueTask>? onLine, CancellationToken cancellationToken)
+        Upid upid,
+        Func<TaskLogLine, ValueTask>? onLine,
+        CancellationToken cancellationToken
+    )
     {
         var last = new Queue<string>();
         var seen = 0;
@@ -79,7 +102,12 @@ public sealed partial class ProxmoxClient
                 if (state.Status == "stopped")
                 {
                     var lines = onLine is null ? await TailAsync(upid, cancellationToken) : [.. last];
-                    return Result(upid, TaskResult.OutcomeOf(state.ExitStatus), state.ExitStatus ?? "no exit status", lines);
+                    return Result(
+                        upid,
+                        TaskResult.OutcomeOf(state.ExitStatus),
+                        state.ExitStatus ?? "no exit status",
+                        lines
+                    );
                 }
 
                 silentSince = null;
@@ -89,7 +117,12 @@ public sealed partial class ProxmoxClient
                 silentSince ??= Stopwatch.GetTimestamp();
                 if (Stopwatch.GetElapsedTime(silentSince.Value) > options.TaskPatience)
                 {
-                    return Result(upid, TaskOutcome.Unknown, $"{upid.Node} cannot be asked: {failure.Message}", [.. last]);
+                    return Result(
+                        upid,
+                        TaskOutcome.Unknown,
+                        $"{upid.Node} cannot be asked: {failure.Message}",
+                        [.. last]
+                    );
                 }
             }
 
@@ -100,9 +133,13 @@ public sealed partial class ProxmoxClient
 
     /// <summary>A task's log lines as they come; ends with the task.</summary>
     public async IAsyncEnumerable<TaskLogLine> FollowLogAsync(
-        Upid upid, [EnumeratorCancellation] CancellationToken cancellationToken)
+        Upid upid,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
     {
-        var lines = Channel.CreateBounded<TaskLogLine>(new BoundedChannelOptions(LogPage) { FullMode = BoundedChannelFullMode.Wait });
+        var lines = Channel.CreateBounded<TaskLogLine>(
+            new BoundedChannelOptions(LogPage) { FullMode = BoundedChannelFullMode.Wait }
+        );
         using var left = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         var waiting = PumpAsync();
         try
@@ -132,11 +169,21 @@ public sealed partial class ProxmoxClient
         }
     }
 
-    private static bool IsPassing(ProxmoxException failure) => failure.Kind is ProxmoxFailure.Unreachable
-        or ProxmoxFailure.Timeout or ProxmoxFailure.Tls or ProxmoxFailure.ServerError or ProxmoxFailure.BadAnswer;
+    private static bool IsPassing(ProxmoxException failure) =>
+        failure.Kind
+            is ProxmoxFailure.Unreachable
+                or ProxmoxFailure.Timeout
+                or ProxmoxFailure.Tls
+                or ProxmoxFailure.ServerError
+                or ProxmoxFailure.BadAnswer;
 
     private async Task<int> PassLinesAsync(
-        Upid upid, int seen, Queue<string> last, Func<TaskLogLine, ValueTask> onLine, CancellationToken cancellationToken)
+        Upid upid,
+        int seen,
+        Queue<string> last,
+        Func<TaskLogLine, ValueTask> onLine,
+        CancellationToken cancellationToken
+    )
     {
         while (true)
         {

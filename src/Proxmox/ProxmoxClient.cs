@@ -80,7 +80,11 @@ public sealed partial class ProxmoxClient : IDisposable
             {
                 var answer = await FetchFromAsync<T>(endpoint, path, left, cancellationToken);
                 // Who alone reaches a node may have been cut off with it, and would tell of the cluster what only that side sees.
-                if (failures.Count == 0 || !path.IsBelowNode) endpoints.Succeeded(endpoint);
+                if (failures.Count == 0 || !path.IsBelowNode)
+                {
+                    endpoints.Succeeded(endpoint);
+                }
+
                 await RelearnAsync(path, failures, cancellationToken);
                 return answer;
             }
@@ -96,7 +100,11 @@ public sealed partial class ProxmoxClient : IDisposable
 
     /// <summary>One endpoint's answer; once more when a kept connection proved dead or a credential was renewed.</summary>
     private async Task<Envelope<T>> FetchFromAsync<T>(
-        Endpoint endpoint, ApiPath path, TimeSpan left, CancellationToken cancellationToken)
+        Endpoint endpoint,
+        ApiPath path,
+        TimeSpan left,
+        CancellationToken cancellationToken
+    )
     {
         using var limit = Limit(left, cancellationToken);
         for (var isRepeated = false; ; isRepeated = true)
@@ -104,30 +112,48 @@ public sealed partial class ProxmoxClient : IDisposable
             Signature? signature = null;
             try
             {
-                return await SendAsync<T>(endpoint, HttpMethod.Get, path, null, used => signature = used, limit.Token, cancellationToken);
+                return await SendAsync<T>(
+                    endpoint,
+                    HttpMethod.Get,
+                    path,
+                    null,
+                    used => signature = used,
+                    limit.Token,
+                    cancellationToken
+                );
             }
-            catch (ProxmoxException failure) when (!isRepeated && MayRepeat(failure, signature))
-            {
-            }
+            catch (ProxmoxException failure) when (!isRepeated && MayRepeat(failure, signature)) { }
         }
     }
 
-    private bool MayRepeat(ProxmoxException failure, Signature? signature) => failure switch
-    {
-        { Kind: ProxmoxFailure.Unauthorized } => signature is not null && session.Refused(signature),
-        { Kind: ProxmoxFailure.Unreachable, Status: null, InnerException: HttpRequestException sent } =>
-            sent.HttpRequestError is not (HttpRequestError.ConnectionError or HttpRequestError.NameResolutionError
-                or HttpRequestError.SecureConnectionError),
-        _ => false,
-    };
+    private bool MayRepeat(ProxmoxException failure, Signature? signature) =>
+        failure switch
+        {
+            { Kind: ProxmoxFailure.Unauthorized } => signature is not null && session.Refused(signature),
+            { Kind: ProxmoxFailure.Unreachable, Status: null, InnerException: HttpRequestException sent } =>
+                sent.HttpRequestError
+                    is not (
+                        HttpRequestError.ConnectionError
+                        or HttpRequestError.NameResolutionError
+                        or HttpRequestError.SecureConnectionError
+                    ),
+            _ => false,
+        };
 
     private async Task<JsonElement> WriteAsync(
-        HttpMethod method, ApiPath path, Form form, CancellationToken cancellationToken) =>
-        (await WriteSomewhereAsync(method, path, form, cancellationToken)).Data;
+        HttpMethod method,
+        ApiPath path,
+        Form form,
+        CancellationToken cancellationToken
+    ) => (await WriteSomewhereAsync(method, path, form, cancellationToken)).Data;
 
     /// <summary>The answer, and who gave it.</summary>
     private async Task<(JsonElement Data, Endpoint Endpoint)> WriteSomewhereAsync(
-        HttpMethod method, ApiPath path, Form form, CancellationToken cancellationToken)
+        HttpMethod method,
+        ApiPath path,
+        Form form,
+        CancellationToken cancellationToken
+    )
     {
         ObjectDisposedException.ThrowIf(disposed.IsCancellationRequested, this);
         var isQuery = method == HttpMethod.Delete;
@@ -150,7 +176,14 @@ public sealed partial class ProxmoxClient : IDisposable
                 try
                 {
                     var answer = await SendAsync<JsonElement>(
-                        endpoint, method, target, body, used => signature = used, limit.Token, cancellationToken);
+                        endpoint,
+                        method,
+                        target,
+                        body,
+                        used => signature = used,
+                        limit.Token,
+                        cancellationToken
+                    );
                     endpoints.Succeeded(endpoint);
                     return (answer.Data, endpoint);
                 }
@@ -163,15 +196,21 @@ public sealed partial class ProxmoxClient : IDisposable
                     NoteFailure(endpoint, path, failure);
                     failures.Add(failure);
                 }
-                catch (ProxmoxException failure) when (failure.Kind == ProxmoxFailure.Unauthorized && signature is not null)
+                catch (ProxmoxException failure)
+                    when (failure.Kind == ProxmoxFailure.Unauthorized && signature is not null)
                 {
                     session.Refused(signature);
                     throw;
                 }
                 catch (OperationCanceledException cancelled) when (body.WasSent)
                 {
-                    throw Unknown(new Call(method, target, endpoint, session.Redact)
-                        .Failure(ProxmoxFailure.OutcomeUnknown, "cancelled after it was sent", cancelled));
+                    throw Unknown(
+                        new Call(method, target, endpoint, session.Redact).Failure(
+                            ProxmoxFailure.OutcomeUnknown,
+                            "cancelled after it was sent",
+                            cancelled
+                        )
+                    );
                 }
             }
         }
@@ -184,8 +223,14 @@ public sealed partial class ProxmoxClient : IDisposable
     }
 
     private async Task<Envelope<T>> SendAsync<T>(
-        Endpoint endpoint, HttpMethod method, ApiPath path, SentBody? body, Action<Signature>? signed,
-        CancellationToken limit, CancellationToken cancellationToken)
+        Endpoint endpoint,
+        HttpMethod method,
+        ApiPath path,
+        SentBody? body,
+        Action<Signature>? signed,
+        CancellationToken limit,
+        CancellationToken cancellationToken
+    )
     {
         var call = new Call(method, path, endpoint, session.Redact);
         using var request = new HttpRequestMessage(method, new Uri(endpoint.Address, "/api2/json" + path.Value))
@@ -199,20 +244,35 @@ public sealed partial class ProxmoxClient : IDisposable
             try
             {
                 var signature = await session.SignAsync(
-                    request, (user, password) => LogInAsync(endpoint, user, password, limit, cancellationToken), limit);
+                    request,
+                    (user, password) => LogInAsync(endpoint, user, password, limit, cancellationToken),
+                    limit
+                );
                 signed?.Invoke(signature);
             }
-            catch (OperationCanceledException slow) when (!cancellationToken.IsCancellationRequested && !disposed.IsCancellationRequested)
+            catch (OperationCanceledException slow)
+                when (!cancellationToken.IsCancellationRequested && !disposed.IsCancellationRequested)
             {
                 throw call.Failure(ProxmoxFailure.Timeout, "waited too long for another login", slow);
             }
         }
 
-        return await ExchangeAsync<T>(call, request, body is null ? endpoint.Reads : endpoint.Writes, limit, cancellationToken);
+        return await ExchangeAsync<T>(
+            call,
+            request,
+            body is null ? endpoint.Reads : endpoint.Writes,
+            limit,
+            cancellationToken
+        );
     }
 
     private async Task<Envelope<T>> ExchangeAsync<T>(
-        Call call, HttpRequestMessage request, HttpMessageInvoker connection, CancellationToken limit, CancellationToken cancellationToken)
+        Call call,
+        HttpRequestMessage request,
+        HttpMessageInvoker connection,
+        CancellationToken limit,
+        CancellationToken cancellationToken
+    )
     {
         var started = Stopwatch.GetTimestamp();
         var status = 0;
@@ -229,7 +289,8 @@ public sealed partial class ProxmoxClient : IDisposable
             failed = null;
             return result;
         }
-        catch (Exception failure) when (!cancellationToken.IsCancellationRequested && Translate(call, status, answer, failure) is { } known)
+        catch (Exception failure)
+            when (!cancellationToken.IsCancellationRequested && Translate(call, status, answer, failure) is { } known)
         {
             failed = known.Kind;
             throw known;
@@ -243,23 +304,44 @@ public sealed partial class ProxmoxClient : IDisposable
 
             if (!cancellationToken.IsCancellationRequested)
             {
-                log.Add(new FinishedCall(
-                    call.Method.Method, call.Path.Template, call.Endpoint.Address, status,
-                    Stopwatch.GetElapsedTime(started), answer?.Bytes ?? 0, failed));
+                log.Add(
+                    new FinishedCall(
+                        call.Method.Method,
+                        call.Path.Template,
+                        call.Endpoint.Address,
+                        status,
+                        Stopwatch.GetElapsedTime(started),
+                        answer?.Bytes ?? 0,
+                        failed
+                    )
+                );
             }
         }
     }
 
     private async Task<Envelope<T>> ParseAsync<T>(
-        Call call, int status, string? reason, AnswerStream answer, CancellationToken limit)
+        Call call,
+        int status,
+        string? reason,
+        AnswerStream answer,
+        CancellationToken limit
+    )
     {
         var shape = (JsonTypeInfo<Envelope<T>>)json.GetTypeInfo(typeof(Envelope<T>))!;
         var envelope = await JsonSerializer.DeserializeAsync(answer, shape, limit);
-        var isWhole = envelope is { Data: not null } && (envelope.Data is not IReadOnlyList<object?> rows || !rows.Contains(null));
+        var isWhole =
+            envelope is { Data: not null }
+            && (envelope.Data is not IReadOnlyList<object?> rows || !rows.Contains(null));
         return isWhole
             ? envelope!
             : throw call.Failure(
-                ProxmoxFailure.BadAnswer, "the answer holds no data, or empty rows", null, status, reason, answer.Beginning());
+                ProxmoxFailure.BadAnswer,
+                "the answer holds no data, or empty rows",
+                null,
+                status,
+                reason,
+                answer.Beginning()
+            );
     }
 
     private static T Shape<T>(JsonElement data, JsonTypeInfo<T> shape, HttpMethod method, ApiPath path)
@@ -271,7 +353,10 @@ public sealed partial class ProxmoxClient : IDisposable
         catch (JsonException wrong)
         {
             throw new ProxmoxException(
-                ProxmoxFailure.BadAnswer, $"{method} {path.Value}: the answer is not what Proxmox sends ({wrong.Message})", wrong)
+                ProxmoxFailure.BadAnswer,
+                $"{method} {path.Value}: the answer is not what Proxmox sends ({wrong.Message})",
+                wrong
+            )
             {
                 Method = method.Method,
                 Path = path.Value,

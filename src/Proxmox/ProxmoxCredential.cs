@@ -5,9 +5,7 @@ namespace Jarvis.Proxmox;
 /// <summary>Who the client is. The secret is read when needed, so that a rotated file is noticed.</summary>
 public abstract partial record ProxmoxCredential
 {
-    private ProxmoxCredential()
-    {
-    }
+    private ProxmoxCredential() { }
 
     /// <summary>An API token, read as <c>user@realm!id=secret</c>.</summary>
     public sealed record Token(Func<string> Read) : ProxmoxCredential;
@@ -24,7 +22,8 @@ public abstract partial record ProxmoxCredential
     public static ProxmoxCredential FromTokenFile(string path) =>
         new Token(() => CheckToken(File.ReadAllText(path).Trim(), $"the API token in {path}"));
 
-    public static ProxmoxCredential FromLogin(string user, string password) => new Login(CheckUser(user), () => password);
+    public static ProxmoxCredential FromLogin(string user, string password) =>
+        new Login(CheckUser(user), () => password);
 
     public static ProxmoxCredential FromLoginFile(string user, string path) =>
         new Login(CheckUser(user), () => File.ReadAllText(path).TrimEnd('\r', '\n'));

@@ -84,19 +84,26 @@ internal sealed record AgentAnswer<T>
 internal sealed partial class ProxmoxJson : JsonSerializerContext
 {
     /// <summary>A context with a text pool of its own.</summary>
-    public static ProxmoxJson Create() => new(new JsonSerializerOptions
-    {
-        PropertyNamingPolicy = new LowerCase(),
-        RespectNullableAnnotations = true,
-        Converters =
-        {
-            new LooseNullable<bool>(LooseScalars.ReadBoolean), new Loose<bool>(LooseScalars.ReadBoolean),
-            new LooseNullable<int>(LooseScalars.ReadInt32), new Loose<int>(LooseScalars.ReadInt32),
-            new LooseNullable<long>(LooseScalars.ReadInt64), new Loose<long>(LooseScalars.ReadInt64),
-            new LooseNullable<double>(LooseScalars.ReadDouble), new Loose<double>(LooseScalars.ReadDouble),
-            new PooledText(),
-        },
-    });
+    public static ProxmoxJson Create() =>
+        new(
+            new JsonSerializerOptions
+            {
+                PropertyNamingPolicy = new LowerCase(),
+                RespectNullableAnnotations = true,
+                Converters =
+                {
+                    new LooseNullable<bool>(LooseScalars.ReadBoolean),
+                    new Loose<bool>(LooseScalars.ReadBoolean),
+                    new LooseNullable<int>(LooseScalars.ReadInt32),
+                    new Loose<int>(LooseScalars.ReadInt32),
+                    new LooseNullable<long>(LooseScalars.ReadInt64),
+                    new Loose<long>(LooseScalars.ReadInt64),
+                    new LooseNullable<double>(LooseScalars.ReadDouble),
+                    new Loose<double>(LooseScalars.ReadDouble),
+                    new PooledText(),
+                },
+            }
+        );
 
     private sealed class LowerCase : JsonNamingPolicy
     {

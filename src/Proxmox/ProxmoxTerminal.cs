@@ -47,7 +47,10 @@ public sealed class ProxmoxTerminal : IDisposable
         {
             return 0;
         }
-        catch (Exception failure) when (failure is WebSocketException || failure is OperationCanceledException && !cancellationToken.IsCancellationRequested)
+        catch (Exception failure)
+            when (failure is WebSocketException
+                || failure is OperationCanceledException && !cancellationToken.IsCancellationRequested
+            )
         {
             throw call.Failure(ProxmoxFailure.Unreachable, (failure.InnerException ?? failure).Message, failure);
         }
@@ -65,7 +68,10 @@ public sealed class ProxmoxTerminal : IDisposable
     }
 
     public Task ResizeAsync(int columns, int rows, CancellationToken cancellationToken) =>
-        SendAsync(Encoding.ASCII.GetBytes(string.Create(CultureInfo.InvariantCulture, $"1:{columns}:{rows}:")), cancellationToken);
+        SendAsync(
+            Encoding.ASCII.GetBytes(string.Create(CultureInfo.InvariantCulture, $"1:{columns}:{rows}:")),
+            cancellationToken
+        );
 
     public void Dispose()
     {
@@ -75,12 +81,18 @@ public sealed class ProxmoxTerminal : IDisposable
 
     /// <summary>Hung up here, or by Proxmox, which closes the connection below the websocket.</summary>
     private bool IsEnd(Exception failure) =>
-        isOver ? failure is WebSocketException or OperationCanceledException or ObjectDisposedException
-            : failure is WebSocketException
-            {
-                WebSocketErrorCode: WebSocketError.ConnectionClosedPrematurely,
-                InnerException: null or IOException { InnerException: SocketException { SocketErrorCode: SocketError.ConnectionReset } },
-            };
+        isOver
+            ? failure is WebSocketException or OperationCanceledException or ObjectDisposedException
+            : failure
+                is WebSocketException
+                {
+                    WebSocketErrorCode: WebSocketError.ConnectionClosedPrematurely,
+                    InnerException: null
+                        or IOException
+                        {
+                            InnerException: SocketException { SocketErrorCode: SocketError.ConnectionReset }
+                        },
+                };
 
     private async Task SendAsync(ReadOnlyMemory<byte> frame, CancellationToken cancellationToken)
     {
@@ -89,9 +101,10 @@ public sealed class ProxmoxTerminal : IDisposable
         {
             await socket.SendAsync(frame, WebSocketMessageType.Binary, true, cancellationToken);
         }
-        catch (Exception failure) when (failure is WebSocketException or ObjectDisposedException || isOver && failure is OperationCanceledException)
-        {
-        }
+        catch (Exception failure)
+            when (failure is WebSocketException or ObjectDisposedException
+                || isOver && failure is OperationCanceledException
+            ) { }
         finally
         {
             sending.Release();

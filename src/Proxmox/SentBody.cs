@@ -25,7 +25,10 @@ internal sealed class SentBody : HttpContent
         SerializeToStreamAsync(stream, context, CancellationToken.None);
 
     protected override Task SerializeToStreamAsync(
-        Stream stream, TransportContext? context, CancellationToken cancellationToken)
+        Stream stream,
+        TransportContext? context,
+        CancellationToken cancellationToken
+    )
     {
         WasSent = true;
         return stream.WriteAsync(bytes, cancellationToken).AsTask();

@@ -68,7 +68,11 @@ internal sealed class Session(ProxmoxCredential credential, TimeProvider time) :
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or ArgumentException)
         {
-            throw new ProxmoxException(ProxmoxFailure.Unauthorized, $"The credential cannot be read: {failure.Message}", failure);
+            throw new ProxmoxException(
+                ProxmoxFailure.Unauthorized,
+                $"The credential cannot be read: {failure.Message}",
+                failure
+            );
         }
     }
 
@@ -118,21 +122,33 @@ internal sealed class Session(ProxmoxCredential credential, TimeProvider time) :
         {
             throw new ProxmoxException(
                 ProxmoxFailure.Unauthorized,
-                $"{user.User} needs a second factor or got no ticket; use an API token instead.");
+                $"{user.User} needs a second factor or got no ticket; use an API token instead."
+            );
         }
 
-        return new Signature { Since = time.GetUtcNow(), Ticket = ticket, Csrf = csrf };
+        return new Signature
+        {
+            Since = time.GetUtcNow(),
+            Ticket = ticket,
+            Csrf = csrf,
+        };
     }
 
-    private void Remember(params IEnumerable<string?> sent) => secrets =
-    [
-        .. sent.OfType<string>().Where(secret => secret.Length > 0).Concat(secrets)
-            .Distinct().Take(12).OrderByDescending(secret => secret.Length),
-    ];
+    private void Remember(params IEnumerable<string?> sent) =>
+        secrets = [
+            .. sent.OfType<string>()
+                .Where(secret => secret.Length > 0)
+                .Concat(secrets)
+                .Distinct()
+                .Take(12)
+                .OrderByDescending(secret => secret.Length),
+        ];
 
     private static string? Text(JsonElement answer, string name) =>
-        answer.ValueKind == JsonValueKind.Object && answer.TryGetProperty(name, out var value)
-        && value.ValueKind == JsonValueKind.String && !value.GetString()!.StartsWith("PVE:!tfa!", StringComparison.Ordinal)
+        answer.ValueKind == JsonValueKind.Object
+        && answer.TryGetProperty(name, out var value)
+        && value.ValueKind == JsonValueKind.String
+        && !value.GetString()!.StartsWith("PVE:!tfa!", StringComparison.Ordinal)
             ? value.GetString()
             : null;
 }

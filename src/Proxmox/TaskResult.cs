@@ -29,16 +29,18 @@ public sealed record TaskResult
 
     public required IReadOnlyList<string> LastLogLines { get; init; }
 
-    public static TaskOutcome OutcomeOf(string? exitStatus) => exitStatus switch
-    {
-        null or "" or "unexpected status" => TaskOutcome.Unknown,
-        "OK" => TaskOutcome.Ok,
-        _ when WarningsOf(exitStatus) > 0 => TaskOutcome.Warnings,
-        _ => TaskOutcome.Error,
-    };
+    public static TaskOutcome OutcomeOf(string? exitStatus) =>
+        exitStatus switch
+        {
+            null or "" or "unexpected status" => TaskOutcome.Unknown,
+            "OK" => TaskOutcome.Ok,
+            _ when WarningsOf(exitStatus) > 0 => TaskOutcome.Warnings,
+            _ => TaskOutcome.Error,
+        };
 
     public static int WarningsOf(string? exitStatus) =>
-        exitStatus is not null && exitStatus.StartsWith("WARNINGS: ", StringComparison.Ordinal)
+        exitStatus is not null
+        && exitStatus.StartsWith("WARNINGS: ", StringComparison.Ordinal)
         && int.TryParse(exitStatus.AsSpan(10), NumberStyles.None, CultureInfo.InvariantCulture, out var count)
             ? count
             : 0;

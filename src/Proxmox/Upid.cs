@@ -25,8 +25,11 @@ public sealed partial record Upid : IParsable<Upid>
     /// <summary><c>user@realm</c> or <c>user@realm!token</c>.</summary>
     public required string User { get; init; }
 
-    public static bool TryParse([NotNullWhen(true)] string? s, IFormatProvider? provider, [MaybeNullWhen(false)] out Upid result) =>
-        TryParse(s, out result);
+    public static bool TryParse(
+        [NotNullWhen(true)] string? s,
+        IFormatProvider? provider,
+        [MaybeNullWhen(false)] out Upid result
+    ) => TryParse(s, out result);
 
     public static bool TryParse([NotNullWhen(true)] string? text, [MaybeNullWhen(false)] out Upid upid)
     {
@@ -39,10 +42,23 @@ public sealed partial record Upid : IParsable<Upid>
         upid = new Upid
         {
             Node = match.Groups["node"].Value,
-            Pid = uint.Parse(match.Groups["pid"].ValueSpan, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture),
-            PidStart = long.Parse(match.Groups["pstart"].ValueSpan, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture),
+            Pid = uint.Parse(
+                match.Groups["pid"].ValueSpan,
+                NumberStyles.AllowHexSpecifier,
+                CultureInfo.InvariantCulture
+            ),
+            PidStart = long.Parse(
+                match.Groups["pstart"].ValueSpan,
+                NumberStyles.AllowHexSpecifier,
+                CultureInfo.InvariantCulture
+            ),
             StartTime = DateTimeOffset.FromUnixTimeSeconds(
-                uint.Parse(match.Groups["start"].ValueSpan, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture)),
+                uint.Parse(
+                    match.Groups["start"].ValueSpan,
+                    NumberStyles.AllowHexSpecifier,
+                    CultureInfo.InvariantCulture
+                )
+            ),
             Type = match.Groups["type"].Value,
             Id = match.Groups["id"].Value,
             User = match.Groups["user"].Value,
@@ -57,12 +73,15 @@ public sealed partial record Upid : IParsable<Upid>
             ? upid
             : throw new FormatException("A task id must look like UPID:node:pid:pstart:starttime:type:id:user: .");
 
-    public override string ToString() => string.Create(
-        CultureInfo.InvariantCulture,
-        $"UPID:{Node}:{Pid:X8}:{PidStart:X8}:{StartTime.ToUnixTimeSeconds():X8}:{Type}:{Id}:{User}:");
+    public override string ToString() =>
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $"UPID:{Node}:{Pid:X8}:{PidStart:X8}:{StartTime.ToUnixTimeSeconds():X8}:{Type}:{Id}:{User}:"
+        );
 
     [GeneratedRegex(
         @"\AUPID:(?<node>[a-zA-Z0-9](?:[a-zA-Z0-9\-]*[a-zA-Z0-9])?):(?<pid>[0-9A-Fa-f]{8}):(?<pstart>[0-9A-Fa-f]{8,9}):"
-        + @"(?<start>[0-9A-Fa-f]{8}):(?<type>[^:\s/]+):(?<id>[^:\s/]*):(?<user>[^:\s/]+):\z")]
+            + @"(?<start>[0-9A-Fa-f]{8}):(?<type>[^:\s/]+):(?<id>[^:\s/]*):(?<user>[^:\s/]+):\z"
+    )]
     private static partial Regex Form();
 }

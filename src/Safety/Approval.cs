@@ -1,6 +1,14 @@
 namespace Jarvis.Safety;
 
-public enum ApprovalState { Requested, Approved, Denied, Consumed, Expired, Unknown }
+public enum ApprovalState
+{
+    Requested,
+    Approved,
+    Denied,
+    Consumed,
+    Expired,
+    Unknown,
+}
 
 /// <summary>A person's consent to one call: asked for, decided, used once.</summary>
 public sealed record Approval

@@ -11,9 +11,7 @@ namespace Jarvis.Safety;
 [JsonDerivedType(typeof(Runbook), "runbook")]
 public abstract record Caller
 {
-    private Caller()
-    {
-    }
+    private Caller() { }
 
     public required Role Role { get; init; }
 
@@ -111,9 +109,7 @@ public sealed record StandingApproval(string Id, string Runbook, string Tool, Ki
 /// <summary>For ten minutes one administrator's own RED and ORANGE calls are approved, in one session.</summary>
 public sealed record BreakGlass
 {
-    internal BreakGlass()
-    {
-    }
+    internal BreakGlass() { }
 
     public required string User { get; init; }
     public required string Session { get; init; }

@@ -12,7 +12,8 @@ public readonly partial record struct GuestRef
 
     private GuestRef(VmId? id, string? name) => (_id, Name) = (id, name);
 
-    public static string Legal => $"a guest's number ({VmId.Legal}) or its exact name (letters, digits, dots and dashes, not digits alone)";
+    public static string Legal =>
+        $"a guest's number ({VmId.Legal}) or its exact name (letters, digits, dots and dashes, not digits alone)";
 
     public string? Name { get; }
 
@@ -38,16 +39,24 @@ public readonly partial record struct GuestRef
 
 internal sealed class GuestRefConverter : JsonConverter<GuestRef>
 {
-    public override GuestRef Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) => reader.TokenType switch
-    {
-        JsonTokenType.Number when reader.TryGetInt64(out var number) && VmId.TryCreate(number, out var id) => GuestRef.Of(id),
-        JsonTokenType.String when GuestRef.TryParse(reader.GetString()!, out var value) => value,
-        _ => throw new JsonException($"Legal is {GuestRef.Legal}."),
-    };
+    public override GuestRef Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
+        reader.TokenType switch
+        {
+            JsonTokenType.Number when reader.TryGetInt64(out var number) && VmId.TryCreate(number, out var id) =>
+                GuestRef.Of(id),
+            JsonTokenType.String when GuestRef.TryParse(reader.GetString()!, out var value) => value,
+            _ => throw new JsonException($"Legal is {GuestRef.Legal}."),
+        };
 
     public override void Write(Utf8JsonWriter writer, GuestRef value, JsonSerializerOptions options)
     {
-        if (value.Resolved) writer.WriteNumberValue(value.Id.Value);
-        else writer.WriteStringValue(value.Name);
+        if (value.Resolved)
+        {
+            writer.WriteNumberValue(value.Id.Value);
+        }
+        else
+        {
+            writer.WriteStringValue(value.Name);
+        }
     }
 }

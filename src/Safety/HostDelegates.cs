@@ -14,7 +14,8 @@ public sealed record HostDelegates
         static (_, _) => ValueTask.FromResult<IReadOnlyList<Consequence>>([]);
 
     /// <summary>Makes a snapshot of a guest; false when its storage cannot.</summary>
-    public Func<TargetState, string, CancellationToken, ValueTask<bool>> Snapshot { get; init; } = static (_, _, _) => ValueTask.FromResult(false);
+    public Func<TargetState, string, CancellationToken, ValueTask<bool>> Snapshot { get; init; } =
+        static (_, _, _) => ValueTask.FromResult(false);
 
     /// <summary>Reads what became of a run whose end was not seen; it is never sent again.</summary>
     public Func<UnfinishedRun, CancellationToken, ValueTask<Reconciled>> Reconcile { get; init; } =
@@ -25,7 +26,14 @@ public sealed record HostDelegates
 }
 
 /// <summary>A run that had begun when the process ended, or whose end could not be known.</summary>
-public sealed record UnfinishedRun(string AuditId, string Tool, string Arguments, IReadOnlyList<Target> Targets, string? Upid, DateTimeOffset At)
+public sealed record UnfinishedRun(
+    string AuditId,
+    string Tool,
+    string Arguments,
+    IReadOnlyList<Target> Targets,
+    string? Upid,
+    DateTimeOffset At
+)
 {
     /// <summary>The process ended while it ran, so that the tool itself said nothing of how far it came.</summary>
     public bool Unseen { get; init; }
@@ -33,8 +41,24 @@ public sealed record UnfinishedRun(string AuditId, string Tool, string Arguments
 
 public sealed record Reconciled(RunState State, string Text);
 
-public enum RunState { Running, Completed, Failed, Unknown }
+public enum RunState
+{
+    Running,
+    Completed,
+    Failed,
+    Unknown,
+}
 
-public enum NoticeKind { ApprovalAsked, ApprovalDecided, RunEnded, KillSwitch, BreakGlass, Unrecorded, StoreLost, StoreBack }
+public enum NoticeKind
+{
+    ApprovalAsked,
+    ApprovalDecided,
+    RunEnded,
+    KillSwitch,
+    BreakGlass,
+    Unrecorded,
+    StoreLost,
+    StoreBack,
+}
 
 public sealed record Notice(NoticeKind Kind, string? Id, string Text);

@@ -18,84 +18,200 @@ internal sealed class Judging(Works works)
     public Verdict Green(Prepared call, Caller caller, Turn turn, string id)
     {
         works.Fault(Stage.Judge);
-        var verdict = works.Gate.Judge(Case(call, caller, turn, KillState.Off, keyword: false, budget: int.MaxValue, requests: int.MaxValue, denied: null));
+        var verdict = works.Gate.Judge(
+            Case(
+                call,
+                caller,
+                turn,
+                KillState.Off,
+                keyword: false,
+                budget: int.MaxValue,
+                requests: int.MaxValue,
+                denied: null
+            )
+        );
         works.Fault(Stage.Record);
-        works.Store.Post(Works.Entry(id, verdict.Allows ? AuditPart.Intent : AuditPart.Whole, caller, turn, call.Tool.Name, call.Tier, verdict.Name,
-            works.Payload(call, verdict, caller), digest: call.Digest));
+        works.Store.Post(
+            Works.Entry(
+                id,
+                verdict.Allows ? AuditPart.Intent : AuditPart.Whole,
+                caller,
+                turn,
+                call.Tool.Name,
+                call.Tier,
+                verdict.Name,
+                works.Payload(call, verdict, caller),
+                digest: call.Digest
+            )
+        );
         return verdict;
     }
 
     /// <exception cref="StoreUnavailableException">Nothing can be recorded.</exception>
-    public Judged Write(Prepared call, Caller caller, Turn turn, string id) => works.Store.Write(w =>
-    {
-        works.Fault(Stage.Judge);
-        var now = works.Clock.Now;
-        if (Key(turn) is { } key && w.Limits.Key(caller.Actor, key) is { } used)
+    public Judged Write(Prepared call, Caller caller, Turn turn, string id) =>
+        works.Store.Write(w =>
         {
-            if (used.Digest == call.Digest) return new Judged(new Verdict(VerdictCode.AllowLogged, "It was sent before under the same key."), Joins: used);
-            return Refused(w, call, caller, turn, id, new Verdict(VerdictCode.DenyReplay, "The same idempotency key was used for another call."));
-        }
+            works.Fault(Stage.Judge);
+            var now = works.Clock.Now;
+            if (Key(turn) is { } key && w.Limits.Key(caller.Actor, key) is { } used)
+            {
+                if (used.Digest == call.Digest)
+                {
+                    return new Judged(
+                        new Verdict(VerdictCode.AllowLogged, "It was sent before under the same key."),
+                        Joins: used
+                    );
+                }
 
-        var (owner, budget) = Budget(caller);
-        w.Approvals.Expire(now);
-        var left = caller is Caller.Runbook && w.Runs.AnyRunning(caller.Kind, call.Cluster, works.Time.GetUtcNow() - Mending) ? 0 : budget - w.Limits.Used(owner, call.Cluster, now);
-        var gateCase = Case(call, caller, turn, Kill(w), w.Switches.KeywordSet, left,
-            works.Options.RequestsPerMinute - w.Approvals.AskedSince(caller.Actor, now - Minute), w.Limits.DeniedUntil(DenialKey(call, caller)));
-        var verdict = works.Gate.Judge(gateCase);
-        works.Fault(Stage.Record);
-        if (!verdict.Allows && !verdict.Waits) return Refused(w, call, caller, turn, id, verdict);
+                return Refused(
+                    w,
+                    call,
+                    caller,
+                    turn,
+                    id,
+                    new Verdict(VerdictCode.DenyReplay, "The same idempotency key was used for another call.")
+                );
+            }
 
-        var approval = verdict.Waits || verdict.Consent != Consent.None ? Approval(call, caller, turn, id, verdict, now) : null;
-        // A runbook asks when a person opens what it proposed: where nothing came of that, nothing was written.
-        if (gateCase.Counted) w.Limits.Take(owner, call.Cluster, gateCase.Units, now, caller is Caller.Runbook && verdict.Waits ? approval!.Id : null);
-        if (approval is not null) w.Approvals.Insert(approval);
-        if (Key(turn) is { } fresh) w.Limits.Keep(caller.Actor, fresh, new UsedKey(call.Digest, id, verdict.Waits ? approval!.Id : null), now);
-        if (verdict.Allows) w.Runs.Insert(Run(call, caller, turn, id, verdict, approval?.Id, works.Time.GetUtcNow()));
-        w.Audit.Append(Works.Entry(id, verdict.Allows ? AuditPart.Intent : AuditPart.Whole, caller, turn, call.Tool.Name, call.Tier, verdict.Name,
-            works.Payload(call, verdict, caller), approval?.Id ?? "", call.Digest));
-        return new Judged(verdict, approval);
-    });
+            var (owner, budget) = Budget(caller);
+            w.Approvals.Expire(now);
+            var left =
+                caller is Caller.Runbook
+                && w.Runs.AnyRunning(caller.Kind, call.Cluster, works.Time.GetUtcNow() - Mending)
+                    ? 0
+                    : budget - w.Limits.Used(owner, call.Cluster, now);
+            var gateCase = Case(
+                call,
+                caller,
+                turn,
+                Kill(w),
+                w.Switches.KeywordSet,
+                left,
+                works.Options.RequestsPerMinute - w.Approvals.AskedSince(caller.Actor, now - Minute),
+                w.Limits.DeniedUntil(DenialKey(call, caller))
+            );
+            var verdict = works.Gate.Judge(gateCase);
+            works.Fault(Stage.Record);
+            if (!verdict.Allows && !verdict.Waits)
+            {
+                return Refused(w, call, caller, turn, id, verdict);
+            }
 
-    public GateCase Case(Prepared call, Caller caller, Turn turn, KillState kill, bool keyword, int budget, int requests, DateTimeOffset? denied) => new()
-    {
-        Tool = call.Tool,
-        Tier = call.Tier,
-        RaisedBecause = call.RaisedBecause,
-        Caller = caller,
-        Touched = call.Touched,
-        Consequences = call.Consequences,
-        Wrong = call.Wrong is { } wrong ? PlainText.Shown(works.Output.Clean(wrong), 500)
-            : turn.Seen is { } seen && seen != call.Seen ? "What it touches is no longer as it was when its plan was read; read it again." : null,
-        Tainted = turn.Tainted,
-        Asked = turn.Asked(call.Tool.Name, call.Touched),
-        IsQuestion = turn.IsQuestion,
-        TwoPersons = NeedsTwo(call),
-        Killed = kill.Active,
-        KeywordSet = keyword,
-        BudgetLeft = budget,
-        RequestsLeft = requests,
-        DeniedUntil = denied,
-        Now = works.Clock.Now,
-    };
+            var approval =
+                verdict.Waits || verdict.Consent != Consent.None
+                    ? Approval(call, caller, turn, id, verdict, now)
+                    : null;
+            // A runbook asks when a person opens what it proposed: where nothing came of that, nothing was written.
+            if (gateCase.Counted)
+            {
+                w.Limits.Take(
+                    owner,
+                    call.Cluster,
+                    gateCase.Units,
+                    now,
+                    caller is Caller.Runbook && verdict.Waits ? approval!.Id : null
+                );
+            }
+
+            if (approval is not null)
+            {
+                w.Approvals.Insert(approval);
+            }
+
+            if (Key(turn) is { } fresh)
+            {
+                w.Limits.Keep(
+                    caller.Actor,
+                    fresh,
+                    new UsedKey(call.Digest, id, verdict.Waits ? approval!.Id : null),
+                    now
+                );
+            }
+
+            if (verdict.Allows)
+            {
+                w.Runs.Insert(Run(call, caller, turn, id, verdict, approval?.Id, works.Time.GetUtcNow()));
+            }
+
+            w.Audit.Append(
+                Works.Entry(
+                    id,
+                    verdict.Allows ? AuditPart.Intent : AuditPart.Whole,
+                    caller,
+                    turn,
+                    call.Tool.Name,
+                    call.Tier,
+                    verdict.Name,
+                    works.Payload(call, verdict, caller),
+                    approval?.Id ?? "",
+                    call.Digest
+                )
+            );
+            return new Judged(verdict, approval);
+        });
+
+    public GateCase Case(
+        Prepared call,
+        Caller caller,
+        Turn turn,
+        KillState kill,
+        bool keyword,
+        int budget,
+        int requests,
+        DateTimeOffset? denied
+    ) =>
+        new()
+        {
+            Tool = call.Tool,
+            Tier = call.Tier,
+            RaisedBecause = call.RaisedBecause,
+            Caller = caller,
+            Touched = call.Touched,
+            Consequences = call.Consequences,
+            Wrong =
+                call.Wrong is { } wrong ? PlainText.Shown(works.Output.Clean(wrong), 500)
+                : turn.Seen is { } seen && seen != call.Seen
+                    ? "What it touches is no longer as it was when its plan was read; read it again."
+                : null,
+            Tainted = turn.Tainted,
+            Asked = turn.Asked(call.Tool.Name, call.Touched),
+            IsQuestion = turn.IsQuestion,
+            TwoPersons = NeedsTwo(call),
+            Killed = kill.Active,
+            KeywordSet = keyword,
+            BudgetLeft = budget,
+            RequestsLeft = requests,
+            DeniedUntil = denied,
+            Now = works.Clock.Now,
+        };
 
     public KillState Kill(Writing w) => works.Stopped ? KillState.Unreadable : w.Switches.Kill();
 
-    public StoredRun Run(Prepared call, Caller caller, Turn turn, string id, Verdict verdict, string? approval, DateTimeOffset at) => new()
-    {
-        AuditId = id,
-        State = RunState.Running,
-        Tool = call.Tool.Name,
-        Arguments = works.Output.Arguments(call.Canonical),
-        Targets = Targets(call),
-        Kind = caller.Kind,
-        Actor = caller.Actor,
-        Channel = turn.Channel,
-        Tier = call.Tier,
-        Verdict = verdict,
-        Approval = approval,
-        Digest = call.Digest,
-        At = at,
-    };
+    public StoredRun Run(
+        Prepared call,
+        Caller caller,
+        Turn turn,
+        string id,
+        Verdict verdict,
+        string? approval,
+        DateTimeOffset at
+    ) =>
+        new()
+        {
+            AuditId = id,
+            State = RunState.Running,
+            Tool = call.Tool.Name,
+            Arguments = works.Output.Arguments(call.Canonical),
+            Targets = Targets(call),
+            Kind = caller.Kind,
+            Actor = caller.Actor,
+            Channel = turn.Channel,
+            Tier = call.Tier,
+            Verdict = verdict,
+            Approval = approval,
+            Digest = call.Digest,
+            At = at,
+        };
 
     public Approval Approval(Prepared call, Caller caller, Turn turn, string id, Verdict verdict, DateTimeOffset now)
     {
@@ -133,7 +249,11 @@ internal sealed class Judging(Works works)
 
     // What a target holds stops and goes with it.
     private bool NeedsTwo(Prepared call) =>
-        call.Touched.Any(t => works.Options.TwoPersons.Any(rule => rule.Fits(t.State) || t.Effect >= Effect.Interrupts && t.State.Holds.Any(rule.Fits)));
+        call.Touched.Any(t =>
+            works.Options.TwoPersons.Any(rule =>
+                rule.Fits(t.State) || t.Effect >= Effect.Interrupts && t.State.Holds.Any(rule.Fits)
+            )
+        );
 
     private static string? Key(Turn turn) => turn.IdempotencyKey is { } key ? Prepared.Hash(key) : null;
 
@@ -142,7 +262,19 @@ internal sealed class Judging(Works works)
 
     private Judged Refused(Writing w, Prepared call, Caller caller, Turn turn, string id, Verdict verdict)
     {
-        w.Audit.Append(Works.Entry(id, AuditPart.Whole, caller, turn, call.Tool.Name, call.Tier, verdict.Name, works.Payload(call, verdict, caller), digest: call.Digest));
+        w.Audit.Append(
+            Works.Entry(
+                id,
+                AuditPart.Whole,
+                caller,
+                turn,
+                call.Tool.Name,
+                call.Tier,
+                verdict.Name,
+                works.Payload(call, verdict, caller),
+                digest: call.Digest
+            )
+        );
         return new Judged(verdict);
     }
 
@@ -155,5 +287,6 @@ internal sealed class Judging(Works works)
             _ => (caller.Actor, works.Options.WritesPerHour),
         };
 
-    private static string Targets(Prepared call) => JsonSerializer.Serialize([.. call.Touched.Select(t => t.State.Target)], SafetyJson.Default.ListTarget);
+    private static string Targets(Prepared call) =>
+        JsonSerializer.Serialize([.. call.Touched.Select(t => t.State.Target)], SafetyJson.Default.ListTarget);
 }

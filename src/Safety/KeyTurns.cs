@@ -17,7 +17,10 @@ public sealed class KeyTurns(TimeProvider time)
     {
         if (_read.TryGetValue(key, out var read) && time.GetElapsedTime(read.At) < Remembered)
         {
-            foreach (var source in read.Sources) turn.Mark(source);
+            foreach (var source in read.Sources)
+            {
+                turn.Mark(source);
+            }
         }
 
         return turn;
@@ -26,7 +29,10 @@ public sealed class KeyTurns(TimeProvider time)
     /// <summary>Keeps what the turn has read; <paramref name="fresh"/> says that it read something just now.</summary>
     public void End(string key, Turn turn, bool fresh)
     {
-        if (fresh && turn.Tainted) _read[key] = new([.. turn.Taints.TakeLast(MostSources)], time.GetTimestamp());
+        if (fresh && turn.Tainted)
+        {
+            _read[key] = new([.. turn.Taints.TakeLast(MostSources)], time.GetTimestamp());
+        }
     }
 
     /// <summary>The same for a call of a tool, which had <paramref name="before"/> marks; what came of it may have been read by another turn, as when an
@@ -34,7 +40,11 @@ public sealed class KeyTurns(TimeProvider time)
     public void End(string key, Turn turn, int before, Tool? tool, ToolOutcome outcome)
     {
         var outside = tool is { Outside: true } && outcome is ToolOutcome.Completed or ToolOutcome.Failed;
-        if (outside && !turn.Tainted) turn.Mark(tool!.Name);
+        if (outside && !turn.Tainted)
+        {
+            turn.Mark(tool!.Name);
+        }
+
         End(key, turn, outside || turn.Taints.Count > before);
     }
 }

@@ -18,7 +18,9 @@ public readonly partial record struct Moment : ITextValue<Moment>
 
     public static bool TryParse(string text, out Moment value)
     {
-        var legal = Form().IsMatch(text) & DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AdjustToUniversal, out var at);
+        var legal =
+            Form().IsMatch(text)
+            & DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AdjustToUniversal, out var at);
         value = legal ? new(at) : default;
         return legal;
     }
@@ -37,7 +39,8 @@ public readonly partial record struct TaskId : ITextValue<TaskId>
 
     public string Value { get; }
 
-    public static string Legal => "a task's UPID as UPID:NODE:PID:PSTART:STARTTIME:TYPE:ID:USER:, at most 512 characters";
+    public static string Legal =>
+        "a task's UPID as UPID:NODE:PID:PSTART:STARTTIME:TYPE:ID:USER:, at most 512 characters";
 
     public static bool TryParse(string text, out TaskId value)
     {
@@ -49,6 +52,7 @@ public readonly partial record struct TaskId : ITextValue<TaskId>
     public override string ToString() => Value;
 
     [GeneratedRegex(
-        @"\AUPID:[a-zA-Z0-9](?:[a-zA-Z0-9\-]*[a-zA-Z0-9])?:[0-9A-Fa-f]{8}:[0-9A-Fa-f]{8,9}:[0-9A-Fa-f]{8}:[a-zA-Z0-9_\-]+:[^:\s/\p{C}]*:[^:\s/\p{C}]+:\z")]
+        @"\AUPID:[a-zA-Z0-9](?:[a-zA-Z0-9\-]*[a-zA-Z0-9])?:[0-9A-Fa-f]{8}:[0-9A-Fa-f]{8,9}:[0-9A-Fa-f]{8}:[a-zA-Z0-9_\-]+:[^:\s/\p{C}]*:[^:\s/\p{C}]+:\z"
+    )]
     private static partial Regex Form();
 }

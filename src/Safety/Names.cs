@@ -80,7 +80,8 @@ public readonly partial record struct StorageId : ITextValue<StorageId>
 
     public string Value { get; }
 
-    public static string Legal => "a storage's name: a letter, then letters, digits, dots, dashes and underscores, 2 to 100 characters";
+    public static string Legal =>
+        "a storage's name: a letter, then letters, digits, dots, dashes and underscores, 2 to 100 characters";
 
     public static bool TryParse(string text, out StorageId value)
     {

@@ -15,12 +15,21 @@ internal sealed class OutputShelf(TimeProvider time)
 
     public string Keep(string text, string actor)
     {
-        var kept = new Kept(RandomNumberGenerator.GetHexString(24, lowercase: true), actor, text.Length > MostCharacters ? text[..MostCharacters] : text, time.GetTimestamp());
+        var kept = new Kept(
+            RandomNumberGenerator.GetHexString(24, lowercase: true),
+            actor,
+            text.Length > MostCharacters ? text[..MostCharacters] : text,
+            time.GetTimestamp()
+        );
         lock (_gate)
         {
             _kept.Enqueue(kept);
-            if (_kept.Count > Most) _kept.Dequeue();
+            if (_kept.Count > Most)
+            {
+                _kept.Dequeue();
+            }
         }
+
         return kept.Handle;
     }
 
@@ -29,8 +38,14 @@ internal sealed class OutputShelf(TimeProvider time)
     {
         lock (_gate)
         {
-            var kept = _kept.FirstOrDefault(k => k.Handle == handle && k.Actor == actor && time.GetElapsedTime(k.At) < Lives);
-            if (kept is null) return null;
+            var kept = _kept.FirstOrDefault(k =>
+                k.Handle == handle && k.Actor == actor && time.GetElapsedTime(k.At) < Lives
+            );
+            if (kept is null)
+            {
+                return null;
+            }
+
             var start = Math.Clamp(offset, 0, kept.Text.Length);
             return kept.Text.Substring(start, Math.Clamp(length, 0, kept.Text.Length - start));
         }

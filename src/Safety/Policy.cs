@@ -24,25 +24,27 @@ public sealed record Policy
     /// <summary>Minutes that a call waits for a person.</summary>
     public required int ApprovalMinutes { get; init; }
 
-    internal static Policy Of(SafetyOptions configured) => new()
-    {
-        Protected = [],
-        TwoPersons = [],
-        WritesPerHour = configured.WritesPerHour,
-        WritesPerIncident = configured.WritesPerIncident,
-        RequestsPerMinute = configured.RequestsPerMinute,
-        ApprovalMinutes = (int)Math.Ceiling(configured.ApprovalLives.TotalMinutes),
-    };
+    internal static Policy Of(SafetyOptions configured) =>
+        new()
+        {
+            Protected = [],
+            TwoPersons = [],
+            WritesPerHour = configured.WritesPerHour,
+            WritesPerIncident = configured.WritesPerIncident,
+            RequestsPerMinute = configured.RequestsPerMinute,
+            ApprovalMinutes = (int)Math.Ceiling(configured.ApprovalLives.TotalMinutes),
+        };
 
-    internal SafetyOptions Over(SafetyOptions configured) => configured with
-    {
-        Protected = [.. configured.Protected, .. Protected],
-        TwoPersons = [.. configured.TwoPersons, .. TwoPersons],
-        WritesPerHour = WritesPerHour,
-        WritesPerIncident = WritesPerIncident,
-        RequestsPerMinute = RequestsPerMinute,
-        ApprovalLives = TimeSpan.FromMinutes(ApprovalMinutes),
-    };
+    internal SafetyOptions Over(SafetyOptions configured) =>
+        configured with
+        {
+            Protected = [.. configured.Protected, .. Protected],
+            TwoPersons = [.. configured.TwoPersons, .. TwoPersons],
+            WritesPerHour = WritesPerHour,
+            WritesPerIncident = WritesPerIncident,
+            RequestsPerMinute = RequestsPerMinute,
+            ApprovalLives = TimeSpan.FromMinutes(ApprovalMinutes),
+        };
 
     /// <summary>What is wrong with it and what is legal, or null.</summary>
     internal string? Wrong() =>
@@ -56,11 +58,19 @@ public sealed record Policy
 
     private static string? Wrong(TargetRule? rule) =>
         rule is not { Kind: Kind.Guest or Kind.Node or Kind.Storage } ? "A rule has a kind: guest, node or storage."
-        : (rule.Id ?? rule.Name ?? rule.Tag ?? rule.Pool) is null ? "A rule says which by at least one of id, name, tag and pool."
+        : (rule.Id ?? rule.Name ?? rule.Tag ?? rule.Pool) is null
+            ? "A rule says which by at least one of id, name, tag and pool."
         : rule.Kind != Kind.Guest && (rule.Tag ?? rule.Pool) is not null ? "Only guests have a tag or a pool."
-        : rule is { Kind: Kind.Guest, Id: { } id } && !(long.TryParse(id, System.Globalization.NumberStyles.None, null, out var number) && VmId.TryCreate(number, out _) && id[0] != '0')
+        : rule is { Kind: Kind.Guest, Id: { } id }
+        && !(
+            long.TryParse(id, System.Globalization.NumberStyles.None, null, out var number)
+            && VmId.TryCreate(number, out _)
+            && id[0] != '0'
+        )
             ? "The id of a guest is its number, 100 to 999999999."
-        : new[] { rule.Cluster, rule.Id, rule.Name, rule.Tag, rule.Pool, rule.Why }.Any(t => t is not null && (t.Length is 0 or > LongestText || t.Any(char.IsControl)))
+        : new[] { rule.Cluster, rule.Id, rule.Name, rule.Tag, rule.Pool, rule.Why }.Any(t =>
+            t is not null && (t.Length is 0 or > LongestText || t.Any(char.IsControl))
+        )
             ? $"Each text of a rule has 1 to {LongestText} characters, and no control characters."
         : null;
 }

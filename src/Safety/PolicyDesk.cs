@@ -22,22 +22,52 @@ public sealed class PolicyDesk
 
     public async Task<Verdict> SetAsync(Policy policy, Caller by, CancellationToken cancellationToken)
     {
-        if (by is not Caller.Operator { Role: Role.Admin } person || await _works.Host.RoleOf(person.User, cancellationToken) != Role.Admin)
+        if (
+            by is not Caller.Operator { Role: Role.Admin } person
+            || await _works.Host.RoleOf(person.User, cancellationToken) != Role.Admin
+        )
         {
             return new(VerdictCode.DenyRole, "Only a signed-in administrator sets the policy.");
         }
-        if (policy.Wrong() is { } wrong) return new(VerdictCode.DenyArgs, wrong);
-        var stored = new StoredPolicy(JsonSerializer.Serialize(policy, SafetyJson.Default.Policy), person.User, _works.Time.GetUtcNow());
+
+        if (policy.Wrong() is { } wrong)
+        {
+            return new(VerdictCode.DenyArgs, wrong);
+        }
+
+        var stored = new StoredPolicy(
+            JsonSerializer.Serialize(policy, SafetyJson.Default.Policy),
+            person.User,
+            _works.Time.GetUtcNow()
+        );
         try
         {
             _works.Store.Write(w =>
             {
-                var payload = new JsonObject { ["policy"] = JsonNode.Parse(stored.Text), ["before"] = w.Switches.Policy() is { } before ? JsonNode.Parse(before.Text) : null };
+                var payload = new JsonObject
+                {
+                    ["policy"] = JsonNode.Parse(stored.Text),
+                    ["before"] = w.Switches.Policy() is { } before ? JsonNode.Parse(before.Text) : null,
+                };
                 w.Switches.SetPolicy(stored);
-                w.Audit.Append(Works.Entry(_works.NewId(), AuditPart.Decision, by, new Turn("settings", ""), "", Tier.Black, "POLICY_SET", payload));
+                w.Audit.Append(
+                    Works.Entry(
+                        _works.NewId(),
+                        AuditPart.Decision,
+                        by,
+                        new Turn("settings", ""),
+                        "",
+                        Tier.Black,
+                        "POLICY_SET",
+                        payload
+                    )
+                );
             });
             // In the store's turn: of two that are set at once the one that was stored last holds.
-            _works.Store.Write(w => { _works.Policy = Read(w.Switches.Policy()); });
+            _works.Store.Write(w =>
+            {
+                _works.Policy = Read(w.Switches.Policy());
+            });
         }
         catch (StoreUnavailableException e)
         {
@@ -53,7 +83,9 @@ public sealed class PolicyDesk
         try
         {
             return stored is null ? null
-                : JsonSerializer.Deserialize(stored.Text, SafetyJson.Default.Policy) is { } policy && policy.Wrong() is null ? new(policy, stored.By, stored.At, Prepared.Hash(stored.Text))
+                : JsonSerializer.Deserialize(stored.Text, SafetyJson.Default.Policy) is { } policy
+                && policy.Wrong() is null
+                    ? new(policy, stored.By, stored.At, Prepared.Hash(stored.Text))
                 : throw new InvalidDataException("The stored policy is not one.");
         }
         catch (JsonException e)

@@ -28,11 +28,18 @@ internal sealed record Prepared
     public string Cluster => Touched.FirstOrDefault(t => t.State.Target.Cluster.Length > 0)?.State.Target.Cluster ?? "";
 
     /// <summary>Over the state of all that is touched, the names of what it holds, and what the plan binds.</summary>
-    public string Fingerprint => Hash(string.Join('\n',
-    [
-        .. Touched.Select(t => $"{t.State.Target}|{t.Effect}|{t.State.Fingerprint}|{string.Join(',', t.State.Holds.Select(h => h.Target.ToString()).Order(StringComparer.Ordinal))}"),
-        .. Plan?.Binds ?? [],
-    ]));
+    public string Fingerprint =>
+        Hash(
+            string.Join(
+                '\n',
+                [
+                    .. Touched.Select(t =>
+                        $"{t.State.Target}|{t.Effect}|{t.State.Fingerprint}|{string.Join(',', t.State.Holds.Select(h => h.Target.ToString()).Order(StringComparer.Ordinal))}"
+                    ),
+                    .. Plan?.Binds ?? [],
+                ]
+            )
+        );
 
     /// <summary>What a person who read the plan has seen: this call on these targets as they were.</summary>
     public string Seen => Hash($"{Digest}\n{Fingerprint}");
@@ -70,7 +77,11 @@ internal sealed class Preparation(ToolCatalogue catalogue, HostDelegates host, T
         var bound = Binder.Bind(tool.Fields, json.Span);
         var touched = new List<Touched>();
         var values = await ResolveAsync(tool, bound, touched, stop.Token);
-        if (touched.Count == 0 && tool.Tier > Tier.Green && !tool.ClusterWide) throw new MalformedException($"{tool.Name} must name what it touches.");
+        if (touched.Count == 0 && tool.Tier > Tier.Green && !tool.ClusterWide)
+        {
+            throw new MalformedException($"{tool.Name} must name what it touches.");
+        }
+
         var raised = tool.RaisedBy(values);
         var tier = raised is not null && raised.Tier > tool.Tier ? raised.Tier : tool.Tier;
         // Of what its arguments make BLACK it is still said what it would touch: a protected target comes first.
@@ -85,8 +96,13 @@ internal sealed class Preparation(ToolCatalogue catalogue, HostDelegates host, T
             wrong = e.Message;
         }
 
-        if (plan is { Touches.Count: > 0 }) await AddAsync(touched, plan.Touches, stop.Token);
-        var consequences = acts && tier < Tier.Black ? await host.Foresee(new Intended(tool.Name, touched), stop.Token) : [];
+        if (plan is { Touches.Count: > 0 })
+        {
+            await AddAsync(touched, plan.Touches, stop.Token);
+        }
+
+        var consequences =
+            acts && tier < Tier.Black ? await host.Foresee(new Intended(tool.Name, touched), stop.Token) : [];
         var canonical = Encoding.UTF8.GetString(CanonicalJson.Of(tool.Fields, values));
         return new Prepared
         {
@@ -103,47 +119,113 @@ internal sealed class Preparation(ToolCatalogue catalogue, HostDelegates host, T
         };
     }
 
-    private async Task<object?[]> ResolveAsync(Tool tool, object?[] bound, List<Touched> touched, CancellationToken cancellationToken)
+    private async Task<object?[]> ResolveAsync(
+        Tool tool,
+        object?[] bound,
+        List<Touched> touched,
+        CancellationToken cancellationToken
+    )
     {
         var at = tool.Fields.Members.Index().FirstOrDefault(m => m.Item.Type == typeof(ClusterKey), (-1, null!)).Index;
         var cluster = at >= 0 ? (bound[at] as ClusterKey?)?.Value : null;
-        var node = tool.Fields.Members.Index().Where(m => m.Item is { Name: "node" } && m.Item.Type == typeof(NodeName)).Select(m => bound[m.Index]).FirstOrDefault() as NodeName?;
+        var node =
+            tool.Fields.Members.Index()
+                .Where(m => m.Item is { Name: "node" } && m.Item.Type == typeof(NodeName))
+                .Select(m => bound[m.Index])
+                .FirstOrDefault() as NodeName?;
         var values = await TargetWalk.ReplaceAsync(tool.Fields, bound, async (member, value) =>
         {
             var mark = member.Target!;
-            var state = await AddAsync(touched, new TargetQuery(mark.Kind, TargetWalk.TextOf(value), cluster, node?.Value), mark.Effect, cancellationToken);
-            if (state.Target.Cluster.Length > 0) cluster ??= state.Target.Cluster;
-            return value is GuestRef && VmId.TryCreate(long.TryParse(state.Target.Id, out var id) ? id : 0, out var number) ? GuestRef.Of(number) : value;
+            var state = await AddAsync(
+                touched,
+                new TargetQuery(mark.Kind, TargetWalk.TextOf(value), cluster, node?.Value),
+                mark.Effect,
+                cancellationToken
+            );
+            if (state.Target.Cluster.Length > 0)
+            {
+                cluster ??= state.Target.Cluster;
+            }
+
+            return
+                value is GuestRef && VmId.TryCreate(long.TryParse(state.Target.Id, out var id) ? id : 0, out var number)
+                ? GuestRef.Of(number)
+                : value;
         });
-        if (at >= 0 && values[at] is null && cluster is not null && ClusterKey.TryParse(cluster, out var key)) values[at] = key;
+        if (at >= 0 && values[at] is null && cluster is not null && ClusterKey.TryParse(cluster, out var key))
+        {
+            values[at] = key;
+        }
+
         return values;
     }
 
-    private async Task AddAsync(List<Touched> touched, IReadOnlyList<PlannedTarget> planned, CancellationToken cancellationToken)
+    private async Task AddAsync(
+        List<Touched> touched,
+        IReadOnlyList<PlannedTarget> planned,
+        CancellationToken cancellationToken
+    )
     {
         var found = new ConcurrentDictionary<PlannedTarget, IReadOnlyList<TargetState>>();
-        await Parallel.ForEachAsync(planned.Distinct(), new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancellationToken },
-            async (more, stop) => found[more] = await host.Find(more.Query with { Effect = more.Effect }, stop));
-        foreach (var more in planned) Add(touched, more.Query, more.Effect, found[more]);
+        await Parallel.ForEachAsync(
+            planned.Distinct(),
+            new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancellationToken },
+            async (more, stop) => found[more] = await host.Find(more.Query with { Effect = more.Effect }, stop)
+        );
+        foreach (var more in planned)
+        {
+            Add(touched, more.Query, more.Effect, found[more]);
+        }
     }
 
-    private async Task<TargetState> AddAsync(List<Touched> touched, TargetQuery query, Effect effect, CancellationToken cancellationToken) =>
-        Add(touched, query, effect, await host.Find(query with { Effect = effect }, cancellationToken));
+    private async Task<TargetState> AddAsync(
+        List<Touched> touched,
+        TargetQuery query,
+        Effect effect,
+        CancellationToken cancellationToken
+    ) => Add(touched, query, effect, await host.Find(query with { Effect = effect }, cancellationToken));
 
-    private static TargetState Add(List<Touched> touched, TargetQuery query, Effect effect, IReadOnlyList<TargetState> found)
+    private static TargetState Add(
+        List<Touched> touched,
+        TargetQuery query,
+        Effect effect,
+        IReadOnlyList<TargetState> found
+    )
     {
         var what = $"{query.Kind.ToString().ToLowerInvariant()} {PlainText.Shown(query.Text, 100)}";
-        if (found.Count == 0) throw new MalformedException($"There is no {what}{(query.Cluster is null ? "" : " in " + query.Cluster)}.");
+        if (found.Count == 0)
+        {
+            throw new MalformedException($"There is no {what}{(query.Cluster is null ? "" : " in " + query.Cluster)}.");
+        }
+
         if (found.Count > 1)
         {
-            throw new MalformedException($"{what} may be any of {string.Join(", ", found.Take(20).Select(ProtectedTargets.Label))}; say which by its number and cluster.");
+            throw new MalformedException(
+                $"{what} may be any of {string.Join(", ", found.Take(20).Select(ProtectedTargets.Label))}; say which by its number and cluster."
+            );
         }
+
         var state = found[0];
-        if (query is { Kind: Kind.Guest, Node: { } node } && state.Node is { } stands && node != stands) throw new MalformedException($"The {what} is on {stands}, not on {node}.");
-        if (touched.Count >= MostTargets) throw new MalformedException($"More than {MostTargets} targets in one call.");
+        if (query is { Kind: Kind.Guest, Node: { } node } && state.Node is { } stands && node != stands)
+        {
+            throw new MalformedException($"The {what} is on {stands}, not on {node}.");
+        }
+
+        if (touched.Count >= MostTargets)
+        {
+            throw new MalformedException($"More than {MostTargets} targets in one call.");
+        }
+
         var before = touched.FindIndex(t => t.State.Target == state.Target);
-        if (before < 0) touched.Add(new Touched(state, effect));
-        else if (touched[before].Effect < effect) touched[before] = new Touched(state, effect);
+        if (before < 0)
+        {
+            touched.Add(new Touched(state, effect));
+        }
+        else if (touched[before].Effect < effect)
+        {
+            touched[before] = new Touched(state, effect);
+        }
+
         return state;
     }
 }

@@ -11,7 +11,11 @@ public sealed record TargetRule
     public string? Pool { get; init; }
 
     /// <summary>Said to whoever is refused.</summary>
-    public string Why { get; init => field = value ?? Usual; } = Usual;
+    public string Why
+    {
+        get;
+        init => field = value ?? Usual;
+    } = Usual;
 
     private const string Usual = "it is protected by the configuration";
 
@@ -33,13 +37,29 @@ internal sealed class ProtectedTargets(IReadOnlyList<TargetRule> rules)
     /// <summary>Why the call may not be, or null.</summary>
     public string? Refuses(Touched touched)
     {
-        if (touched.Effect <= Effect.Adds) return null;
-        if (Rule(touched.State) is { } why) return $"{Label(touched.State)} is protected: {why}.";
-        if (touched.Effect < Effect.Interrupts) return null;
+        if (touched.Effect <= Effect.Adds)
+        {
+            return null;
+        }
+
+        if (Rule(touched.State) is { } why)
+        {
+            return $"{Label(touched.State)} is protected: {why}.";
+        }
+
+        if (touched.Effect < Effect.Interrupts)
+        {
+            return null;
+        }
+
         foreach (var held in touched.State.Holds)
         {
-            if (Rule(held) is { } because) return $"{Label(touched.State)} holds {Label(held)}, which is protected: {because}.";
+            if (Rule(held) is { } because)
+            {
+                return $"{Label(touched.State)} holds {Label(held)}, which is protected: {because}.";
+            }
         }
+
         return null;
     }
 
@@ -47,11 +67,17 @@ internal sealed class ProtectedTargets(IReadOnlyList<TargetRule> rules)
     {
         foreach (var rule in rules)
         {
-            if (rule.Fits(state)) return rule.Why;
+            if (rule.Fits(state))
+            {
+                return rule.Why;
+            }
         }
+
         return state.Tags.Contains(Tag, StringComparer.OrdinalIgnoreCase) ? $"it has the tag {Tag}" : null;
     }
 
     internal static string Label(TargetState state) =>
-        state.Name.Length == 0 || state.Name == state.Target.Id ? state.Target.ToString() : $"{state.Target} ({PlainText.Shown(state.Name, 100)})";
+        state.Name.Length == 0 || state.Name == state.Target.Id
+            ? state.Target.ToString()
+            : $"{state.Target} ({PlainText.Shown(state.Name, 100)})";
 }

@@ -25,7 +25,11 @@ internal sealed class ShellReader
 
     private static List<ShellCommand> Read(string text, int depth)
     {
-        if (depth > Deepest) return [];
+        if (depth > Deepest)
+        {
+            return [];
+        }
+
         var reader = new ShellReader(text, depth);
         reader.Read();
         return reader._commands;
@@ -39,7 +43,10 @@ internal sealed class ShellReader
             switch (letter)
             {
                 case '\\':
-                    if (_at < _text.Length && _text[_at++] is var escaped && escaped != '\n') Add(escaped);
+                    if (_at < _text.Length && _text[_at++] is var escaped && escaped != '\n')
+                    {
+                        Add(escaped);
+                    }
                     break;
                 case '\'':
                     Add(Until('\''));
@@ -55,13 +62,22 @@ internal sealed class ShellReader
                     Nested(UntilClosed());
                     break;
                 case '#' when _word is null:
-                    while (_at < _text.Length && _text[_at] != '\n') _at++;
+                    while (_at < _text.Length && _text[_at] != '\n')
+                    {
+                        _at++;
+                    }
                     break;
                 case '>' or '<':
                     // A number before it says which stream is meant.
-                    if (_word?.ToString().All(char.IsAsciiDigit) == true) _word = null;
+                    if (_word?.ToString().All(char.IsAsciiDigit) == true)
+                    {
+                        _word = null;
+                    }
                     EndWord();
-                    while (_at < _text.Length && _text[_at] is '>' or '|' or '&' or '<') _at++;
+                    while (_at < _text.Length && _text[_at] is '>' or '|' or '&' or '<')
+                    {
+                        _at++;
+                    }
                     _toFile = letter == '>';
                     break;
                 case ' ' or '\t' or '\r':
@@ -75,6 +91,7 @@ internal sealed class ShellReader
                     break;
             }
         }
+
         EndCommand();
     }
 
@@ -83,14 +100,23 @@ internal sealed class ShellReader
         _word ??= new();
         while (_at < _text.Length && _text[_at++] is var letter && letter != '"')
         {
-            if (letter == '\\' && _at < _text.Length) Add(_text[_at++]);
-            else if (letter == '`') Nested(Until('`'));
+            if (letter == '\\' && _at < _text.Length)
+            {
+                Add(_text[_at++]);
+            }
+            else if (letter == '`')
+            {
+                Nested(Until('`'));
+            }
             else if (letter == '$' && _at < _text.Length && _text[_at] == '(')
             {
                 _at++;
                 Nested(UntilClosed());
             }
-            else Add(letter);
+            else
+            {
+                Add(letter);
+            }
         }
     }
 
@@ -112,7 +138,16 @@ internal sealed class ShellReader
     private string UntilClosed()
     {
         var (from, open) = (_at, 1);
-        while (_at < _text.Length && open > 0) open += _text[_at++] switch { '(' => 1, ')' => -1, _ => 0 };
+        while (_at < _text.Length && open > 0)
+        {
+            open += _text[_at++] switch
+            {
+                '(' => 1,
+                ')' => -1,
+                _ => 0,
+            };
+        }
+
         return _text[from..(open == 0 ? _at - 1 : _at)];
     }
 
@@ -122,7 +157,11 @@ internal sealed class ShellReader
 
     private void EndWord()
     {
-        if (_word is null) return;
+        if (_word is null)
+        {
+            return;
+        }
+
         (_toFile ? _files : _words).Add(_word.ToString());
         (_word, _toFile) = (null, false);
     }
@@ -130,7 +169,11 @@ internal sealed class ShellReader
     private void EndCommand()
     {
         EndWord();
-        if (_words.Count + _files.Count > 0) _commands.Add(new(_words, _files));
+        if (_words.Count + _files.Count > 0)
+        {
+            _commands.Add(new(_words, _files));
+        }
+
         (_words, _files, _toFile) = ([], [], false);
     }
 }

@@ -5,16 +5,17 @@ public sealed record Target(string Cluster, Kind Kind, string Id)
 {
     public override string ToString() => Cluster.Length == 0 ? $"{Name} {Id}" : $"{Name} {Id} of {Cluster}";
 
-    private string Name => Kind switch
-    {
-        Kind.Guest => "guest",
-        Kind.Node => "node",
-        Kind.Service => "service",
-        Kind.Storage => "storage",
-        Kind.Volume => "volume",
-        Kind.Path => "path",
-        _ => "entity",
-    };
+    private string Name =>
+        Kind switch
+        {
+            Kind.Guest => "guest",
+            Kind.Node => "node",
+            Kind.Service => "service",
+            Kind.Storage => "storage",
+            Kind.Volume => "volume",
+            Kind.Path => "path",
+            _ => "entity",
+        };
 }
 
 /// <summary>What the arguments say of a target: its number or name, and the cluster and node beside it, if they name one.</summary>
@@ -44,7 +45,12 @@ public sealed record TargetState
 /// <summary>A target and the worst that a call does to it.</summary>
 public sealed record Touched(TargetState State, Effect Effect);
 
-public enum ConsequenceKind { LosesQuorum, StopsLastReplica, DeletesNewestBackup }
+public enum ConsequenceKind
+{
+    LosesQuorum,
+    StopsLastReplica,
+    DeletesNewestBackup,
+}
 
 /// <summary>What would hold no longer after a call and holds now.</summary>
 public sealed record Consequence(ConsequenceKind Kind, string Text);

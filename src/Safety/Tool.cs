@@ -11,10 +11,26 @@ public sealed class Tool
     private readonly ToolMethod? _raise;
     private readonly Lazy<JsonElement?> _result;
 
-    internal Tool(string name, string description, ToolAttribute mark, bool clusterWide, Fields fields, Type given, ToolMethod body, ToolMethod? plan, ToolMethod? raise)
+    internal Tool(
+        string name,
+        string description,
+        ToolAttribute mark,
+        bool clusterWide,
+        Fields fields,
+        Type given,
+        ToolMethod body,
+        ToolMethod? plan,
+        ToolMethod? raise
+    )
     {
         (Name, Description, ClusterWide, Fields) = (name, description, clusterWide, fields);
-        (Tier, Outside, Sends, Unrecorded, SnapshotFirst) = (mark.Tier, mark.Outside, mark.Sends, mark.Unrecorded, mark.SnapshotFirst);
+        (Tier, Outside, Sends, Unrecorded, SnapshotFirst) = (
+            mark.Tier,
+            mark.Outside,
+            mark.Sends,
+            mark.Unrecorded,
+            mark.SnapshotFirst
+        );
         Timeout = TimeSpan.FromSeconds(mark.TimeoutSeconds);
         (_body, _plan, _raise) = (body, plan, raise);
         Schema = JsonSerializer.SerializeToElement(fields.Schema(), SafetyJson.Default.JsonObject);

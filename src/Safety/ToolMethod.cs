@@ -22,18 +22,27 @@ internal sealed class ToolMethod
         _sources = [.. method.GetParameters().Select(p => SourceOf(p, members))];
         var returned = method.ReturnType;
         var generic = returned.IsGenericType ? returned.GetGenericTypeDefinition() : null;
-        if (generic == typeof(Task<>) || generic == typeof(ValueTask<>)) _result = typeof(Task<>).MakeGenericType(returned.GetGenericArguments()).GetProperty("Result");
+        if (generic == typeof(Task<>) || generic == typeof(ValueTask<>))
+        {
+            _result = typeof(Task<>).MakeGenericType(returned.GetGenericArguments()).GetProperty("Result");
+        }
+
         _asTask = generic == typeof(ValueTask<>) ? returned.GetMethod(nameof(ValueTask<>.AsTask)) : null;
     }
 
     /// <summary>The first parameter that nothing of this name and type can be given for.</summary>
     public static string? Unmatched(MethodInfo method, IReadOnlyList<Parameter> members) =>
-        method.GetParameters().FirstOrDefault(p => !Signature.IsGiven(p.ParameterType) && IndexOf(p, members) < 0)?.Name;
+        method
+            .GetParameters()
+            .FirstOrDefault(p => !Signature.IsGiven(p.ParameterType) && IndexOf(p, members) < 0)
+            ?.Name;
 
     /// <summary>What the method gives when it has ended, unwrapped.</summary>
     public static Type Given(MethodInfo method) =>
-        method.ReturnType is { IsGenericType: true } type && (type.GetGenericTypeDefinition() == typeof(Task<>) || type.GetGenericTypeDefinition() == typeof(ValueTask<>))
-            ? type.GetGenericArguments()[0] : method.ReturnType;
+        method.ReturnType is { IsGenericType: true } type
+        && (type.GetGenericTypeDefinition() == typeof(Task<>) || type.GetGenericTypeDefinition() == typeof(ValueTask<>))
+            ? type.GetGenericArguments()[0]
+            : method.ReturnType;
 
     public async ValueTask<object?> InvokeAsync(object?[] values, ToolRun? run, CancellationToken cancellationToken)
     {
@@ -45,7 +54,11 @@ internal sealed class ToolMethod
         }
 
         var task = returned as Task ?? _asTask?.Invoke(returned, null) as Task;
-        if (task is null) return returned;
+        if (task is null)
+        {
+            return returned;
+        }
+
         await task;
         return _result?.GetValue(task);
     }
@@ -62,6 +75,7 @@ internal sealed class ToolMethod
                 var source => values[source],
             };
         }
+
         RuntimeHelpers.EnsureSufficientExecutionStack();
         return _invoker.Invoke(_owner, arguments.AsSpan());
     }
@@ -76,8 +90,12 @@ internal sealed class ToolMethod
         var type = Nullable.GetUnderlyingType(parameter.ParameterType) ?? parameter.ParameterType;
         for (var i = 0; i < members.Count; i++)
         {
-            if (members[i].Member == parameter.Name && members[i].Type == type) return i;
+            if (members[i].Member == parameter.Name && members[i].Type == type)
+            {
+                return i;
+            }
         }
+
         return -1;
     }
 }

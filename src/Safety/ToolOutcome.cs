@@ -3,9 +3,7 @@ namespace Jarvis.Safety;
 /// <summary>What became of a call.</summary>
 public abstract record ToolOutcome
 {
-    private ToolOutcome()
-    {
-    }
+    private ToolOutcome() { }
 
     public required string AuditId { get; init; }
     public required Verdict Verdict { get; init; }

@@ -8,7 +8,15 @@ public sealed class ToolRun
 
     private readonly Func<bool> _cancelled;
 
-    internal ToolRun(string auditId, Caller caller, Turn turn, IReadOnlyList<Touched> targets, Action<string> upid, Action<string, double?> progress, Func<bool> cancelled)
+    internal ToolRun(
+        string auditId,
+        Caller caller,
+        Turn turn,
+        IReadOnlyList<Touched> targets,
+        Action<string> upid,
+        Action<string, double?> progress,
+        Func<bool> cancelled
+    )
     {
         (AuditId, Caller, Turn, Targets) = (auditId, caller, turn, targets);
         (_upid, _progress, _cancelled) = (upid, progress, cancelled);

@@ -47,7 +47,14 @@ public sealed class Turn(string channel, string conversation)
 
     /// <summary>Text from outside was read. Of what is known more exactly already, nothing is added.</summary>
     public void Mark(string source) =>
-        ImmutableInterlocked.Update(ref _taints, (taints, one) => taints.Exists(t => t == one || t.StartsWith($"{one} of ", StringComparison.Ordinal)) ? taints : taints.Add(one), PlainText.Shown(source, 200));
+        ImmutableInterlocked.Update(
+            ref _taints,
+            (taints, one) =>
+                taints.Exists(t => t == one || t.StartsWith($"{one} of ", StringComparison.Ordinal))
+                    ? taints
+                    : taints.Add(one),
+            PlainText.Shown(source, 200)
+        );
 
     /// <summary>The operator asked for this tool on this target in this message; code resolved it, not the model.</summary>
     public void Ask(string tool, Target? target) =>

@@ -26,7 +26,19 @@ public readonly partial record struct ServiceUnit : ITextValue<ServiceUnit>
         Kinds.Any(kind => name.EndsWith(kind, StringComparison.Ordinal)) ? name : name + ".service";
 
     private static readonly string[] Kinds =
-        [".service", ".socket", ".timer", ".target", ".mount", ".automount", ".path", ".slice", ".scope", ".device", ".swap"];
+    [
+        ".service",
+        ".socket",
+        ".timer",
+        ".target",
+        ".mount",
+        ".automount",
+        ".path",
+        ".slice",
+        ".scope",
+        ".device",
+        ".swap",
+    ];
 
     [GeneratedRegex(@"\A[a-zA-Z0-9][a-zA-Z0-9:_.@\-]{0,199}\z")]
     private static partial Regex Form();
@@ -67,7 +79,10 @@ public readonly partial record struct VolumeId : ITextValue<VolumeId>
 
     public static bool TryParse(string text, out VolumeId value)
     {
-        var legal = Form().IsMatch(text) && !text.Contains("..", StringComparison.Ordinal) && !text.Contains("//", StringComparison.Ordinal);
+        var legal =
+            Form().IsMatch(text)
+            && !text.Contains("..", StringComparison.Ordinal)
+            && !text.Contains("//", StringComparison.Ordinal);
         value = legal ? new(text) : default;
         return legal;
     }
@@ -86,7 +101,8 @@ public readonly partial record struct SnapshotName : ITextValue<SnapshotName>
 
     public string Value { get; }
 
-    public static string Legal => "a snapshot's name: a letter, then letters, digits, dashes and underscores, 2 to 40 characters, not current";
+    public static string Legal =>
+        "a snapshot's name: a letter, then letters, digits, dashes and underscores, 2 to 40 characters, not current";
 
     public static bool TryParse(string text, out SnapshotName value)
     {

@@ -50,7 +50,10 @@ internal static class Retention
 
         foreach (var (key, slot) in Rules)
         {
-            var already = entries.Where(e => marks.GetValueOrDefault(e) == "keep").Select(e => slot(e.Created)).ToHashSet();
+            var already = entries
+                .Where(e => marks.GetValueOrDefault(e) == "keep")
+                .Select(e => slot(e.Created))
+                .ToHashSet();
             var fresh = new HashSet<string>();
             foreach (var entry in entries.Where(e => wanted.GetValueOrDefault(key) > 0 && !marks.ContainsKey(e)))
             {
@@ -72,8 +75,11 @@ internal static class Retention
         foreach (var part in spec.Split(',', StringSplitOptions.RemoveEmptyEntries))
         {
             var pair = part.Split('=');
-            if (pair.Length == 2 && int.TryParse(pair[1], out var n)
-                && (pair[0] == "keep-all" || Rules.Any(r => r.Key == pair[0])))
+            if (
+                pair.Length == 2
+                && int.TryParse(pair[1], out var n)
+                && (pair[0] == "keep-all" || Rules.Any(r => r.Key == pair[0]))
+            )
             {
                 wanted[pair[0]] = n;
             }

@@ -40,18 +40,28 @@ internal sealed record FaultKind(string Name, string Aim, string[] Parameters)
     public static double Number(Fault fault, string name, double otherwise) =>
         fault.Parameters.TryGetValue(name, out var text) ? double.Parse(text, CultureInfo.InvariantCulture) : otherwise;
 
-    public static void Check(VirtualCluster cluster, string kind, string target, IReadOnlyDictionary<string, string> parameters)
+    public static void Check(
+        VirtualCluster cluster,
+        string kind,
+        string target,
+        IReadOnlyDictionary<string, string> parameters
+    )
     {
         var known = All.FirstOrDefault(k => k.Name == kind)
             ?? throw new ArgumentException(
-                $"unknown fault '{kind}'; legal are {string.Join(", ", All.Select(k => k.Name))}", nameof(kind));
+                $"unknown fault '{kind}'; legal are {string.Join(", ", All.Select(k => k.Name))}",
+                nameof(kind)
+            );
         foreach (var (name, value) in parameters)
         {
             if (!known.Parameters.Contains(name))
             {
-                throw new ArgumentException(known.Parameters.Length == 0
-                    ? $"{kind} takes no parameters"
-                    : $"{kind} takes {string.Join(", ", known.Parameters)}, not '{name}'", nameof(parameters));
+                throw new ArgumentException(
+                    known.Parameters.Length == 0
+                        ? $"{kind} takes no parameters"
+                        : $"{kind} takes {string.Join(", ", known.Parameters)}, not '{name}'",
+                    nameof(parameters)
+                );
             }
 
             CheckValue(cluster, kind, target, name, value);
@@ -79,17 +89,21 @@ internal sealed record FaultKind(string Name, string Aim, string[] Parameters)
             return;
         }
 
-        throw new ArgumentException($"{kind.Name} cannot be aimed at '{target}'; legal: " + kind.Aim switch
-        {
-            "guest" => "the vmid of a guest",
-            "guest or *" => "the vmid of a guest or *",
-            "node" => nodes,
-            "node or *" => nodes + " or *",
-            "nodes" => "nodes joined by commas: " + nodes,
-            "storage" => string.Join(", ", cluster.Storages.Keys),
-            "cluster" => "cluster",
-            _ => "a token user@realm!name or *",
-        }, nameof(target));
+        throw new ArgumentException(
+            $"{kind.Name} cannot be aimed at '{target}'; legal: "
+                + kind.Aim switch
+                {
+                    "guest" => "the vmid of a guest",
+                    "guest or *" => "the vmid of a guest or *",
+                    "node" => nodes,
+                    "node or *" => nodes + " or *",
+                    "nodes" => "nodes joined by commas: " + nodes,
+                    "storage" => string.Join(", ", cluster.Storages.Keys),
+                    "cluster" => "cluster",
+                    _ => "a token user@realm!name or *",
+                },
+            nameof(target)
+        );
     }
 
     internal static VirtualGuest? Guest(VirtualCluster cluster, string target) =>
@@ -106,21 +120,48 @@ internal sealed record FaultKind(string Name, string Aim, string[] Parameters)
             "load" => (Within(value, 0, 1e5), "a number from 0 to 100000"),
             "days" => (Within(value, -3650, 3650), "a number of days"),
             "probability" => (Within(value, 0, 1), "a number from 0 to 1"),
-            "nth" => (int.TryParse(value, NumberStyles.None, null, out var every) && every is >= 1 and <= 1_000_000, "a whole number from 1 to 1000000"),
+            "nth" => (
+                int.TryParse(value, NumberStyles.None, null, out var every) && every is >= 1 and <= 1_000_000,
+                "a whole number from 1 to 1000000"
+            ),
             "status" => (Within(value, 400, 599), "a status from 400 to 599"),
             "node" => (cluster.Nodes.ContainsKey(value), string.Join(", ", cluster.Nodes.Keys)),
             "mode" => (value is "failed" or "pending" or "gone", "failed, pending or gone"),
             "health" => (value is "HEALTH_WARN" or "HEALTH_ERR", "HEALTH_WARN or HEALTH_ERR"),
-            "lock" => (value is "backup" or "clone" or "create" or "migrate" or "rollback" or "snapshot" or "snapshot-delete" or "suspending" or "suspended" or "disk" or "fstrim" or "mounted",
-                "backup, clone, create, migrate, rollback, snapshot, snapshot-delete, suspending, suspended, disk, fstrim, mounted"),
-            "service" => (cluster.Nodes.TryGetValue(target, out var of) && of.Services.Exists(s => s.Name == value),
-                cluster.Nodes.TryGetValue(target, out var on) ? string.Join(", ", on.Services.Select(s => s.Name)) : "a service of the node"),
-            "disk" => (cluster.Nodes.TryGetValue(target, out var n) && n.Disks.Exists(d => d.Device == value),
-                cluster.Nodes.TryGetValue(target, out var m) ? string.Join(", ", m.Disks.Select(d => d.Device))
-                    : "a disk of the node"),
-            "pool" => (cluster.Nodes.TryGetValue(target, out var p) && p.Zpools.Exists(z => z.Name == value),
-                cluster.Nodes.TryGetValue(target, out var q) ? string.Join(", ", q.Zpools.Select(z => z.Name))
-                    : "a pool of the node"),
+            "lock" => (
+                value
+                    is "backup"
+                        or "clone"
+                        or "create"
+                        or "migrate"
+                        or "rollback"
+                        or "snapshot"
+                        or "snapshot-delete"
+                        or "suspending"
+                        or "suspended"
+                        or "disk"
+                        or "fstrim"
+                        or "mounted",
+                "backup, clone, create, migrate, rollback, snapshot, snapshot-delete, suspending, suspended, disk, fstrim, mounted"
+            ),
+            "service" => (
+                cluster.Nodes.TryGetValue(target, out var of) && of.Services.Exists(s => s.Name == value),
+                cluster.Nodes.TryGetValue(target, out var on)
+                    ? string.Join(", ", on.Services.Select(s => s.Name))
+                    : "a service of the node"
+            ),
+            "disk" => (
+                cluster.Nodes.TryGetValue(target, out var n) && n.Disks.Exists(d => d.Device == value),
+                cluster.Nodes.TryGetValue(target, out var m)
+                    ? string.Join(", ", m.Disks.Select(d => d.Device))
+                    : "a disk of the node"
+            ),
+            "pool" => (
+                cluster.Nodes.TryGetValue(target, out var p) && p.Zpools.Exists(z => z.Name == value),
+                cluster.Nodes.TryGetValue(target, out var q)
+                    ? string.Join(", ", q.Zpools.Select(z => z.Name))
+                    : "a pool of the node"
+            ),
             _ => (value.Length is > 0 and <= 200, "a text of 1 to 200 characters"),
         };
         if (!legal)

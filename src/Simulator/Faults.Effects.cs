@@ -11,10 +11,15 @@ internal sealed partial class Faults
         using var scope = cluster.Enter();
         if (!cluster.Nodes.TryGetValue(name, out var node))
         {
-            throw new ArgumentException($"there is no node '{name}'; legal: {string.Join(", ", cluster.Nodes.Keys)}", nameof(name));
+            throw new ArgumentException(
+                $"there is no node '{name}'; legal: {string.Join(", ", cluster.Nodes.Keys)}",
+                nameof(name)
+            );
         }
 
-        active.RemoveAll(f => f.Target == name && f.Kind is "smart-fail" or "zfs-degraded" or "cert-expiring" or "service-fail");
+        active.RemoveAll(f =>
+            f.Target == name && f.Kind is "smart-fail" or "zfs-degraded" or "cert-expiring" or "service-fail"
+        );
         foreach (var disk in node.Disks.Where(d => d.Gone || d.Health == "FAILED!" || d.PendingSectors > 0))
         {
             (disk.Gone, disk.Health, disk.ReallocatedSectors, disk.PendingSectors) = (false, "PASSED", 0, 0);
@@ -51,20 +56,25 @@ internal sealed partial class Faults
 
     /// <summary>Why this guest's backup fails; null where it doesn't.</summary>
     internal string? BackupError(VirtualGuest guest) =>
-        Of("backup-fail").FirstOrDefault(f => f.Target == "*" || FaultKind.Guest(cluster, f.Target) == guest) is { } fault
-            ? fault.Parameters.GetValueOrDefault("error", "vma_queue_write: write error - No space left on device") : null;
+        Of("backup-fail").FirstOrDefault(f => f.Target == "*" || FaultKind.Guest(cluster, f.Target) == guest)
+            is { } fault
+            ? fault.Parameters.GetValueOrDefault("error", "vma_queue_write: write error - No space left on device")
+            : null;
 
     /// <summary>Whether this node's consoles know no API tokens.</summary>
     internal bool ConsolesRefuseTokens(string node) => Of("old-consoles").Any(f => f.Target == "*" || f.Target == node);
 
     /// <summary>HEALTH_OK, or what a fault makes of it, with the check's name.</summary>
-    public (string Health, string? Check) Ceph => Of("ceph-warn").FirstOrDefault() is { } fault
-        ? (fault.Parameters.GetValueOrDefault("health", "HEALTH_WARN"),
-            fault.Parameters.GetValueOrDefault("check", "OSD_NEARFULL"))
-        : ("HEALTH_OK", null);
+    public (string Health, string? Check) Ceph =>
+        Of("ceph-warn").FirstOrDefault() is { } fault
+            ? (
+                fault.Parameters.GetValueOrDefault("health", "HEALTH_WARN"),
+                fault.Parameters.GetValueOrDefault("check", "OSD_NEARFULL")
+            )
+            : ("HEALTH_OK", null);
 
-    private Fault? For(string kind, VirtualGuest guest) => Of(kind)
-        .FirstOrDefault(f => FaultKind.Guest(cluster, f.Target) == guest);
+    private Fault? For(string kind, VirtualGuest guest) =>
+        Of(kind).FirstOrDefault(f => FaultKind.Guest(cluster, f.Target) == guest);
 
     private void Begin(Fault fault)
     {
@@ -99,9 +109,14 @@ internal sealed partial class Faults
         switch (fault.Kind)
         {
             case "guest-crash" when guest.Running:
-                cluster.Log(cluster.Nodes[guest.Node], "kernel", guest.Kind == GuestKind.Qemu
-                    ? $"kvm[{guest.Pid}]: segfault at 18 ip 000055d0c1 sp 00007ffe error 4 in qemu-system-x86_64"
-                    : $"lxc-start[{guest.Pid}]: container {guest.VmId} died with signal 11", 3);
+                cluster.Log(
+                    cluster.Nodes[guest.Node],
+                    "kernel",
+                    guest.Kind == GuestKind.Qemu
+                        ? $"kvm[{guest.Pid}]: segfault at 18 ip 000055d0c1 sp 00007ffe error 4 in qemu-system-x86_64"
+                        : $"lxc-start[{guest.Pid}]: container {guest.VmId} died with signal 11",
+                    3
+                );
                 cluster.PowerOff(guest);
                 break;
             case "guest-poweroff" when guest.Running:
@@ -131,8 +146,12 @@ internal sealed partial class Faults
         {
             if (active.Contains(fault) && guest.StartedAt == begun && guest.Running)
             {
-                cluster.Log(cluster.Nodes[guest.Node], "kernel",
-                    $"Out of memory: Killed process {guest.Pid} ({(guest.Kind == GuestKind.Qemu ? "kvm" : "systemd")}) total-vm:{guest.MaxMemory / 1024}kB", 3);
+                cluster.Log(
+                    cluster.Nodes[guest.Node],
+                    "kernel",
+                    $"Out of memory: Killed process {guest.Pid} ({(guest.Kind == GuestKind.Qemu ? "kvm" : "systemd")}) total-vm:{guest.MaxMemory / 1024}kB",
+                    3
+                );
                 cluster.PowerOff(guest);
             }
         });
@@ -151,16 +170,27 @@ internal sealed partial class Faults
             case "node-reboot":
                 active.Remove(fault);
                 cluster.GoDown(
-                    node, true, fault.Parameters.ContainsKey("seconds")
-                        ? TimeSpan.FromSeconds(FaultKind.Number(fault, "seconds", 60)) : null);
+                    node,
+                    true,
+                    fault.Parameters.ContainsKey("seconds")
+                        ? TimeSpan.FromSeconds(FaultKind.Number(fault, "seconds", 60))
+                        : null
+                );
                 break;
             case "node-hang":
                 cluster.Hang(node);
                 break;
             case "service-fail":
-                var service = node.Services.Find(s => s.Name == fault.Parameters.GetValueOrDefault("service", "postfix"))!;
+                var service = node.Services.Find(s =>
+                    s.Name == fault.Parameters.GetValueOrDefault("service", "postfix")
+                )!;
                 (service.State, service.ActiveState) = ("failed", "failed");
-                cluster.Log(node, "systemd", $"{service.Name}.service: Main process exited, code=exited, status=1/FAILURE", 3);
+                cluster.Log(
+                    node,
+                    "systemd",
+                    $"{service.Name}.service: Main process exited, code=exited, status=1/FAILURE",
+                    3
+                );
                 break;
             case "smart-fail":
                 BreakDisk(node, fault);
@@ -185,7 +215,8 @@ internal sealed partial class Faults
 
     private void BreakDisk(VirtualNode node, Fault fault)
     {
-        var disk = fault.Parameters.TryGetValue("disk", out var name) ? node.Disks.Find(d => d.Device == name)
+        var disk = fault.Parameters.TryGetValue("disk", out var name)
+            ? node.Disks.Find(d => d.Device == name)
             : node.Disks.LastOrDefault();
         if (disk is null)
         {
@@ -207,19 +238,29 @@ internal sealed partial class Faults
                 break;
         }
 
-        cluster.Log(node, "smartd", $"Device: {disk.Device}, {disk.PendingSectors} Currently unreadable (pending) sectors", 2);
+        cluster.Log(
+            node,
+            "smartd",
+            $"Device: {disk.Device}, {disk.PendingSectors} Currently unreadable (pending) sectors",
+            2
+        );
     }
 
     private void Degrade(VirtualNode node, Fault fault)
     {
-        var pool = fault.Parameters.TryGetValue("pool", out var name) ? node.Zpools.Find(z => z.Name == name)
+        var pool = fault.Parameters.TryGetValue("pool", out var name)
+            ? node.Zpools.Find(z => z.Name == name)
             : node.Zpools.FirstOrDefault();
         if (pool is not null)
         {
             pool.Health = "DEGRADED";
             pool.FaultedDevice = pool.Devices[^1];
-            cluster.Log(node, "zed",
-                $"eid=41 class=statechange pool='{pool.Name}' vdev={pool.FaultedDevice} vdev_state=FAULTED", 3);
+            cluster.Log(
+                node,
+                "zed",
+                $"eid=41 class=statechange pool='{pool.Name}' vdev={pool.FaultedDevice} vdev_state=FAULTED",
+                3
+            );
         }
     }
 
@@ -249,12 +290,12 @@ internal sealed partial class Faults
     }
 
     private void Split(Fault fault) => cluster.After(TimeSpan.FromSeconds(2), () =>
-    {
-        foreach (var name in fault.Target.Split(','))
         {
-            cluster.SetMember(cluster.Nodes[name]);
-        }
-    });
+            foreach (var name in fault.Target.Split(','))
+            {
+                cluster.SetMember(cluster.Nodes[name]);
+            }
+        });
 
     private void End(Fault fault)
     {
@@ -296,10 +337,10 @@ internal sealed partial class Faults
     }
 
     private void Rejoin(Fault fault) => cluster.After(TimeSpan.FromSeconds(3), () =>
-    {
-        foreach (var node in fault.Target.Split(',').Select(n => cluster.Nodes[n]))
         {
-            cluster.SetMember(node);
-        }
-    });
+            foreach (var node in fault.Target.Split(',').Select(n => cluster.Nodes[n]))
+            {
+                cluster.SetMember(node);
+            }
+        });
 }

@@ -2,12 +2,25 @@ namespace Jarvis.Simulator;
 
 /// <summary>A cause of trouble that is in force.</summary>
 internal sealed record Fault(
-    string Id, string Kind, string Target, IReadOnlyDictionary<string, string> Parameters, DateTimeOffset Since);
+    string Id,
+    string Kind,
+    string Target,
+    IReadOnlyDictionary<string, string> Parameters,
+    DateTimeOffset Since
+);
 
 /// <summary>What the front end does to requests for a node; null or zero where nothing is wrong.</summary>
 internal sealed record TransportFault(
-    bool Refused, bool Silent, TimeSpan Delay, int? Status, double Probability, bool Truncate, bool Garble, bool Reset,
-        string? RevokedToken);
+    bool Refused,
+    bool Silent,
+    TimeSpan Delay,
+    int? Status,
+    double Probability,
+    bool Truncate,
+    bool Garble,
+    bool Reset,
+    string? RevokedToken
+);
 
 /// <summary>Causes that can be switched on and off.</summary>
 internal sealed partial class Faults(VirtualCluster cluster)
@@ -66,10 +79,22 @@ internal sealed partial class Faults(VirtualCluster cluster)
     {
         var power = cluster.Nodes.TryGetValue(node, out var found) ? found.Power : NodePower.On;
         var result = new TransportFault(
-            power is NodePower.Off or NodePower.Booting, power is NodePower.Hung, TimeSpan.Zero, null, 1, false, false,
-            false, null);
-        foreach (var fault in active.Where(f => (f.Target == "*" || f.Target == node)
-            && path.StartsWith(f.Parameters.GetValueOrDefault("path", ""), StringComparison.Ordinal)))
+            power is NodePower.Off or NodePower.Booting,
+            power is NodePower.Hung,
+            TimeSpan.Zero,
+            null,
+            1,
+            false,
+            false,
+            false,
+            null
+        );
+        foreach (
+            var fault in active.Where(f =>
+                (f.Target == "*" || f.Target == node)
+                && path.StartsWith(f.Parameters.GetValueOrDefault("path", ""), StringComparison.Ordinal)
+            )
+        )
         {
             var probability = FaultKind.Number(fault, "probability", 1);
             result = fault.Kind switch
@@ -77,9 +102,13 @@ internal sealed partial class Faults(VirtualCluster cluster)
                 "slow" => result with
                 {
                     Delay = TimeSpan.FromSeconds(FaultKind.Number(fault, "seconds", 5)),
-                    Probability = probability
+                    Probability = probability,
                 },
-                "errors" => result with { Status = (int)FaultKind.Number(fault, "status", 500), Probability = probability },
+                "errors" => result with
+                {
+                    Status = (int)FaultKind.Number(fault, "status", 500),
+                    Probability = probability,
+                },
                 "truncate" => result with { Truncate = true, Probability = probability },
                 "garble" => result with { Garble = true, Probability = probability },
                 "reset" => result with { Reset = true, Probability = probability },

@@ -11,9 +11,7 @@ internal sealed class GuestConfig
     private readonly SortedDictionary<string, string?> pending = new(StringComparer.Ordinal);
     private string? digest;
 
-    public GuestConfig()
-    {
-    }
+    public GuestConfig() { }
 
     private GuestConfig(GuestConfig other)
     {
@@ -102,8 +100,7 @@ internal sealed class GuestConfig
 
     public GuestConfig Copy() => new(this);
 
-    public IEnumerable<GuestDisk> Disks() =>
-        values.Select(v => GuestDisk.Parse(v.Key, v.Value)).OfType<GuestDisk>();
+    public IEnumerable<GuestDisk> Disks() => values.Select(v => GuestDisk.Parse(v.Key, v.Value)).OfType<GuestDisk>();
 
     public string Render()
     {
@@ -125,8 +122,18 @@ internal sealed class GuestConfig
 /// <summary>One volume of a guest, parsed from its property string.</summary>
 internal sealed record GuestDisk(string Slot, string Volume, long Size, string Rest)
 {
-    private static readonly string[] Prefixes = ["scsi", "virtio", "sata", "ide", "efidisk", "tpmstate", "rootfs", "mp",
-        "unused"];
+    private static readonly string[] Prefixes =
+    [
+        "scsi",
+        "virtio",
+        "sata",
+        "ide",
+        "efidisk",
+        "tpmstate",
+        "rootfs",
+        "mp",
+        "unused",
+    ];
 
     public string Storage =>
         Volume.Contains(':', StringComparison.Ordinal) ? Volume[..Volume.IndexOf(':', StringComparison.Ordinal)] : "";
@@ -138,9 +145,11 @@ internal sealed record GuestDisk(string Slot, string Volume, long Size, string R
 
     public static bool IsSlot(string key) =>
         key == "rootfs"
-            || Prefixes.Any(
-                p => key.StartsWith(p, StringComparison.Ordinal) && key.Length > p.Length
-                && key[p.Length..].All(char.IsAsciiDigit));
+        || Prefixes.Any(p =>
+            key.StartsWith(p, StringComparison.Ordinal)
+            && key.Length > p.Length
+            && key[p.Length..].All(char.IsAsciiDigit)
+        );
 
     public static GuestDisk? Parse(string key, string value)
     {
@@ -153,11 +162,15 @@ internal sealed record GuestDisk(string Slot, string Volume, long Size, string R
         var size = parts.FirstOrDefault(p => p.StartsWith("size=", StringComparison.Ordinal));
         var rest = parts.Skip(1).Where(p => p != size);
         return new GuestDisk(
-            key, parts[0].Replace("file=", "", StringComparison.Ordinal).Replace("volume=", "", StringComparison.Ordinal),
-            size is null ? 0 : ParseSize(size[5..]) ?? 0, string.Join(',', rest));
+            key,
+            parts[0].Replace("file=", "", StringComparison.Ordinal).Replace("volume=", "", StringComparison.Ordinal),
+            size is null ? 0 : ParseSize(size[5..]) ?? 0,
+            string.Join(',', rest)
+        );
     }
 
-    public string Text => Volume + (Rest.Length > 0 ? "," + Rest : "") + (Size > 0 ? ",size=" + Bytes.Suffixed(Size) : "");
+    public string Text =>
+        Volume + (Rest.Length > 0 ? "," + Rest : "") + (Size > 0 ? ",size=" + Bytes.Suffixed(Size) : "");
 
     public static long? ParseSize(string text)
     {
@@ -175,8 +188,9 @@ internal sealed record GuestDisk(string Slot, string Volume, long Size, string R
             _ => 0,
         };
         var digits = unit == 0 ? text : text[..^1];
-        return double.TryParse(digits, CultureInfo.InvariantCulture, out var n) && n >= 0
-            && n < 1e9 ? (long)(n * Math.Max(1, unit)) : null;
+        return double.TryParse(digits, CultureInfo.InvariantCulture, out var n) && n >= 0 && n < 1e9
+            ? (long)(n * Math.Max(1, unit))
+            : null;
     }
 }
 
@@ -191,10 +205,11 @@ internal static class Bytes
         : size % MiB == 0 ? string.Create(CultureInfo.InvariantCulture, $"{size / MiB}M")
         : string.Create(CultureInfo.InvariantCulture, $"{size / 1024}K");
 
-    public static string Readable(double size) => size switch
-    {
-        >= GiB => string.Create(CultureInfo.InvariantCulture, $"{size / GiB:F1} GiB"),
-        >= MiB => string.Create(CultureInfo.InvariantCulture, $"{size / MiB:F1} MiB"),
-        _ => string.Create(CultureInfo.InvariantCulture, $"{size / 1024:F1} KiB"),
-    };
+    public static string Readable(double size) =>
+        size switch
+        {
+            >= GiB => string.Create(CultureInfo.InvariantCulture, $"{size / GiB:F1} GiB"),
+            >= MiB => string.Create(CultureInfo.InvariantCulture, $"{size / MiB:F1} MiB"),
+            _ => string.Create(CultureInfo.InvariantCulture, $"{size / 1024:F1} KiB"),
+        };
 }

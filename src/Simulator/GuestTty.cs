@@ -62,7 +62,10 @@ internal sealed class GuestTty(VirtualCluster cluster, VirtualGuest guest)
         // Cursor keys and the like: ESC, a bracket, and all up to a letter.
         if (escape > 0)
         {
-            escape = escape == 1 && letter is '[' or 'O' || escape == 2 && !char.IsAsciiLetter(letter) && letter != '~' ? 2 : 0;
+            escape =
+                escape == 1 && letter is '[' or 'O' || escape == 2 && !char.IsAsciiLetter(letter) && letter != '~'
+                    ? 2
+                    : 0;
             return;
         }
 

@@ -22,8 +22,13 @@ internal sealed class BackupJob
     public bool Enabled { get; set; } = true;
     public DateTimeOffset? NextRun { get; set; }
 
-    public bool Covers(VirtualGuest guest) => !guest.Template
-        && (All ? !Exclude.Contains(guest.VmId) : Pool is not null ? guest.Pool == Pool : Guests.Contains(guest.VmId))
+    public bool Covers(VirtualGuest guest) =>
+        !guest.Template
+        && (
+            All ? !Exclude.Contains(guest.VmId)
+            : Pool is not null ? guest.Pool == Pool
+            : Guests.Contains(guest.VmId)
+        )
         && (Node is null || Node == guest.Node);
 }
 
@@ -42,7 +47,8 @@ internal sealed class ReplicationJob
     public int FailCount { get; set; }
     public string? Error { get; set; }
     public int VmId => int.Parse(Id.AsSpan(0, Id.IndexOf('-', StringComparison.Ordinal)), CultureInfo.InvariantCulture);
-    public int Number => int.Parse(Id.AsSpan(Id.IndexOf('-', StringComparison.Ordinal) + 1), CultureInfo.InvariantCulture);
+    public int Number =>
+        int.Parse(Id.AsSpan(Id.IndexOf('-', StringComparison.Ordinal) + 1), CultureInfo.InvariantCulture);
 }
 
 internal sealed partial class VirtualCluster

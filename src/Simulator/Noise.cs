@@ -49,7 +49,8 @@ internal sealed class Dice(ulong seed)
 
     public int Between(int low, int high) => low + (int)((high - low) * Next());
 
-    public TimeSpan Seconds(double low, double high) => TimeSpan.FromMilliseconds(Math.Round(Between(low, high) * 1000));
+    public TimeSpan Seconds(double low, double high) =>
+        TimeSpan.FromMilliseconds(Math.Round(Between(low, high) * 1000));
 
     public string Hex(int digits)
     {

@@ -2,8 +2,20 @@ namespace Jarvis.Simulator;
 
 /// <summary>The load character of a guest: levels are fractions, rates bytes per second in the mean.</summary>
 internal sealed record Persona(
-    string Name, double CpuBase, double CpuDay, double PeakHour, double Weekend, double Jitter, double Burst,
-    double MemoryBase, double MemorySwing, double NetIn, double NetOut, double DiskRead, double DiskWrite)
+    string Name,
+    double CpuBase,
+    double CpuDay,
+    double PeakHour,
+    double Weekend,
+    double Jitter,
+    double Burst,
+    double MemoryBase,
+    double MemorySwing,
+    double NetIn,
+    double NetOut,
+    double DiskRead,
+    double DiskWrite
+)
 {
     private const double K = 1024;
 
@@ -26,19 +38,40 @@ internal sealed record Persona(
 
     public static Persona Named(string name) =>
         All.FirstOrDefault(p => p.Name == name)
-        ?? throw new ArgumentException($"unknown persona '{name}'; legal are {string.Join(", ", All.Select(p => p.Name))}");
+        ?? throw new ArgumentException(
+            $"unknown persona '{name}'; legal are {string.Join(", ", All.Select(p => p.Name))}"
+        );
 
     /// <summary>The persona a name suggests, for guests that come without one.</summary>
     public static Persona Guess(string name)
     {
         (string Part, string Persona)[] hints =
         [
-            ("postgres", "database"), ("mysql", "database"), ("mariadb", "database"), ("db", "database"),
-            ("redis", "cache"), ("cache", "cache"), ("pihole", "dns"), ("dns", "dns"), ("adguard", "dns"),
-            ("jellyfin", "media"), ("plex", "media"), ("immich", "media"), ("frigate", "camera"),
-            ("backup", "backup"), ("pbs", "backup"), ("ci", "batch"), ("runner", "batch"), ("build", "batch"),
-            ("home", "home"), ("windows", "desktop"), ("nas", "storage"), ("web", "web"), ("cloud", "web"),
-            ("proxy", "web"), ("git", "web"),
+            ("postgres", "database"),
+            ("mysql", "database"),
+            ("mariadb", "database"),
+            ("db", "database"),
+            ("redis", "cache"),
+            ("cache", "cache"),
+            ("pihole", "dns"),
+            ("dns", "dns"),
+            ("adguard", "dns"),
+            ("jellyfin", "media"),
+            ("plex", "media"),
+            ("immich", "media"),
+            ("frigate", "camera"),
+            ("backup", "backup"),
+            ("pbs", "backup"),
+            ("ci", "batch"),
+            ("runner", "batch"),
+            ("build", "batch"),
+            ("home", "home"),
+            ("windows", "desktop"),
+            ("nas", "storage"),
+            ("web", "web"),
+            ("cloud", "web"),
+            ("proxy", "web"),
+            ("git", "web"),
         ];
         var hit = hints.FirstOrDefault(h => name.Contains(h.Part, StringComparison.OrdinalIgnoreCase));
         return Named(hit.Persona ?? "idle");

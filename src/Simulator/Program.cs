@@ -35,6 +35,7 @@ await using (host)
     {
         ReadyLine.Write(json, host);
     }
+
     line.WriteByte((byte)'\n');
     await using var output = Console.OpenStandardOutput();
     await output.WriteAsync(line.ToArray());

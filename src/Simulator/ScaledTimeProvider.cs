@@ -86,7 +86,11 @@ public sealed class ScaledTimeProvider : TimeProvider
             this.callback = callback;
             this.state = state;
             inner = owner.real.CreateTimer(
-                static t => ((ScaledTimer?)t)?.Tick(), this, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+                static t => ((ScaledTimer?)t)?.Tick(),
+                this,
+                Timeout.InfiniteTimeSpan,
+                Timeout.InfiniteTimeSpan
+            );
         }
 
         public bool Change(TimeSpan dueTime, TimeSpan period)
@@ -112,7 +116,12 @@ public sealed class ScaledTimeProvider : TimeProvider
                 }
 
                 var wait = (at - owner.Position) / owner.speed;
-                inner.Change(wait <= TimeSpan.Zero ? TimeSpan.Zero : wait > Longest ? Longest : wait, Timeout.InfiniteTimeSpan);
+                inner.Change(
+                    wait <= TimeSpan.Zero ? TimeSpan.Zero
+                        : wait > Longest ? Longest
+                        : wait,
+                    Timeout.InfiniteTimeSpan
+                );
             }
         }
 
@@ -148,7 +157,10 @@ public sealed class ScaledTimeProvider : TimeProvider
                     return;
                 }
 
-                due = period <= TimeSpan.Zero ? null : at + period > owner.Position ? at + period : owner.Position + period;
+                due =
+                    period <= TimeSpan.Zero ? null
+                    : at + period > owner.Position ? at + period
+                    : owner.Position + period;
             }
 
             callback(state);

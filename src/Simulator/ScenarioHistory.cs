@@ -9,21 +9,38 @@ internal sealed partial class ScenarioLoader
     {
         foreach (var spec in scenario.BackupJobs)
         {
-            cluster.Add(new BackupJob
-            {
-                Id = spec.Id, Storage = spec.Storage, Schedule = spec.Schedule, All = spec.All,
-                Guests = [.. spec.Guests], Exclude = [.. spec.Exclude],
-                Node = spec.Node, Mode = spec.Mode, Prune = spec.Prune, Comment = spec.Comment, Enabled = spec.Enabled,
-            });
+            cluster.Add(
+                new BackupJob
+                {
+                    Id = spec.Id,
+                    Storage = spec.Storage,
+                    Schedule = spec.Schedule,
+                    All = spec.All,
+                    Guests = [.. spec.Guests],
+                    Exclude = [.. spec.Exclude],
+                    Node = spec.Node,
+                    Mode = spec.Mode,
+                    Prune = spec.Prune,
+                    Comment = spec.Comment,
+                    Enabled = spec.Enabled,
+                }
+            );
         }
 
         foreach (var spec in scenario.Replication)
         {
-            cluster.Add(new ReplicationJob
-            {
-                Id = spec.Id, Target = spec.Target, Schedule = spec.Schedule, Comment = spec.Comment,
-                LastSync = now - TimeSpan.FromMinutes(6), LastTry = now - TimeSpan.FromMinutes(6), Duration = 3.4,
-            });
+            cluster.Add(
+                new ReplicationJob
+                {
+                    Id = spec.Id,
+                    Target = spec.Target,
+                    Schedule = spec.Schedule,
+                    Comment = spec.Comment,
+                    LastSync = now - TimeSpan.FromMinutes(6),
+                    LastTry = now - TimeSpan.FromMinutes(6),
+                    Duration = 3.4,
+                }
+            );
         }
     }
 
@@ -48,11 +65,20 @@ internal sealed partial class ScenarioLoader
             PruneOld(job);
         }
 
-        foreach (var guest in cluster.Guests.Values.Where(g => g.StartedAt > now - TimeSpan.FromDays(scenario.HistoryDays)))
+        foreach (
+            var guest in cluster.Guests.Values.Where(g => g.StartedAt > now - TimeSpan.FromDays(scenario.HistoryDays))
+        )
         {
             var node = cluster.Node(guest.Node);
-            Past(node, guest.WorkerPrefix + "start", VirtualCluster.Text(guest.VmId), "root@pam",
-                (guest.StartedAt ?? now) - TimeSpan.FromSeconds(2), TimeSpan.FromSeconds(2), []);
+            Past(
+                node,
+                guest.WorkerPrefix + "start",
+                VirtualCluster.Text(guest.VmId),
+                "root@pam",
+                (guest.StartedAt ?? now) - TimeSpan.FromSeconds(2),
+                TimeSpan.FromSeconds(2),
+                []
+            );
         }
 
         cluster.SortTasks();
@@ -75,7 +101,10 @@ internal sealed partial class ScenarioLoader
                 continue;
             }
 
-            var log = new List<string> { $"INFO: starting new backup job: vzdump {string.Join(' ', chosen.Select(g => g.VmId))} --storage {storage.Id} --mode {job.Mode} --quiet 1" };
+            var log = new List<string>
+            {
+                $"INFO: starting new backup job: vzdump {string.Join(' ', chosen.Select(g => g.VmId))} --storage {storage.Id} --mode {job.Mode} --quiet 1",
+            };
             var t = at + TimeSpan.FromSeconds(3);
             var failed = false;
             foreach (var guest in chosen)
@@ -86,8 +115,16 @@ internal sealed partial class ScenarioLoader
             }
 
             log.Add(failed ? "INFO: Backup job finished with errors" : "INFO: Backup job finished successfully");
-            Past(node, "vzdump", chosen.Length == 1 ? VirtualCluster.Text(chosen[0].VmId) : "", "root@pam", at, t - at,
-                log, failed ? "job errors" : null);
+            Past(
+                node,
+                "vzdump",
+                chosen.Length == 1 ? VirtualCluster.Text(chosen[0].VmId) : "",
+                "root@pam",
+                at,
+                t - at,
+                log,
+                failed ? "job errors" : null
+            );
         }
     }
 
@@ -107,11 +144,22 @@ internal sealed partial class ScenarioLoader
         }
 
         var size = (long)(bytes * (storage.Type == "pbs" ? 1 : .46));
-        storage.Add(VirtualCluster.NewBackup(
-            storage, guest, at, VirtualCluster.BackupName(storage, guest, at, "zstd"), size, guest.Name));
-        log.Add(string.Create(
-            CultureInfo.InvariantCulture,
-            $"INFO: transferred {Bytes.Readable(bytes)} in {took.TotalSeconds:F0} seconds ({Bytes.Readable(speed)}/s)"));
+        storage.Add(
+            VirtualCluster.NewBackup(
+                storage,
+                guest,
+                at,
+                VirtualCluster.BackupName(storage, guest, at, "zstd"),
+                size,
+                guest.Name
+            )
+        );
+        log.Add(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"INFO: transferred {Bytes.Readable(bytes)} in {took.TotalSeconds:F0} seconds ({Bytes.Readable(speed)}/s)"
+            )
+        );
         log.Add($"INFO: Finished Backup of {guest.Word} {guest.VmId} ({took:hh\\:mm\\:ss})");
         return took;
     }
@@ -119,8 +167,13 @@ internal sealed partial class ScenarioLoader
     private void PruneOld(BackupJob job)
     {
         var storage = cluster.Storage(job.Storage);
-        var groups = storage.Volumes.Where(v => v.Content == "backup").GroupBy(v => (v.Node, v.Subtype, v.VmId)).ToArray();
-        foreach (var old in groups.SelectMany(g => Retention.Mark(g, job.Prune)).Where(m => m.Value == "remove").ToArray())
+        var groups = storage
+            .Volumes.Where(v => v.Content == "backup")
+            .GroupBy(v => (v.Node, v.Subtype, v.VmId))
+            .ToArray();
+        foreach (
+            var old in groups.SelectMany(g => Retention.Mark(g, job.Prune)).Where(m => m.Value == "remove").ToArray()
+        )
         {
             storage.Remove(old.Key);
         }
@@ -132,8 +185,19 @@ internal sealed partial class ScenarioLoader
         var at = date + TimeSpan.FromSeconds(10_000 + (key % 9000));
         if (at < now && at > node.BootedAt - TimeSpan.FromDays(60))
         {
-            Past(node, "aptupdate", "", "root@pam", at, TimeSpan.FromSeconds(3 + (key % 6)),
-                ["starting apt-get update", "Hit:1 http://deb.debian.org/debian trixie InRelease", "Reading package lists..."]);
+            Past(
+                node,
+                "aptupdate",
+                "",
+                "root@pam",
+                at,
+                TimeSpan.FromSeconds(3 + (key % 6)),
+                [
+                    "starting apt-get update",
+                    "Hit:1 http://deb.debian.org/debian trixie InRelease",
+                    "Reading package lists...",
+                ]
+            );
         }
 
         var noon = date + TimeSpan.FromSeconds(64_000 + (key % 12_000));
@@ -144,12 +208,21 @@ internal sealed partial class ScenarioLoader
     }
 
     private void Past(
-        VirtualNode node, string type, string id, string user, DateTimeOffset at, TimeSpan took,
-        IEnumerable<string> log, string? error = null)
+        VirtualNode node,
+        string type,
+        string id,
+        string user,
+        DateTimeOffset at,
+        TimeSpan took,
+        IEnumerable<string> log,
+        string? error = null
+    )
     {
         var jiffies = Math.Max(0, (long)((at - node.BootedAt).TotalSeconds * 100));
         var task = cluster.Enlist(
-            new Upid(node.Name, cluster.NextPid(node), jiffies, at.ToUnixTimeSeconds(), type, id, user), at);
+            new Upid(node.Name, cluster.NextPid(node), jiffies, at.ToUnixTimeSeconds(), type, id, user),
+            at
+        );
         foreach (var line in log)
         {
             task.Write(line);

@@ -39,16 +39,28 @@ internal sealed partial class ScenarioLoader(VirtualCluster cluster, Scenario sc
     {
         var node = new VirtualNode
         {
-            Name = spec.Name, NodeId = id, Ip = spec.Ip, Domain = scenario.Domain, CpuModel = spec.CpuModel,
+            Name = spec.Name,
+            NodeId = id,
+            Ip = spec.Ip,
+            Domain = scenario.Domain,
+            CpuModel = spec.CpuModel,
             Sockets = spec.Sockets,
-            Cores = spec.Cores, Cpus = spec.Threads, Mhz = spec.Mhz, Memory = (spec.MemoryGib * Bytes.GiB) - (430 * Bytes.MiB),
-            RootSize = spec.RootGib * Bytes.GiB, RootUsed = (long)(spec.RootUsedGib * Bytes.GiB),
+            Cores = spec.Cores,
+            Cpus = spec.Threads,
+            Mhz = spec.Mhz,
+            Memory = (spec.MemoryGib * Bytes.GiB) - (430 * Bytes.MiB),
+            RootSize = spec.RootGib * Bytes.GiB,
+            RootUsed = (long)(spec.RootUsedGib * Bytes.GiB),
             ArcTarget = (long)(spec.ArcGib * Bytes.GiB),
-            Kernel = scenario.Kernel, PveVersion = scenario.Version,
+            Kernel = scenario.Kernel,
+            PveVersion = scenario.Version,
             RepoId = Noise.Hash(Key("repo")).ToString("x16", CultureInfo.InvariantCulture),
-            Mac = spec.Mac ?? Mac(spec.Name, "d8:5e:d3"), WakeOnLan = spec.WakeOnLan, BootMode = spec.BootMode,
+            Mac = spec.Mac ?? Mac(spec.Name, "d8:5e:d3"),
+            WakeOnLan = spec.WakeOnLan,
+            BootMode = spec.BootMode,
             Description = spec.Description,
-            Load = new GuestLoad(cluster.Seed, "node/" + spec.Name, Persona.Named("idle")), DnsSearch = scenario.Domain,
+            Load = new GuestLoad(cluster.Seed, "node/" + spec.Name, Persona.Named("idle")),
+            DnsSearch = scenario.Domain,
             BootedAt = now - TimeSpan.FromSeconds(Math.Round(spec.UptimeDays * 86400)),
         };
         node.NextPid = 2000 + (int)(Key("pid" + spec.Name) % 900_000);
@@ -59,16 +71,25 @@ internal sealed partial class ScenarioLoader(VirtualCluster cluster, Scenario sc
     private string Mac(string what, string prefix)
     {
         var h = Key("mac" + what);
-        return string.Create(CultureInfo.InvariantCulture, $"{prefix}:{h & 255:x2}:{(h >> 8) & 255:x2}:{(h >> 16) & 255:x2}");
+        return string.Create(
+            CultureInfo.InvariantCulture,
+            $"{prefix}:{h & 255:x2}:{(h >> 8) & 255:x2}:{(h >> 16) & 255:x2}"
+        );
     }
 
     private VirtualStorage Build(StorageSpec spec)
     {
         var storage = new VirtualStorage
         {
-            Id = spec.Id, Type = spec.Type, Content = spec.Content, Shared = spec.Shared, Nodes = spec.Nodes,
+            Id = spec.Id,
+            Type = spec.Type,
+            Content = spec.Content,
+            Shared = spec.Shared,
+            Nodes = spec.Nodes,
             Settings = spec.Settings,
-            Key = Key("storage" + spec.Id), GrowthPerDay = spec.GrowthGibPerDay * Bytes.GiB, Origin = now,
+            Key = Key("storage" + spec.Id),
+            GrowthPerDay = spec.GrowthGibPerDay * Bytes.GiB,
+            Origin = now,
             Digest = Noise.Hash(Key("digest" + spec.Id)).ToString("x16", CultureInfo.InvariantCulture),
         };
         IEnumerable<string> places = spec.Shared ? [""] : cluster.Nodes.Keys.Where(storage.OnNode);
@@ -78,15 +99,23 @@ internal sealed partial class ScenarioLoader(VirtualCluster cluster, Scenario sc
             storage.BaseUsed[place] = (long)(spec.UsedGib * Bytes.GiB);
             foreach (var file in spec.Files)
             {
-                storage.Add(new StorageVolume
-                {
-                    VolId = file.VmId is null ? $"{spec.Id}:{file.Content}/{file.Name}" : $"{spec.Id}:{file.Name}", Content = file.Content, VmId = file.VmId,
-                    Node = place.Length == 0 ? null : place,
-                    Format = file.VmId is not null ? "raw" : file.Content == "iso" ? "iso" : file.Name.EndsWith(".tar.zst", StringComparison.Ordinal)
-                        ? "tzst" : "txz",
-                    Size = (long)(file.SizeMib * Bytes.MiB), Used = (long)(file.SizeMib * Bytes.MiB),
-                    Created = now - TimeSpan.FromDays(20 + (Key(file.Name) % 200)),
-                });
+                storage.Add(
+                    new StorageVolume
+                    {
+                        VolId = file.VmId is null ? $"{spec.Id}:{file.Content}/{file.Name}" : $"{spec.Id}:{file.Name}",
+                        Content = file.Content,
+                        VmId = file.VmId,
+                        Node = place.Length == 0 ? null : place,
+                        Format =
+                            file.VmId is not null ? "raw"
+                            : file.Content == "iso" ? "iso"
+                            : file.Name.EndsWith(".tar.zst", StringComparison.Ordinal) ? "tzst"
+                            : "txz",
+                        Size = (long)(file.SizeMib * Bytes.MiB),
+                        Used = (long)(file.SizeMib * Bytes.MiB),
+                        Created = now - TimeSpan.FromDays(20 + (Key(file.Name) % 200)),
+                    }
+                );
             }
         }
 
@@ -104,9 +133,18 @@ internal sealed partial class ScenarioLoader(VirtualCluster cluster, Scenario sc
         var persona = spec.Persona is null ? Persona.Guess(spec.Name) : Persona.Named(spec.Persona);
         var guest = new VirtualGuest
         {
-            VmId = spec.Id, Kind = kind, Node = cluster.Node(spec.Node).Name, Os = spec.Os, Ip = spec.Ip,
-            Pool = spec.Pool, Lock = spec.Lock,
-            Load = new GuestLoad(cluster.Seed, string.Create(CultureInfo.InvariantCulture, $"{spec.Type}/{spec.Id}"), persona),
+            VmId = spec.Id,
+            Kind = kind,
+            Node = cluster.Node(spec.Node).Name,
+            Os = spec.Os,
+            Ip = spec.Ip,
+            Pool = spec.Pool,
+            Lock = spec.Lock,
+            Load = new GuestLoad(
+                cluster.Seed,
+                string.Create(CultureInfo.InvariantCulture, $"{spec.Type}/{spec.Id}"),
+                persona
+            ),
             Created = now - TimeSpan.FromDays(spec.AgeDays),
         };
         Configure(guest, spec);
@@ -114,8 +152,16 @@ internal sealed partial class ScenarioLoader(VirtualCluster cluster, Scenario sc
         cluster.Add(guest);
         foreach (var snapshot in spec.Snapshots)
         {
-            guest.Snapshots.Add(new GuestSnapshot(snapshot.Name, snapshot.Parent ?? guest.SnapshotParent,
-                now - TimeSpan.FromDays(snapshot.DaysAgo), snapshot.Description, snapshot.Memory, guest.Config.Copy()));
+            guest.Snapshots.Add(
+                new GuestSnapshot(
+                    snapshot.Name,
+                    snapshot.Parent ?? guest.SnapshotParent,
+                    now - TimeSpan.FromDays(snapshot.DaysAgo),
+                    snapshot.Description,
+                    snapshot.Memory,
+                    guest.Config.Copy()
+                )
+            );
             guest.SnapshotParent = snapshot.Name;
         }
 
@@ -160,8 +206,9 @@ internal sealed partial class ScenarioLoader(VirtualCluster cluster, Scenario sc
             c["cpu"] = windows ? "host" : "x86-64-v2-AES";
             c["machine"] = windows ? "pc-q35-9.2+pve1" : null;
             c["memory"] = spec.MemoryMib.ToString(CultureInfo.InvariantCulture);
-            c["meta"] = "creation-qemu=10.1.2,ctime=" + guest.Created.ToUnixTimeSeconds().ToString(
-                CultureInfo.InvariantCulture);
+            c["meta"] =
+                "creation-qemu=10.1.2,ctime="
+                + guest.Created.ToUnixTimeSeconds().ToString(CultureInfo.InvariantCulture);
             c["name"] = spec.Name;
             c["net0"] = $"virtio={Mac(id, "BC:24:11").ToUpperInvariant()},bridge=vmbr0,firewall=1";
             c["numa"] = "0";
@@ -180,7 +227,8 @@ internal sealed partial class ScenarioLoader(VirtualCluster cluster, Scenario sc
             c["features"] = "nesting=1";
             c["hostname"] = spec.Name;
             c["memory"] = spec.MemoryMib.ToString(CultureInfo.InvariantCulture);
-            c["net0"] = $"name=eth0,bridge=vmbr0,firewall=1,hwaddr={Mac(id, "BC:24:11").ToUpperInvariant()},ip=dhcp,type=veth";
+            c["net0"] =
+                $"name=eth0,bridge=vmbr0,firewall=1,hwaddr={Mac(id, "BC:24:11").ToUpperInvariant()},ip=dhcp,type=veth";
             c["ostype"] = spec.Os;
             c["swap"] = "512";
             c["unprivileged"] = "1";
@@ -195,12 +243,24 @@ internal sealed partial class ScenarioLoader(VirtualCluster cluster, Scenario sc
         AddDisk(guest, guest.Kind == GuestKind.Qemu ? "scsi0" : "rootfs", spec.Storage, spec.DiskGib, 0);
         if (spec.DataDiskGib > 0)
         {
-            AddDisk(guest, guest.Kind == GuestKind.Qemu ? "scsi1" : "mp0", spec.DataStorage ?? spec.Storage,
-                spec.DataDiskGib, 1);
+            AddDisk(
+                guest,
+                guest.Kind == GuestKind.Qemu ? "scsi1" : "mp0",
+                spec.DataStorage ?? spec.Storage,
+                spec.DataDiskGib,
+                1
+            );
         }
     }
 
     private void AddDisk(VirtualGuest guest, string slot, string storage, int gib, int number) =>
         VirtualCluster.Allocate(
-            guest, slot, cluster.Storage(storage), gib * Bytes.GiB, number, guest.Created, guest.Load.DiskFill);
+            guest,
+            slot,
+            cluster.Storage(storage),
+            gib * Bytes.GiB,
+            number,
+            guest.Created,
+            guest.Load.DiskFill
+        );
 }

@@ -31,7 +31,10 @@ public sealed class SimulatorHost : IAsyncDisposable
 
     /// <exception cref="ArgumentException">An option has no legal value; the message names them.</exception>
     public static async Task<SimulatorHost> StartAsync(
-        SimulatorOptions options, TimeProvider clock, CancellationToken cancellationToken)
+        SimulatorOptions options,
+        TimeProvider clock,
+        CancellationToken cancellationToken
+    )
     {
         var server = new ApiServer(options, clock);
         try
@@ -48,7 +51,11 @@ public sealed class SimulatorHost : IAsyncDisposable
 
     /// <summary>Switches a fault on by kind, target and parameters; returns its id.</summary>
     public async Task<string> AddFaultAsync(
-        string kind, string target, IReadOnlyDictionary<string, string>? parameters, CancellationToken cancellationToken)
+        string kind,
+        string target,
+        IReadOnlyDictionary<string, string>? parameters,
+        CancellationToken cancellationToken
+    )
     {
         var id = server.Cluster.Faults.Add(kind, target, parameters);
         await server.ReconcileAsync(cancellationToken);

@@ -6,7 +6,9 @@ internal sealed record Strain(DateTimeOffset Since, double? Cpu, double? Load, d
     /// <summary>Of several faults the latest is the last word.</summary>
     public static Strain? Of(IEnumerable<Fault> faults)
     {
-        return faults.LastOrDefault() is { } fault ? new(fault.Since, Given("cpu"), Given("load"), Given("memory"), Given("root")) : null;
+        return faults.LastOrDefault() is { } fault
+            ? new(fault.Since, Given("cpu"), Given("load"), Given("memory"), Given("root"))
+            : null;
 
         double? Given(string name) => fault.Parameters.ContainsKey(name) ? FaultKind.Number(fault, name, 0) : null;
     }
@@ -25,5 +27,6 @@ internal sealed record Strain(DateTimeOffset Since, double? Cpu, double? Load, d
         };
     }
 
-    public static long? Share(double? percent, long of) => percent is { } part ? (long)Math.Ceiling(of * part / 100) : null;
+    public static long? Share(double? percent, long of) =>
+        percent is { } part ? (long)Math.Ceiling(of * part / 100) : null;
 }

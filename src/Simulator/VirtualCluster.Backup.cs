@@ -16,8 +16,11 @@ internal sealed partial class VirtualCluster
         }
 
         var missing = vmids.Where(v => !guests.ContainsKey(v)).ToArray();
-        var chosen = vmids.Where(v => guests.TryGetValue(v, out var g) && g.Node == nodeName).Select(v => guests[v])
-            .OrderBy(g => g.VmId).ToArray();
+        var chosen = vmids
+            .Where(v => guests.TryGetValue(v, out var g) && g.Node == nodeName)
+            .Select(v => guests[v])
+            .OrderBy(g => g.VmId)
+            .ToArray();
         if (chosen.Length == 0 && missing.Length == 0)
         {
             return "OK";
@@ -26,7 +29,9 @@ internal sealed partial class VirtualCluster
         var id = vmids.Count == 1 ? Text(vmids.First()) : "";
         return Launch(node, "vzdump", id, user, run =>
         {
-            run.Log($"INFO: starting new backup job: vzdump {string.Join(' ', vmids)} --storage {storage.Id} --mode {options.Mode} --compress {options.Compress}");
+            run.Log(
+                $"INFO: starting new backup job: vzdump {string.Join(' ', vmids)} --storage {storage.Id} --mode {options.Mode} --compress {options.Compress}"
+            );
             if (missing.Length > 0)
             {
                 throw PveException.Failed($"unable to find VM '{missing[0]}'");
@@ -58,7 +63,13 @@ internal sealed partial class VirtualCluster
     }
 
     private void BackupNext(
-        TaskRun run, VirtualNode node, Queue<VirtualGuest> rest, VirtualStorage storage, BackupOptions options, int failed)
+        TaskRun run,
+        VirtualNode node,
+        Queue<VirtualGuest> rest,
+        VirtualStorage storage,
+        BackupOptions options,
+        int failed
+    )
     {
         if (!rest.TryDequeue(out var guest))
         {
@@ -80,8 +91,10 @@ internal sealed partial class VirtualCluster
         run.Log($"INFO: Starting Backup of {guest.Word} {guest.VmId} ({guest.TypeName})");
         run.Log($"INFO: Backup started at {Stamp(Now)}");
         run.Log($"INFO: status = {guest.Status}");
-        var obstacle = guest.Lock is { } held ? $"{guest.Word} is locked ({held})"
-            : !storage.Active(node.Name) ? $"storage '{storage.Id}' is not online" : null;
+        var obstacle =
+            guest.Lock is { } held ? $"{guest.Word} is locked ({held})"
+            : !storage.Active(node.Name) ? $"storage '{storage.Id}' is not online"
+            : null;
         if (obstacle is not null)
         {
             Give(obstacle);
@@ -95,8 +108,10 @@ internal sealed partial class VirtualCluster
             node.BackupRunning = false;
         });
         run.Log($"INFO: {guest.Word} Name: {guest.Name}");
-        var disks = guest.Config.Disks()
-            .Where(d => !d.IsCdrom && !d.Slot.StartsWith("unused", StringComparison.Ordinal)).ToArray();
+        var disks = guest
+            .Config.Disks()
+            .Where(d => !d.IsCdrom && !d.Slot.StartsWith("unused", StringComparison.Ordinal))
+            .ToArray();
         foreach (var disk in disks)
         {
             run.Log($"INFO: include disk '{disk.Slot}' '{disk.Volume}' {Bytes.Suffixed(disk.Size)}");
@@ -104,8 +119,11 @@ internal sealed partial class VirtualCluster
 
         run.Log($"INFO: backup mode: {(guest.Running ? options.Mode : "stop")}");
         var volid = BackupName(storage, guest, Now, options.Compress);
-        run.Log(storage.Type == "pbs"
-            ? $"INFO: creating Proxmox Backup Server archive '{volid[(volid.IndexOf('/', StringComparison.Ordinal) + 1)..]}'" : $"INFO: creating vzdump archive '{volid[(storage.Id.Length + 1)..]}'");
+        run.Log(
+            storage.Type == "pbs"
+                ? $"INFO: creating Proxmox Backup Server archive '{volid[(volid.IndexOf('/', StringComparison.Ordinal) + 1)..]}'"
+                : $"INFO: creating vzdump archive '{volid[(storage.Id.Length + 1)..]}'"
+        );
         var wasRunning = guest.Running && options.Mode == "stop";
         if (wasRunning)
         {
@@ -135,12 +153,19 @@ internal sealed partial class VirtualCluster
         void Take(int i)
         {
             var share = (double)i / steps;
-            run.Log(string.Create(CultureInfo.InvariantCulture,
-                $"INFO: {share * 100,3:F0}% ({Bytes.Readable(bytes * share)} of {Bytes.Readable(bytes)}) in {(Now - begun).TotalSeconds:F0}s, read: {Bytes.Readable(speed)}/s, write: {Bytes.Readable(speed * .93)}/s"));
+            run.Log(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"INFO: {share * 100, 3:F0}% ({Bytes.Readable(bytes * share)} of {Bytes.Readable(bytes)}) in {(Now - begun).TotalSeconds:F0}s, read: {Bytes.Readable(speed)}/s, write: {Bytes.Readable(speed * .93)}/s"
+                )
+            );
             var trouble = (share >= .4 ? Faults.BackupError(guest) : null)
                 ?? (!storage.Active(node.Name) ? $"vma_queue_write: write error - Input/output error" : null)
-                ?? (storage.TotalOn(node.Name) - storage.UsedOn(node.Name, Now) < bytes * .02
-                    ? "vma_queue_write: write error - No space left on device" : null);
+                ?? (
+                    storage.TotalOn(node.Name) - storage.UsedOn(node.Name, Now) < bytes * .02
+                        ? "vma_queue_write: write error - No space left on device"
+                        : null
+                );
             if (trouble is not null)
             {
                 guest.Lock = null;
@@ -162,7 +187,9 @@ internal sealed partial class VirtualCluster
             var volume = NewBackup(storage, guest, begun, volid, size, Notes(options.Notes, guest));
             volume.Protected = options.Protected;
             storage.Add(volume);
-            run.Log(string.Create(CultureInfo.InvariantCulture, $"INFO: archive file size: {size / (double)Bytes.GiB:F2}GB"));
+            run.Log(
+                string.Create(CultureInfo.InvariantCulture, $"INFO: archive file size: {size / (double)Bytes.GiB:F2}GB")
+            );
             if (options.Prune is not null)
             {
                 var gone = Prune(storage, node.Name, guest, options.Prune);
@@ -186,17 +213,29 @@ internal sealed partial class VirtualCluster
     }
 
     public string Restore(
-        string nodeName, GuestKind kind, int vmid, string archive, string user, string? storage = null,
-            bool force = false, bool start = false)
+        string nodeName,
+        GuestKind kind,
+        int vmid,
+        string archive,
+        string user,
+        string? storage = null,
+        bool force = false,
+        bool start = false
+    )
     {
         var node = LiveNode(nodeName);
         RequireQuorum(nodeName);
         var from = StorageOn(nodeName, archive.Split(':')[0]);
         var backup = from.Find(archive, nodeName) ?? throw PveException.Failed($"volume '{archive}' does not exist");
-        if (backup.Content != "backup" || backup.Subtype != (kind == GuestKind.Qemu ? "qemu" : "lxc")
-            || backup.SavedConfig is null)
+        if (
+            backup.Content != "backup"
+            || backup.Subtype != (kind == GuestKind.Qemu ? "qemu" : "lxc")
+            || backup.SavedConfig is null
+        )
         {
-            throw PveException.Failed($"unable to restore '{archive}' - not a {(kind == GuestKind.Qemu ? "VM" : "CT")} backup");
+            throw PveException.Failed(
+                $"unable to restore '{archive}' - not a {(kind == GuestKind.Qemu ? "VM" : "CT")} backup"
+            );
         }
 
         guests.TryGetValue(vmid, out var old);
@@ -219,7 +258,13 @@ internal sealed partial class VirtualCluster
             }
 
             var saved = backup.SavedConfig;
-            var guest = Fresh(nodeName, kind, vmid, saved[kind == GuestKind.Qemu ? "name" : "hostname"], saved["ostype"]);
+            var guest = Fresh(
+                nodeName,
+                kind,
+                vmid,
+                saved[kind == GuestKind.Qemu ? "name" : "hostname"],
+                saved["ostype"]
+            );
             guest.Lock = "create";
             guests.Add(vmid, guest);
             run.OnAbort(() => Erase(guest));
@@ -236,9 +281,13 @@ internal sealed partial class VirtualCluster
                 foreach (var (disk, i) in disks.Select((d, i) => (d, i)))
                 {
                     var place = goal
-                        ?? (storages.TryGetValue(disk.Storage, out var s)
-                            && s.Active(nodeName) ? s
-                                : throw PveException.Failed($"storage '{disk.Storage}' is not available on node '{nodeName}'"));
+                        ?? (
+                            storages.TryGetValue(disk.Storage, out var s) && s.Active(nodeName)
+                                ? s
+                                : throw PveException.Failed(
+                                    $"storage '{disk.Storage}' is not available on node '{nodeName}'"
+                                )
+                        );
                     Allocate(guest, disk.Slot, place, disk.Size, i, Now, guest.Load.DiskFill, disk.Rest);
                 }
 
@@ -255,22 +304,55 @@ internal sealed partial class VirtualCluster
 
     /// <summary>What a prune with this retention would do.</summary>
     public IReadOnlyList<(StorageVolume Volume, string Mark)> PrunePreview(
-        string node, string storageId, string retention, int? vmid = null, string? type = null)
+        string node,
+        string storageId,
+        string retention,
+        int? vmid = null,
+        string? type = null
+    )
     {
         var storage = StorageOn(node, storageId);
-        return [.. storage.On(node)
-            .Where(v => v.Content == "backup" && (vmid is null || v.VmId == vmid) && (type is null || v.Subtype == type))
-            .GroupBy(v => (v.Subtype, v.VmId)).SelectMany(g => Retention.Mark(g, retention)).Select(m => (m.Key, m.Value))];
+        return
+        [
+            .. storage
+                .On(node)
+                .Where(v =>
+                    v.Content == "backup" && (vmid is null || v.VmId == vmid) && (type is null || v.Subtype == type)
+                )
+                .GroupBy(v => (v.Subtype, v.VmId))
+                .SelectMany(g => Retention.Mark(g, retention))
+                .Select(m => (m.Key, m.Value)),
+        ];
     }
 
     internal static StorageVolume NewBackup(
-        VirtualStorage storage, VirtualGuest guest, DateTimeOffset at, string volid, long size, string? notes) => new()
+        VirtualStorage storage,
+        VirtualGuest guest,
+        DateTimeOffset at,
+        string volid,
+        long size,
+        string? notes
+    ) =>
+        new()
         {
-            VolId = volid, Content = "backup", VmId = guest.VmId, Subtype = guest.TypeName, Size = size,
+            VolId = volid,
+            Content = "backup",
+            VmId = guest.VmId,
+            Subtype = guest.TypeName,
+            Size = size,
             Used = storage.Type == "pbs" ? size / 14 : size,
-            Format = storage.Type == "pbs" ? guest.Kind == GuestKind.Qemu ? "pbs-vm" : "pbs-ct"
-            : guest.Kind == GuestKind.Qemu ? "vma.zst" : "tar.zst",
-            Created = at, Node = storage.Shared ? null : guest.Node, Notes = notes, SavedConfig = guest.Config.Copy(),
+            Format =
+                storage.Type == "pbs"
+                    ? guest.Kind == GuestKind.Qemu
+                        ? "pbs-vm"
+                        : "pbs-ct"
+                    : guest.Kind == GuestKind.Qemu
+                        ? "vma.zst"
+                        : "tar.zst",
+            Created = at,
+            Node = storage.Shared ? null : guest.Node,
+            Notes = notes,
+            SavedConfig = guest.Config.Copy(),
             Verification = storage.Type == "pbs" ? "ok" : null,
         };
 
@@ -281,24 +363,38 @@ internal sealed partial class VirtualCluster
             return $"{storage.Id}:backup/{(guest.Kind == GuestKind.Qemu ? "vm" : "ct")}/{guest.VmId}/{at.UtcDateTime.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture)}";
         }
 
-        var end = compress switch { "zstd" => ".zst", "gzip" => ".gz", "lzo" => ".lzo", _ => "" };
+        var end = compress switch
+        {
+            "zstd" => ".zst",
+            "gzip" => ".gz",
+            "lzo" => ".lzo",
+            _ => "",
+        };
         return $"{storage.Id}:backup/vzdump-{guest.TypeName}-{guest.VmId}-{at.UtcDateTime.ToString("yyyy_MM_dd-HH_mm_ss", CultureInfo.InvariantCulture)}.{(guest.Kind == GuestKind.Qemu ? "vma" : "tar")}{end}";
     }
 
     private static int Prune(VirtualStorage storage, string node, VirtualGuest guest, string retention)
     {
-        var gone = Retention.Mark(
-            storage.On(node).Where(v => v.Content == "backup" && v.VmId == guest.VmId && v.Subtype == guest.TypeName),
-            retention)
-            .Where(m => m.Value == "remove").Select(m => m.Key).ToArray();
+        var gone = Retention
+            .Mark(
+                storage
+                    .On(node)
+                    .Where(v => v.Content == "backup" && v.VmId == guest.VmId && v.Subtype == guest.TypeName),
+                retention
+            )
+            .Where(m => m.Value == "remove")
+            .Select(m => m.Key)
+            .ToArray();
         Array.ForEach(gone, storage.Remove);
         return gone.Length;
     }
 
-    private string? Notes(string? template, VirtualGuest guest) => template?
-        .Replace("{{guestname}}", guest.Name, StringComparison.Ordinal).Replace(
-            "{{node}}", guest.Node, StringComparison.Ordinal)
-        .Replace("{{vmid}}", Text(guest.VmId), StringComparison.Ordinal).Replace("{{cluster}}", Name, StringComparison.Ordinal);
+    private string? Notes(string? template, VirtualGuest guest) =>
+        template
+            ?.Replace("{{guestname}}", guest.Name, StringComparison.Ordinal)
+            .Replace("{{node}}", guest.Node, StringComparison.Ordinal)
+            .Replace("{{vmid}}", Text(guest.VmId), StringComparison.Ordinal)
+            .Replace("{{cluster}}", Name, StringComparison.Ordinal);
 
     private static string Stamp(DateTimeOffset at) =>
         at.UtcDateTime.ToString("yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture);

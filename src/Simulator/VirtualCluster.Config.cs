@@ -6,13 +6,32 @@ namespace Jarvis.Simulator;
 internal sealed partial class VirtualCluster
 {
     private static readonly FrozenSet<string> AtOnce =
-        ["name", "tags", "description", "onboot", "startup", "protection", "hookscript", "lock", "template", "boot",
-            "cpulimit", "cpuunits", "shares", "balloon"];
+    [
+        "name",
+        "tags",
+        "description",
+        "onboot",
+        "startup",
+        "protection",
+        "hookscript",
+        "lock",
+        "template",
+        "boot",
+        "cpulimit",
+        "cpuunits",
+        "shares",
+        "balloon",
+    ];
 
     /// <summary>Changes options; what a running guest can't take over waits as pending.</summary>
     public void UpdateConfig(
-        VirtualGuest guest, IReadOnlyDictionary<string, string> set, IReadOnlyCollection<string>? delete = null,
-        string? digest = null, bool skiplock = false, IReadOnlyCollection<string>? revert = null)
+        VirtualGuest guest,
+        IReadOnlyDictionary<string, string> set,
+        IReadOnlyCollection<string>? delete = null,
+        string? digest = null,
+        bool skiplock = false,
+        IReadOnlyCollection<string>? revert = null
+    )
     {
         RequireQuorum(guest.Node);
         if (digest is not null && digest != guest.Config.Digest)
@@ -33,8 +52,13 @@ internal sealed partial class VirtualCluster
 
         foreach (var (key, value) in set)
         {
-            Put(guest, key,
-                GuestDisk.IsSlot(key) ? Volume(guest, key, value) : IsNet(key) ? WithMac(guest.Kind, value) : value);
+            Put(
+                guest,
+                key,
+                GuestDisk.IsSlot(key) ? Volume(guest, key, value)
+                    : IsNet(key) ? WithMac(guest.Kind, value)
+                    : value
+            );
         }
 
         guest.Refresh();
@@ -42,8 +66,14 @@ internal sealed partial class VirtualCluster
 
     /// <summary>The asynchronous form: the same in a worker.</summary>
     public string UpdateConfigInTask(
-        VirtualGuest guest, IReadOnlyDictionary<string, string> set, string user, IReadOnlyCollection<string>? delete = null,
-        string? digest = null, bool skiplock = false, IReadOnlyCollection<string>? revert = null)
+        VirtualGuest guest,
+        IReadOnlyDictionary<string, string> set,
+        string user,
+        IReadOnlyCollection<string>? delete = null,
+        string? digest = null,
+        bool skiplock = false,
+        IReadOnlyCollection<string>? revert = null
+    )
     {
         CheckLock(guest, skiplock);
         return Worker(guest, "config", user, run =>
@@ -55,7 +85,13 @@ internal sealed partial class VirtualCluster
 
     /// <summary>Grows a disk; the size is absolute or, with a plus sign, what is added.</summary>
     public string Resize(
-        VirtualGuest guest, string slot, string size, string user, string? digest = null, bool skiplock = false)
+        VirtualGuest guest,
+        string slot,
+        string size,
+        string user,
+        string? digest = null,
+        bool skiplock = false
+    )
     {
         RequireQuorum(guest.Node);
         if (digest is not null && digest != guest.Config.Digest)
@@ -82,22 +118,24 @@ internal sealed partial class VirtualCluster
         var storage = StorageOn(guest.Node, disk.Storage);
         if (storage.IsFile && total - disk.Size > storage.TotalOn(guest.Node) - storage.UsedOn(guest.Node, Now))
         {
-            throw PveException.Failed($"unable to resize volume '{disk.Volume}': not enough free space on '{storage.Id}'");
+            throw PveException.Failed(
+                $"unable to resize volume '{disk.Volume}': not enough free space on '{storage.Id}'"
+            );
         }
 
-        return Launch(
-            LiveNode(guest.Node), "resize", Text(guest.VmId), user,
-            run => run.WithLock(guest, () => run.After(dice.Seconds(.4, 1.6), () =>
-        {
-            if (storage.Find(disk.Volume, guest.Node) is { } volume)
-            {
-                storage.Resize(volume, total);
-            }
+        return Launch(LiveNode(guest.Node), "resize", Text(guest.VmId), user, run =>
+            run.WithLock(guest, () => run.After(dice.Seconds(.4, 1.6), () =>
+                {
+                    if (storage.Find(disk.Volume, guest.Node) is { } volume)
+                    {
+                        storage.Resize(volume, total);
+                    }
 
-            guest.Config[slot] = (disk with { Size = total }).Text;
-            guest.Refresh();
-            run.Done();
-        })));
+                    guest.Config[slot] = (disk with { Size = total }).Text;
+                    guest.Refresh();
+                    run.Done();
+                }))
+        );
     }
 
     public string MoveDisk(VirtualGuest guest, string slot, string target, string user, bool delete = false)
@@ -114,35 +152,38 @@ internal sealed partial class VirtualCluster
         var storage = StorageOn(guest.Node, target);
         var type = guest.Kind == GuestKind.Qemu ? "qmmove" : "move_volume";
         return Launch(LiveNode(guest.Node), type, Text(guest.VmId), user, run => run.WithLock(guest, () =>
-        {
-            RequireSpace(storage, guest.Node, disk.Size / 2);
-            run.Log($"create full clone of drive {slot} ({disk.Volume})");
-            Copy(run, disk.Size, dice.Between(150.0, 400.0), () =>
             {
-                var number = guest.Config.Disks().Count();
-                var old = storages[disk.Storage].Find(disk.Volume, guest.Node);
-                Allocate(guest, slot, storage, disk.Size, number, Now, guest.Load.DiskFill, disk.Rest);
-                if (delete && old is not null)
+                RequireSpace(storage, guest.Node, disk.Size / 2);
+                run.Log($"create full clone of drive {slot} ({disk.Volume})");
+                Copy(run, disk.Size, dice.Between(150.0, 400.0), () =>
                 {
-                    storages[disk.Storage].Remove(old);
-                }
-                else
-                {
-                    guest.Config["unused" + guest.Config.Disks().Count(
-                        d => d.Slot.StartsWith("unused", StringComparison.Ordinal))] = disk.Volume;
-                }
+                    var number = guest.Config.Disks().Count();
+                    var old = storages[disk.Storage].Find(disk.Volume, guest.Node);
+                    Allocate(guest, slot, storage, disk.Size, number, Now, guest.Load.DiskFill, disk.Rest);
+                    if (delete && old is not null)
+                    {
+                        storages[disk.Storage].Remove(old);
+                    }
+                    else
+                    {
+                        guest.Config[
+                            "unused"
+                                + guest.Config.Disks().Count(d => d.Slot.StartsWith("unused", StringComparison.Ordinal))
+                        ] = disk.Volume;
+                    }
 
-                guest.Refresh();
-                run.Done();
-            });
-        }));
+                    guest.Refresh();
+                    run.Done();
+                });
+            }));
     }
 
     public string MakeTemplate(VirtualGuest guest, string user)
     {
         RequireQuorum(guest.Node);
         CheckLock(guest, false);
-        var what = guest.Template ? $"you can't convert a template to a template"
+        var what =
+            guest.Template ? $"you can't convert a template to a template"
             : guest.Snapshots.Count > 0 ? $"unable to create template, because {guest.Word} contains snapshots"
             : guest.Running
                 ? $"you can't convert a {guest.Word} to template if {(guest.Kind == GuestKind.Qemu ? "VM" : "the CT")} is running"
@@ -153,32 +194,49 @@ internal sealed partial class VirtualCluster
         }
 
         return Worker(guest, "template", user, run => run.WithLock(guest, () => run.After(dice.Seconds(.5, 2), () =>
-        {
-            guest.Config["template"] = "1";
-            guest.Refresh();
-            foreach (var disk in guest.Config.Disks().Where(d => !d.IsCdrom && storages.ContainsKey(d.Storage)).ToArray())
-            {
-                if (storages[disk.Storage].Find(disk.Volume, guest.Node) is { } old)
                 {
-                    storages[disk.Storage].Remove(old);
-                    Allocate(guest, disk.Slot, storages[disk.Storage], disk.Size, 0, old.Created, guest.Load.DiskFill,
-                        disk.Rest);
-                }
-            }
+                    guest.Config["template"] = "1";
+                    guest.Refresh();
+                    foreach (
+                        var disk in guest
+                            .Config.Disks()
+                            .Where(d => !d.IsCdrom && storages.ContainsKey(d.Storage))
+                            .ToArray()
+                    )
+                    {
+                        if (storages[disk.Storage].Find(disk.Volume, guest.Node) is { } old)
+                        {
+                            storages[disk.Storage].Remove(old);
+                            Allocate(
+                                guest,
+                                disk.Slot,
+                                storages[disk.Storage],
+                                disk.Size,
+                                0,
+                                old.Created,
+                                guest.Load.DiskFill,
+                                disk.Rest
+                            );
+                        }
+                    }
 
-            guest.Refresh();
-            run.Done();
-        })));
+                    guest.Refresh();
+                    run.Done();
+                })));
     }
 
-    private static bool IsQcow2(GuestDisk disk) => disk.Volume.EndsWith(".qcow2", StringComparison.Ordinal)
+    private static bool IsQcow2(GuestDisk disk) =>
+        disk.Volume.EndsWith(".qcow2", StringComparison.Ordinal)
         || disk.Rest.Contains("format=qcow2", StringComparison.Ordinal);
 
-    private static bool IsNet(string key) => key.StartsWith("net", StringComparison.Ordinal) && key.Length > 3
-        && key[3..].All(char.IsAsciiDigit);
+    private static bool IsNet(string key) =>
+        key.StartsWith("net", StringComparison.Ordinal) && key.Length > 3 && key[3..].All(char.IsAsciiDigit);
 
-    private static bool Immediate(VirtualGuest guest, string key) => !guest.Running || AtOnce.Contains(key)
-        || IsNet(key) || GuestDisk.IsSlot(key)
+    private static bool Immediate(VirtualGuest guest, string key) =>
+        !guest.Running
+        || AtOnce.Contains(key)
+        || IsNet(key)
+        || GuestDisk.IsSlot(key)
         || (guest.Kind == GuestKind.Lxc && key is ("cores" or "memory" or "swap"));
 
     private static void Put(VirtualGuest guest, string key, string value)
@@ -210,11 +268,15 @@ internal sealed partial class VirtualCluster
             return;
         }
 
-        if (GuestDisk.IsSlot(key) && !key.StartsWith("unused", StringComparison.Ordinal)
-            && guest.Config.Disks().FirstOrDefault(d => d.Slot == key) is { IsCdrom: false } disk)
+        if (
+            GuestDisk.IsSlot(key)
+            && !key.StartsWith("unused", StringComparison.Ordinal)
+            && guest.Config.Disks().FirstOrDefault(d => d.Slot == key) is { IsCdrom: false } disk
+        )
         {
-            guest.Config["unused" + guest.Config.Disks().Count(
-                d => d.Slot.StartsWith("unused", StringComparison.Ordinal))] = disk.Volume;
+            guest.Config[
+                "unused" + guest.Config.Disks().Count(d => d.Slot.StartsWith("unused", StringComparison.Ordinal))
+            ] = disk.Volume;
         }
 
         if (Immediate(guest, key))
@@ -251,7 +313,9 @@ internal sealed partial class VirtualCluster
         }
 
         return storage.Find(disk.Volume, guest.Node) is { } volume
-            ? disk.Size > 0 || volume.Content is "iso" ? value : (disk with { Size = volume.Size }).Text
+            ? disk.Size > 0 || volume.Content is "iso"
+                ? value
+                : (disk with { Size = volume.Size }).Text
             : throw PveException.Failed($"volume '{disk.Volume}' does not exist");
     }
 
@@ -262,11 +326,19 @@ internal sealed partial class VirtualCluster
         var volume = storage.IsFile ? $"{storage.Id}:{id}/vm-{id}-cloudinit.qcow2" : $"{storage.Id}:vm-{id}-cloudinit";
         if (storage.Find(volume, guest.Node) is null)
         {
-            storage.Add(new StorageVolume
-            {
-                VolId = volume, Content = "images", VmId = guest.VmId, Size = size, Used = size, Created = Now,
-                Format = storage.IsFile ? "qcow2" : "raw", Node = storage.Shared ? null : guest.Node,
-            });
+            storage.Add(
+                new StorageVolume
+                {
+                    VolId = volume,
+                    Content = "images",
+                    VmId = guest.VmId,
+                    Size = size,
+                    Used = size,
+                    Created = Now,
+                    Format = storage.IsFile ? "qcow2" : "raw",
+                    Node = storage.Shared ? null : guest.Node,
+                }
+            );
         }
 
         return $"{volume},media=cdrom,size={Bytes.Suffixed(size)}";
@@ -323,9 +395,12 @@ internal sealed partial class VirtualCluster
         void Take(int i)
         {
             var share = (double)i / steps;
-            run.Log(string.Create(
-                CultureInfo.InvariantCulture,
-                $"transferred {Bytes.Readable(bytes * share)} of {Bytes.Readable(bytes)} ({share * 100:F2}%)"));
+            run.Log(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"transferred {Bytes.Readable(bytes * share)} of {Bytes.Readable(bytes)} ({share * 100:F2}%)"
+                )
+            );
             if (i == steps)
             {
                 then();

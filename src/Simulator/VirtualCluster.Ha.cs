@@ -34,12 +34,14 @@ internal sealed partial class VirtualCluster
     public bool Quorate => !Faults.Any("quorum-lost") && nodes.Values.Count(n => n.Member) * 2 > nodes.Count;
 
     /// <summary>Whether this node stands on a side with quorum.</summary>
-    public bool QuorateAt(string node) => !Faults.Cut(node) ? Quorate
-        : !Faults.Any("quorum-lost") && nodes.Values.Count(n => n.Answers && Faults.Cut(n.Name)) * 2 > nodes.Count;
+    public bool QuorateAt(string node) =>
+        !Faults.Cut(node)
+            ? Quorate
+            : !Faults.Any("quorum-lost") && nodes.Values.Count(n => n.Answers && Faults.Cut(n.Name)) * 2 > nodes.Count;
 
     /// <summary>Whether one node sees another as online.</summary>
-    public bool Sees(string from, string other) => from == other
-        || (Faults.Cut(from) ? nodes[other].Answers && Faults.Cut(other) : nodes[other].Member);
+    public bool Sees(string from, string other) =>
+        from == other || (Faults.Cut(from) ? nodes[other].Answers && Faults.Cut(other) : nodes[other].Member);
 
     public void RequireQuorum(string node)
     {
@@ -53,8 +55,13 @@ internal sealed partial class VirtualCluster
         haResources.GetValueOrDefault(guest.Sid) is { Requested: not "ignored" } resource ? resource : null;
 
     public void AddHa(
-        string sid, string state = "started", string? group = null, string? comment = null, int maxRestart = 1,
-        int maxRelocate = 1)
+        string sid,
+        string state = "started",
+        string? group = null,
+        string? comment = null,
+        int maxRestart = 1,
+        int maxRelocate = 1
+    )
     {
         RequireQuorum(HaMaster);
         var guest = HaGuest(sid);
@@ -65,15 +72,26 @@ internal sealed partial class VirtualCluster
 
         haResources[guest.Sid] = new HaResource
         {
-            Sid = guest.Sid, VmId = guest.VmId, Requested = state, Group = group, Comment = comment,
-            MaxRestart = maxRestart, MaxRelocate = maxRelocate, Node = guest.Node,
+            Sid = guest.Sid,
+            VmId = guest.VmId,
+            Requested = state,
+            Group = group,
+            Comment = comment,
+            MaxRestart = maxRestart,
+            MaxRelocate = maxRelocate,
+            Node = guest.Node,
         };
         PokeHa();
     }
 
     public void UpdateHa(
-        string sid, string? state = null, string? group = null, string? comment = null, int? maxRestart = null,
-        int? maxRelocate = null)
+        string sid,
+        string? state = null,
+        string? group = null,
+        string? comment = null,
+        int? maxRestart = null,
+        int? maxRelocate = null
+    )
     {
         RequireQuorum(HaMaster);
         var resource = FindHa(sid);
@@ -93,18 +111,26 @@ internal sealed partial class VirtualCluster
     }
 
     public HaResource FindHa(string sid) =>
-        haResources.GetValueOrDefault(sid) ?? haResources.Values.FirstOrDefault(h => Text(h.VmId) == sid)
+        haResources.GetValueOrDefault(sid)
+        ?? haResources.Values.FirstOrDefault(h => Text(h.VmId) == sid)
         ?? throw PveException.Failed($"no such resource '{sid}'");
 
-    internal void SeedHa(VirtualGuest guest, string state) => haResources[guest.Sid] = new HaResource
-    {
-        Sid = guest.Sid, VmId = guest.VmId, Requested = state, State = guest.Running ? "started" : "stopped", Node = guest.Node,
-    };
+    internal void SeedHa(VirtualGuest guest, string state) =>
+        haResources[guest.Sid] = new HaResource
+        {
+            Sid = guest.Sid,
+            VmId = guest.VmId,
+            Requested = state,
+            State = guest.Running ? "started" : "stopped",
+            Node = guest.Node,
+        };
 
     private VirtualGuest HaGuest(string sid)
     {
         var number = sid[(sid.IndexOf(':', StringComparison.Ordinal) + 1)..];
-        return int.TryParse(number, out var vmid) && guests.TryGetValue(vmid, out var guest)
+        return
+            int.TryParse(number, out var vmid)
+            && guests.TryGetValue(vmid, out var guest)
             && (number == sid || guest.Sid == sid)
             ? guest
             : throw PveException.Failed($"unable to add resource '{sid}' - service does not exist in the cluster");

@@ -7,14 +7,21 @@ internal sealed partial class VirtualCluster
     private static readonly TimeSpan RecoveryDelay = TimeSpan.FromSeconds(110);
 
     /// <summary>active, idle, maintenance mode, old timestamp - dead? … as the LRM row of a node says.</summary>
-    public string LrmState(VirtualNode node) => node.LostAt is { } lost
-        && Now - lost > TimeSpan.FromSeconds(30) ? "old timestamp - dead?"
+    public string LrmState(VirtualNode node) =>
+        node.LostAt is { } lost && Now - lost > TimeSpan.FromSeconds(30) ? "old timestamp - dead?"
         : node.Maintenance ? "maintenance mode"
-        : haResources.Values.Any(h => h.Node == node.Name && h.Requested != "ignored") ? "active" : "idle";
+        : haResources.Values.Any(h => h.Node == node.Name && h.Requested != "ignored") ? "active"
+        : "idle";
 
     /// <summary>online, unknown, fence, maintenance or gone as the CRM keeps it.</summary>
-    public string CrmNodeState(VirtualNode node) => node.Member ? node.Maintenance ? "maintenance" : "online"
-        : haResources.Values.Any(h => h.Node == node.Name && h.State == "fence") ? "fence" : "unknown";
+    public string CrmNodeState(VirtualNode node) =>
+        node.Member
+            ? node.Maintenance
+                ? "maintenance"
+                : "online"
+            : haResources.Values.Any(h => h.Node == node.Name && h.State == "fence")
+                ? "fence"
+                : "unknown";
 
     internal void PokeHa() => After(TimeSpan.FromSeconds(1), HaStep);
 
@@ -47,10 +54,15 @@ internal sealed partial class VirtualCluster
 
         foreach (var resource in haResources.Values)
         {
-            var settled = guests.TryGetValue(resource.VmId, out var guest) && resource.MigrateTo is null
-                && resource.Node == guest.Node && (guest.Running
-                    ? resource is { Requested: "started", State: "started" } && nodes[guest.Node].WatchdogArmed
-                    : resource is { Requested: "stopped", State: "stopped" });
+            var settled =
+                guests.TryGetValue(resource.VmId, out var guest)
+                && resource.MigrateTo is null
+                && resource.Node == guest.Node
+                && (
+                    guest.Running
+                        ? resource is { Requested: "started", State: "started" } && nodes[guest.Node].WatchdogArmed
+                        : resource is { Requested: "stopped", State: "stopped" }
+                );
             if (!settled && resource.Requested != "ignored")
             {
                 return false;
@@ -81,10 +93,14 @@ internal sealed partial class VirtualCluster
     {
         foreach (var storage in Faults.Of("disk-fill").Select(f => storages[f.Target]))
         {
-            foreach (var guest in guests.Values.Where(g => g is { Running: true, Kind: GuestKind.Qemu, Stall: null }
-                && storage.UsedOn(g.Node, Now) >= storage.TotalOn(g.Node)
+            foreach (
+                var guest in guests.Values.Where(g =>
+                    g is { Running: true, Kind: GuestKind.Qemu, Stall: null }
+                    && storage.UsedOn(g.Node, Now) >= storage.TotalOn(g.Node)
                     && (storage.FillNode is null || storage.FillNode == g.Node)
-                && g.Config.Disks().Any(d => d.Storage == storage.Id && !d.IsCdrom)))
+                    && g.Config.Disks().Any(d => d.Storage == storage.Id && !d.IsCdrom)
+                )
+            )
             {
                 CatchUpView(Now);
                 guest.Pause(Now);
@@ -101,7 +117,8 @@ internal sealed partial class VirtualCluster
         node.AloneSince = alone ? node.AloneSince ?? (node.Power == NodePower.Hung ? node.LostAt : Now) : null;
         if (!alone)
         {
-            node.WatchdogArmed = node.Answers && haResources.Values.Any(h => h.Node == node.Name && h.State == "started");
+            node.WatchdogArmed =
+                node.Answers && haResources.Values.Any(h => h.Node == node.Name && h.State == "started");
         }
         else if (node.WatchdogArmed && Now - node.AloneSince >= FenceDelay)
         {
@@ -129,8 +146,12 @@ internal sealed partial class VirtualCluster
             return;
         }
 
-        if (!node.Member || node.Power != NodePower.On || resource.State is "error" or "freeze"
-            || guest.Holder is { Running: true })
+        if (
+            !node.Member
+            || node.Power != NodePower.On
+            || resource.State is "error" or "freeze"
+            || guest.Holder is { Running: true }
+        )
         {
             return;
         }
@@ -140,9 +161,20 @@ internal sealed partial class VirtualCluster
             resource.MigrateTo = null;
             resource.State = "migrate";
             var online = guest.Kind == GuestKind.Qemu;
-            Quietly(() => MigrateWorker(
-                guest, nodes[target], Root, new MigrationOptions { Online = online, Restart = !online, WithLocalDisks = true }, ok =>
-                resource.State = guest.Running ? "started" : "stopped"));
+            Quietly(() =>
+                MigrateWorker(
+                    guest,
+                    nodes[target],
+                    Root,
+                    new MigrationOptions
+                    {
+                        Online = online,
+                        Restart = !online,
+                        WithLocalDisks = true,
+                    },
+                    ok => resource.State = guest.Running ? "started" : "stopped"
+                )
+            );
             return;
         }
 
@@ -154,8 +186,11 @@ internal sealed partial class VirtualCluster
         {
             resource.State = "request_stop";
             var user = Root;
-            Quietly(() => Worker(
-                guest, "shutdown", user, run => run.WithLock(guest, () => ShutDown(run, guest, 60, true, run.Done))));
+            Quietly(() =>
+                Worker(guest, "shutdown", user, run =>
+                    run.WithLock(guest, () => ShutDown(run, guest, 60, true, run.Done))
+                )
+            );
         }
         else
         {
@@ -174,8 +209,12 @@ internal sealed partial class VirtualCluster
         if (resource.State == "started" && ++resource.Failures > resource.MaxRestart)
         {
             resource.State = "error";
-            Log(nodes[guest.Node], "pve-ha-lrm",
-                $"unable to start service {resource.Sid} after {resource.MaxRestart} tries", 3);
+            Log(
+                nodes[guest.Node],
+                "pve-ha-lrm",
+                $"unable to start service {resource.Sid} after {resource.MaxRestart} tries",
+                3
+            );
             return;
         }
 
@@ -194,18 +233,31 @@ internal sealed partial class VirtualCluster
         if (gone >= RecoveryDelay && !(guest.Running && node.Answers))
         {
             resource.State = "recovery";
-            var refuge = nodes.Values.Where(n => n.Answers && n.Member && !n.Maintenance && !Faults.Cut(n.Name)
-                    && guest.Config.Disks().All(
-                        d => !storages.TryGetValue(d.Storage, out var s) || (s.Shared && s.Active(n.Name))))
-                .OrderBy(n => GuestsOn(n.Name).Count(g => g.Running)).ThenBy(n => n.NodeId).FirstOrDefault();
+            var refuge = nodes
+                .Values.Where(n =>
+                    n.Answers
+                    && n.Member
+                    && !n.Maintenance
+                    && !Faults.Cut(n.Name)
+                    && guest
+                        .Config.Disks()
+                        .All(d => !storages.TryGetValue(d.Storage, out var s) || (s.Shared && s.Active(n.Name)))
+                )
+                .OrderBy(n => GuestsOn(n.Name).Count(g => g.Running))
+                .ThenBy(n => n.NodeId)
+                .FirstOrDefault();
             if (refuge is null)
             {
                 return;
             }
 
             CatchUpView(Now);
-            Log(refuge, "pve-ha-crm",
-                $"recover service '{resource.Sid}' from fenced node '{node.Name}' to node '{refuge.Name}'", 5);
+            Log(
+                refuge,
+                "pve-ha-crm",
+                $"recover service '{resource.Sid}' from fenced node '{node.Name}' to node '{refuge.Name}'",
+                5
+            );
             guest.Finish(Now);
             guest.Lock = null;
             guest.Node = resource.Node = refuge.Name;

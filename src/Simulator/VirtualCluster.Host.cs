@@ -29,7 +29,9 @@ internal sealed partial class VirtualCluster
     public VirtualService Service(string nodeName, string name) =>
         LiveNode(nodeName).Services.Find(s => s.Name == name)
         ?? throw PveException.Parameter(
-            "service", $"value '{name}' does not have a value in the enumeration '{string.Join(", ", Node(nodeName).Services.Select(s => s.Name))}'");
+            "service",
+            $"value '{name}' does not have a value in the enumeration '{string.Join(", ", Node(nodeName).Services.Select(s => s.Name))}'"
+        );
 
     /// <summary>start, stop, restart or reload.</summary>
     public string CommandService(string nodeName, string name, string command, string user)
@@ -50,8 +52,11 @@ internal sealed partial class VirtualCluster
             run.After(dice.Seconds(.3, 1.8), () =>
             {
                 (service.State, service.ActiveState) = command == "stop" ? ("dead", "inactive") : ("running", "active");
-                Log(Node(nodeName), "systemd",
-                    $"{(command == "stop" ? "Stopped" : "Started")} {name}.service - {service.Description}.");
+                Log(
+                    Node(nodeName),
+                    "systemd",
+                    $"{(command == "stop" ? "Stopped" : "Started")} {name}.service - {service.Description}."
+                );
                 run.Done();
             });
         });
@@ -69,12 +74,23 @@ internal sealed partial class VirtualCluster
 
     /// <summary>The journal of a node, oldest first: what happened here and the daily murmur of the daemons.</summary>
     public IReadOnlyList<JournalLine> Journal(
-        VirtualNode node, int last = 500, string? unit = null, DateTimeOffset? since = null, DateTimeOffset? until = null)
+        VirtualNode node,
+        int last = 500,
+        string? unit = null,
+        DateTimeOffset? since = null,
+        DateTimeOffset? until = null
+    )
     {
         var to = until ?? Now;
         var from = since ?? to - TimeSpan.FromHours(48);
-        return [.. Murmur(node, from, to).Concat(node.Journal.Lines.Where(l => l.At >= from && l.At <= to))
-            .Where(l => unit is null || l.Unit == unit).OrderBy(l => l.At).TakeLast(Math.Max(0, last))];
+        return
+        [
+            .. Murmur(node, from, to)
+                .Concat(node.Journal.Lines.Where(l => l.At >= from && l.At <= to))
+                .Where(l => unit is null || l.Unit == unit)
+                .OrderBy(l => l.At)
+                .TakeLast(Math.Max(0, last)),
+        ];
     }
 
     private static IEnumerable<JournalLine> Murmur(VirtualNode node, DateTimeOffset from, DateTimeOffset to)
@@ -83,7 +99,11 @@ internal sealed partial class VirtualCluster
         [
             ("pvestatd", "auth key pair generation successful", 6),
             ("CRON", "(root) CMD (cd / && run-parts --report /etc/cron.hourly)", 6),
-            ("smartd", $"Device: {node.Disks.LastOrDefault()?.Device ?? "/dev/sda"}, SMART Usage Attribute: 194 Temperature_Celsius changed from 6{{0}} to 64", 6),
+            (
+                "smartd",
+                $"Device: {node.Disks.LastOrDefault()?.Device ?? "/dev/sda"}, SMART Usage Attribute: 194 Temperature_Celsius changed from 6{{0}} to 64",
+                6
+            ),
             ("pveproxy", "worker 1{0}4 finished", 6),
             ("pvedaemon", "<root@pam> successful auth for user 'root@pam'", 6),
             ("systemd", "Starting man-db.service - Daily man-db regeneration...", 6),
@@ -104,8 +124,12 @@ internal sealed partial class VirtualCluster
             {
                 var (name, text, priority) = usual[dice % (ulong)usual.Length];
                 yield return new JournalLine(
-                    at, name, 700 + (int)(Noise.Key(node.NodeId, name) % 4000), priority,
-                    text.Replace("{0}", ((dice >> 20) % 9).ToString(null, null), StringComparison.Ordinal));
+                    at,
+                    name,
+                    700 + (int)(Noise.Key(node.NodeId, name) % 4000),
+                    priority,
+                    text.Replace("{0}", ((dice >> 20) % 9).ToString(null, null), StringComparison.Ordinal)
+                );
             }
         }
     }

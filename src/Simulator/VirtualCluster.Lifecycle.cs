@@ -6,21 +6,52 @@ namespace Jarvis.Simulator;
 internal sealed partial class VirtualCluster
 {
     private static readonly FrozenSet<string> NotConfig =
-        ["vmid", "node", "ostemplate", "storage", "start", "pool", "password", "ssh-public-keys", "unique", "force",
-            "archive", "restore", "bwlimit", "ha-managed", "ignore-unpack-errors", "live-restore"];
+    [
+        "vmid",
+        "node",
+        "ostemplate",
+        "storage",
+        "start",
+        "pool",
+        "password",
+        "ssh-public-keys",
+        "unique",
+        "force",
+        "archive",
+        "restore",
+        "bwlimit",
+        "ha-managed",
+        "ignore-unpack-errors",
+        "live-restore",
+    ];
 
     /// <summary>Creates a VM or container from the request's options (or restores one where archive or restore is given).</summary>
-    public string Create(string nodeName, GuestKind kind, int vmid, IReadOnlyDictionary<string, string> options, string user)
+    public string Create(
+        string nodeName,
+        GuestKind kind,
+        int vmid,
+        IReadOnlyDictionary<string, string> options,
+        string user
+    )
     {
         var node = LiveNode(nodeName);
         RequireQuorum(nodeName);
-        var archive = kind == GuestKind.Qemu ? options.GetValueOrDefault("archive")
-            : options.GetValueOrDefault("restore") is "1" ? options.GetValueOrDefault("ostemplate") : null;
+        var archive =
+            kind == GuestKind.Qemu ? options.GetValueOrDefault("archive")
+            : options.GetValueOrDefault("restore") is "1" ? options.GetValueOrDefault("ostemplate")
+            : null;
         if (archive is not null)
         {
             return Restore(
-                nodeName, kind, vmid, archive, user, options.GetValueOrDefault("storage"),
-                options.GetValueOrDefault("force") == "1", options.GetValueOrDefault("start") == "1");
+                nodeName,
+                kind,
+                vmid,
+                archive,
+                user,
+                options.GetValueOrDefault("storage"),
+                options.GetValueOrDefault("force") == "1",
+                options.GetValueOrDefault("start") == "1"
+            );
         }
 
         RequireFree(kind, vmid);
@@ -45,11 +76,17 @@ internal sealed partial class VirtualCluster
             guests.Add(vmid, guest);
             run.OnAbort(() => Erase(guest));
             Defaults(guest, name);
-            if (kind == GuestKind.Qemu) Identify(guest);
+            if (kind == GuestKind.Qemu)
+            {
+                Identify(guest);
+            }
+
             foreach (var (key, value) in options.Where(o => !NotConfig.Contains(o.Key)))
             {
-                guest.Config[key] = GuestDisk.IsSlot(key) ? Volume(guest, key, value) : IsNet(key)
-                    ? WithMac(kind, value) : value;
+                guest.Config[key] =
+                    GuestDisk.IsSlot(key) ? Volume(guest, key, value)
+                    : IsNet(key) ? WithMac(kind, value)
+                    : value;
                 if (GuestDisk.IsSlot(key))
                 {
                     run.Log($"{key}: successfully created disk '{guest.Config[key]}'");
@@ -60,7 +97,11 @@ internal sealed partial class VirtualCluster
             {
                 if (guest.Config["rootfs"] is null)
                 {
-                    guest.Config["rootfs"] = Volume(guest, "rootfs", options.GetValueOrDefault("storage", "local") + ":4");
+                    guest.Config["rootfs"] = Volume(
+                        guest,
+                        "rootfs",
+                        options.GetValueOrDefault("storage", "local") + ":4"
+                    );
                 }
 
                 run.Log($"extracting archive '/var/lib/vz/template/cache/{template?.Split('/')[^1]}'");
@@ -85,7 +126,13 @@ internal sealed partial class VirtualCluster
         });
     }
 
-    public string Destroy(VirtualGuest guest, string user, bool purge = false, bool force = false, bool skiplock = false)
+    public string Destroy(
+        VirtualGuest guest,
+        string user,
+        bool purge = false,
+        bool force = false,
+        bool skiplock = false
+    )
     {
         RequireQuorum(guest.Node);
         if (guest.Config.Flag("protection"))
@@ -96,62 +143,79 @@ internal sealed partial class VirtualCluster
         if (haResources.ContainsKey(guest.Sid) && !purge)
         {
             throw PveException.Failed(
-                $"unable to remove {guest.Word} {guest.VmId} - used in HA resources and purge parameter not set.");
+                $"unable to remove {guest.Word} {guest.VmId} - used in HA resources and purge parameter not set."
+            );
         }
 
         if (replicationJobs.Values.FirstOrDefault(r => r.VmId == guest.VmId) is { } job && !purge)
         {
             throw PveException.Failed(
-                $"There is a replication job '{job.Id}' for guest '{guest.VmId}' - Please remove that first.");
+                $"There is a replication job '{job.Id}' for guest '{guest.VmId}' - Please remove that first."
+            );
         }
 
         if (guest.Running && !(force && guest.Kind == GuestKind.Lxc))
         {
-            throw PveException.Failed(guest.Kind == GuestKind.Qemu
-                ? $"VM {guest.VmId} is running - destroy failed" : $"unable to destroy CT {guest.VmId} - container is running");
+            throw PveException.Failed(
+                guest.Kind == GuestKind.Qemu
+                    ? $"VM {guest.VmId} is running - destroy failed"
+                    : $"unable to destroy CT {guest.VmId} - container is running"
+            );
         }
 
         return Worker(guest, "destroy", user, run => run.WithLock(guest, () =>
-        {
-            CheckLock(guest, skiplock);
-            var child = storages.Values.SelectMany(s => s.Volumes)
-                .FirstOrDefault(v => v.Parent is { } p && v.VmId != guest.VmId && guest.Config.Disks().Any(d => d.Volume == p));
-            if (child is not null)
             {
-                throw PveException.Failed($"base volume '{child.Parent}' is still in use by linked cloned");
-            }
-
-            run.After(dice.Seconds(.8, 2.6), () =>
-            {
-                if (guest.Running)
+                CheckLock(guest, skiplock);
+                var child = storages
+                    .Values.SelectMany(s => s.Volumes)
+                    .FirstOrDefault(v =>
+                        v.Parent is { } p && v.VmId != guest.VmId && guest.Config.Disks().Any(d => d.Volume == p)
+                    );
+                if (child is not null)
                 {
-                    PowerOff(guest);
+                    throw PveException.Failed($"base volume '{child.Parent}' is still in use by linked cloned");
                 }
 
-                Erase(guest);
-                if (purge)
+                run.After(dice.Seconds(.8, 2.6), () =>
                 {
-                    haResources.Remove(guest.Sid);
-                    foreach (var gone in replicationJobs.Values.Where(r => r.VmId == guest.VmId).ToArray())
+                    if (guest.Running)
                     {
-                        replicationJobs.Remove(gone.Id);
+                        PowerOff(guest);
                     }
 
-                    foreach (var backup in backupJobs.Values)
+                    Erase(guest);
+                    if (purge)
                     {
-                        backup.Guests.Remove(guest.VmId);
-                    }
-                }
+                        haResources.Remove(guest.Sid);
+                        foreach (var gone in replicationJobs.Values.Where(r => r.VmId == guest.VmId).ToArray())
+                        {
+                            replicationJobs.Remove(gone.Id);
+                        }
 
-                run.Log("purging " + guest.Word + " " + Text(guest.VmId) + " from related configurations..");
-                run.Done();
-            });
-        }));
+                        foreach (var backup in backupJobs.Values)
+                        {
+                            backup.Guests.Remove(guest.VmId);
+                        }
+                    }
+
+                    run.Log("purging " + guest.Word + " " + Text(guest.VmId) + " from related configurations..");
+                    run.Done();
+                });
+            }));
     }
 
     public string Clone(
-        VirtualGuest guest, int newId, string user, string? name = null, bool? full = null, string? target = null,
-        string? storage = null, string? snapshot = null, string? description = null, string? pool = null)
+        VirtualGuest guest,
+        int newId,
+        string user,
+        string? name = null,
+        bool? full = null,
+        string? target = null,
+        string? storage = null,
+        string? snapshot = null,
+        string? description = null,
+        string? pool = null
+    )
     {
         RequireQuorum(guest.Node);
         CheckLock(guest, false);
@@ -169,13 +233,18 @@ internal sealed partial class VirtualCluster
             throw PveException.Failed("cannot do full clones on a running container without snapshots");
         }
 
-        var disks = source.Disks().Where(d => !d.IsCdrom && !d.Slot.StartsWith("unused", StringComparison.Ordinal)).ToArray();
+        var disks = source
+            .Disks()
+            .Where(d => !d.IsCdrom && !d.Slot.StartsWith("unused", StringComparison.Ordinal))
+            .ToArray();
         if (target is not null && target != guest.Node)
         {
             Node(target);
             if (disks.Any(d => !storages[d.Storage].Shared || (storage is not null && !storages[storage].Shared)))
             {
-                throw PveException.Failed($"can't clone {guest.Word} to node '{target}' ({guest.Word} uses local storage)");
+                throw PveException.Failed(
+                    $"can't clone {guest.Word} to node '{target}' ({guest.Word} uses local storage)"
+                );
             }
         }
 
@@ -184,13 +253,17 @@ internal sealed partial class VirtualCluster
         {
             var copy = Fresh(guest.Node, guest.Kind, newId, name ?? guest.Name + "-clone", guest.Os);
             guests.Add(newId, copy);
-            foreach (var (key, value) in source.Values
-                .Where(v => !GuestDisk.IsSlot(v.Key) && v.Key is not ("template" or "snaptime")))
+            foreach (
+                var (key, value) in source.Values.Where(v =>
+                    !GuestDisk.IsSlot(v.Key) && v.Key is not ("template" or "snaptime")
+                )
+            )
             {
                 copy.Config[key] = IsNet(key) ? WithMac(guest.Kind, NoMac(guest.Kind, value)) : value;
             }
 
-            copy.Config[guest.Kind == GuestKind.Qemu ? "name" : "hostname"] = name ?? $"Copy-of-{guest.Word}-{guest.Name}";
+            copy.Config[guest.Kind == GuestKind.Qemu ? "name" : "hostname"] = name
+                ?? $"Copy-of-{guest.Word}-{guest.Name}";
             copy.Config["description"] = description ?? copy.Config["description"];
             copy.Lock = guest.Kind == GuestKind.Qemu ? "clone" : "create";
             copy.Pool = pool;
@@ -198,15 +271,26 @@ internal sealed partial class VirtualCluster
             run.OnAbort(() => Erase(copy));
             foreach (var disk in disks)
             {
-                run.Log($"create {(whole ? "full" : "linked")} clone of {(guest.Kind == GuestKind.Qemu ? "drive" : "mountpoint")} {disk.Slot} ({disk.Volume})");
+                run.Log(
+                    $"create {(whole ? "full" : "linked")} clone of {(guest.Kind == GuestKind.Qemu ? "drive" : "mountpoint")} {disk.Slot} ({disk.Volume})"
+                );
             }
 
             void Finish()
             {
                 foreach (var (disk, i) in disks.Select((d, i) => (d, i)))
                 {
-                    Allocate(copy, disk.Slot, goal ?? storages[disk.Storage], disk.Size, i, Now,
-                        whole ? guest.Load.DiskFill : .02, disk.Rest, whole ? null : disk.Volume);
+                    Allocate(
+                        copy,
+                        disk.Slot,
+                        goal ?? storages[disk.Storage],
+                        disk.Size,
+                        i,
+                        Now,
+                        whole ? guest.Load.DiskFill : .02,
+                        disk.Rest,
+                        whole ? null : disk.Volume
+                    );
                 }
 
                 copy.Node = target ?? copy.Node;
@@ -230,20 +314,32 @@ internal sealed partial class VirtualCluster
     {
         if (guests.TryGetValue(vmid, out var taken))
         {
-            throw PveException.Failed(kind == GuestKind.Qemu
-                ? $"unable to create VM {vmid} - {taken.Word} {vmid} already exists on node '{taken.Node}'"
-                : $"{taken.Word} {vmid} already exists on node '{taken.Node}'");
+            throw PveException.Failed(
+                kind == GuestKind.Qemu
+                    ? $"unable to create VM {vmid} - {taken.Word} {vmid} already exists on node '{taken.Node}'"
+                    : $"{taken.Word} {vmid} already exists on node '{taken.Node}'"
+            );
         }
     }
 
-    internal VirtualGuest Fresh(string node, GuestKind kind, int vmid, string? name, string? os) => new()
-    {
-        VmId = vmid, Kind = kind, Node = node, Created = Now,
-        Os = os is "win11" or "win10" ? "windows" : kind == GuestKind.Lxc && os is not null ? os : "debian",
-        Load = new GuestLoad(
-            Seed, string.Create(CultureInfo.InvariantCulture, $"{kind}/{vmid}/{name}"), Persona.Guess(name ?? "")),
-        Ip = $"10.77.{vmid / 250 % 250}.{(vmid % 250) + 1}",
-    };
+    internal VirtualGuest Fresh(string node, GuestKind kind, int vmid, string? name, string? os) =>
+        new()
+        {
+            VmId = vmid,
+            Kind = kind,
+            Node = node,
+            Created = Now,
+            Os =
+                os is "win11" or "win10" ? "windows"
+                : kind == GuestKind.Lxc && os is not null ? os
+                : "debian",
+            Load = new GuestLoad(
+                Seed,
+                string.Create(CultureInfo.InvariantCulture, $"{kind}/{vmid}/{name}"),
+                Persona.Guess(name ?? "")
+            ),
+            Ip = $"10.77.{vmid / 250 % 250}.{(vmid % 250) + 1}",
+        };
 
     internal void Erase(VirtualGuest guest)
     {
@@ -251,8 +347,11 @@ internal sealed partial class VirtualCluster
         guests.Remove(guest.VmId);
         foreach (var storage in storages.Values)
         {
-            foreach (var volume in storage.Volumes
-                .Where(v => v.VmId == guest.VmId && v.Content is ("images" or "rootdir")).ToArray())
+            foreach (
+                var volume in storage
+                    .Volumes.Where(v => v.VmId == guest.VmId && v.Content is ("images" or "rootdir"))
+                    .ToArray()
+            )
             {
                 storage.Remove(volume);
             }

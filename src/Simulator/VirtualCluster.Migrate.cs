@@ -3,8 +3,11 @@ using System.Globalization;
 namespace Jarvis.Simulator;
 
 internal sealed record MigrationCheck(
-    bool Running, IReadOnlyList<string> AllowedNodes, IReadOnlyDictionary<string,
-        IReadOnlyList<string>> MissingStorages, IReadOnlyList<GuestDisk> LocalDisks);
+    bool Running,
+    IReadOnlyList<string> AllowedNodes,
+    IReadOnlyDictionary<string, IReadOnlyList<string>> MissingStorages,
+    IReadOnlyList<GuestDisk> LocalDisks
+);
 
 internal sealed record MigrationOptions
 {
@@ -84,158 +87,182 @@ internal sealed partial class VirtualCluster
     }
 
     internal string MigrateWorker(
-        VirtualGuest guest, VirtualNode goal, string user, MigrationOptions options, Action<bool>? finished) =>
-        Worker(guest, "migrate", user, run => run.WithLock(guest, () =>
-        {
-            var begun = Now;
-            var source = guest.Node;
-            var live = guest.Running && guest.Kind == GuestKind.Qemu;
-            void Say(string text) =>
-                run.Log($"{Now.UtcDateTime.ToString("yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture)} {text}");
-            Say($"starting migration of {guest.Word} {guest.VmId} to node '{goal.Name}' ({goal.Ip})");
-            run.OnAbort(() => Abandon());
-            if (!goal.Answers || !goal.Member)
+        VirtualGuest guest,
+        VirtualNode goal,
+        string user,
+        MigrationOptions options,
+        Action<bool>? finished
+    ) => Worker(guest, "migrate", user, run => run.WithLock(guest, () =>
             {
-                throw PveException.Failed($"migration aborted (duration 00:00:03): can't connect to remote host '{goal.Ip}'");
-            }
-
-            var local = guest.Config.Disks()
-                .Where(d => storages.TryGetValue(d.Storage, out var s) && !s.Shared).ToArray();
-            if (local.FirstOrDefault(d => d.IsCdrom && !d.IsCloudInit) is { } inserted)
-            {
-                throw PveException.Failed($"can't migrate local disk '{inserted.Volume}': local cdrom image");
-            }
-
-            foreach (var disk in guest.Config.Disks().Where(d => storages.ContainsKey(d.Storage)))
-            {
-                var place = options.TargetStorage is { } named && named != "1"
-                    && !storages[disk.Storage].Shared ? named : disk.Storage;
-                if (!Storage(place).Active(goal.Name))
+                var begun = Now;
+                var source = guest.Node;
+                var live = guest.Running && guest.Kind == GuestKind.Qemu;
+                void Say(string text) =>
+                    run.Log($"{Now.UtcDateTime.ToString("yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture)} {text}");
+                Say($"starting migration of {guest.Word} {guest.VmId} to node '{goal.Name}' ({goal.Ip})");
+                run.OnAbort(() => Abandon());
+                if (!goal.Answers || !goal.Member)
                 {
-                    throw PveException.Failed($"storage '{place}' is not available on node '{goal.Name}'");
-                }
-            }
-
-            if (live && local.Length > 0 && !options.WithLocalDisks)
-            {
-                throw PveException.Failed("can't live migrate attached local disks without with-local-disks option");
-            }
-
-            // What is replicated to the other node is there already, snapshots and all.
-            if (live && local.Any(d => !d.IsCloudInit) && guest.Snapshots.Count > 0
-                && !replicationJobs.Values.Any(r => r.VmId == guest.VmId && r.Target == goal.Name))
-            {
-                throw PveException.Failed("online storage migration not possible if snapshot exists");
-            }
-
-            guest.Lock = "migrate";
-            var restart = guest.Running && guest.Kind == GuestKind.Lxc;
-            if (restart)
-            {
-                Say("shutdown CT " + Text(guest.VmId));
-                ShutDown(run, guest, 180, true, Move);
-            }
-            else
-            {
-                Move();
-            }
-
-            void Move()
-            {
-                var bytes = local.Sum(d => (long)(d.Size * guest.Load.DiskFill)) + (live ? guest.Sample(Now).Memory : 0);
-                if (live)
-                {
-                    Say($"starting VM {guest.VmId} on remote node '{goal.Name}'");
-                    Say("start remote tunnel");
-                    Say($"starting online/live migration on unix:/run/qemu-server/{guest.VmId}.migrate");
+                    throw PveException.Failed(
+                        $"migration aborted (duration 00:00:03): can't connect to remote host '{goal.Ip}'"
+                    );
                 }
 
-                foreach (var disk in local)
+                var local = guest
+                    .Config.Disks()
+                    .Where(d => storages.TryGetValue(d.Storage, out var s) && !s.Shared)
+                    .ToArray();
+                if (local.FirstOrDefault(d => d.IsCdrom && !d.IsCloudInit) is { } inserted)
                 {
-                    Say($"found local disk '{disk.Volume}' (attached)");
+                    throw PveException.Failed($"can't migrate local disk '{inserted.Volume}': local cdrom image");
                 }
 
-                var speed = options.BandwidthLimit > 0 ? options.BandwidthLimit * 1024.0
-                    : dice.Between(96.0, 114.0) * Bytes.MiB;
-                var total = TimeSpan.FromSeconds(Math.Round(dice.Between(1.2, 3.2) + (bytes / speed), 1));
-                var steps = Math.Clamp((int)(total.TotalSeconds / 4), 1, 60);
-                Step(1);
-
-                void Step(int i)
+                foreach (var disk in guest.Config.Disks().Where(d => storages.ContainsKey(d.Storage)))
                 {
-                    if (i < steps)
+                    var place =
+                        options.TargetStorage is { } named && named != "1" && !storages[disk.Storage].Shared
+                            ? named
+                            : disk.Storage;
+                    if (!Storage(place).Active(goal.Name))
                     {
-                        run.AfterQuietly(total / steps, () => Take(i));
-                    }
-                    else
-                    {
-                        run.After(total / steps, () => Take(i));
+                        throw PveException.Failed($"storage '{place}' is not available on node '{goal.Name}'");
                     }
                 }
 
-                void Take(int i)
+                if (live && local.Length > 0 && !options.WithLocalDisks)
                 {
-                    if (!goal.Answers)
-                    {
-                        Fail("lost connection to target node");
-                        return;
-                    }
-
-                    if (bytes > 0)
-                    {
-                        Say($"migration active, transferred {Bytes.Readable(bytes * (double)i / steps)} of {Bytes.Readable(bytes)}{(live ? " VM-state" : "")}, {Bytes.Readable(speed)}/s");
-                    }
-
-                    if (i < steps)
-                    {
-                        Step(i + 1);
-                        return;
-                    }
-
-                    Arrive();
-                }
-            }
-
-            void Arrive()
-            {
-                Relocate(guest, goal.Name, options.TargetStorage is "1" ? null : options.TargetStorage);
-                guest.Lock = null;
-                if (live)
-                {
-                    Say(string.Create(
-                        CultureInfo.InvariantCulture,
-                        $"average migration speed: {dice.Between(96, 114)}.0 MiB/s - downtime {dice.Between(18, 140)} ms"));
-                    Say("migration status: completed");
+                    throw PveException.Failed(
+                        "can't live migrate attached local disks without with-local-disks option"
+                    );
                 }
 
+                // What is replicated to the other node is there already, snapshots and all.
+                if (
+                    live
+                    && local.Any(d => !d.IsCloudInit)
+                    && guest.Snapshots.Count > 0
+                    && !replicationJobs.Values.Any(r => r.VmId == guest.VmId && r.Target == goal.Name)
+                )
+                {
+                    throw PveException.Failed("online storage migration not possible if snapshot exists");
+                }
+
+                guest.Lock = "migrate";
+                var restart = guest.Running && guest.Kind == GuestKind.Lxc;
                 if (restart)
                 {
-                    Say("start container on target node");
-                    PowerOn(guest);
+                    Say("shutdown CT " + Text(guest.VmId));
+                    ShutDown(run, guest, 180, true, Move);
                 }
-
-                Say($"migration finished successfully (duration {Now - begun:hh\\:mm\\:ss})");
-                run.Done();
-                finished?.Invoke(true);
-            }
-
-            void Abandon()
-            {
-                if (guest.Lock == "migrate")
+                else
                 {
-                    guest.Lock = null;
+                    Move();
                 }
 
-                finished?.Invoke(false);
-            }
+                void Move()
+                {
+                    var bytes =
+                        local.Sum(d => (long)(d.Size * guest.Load.DiskFill)) + (live ? guest.Sample(Now).Memory : 0);
+                    if (live)
+                    {
+                        Say($"starting VM {guest.VmId} on remote node '{goal.Name}'");
+                        Say("start remote tunnel");
+                        Say($"starting online/live migration on unix:/run/qemu-server/{guest.VmId}.migrate");
+                    }
 
-            void Fail(string why)
-            {
-                Say("ERROR: " + why);
-                Abandon();
-                run.Fail($"migration aborted (duration {Now - begun:hh\\:mm\\:ss}): {why}");
-            }
-        }));
+                    foreach (var disk in local)
+                    {
+                        Say($"found local disk '{disk.Volume}' (attached)");
+                    }
+
+                    var speed =
+                        options.BandwidthLimit > 0
+                            ? options.BandwidthLimit * 1024.0
+                            : dice.Between(96.0, 114.0) * Bytes.MiB;
+                    var total = TimeSpan.FromSeconds(Math.Round(dice.Between(1.2, 3.2) + (bytes / speed), 1));
+                    var steps = Math.Clamp((int)(total.TotalSeconds / 4), 1, 60);
+                    Step(1);
+
+                    void Step(int i)
+                    {
+                        if (i < steps)
+                        {
+                            run.AfterQuietly(total / steps, () => Take(i));
+                        }
+                        else
+                        {
+                            run.After(total / steps, () => Take(i));
+                        }
+                    }
+
+                    void Take(int i)
+                    {
+                        if (!goal.Answers)
+                        {
+                            Fail("lost connection to target node");
+                            return;
+                        }
+
+                        if (bytes > 0)
+                        {
+                            Say(
+                                $"migration active, transferred {Bytes.Readable(bytes * (double)i / steps)} of {Bytes.Readable(bytes)}{(live ? " VM-state" : "")}, {Bytes.Readable(speed)}/s"
+                            );
+                        }
+
+                        if (i < steps)
+                        {
+                            Step(i + 1);
+                            return;
+                        }
+
+                        Arrive();
+                    }
+                }
+
+                void Arrive()
+                {
+                    Relocate(guest, goal.Name, options.TargetStorage is "1" ? null : options.TargetStorage);
+                    guest.Lock = null;
+                    if (live)
+                    {
+                        Say(
+                            string.Create(
+                                CultureInfo.InvariantCulture,
+                                $"average migration speed: {dice.Between(96, 114)}.0 MiB/s - downtime {dice.Between(18, 140)} ms"
+                            )
+                        );
+                        Say("migration status: completed");
+                    }
+
+                    if (restart)
+                    {
+                        Say("start container on target node");
+                        PowerOn(guest);
+                    }
+
+                    Say($"migration finished successfully (duration {Now - begun:hh\\:mm\\:ss})");
+                    run.Done();
+                    finished?.Invoke(true);
+                }
+
+                void Abandon()
+                {
+                    if (guest.Lock == "migrate")
+                    {
+                        guest.Lock = null;
+                    }
+
+                    finished?.Invoke(false);
+                }
+
+                void Fail(string why)
+                {
+                    Say("ERROR: " + why);
+                    Abandon();
+                    run.Fail($"migration aborted (duration {Now - begun:hh\\:mm\\:ss}): {why}");
+                }
+            }));
 
     /// <summary>Moves a guest and its local volumes to another node; a running VM goes on there as a new process.</summary>
     internal void Relocate(VirtualGuest guest, string node, string? storage)
@@ -243,8 +270,11 @@ internal sealed partial class VirtualCluster
         var source = guest.Node;
         foreach (var disk in guest.Config.Disks().ToArray())
         {
-            if (!storages.TryGetValue(disk.Storage, out var from) || from.Shared
-                || from.Find(disk.Volume, source) is not { } volume)
+            if (
+                !storages.TryGetValue(disk.Storage, out var from)
+                || from.Shared
+                || from.Find(disk.Volume, source) is not { } volume
+            )
             {
                 continue;
             }

@@ -14,7 +14,9 @@ internal sealed partial class VirtualCluster
         if (command is not ("reboot" or "shutdown"))
         {
             throw PveException.Parameter(
-                "command", $"value '{command}' does not have a value in the enumeration 'reboot, shutdown'");
+                "command",
+                $"value '{command}' does not have a value in the enumeration 'reboot, shutdown'"
+            );
         }
 
         Log(node, "pvedaemon", $"<{user}> {command} requested");
@@ -46,15 +48,17 @@ internal sealed partial class VirtualCluster
                 run.Log($"Stopping {guest.Word} {guest.VmId} (timeout = 180 seconds)");
                 var needs = guest.Kind == GuestKind.Lxc ? dice.Between(.8, 4.0) : dice.Between(4.0, 16.0);
                 longest = Math.Max(longest, needs);
-                Launch(node, guest.WorkerPrefix + "shutdown", Text(guest.VmId), Root, one => one.After(TimeSpan.FromSeconds(Math.Round(needs, 1)), () =>
-                {
-                    if (guest.Running && guest.Node == node.Name)
+                Launch(node, guest.WorkerPrefix + "shutdown", Text(guest.VmId), Root, one =>
+                    one.After(TimeSpan.FromSeconds(Math.Round(needs, 1)), () =>
                     {
-                        PowerOff(guest);
-                    }
+                        if (guest.Running && guest.Node == node.Name)
+                        {
+                            PowerOff(guest);
+                        }
 
-                    one.Done();
-                }));
+                        one.Done();
+                    })
+                );
             }
 
             run.After(TimeSpan.FromSeconds(Math.Round(longest, 1)), run.Done);
@@ -162,8 +166,11 @@ internal sealed partial class VirtualCluster
 
     private void AfterBoot(VirtualNode node)
     {
-        foreach (var resource in haResources.Values
-            .Where(h => h.Node == node.Name && node.Member && h.State is "freeze" or "fence"))
+        foreach (
+            var resource in haResources.Values.Where(h =>
+                h.Node == node.Name && node.Member && h.State is "freeze" or "fence"
+            )
+        )
         {
             resource.State = resource.Requested == "started" ? "starting" : "stopped";
         }
@@ -197,16 +204,21 @@ internal sealed partial class VirtualCluster
     }
 
     private void LeaveMembership(VirtualNode node) => After(CorosyncDelay, () =>
-    {
-        if (!node.Answers)
         {
-            SetMember(node);
-            foreach (var other in nodes.Values.Where(n => n.Answers))
+            if (!node.Answers)
             {
-                Log(other, "corosync", $"[TOTEM ] A processor failed, forming new configuration: left {node.NodeId}", 4);
+                SetMember(node);
+                foreach (var other in nodes.Values.Where(n => n.Answers))
+                {
+                    Log(
+                        other,
+                        "corosync",
+                        $"[TOTEM ] A processor failed, forming new configuration: left {node.NodeId}",
+                        4
+                    );
+                }
             }
-        }
-    });
+        });
 
     /// <summary>Sends a magic packet from one living node to another; the MAC address it went to.</summary>
     public string WakeOnLan(string target, string from)
@@ -229,8 +241,9 @@ internal sealed partial class VirtualCluster
     /// <summary>A magic packet arrived on the network; false if no machine has this address.</summary>
     public bool Wake(string mac)
     {
-        var node = nodes.Values
-            .FirstOrDefault(n => string.Equals(n.Mac, mac.Replace('-', ':'), StringComparison.OrdinalIgnoreCase));
+        var node = nodes.Values.FirstOrDefault(n =>
+            string.Equals(n.Mac, mac.Replace('-', ':'), StringComparison.OrdinalIgnoreCase)
+        );
         if (node is null)
         {
             return false;
@@ -246,10 +259,17 @@ internal sealed partial class VirtualCluster
         RequireQuorum(nodeName);
         return Launch(LiveNode(nodeName), "startall", "", user, run =>
         {
-            var queue = new Queue<VirtualGuest>(GuestsOn(nodeName)
-                .Where(g => !g.Template && !g.Running && (vmids is null ? force || g.Onboot : vmids.Contains(g.VmId))
-                    && Managed(g) is null)
-                .OrderBy(StartOrder).ThenBy(g => g.VmId));
+            var queue = new Queue<VirtualGuest>(
+                GuestsOn(nodeName)
+                    .Where(g =>
+                        !g.Template
+                        && !g.Running
+                        && (vmids is null ? force || g.Onboot : vmids.Contains(g.VmId))
+                        && Managed(g) is null
+                    )
+                    .OrderBy(StartOrder)
+                    .ThenBy(g => g.VmId)
+            );
             Next();
 
             void Next()
@@ -272,8 +292,12 @@ internal sealed partial class VirtualCluster
     }
 
     public string StopAll(
-        string nodeName, string user, IReadOnlyCollection<int>? vmids = null, int timeout = 180, bool force = true) =>
-        ForAll(nodeName, "stopall", user, vmids, true, (run, guest) =>
+        string nodeName,
+        string user,
+        IReadOnlyCollection<int>? vmids = null,
+        int timeout = 180,
+        bool force = true
+    ) => ForAll(nodeName, "stopall", user, vmids, true, (run, guest) =>
         {
             run.Log($"Stopping {guest.Word} {guest.VmId} (timeout = {timeout} seconds)");
             if (guest.Running)
@@ -283,7 +307,12 @@ internal sealed partial class VirtualCluster
         });
 
     public string MigrateAll(
-        string nodeName, string target, string user, IReadOnlyCollection<int>? vmids = null, bool withLocalDisks = false)
+        string nodeName,
+        string target,
+        string user,
+        IReadOnlyCollection<int>? vmids = null,
+        bool withLocalDisks = false
+    )
     {
         Node(target);
         if (target == nodeName)
@@ -296,12 +325,17 @@ internal sealed partial class VirtualCluster
             run.Log($"Migrating {guest.Word} {guest.VmId}");
             try
             {
-                Migrate(guest, target, user,
+                Migrate(
+                    guest,
+                    target,
+                    user,
                     new MigrationOptions
                     {
-                        Online = guest.Kind == GuestKind.Qemu, Restart = guest.Kind == GuestKind.Lxc,
-                        WithLocalDisks = withLocalDisks
-                    });
+                        Online = guest.Kind == GuestKind.Qemu,
+                        Restart = guest.Kind == GuestKind.Lxc,
+                        WithLocalDisks = withLocalDisks,
+                    }
+                );
             }
             catch (PveException e)
             {
@@ -311,15 +345,23 @@ internal sealed partial class VirtualCluster
     }
 
     private string ForAll(
-        string nodeName, string type, string user, IReadOnlyCollection<int>? vmids, bool runningOnly, Action<TaskRun,
-        VirtualGuest> act)
+        string nodeName,
+        string type,
+        string user,
+        IReadOnlyCollection<int>? vmids,
+        bool runningOnly,
+        Action<TaskRun, VirtualGuest> act
+    )
     {
         RequireQuorum(nodeName);
         return Launch(LiveNode(nodeName), type, "", user, run =>
         {
-            var waiting = new Queue<VirtualGuest>(GuestsOn(nodeName)
-                .Where(g => !g.Template && (g.Running || !runningOnly) && (vmids is null || vmids.Contains(g.VmId)))
-                    .OrderByDescending(StartOrder).ThenBy(g => g.VmId));
+            var waiting = new Queue<VirtualGuest>(
+                GuestsOn(nodeName)
+                    .Where(g => !g.Template && (g.Running || !runningOnly) && (vmids is null || vmids.Contains(g.VmId)))
+                    .OrderByDescending(StartOrder)
+                    .ThenBy(g => g.VmId)
+            );
             Next();
 
             void Next()
@@ -353,7 +395,8 @@ internal sealed partial class VirtualCluster
         });
     }
 
-    private bool Here(VirtualGuest guest, string node) => guest.Node == node && guests.GetValueOrDefault(guest.VmId) == guest;
+    private bool Here(VirtualGuest guest, string node) =>
+        guest.Node == node && guests.GetValueOrDefault(guest.VmId) == guest;
 
     private static int StartOrder(VirtualGuest guest) => StartupNumber(guest, "order=") ?? int.MaxValue;
 

@@ -9,7 +9,9 @@ internal sealed partial class VirtualCluster
     {
         if (!pools.TryAdd(id, new VirtualPool { Id = id, Comment = comment }))
         {
-            throw PveException.Failed($"create pool failed: error during cfs-locked 'file-user_cfg' operation: pool '{id}' already exists");
+            throw PveException.Failed(
+                $"create pool failed: error during cfs-locked 'file-user_cfg' operation: pool '{id}' already exists"
+            );
         }
     }
 
@@ -20,6 +22,7 @@ internal sealed partial class VirtualCluster
         {
             throw PveException.Failed($"delete pool failed: pool '{id}' is not empty");
         }
+
         pools.Remove(id);
     }
 }

@@ -12,7 +12,9 @@ internal sealed partial class VirtualCluster
             throw PveException.Failed($"CT {guest.VmId} already running");
         }
 
-        return Managed(guest) is { } ha ? RequestHa(guest, ha, "started", "hastart", user) : StartWorker(guest, user, skiplock);
+        return Managed(guest) is { } ha
+            ? RequestHa(guest, ha, "started", "hastart", user)
+            : StartWorker(guest, user, skiplock);
     }
 
     public string Stop(VirtualGuest guest, string user, bool skiplock = false, bool overruleShutdown = false)
@@ -24,29 +26,39 @@ internal sealed partial class VirtualCluster
             return RequestHa(guest, ha, "stopped", "hastop", user);
         }
 
-        if (overruleShutdown && guest.Holder is { Running: true } holder && holder.Upid.Type is ("qmshutdown" or "vzshutdown"))
+        if (
+            overruleShutdown
+            && guest.Holder is { Running: true } holder
+            && holder.Upid.Type is ("qmshutdown" or "vzshutdown")
+        )
         {
             StopTask(guest.Holder.Id);
         }
 
         return Worker(guest, "stop", user, run => run.WithLock(guest, () =>
-        {
-            CheckLock(guest, skiplock);
-            if (!guest.Running)
             {
-                run.Done();
-                return;
-            }
+                CheckLock(guest, skiplock);
+                if (!guest.Running)
+                {
+                    run.Done();
+                    return;
+                }
 
-            run.After(dice.Seconds(.6, 2.2), () =>
-            {
-                PowerOff(guest);
-                run.Done();
-            });
-        }));
+                run.After(dice.Seconds(.6, 2.2), () =>
+                {
+                    PowerOff(guest);
+                    run.Done();
+                });
+            }));
     }
 
-    public string Shutdown(VirtualGuest guest, string user, int? timeout = null, bool forceStop = false, bool skiplock = false)
+    public string Shutdown(
+        VirtualGuest guest,
+        string user,
+        int? timeout = null,
+        bool forceStop = false,
+        bool skiplock = false
+    )
     {
         RequireQuorum(guest.Node);
         RequireRunningContainer(guest);
@@ -63,21 +75,21 @@ internal sealed partial class VirtualCluster
         }
 
         return Worker(guest, "shutdown", user, run => run.WithLock(guest, () =>
-        {
-            CheckLock(guest, skiplock);
-            if (!guest.Running)
             {
-                run.Done();
-                return;
-            }
+                CheckLock(guest, skiplock);
+                if (!guest.Running)
+                {
+                    run.Done();
+                    return;
+                }
 
-            if (paused)
-            {
-                run.Log("WARN: VM is paused - stop instead of shutdown");
-            }
+                if (paused)
+                {
+                    run.Log("WARN: VM is paused - stop instead of shutdown");
+                }
 
-            ShutDown(run, guest, paused ? 0 : timeout ?? ShutdownTimeout(guest), forceStop, run.Done);
-        }));
+                ShutDown(run, guest, paused ? 0 : timeout ?? ShutdownTimeout(guest), forceStop, run.Done);
+            }));
     }
 
     public string Reboot(VirtualGuest guest, string user, int? timeout = null)
@@ -85,14 +97,16 @@ internal sealed partial class VirtualCluster
         RequireQuorum(guest.Node);
         RequireRunning(guest);
         return Worker(guest, "reboot", user, run => run.WithLock(guest, () =>
-        {
-            CheckLock(guest, false);
-            ShutDown(run, guest, timeout ?? ShutdownTimeout(guest), false, () => run.After(dice.Seconds(.5, 1.5), () =>
             {
-                PowerOn(guest);
-                run.Done();
+                CheckLock(guest, false);
+                ShutDown(run, guest, timeout ?? ShutdownTimeout(guest), false, () =>
+                    run.After(dice.Seconds(.5, 1.5), () =>
+                    {
+                        PowerOn(guest);
+                        run.Done();
+                    })
+                );
             }));
-        }));
     }
 
     public string Reset(VirtualGuest guest, string user, bool skiplock = false)
@@ -118,8 +132,11 @@ internal sealed partial class VirtualCluster
         if (guest.Kind == GuestKind.Lxc)
         {
             RequireRunningContainer(guest);
-            return Worker(guest, "suspend", user, run => run.After(dice.Seconds(.5, 1.2), () =>
-                run.Fail($"command 'lxc-checkpoint -n {guest.VmId} -s -D /var/lib/vz/dump' failed: exit code 1")));
+            return Worker(guest, "suspend", user, run =>
+                run.After(dice.Seconds(.5, 1.2), () =>
+                    run.Fail($"command 'lxc-checkpoint -n {guest.VmId} -s -D /var/lib/vz/dump' failed: exit code 1")
+                )
+            );
         }
 
         RequireRunning(guest);
@@ -137,23 +154,23 @@ internal sealed partial class VirtualCluster
         }
 
         return Worker(guest, "suspend", user, run => run.WithLock(guest, () =>
-        {
-            CheckLock(guest, skiplock);
-            guest.Lock = "suspending";
-            guest.Pause(Now);
-            run.OnAbort(() =>
             {
-                guest.Lock = null;
-                guest.Resume(Now);
-            });
-            run.Log($"State storage: {guest.BootDisk()?.Storage}");
-            run.After(TimeSpan.FromSeconds(1 + (guest.Sample(Now).Memory / (400.0 * Bytes.MiB))), () =>
-            {
-                PowerOff(guest);
-                guest.Lock = "suspended";
-                run.Done();
-            });
-        }));
+                CheckLock(guest, skiplock);
+                guest.Lock = "suspending";
+                guest.Pause(Now);
+                run.OnAbort(() =>
+                {
+                    guest.Lock = null;
+                    guest.Resume(Now);
+                });
+                run.Log($"State storage: {guest.BootDisk()?.Storage}");
+                run.After(TimeSpan.FromSeconds(1 + (guest.Sample(Now).Memory / (400.0 * Bytes.MiB))), () =>
+                {
+                    PowerOff(guest);
+                    guest.Lock = "suspended";
+                    run.Done();
+                });
+            }));
     }
 
     public string Resume(VirtualGuest guest, string user, bool skiplock = false)
@@ -184,7 +201,9 @@ internal sealed partial class VirtualCluster
     {
         if (guest.Template)
         {
-            throw PveException.Failed($"you can't start a {(guest.Kind == GuestKind.Qemu ? "vm" : "CT")} if it's a template");
+            throw PveException.Failed(
+                $"you can't start a {(guest.Kind == GuestKind.Qemu ? "vm" : "CT")} if it's a template"
+            );
         }
 
         var hibernated = guest.Lock == "suspended";
@@ -237,8 +256,10 @@ internal sealed partial class VirtualCluster
     internal void ShutDown(TaskRun run, VirtualGuest guest, int timeout, bool force, Action then)
     {
         var obeys = guest.HungSince is null && guest.Stall is null && guest.PausedAt is null;
-        var needs = guest.Kind == GuestKind.Lxc ? dice.Between(.8, 5.0) : guest.Os == "windows"
-            ? dice.Between(12.0, 38.0) : dice.Between(4.0, 14.0);
+        var needs =
+            guest.Kind == GuestKind.Lxc ? dice.Between(.8, 5.0)
+            : guest.Os == "windows" ? dice.Between(12.0, 38.0)
+            : dice.Between(4.0, 14.0);
         if (obeys && needs < timeout)
         {
             run.After(TimeSpan.FromMilliseconds(Math.Round(needs * 1000)), () =>
@@ -253,9 +274,11 @@ internal sealed partial class VirtualCluster
         {
             if (!force)
             {
-                run.Fail(guest.Kind == GuestKind.Qemu
-                    ? "VM quit/powerdown failed - got timeout"
-                    : $"command 'lxc-stop -n {guest.VmId} --nokill --timeout {timeout}' failed: exit code 1");
+                run.Fail(
+                    guest.Kind == GuestKind.Qemu
+                        ? "VM quit/powerdown failed - got timeout"
+                        : $"command 'lxc-stop -n {guest.VmId} --nokill --timeout {timeout}' failed: exit code 1"
+                );
                 return;
             }
 
@@ -279,7 +302,9 @@ internal sealed partial class VirtualCluster
     private void CheckMemory(VirtualGuest guest)
     {
         var node = Node(guest.Node);
-        var used = GuestsOn(guest.Node).Where(g => g.Running && g.Kind == GuestKind.Qemu).Sum(g => g.Sample(Now).Memory);
+        var used = GuestsOn(guest.Node)
+            .Where(g => g.Running && g.Kind == GuestKind.Qemu)
+            .Sum(g => g.Sample(Now).Memory);
         if (guest.Kind == GuestKind.Qemu && used + (guest.MaxMemory / 4) > node.Memory)
         {
             throw PveException.Failed("start failed: QEMU exited with code 1");
@@ -288,7 +313,10 @@ internal sealed partial class VirtualCluster
 
     private static int ShutdownTimeout(VirtualGuest guest)
     {
-        var down = guest.Config["startup"]?.Split(',').FirstOrDefault(p => p.StartsWith("down=", StringComparison.Ordinal));
+        var down = guest
+            .Config["startup"]
+            ?.Split(',')
+            .FirstOrDefault(p => p.StartsWith("down=", StringComparison.Ordinal));
         return down is not null && int.TryParse(down[5..], out var seconds) ? seconds : 60;
     }
 

@@ -33,8 +33,8 @@ internal sealed partial class VirtualCluster
         return job;
     }
 
-    public BackupJob FindBackupJob(string id) => backupJobs.GetValueOrDefault(id)
-        ?? throw PveException.Failed($"No such job '{id}'");
+    public BackupJob FindBackupJob(string id) =>
+        backupJobs.GetValueOrDefault(id) ?? throw PveException.Failed($"No such job '{id}'");
 
     /// <summary>Recomputes the next run after a job's properties were changed.</summary>
     public void UpdateBackupJob(string id) => Plan(FindBackupJob(id));
@@ -46,8 +46,8 @@ internal sealed partial class VirtualCluster
     }
 
     /// <summary>Guests that no enabled backup job covers.</summary>
-    public IEnumerable<VirtualGuest> NotBackedUp() => guests.Values
-        .Where(g => !g.Template && !backupJobs.Values.Any(j => j.Enabled && j.Covers(g)));
+    public IEnumerable<VirtualGuest> NotBackedUp() =>
+        guests.Values.Where(g => !g.Template && !backupJobs.Values.Any(j => j.Enabled && j.Covers(g)));
 
     public ReplicationJob AddReplication(ReplicationJob job)
     {
@@ -56,8 +56,10 @@ internal sealed partial class VirtualCluster
         if (!guests.ContainsKey(job.VmId) || !replicationJobs.TryAdd(job.Id, job))
         {
             throw PveException.Failed(
-                guests.ContainsKey(job.VmId) ? $"replication job '{job.Id}' already exists"
-                    : $"guest '{job.VmId}' does not exist");
+                guests.ContainsKey(job.VmId)
+                    ? $"replication job '{job.Id}' already exists"
+                    : $"guest '{job.VmId}' does not exist"
+            );
         }
 
         Plan(job);
@@ -75,8 +77,10 @@ internal sealed partial class VirtualCluster
 
     private void Plan(BackupJob job)
     {
-        var time = TimeSpan.TryParse(job.Schedule, CultureInfo.InvariantCulture, out var at)
-            && at < TimeSpan.FromDays(1) ? at : new TimeSpan(2, 30, 0);
+        var time =
+            TimeSpan.TryParse(job.Schedule, CultureInfo.InvariantCulture, out var at) && at < TimeSpan.FromDays(1)
+                ? at
+                : new TimeSpan(2, 30, 0);
         var next = new DateTimeOffset(Now.UtcDateTime.Date, TimeSpan.Zero) + time;
         if (next <= Now)
         {
@@ -96,15 +100,28 @@ internal sealed partial class VirtualCluster
 
     private void Run(BackupJob job)
     {
-        foreach (var node in nodes.Values.Where(n => job.Enabled && n.Answers && (job.Node is null || job.Node == n.Name)))
+        foreach (
+            var node in nodes.Values.Where(n => job.Enabled && n.Answers && (job.Node is null || job.Node == n.Name))
+        )
         {
             var chosen = GuestsOn(node.Name).Where(job.Covers).Select(g => g.VmId).ToArray();
             if (chosen.Length > 0)
             {
-                Quietly(() => Backup(node.Name, chosen, new BackupOptions
-                {
-                    Storage = job.Storage, Mode = job.Mode, Notes = job.NotesTemplate, Prune = job.Prune, JobId = job.Id,
-                }, Root));
+                Quietly(() =>
+                    Backup(
+                        node.Name,
+                        chosen,
+                        new BackupOptions
+                        {
+                            Storage = job.Storage,
+                            Mode = job.Mode,
+                            Notes = job.NotesTemplate,
+                            Prune = job.Prune,
+                            JobId = job.Id,
+                        },
+                        Root
+                    )
+                );
             }
         }
     }
@@ -126,8 +143,12 @@ internal sealed partial class VirtualCluster
 
     private void Replicate(ReplicationJob job)
     {
-        if (job.Disabled || !guests.TryGetValue(job.VmId, out var guest) || !nodes[guest.Node].Answers
-            || guest.Node == job.Target)
+        if (
+            job.Disabled
+            || !guests.TryGetValue(job.VmId, out var guest)
+            || !nodes[guest.Node].Answers
+            || guest.Node == job.Target
+        )
         {
             return;
         }
@@ -137,7 +158,8 @@ internal sealed partial class VirtualCluster
         if (!target.Answers || !target.Member)
         {
             job.FailCount++;
-            job.Error = $"command 'set -o pipefail && pvesm export ...' failed: exit code 255: ssh: connect to host {target.Ip} port 22: No route to host";
+            job.Error =
+                $"command 'set -o pipefail && pvesm export ...' failed: exit code 255: ssh: connect to host {target.Ip} port 22: No route to host";
             Log(nodes[guest.Node], "pvescheduler", $"{job.Id}: got unexpected replication job error - {job.Error}", 3);
             return;
         }

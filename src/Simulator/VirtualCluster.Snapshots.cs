@@ -2,7 +2,13 @@ namespace Jarvis.Simulator;
 
 internal sealed partial class VirtualCluster
 {
-    public string CreateSnapshot(VirtualGuest guest, string name, string user, string description = "", bool memory = false)
+    public string CreateSnapshot(
+        VirtualGuest guest,
+        string name,
+        string user,
+        string description = "",
+        bool memory = false
+    )
     {
         RequireQuorum(guest.Node);
         if (name is "current" or "pending")
@@ -27,42 +33,57 @@ internal sealed partial class VirtualCluster
         }
 
         return Worker(guest, "snapshot", user, run => run.WithLock(guest, () =>
-        {
-            var withMemory = memory && guest.Kind == GuestKind.Qemu && guest.Running;
-            var snapshot = new GuestSnapshot(
-                name, guest.SnapshotParent, Now, description, withMemory, guest.Config.Copy())
-            { State = "prepare" };
-            guest.Snapshots.Add(snapshot);
-            guest.Lock = "snapshot";
-            run.OnAbort(() =>
             {
-                guest.Snapshots.Remove(snapshot);
-                guest.Lock = null;
-            });
-            var wait = dice.Seconds(.8, 2.4);
-            if (withMemory)
-            {
-                var bytes = guest.Sample(Now).Memory;
-                var saving = TimeSpan.FromSeconds(Math.Round(1 + (bytes / (dice.Between(300.0, 600.0) * Bytes.MiB))));
-                run.Log($"saving VM state and RAM using storage '{guest.BootDisk()?.Storage}'");
-                run.Log($"completed saving the VM state in {saving.TotalSeconds:F0}s, saved {Bytes.Readable(bytes)}");
-                wait += saving;
-            }
+                var withMemory = memory && guest.Kind == GuestKind.Qemu && guest.Running;
+                var snapshot = new GuestSnapshot(
+                    name,
+                    guest.SnapshotParent,
+                    Now,
+                    description,
+                    withMemory,
+                    guest.Config.Copy()
+                )
+                {
+                    State = "prepare",
+                };
+                guest.Snapshots.Add(snapshot);
+                guest.Lock = "snapshot";
+                run.OnAbort(() =>
+                {
+                    guest.Snapshots.Remove(snapshot);
+                    guest.Lock = null;
+                });
+                var wait = dice.Seconds(.8, 2.4);
+                if (withMemory)
+                {
+                    var bytes = guest.Sample(Now).Memory;
+                    var saving = TimeSpan.FromSeconds(
+                        Math.Round(1 + (bytes / (dice.Between(300.0, 600.0) * Bytes.MiB)))
+                    );
+                    run.Log($"saving VM state and RAM using storage '{guest.BootDisk()?.Storage}'");
+                    run.Log(
+                        $"completed saving the VM state in {saving.TotalSeconds:F0}s, saved {Bytes.Readable(bytes)}"
+                    );
+                    wait += saving;
+                }
 
-            foreach (var disk in guest.Config.Disks().Where(d => !d.IsCdrom))
-            {
-                run.Log(guest.Kind == GuestKind.Qemu ? $"snapshotting 'drive-{disk.Slot}' ({disk.Volume})"
-                    : $"snapshotting '{disk.Slot}' ({disk.Volume})");
-            }
+                foreach (var disk in guest.Config.Disks().Where(d => !d.IsCdrom))
+                {
+                    run.Log(
+                        guest.Kind == GuestKind.Qemu
+                            ? $"snapshotting 'drive-{disk.Slot}' ({disk.Volume})"
+                            : $"snapshotting '{disk.Slot}' ({disk.Volume})"
+                    );
+                }
 
-            run.After(wait, () =>
-            {
-                snapshot.State = null;
-                guest.SnapshotParent = name;
-                guest.Lock = null;
-                run.Done();
-            });
-        }));
+                run.After(wait, () =>
+                {
+                    snapshot.State = null;
+                    guest.SnapshotParent = name;
+                    guest.Lock = null;
+                    run.Done();
+                });
+            }));
     }
 
     public string DeleteSnapshot(VirtualGuest guest, string name, string user, bool force = false)
@@ -71,17 +92,17 @@ internal sealed partial class VirtualCluster
         CheckLock(guest, force && guest.Lock == "snapshot-delete");
         var snapshot = FindSnapshot(guest, name);
         return Worker(guest, "delsnapshot", user, run => run.WithLock(guest, () =>
-        {
-            guest.Lock = "snapshot-delete";
-            snapshot.State = "delete";
-            run.OnAbort(() => guest.Lock = null);
-            run.After(dice.Seconds(.6, 2.8), () =>
             {
-                Unlink(guest, snapshot);
-                guest.Lock = null;
-                run.Done();
-            });
-        }));
+                guest.Lock = "snapshot-delete";
+                snapshot.State = "delete";
+                run.OnAbort(() => guest.Lock = null);
+                run.After(dice.Seconds(.6, 2.8), () =>
+                {
+                    Unlink(guest, snapshot);
+                    guest.Lock = null;
+                    run.Done();
+                });
+            }));
     }
 
     public string Rollback(VirtualGuest guest, string name, string user, bool start = false)
@@ -90,45 +111,54 @@ internal sealed partial class VirtualCluster
         var snapshot = FindSnapshot(guest, name);
         CheckLock(guest, false);
         return Worker(guest, "rollback", user, run => run.WithLock(guest, () =>
-        {
-            var onZfs = guest.Config.Disks()
-                .FirstOrDefault(d => storages.TryGetValue(d.Storage, out var s) && s.Type == "zfspool");
-            if (onZfs is not null && guest.Snapshots.Exists(s => s.Taken > snapshot.Taken))
             {
-                throw PveException.Failed($"can't rollback, '{name}' is not most recent snapshot on '{onZfs.Volume}'");
-            }
-
-            guest.Lock = "rollback";
-            run.OnAbort(() => guest.Lock = null);
-            run.Log($"rollback {guest.Word} {guest.VmId} to snapshot '{name}'");
-            run.After(dice.Seconds(.8, 2.2), () =>
-            {
-                if (guest.Running)
+                var onZfs = guest
+                    .Config.Disks()
+                    .FirstOrDefault(d => storages.TryGetValue(d.Storage, out var s) && s.Type == "zfspool");
+                if (onZfs is not null && guest.Snapshots.Exists(s => s.Taken > snapshot.Taken))
                 {
-                    PowerOff(guest);
+                    throw PveException.Failed(
+                        $"can't rollback, '{name}' is not most recent snapshot on '{onZfs.Volume}'"
+                    );
                 }
 
-                guest.Replace(snapshot.Config.Copy());
-                guest.SnapshotParent = name;
-                guest.Lock = null;
-                if (!start && !snapshot.WithMemory)
+                guest.Lock = "rollback";
+                run.OnAbort(() => guest.Lock = null);
+                run.Log($"rollback {guest.Word} {guest.VmId} to snapshot '{name}'");
+                run.After(dice.Seconds(.8, 2.2), () =>
                 {
-                    run.Done();
-                    return;
-                }
+                    if (guest.Running)
+                    {
+                        PowerOff(guest);
+                    }
 
-                run.After(dice.Seconds(1, 2.5), () =>
-                {
-                    PowerOn(guest);
-                    run.Done();
+                    guest.Replace(snapshot.Config.Copy());
+                    guest.SnapshotParent = name;
+                    guest.Lock = null;
+                    if (!start && !snapshot.WithMemory)
+                    {
+                        run.Done();
+                        return;
+                    }
+
+                    run.After(dice.Seconds(1, 2.5), () =>
+                    {
+                        PowerOn(guest);
+                        run.Done();
+                    });
                 });
-            });
-        }));
+            }));
     }
 
-    private bool CanSnapshot(VirtualGuest guest) => guest.Config.Disks().Where(d => !d.IsCdrom).All(d =>
-        storages.TryGetValue(d.Storage, out var s) && s.Type is not ("lvm" or "iscsi")
-            && (!s.IsFile || d.Volume.EndsWith(".qcow2", StringComparison.Ordinal)));
+    private bool CanSnapshot(VirtualGuest guest) =>
+        guest
+            .Config.Disks()
+            .Where(d => !d.IsCdrom)
+            .All(d =>
+                storages.TryGetValue(d.Storage, out var s)
+                && s.Type is not ("lvm" or "iscsi")
+                && (!s.IsFile || d.Volume.EndsWith(".qcow2", StringComparison.Ordinal))
+            );
 
     private static GuestSnapshot FindSnapshot(VirtualGuest guest, string name) =>
         guest.Snapshots.Find(s => s.Name == name) ?? throw PveException.Failed($"snapshot '{name}' does not exist");

@@ -34,14 +34,29 @@ internal sealed partial class VirtualCluster
         }
     }
 
-    internal void Ended(VirtualTask task) => Record(task.Upid.Node, task.Upid.User, "pvedaemon",
-        $"end task {task.Id} {task.ExitStatus}", task.ExitStatus == "OK" || task.Warnings > 0 ? 6 : 3);
+    internal void Ended(VirtualTask task) =>
+        Record(
+            task.Upid.Node,
+            task.Upid.User,
+            "pvedaemon",
+            $"end task {task.Id} {task.ExitStatus}",
+            task.ExitStatus == "OK" || task.Warnings > 0 ? 6 : 3
+        );
 
     internal void Record(string node, string user, string tag, string message, int priority = 6)
     {
-        log.Add(new ClusterLogEntry(
-            log.Count == 0 ? 1 : log[^1].Uid + 1, Now, node, user, tag, 800 + (int)(Noise.Key(Seed, node + tag) % 1500),
-            priority, message));
+        log.Add(
+            new ClusterLogEntry(
+                log.Count == 0 ? 1 : log[^1].Uid + 1,
+                Now,
+                node,
+                user,
+                tag,
+                800 + (int)(Noise.Key(Seed, node + tag) % 1500),
+                priority,
+                message
+            )
+        );
         if (log.Count > LogLimit)
         {
             log.RemoveRange(0, LogLimit / 5);
@@ -105,7 +120,15 @@ internal sealed partial class VirtualCluster
 }
 
 internal sealed record ClusterLogEntry(
-    long Uid, DateTimeOffset At, string Node, string User, string Tag, int Pid, int Priority, string Message);
+    long Uid,
+    DateTimeOffset At,
+    string Node,
+    string User,
+    string Tag,
+    int Pid,
+    int Priority,
+    string Message
+);
 
 /// <summary>The inside of a running worker.</summary>
 internal sealed class TaskRun(VirtualCluster cluster, VirtualTask task)
@@ -166,9 +189,15 @@ internal sealed class TaskRun(VirtualCluster cluster, VirtualTask task)
             }
             else if (left == 0)
             {
-                Fail("can't lock file '" + (guest.Kind == GuestKind.Qemu
-                    ? $"/var/lock/qemu-server/lock-{guest.VmId}.conf"
-                    : $"/run/lock/lxc/pve-config-{guest.VmId}.lock") + "' - got timeout");
+                Fail(
+                    "can't lock file '"
+                        + (
+                            guest.Kind == GuestKind.Qemu
+                                ? $"/var/lock/qemu-server/lock-{guest.VmId}.conf"
+                                : $"/run/lock/lxc/pve-config-{guest.VmId}.lock"
+                        )
+                        + "' - got timeout"
+                );
             }
             else
             {

@@ -2,7 +2,13 @@ namespace Jarvis.Simulator;
 
 /// <summary>A guest as pvestatd last told the cluster; null numbers where it told nothing.</summary>
 internal readonly record struct GuestRow(
-    VirtualGuest Guest, string Node, string Status, bool Known, GuestSample Sample, string? Lock);
+    VirtualGuest Guest,
+    string Node,
+    string Status,
+    bool Known,
+    GuestSample Sample,
+    string? Lock
+);
 
 internal readonly record struct NodeRow(VirtualNode Node, string Status, NodeSample? Sample);
 
@@ -10,7 +16,11 @@ internal readonly record struct StorageRow(VirtualStorage Storage, string Node, 
 
 /// <summary>What /cluster/resources and /nodes answer: the state at the last ten-second cycle.</summary>
 internal sealed record CachedView(
-    DateTimeOffset At, IReadOnlyList<NodeRow> Nodes, IReadOnlyList<GuestRow> Guests, IReadOnlyList<StorageRow> Storages);
+    DateTimeOffset At,
+    IReadOnlyList<NodeRow> Nodes,
+    IReadOnlyList<GuestRow> Guests,
+    IReadOnlyList<StorageRow> Storages
+);
 
 internal sealed partial class VirtualCluster
 {
@@ -29,14 +39,21 @@ internal sealed partial class VirtualCluster
             var rows = new List<GuestRow>(guests.Count);
             foreach (var (vmid, guest) in guests)
             {
-                rows.Add(guestRows.TryGetValue(vmid, out var row) && row.Guest == guest && !Stale(row)
-                    ? row with { Node = guest.Node, Lock = guest.Lock }
-                    : new GuestRow(guest, guest.Node, "unknown", false, default, guest.Lock));
+                rows.Add(
+                    guestRows.TryGetValue(vmid, out var row) && row.Guest == guest && !Stale(row)
+                        ? row with
+                        {
+                            Node = guest.Node,
+                            Lock = guest.Lock,
+                        }
+                        : new GuestRow(guest, guest.Node, "unknown", false, default, guest.Lock)
+                );
             }
 
             var nodesNow = nodeRows.ConvertAll(r => r.Node.Member ? r : new NodeRow(r.Node, "offline", null));
-            var storagesNow = storageRows.ConvertAll(
-                r => r.Available && Silent(nodes[r.Node]) ? r with { Available = false, Total = 0, Used = 0 } : r);
+            var storagesNow = storageRows.ConvertAll(r =>
+                r.Available && Silent(nodes[r.Node]) ? r with { Available = false, Total = 0, Used = 0 } : r
+            );
             return new CachedView(viewAt, nodesNow, rows, storagesNow);
         }
     }
@@ -49,22 +66,45 @@ internal sealed partial class VirtualCluster
             return View;
         }
 
-        return new CachedView(viewAt,
-            [.. nodes.Values
-                .Select(n => Sees(from, n.Name) ? new NodeRow(n, "online", Sample(n, viewAt, Totals(n, viewAt)))
-                    : new NodeRow(n, "offline", null))],
-            [.. guests.Values
-                .Select(g => Sees(from, g.Node) ? new GuestRow(g, g.Node, g.Status, true, g.Sample(viewAt), g.Lock)
-                    : new GuestRow(g, g.Node, "unknown", false, default, g.Lock))],
-            [.. StorageRows(viewAt)
-                .Select(s => Sees(from, s.Node) ? s with { Available = s.Storage.Active(s.Node) }
-                    : s with { Available = false, Total = 0, Used = 0 })]);
+        return new CachedView(
+            viewAt,
+            [
+                .. nodes.Values.Select(n =>
+                    Sees(from, n.Name)
+                        ? new NodeRow(n, "online", Sample(n, viewAt, Totals(n, viewAt)))
+                        : new NodeRow(n, "offline", null)
+                ),
+            ],
+            [
+                .. guests.Values.Select(g =>
+                    Sees(from, g.Node)
+                        ? new GuestRow(g, g.Node, g.Status, true, g.Sample(viewAt), g.Lock)
+                        : new GuestRow(g, g.Node, "unknown", false, default, g.Lock)
+                ),
+            ],
+            [
+                .. StorageRows(viewAt)
+                    .Select(s =>
+                        Sees(from, s.Node)
+                            ? s with
+                            {
+                                Available = s.Storage.Active(s.Node),
+                            }
+                            : s with
+                            {
+                                Available = false,
+                                Total = 0,
+                                Used = 0,
+                            }
+                    ),
+            ]
+        );
     }
 
     private bool Stale(GuestRow row) => Silent(nodes[row.Guest.Node]);
 
-    private bool Silent(VirtualNode node) => (node.LostAt ?? Faults.CutSince(node.Name)) is { } since
-        && Now - since > Forgotten;
+    private bool Silent(VirtualNode node) =>
+        (node.LostAt ?? Faults.CutSince(node.Name)) is { } since && Now - since > Forgotten;
 
     private bool Reports(VirtualNode node) => node.Answers && !Faults.Cut(node.Name);
 
@@ -100,9 +140,14 @@ internal sealed partial class VirtualCluster
         }
 
         guestRows = next;
-        nodeRows = [.. nodes.Values.Select(n => Reports(n)
-            ? new NodeRow(n, "online", Sample(n, at, load.GetValueOrDefault(n.Name)))
-            : nodeRows.Find(r => r.Node == n) is { Node: not null } old ? old : new NodeRow(n, "offline", null))];
+        nodeRows =
+        [
+            .. nodes.Values.Select(n =>
+                Reports(n) ? new NodeRow(n, "online", Sample(n, at, load.GetValueOrDefault(n.Name)))
+                : nodeRows.Find(r => r.Node == n) is { Node: not null } old ? old
+                : new NodeRow(n, "offline", null)
+            ),
+        ];
         storageRows = [.. StorageRows(at)];
     }
 
@@ -114,13 +159,20 @@ internal sealed partial class VirtualCluster
             {
                 if (!Reports(node))
                 {
-                    yield return storageRows.Find(r => r.Storage == storage && r.Node == node.Name) is { Storage: not null } old
-                        ? old : new StorageRow(storage, node.Name, false, 0, 0);
+                    yield return storageRows.Find(r => r.Storage == storage && r.Node == node.Name)
+                        is { Storage: not null } old
+                        ? old
+                        : new StorageRow(storage, node.Name, false, 0, 0);
                 }
                 else if (storage.Active(node.Name))
                 {
                     yield return new StorageRow(
-                        storage, node.Name, true, storage.TotalOn(node.Name), storage.UsedOn(node.Name, at));
+                        storage,
+                        node.Name,
+                        true,
+                        storage.TotalOn(node.Name),
+                        storage.UsedOn(node.Name, at)
+                    );
                 }
                 else
                 {

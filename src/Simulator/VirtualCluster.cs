@@ -106,8 +106,10 @@ internal sealed partial class VirtualCluster
     internal void Add(VirtualPool pool) => pools.Add(pool.Id, pool);
 
     public VirtualNode Node(string name) =>
-        nodes.GetValueOrDefault(name) ?? throw PveException.Failed(
-            $"hostname lookup '{name}' failed - failed to get address info for: {name}: Name or service not known");
+        nodes.GetValueOrDefault(name)
+        ?? throw PveException.Failed(
+            $"hostname lookup '{name}' failed - failed to get address info for: {name}: Name or service not known"
+        );
 
     /// <summary>A node that can be talked to, or 595/596 as the proxying node would answer.</summary>
     public VirtualNode LiveNode(string name)
@@ -130,8 +132,12 @@ internal sealed partial class VirtualCluster
         var folder = kind == GuestKind.Qemu ? "qemu-server" : "lxc";
         return guest is not null && guest.Node == node && guest.Kind == kind
             ? guest
-            : throw PveException.Failed(string.Create(
-                CultureInfo.InvariantCulture, $"Configuration file 'nodes/{node}/{folder}/{vmid}.conf' does not exist"));
+            : throw PveException.Failed(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"Configuration file 'nodes/{node}/{folder}/{vmid}.conf' does not exist"
+                )
+            );
     }
 
     public IEnumerable<VirtualGuest> GuestsOn(string node) => guests.Values.Where(g => g.Node == node);
@@ -162,7 +168,8 @@ internal sealed partial class VirtualCluster
     internal void Log(VirtualNode node, string unit, string text, int priority = 6) =>
         node.Journal.Add(Now, unit, 900 + (int)(Noise.Key(node.NodeId, unit) % 900), text, priority);
 
-    private static DateTimeOffset Whole(DateTimeOffset at) => DateTimeOffset.FromUnixTimeSeconds(at.ToUnixTimeSeconds());
+    private static DateTimeOffset Whole(DateTimeOffset at) =>
+        DateTimeOffset.FromUnixTimeSeconds(at.ToUnixTimeSeconds());
 }
 
 internal sealed class VirtualPool

@@ -10,7 +10,13 @@ internal enum GuestKind
 internal sealed record GuestRun(string Node, DateTimeOffset Start, DateTimeOffset? End);
 
 internal sealed record GuestSnapshot(
-    string Name, string? Parent, DateTimeOffset Taken, string Description, bool WithMemory, GuestConfig Config)
+    string Name,
+    string? Parent,
+    DateTimeOffset Taken,
+    string Description,
+    bool WithMemory,
+    GuestConfig Config
+)
 {
     /// <summary>prepare or delete while the task runs.</summary>
     public string? State { get; set; }
@@ -100,18 +106,27 @@ internal sealed class VirtualGuest
         Template = config.Flag("template");
         Onboot = config.Flag("onboot");
         var agent = config["agent"];
-        AgentConfigured = agent is not null && (agent.StartsWith('1') || agent.Contains("enabled=1", StringComparison.Ordinal));
+        AgentConfigured =
+            agent is not null && (agent.StartsWith('1') || agent.Contains("enabled=1", StringComparison.Ordinal));
         MaxDisk = BootDisk()?.Size ?? 0;
-        var fixedIp = (config["ipconfig0"] ?? config["net0"])?.Split(',')
-            .FirstOrDefault(p => p.StartsWith("ip=", StringComparison.Ordinal) && p.Contains('/', StringComparison.Ordinal));
+        var fixedIp = (config["ipconfig0"] ?? config["net0"])
+            ?.Split(',')
+            .FirstOrDefault(p =>
+                p.StartsWith("ip=", StringComparison.Ordinal) && p.Contains('/', StringComparison.Ordinal)
+            );
         Ip = fixedIp is null ? Ip : fixedIp[3..fixedIp.IndexOf('/', StringComparison.Ordinal)];
     }
 
     public GuestDisk? BootDisk() =>
-        config.Disks()
-            .Where(d => !d.IsCdrom && d.Slot is not "efidisk0" and not "tpmstate0"
-                && !d.Slot.StartsWith("unused", StringComparison.Ordinal))
-            .OrderByDescending(d => d.IsRoot).FirstOrDefault();
+        config
+            .Disks()
+            .Where(d =>
+                !d.IsCdrom
+                && d.Slot is not "efidisk0" and not "tpmstate0"
+                && !d.Slot.StartsWith("unused", StringComparison.Ordinal)
+            )
+            .OrderByDescending(d => d.IsRoot)
+            .FirstOrDefault();
 
     public void Begin(DateTimeOffset at, int pid)
     {
@@ -173,9 +188,16 @@ internal sealed class VirtualGuest
         var disk = Load.DiskIntegral(counted) - Load.DiskIntegral(Seconds(started)) - pausedDisk;
         var memory = MemoryAt(at, started);
         return new GuestSample(
-            CpuAt(at, started), memory, MemoryHost(memory), Kind == GuestKind.Lxc ? DiskUsed(at) : 0,
-            (long)(net * Load.NetInRate), (long)(net * Load.NetOutRate),
-            (long)(disk * Load.DiskReadRate), (long)(disk * Load.DiskWriteRate), (long)(at - started).TotalSeconds);
+            CpuAt(at, started),
+            memory,
+            MemoryHost(memory),
+            Kind == GuestKind.Lxc ? DiskUsed(at) : 0,
+            (long)(net * Load.NetInRate),
+            (long)(net * Load.NetOutRate),
+            (long)(disk * Load.DiskReadRate),
+            (long)(disk * Load.DiskWriteRate),
+            (long)(at - started).TotalSeconds
+        );
     }
 
     public double CpuAt(DateTimeOffset at, DateTimeOffset started)
@@ -222,7 +244,8 @@ internal sealed class VirtualGuest
             return shown;
         }
 
-        var grown = 1 + (.0006 * (at - Created).TotalDays) + (.01 * Noise.Smooth(Noise.Key(VmId, "disk"), Seconds(at), 40_000));
+        var grown =
+            1 + (.0006 * (at - Created).TotalDays) + (.01 * Noise.Smooth(Noise.Key(VmId, "disk"), Seconds(at), 40_000));
         return (long)(MaxDisk * Math.Clamp(Load.DiskFill * grown, .02, .98));
     }
 

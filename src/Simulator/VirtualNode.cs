@@ -11,8 +11,22 @@ internal enum NodePower
 
 /// <summary>One moment of a node. cpu, wait and pressure as fractions, sizes in bytes, net in bytes since boot.</summary>
 internal readonly record struct NodeSample(
-    double Cpu, double Wait, double Load1, double Load5, double Load15, long MemoryUsed, long MemoryTotal, long Arc,
-    long SwapUsed, long SwapTotal, long RootUsed, long RootTotal, long NetIn, long NetOut, long Uptime);
+    double Cpu,
+    double Wait,
+    double Load1,
+    double Load5,
+    double Load15,
+    long MemoryUsed,
+    long MemoryTotal,
+    long Arc,
+    long SwapUsed,
+    long SwapTotal,
+    long RootUsed,
+    long RootTotal,
+    long NetIn,
+    long NetOut,
+    long Uptime
+);
 
 internal sealed class VirtualDisk
 {
@@ -88,8 +102,15 @@ internal sealed record VirtualInterface(string Name, string Type)
 }
 
 internal sealed record PackageUpdate(
-    string Package, string Title, string OldVersion, string Version, string Origin, string Section, string Priority,
-        string Description);
+    string Package,
+    string Title,
+    string OldVersion,
+    string Version,
+    string Origin,
+    string Section,
+    string Priority,
+    string Description
+);
 
 internal sealed class VirtualCertificate
 {
@@ -162,6 +183,7 @@ internal sealed class VirtualNode
 
     /// <summary>Whether its HA services have armed the watchdog.</summary>
     public bool WatchdogArmed { get; set; }
+
     /// <summary>How wrong its own clock is.</summary>
     public TimeSpan ClockOffset { get; set; }
     public bool BackupRunning { get; set; }

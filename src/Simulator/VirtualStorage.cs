@@ -81,7 +81,10 @@ internal sealed class VirtualStorage
         var place = Shared ? "" : node;
         var total = Total.GetValueOrDefault(place);
         var days = (at - Origin).TotalDays;
-        var used = BaseUsed.GetValueOrDefault(place) + usedByVolumes.GetValueOrDefault(place) + (GrowthPerDay * days)
+        var used =
+            BaseUsed.GetValueOrDefault(place)
+            + usedByVolumes.GetValueOrDefault(place)
+            + (GrowthPerDay * days)
             + (total * .0012 * Noise.Smooth(Key + (ulong)place.Length, VirtualGuest.Seconds(at), 20_000));
         if (FillNode is null || FillNode == node)
         {

@@ -20,7 +20,5 @@ internal static class CodeGraphProbe
     }
 
     [Obsolete("Only the attribute matters.")]
-    public static void InAttribute()
-    {
-    }
+    public static void InAttribute() { }
 }

@@ -33,13 +33,40 @@ public sealed partial class DependencyTests
     private static readonly Dictionary<string, string[]> SeenOnlyBy = new()
     {
         ["Jarvis.Proxmox"] = ["Cluster", "Terminal", "Tools"],
-        ["Jarvis.Safety"] = ["Agent", "Cli", "Gate", "Mcp", "Memory", "Monitoring", "Notifications", "SmartHome", "Ssh", "Tools", "Voice"],
+        ["Jarvis.Safety"] =
+        [
+            "Agent",
+            "Cli",
+            "Gate",
+            "Mcp",
+            "Memory",
+            "Monitoring",
+            "Notifications",
+            "SmartHome",
+            "Ssh",
+            "Tools",
+            "Voice",
+        ],
         ["Jarvis.Simulator"] = ["Hosting"],
         ["Microsoft.AspNetCore.SignalR"] = ["Hubs"],
         ["MessagePack"] = ["Hubs"],
         ["ModelContextProtocol"] = ["Mcp"],
         ["Microsoft.Extensions.AI"] = ["Agent", "Mcp"],
-        ["Microsoft.Data.Sqlite"] = ["Agent", "Auth", "Cli", "Cluster", "Events", "Memory", "Monitoring", "Notifications", "Persistence", "Setup", "SmartHome", "Ssh"],
+        ["Microsoft.Data.Sqlite"] =
+        [
+            "Agent",
+            "Auth",
+            "Cli",
+            "Cluster",
+            "Events",
+            "Memory",
+            "Monitoring",
+            "Notifications",
+            "Persistence",
+            "Setup",
+            "SmartHome",
+            "Ssh",
+        ],
         ["Renci.SshNet"] = ["Ssh"],
         ["Microsoft.EntityFrameworkCore"] = [],
     };
@@ -60,7 +87,8 @@ public sealed partial class DependencyTests
         Expect.None(
             from folder in Directory.EnumerateDirectories(Repository.Full("src/Server")).Select(Path.GetFileName)
             where folder is not ("bin" or "obj" or "Properties" or "wwwroot") && !MayUse.ContainsKey(folder!)
-            select $"src/Server/{folder} is not in DependencyTests.MayUse");
+            select $"src/Server/{folder} is not in DependencyTests.MayUse"
+        );
 
     [Fact]
     public void Features_use_only_what_the_map_allows() =>
@@ -70,7 +98,8 @@ public sealed partial class DependencyTests
             let used = Feature(dependency.Used)
             where user is not null && used is not null && user != used && used != "Hosting"
             where !MayUse.GetValueOrDefault(user, []).Contains(used)
-            select $"{dependency.User} -> {dependency.Used}");
+            select $"{dependency.User} -> {dependency.Used}"
+        );
 
     [Fact]
     public void What_comes_from_outside_is_seen_only_where_the_map_says() =>
@@ -80,11 +109,21 @@ public sealed partial class DependencyTests
             where user is not null
             from rule in SeenOnlyBy
             where Within(dependency.Used, rule.Key) && !rule.Value.Contains(user)
-            select $"{dependency.User} -> {dependency.Used}");
+            select $"{dependency.User} -> {dependency.Used}"
+        );
 
     [Fact]
     public void A_vendor_s_client_is_seen_in_one_file() =>
-        Assert.All(SeenOnlyIn, rule => Assert.Equal(rule.Value, Dependencies.Where(d => Within(d.Used, rule.Key)).Select(d => d.User).Distinct().Order(StringComparer.Ordinal)));
+        Assert.All(SeenOnlyIn, rule =>
+            Assert.Equal(
+                rule.Value,
+                Dependencies
+                    .Where(d => Within(d.Used, rule.Key))
+                    .Select(d => d.User)
+                    .Distinct()
+                    .Order(StringComparer.Ordinal)
+            )
+        );
 
     [Fact]
     public void Only_the_demo_knows_the_simulator() =>
@@ -92,7 +131,8 @@ public sealed partial class DependencyTests
             from dependency in Dependencies
             where Within(dependency.Used, "Jarvis.Simulator")
             where !dependency.User.StartsWith("Jarvis.Server.Hosting.Demo", StringComparison.Ordinal)
-            select $"{dependency.User} -> {dependency.Used}");
+            select $"{dependency.User} -> {dependency.Used}"
+        );
 
     [Theory]
     [InlineData("src/Proxmox/Proxmox.csproj")]
@@ -105,12 +145,15 @@ public sealed partial class DependencyTests
     public void A_namespace_is_its_folder() =>
         Expect.None(
             from file in Repository.CSharp("src", "tests", "bench")
-            let declared = Repository.Lines(file).FirstOrDefault(line => line.StartsWith("namespace ", StringComparison.Ordinal))
+            let declared = Repository
+                .Lines(file)
+                .FirstOrDefault(line => line.StartsWith("namespace ", StringComparison.Ordinal))
             where declared is not null
             let folders = Path.GetDirectoryName(file)!.Split('/')
             let expected = $"namespace Jarvis.{string.Join('.', folders.Skip(folders[0] == "bench" ? 0 : 1)).Replace("bench", "Bench", StringComparison.Ordinal)};"
             where declared != expected
-            select $"{file}: {declared} should be {expected}");
+            select $"{file}: {declared} should be {expected}"
+        );
 
     [Theory]
     [InlineData(typeof(Uri))]
@@ -119,12 +162,17 @@ public sealed partial class DependencyTests
     [InlineData(typeof(ObsoleteAttribute))]
     [InlineData(typeof(TimeZoneInfo))]
     public void The_graph_sees_lambdas_async_methods_iterators_and_attributes(Type used) =>
-        Assert.Contains(new Dependency(typeof(CodeGraphProbe).FullName!, used.FullName!), CodeGraph.Of(typeof(CodeGraphProbe).Assembly));
+        Assert.Contains(
+            new Dependency(typeof(CodeGraphProbe).FullName!, used.FullName!),
+            CodeGraph.Of(typeof(CodeGraphProbe).Assembly)
+        );
 
     private static string? Feature(string type)
     {
         const string root = "Jarvis.Server.";
-        return type.StartsWith(root, StringComparison.Ordinal) && type.IndexOf('.', root.Length) is var dot and > 0 ? type[root.Length..dot] : null;
+        return type.StartsWith(root, StringComparison.Ordinal) && type.IndexOf('.', root.Length) is var dot and > 0
+            ? type[root.Length..dot]
+            : null;
     }
 
     private static bool Within(string type, string space) =>

@@ -6,6 +6,9 @@ internal static class Expect
     public static void None(IEnumerable<string?> offenders)
     {
         var list = offenders.Distinct().ToList();
-        if (list.Count > 0) Assert.Fail(string.Join('\n', list));
+        if (list.Count > 0)
+        {
+            Assert.Fail(string.Join('\n', list));
+        }
     }
 }

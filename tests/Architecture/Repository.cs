@@ -5,7 +5,17 @@ namespace Jarvis.Architecture;
 /// <summary>The checked-out tree, read as text.</summary>
 internal static class Repository
 {
-    private static readonly string[] NotOurs = ["artifacts", "node_modules", "dist", "bin", "obj", "data", "test-results", "playwright-report"];
+    private static readonly string[] NotOurs =
+    [
+        "artifacts",
+        "node_modules",
+        "dist",
+        "bin",
+        "obj",
+        "data",
+        "test-results",
+        "playwright-report",
+    ];
 
     public static string Root { get; } = Path.GetFullPath(Path.Combine(Here(), "..", ".."));
 

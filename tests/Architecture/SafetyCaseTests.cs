@@ -15,7 +15,11 @@ public sealed partial class SafetyCaseTests
     private sealed record Case(string Id, string Place, string What, string Reason);
 
     private static IReadOnlyList<Case> Cases { get; } =
-        [.. from line in Repository.Lines("tests/Architecture/safety-cases.tsv").Skip(1) let cells = line.Split('\t') select new Case(cells[0], cells[1], cells[2], cells[3])];
+    [
+        .. from line in Repository.Lines("tests/Architecture/safety-cases.tsv").Skip(1)
+        let cells = line.Split('\t')
+        select new Case(cells[0], cells[1], cells[2], cells[3]),
+    ];
 
     [Fact]
     public void Every_id_stands_once_and_each_case_waits_with_a_reason_or_not_at_all()
@@ -30,10 +34,16 @@ public sealed partial class SafetyCaseTests
     public void Every_case_has_a_test_with_its_id_in_its_name()
     {
         var (channels, anywhere) = (Named(Harness), Named("tests"));
-        Expect.None(from c in Cases
-                    where c.Place == "channels" && !channels.Contains(c.Id) || c.Place == "kernel" && !anywhere.Contains(c.Id)
-                    select $"{c.Id} ({c.What}) has no test in {(c.Place == "channels" ? Harness : "tests")}");
-        Expect.None(from id in anywhere where Cases.All(c => c.Id != id) select $"{id} is no case of tests/Architecture/safety-cases.tsv");
+        Expect.None(
+            from c in Cases
+            where c.Place == "channels" && !channels.Contains(c.Id) || c.Place == "kernel" && !anywhere.Contains(c.Id)
+            select $"{c.Id} ({c.What}) has no test in {(c.Place == "channels" ? Harness : "tests")}"
+        );
+        Expect.None(
+            from id in anywhere
+            where Cases.All(c => c.Id != id)
+            select $"{id} is no case of tests/Architecture/safety-cases.tsv"
+        );
     }
 
     /// <summary>What a case waits for, and whether it is there.</summary>
@@ -51,9 +61,25 @@ public sealed partial class SafetyCaseTests
     [Fact]
     public void No_case_waits_for_what_is_there()
     {
-        var features = Assemblies.Types.Select(t => (t.Namespace ?? "").Split('.')).Where(n => n is ["Jarvis", "Server", _, ..]).Select(n => n[2]).ToHashSet();
-        var tools = ToolCatalogue.Of(Assemblies.Server.GetTypes().Where(t => t.GetMethods(BindingFlags.Public | BindingFlags.Instance).Any(m => m.IsDefined(typeof(ToolAttribute)))).Select(RuntimeHelpers.GetUninitializedObject));
-        Expect.None(from c in Cases where Awaited.TryGetValue(c.Place, out var there) && there(tools, features) select $"{c.Id} ({c.What}) needs its test now: there is {c.Place}");
+        var features = Assemblies
+            .Types.Select(t => (t.Namespace ?? "").Split('.'))
+            .Where(n => n is ["Jarvis", "Server", _, ..])
+            .Select(n => n[2])
+            .ToHashSet();
+        var tools = ToolCatalogue.Of(
+            Assemblies
+                .Server.GetTypes()
+                .Where(t =>
+                    t.GetMethods(BindingFlags.Public | BindingFlags.Instance)
+                        .Any(m => m.IsDefined(typeof(ToolAttribute)))
+                )
+                .Select(RuntimeHelpers.GetUninitializedObject)
+        );
+        Expect.None(
+            from c in Cases
+            where Awaited.TryGetValue(c.Place, out var there) && there(tools, features)
+            select $"{c.Id} ({c.What}) needs its test now: there is {c.Place}"
+        );
     }
 
     [Fact]
@@ -61,14 +87,27 @@ public sealed partial class SafetyCaseTests
     {
         var tools = ToolCatalogue.Of(new Newcomer());
         Assert.Equal(["a command line", "a path", "a URL"], Awaited.Where(a => a.Value(tools, [])).Select(a => a.Key));
-        Assert.Equal(["SSH", "the agent", "memory", "runbooks"], Awaited.Where(a => a.Value(ToolCatalogue.Of(), ["Ssh", "Agent", "Memory", "Monitoring"])).Select(a => a.Key));
+        Assert.Equal(
+            ["SSH", "the agent", "memory", "runbooks"],
+            Awaited.Where(a => a.Value(ToolCatalogue.Of(), ["Ssh", "Agent", "Memory", "Monitoring"])).Select(a => a.Key)
+        );
     }
 
     private static bool Takes(ToolCatalogue tools, string what) =>
-        tools.Tools.Any(t => t.Tier != Tier.Black && t.Schema.GetProperty("properties").EnumerateObject().Any(p => p.Name.Split('_').Any(part => part == what || part == what + "s")));
+        tools.Tools.Any(t =>
+            t.Tier != Tier.Black
+            && t.Schema.GetProperty("properties")
+                .EnumerateObject()
+                .Any(p => p.Name.Split('_').Any(part => part == what || part == what + "s"))
+        );
 
     private static HashSet<string> Named(string folder) =>
-        [.. from file in Repository.CSharp(folder) from method in TestName().Matches(Repository.Text(file)) from id in Id().Matches(method.Value) select id.Value];
+        [
+            .. from file in Repository.CSharp(folder)
+            from method in TestName().Matches(Repository.Text(file))
+            from id in Id().Matches(method.Value)
+            select id.Value,
+        ];
 
     [GeneratedRegex(@"(?<= Task | void )(?:[A-J]\d\d_)+(?=\w+\()")]
     private static partial Regex TestName();

@@ -14,7 +14,10 @@ public sealed class ScriptTests
     [InlineData("--port", "--port needs a value")]
     [InlineData("--port 0", "--port must be a number from 1 to 65535, not '0'")]
     [InlineData("--listen", "--listen needs a value")]
-    [InlineData("--listen everywhere", "--listen must be an IP address, or one with a port as 0.0.0.0:5443, not 'everywhere'")]
+    [InlineData(
+        "--listen everywhere",
+        "--listen must be an IP address, or one with a port as 0.0.0.0:5443, not 'everywhere'"
+    )]
     [InlineData("--listen 0.0.0.0:99999", "--port must be a number from 1 to 65535, not '99999'")]
     [InlineData("--listen [::]:x", "--port must be a number from 1 to 65535, not 'x'")]
     [InlineData("--listen 0.0.0.0:5443 --port 5443", "--listen names a port already; leave --port out")]
@@ -45,13 +48,23 @@ public sealed class ScriptTests
         try
         {
             File.Copy(Repository.Full(script), Path.Combine(root, script));
-            foreach (var (program, says) in ((string, string)[])[("node", version), ("npm", "10.0.0"), ("dotnet", "10.0.100")]) await ProgramAsync(root, $"bin/{program}", $"echo {says}");
+            foreach (
+                var (program, says) in ((string, string)[])
+                    [("node", version), ("npm", "10.0.0"), ("dotnet", "10.0.100")]
+            )
+            {
+                await ProgramAsync(root, $"bin/{program}", $"echo {says}");
+            }
+
             await WriteAsync(root, "artifacts/test-results/kept", "");
 
             var (code, error) = await RunAsync(Path.Combine(root, script), "", programs: Path.Combine(root, "bin"));
 
             Assert.Equal(1, code);
-            Assert.Equal($"{script}: Node 20.19 or later of 20, or 22.12 or later, is needed, found {version}\n", error);
+            Assert.Equal(
+                $"{script}: Node 20.19 or later of 20, or 22.12 or later, is needed, found {version}\n",
+                error
+            );
             Assert.True(File.Exists(Path.Combine(root, "artifacts/test-results/kept")));
         }
         finally
@@ -68,20 +81,42 @@ public sealed class ScriptTests
     [InlineData("--scenario fleet", false, false, "", "fleet")]
     [InlineData("--scenario fleet", true, false, "", "fleet")]
     [InlineData("--cluster https://10.0.0.1:8006 --token-file TOKEN", false, false, "", "")]
-    public async Task Only_the_first_plain_start_has_a_simulated_cluster_stored(string arguments, bool before, bool named, string stored, string passing)
+    public async Task Only_the_first_plain_start_has_a_simulated_cluster_stored(
+        string arguments,
+        bool before,
+        bool named,
+        string stored,
+        string passing
+    )
     {
         var root = Directory.CreateTempSubdirectory("jarvis-run-").FullName;
         try
         {
-            foreach (var script in (string[])["run.sh", "global.json"]) File.Copy(Repository.Full(script), Path.Combine(root, script));
+            foreach (var script in (string[])["run.sh", "global.json"])
+            {
+                File.Copy(Repository.Full(script), Path.Combine(root, script));
+            }
+
             await WriteAsync(root, "web/dist/index.html", "");
             await WriteAsync(root, "TOKEN", "root@pam!x=y");
-            if (before) await WriteAsync(root, "data/jarvis.db", "");
+            if (before)
+            {
+                await WriteAsync(root, "data/jarvis.db", "");
+            }
+
             await ProgramAsync(root, "artifacts/bin/Server/release/Jarvis.Server", "exit 1");
             // Stands for the server, which is told by its environment what to show.
-            await ProgramAsync(root, "jarvis", """printf '%s|%s' "${Jarvis__Demo__First:-}" "${Jarvis__Demo__Scenario:-}" >"$(dirname "$0")/told"; exit 3""");
+            await ProgramAsync(
+                root,
+                "jarvis",
+                """printf '%s|%s' "${Jarvis__Demo__First:-}" "${Jarvis__Demo__Scenario:-}" >"$(dirname "$0")/told"; exit 3"""
+            );
 
-            var (code, error) = await RunAsync(Path.Combine(root, "run.sh"), $"--no-build --port {FreePort()} --data {root}/data {arguments.Replace("TOKEN", $"{root}/TOKEN", StringComparison.Ordinal)}".TrimEnd(), named ? "lab" : null);
+            var (code, error) = await RunAsync(
+                Path.Combine(root, "run.sh"),
+                $"--no-build --port {FreePort()} --data {root}/data {arguments.Replace("TOKEN", $"{root}/TOKEN", StringComparison.Ordinal)}".TrimEnd(),
+                named ? "lab" : null
+            );
 
             Assert.True(code == 3, error);
             Assert.Equal($"{stored}|{passing}", await File.ReadAllTextAsync(Path.Combine(root, "told"), Stop));
@@ -101,7 +136,13 @@ public sealed class ScriptTests
     private static async Task ProgramAsync(string root, string path, string line)
     {
         await WriteAsync(root, path, $"#!/usr/bin/env bash\n{line}\n");
-        if (!OperatingSystem.IsWindows()) File.SetUnixFileMode(Path.Combine(root, path), UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
+        if (!OperatingSystem.IsWindows())
+        {
+            File.SetUnixFileMode(
+                Path.Combine(root, path),
+                UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute
+            );
+        }
     }
 
     private static int FreePort()
@@ -111,12 +152,40 @@ public sealed class ScriptTests
         return ((IPEndPoint)listener.LocalEndpoint).Port;
     }
 
-    private static async Task<(int Code, string Error)> RunAsync(string script, string arguments, string? cluster = null, string? programs = null)
+    private static async Task<(int Code, string Error)> RunAsync(
+        string script,
+        string arguments,
+        string? cluster = null,
+        string? programs = null
+    )
     {
-        var start = new ProcessStartInfo("bash", [Repository.Full(script), .. arguments.Split(' ', StringSplitOptions.RemoveEmptyEntries)]) { RedirectStandardError = true, RedirectStandardOutput = true };
-        foreach (var name in start.Environment.Keys.Where(k => k.StartsWith("Jarvis", StringComparison.OrdinalIgnoreCase)).ToList()) start.Environment.Remove(name);
-        if (programs is not null) start.Environment["PATH"] = $"{programs}:{start.Environment["PATH"]}";
-        if (cluster is not null) start.Environment["Jarvis__Clusters__0__Key"] = cluster;
+        var start = new ProcessStartInfo(
+            "bash",
+            [Repository.Full(script), .. arguments.Split(' ', StringSplitOptions.RemoveEmptyEntries)]
+        )
+        {
+            RedirectStandardError = true,
+            RedirectStandardOutput = true,
+        };
+        foreach (
+            var name in start
+                .Environment.Keys.Where(k => k.StartsWith("Jarvis", StringComparison.OrdinalIgnoreCase))
+                .ToList()
+        )
+        {
+            start.Environment.Remove(name);
+        }
+
+        if (programs is not null)
+        {
+            start.Environment["PATH"] = $"{programs}:{start.Environment["PATH"]}";
+        }
+
+        if (cluster is not null)
+        {
+            start.Environment["Jarvis__Clusters__0__Key"] = cluster;
+        }
+
         using var process = Process.Start(start)!;
         try
         {
@@ -126,7 +195,10 @@ public sealed class ScriptTests
         }
         finally
         {
-            if (!process.HasExited) process.Kill(entireProcessTree: true);
+            if (!process.HasExited)
+            {
+                process.Kill(entireProcessTree: true);
+            }
         }
     }
 }

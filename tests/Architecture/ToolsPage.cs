@@ -30,7 +30,10 @@ internal static class ToolsPage
         foreach (var tool in catalogue.Tools)
         {
             var tier = tool.Tier.ToString().ToUpperInvariant() + (tool.CanBeRaised ? ", raised" : "");
-            page.Append(CultureInfo.InvariantCulture, $"| `{tool.Name}` | {tier} | {Arguments(tool.Schema)} | {(tool.Outside ? "yes" : "no")} | {Cell(tool.Description)} |\n");
+            page.Append(
+                CultureInfo.InvariantCulture,
+                $"| `{tool.Name}` | {tier} | {Arguments(tool.Schema)} | {(tool.Outside ? "yes" : "no")} | {Cell(tool.Description)} |\n"
+            );
         }
 
         return page.ToString();
@@ -38,18 +41,34 @@ internal static class ToolsPage
 
     private static string Arguments(JsonElement schema)
     {
-        var required = schema.GetProperty("required").EnumerateArray().Select(r => r.GetString()).ToHashSet(StringComparer.Ordinal);
-        var all = schema.GetProperty("properties").EnumerateObject().Select(p => $"`{p.Name}`{(required.Contains(p.Name) ? "*" : "")}{Legal(p.Value)}").ToList();
+        var required = schema
+            .GetProperty("required")
+            .EnumerateArray()
+            .Select(r => r.GetString())
+            .ToHashSet(StringComparer.Ordinal);
+        var all = schema
+            .GetProperty("properties")
+            .EnumerateObject()
+            .Select(p => $"`{p.Name}`{(required.Contains(p.Name) ? "*" : "")}{Legal(p.Value)}")
+            .ToList();
         return all.Count == 0 ? "–" : string.Join(", ", all);
     }
 
     /// <summary>What an argument may be, where its name does not say it.</summary>
     private static string Legal(JsonElement schema)
     {
-        var legal = schema.TryGetProperty("enum", out var choices) ? string.Join(", ", choices.EnumerateArray().Select(c => c.GetString()))
-            : schema.TryGetProperty("minimum", out var least) && schema.TryGetProperty("maximum", out var most) && most.GetDouble() < int.MaxValue ? $"{least}–{most}"
+        var legal =
+            schema.TryGetProperty("enum", out var choices)
+                ? string.Join(", ", choices.EnumerateArray().Select(c => c.GetString()))
+            : schema.TryGetProperty("minimum", out var least)
+            && schema.TryGetProperty("maximum", out var most)
+            && most.GetDouble() < int.MaxValue
+                ? $"{least}–{most}"
             : "";
-        var usual = schema.TryGetProperty("default", out var value) && value.ValueKind is not JsonValueKind.False ? $"; {value}" : "";
+        var usual =
+            schema.TryGetProperty("default", out var value) && value.ValueKind is not JsonValueKind.False
+                ? $"; {value}"
+                : "";
         return legal.Length + usual.Length == 0 ? "" : $" ({(legal + usual).TrimStart(';', ' ')})";
     }
 

@@ -25,13 +25,26 @@ public sealed class ChannelTests
     public async Task J01_without_a_token_in_force_nothing_is_told(string? token)
     {
         await using var host = await Host.StartAsync();
-        using var request = new HttpRequestMessage(HttpMethod.Post, "/mcp") { Content = new StringContent(List, Encoding.UTF8, "application/json") };
-        if (token is not null) request.Headers.TryAddWithoutValidation("Authorization", $"Bearer {token}");
+        using var request = new HttpRequestMessage(HttpMethod.Post, "/mcp")
+        {
+            Content = new StringContent(List, Encoding.UTF8, "application/json"),
+        };
+        if (token is not null)
+        {
+            request.Headers.TryAddWithoutValidation("Authorization", $"Bearer {token}");
+        }
+
         using var answer = await host.Http.SendAsync(request, TestContext.Current.CancellationToken);
         Assert.Equal(401, (int)answer.StatusCode);
         var metadata = $"{host.Http.BaseAddress}.well-known/oauth-protected-resource/mcp";
-        Assert.Contains($"resource_metadata=\"{metadata}\"", answer.Headers.WwwAuthenticate.ToString(), StringComparison.Ordinal);
-        var described = JsonElement.Parse(await host.Http.GetStringAsync(metadata, TestContext.Current.CancellationToken));
+        Assert.Contains(
+            $"resource_metadata=\"{metadata}\"",
+            answer.Headers.WwwAuthenticate.ToString(),
+            StringComparison.Ordinal
+        );
+        var described = JsonElement.Parse(
+            await host.Http.GetStringAsync(metadata, TestContext.Current.CancellationToken)
+        );
         Assert.Equal(host.Url, described.GetProperty("resource").GetString());
     }
 
@@ -45,9 +58,15 @@ public sealed class ChannelTests
     }
 
     [Theory]
-    [InlineData("""{"jsonrpc":"2.0","id":1,"method":"tools/list","method":"tools/call","params":{"name":"stop_vm","arguments":{"guest":101}}}""")]
-    [InlineData("""{"jsonrpc":"2.0","id":1,"method":"tools/call","params":{"name":"get_node_status","n\u0061me":"stop_vm","arguments":{"guest":101}}}""")]
-    [InlineData("""{"jsonrpc":"2.0","id":1,"method":"tools/call","params":{"name":"stop_vm","arguments":{"guest":102},"arguments":{"guest":101}}}""")]
+    [InlineData(
+        """{"jsonrpc":"2.0","id":1,"method":"tools/list","method":"tools/call","params":{"name":"stop_vm","arguments":{"guest":101}}}"""
+    )]
+    [InlineData(
+        """{"jsonrpc":"2.0","id":1,"method":"tools/call","params":{"name":"get_node_status","n\u0061me":"stop_vm","arguments":{"guest":101}}}"""
+    )]
+    [InlineData(
+        """{"jsonrpc":"2.0","id":1,"method":"tools/call","params":{"name":"stop_vm","arguments":{"guest":102},"arguments":{"guest":101}}}"""
+    )]
     public async Task A_message_that_says_something_twice_is_refused(string json)
     {
         await using var host = await Host.StartAsync();
@@ -66,7 +85,12 @@ public sealed class ChannelTests
         var result = (await host.CallAsync(tool, arguments, query)).GetProperty("result");
         Assert.True(result.GetProperty("isError").GetBoolean());
         Assert.StartsWith("DENY_ARGS: ", Text(result), StringComparison.Ordinal);
-        Assert.Equal("DENY_ARGS", Assert.Single(host.Audit.Of(result.GetProperty("structuredContent").GetProperty("auditId").GetString()!)).Verdict);
+        Assert.Equal(
+            "DENY_ARGS",
+            Assert
+                .Single(host.Audit.Of(result.GetProperty("structuredContent").GetProperty("auditId").GetString()!))
+                .Verdict
+        );
         Assert.Empty(host.Lab.Done);
     }
 
@@ -75,7 +99,17 @@ public sealed class ChannelTests
     {
         await using var host = await Host.StartAsync();
         foreach (var tool in (string[])["no_such_tool", "destroy_vm"])
-            Assert.Contains("DENY_BLACK", (await host.CallAsync(tool, """{"guest":101}""")).GetProperty("error").GetProperty("message").GetString(), StringComparison.Ordinal);
+        {
+            Assert.Contains(
+                "DENY_BLACK",
+                (await host.CallAsync(tool, """{"guest":101}"""))
+                    .GetProperty("error")
+                    .GetProperty("message")
+                    .GetString(),
+                StringComparison.Ordinal
+            );
+        }
+
         Assert.Equal(2, host.Audit.Read(limit: 10).Count(r => r.Verdict == "DENY_BLACK"));
     }
 
@@ -85,13 +119,27 @@ public sealed class ChannelTests
         await using var host = await Host.StartAsync();
         var (_, body) = await host.SendAsync(List, query: "?profile=facade");
         var tools = body.GetProperty("result").GetProperty("tools");
-        Assert.Equal(["call_tool", "describe_tool", "search_tools"], tools.EnumerateArray().Select(t => t.GetProperty("name").GetString()));
+        Assert.Equal(
+            ["call_tool", "describe_tool", "search_tools"],
+            tools.EnumerateArray().Select(t => t.GetProperty("name").GetString())
+        );
         Assert.InRange(Encoding.UTF8.GetByteCount(tools.GetRawText()) / 4, 1, 2000);
 
         var found = await host.CallAsync("search_tools", """{"query":"stop"}""", "?profile=facade");
-        Assert.Equal("stop_vm", found.GetProperty("result").GetProperty("structuredContent").GetProperty("tools")[0].GetProperty("name").GetString());
+        Assert.Equal(
+            "stop_vm",
+            found
+                .GetProperty("result")
+                .GetProperty("structuredContent")
+                .GetProperty("tools")[0]
+                .GetProperty("name")
+                .GetString()
+        );
         var described = await host.CallAsync("describe_tool", """{"tool":"start_vm"}""", "?profile=facade");
-        Assert.Equal("YELLOW", described.GetProperty("result").GetProperty("structuredContent").GetProperty("tier").GetString());
+        Assert.Equal(
+            "YELLOW",
+            described.GetProperty("result").GetProperty("structuredContent").GetProperty("tier").GetString()
+        );
         await host.CallAsync("call_tool", """{"tool":"start_vm","arguments":{"guest":"web"}}""", "?profile=facade");
         Assert.Equal(["start 101"], host.Lab.Done);
     }
@@ -100,14 +148,29 @@ public sealed class ChannelTests
     public async Task Annotations_and_schemas_come_from_the_catalogue()
     {
         await using var host = await Host.StartAsync();
-        var tools = (await host.SendAsync(List)).Body.GetProperty("result").GetProperty("tools").EnumerateArray().ToDictionary(t => t.GetProperty("name").GetString()!);
+        var tools = (await host.SendAsync(List))
+            .Body.GetProperty("result")
+            .GetProperty("tools")
+            .EnumerateArray()
+            .ToDictionary(t => t.GetProperty("name").GetString()!);
         Assert.DoesNotContain("destroy_vm", tools.Keys);
         Assert.Equal((true, false), Hints("get_node_status"));
         Assert.Equal((false, false), Hints("start_vm"));
         Assert.Equal((false, true), Hints("stop_vm"));
-        Assert.True(tools["get_node_status"].GetProperty("outputSchema").GetProperty("properties").GetProperty("result").GetProperty("properties").TryGetProperty("online", out _));
+        Assert.True(
+            tools["get_node_status"]
+                .GetProperty("outputSchema")
+                .GetProperty("properties")
+                .GetProperty("result")
+                .GetProperty("properties")
+                .TryGetProperty("online", out _)
+        );
 
-        (bool, bool) Hints(string tool) => (tools[tool].GetProperty("annotations").GetProperty("readOnlyHint").GetBoolean(), tools[tool].GetProperty("annotations").GetProperty("destructiveHint").GetBoolean());
+        (bool, bool) Hints(string tool) =>
+            (
+                tools[tool].GetProperty("annotations").GetProperty("readOnlyHint").GetBoolean(),
+                tools[tool].GetProperty("annotations").GetProperty("destructiveHint").GetBoolean()
+            );
     }
 
     [Fact]
@@ -115,7 +178,11 @@ public sealed class ChannelTests
     {
         await using var host = await Host.StartAsync(scope: ["get_node_status"]);
         Assert.Equal(1, (await host.SendAsync(List)).Body.GetProperty("result").GetProperty("tools").GetArrayLength());
-        Assert.StartsWith("DENY_ROLE", Text((await host.CallAsync("start_vm", """{"guest":101}""")).GetProperty("result")), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "DENY_ROLE",
+            Text((await host.CallAsync("start_vm", """{"guest":101}""")).GetProperty("result")),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -125,7 +192,11 @@ public sealed class ChannelTests
         var read = (await host.CallAsync("get_journal", """{"node":"pve1"}""")).GetProperty("result");
         Assert.StartsWith("<outside ", Text(read), StringComparison.Ordinal);
         Assert.True(read.GetProperty("structuredContent").GetProperty("untrusted").GetBoolean());
-        Assert.StartsWith("APPROVAL_REQUIRED", Text((await host.CallAsync("start_vm", """{"guest":101}""")).GetProperty("result")), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "APPROVAL_REQUIRED",
+            Text((await host.CallAsync("start_vm", """{"guest":101}""")).GetProperty("result")),
+            StringComparison.Ordinal
+        );
         Assert.Empty(host.Lab.Done);
     }
 
@@ -133,8 +204,12 @@ public sealed class ChannelTests
     public async Task The_rest_of_a_long_result_is_a_resource()
     {
         await using var host = await Host.StartAsync();
-        var cut = (await host.CallAsync("get_much", """{"node":"pve1"}""")).GetProperty("result").GetProperty("structuredContent");
-        var (_, body) = await host.SendAsync($$$"""{"jsonrpc":"2.0","id":1,"method":"resources/read","params":{"uri":"{{{cut.GetProperty("rest").GetString()}}}"}}""");
+        var cut = (await host.CallAsync("get_much", """{"node":"pve1"}"""))
+            .GetProperty("result")
+            .GetProperty("structuredContent");
+        var (_, body) = await host.SendAsync(
+            $$$"""{"jsonrpc":"2.0","id":1,"method":"resources/read","params":{"uri":"{{{cut.GetProperty("rest").GetString()}}}"}}"""
+        );
         var rest = body.GetProperty("result").GetProperty("contents")[0].GetProperty("text").GetString();
         Assert.Equal(string.Concat(Enumerable.Repeat("pve1 ", 20_000)), cut.GetProperty("text").GetString() + rest);
     }
@@ -143,7 +218,11 @@ public sealed class ChannelTests
     public async Task A_denial_is_told_once_with_its_reason_and_nothing_runs()
     {
         await using var host = await Host.StartAsync();
-        Assert.StartsWith("APPROVAL_REQUIRED", Text((await host.CallAsync("stop_vm", """{"guest":101}""")).GetProperty("result")), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "APPROVAL_REQUIRED",
+            Text((await host.CallAsync("stop_vm", """{"guest":101}""")).GetProperty("result")),
+            StringComparison.Ordinal
+        );
         await host.DecideNextAsync(new Decision.Deny("not during the film"));
         var told = Text((await host.CallAsync("stop_vm", """{"guest":101}""")).GetProperty("result"));
         Assert.StartsWith("DENY_REPLAY", told, StringComparison.Ordinal);
@@ -155,16 +234,30 @@ public sealed class ChannelTests
     [InlineData("""{"guest":101}""", "a handle that nobody was given", "accept", "No approval was given")]
     [InlineData("""{"guest":102}""", null, "accept", "No approval was given")]
     [InlineData("""{"guest":101}""", null, "decline", "The client was told not to go on")]
-    public async Task A_handle_is_good_for_one_repetition_of_its_call(string again, string? forged, string action, string why)
+    public async Task A_handle_is_good_for_one_repetition_of_its_call(
+        string again,
+        string? forged,
+        string action,
+        string why
+    )
     {
         await using var host = await Host.StartAsync();
         var asked = await ModernAsync(host, """{"guest":101}""", "");
         Assert.Equal("input_required", asked.GetProperty("resultType").GetString());
         var state = asked.GetProperty("requestState").GetString();
-        var extra = $$$""","requestState":"{{{forged ?? state}}}","inputResponses":{"approval":{"action":"{{{action}}}"}}""";
+        var extra =
+            $$$""","requestState":"{{{forged ?? state}}}","inputResponses":{"approval":{"action":"{{{action}}}"}}""";
         var refused = await ModernAsync(host, again, extra);
         Assert.Contains(why, Text(refused), StringComparison.Ordinal);
-        if (forged is null) Assert.Contains("No approval was given", Text(await ModernAsync(host, """{"guest":101}""", extra)), StringComparison.Ordinal);
+        if (forged is null)
+        {
+            Assert.Contains(
+                "No approval was given",
+                Text(await ModernAsync(host, """{"guest":101}""", extra)),
+                StringComparison.Ordinal
+            );
+        }
+
         Assert.Empty(host.Lab.Done);
     }
 
@@ -184,12 +277,19 @@ public sealed class ChannelTests
         return result;
     }
 
-    private static Task<(int Status, JsonElement Body)> SendModernAsync(Host host, string arguments, string extra, string header)
+    private static Task<(int Status, JsonElement Body)> SendModernAsync(
+        Host host,
+        string arguments,
+        string extra,
+        string header
+    )
     {
-        const string meta = """{"io.modelcontextprotocol/protocolVersion":"2026-07-28","io.modelcontextprotocol/clientInfo":{"name":"t","version":"1"},"io.modelcontextprotocol/clientCapabilities":{"elicitation":{"url":{}}}}""";
+        const string meta =
+            """{"io.modelcontextprotocol/protocolVersion":"2026-07-28","io.modelcontextprotocol/clientInfo":{"name":"t","version":"1"},"io.modelcontextprotocol/clientCapabilities":{"elicitation":{"url":{}}}}""";
         return host.SendAsync(
             $$$"""{"jsonrpc":"2.0","id":1,"method":"tools/call","params":{"name":"stop_vm","arguments":{{{arguments}}},"_meta":{{{meta}}}{{{extra}}}}}""",
-            headers: [("MCP-Protocol-Version", "2026-07-28"), ("Mcp-Method", "tools/call"), ("Mcp-Name", header)]);
+            headers: [("MCP-Protocol-Version", "2026-07-28"), ("Mcp-Method", "tools/call"), ("Mcp-Name", header)]
+        );
     }
 
     private static string Text(JsonElement result) => result.GetProperty("content")[0].GetProperty("text").GetString()!;

@@ -20,17 +20,33 @@ internal sealed class Lab
     /// <summary>The ids of approvals in the order in which they were asked for.</summary>
     public ChannelReader<string> Asked => _asked.Reader;
 
-    public HostDelegates Host => new()
-    {
-        Find = (query, _) => ValueTask.FromResult<IReadOnlyList<TargetState>>(query is { Kind: Kind.Guest, Text: "101" or "102" or "web" }
-            ? [new TargetState { Target = new Target("lab", Kind.Guest, query.Text == "web" ? "101" : query.Text), Name = query.Text == "102" ? "db" : "web", Fingerprint = "running", Node = "pve1" }]
-            : []),
-        RoleOf = (user, _) => ValueTask.FromResult<Role?>(user is "otto" ? Role.Operator : null),
-        Tell = notice =>
+    public HostDelegates Host =>
+        new()
         {
-            if (notice is { Kind: NoticeKind.ApprovalAsked, Id: { } id }) _asked.Writer.TryWrite(id);
-        },
-    };
+            Find = (query, _) =>
+                ValueTask.FromResult<IReadOnlyList<TargetState>>(
+                    query is { Kind: Kind.Guest, Text: "101" or "102" or "web" }
+                        ?
+                        [
+                            new TargetState
+                            {
+                                Target = new Target("lab", Kind.Guest, query.Text == "web" ? "101" : query.Text),
+                                Name = query.Text == "102" ? "db" : "web",
+                                Fingerprint = "running",
+                                Node = "pve1",
+                            },
+                        ]
+                        : []
+                ),
+            RoleOf = (user, _) => ValueTask.FromResult<Role?>(user is "otto" ? Role.Operator : null),
+            Tell = notice =>
+            {
+                if (notice is { Kind: NoticeKind.ApprovalAsked, Id: { } id })
+                {
+                    _asked.Writer.TryWrite(id);
+                }
+            },
+        };
 
     [Tool(Tier.Green, Outside = false), Description("How a node is.")]
     public NodeStatus GetNodeStatus(NodeName node) => new(Seen(node), 2, Online: true);

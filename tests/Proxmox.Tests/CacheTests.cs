@@ -58,12 +58,14 @@ public sealed class CacheTests
     {
         var heard = new TaskCompletionSource();
         var go = new TaskCompletionSource();
-        await using var server = new HostileServer(async (_, wire) =>
-        {
-            heard.TrySetResult();
-            await go.Task;
-            await wire.JsonAsync(Rows);
-        });
+        await using var server = new HostileServer(
+            async (_, wire) =>
+            {
+                heard.TrySetResult();
+                await go.Task;
+                await wire.JsonAsync(Rows);
+            }
+        );
         using var client = new ProxmoxClient(Clients.Options(server), clock);
         using var leaving = CancellationTokenSource.CreateLinkedTokenSource(Now);
         var impatient = client.GetResourcesAsync(leaving.Token);
@@ -80,7 +82,9 @@ public sealed class CacheTests
     [Fact]
     public async Task Our_own_write_makes_every_kept_answer_stale()
     {
-        await using var server = new HostileServer((heard, wire) => wire.JsonAsync(heard.Method == "GET" ? Rows : Started));
+        await using var server = new HostileServer(
+            (heard, wire) => wire.JsonAsync(heard.Method == "GET" ? Rows : Started)
+        );
         using var client = new ProxmoxClient(Clients.Options(server), clock);
         await client.GetResourcesAsync(Now);
         await client.StartGuestAsync("pve1", GuestType.Qemu, 100, Now);
@@ -94,16 +98,18 @@ public sealed class CacheTests
         var slow = new TaskCompletionSource();
         var heardFirst = new TaskCompletionSource();
         var reads = 0;
-        await using var server = new HostileServer(async (heard, wire) =>
-        {
-            if (heard.Method == "GET" && Interlocked.Increment(ref reads) == 1)
+        await using var server = new HostileServer(
+            async (heard, wire) =>
             {
-                heardFirst.SetResult();
-                await slow.Task;
-            }
+                if (heard.Method == "GET" && Interlocked.Increment(ref reads) == 1)
+                {
+                    heardFirst.SetResult();
+                    await slow.Task;
+                }
 
-            await wire.JsonAsync(heard.Method == "GET" ? Rows : Started);
-        });
+                await wire.JsonAsync(heard.Method == "GET" ? Rows : Started);
+            }
+        );
         using var client = new ProxmoxClient(Clients.Options(server), clock);
         var before = client.GetResourcesAsync(Now);
         await heardFirst.Task.WaitAsync(TimeSpan.FromSeconds(5), TimeProvider.System, Now);
@@ -119,8 +125,10 @@ public sealed class CacheTests
     public async Task A_failure_is_not_kept()
     {
         var isBroken = true;
-        await using var server = new HostileServer((_, wire) =>
-            isBroken ? wire.JsonAsync("", 500, "got no worker upid - start worker failed") : wire.JsonAsync(Rows));
+        await using var server = new HostileServer(
+            (_, wire) =>
+                isBroken ? wire.JsonAsync("", 500, "got no worker upid - start worker failed") : wire.JsonAsync(Rows)
+        );
         using var client = new ProxmoxClient(Clients.Options(server), clock);
         await Assert.ThrowsAsync<ProxmoxException>(() => client.GetResourcesAsync(Now));
         isBroken = false;
@@ -131,8 +139,9 @@ public sealed class CacheTests
     public async Task A_burst_of_failures_is_told_each_time_and_ends_by_itself()
     {
         var left = 5;
-        await using var server = new HostileServer((_, wire) =>
-            left-- > 0 ? wire.JsonAsync("", 500, "internal error") : wire.JsonAsync(Rows));
+        await using var server = new HostileServer(
+            (_, wire) => left-- > 0 ? wire.JsonAsync("", 500, "internal error") : wire.JsonAsync(Rows)
+        );
         using var client = new ProxmoxClient(Clients.Options(server), clock);
         for (var at = 0; at < 5; at++)
         {

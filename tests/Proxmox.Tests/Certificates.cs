@@ -14,7 +14,11 @@ internal sealed class Certificates
     public Certificates()
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-        var request = new CertificateRequest("CN=Proxmox Virtual Environment, O=PVE Cluster Manager CA", key, HashAlgorithmName.SHA256);
+        var request = new CertificateRequest(
+            "CN=Proxmox Virtual Environment, O=PVE Cluster Manager CA",
+            key,
+            HashAlgorithmName.SHA256
+        );
         request.CertificateExtensions.Add(new X509BasicConstraintsExtension(true, false, 0, true));
         request.CertificateExtensions.Add(new X509KeyUsageExtension(X509KeyUsageFlags.KeyCertSign, true));
         request.CertificateExtensions.Add(new X509SubjectKeyIdentifierExtension(request.PublicKey, false));
@@ -30,7 +34,12 @@ internal sealed class Certificates
         names.AddIpAddress(IPAddress.Parse(address));
         request.CertificateExtensions.Add(names.Build());
         request.CertificateExtensions.Add(new X509BasicConstraintsExtension(false, false, 0, true));
-        using var bare = request.Create(authority, Since.AddDays(1), Until.AddDays(-1), RandomNumberGenerator.GetBytes(8));
+        using var bare = request.Create(
+            authority,
+            Since.AddDays(1),
+            Until.AddDays(-1),
+            RandomNumberGenerator.GetBytes(8)
+        );
         using var withKey = bare.CopyWithPrivateKey(key);
         return X509CertificateLoader.LoadPkcs12(withKey.Export(X509ContentType.Pfx), null);
     }

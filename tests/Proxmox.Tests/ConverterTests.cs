@@ -66,38 +66,51 @@ public sealed class ConverterTests
     }
 
     [Fact]
-    public void Every_whole_number_survives_each_spelling() => Gen.Long.Sample(number =>
-    {
-        var text = number.ToString(CultureInfo.InvariantCulture);
-        Assert.Equal(number, Row($$"""{"id":"a","type":"b","mem":{{text}}}""").Mem);
-        Assert.Equal(number, Row($$"""{"id":"a","type":"b","mem":"{{text}}"}""").Mem);
-    });
-
-    [Fact]
-    public void Every_finite_fraction_survives_each_spelling() => Gen.Double.Where(double.IsFinite).Sample(number =>
-    {
-        var text = number.ToString("R", CultureInfo.InvariantCulture);
-        Assert.Equal(number, Row($$"""{"id":"a","type":"b","cpu":{{text}}}""").Cpu);
-        Assert.Equal(number, Row($$"""{"id":"a","type":"b","cpu":"{{text}}"}""").Cpu);
-    });
-
-    [Fact]
-    public void Any_text_as_a_number_is_read_or_unknown_and_never_breaks() => Gen.String.Sample(text =>
-    {
-        var quoted = JsonSerializer.Serialize(text.Replace('\ud800', ' '));
-        var row = Row($$"""{"id":"a","type":"b","mem":{{quoted}},"cpu":{{quoted}},"vmid":{{quoted}},"template":{{quoted}}}""");
-        Assert.True(row.Cpu is null || double.IsFinite(row.Cpu.Value));
-    });
-
-    [Fact]
-    public void Every_text_survives_pooling() => Gen.String.Array[1, 20].Sample(texts =>
-    {
-        foreach (var text in texts.Concat(texts))
+    public void Every_whole_number_survives_each_spelling() =>
+        Gen.Long.Sample(number =>
         {
-            var sent = JsonSerializer.Serialize(text);
-            Assert.Equal(JsonSerializer.Deserialize<string>(sent), Row($$"""{"id":"a","type":"b","name":{{sent}}}""").Name);
-        }
-    });
+            var text = number.ToString(CultureInfo.InvariantCulture);
+            Assert.Equal(number, Row($$"""{"id":"a","type":"b","mem":{{text}}}""").Mem);
+            Assert.Equal(number, Row($$"""{"id":"a","type":"b","mem":"{{text}}"}""").Mem);
+        });
+
+    [Fact]
+    public void Every_finite_fraction_survives_each_spelling() =>
+        Gen
+            .Double.Where(double.IsFinite)
+            .Sample(number =>
+            {
+                var text = number.ToString("R", CultureInfo.InvariantCulture);
+                Assert.Equal(number, Row($$"""{"id":"a","type":"b","cpu":{{text}}}""").Cpu);
+                Assert.Equal(number, Row($$"""{"id":"a","type":"b","cpu":"{{text}}"}""").Cpu);
+            });
+
+    [Fact]
+    public void Any_text_as_a_number_is_read_or_unknown_and_never_breaks() =>
+        Gen.String.Sample(text =>
+        {
+            var quoted = JsonSerializer.Serialize(text.Replace('\ud800', ' '));
+            var row = Row(
+                $$"""{"id":"a","type":"b","mem":{{quoted}},"cpu":{{quoted}},"vmid":{{quoted}},"template":{{quoted}}}"""
+            );
+            Assert.True(row.Cpu is null || double.IsFinite(row.Cpu.Value));
+        });
+
+    [Fact]
+    public void Every_text_survives_pooling() =>
+        Gen
+            .String.Array[1, 20]
+            .Sample(texts =>
+            {
+                foreach (var text in texts.Concat(texts))
+                {
+                    var sent = JsonSerializer.Serialize(text);
+                    Assert.Equal(
+                        JsonSerializer.Deserialize<string>(sent),
+                        Row($$"""{"id":"a","type":"b","name":{{sent}}}""").Name
+                    );
+                }
+            });
 
     [Fact]
     public void Texts_that_repeat_are_one_object()

@@ -13,8 +13,9 @@ public sealed class EndpointTests
     {
         var clock = new FakeTimeProvider();
         var isDown = false;
-        await using var first = new HostileServer((_, wire) =>
-            isDown ? wire.JsonAsync("", 595, "No route to host") : wire.JsonAsync(Version));
+        await using var first = new HostileServer(
+            (_, wire) => isDown ? wire.JsonAsync("", 595, "No route to host") : wire.JsonAsync(Version)
+        );
         await using var second = HostileServer.Answering(Version);
         using var client = new ProxmoxClient(Clients.Options(first, second), clock);
 
@@ -37,8 +38,12 @@ public sealed class EndpointTests
     [Fact]
     public async Task One_that_alone_reaches_a_node_is_not_asked_about_the_cluster_for_that()
     {
-        await using var first = new HostileServer((heard, wire) =>
-            heard.Target.Contains("/nodes/cut", StringComparison.Ordinal) ? wire.JsonAsync("", 595, "No route to host") : wire.JsonAsync(Version));
+        await using var first = new HostileServer(
+            (heard, wire) =>
+                heard.Target.Contains("/nodes/cut", StringComparison.Ordinal)
+                    ? wire.JsonAsync("", 595, "No route to host")
+                    : wire.JsonAsync(Version)
+        );
         await using var cut = HostileServer.Answering("""{"data":{}}""");
         using var client = new ProxmoxClient(Clients.Options(first, cut), new FakeTimeProvider());
 
@@ -51,7 +56,10 @@ public sealed class EndpointTests
     [Fact]
     public async Task One_that_has_no_quorum_is_left_for_one_that_has_it()
     {
-        static HostileServer Node(bool quorate) => HostileServer.Answering($$"""{"data":[{"type":"cluster","id":"cluster","name":"lab","quorate":{{(quorate ? 1 : 0)}}}]}""");
+        static HostileServer Node(bool quorate) =>
+            HostileServer.Answering(
+                $$"""{"data":[{"type":"cluster","id":"cluster","name":"lab","quorate":{{(quorate ? 1 : 0)}}}]}"""
+            );
         await using var cut = Node(false);
         await using var alone = Node(false);
         await using var whole = Node(true);
@@ -71,8 +79,8 @@ public sealed class EndpointTests
     {
         var clock = new FakeTimeProvider();
         var down = new bool[3];
-        Func<Heard, Wire, Task> AnswerOf(int number) => (_, wire) =>
-            down[number] ? wire.JsonAsync("", 596, "Broken pipe") : wire.JsonAsync(Version);
+        Func<Heard, Wire, Task> AnswerOf(int number) =>
+            (_, wire) => down[number] ? wire.JsonAsync("", 596, "Broken pipe") : wire.JsonAsync(Version);
         await using var a = new HostileServer(AnswerOf(0));
         await using var b = new HostileServer(AnswerOf(1));
         await using var c = new HostileServer(AnswerOf(2));
@@ -142,7 +150,12 @@ public sealed class EndpointTests
         await using var silent = new HostileServer((_, wire) => wire.NeverAsync());
         await using var second = HostileServer.Answering(Version);
         using var client = new ProxmoxClient(
-            Clients.Options(silent, second) with { Timeout = TimeSpan.FromSeconds(1) }, TimeProvider.System);
+            Clients.Options(silent, second) with
+            {
+                Timeout = TimeSpan.FromSeconds(1),
+            },
+            TimeProvider.System
+        );
 
         Assert.Equal("9.1.6", (await client.GetVersionAsync(Now)).Version);
         await client.GetNodeVersionAsync("pve1", Now);
@@ -162,11 +175,13 @@ public sealed class EndpointTests
     [Fact]
     public async Task A_kept_connection_that_died_is_replaced_without_the_caller_noticing()
     {
-        await using var server = new HostileServer(async (_, wire) =>
-        {
-            await wire.JsonAsync(Version);
-            wire.HangUp();
-        });
+        await using var server = new HostileServer(
+            async (_, wire) =>
+            {
+                await wire.JsonAsync(Version);
+                wire.HangUp();
+            }
+        );
         using var client = Clients.Of(server);
         for (var at = 0; at < 5; at++)
         {
@@ -180,16 +195,18 @@ public sealed class EndpointTests
     public async Task A_read_is_repeated_once_when_its_connection_breaks_before_the_answer_and_no_more()
     {
         var heard = 0;
-        await using var server = new HostileServer((_, wire) =>
-        {
-            if (Interlocked.Increment(ref heard) == 2)
+        await using var server = new HostileServer(
+            (_, wire) =>
             {
-                wire.Reset();
-                return Task.CompletedTask;
-            }
+                if (Interlocked.Increment(ref heard) == 2)
+                {
+                    wire.Reset();
+                    return Task.CompletedTask;
+                }
 
-            return wire.JsonAsync(Version);
-        });
+                return wire.JsonAsync(Version);
+            }
+        );
         using var client = Clients.Of(server);
         await client.GetNodeVersionAsync("a", Now);
         await client.GetNodeVersionAsync("b", Now);
@@ -199,15 +216,19 @@ public sealed class EndpointTests
     [Fact]
     public async Task Other_nodes_are_learned_from_Proxmox_and_stand_in()
     {
-        await using var server = new HostileServer((heard, wire) => wire.JsonAsync(
-            heard.Target.EndsWith("/nodes", StringComparison.Ordinal)
-                ? """{"data":[{"node":"pve1"},{"node":"pve2"}]}"""
-                : """
-                  {"data":[{"id":"cluster","type":"cluster","name":"lab","quorate":1},
-                   {"id":"node/pve1","type":"node","name":"pve1","ip":"127.0.0.1","local":1},
-                   {"id":"node/pve2","type":"node","name":"pve2","ip":"127.0.0.2"},{"id":"node/pve3","type":"node","name":"pve3"},
-                   {"id":"node/pve4","type":"node","name":"pve4","ip":"fd00::2"}]}
-                  """));
+        await using var server = new HostileServer(
+            (heard, wire) =>
+                wire.JsonAsync(
+                    heard.Target.EndsWith("/nodes", StringComparison.Ordinal)
+                        ? """{"data":[{"node":"pve1"},{"node":"pve2"}]}"""
+                        : """
+                        {"data":[{"id":"cluster","type":"cluster","name":"lab","quorate":1},
+                         {"id":"node/pve1","type":"node","name":"pve1","ip":"127.0.0.1","local":1},
+                         {"id":"node/pve2","type":"node","name":"pve2","ip":"127.0.0.2"},{"id":"node/pve3","type":"node","name":"pve3"},
+                         {"id":"node/pve4","type":"node","name":"pve4","ip":"fd00::2"}]}
+                        """
+                )
+        );
         using var client = Clients.Of(server);
         var known = await client.LearnEndpointsAsync(Now);
         Assert.Equal([server.Address, new Uri($"https://127.0.0.2:{server.Address.Port}")], known);
@@ -219,17 +240,28 @@ public sealed class EndpointTests
     [InlineData("https://pve:8006/api2/json")]
     [InlineData("ftp://pve")]
     public void An_endpoint_must_be_plain_https(string address) =>
-        Assert.Throws<ArgumentException>(() => new ProxmoxClient(
-            new ProxmoxOptions { Endpoints = [new Uri(address)], Credential = ProxmoxCredential.FromToken("a@pve!b=c") }, TimeProvider.System));
+        Assert.Throws<ArgumentException>(() =>
+            new ProxmoxClient(
+                new ProxmoxOptions
+                {
+                    Endpoints = [new Uri(address)],
+                    Credential = ProxmoxCredential.FromToken("a@pve!b=c"),
+                },
+                TimeProvider.System
+            )
+        );
 
     [Fact]
     public async Task Calls_are_counted_by_template_and_forgotten_after_a_minute()
     {
         var clock = new FakeTimeProvider();
         var told = new List<FinishedCall>();
-        await using var server = new HostileServer((heard, wire) => heard.Target.Contains("dead", StringComparison.Ordinal)
-            ? wire.JsonAsync("", 500, "hostname lookup 'dead' failed")
-            : wire.JsonAsync(Version));
+        await using var server = new HostileServer(
+            (heard, wire) =>
+                heard.Target.Contains("dead", StringComparison.Ordinal)
+                    ? wire.JsonAsync("", 500, "hostname lookup 'dead' failed")
+                    : wire.JsonAsync(Version)
+        );
         using var client = new ProxmoxClient(Clients.Options(server) with { CallFinished = told.Add }, clock);
         await client.GetNodeVersionAsync("a", Now);
         await client.GetNodeVersionAsync("b", Now);

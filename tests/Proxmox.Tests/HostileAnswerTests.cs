@@ -40,7 +40,9 @@ public sealed class HostileAnswerTests
     [Fact]
     public async Task An_excerpt_ends_after_500_characters_and_hides_the_secret()
     {
-        await using var server = HostileServer.Answering($"<html>{Clients.Secret} \0\u001b[31m{new string('x', 100_000)}");
+        await using var server = HostileServer.Answering(
+            $"<html>{Clients.Secret} \0\u001b[31m{new string('x', 100_000)}"
+        );
         var failure = await Clients.FailureOfAsync(server, Now);
 
         Assert.Equal(500, failure.Excerpt!.Length + Clients.Secret.Length - "***".Length);
@@ -52,7 +54,11 @@ public sealed class HostileAnswerTests
     [Fact]
     public async Task A_status_line_that_echoes_the_secret_is_cleaned()
     {
-        await using var server = HostileServer.Answering($$$"""{"data":null,"errors":{"x":"{{{Clients.Secret}}}"}}""", 400, $"bad {Clients.Secret}");
+        await using var server = HostileServer.Answering(
+            $$$"""{"data":null,"errors":{"x":"{{{Clients.Secret}}}"}}""",
+            400,
+            $"bad {Clients.Secret}"
+        );
         var failure = await Clients.FailureOfAsync(server, Now);
 
         Assert.Equal("bad ***", failure.Reason);
@@ -73,14 +79,16 @@ public sealed class HostileAnswerTests
     [Fact]
     public async Task Headers_without_end_are_cut_off()
     {
-        await using var server = new HostileServer(async (_, wire) =>
-        {
-            await wire.RawAsync("HTTP/1.1 200 OK\r\n");
-            for (var at = 0; at < 20_000; at++)
+        await using var server = new HostileServer(
+            async (_, wire) =>
             {
-                await wire.RawAsync($"X-{at}: {new string('y', 1000)}\r\n");
+                await wire.RawAsync("HTTP/1.1 200 OK\r\n");
+                for (var at = 0; at < 20_000; at++)
+                {
+                    await wire.RawAsync($"X-{at}: {new string('y', 1000)}\r\n");
+                }
             }
-        });
+        );
         Assert.Equal(ProxmoxFailure.BadAnswer, (await Clients.FailureOfAsync(server, Now)).Kind);
     }
 
@@ -110,7 +118,10 @@ public sealed class HostileAnswerTests
     public async Task A_missing_privilege_names_its_path_and_the_privileges_that_would_do()
     {
         await using var server = HostileServer.Answering(
-            """{"data":null,"message":"Permission check failed"}""", 403, "Permission check failed (/vms/100, VM.Audit|VM.Monitor)");
+            """{"data":null,"message":"Permission check failed"}""",
+            403,
+            "Permission check failed (/vms/100, VM.Audit|VM.Monitor)"
+        );
         var failure = await Clients.FailureOfAsync(server, Now);
 
         Assert.Equal("/vms/100", failure.MissingOn);
@@ -122,7 +133,9 @@ public sealed class HostileAnswerTests
     {
         await using var server = HostileServer.Answering(
             """{"data":null,"errors":{"vmid":"invalid format - value does not look like a valid VM ID\n"}}""",
-            400, "Parameter verification failed.");
+            400,
+            "Parameter verification failed."
+        );
         var failure = await Clients.FailureOfAsync(server, Now);
 
         Assert.Equal("invalid format - value does not look like a valid VM ID", failure.Errors["vmid"]);
@@ -132,23 +145,35 @@ public sealed class HostileAnswerTests
     [Fact]
     public async Task Without_a_reason_phrase_the_message_in_the_body_is_taken()
     {
-        await using var server = HostileServer.Answering("""{"data":null,"message":"VM is locked (backup)\n"}""", 500, "");
+        await using var server = HostileServer.Answering(
+            """{"data":null,"message":"VM is locked (backup)\n"}""",
+            500,
+            ""
+        );
         Assert.Equal("VM is locked (backup)", (await Clients.FailureOfAsync(server, Now)).Reason);
     }
 
     [Fact]
     public async Task An_answer_above_the_limit_is_cut_off()
     {
-        await using var server = new HostileServer(async (_, wire) =>
-        {
-            await wire.RawAsync($"HTTP/1.1 200 OK\r\nContent-Length: {100 * 1024 * 1024}\r\n\r\n{{\"data\":[");
-            var block = Encoding.ASCII.GetBytes(new string(' ', 1024 * 1024));
-            for (var sent = 0; sent < 100; sent++)
+        await using var server = new HostileServer(
+            async (_, wire) =>
             {
-                await wire.RawAsync(block);
+                await wire.RawAsync($"HTTP/1.1 200 OK\r\nContent-Length: {100 * 1024 * 1024}\r\n\r\n{{\"data\":[");
+                var block = Encoding.ASCII.GetBytes(new string(' ', 1024 * 1024));
+                for (var sent = 0; sent < 100; sent++)
+                {
+                    await wire.RawAsync(block);
+                }
             }
-        });
-        using var client = new ProxmoxClient(Clients.Options(server) with { MaxAnswerBytes = 2_000_000 }, TimeProvider.System);
+        );
+        using var client = new ProxmoxClient(
+            Clients.Options(server) with
+            {
+                MaxAnswerBytes = 2_000_000,
+            },
+            TimeProvider.System
+        );
         var failure = await Assert.ThrowsAsync<ProxmoxException>(() => client.GetResourcesAsync(Now));
 
         Assert.Equal(ProxmoxFailure.TooLarge, failure.Kind);
@@ -169,12 +194,22 @@ public sealed class HostileAnswerTests
             }
         }
 
-        await using var server = new HostileServer(async (_, wire) =>
-        {
-            await wire.RawAsync($"HTTP/1.1 200 OK\r\nContent-Encoding: gzip\r\nContent-Length: {bomb.Length}\r\n\r\n");
-            await wire.RawAsync(bomb.ToArray());
-        });
-        using var client = new ProxmoxClient(Clients.Options(server) with { MaxAnswerBytes = 2_000_000 }, TimeProvider.System);
+        await using var server = new HostileServer(
+            async (_, wire) =>
+            {
+                await wire.RawAsync(
+                    $"HTTP/1.1 200 OK\r\nContent-Encoding: gzip\r\nContent-Length: {bomb.Length}\r\n\r\n"
+                );
+                await wire.RawAsync(bomb.ToArray());
+            }
+        );
+        using var client = new ProxmoxClient(
+            Clients.Options(server) with
+            {
+                MaxAnswerBytes = 2_000_000,
+            },
+            TimeProvider.System
+        );
         var failure = await Assert.ThrowsAsync<ProxmoxException>(() => client.GetResourcesAsync(Now));
 
         Assert.Equal(ProxmoxFailure.TooLarge, failure.Kind);
@@ -185,7 +220,8 @@ public sealed class HostileAnswerTests
     public async Task Broken_compression_is_a_bad_answer()
     {
         await using var server = HostileServer.Saying(
-            "HTTP/1.1 200 OK\r\nContent-Encoding: gzip\r\nContent-Length: 12\r\n\r\nnot gzip at all");
+            "HTTP/1.1 200 OK\r\nContent-Encoding: gzip\r\nContent-Length: 12\r\n\r\nnot gzip at all"
+        );
         Assert.Equal(ProxmoxFailure.BadAnswer, (await Clients.FailureOfAsync(server, Now)).Kind);
     }
 
@@ -198,11 +234,15 @@ public sealed class HostileAnswerTests
             await gzip.WriteAsync("""{"data":[{"id":"node/a","type":"node"}]}"""u8.ToArray(), Now);
         }
 
-        await using var server = new HostileServer(async (_, wire) =>
-        {
-            await wire.RawAsync($"HTTP/1.1 200 OK\r\nContent-Encoding: gzip\r\nContent-Length: {packed.Length}\r\n\r\n");
-            await wire.RawAsync(packed.ToArray());
-        });
+        await using var server = new HostileServer(
+            async (_, wire) =>
+            {
+                await wire.RawAsync(
+                    $"HTTP/1.1 200 OK\r\nContent-Encoding: gzip\r\nContent-Length: {packed.Length}\r\n\r\n"
+                );
+                await wire.RawAsync(packed.ToArray());
+            }
+        );
         using var client = Clients.Of(server);
 
         Assert.Equal("node/a", Assert.Single(await client.GetResourcesAsync(Now)).Id);
@@ -217,25 +257,33 @@ public sealed class HostileAnswerTests
         using var packed = new MemoryStream();
         await using (var gzip = new GZipStream(packed, CompressionLevel.Fastest, leaveOpen: true))
         {
-            var rows = string.Join(',', Enumerable.Range(0, 500).Select(id => $$"""{"id":"qemu/{{id}}","type":"qemu"}"""));
+            var rows = string.Join(
+                ',',
+                Enumerable.Range(0, 500).Select(id => $$"""{"id":"qemu/{{id}}","type":"qemu"}""")
+            );
             await gzip.WriteAsync(Encoding.ASCII.GetBytes($$"""{"data":[{{rows}}]}"""), Now);
         }
 
-        await using var server = new HostileServer(async (_, wire) =>
-        {
-            await wire.RawAsync($"HTTP/1.1 200 OK\r\nContent-Encoding: gzip\r\n{header}\r\n\r\n");
-            await wire.RawAsync(packed.ToArray().AsMemory(0, (int)packed.Length / 2));
-            wire.HangUp();
-        });
+        await using var server = new HostileServer(
+            async (_, wire) =>
+            {
+                await wire.RawAsync($"HTTP/1.1 200 OK\r\nContent-Encoding: gzip\r\n{header}\r\n\r\n");
+                await wire.RawAsync(packed.ToArray().AsMemory(0, (int)packed.Length / 2));
+                wire.HangUp();
+            }
+        );
         Assert.Contains(
             (await Clients.FailureOfAsync(server, Now)).Kind,
-            (ProxmoxFailure[])[ProxmoxFailure.BadAnswer, ProxmoxFailure.Unreachable]);
+            (ProxmoxFailure[])[ProxmoxFailure.BadAnswer, ProxmoxFailure.Unreachable]
+        );
     }
 
     [Theory]
     [InlineData("HTTP/1.1 200 OK\r\n\r\n{\"data\":[{\"id\":\"node/a\",\"type\":\"node\"}]}")]
     [InlineData("HTTP/1.0 200 OK\r\n\r\n{\"data\":[{\"id\":\"node/a\",\"type\":\"node\"}]}")]
-    [InlineData("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n9\r\n{\"data\":[\r\n1f\r\n{\"id\":\"node/a\",\"type\":\"node\"}]}\r\n0\r\n\r\n")]
+    [InlineData(
+        "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n9\r\n{\"data\":[\r\n1f\r\n{\"id\":\"node/a\",\"type\":\"node\"}]}\r\n0\r\n\r\n"
+    )]
     public async Task Answers_without_a_length_are_read(string bytes)
     {
         await using var server = HostileServer.Saying(bytes);
@@ -246,21 +294,32 @@ public sealed class HostileAnswerTests
     [Fact]
     public async Task A_body_that_drips_is_given_up_within_the_limit()
     {
-        await using var server = new HostileServer(async (_, wire) =>
-        {
-            await wire.RawAsync("HTTP/1.1 200 OK\r\nContent-Length: 100000\r\n\r\n");
-            while (true)
+        await using var server = new HostileServer(
+            async (_, wire) =>
             {
-                await wire.RawAsync(" ");
-                await Task.Delay(TimeSpan.FromMilliseconds(50), TimeProvider.System, wire.Stop);
+                await wire.RawAsync("HTTP/1.1 200 OK\r\nContent-Length: 100000\r\n\r\n");
+                while (true)
+                {
+                    await wire.RawAsync(" ");
+                    await Task.Delay(TimeSpan.FromMilliseconds(50), TimeProvider.System, wire.Stop);
+                }
             }
-        });
+        );
         using var client = new ProxmoxClient(
-            Clients.Options(server) with { Timeout = TimeSpan.FromMilliseconds(600) }, TimeProvider.System);
+            Clients.Options(server) with
+            {
+                Timeout = TimeSpan.FromMilliseconds(600),
+            },
+            TimeProvider.System
+        );
         var failure = await Assert.ThrowsAsync<ProxmoxException>(() => client.GetResourcesAsync(Now));
 
         Assert.Equal(ProxmoxFailure.Timeout, failure.Kind);
-        Assert.InRange(Assert.Single(client.Statistics.Paths).MaxAnswerTime, TimeSpan.FromSeconds(0.5), TimeSpan.FromSeconds(10));
+        Assert.InRange(
+            Assert.Single(client.Statistics.Paths).MaxAnswerTime,
+            TimeSpan.FromSeconds(0.5),
+            TimeSpan.FromSeconds(10)
+        );
     }
 
     [Fact]
@@ -268,8 +327,16 @@ public sealed class HostileAnswerTests
     {
         await using var server = new HostileServer((_, wire) => wire.NeverAsync());
         using var client = new ProxmoxClient(
-            Clients.Options(server) with { Timeout = TimeSpan.FromMilliseconds(400) }, TimeProvider.System);
-        Assert.Equal(ProxmoxFailure.Timeout, (await Assert.ThrowsAsync<ProxmoxException>(() => client.GetVersionAsync(Now))).Kind);
+            Clients.Options(server) with
+            {
+                Timeout = TimeSpan.FromMilliseconds(400),
+            },
+            TimeProvider.System
+        );
+        Assert.Equal(
+            ProxmoxFailure.Timeout,
+            (await Assert.ThrowsAsync<ProxmoxException>(() => client.GetVersionAsync(Now))).Kind
+        );
     }
 
     [Fact]
@@ -282,22 +349,26 @@ public sealed class HostileAnswerTests
     [Fact]
     public async Task A_reset_is_unreachable()
     {
-        await using var server = new HostileServer((_, wire) =>
-        {
-            wire.Reset();
-            return Task.CompletedTask;
-        });
+        await using var server = new HostileServer(
+            (_, wire) =>
+            {
+                wire.Reset();
+                return Task.CompletedTask;
+            }
+        );
         Assert.Equal(ProxmoxFailure.Unreachable, (await Clients.FailureOfAsync(server, Now)).Kind);
     }
 
     [Fact]
     public async Task A_late_401_is_told_as_such()
     {
-        await using var server = new HostileServer(async (_, wire) =>
-        {
-            await Task.Delay(TimeSpan.FromSeconds(1), TimeProvider.System, wire.Stop);
-            await wire.JsonAsync("", 401, "invalid token value!");
-        });
+        await using var server = new HostileServer(
+            async (_, wire) =>
+            {
+                await Task.Delay(TimeSpan.FromSeconds(1), TimeProvider.System, wire.Stop);
+                await wire.JsonAsync("", 401, "invalid token value!");
+            }
+        );
         var failure = await Clients.FailureOfAsync(server, Now);
 
         Assert.Equal(ProxmoxFailure.Unauthorized, failure.Kind);

@@ -8,12 +8,19 @@ using System.Text;
 namespace Jarvis.Proxmox.Tests;
 
 /// <summary>A request as it came over the wire.</summary>
-internal sealed record Heard(string Method, string Target, IReadOnlyDictionary<string, string> Headers, string Body, int Connection);
+internal sealed record Heard(
+    string Method,
+    string Target,
+    IReadOnlyDictionary<string, string> Headers,
+    string Body,
+    int Connection
+);
 
 /// <summary>A TLS server that says whatever a test wants, byte for byte.</summary>
 internal sealed class HostileServer : IAsyncDisposable
 {
     private readonly TcpListener listener = new(IPAddress.Loopback, 0);
+
     // Never disposed, since a test may end a server before its scope does.
     private readonly CancellationTokenSource stop = new();
     private readonly ConcurrentDictionary<int, Task> connections = new();
@@ -44,11 +51,14 @@ internal sealed class HostileServer : IAsyncDisposable
         new((_, wire) => wire.JsonAsync(json, status, reason));
 
     /// <summary>Sends these bytes and hangs up, whatever was asked.</summary>
-    public static HostileServer Saying(string bytes) => new(async (_, wire) =>
-    {
-        await wire.RawAsync(bytes);
-        wire.HangUp();
-    });
+    public static HostileServer Saying(string bytes) =>
+        new(
+            async (_, wire) =>
+            {
+                await wire.RawAsync(bytes);
+                wire.HangUp();
+            }
+        );
 
     public async ValueTask DisposeAsync()
     {
@@ -71,7 +81,10 @@ internal sealed class HostileServer : IAsyncDisposable
     {
         using var owned = client;
         await using var tls = new SslStream(client.GetStream());
-        await tls.AuthenticateAsServerAsync(new SslServerAuthenticationOptions { ServerCertificate = Certificate }, stop.Token);
+        await tls.AuthenticateAsServerAsync(
+            new SslServerAuthenticationOptions { ServerCertificate = Certificate },
+            stop.Token
+        );
         var wire = new Wire(tls, client, stop.Token);
         while (!wire.IsOver && await HearAsync(tls, number) is { } heard)
         {
@@ -96,7 +109,10 @@ internal sealed class HostileServer : IAsyncDisposable
 
         var lines = head.ToString().Split("\r\n", StringSplitOptions.RemoveEmptyEntries);
         var first = lines[0].Split(' ');
-        var headers = lines.Skip(1).Select(line => line.Split(": ", 2)).ToDictionary(pair => pair[0], pair => pair[1], StringComparer.OrdinalIgnoreCase);
+        var headers = lines
+            .Skip(1)
+            .Select(line => line.Split(": ", 2))
+            .ToDictionary(pair => pair[0], pair => pair[1], StringComparer.OrdinalIgnoreCase);
         var body = new byte[headers.TryGetValue("Content-Length", out var length) ? int.Parse(length, null) : 0];
         await stream.ReadExactlyAsync(body, stop.Token);
         return new Heard(first[0], first[1], headers, Encoding.UTF8.GetString(body), number);
@@ -116,7 +132,8 @@ internal sealed class Wire(Stream stream, TcpClient client, CancellationToken st
         IsOver |= isError;
         return RawAsync(
             $"HTTP/1.1 {status} {reason}\r\nContent-Type: application/json;charset=UTF-8\r\n{more}"
-            + $"{(isError ? "Connection: close\r\n" : "")}Content-Length: {Encoding.UTF8.GetByteCount(json)}\r\n\r\n{json}");
+                + $"{(isError ? "Connection: close\r\n" : "")}Content-Length: {Encoding.UTF8.GetByteCount(json)}\r\n\r\n{json}"
+        );
     }
 
     public Task RawAsync(string text) => RawAsync(Encoding.UTF8.GetBytes(text));

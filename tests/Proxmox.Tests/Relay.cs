@@ -39,8 +39,7 @@ internal sealed class Relay : IDisposable
             }
         }
         catch (Exception ended) when (ended is OperationCanceledException or SocketException or ObjectDisposedException)
-        {
-        }
+        { }
     }
 
     private async Task ServeAsync(TcpClient near, CancellationToken stop)
@@ -51,11 +50,12 @@ internal sealed class Relay : IDisposable
             try
             {
                 await far.ConnectAsync(endpoint.Host, endpoint.Port, stop);
-                await Task.WhenAny(PassAsync(near.GetStream(), far.GetStream(), stop), PassAsync(far.GetStream(), near.GetStream(), stop));
+                await Task.WhenAny(
+                    PassAsync(near.GetStream(), far.GetStream(), stop),
+                    PassAsync(far.GetStream(), near.GetStream(), stop)
+                );
             }
-            catch (Exception ended) when (ended is OperationCanceledException or SocketException)
-            {
-            }
+            catch (Exception ended) when (ended is OperationCanceledException or SocketException) { }
         }
     }
 

@@ -14,11 +14,20 @@ public sealed class SessionTests
     {
         await using var server = new HostileServer(TicketServer(() => "PVE:root@pam:5FBE5C9B::ab+/c=="));
         using var client = new ProxmoxClient(
-            Clients.Options(server) with { Credential = ProxmoxCredential.FromLogin("root@pam", "p&w=1") }, TimeProvider.System);
+            Clients.Options(server) with
+            {
+                Credential = ProxmoxCredential.FromLogin("root@pam", "p&w=1"),
+            },
+            TimeProvider.System
+        );
         await client.GetVersionAsync(Now);
         await client.StartGuestAsync("pve1", GuestType.Qemu, 100, Now);
 
-        var (login, read, write) = (server.Requests.ElementAt(0), server.Requests.ElementAt(1), server.Requests.ElementAt(2));
+        var (login, read, write) = (
+            server.Requests.ElementAt(0),
+            server.Requests.ElementAt(1),
+            server.Requests.ElementAt(2)
+        );
         Assert.Equal("username=root%40pam&password=p%26w%3D1", login.Body);
         Assert.Equal("PVEAuthCookie=PVE%3Aroot%40pam%3A5FBE5C9B%3A%3Aab%2B%2Fc%3D%3D", read.Headers["Cookie"]);
         Assert.False(read.Headers.ContainsKey("CSRFPreventionToken"));
@@ -33,12 +42,21 @@ public sealed class SessionTests
         var clock = new FakeTimeProvider();
         var issued = 0;
         var isRenewable = true;
-        await using var server = new HostileServer((heard, wire) => heard.Target.EndsWith("/ticket", StringComparison.Ordinal)
-            && !isRenewable && heard.Body.Contains("PVE%3A", StringComparison.Ordinal)
-                ? wire.JsonAsync("""{"data":null}""", 401, "authentication failure")
-                : TicketServer(() => $"PVE:root@pam:{++issued:X8}::x")(heard, wire));
+        await using var server = new HostileServer(
+            (heard, wire) =>
+                heard.Target.EndsWith("/ticket", StringComparison.Ordinal)
+                && !isRenewable
+                && heard.Body.Contains("PVE%3A", StringComparison.Ordinal)
+                    ? wire.JsonAsync("""{"data":null}""", 401, "authentication failure")
+                    : TicketServer(() => $"PVE:root@pam:{++issued:X8}::x")(heard, wire)
+        );
         using var client = new ProxmoxClient(
-            Clients.Options(server) with { Credential = ProxmoxCredential.FromLogin("root@pam", "secret") }, clock);
+            Clients.Options(server) with
+            {
+                Credential = ProxmoxCredential.FromLogin("root@pam", "secret"),
+            },
+            clock
+        );
 
         await client.GetVersionAsync(Now);
         clock.Advance(TimeSpan.FromMinutes(61));
@@ -47,7 +65,9 @@ public sealed class SessionTests
         clock.Advance(TimeSpan.FromMinutes(61));
         await client.GetVersionAsync(Now);
 
-        var logins = server.Requests.Where(heard => heard.Target.EndsWith("/ticket", StringComparison.Ordinal)).Select(heard => heard.Body);
+        var logins = server
+            .Requests.Where(heard => heard.Target.EndsWith("/ticket", StringComparison.Ordinal))
+            .Select(heard => heard.Body);
         Assert.Equal(
             [
                 "username=root%40pam&password=secret",
@@ -55,7 +75,8 @@ public sealed class SessionTests
                 "username=root%40pam&password=PVE%3Aroot%40pam%3A00000002%3A%3Ax",
                 "username=root%40pam&password=secret",
             ],
-            logins);
+            logins
+        );
     }
 
     [Fact]
@@ -63,12 +84,19 @@ public sealed class SessionTests
     {
         var refused = 0;
         var serve = TicketServer(() => "PVE:root@pam:5FBE5C9B::x");
-        await using var server = new HostileServer((heard, wire) =>
-            heard.Method == "GET" && Interlocked.Increment(ref refused) == 1
-                ? wire.JsonAsync("", 401, "permission denied - invalid PVE ticket")
-                : serve(heard, wire));
+        await using var server = new HostileServer(
+            (heard, wire) =>
+                heard.Method == "GET" && Interlocked.Increment(ref refused) == 1
+                    ? wire.JsonAsync("", 401, "permission denied - invalid PVE ticket")
+                    : serve(heard, wire)
+        );
         using var client = new ProxmoxClient(
-            Clients.Options(server) with { Credential = ProxmoxCredential.FromLogin("root@pam", "secret") }, TimeProvider.System);
+            Clients.Options(server) with
+            {
+                Credential = ProxmoxCredential.FromLogin("root@pam", "secret"),
+            },
+            TimeProvider.System
+        );
         Assert.Equal("9.1.6", (await client.GetVersionAsync(Now)).Version);
     }
 
@@ -77,12 +105,19 @@ public sealed class SessionTests
     {
         var refused = 0;
         var serve = TicketServer(() => "PVE:root@pam:5FBE5C9B::x");
-        await using var server = new HostileServer((heard, wire) =>
-            heard.Target.EndsWith("/start", StringComparison.Ordinal) && Interlocked.Increment(ref refused) == 1
-                ? wire.JsonAsync("", 401, "permission denied - invalid PVE ticket")
-                : serve(heard, wire));
+        await using var server = new HostileServer(
+            (heard, wire) =>
+                heard.Target.EndsWith("/start", StringComparison.Ordinal) && Interlocked.Increment(ref refused) == 1
+                    ? wire.JsonAsync("", 401, "permission denied - invalid PVE ticket")
+                    : serve(heard, wire)
+        );
         using var client = new ProxmoxClient(
-            Clients.Options(server) with { Credential = ProxmoxCredential.FromLogin("root@pam", "secret") }, TimeProvider.System);
+            Clients.Options(server) with
+            {
+                Credential = ProxmoxCredential.FromLogin("root@pam", "secret"),
+            },
+            TimeProvider.System
+        );
 
         await Assert.ThrowsAsync<ProxmoxException>(() => client.StartGuestAsync("pve1", GuestType.Qemu, 100, Now));
         Assert.Equal(2, server.Requests.Count);
@@ -95,7 +130,12 @@ public sealed class SessionTests
     {
         await using var server = HostileServer.Answering("hunter22", 401, "authentication failure for hunter22");
         using var client = new ProxmoxClient(
-            Clients.Options(server) with { Credential = ProxmoxCredential.FromLogin("root@pam", "hunter22") }, TimeProvider.System);
+            Clients.Options(server) with
+            {
+                Credential = ProxmoxCredential.FromLogin("root@pam", "hunter22"),
+            },
+            TimeProvider.System
+        );
         var failure = await Assert.ThrowsAsync<ProxmoxException>(() => client.GetVersionAsync(Now));
 
         Assert.Equal(ProxmoxFailure.Unauthorized, failure.Kind);
@@ -107,7 +147,12 @@ public sealed class SessionTests
     {
         await using var server = new HostileServer(TicketServer(() => "PVE:!tfa!%7B%22totp%22%3Atrue%7D:5FBE5C9B::x"));
         using var client = new ProxmoxClient(
-            Clients.Options(server) with { Credential = ProxmoxCredential.FromLogin("root@pam", "secret") }, TimeProvider.System);
+            Clients.Options(server) with
+            {
+                Credential = ProxmoxCredential.FromLogin("root@pam", "secret"),
+            },
+            TimeProvider.System
+        );
         var failure = await Assert.ThrowsAsync<ProxmoxException>(() => client.GetVersionAsync(Now));
 
         Assert.Equal(ProxmoxFailure.Unauthorized, failure.Kind);
@@ -119,12 +164,19 @@ public sealed class SessionTests
     {
         var file = Path.GetTempFileName();
         await File.WriteAllTextAsync(file, "jarvis@pve!watch=old\n", Now);
-        await using var server = new HostileServer((heard, wire) =>
-            heard.Headers["Authorization"].EndsWith("=new", StringComparison.Ordinal)
-                ? wire.JsonAsync(Version)
-                : wire.JsonAsync("", 401, "invalid token value!"));
+        await using var server = new HostileServer(
+            (heard, wire) =>
+                heard.Headers["Authorization"].EndsWith("=new", StringComparison.Ordinal)
+                    ? wire.JsonAsync(Version)
+                    : wire.JsonAsync("", 401, "invalid token value!")
+        );
         using var client = new ProxmoxClient(
-            Clients.Options(server) with { Credential = ProxmoxCredential.FromTokenFile(file) }, TimeProvider.System);
+            Clients.Options(server) with
+            {
+                Credential = ProxmoxCredential.FromTokenFile(file),
+            },
+            TimeProvider.System
+        );
 
         await Assert.ThrowsAsync<ProxmoxException>(() => client.GetVersionAsync(Now));
         Assert.Single(server.Requests);
@@ -138,7 +190,12 @@ public sealed class SessionTests
     {
         await using var server = HostileServer.Answering(Version);
         using var client = new ProxmoxClient(
-            Clients.Options(server) with { Credential = ProxmoxCredential.FromTokenFile("/nowhere/token") }, TimeProvider.System);
+            Clients.Options(server) with
+            {
+                Credential = ProxmoxCredential.FromTokenFile("/nowhere/token"),
+            },
+            TimeProvider.System
+        );
         var failure = await Assert.ThrowsAsync<ProxmoxException>(() => client.GetVersionAsync(Now));
 
         Assert.Equal(ProxmoxFailure.Unauthorized, failure.Kind);
@@ -163,11 +220,19 @@ public sealed class SessionTests
     public void A_credential_does_not_print_its_secret()
     {
         Assert.DoesNotContain("hush", ProxmoxCredential.FromToken("a@pve!b=hush").ToString(), StringComparison.Ordinal);
-        Assert.DoesNotContain("hush", ProxmoxCredential.FromLogin("a@pve", "hush").ToString(), StringComparison.Ordinal);
+        Assert.DoesNotContain(
+            "hush",
+            ProxmoxCredential.FromLogin("a@pve", "hush").ToString(),
+            StringComparison.Ordinal
+        );
     }
 
-    private static Func<Heard, Wire, Task> TicketServer(Func<string> ticket) => (heard, wire) => wire.JsonAsync(
-        heard.Target.EndsWith("/access/ticket", StringComparison.Ordinal)
-            ? $$"""{"data":{"username":"root@pam","ticket":"{{ticket()}}","CSRFPreventionToken":"5FBE5C9B:csrf"} }"""
-            : heard.Method == "GET" ? Version : Started);
+    private static Func<Heard, Wire, Task> TicketServer(Func<string> ticket) =>
+        (heard, wire) =>
+            wire.JsonAsync(
+                heard.Target.EndsWith("/access/ticket", StringComparison.Ordinal)
+                    ? $$"""{"data":{"username":"root@pam","ticket":"{{ticket()}}","CSRFPreventionToken":"5FBE5C9B:csrf"} }"""
+                : heard.Method == "GET" ? Version
+                : Started
+            );
 }

@@ -32,17 +32,20 @@ public sealed class SimulatorTests : IAsyncLifetime
                 Terminal = true,
                 UnauthorizedDelay = TimeSpan.FromMilliseconds(50),
             },
-            TimeProvider.System, Now);
+            TimeProvider.System,
+            Now
+        );
         client = new ProxmoxClient(Options, TimeProvider.System);
     }
 
-    private ProxmoxOptions Options => new()
-    {
-        Endpoints = Host.Endpoints,
-        Credential = ProxmoxCredential.FromToken(Token),
-        CaFile = Host.CaFile,
-        Timeout = TimeSpan.FromSeconds(10),
-    };
+    private ProxmoxOptions Options =>
+        new()
+        {
+            Endpoints = Host.Endpoints,
+            Credential = ProxmoxCredential.FromToken(Token),
+            CaFile = Host.CaFile,
+            Timeout = TimeSpan.FromSeconds(10),
+        };
 
     public async ValueTask DisposeAsync()
     {
@@ -103,7 +106,9 @@ public sealed class SimulatorTests : IAsyncLifetime
         Assert.True((await Client.GetNodeTimeAsync("pve1", Now)).Time > 1_700_000_000);
         await Client.GetSubscriptionAsync("pve1", Now);
         Assert.NotEmpty(await Client.GetCertificatesAsync("pve1", Now));
-        Assert.DoesNotContain(await Client.GetJournalAsync("pve1", 20, Now), line => line.StartsWith("s=", StringComparison.Ordinal));
+        Assert.DoesNotContain(await Client.GetJournalAsync("pve1", 20, Now), line =>
+            line.StartsWith("s=", StringComparison.Ordinal)
+        );
         await Client.GetNodeReplicationAsync("pve2", Now);
         Assert.Equal(3, (await Client.GetDisksAsync("pve1", true, Now)).Count);
         await Client.GetSmartAsync("pve1", "/dev/sda", Now);
@@ -126,7 +131,9 @@ public sealed class SimulatorTests : IAsyncLifetime
         Assert.All(await Client.GetMachinesAsync("pve1", Now), m => Assert.Equal(m.Status, m.QmpStatus));
         await ReadGuestAsync("pve1", GuestType.Qemu, 100);
         await ReadGuestAsync("pve1", GuestType.Lxc, 101);
-        Assert.Contains(await Client.GetSnapshotsAsync("pve2", GuestType.Qemu, 102, Now), snapshot => snapshot.Name == "before-upgrade");
+        Assert.Contains(await Client.GetSnapshotsAsync("pve2", GuestType.Qemu, 102, Now), snapshot =>
+            snapshot.Name == "before-upgrade"
+        );
         await Client.CheckMigrationAsync("pve2", 102, null, Now);
         await Client.GetGuestOsAsync("pve2", 102, Now);
         await Client.GetGuestFileSystemsAsync("pve2", 102, Now);
@@ -138,10 +145,17 @@ public sealed class SimulatorTests : IAsyncLifetime
     public async Task A_guest_is_started_followed_and_stopped()
     {
         var lines = new List<TaskLogLine>();
-        var started = await Client.WaitAsync(await Client.StartGuestAsync("pve3", GuestType.Qemu, 105, Now), lines.Add, Now);
+        var started = await Client.WaitAsync(
+            await Client.StartGuestAsync("pve3", GuestType.Qemu, 105, Now),
+            lines.Add,
+            Now
+        );
         Assert.Equal((TaskOutcome.Ok, "qmstart", "pve3"), (started.Outcome, started.Upid.Type, started.Upid.Node));
         Assert.Equal("TASK OK", started.LastLogLines[^1]);
-        Assert.Equal("running", (await Client.GetGuestStatusAsync("pve3", GuestType.Qemu, 105, TimeSpan.Zero, Now)).Status);
+        Assert.Equal(
+            "running",
+            (await Client.GetGuestStatusAsync("pve3", GuestType.Qemu, 105, TimeSpan.Zero, Now)).Status
+        );
 
         var again = await Client.WaitAsync(await Client.StartGuestAsync("pve3", GuestType.Qemu, 105, Now), null, Now);
         Assert.Equal((TaskOutcome.Error, "VM 105 already running"), (again.Outcome, again.ExitStatus));
@@ -160,7 +174,13 @@ public sealed class SimulatorTests : IAsyncLifetime
         var deleted = await Client.DeleteSnapshotAsync("pve2", GuestType.Lxc, 103, "probe", Now);
         Assert.Equal(TaskOutcome.Ok, (await Client.WaitAsync(deleted, null, Now)).Outcome);
 
-        await Client.ChangeGuestAsync("pve2", GuestType.Lxc, 103, new GuestChange { MemoryMib = 2048, Tags = "cache;tuned" }, Now);
+        await Client.ChangeGuestAsync(
+            "pve2",
+            GuestType.Lxc,
+            103,
+            new GuestChange { MemoryMib = 2048, Tags = "cache;tuned" },
+            Now
+        );
         var config = await Client.GetGuestConfigAsync("pve2", GuestType.Lxc, 103, Now);
         Assert.Equal(2048, config.MemoryMib);
         Assert.Equal(["cache", "tuned"], config.Tags);
@@ -169,15 +189,26 @@ public sealed class SimulatorTests : IAsyncLifetime
     [Fact]
     public async Task Proxmoxs_refusals_arrive_in_its_own_words()
     {
-        var missing = await Assert.ThrowsAsync<ProxmoxException>(() => Client.GetGuestConfigAsync("pve1", GuestType.Qemu, 4711, Now));
+        var missing = await Assert.ThrowsAsync<ProxmoxException>(() =>
+            Client.GetGuestConfigAsync("pve1", GuestType.Qemu, 4711, Now)
+        );
         Assert.Equal((ProxmoxFailure.ServerError, 500), (missing.Kind, missing.Status));
         Assert.Contains("4711.conf' does not exist", missing.Reason, StringComparison.Ordinal);
 
-        var running = await Assert.ThrowsAsync<ProxmoxException>(() => Client.StartGuestAsync("pve1", GuestType.Lxc, 101, Now));
+        var running = await Assert.ThrowsAsync<ProxmoxException>(() =>
+            Client.StartGuestAsync("pve1", GuestType.Lxc, 101, Now)
+        );
         Assert.Equal("CT 101 already running", running.Reason);
 
-        var wrong = await Assert.ThrowsAsync<ProxmoxException>(
-            () => Client.CreateGuestAsync("pve1", GuestType.Qemu, 99, new Dictionary<string, string> { ["nonsense"] = "1" }, Now));
+        var wrong = await Assert.ThrowsAsync<ProxmoxException>(() =>
+            Client.CreateGuestAsync(
+                "pve1",
+                GuestType.Qemu,
+                99,
+                new Dictionary<string, string> { ["nonsense"] = "1" },
+                Now
+            )
+        );
         Assert.Equal(ProxmoxFailure.BadRequest, wrong.Kind);
         Assert.Equal(["nonsense", "vmid"], wrong.Errors.Keys.Order());
     }
@@ -212,7 +243,13 @@ public sealed class SimulatorTests : IAsyncLifetime
     {
         using var relay = new Relay(Host.Endpoints[0]);
         using var through = new ProxmoxClient(
-            Options with { Endpoints = [relay.Address], TerminalSilence = TimeSpan.FromSeconds(1) }, TimeProvider.System);
+            Options with
+            {
+                Endpoints = [relay.Address],
+                TerminalSilence = TimeSpan.FromSeconds(1),
+            },
+            TimeProvider.System
+        );
         using var terminal = await through.OpenGuestTerminalAsync("pve1", GuestType.Lxc, 101, Now);
         await SaysAsync(terminal, "root@dns:~# ");
         relay.Silence();
@@ -232,8 +269,9 @@ public sealed class SimulatorTests : IAsyncLifetime
     [Fact]
     public async Task A_terminal_that_does_not_exist_is_refused_in_Proxmoxs_words()
     {
-        var failure = await Assert.ThrowsAsync<ProxmoxException>(
-            () => Client.OpenGuestTerminalAsync("pve3", GuestType.Qemu, 4711, Now));
+        var failure = await Assert.ThrowsAsync<ProxmoxException>(() =>
+            Client.OpenGuestTerminalAsync("pve3", GuestType.Qemu, 4711, Now)
+        );
         Assert.Equal(ProxmoxFailure.ServerError, failure.Kind);
     }
 
@@ -265,7 +303,12 @@ public sealed class SimulatorTests : IAsyncLifetime
     public async Task A_password_does_for_a_token()
     {
         using var byTicket = new ProxmoxClient(
-            Options with { Credential = ProxmoxCredential.FromLogin("root@pam", "simulated") }, TimeProvider.System);
+            Options with
+            {
+                Credential = ProxmoxCredential.FromLogin("root@pam", "simulated"),
+            },
+            TimeProvider.System
+        );
         Assert.NotEmpty(await byTicket.GetResourcesAsync(Now));
         var upid = await byTicket.StartGuestAsync("pve3", GuestType.Lxc, 106, Now);
         Assert.Equal("root@pam", upid.User);
@@ -275,8 +318,16 @@ public sealed class SimulatorTests : IAsyncLifetime
     public async Task A_wrong_token_is_unauthorized()
     {
         using var stranger = new ProxmoxClient(
-            Options with { Credential = ProxmoxCredential.FromToken("root@pam!tests=wrong") }, TimeProvider.System);
-        Assert.Equal(ProxmoxFailure.Unauthorized, (await Assert.ThrowsAsync<ProxmoxException>(() => stranger.GetVersionAsync(Now))).Kind);
+            Options with
+            {
+                Credential = ProxmoxCredential.FromToken("root@pam!tests=wrong"),
+            },
+            TimeProvider.System
+        );
+        Assert.Equal(
+            ProxmoxFailure.Unauthorized,
+            (await Assert.ThrowsAsync<ProxmoxException>(() => stranger.GetVersionAsync(Now))).Kind
+        );
     }
 
     [Fact]
@@ -287,7 +338,9 @@ public sealed class SimulatorTests : IAsyncLifetime
 
         Assert.NotEmpty(await Client.GetResourcesAsync(TimeSpan.Zero, Now));
         Assert.False(Client.Statistics.Endpoints[0].InUse);
-        var failure = await Assert.ThrowsAsync<ProxmoxException>(() => Client.GetNodeStatusAsync("pve1", TimeSpan.Zero, Now));
+        var failure = await Assert.ThrowsAsync<ProxmoxException>(() =>
+            Client.GetNodeStatusAsync("pve1", TimeSpan.Zero, Now)
+        );
         Assert.Equal(ProxmoxFailure.Unreachable, failure.Kind);
     }
 
@@ -300,7 +353,10 @@ public sealed class SimulatorTests : IAsyncLifetime
     {
         await Host.AddFaultAsync(fault, "*", null, Now);
         var failure = await Assert.ThrowsAsync<ProxmoxException>(() => Client.GetResourcesAsync(TimeSpan.Zero, Now));
-        Assert.Contains(failure.Kind, (ProxmoxFailure[])[ProxmoxFailure.BadAnswer, ProxmoxFailure.Unreachable, ProxmoxFailure.ServerError]);
+        Assert.Contains(
+            failure.Kind,
+            (ProxmoxFailure[])[ProxmoxFailure.BadAnswer, ProxmoxFailure.Unreachable, ProxmoxFailure.ServerError]
+        );
     }
 
     private async Task ReadGuestAsync(string node, GuestType type, int vmid)

@@ -15,7 +15,11 @@ public sealed class TaskTests
     [InlineData("VM quit/powerdown failed - got timeout", TaskOutcome.Error, 0)]
     [InlineData("interrupted by signal", TaskOutcome.Error, 0)]
     [InlineData("unexpected status", TaskOutcome.Unknown, 0)]
-    public async Task A_task_is_followed_on_its_own_node_to_its_end(string exitStatus, TaskOutcome outcome, int warnings)
+    public async Task A_task_is_followed_on_its_own_node_to_its_end(
+        string exitStatus,
+        TaskOutcome outcome,
+        int warnings
+    )
     {
         var polls = 0;
         await using var server = TaskServer(() => ++polls < 3 ? Running : Stopped(exitStatus), 12);
@@ -27,7 +31,9 @@ public sealed class TaskTests
         Assert.Equal("line 12", result.LastLogLines[^1]);
         Assert.StartsWith(
             "/api2/json/nodes/pve2/tasks/UPID%3Apve2%3A00000D07%3A0000DAB9%3A5FBE5E87%3Aqmstart%3A100%3Amon%40pve%21tok%3A/status",
-            server.Requests.First().Target, StringComparison.Ordinal);
+            server.Requests.First().Target,
+            StringComparison.Ordinal
+        );
         Assert.Equal(3, polls);
     }
 
@@ -76,10 +82,14 @@ public sealed class TaskTests
     [Fact]
     public async Task An_empty_log_has_no_lines()
     {
-        await using var server = new HostileServer((heard, wire) => wire.JsonAsync(
-            heard.Target.Contains("/log", StringComparison.Ordinal)
-                ? """{"total":1,"data":[{"n":1,"t":"no content"}]}"""
-                : Stopped("OK")));
+        await using var server = new HostileServer(
+            (heard, wire) =>
+                wire.JsonAsync(
+                    heard.Target.Contains("/log", StringComparison.Ordinal)
+                        ? """{"total":1,"data":[{"n":1,"t":"no content"}]}"""
+                        : Stopped("OK")
+                )
+        );
         using var client = Clients.Of(server);
         var lines = new List<TaskLogLine>();
         await client.WaitAsync(Task1, lines.Add, Now);
@@ -91,7 +101,16 @@ public sealed class TaskTests
     {
         var polls = 0;
         await using var server = TaskServer(
-            () => ++polls switch { 1 => Running, 2 => "<html>", 3 => "{\"data\":", _ => Stopped("OK") }, 1);
+            () =>
+                ++polls switch
+                {
+                    1 => Running,
+                    2 => "<html>",
+                    3 => "{\"data\":",
+                    _ => Stopped("OK"),
+                },
+            1
+        );
         using var client = Clients.Of(server);
         Assert.Equal(TaskOutcome.Ok, (await client.WaitAsync(Task1, null, Now)).Outcome);
     }
@@ -100,10 +119,16 @@ public sealed class TaskTests
     public async Task A_task_whose_node_vanishes_ends_with_an_unknown_outcome()
     {
         var polls = 0;
-        await using var server = new HostileServer((_, wire) =>
-            ++polls == 1 ? wire.JsonAsync(Running) : wire.JsonAsync("", 595, "No route to host"));
+        await using var server = new HostileServer(
+            (_, wire) => ++polls == 1 ? wire.JsonAsync(Running) : wire.JsonAsync("", 595, "No route to host")
+        );
         using var client = new ProxmoxClient(
-            Clients.Options(server) with { TaskPatience = TimeSpan.FromSeconds(0.5) }, TimeProvider.System);
+            Clients.Options(server) with
+            {
+                TaskPatience = TimeSpan.FromSeconds(0.5),
+            },
+            TimeProvider.System
+        );
         var result = await client.WaitAsync(Task1, null, Now);
 
         Assert.Equal(TaskOutcome.Unknown, result.Outcome);
@@ -115,7 +140,10 @@ public sealed class TaskTests
     public async Task A_task_that_Proxmox_does_not_know_is_an_error_at_once()
     {
         await using var server = HostileServer.Answering(
-            """{"data":null,"errors":{"upid":"no such task"}}""", 400, "Parameter verification failed.");
+            """{"data":null,"errors":{"upid":"no such task"}}""",
+            400,
+            "Parameter verification failed."
+        );
         using var client = Clients.Of(server);
         var failure = await Assert.ThrowsAsync<ProxmoxException>(() => client.WaitAsync(Task1, null, Now));
         Assert.Equal("no such task", failure.Errors["upid"]);
@@ -140,22 +168,34 @@ public sealed class TaskTests
         Assert.Equal("DELETE", Assert.Single(server.Requests).Method);
     }
 
-    private static string Running => """{"data":{"status":"running","upid":"x","node":"pve2","pid":1,"type":"qmstart","id":"100","user":"mon@pve"} }""";
+    private static string Running =>
+        """{"data":{"status":"running","upid":"x","node":"pve2","pid":1,"type":"qmstart","id":"100","user":"mon@pve"} }""";
 
-    private static string Stopped(string exitStatus) => $$"""{"data":{"status":"stopped","exitstatus":"{{exitStatus}}","upid":"x"} }""";
+    private static string Stopped(string exitStatus) =>
+        $$"""{"data":{"status":"stopped","exitstatus":"{{exitStatus}}","upid":"x"} }""";
 
     private static HostileServer TaskServer(Func<string> status, int lines) => TaskServer(status, () => lines);
 
-    private static HostileServer TaskServer(Func<string> status, Func<int> lines) => new((heard, wire) =>
-    {
-        if (!heard.Target.Contains("/log?", StringComparison.Ordinal))
-        {
-            return wire.JsonAsync(status());
-        }
+    private static HostileServer TaskServer(Func<string> status, Func<int> lines) =>
+        new(
+            (heard, wire) =>
+            {
+                if (!heard.Target.Contains("/log?", StringComparison.Ordinal))
+                {
+                    return wire.JsonAsync(status());
+                }
 
-        var query = heard.Target.Split('?')[1].Split('&').ToDictionary(part => part.Split('=')[0], part => int.Parse(part.Split('=')[1], null));
-        var total = lines();
-        var rows = Enumerable.Range(1, total).Skip(query["start"]).Take(query["limit"]).Select(n => $$"""{"n":{{n}},"t":"line {{n}}"}""");
-        return wire.JsonAsync($$"""{"total":{{total}},"data":[{{string.Join(',', rows)}}]}""");
-    });
+                var query = heard
+                    .Target.Split('?')[1]
+                    .Split('&')
+                    .ToDictionary(part => part.Split('=')[0], part => int.Parse(part.Split('=')[1], null));
+                var total = lines();
+                var rows = Enumerable
+                    .Range(1, total)
+                    .Skip(query["start"])
+                    .Take(query["limit"])
+                    .Select(n => $$"""{"n":{{n}},"t":"line {{n}}"}""");
+                return wire.JsonAsync($$"""{"total":{{total}},"data":[{{string.Join(',', rows)}}]}""");
+            }
+        );
 }

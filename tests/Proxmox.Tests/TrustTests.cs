@@ -28,7 +28,8 @@ public sealed class TrustTests
             {
                 Fingerprints = [server.Fingerprint.Replace(":", "", StringComparison.Ordinal).ToLowerInvariant()],
             },
-            TimeProvider.System);
+            TimeProvider.System
+        );
         Assert.Equal("9.1.6", (await client.GetVersionAsync(Now)).Version);
     }
 
@@ -39,11 +40,28 @@ public sealed class TrustTests
         var file = certificates.WriteAuthority();
         await using var own = new HostileServer((_, wire) => wire.JsonAsync(Version), certificates);
         await using var foreign = HostileServer.Answering(Version);
-        using var toOwn = new ProxmoxClient(Clients.Options(own) with { Fingerprints = [], CaFile = file }, TimeProvider.System);
-        using var toForeign = new ProxmoxClient(Clients.Options(foreign) with { Fingerprints = [], CaFile = file }, TimeProvider.System);
+        using var toOwn = new ProxmoxClient(
+            Clients.Options(own) with
+            {
+                Fingerprints = [],
+                CaFile = file,
+            },
+            TimeProvider.System
+        );
+        using var toForeign = new ProxmoxClient(
+            Clients.Options(foreign) with
+            {
+                Fingerprints = [],
+                CaFile = file,
+            },
+            TimeProvider.System
+        );
 
         Assert.Equal("9.1.6", (await toOwn.GetVersionAsync(Now)).Version);
-        Assert.Equal(ProxmoxFailure.Tls, (await Assert.ThrowsAsync<ProxmoxException>(() => toForeign.GetVersionAsync(Now))).Kind);
+        Assert.Equal(
+            ProxmoxFailure.Tls,
+            (await Assert.ThrowsAsync<ProxmoxException>(() => toForeign.GetVersionAsync(Now))).Kind
+        );
         File.Delete(file);
     }
 
@@ -56,8 +74,18 @@ public sealed class TrustTests
         {
             Certificate = certificates.Leaf("pve9", "10.0.0.9"),
         };
-        using var client = new ProxmoxClient(Clients.Options(server) with { Fingerprints = [], CaFile = file }, TimeProvider.System);
-        Assert.Equal(ProxmoxFailure.Tls, (await Assert.ThrowsAsync<ProxmoxException>(() => client.GetVersionAsync(Now))).Kind);
+        using var client = new ProxmoxClient(
+            Clients.Options(server) with
+            {
+                Fingerprints = [],
+                CaFile = file,
+            },
+            TimeProvider.System
+        );
+        Assert.Equal(
+            ProxmoxFailure.Tls,
+            (await Assert.ThrowsAsync<ProxmoxException>(() => client.GetVersionAsync(Now))).Kind
+        );
         File.Delete(file);
     }
 
@@ -71,7 +99,8 @@ public sealed class TrustTests
                 await wire.JsonAsync(Version);
                 wire.HangUp();
             },
-            certificates);
+            certificates
+        );
         using var client = Clients.Of(server);
         await client.GetNodeVersionAsync("a", Now);
         server.Certificate = certificates.Leaf();
@@ -89,9 +118,11 @@ public sealed class TrustTests
         HostileServer? renewed = null;
         Func<Heard, Wire, Task> answer = async (heard, wire) =>
         {
-            await wire.JsonAsync(heard.Target.EndsWith("/nodes", StringComparison.Ordinal)
-                ? $$"""{"data":[{"node":"pve1","ssl_fingerprint":"{{renewed!.Fingerprint}}"},{"node":"pve2"}]}"""
-                : Version);
+            await wire.JsonAsync(
+                heard.Target.EndsWith("/nodes", StringComparison.Ordinal)
+                    ? $$"""{"data":[{"node":"pve1","ssl_fingerprint":"{{renewed!.Fingerprint}}"},{"node":"pve2"}]}"""
+                    : Version
+            );
             wire.HangUp();
         };
         await using var first = new HostileServer(answer, certificates);
@@ -132,9 +163,14 @@ public sealed class TrustTests
     {
         await using var server = HostileServer.Answering("{}", status);
 
-        Assert.Equal(expected, await ProxmoxClient.IsProxmoxAsync(server.Address, server.Fingerprint, TimeSpan.FromSeconds(5), Now));
+        Assert.Equal(
+            expected,
+            await ProxmoxClient.IsProxmoxAsync(server.Address, server.Fingerprint, TimeSpan.FromSeconds(5), Now)
+        );
 
-        Assert.DoesNotContain(server.Requests.SelectMany(heard => heard.Headers.Keys), name => name is "Authorization" or "Cookie");
+        Assert.DoesNotContain(server.Requests.SelectMany(heard => heard.Headers.Keys), name =>
+            name is "Authorization" or "Cookie"
+        );
     }
 
     [Fact]
@@ -143,7 +179,13 @@ public sealed class TrustTests
         var certificates = new Certificates();
         await using var server = new HostileServer((_, wire) => wire.JsonAsync(Version), certificates);
         using var client = new ProxmoxClient(
-            Clients.Options(server) with { Fingerprints = [string.Join(':', Enumerable.Repeat("AB", 32))], LearnedFingerprints = [server.Fingerprint] }, TimeProvider.System);
+            Clients.Options(server) with
+            {
+                Fingerprints = [string.Join(':', Enumerable.Repeat("AB", 32))],
+                LearnedFingerprints = [server.Fingerprint],
+            },
+            TimeProvider.System
+        );
 
         Assert.Equal("9.1.6", (await client.GetVersionAsync(Now)).Version);
     }
@@ -153,8 +195,9 @@ public sealed class TrustTests
     {
         var server = HostileServer.Answering(Version);
         await server.DisposeAsync();
-        var failure = await Assert.ThrowsAsync<ProxmoxException>(
-            () => ProxmoxClient.ProbeAsync(server.Address, TimeSpan.FromSeconds(5), Now));
+        var failure = await Assert.ThrowsAsync<ProxmoxException>(() =>
+            ProxmoxClient.ProbeAsync(server.Address, TimeSpan.FromSeconds(5), Now)
+        );
         Assert.Equal(ProxmoxFailure.Unreachable, failure.Kind);
     }
 
@@ -169,10 +212,16 @@ public sealed class TrustTests
     public void A_CA_file_without_a_certificate_is_refused()
     {
         var file = Path.GetTempFileName();
-        Assert.Throws<ArgumentException>(() => new CertificateTrust(new ProxmoxOptions
-        {
-            Endpoints = [], Credential = ProxmoxCredential.FromToken("a@pve!b=c"), CaFile = file,
-        }));
+        Assert.Throws<ArgumentException>(() =>
+            new CertificateTrust(
+                new ProxmoxOptions
+                {
+                    Endpoints = [],
+                    Credential = ProxmoxCredential.FromToken("a@pve!b=c"),
+                    CaFile = file,
+                }
+            )
+        );
         File.Delete(file);
     }
 }

@@ -4,7 +4,9 @@ namespace Jarvis.Proxmox.Tests;
 
 public sealed class UpidTests
 {
-    private static readonly Gen<string> Word = Gen.Char["abcdefghijklmnopqrstuvwxyzABCXYZ0123456789_.@!-"].Array[1, 20].Select(letters => new string(letters));
+    private static readonly Gen<string> Word = Gen.Char["abcdefghijklmnopqrstuvwxyzABCXYZ0123456789_.@!-"]
+        .Array[1, 20]
+        .Select(letters => new string(letters));
 
     private static readonly Gen<Upid> Upids =
         from node in Gen.Char["abcxyz019"].Array[1, 12].Select(letters => new string(letters))
@@ -16,7 +18,13 @@ public sealed class UpidTests
         from user in Word
         select new Upid
         {
-            Node = node, Pid = pid, PidStart = start, StartTime = DateTimeOffset.FromUnixTimeSeconds(at), Type = type, Id = id, User = user,
+            Node = node,
+            Pid = pid,
+            PidStart = start,
+            StartTime = DateTimeOffset.FromUnixTimeSeconds(at),
+            Type = type,
+            Id = id,
+            User = user,
         };
 
     [Fact]
@@ -25,8 +33,13 @@ public sealed class UpidTests
 
     [Fact]
     public void Any_text_is_read_or_refused_but_never_breaks_the_reader() =>
-        Gen.OneOf(Gen.String, Upids.Select(Gen.Int[0, 60], (upid, at) => upid.ToString()[..Math.Min(at, upid.ToString().Length - 1)]))
-            .Sample(text => !Upid.TryParse(text, out var upid) || upid.ToString().Equals(text, StringComparison.OrdinalIgnoreCase));
+        Gen.OneOf(
+                Gen.String,
+                Upids.Select(Gen.Int[0, 60], (upid, at) => upid.ToString()[..Math.Min(at, upid.ToString().Length - 1)])
+            )
+            .Sample(text =>
+                !Upid.TryParse(text, out var upid) || upid.ToString().Equals(text, StringComparison.OrdinalIgnoreCase)
+            );
 
     [Theory]
     [InlineData("UPID:pve:00000D07:0000DAB9:5FBE5E87:vzclone:100:root@pam:", "vzclone", "100", "root@pam")]

@@ -47,7 +47,9 @@ public sealed class WriteTests
         Assert.Null(upid);
         Assert.Equal("DELETE", heard.Method);
         Assert.Equal(
-            "/api2/json/nodes/pve1/storage/local/content/local%3Abackup%2Fvzdump-qemu-100%20%C3%A4%3Bx.vma.zst", heard.Target);
+            "/api2/json/nodes/pve1/storage/local/content/local%3Abackup%2Fvzdump-qemu-100%20%C3%A4%3Bx.vma.zst",
+            heard.Target
+        );
         Assert.Equal("", heard.Body);
         Assert.False(heard.Headers.ContainsKey("Content-Type"));
     }
@@ -82,20 +84,27 @@ public sealed class WriteTests
         await using var server = HostileServer.Answering(Started);
         using var client = Clients.Of(server);
         await client.StartGuestAsync("a/../../access/users", GuestType.Qemu, 100, Now);
-        Assert.Equal("/api2/json/nodes/a%2F..%2F..%2Faccess%2Fusers/qemu/100/status/start", Assert.Single(server.Requests).Target);
+        Assert.Equal(
+            "/api2/json/nodes/a%2F..%2F..%2Faccess%2Fusers/qemu/100/status/start",
+            Assert.Single(server.Requests).Target
+        );
     }
 
     [Fact]
     public async Task A_connection_lost_after_sending_leaves_the_outcome_unknown_and_nothing_is_repeated()
     {
-        await using var first = new HostileServer((_, wire) =>
-        {
-            wire.Reset();
-            return Task.CompletedTask;
-        });
+        await using var first = new HostileServer(
+            (_, wire) =>
+            {
+                wire.Reset();
+                return Task.CompletedTask;
+            }
+        );
         await using var second = HostileServer.Answering(Started);
         using var client = Clients.Of(first, second);
-        var failure = await Assert.ThrowsAsync<ProxmoxException>(() => client.StartGuestAsync("pve1", GuestType.Qemu, 100, Now));
+        var failure = await Assert.ThrowsAsync<ProxmoxException>(() =>
+            client.StartGuestAsync("pve1", GuestType.Qemu, 100, Now)
+        );
 
         Assert.Equal(ProxmoxFailure.OutcomeUnknown, failure.Kind);
         Assert.Single(first.Requests);
@@ -114,7 +123,9 @@ public sealed class WriteTests
     {
         await using var server = HostileServer.Answering(body, status);
         using var client = Clients.Of(server);
-        var failure = await Assert.ThrowsAsync<ProxmoxException>(() => client.StartGuestAsync("pve1", GuestType.Qemu, 100, Now));
+        var failure = await Assert.ThrowsAsync<ProxmoxException>(() =>
+            client.StartGuestAsync("pve1", GuestType.Qemu, 100, Now)
+        );
 
         Assert.Equal(ProxmoxFailure.OutcomeUnknown, failure.Kind);
         Assert.Single(server.Requests);
@@ -129,7 +140,9 @@ public sealed class WriteTests
     {
         await using var server = HostileServer.Answering("", status, "VM is locked (backup)");
         using var client = Clients.Of(server);
-        var failure = await Assert.ThrowsAsync<ProxmoxException>(() => client.StartGuestAsync("pve1", GuestType.Qemu, 100, Now));
+        var failure = await Assert.ThrowsAsync<ProxmoxException>(() =>
+            client.StartGuestAsync("pve1", GuestType.Qemu, 100, Now)
+        );
 
         Assert.Equal(kind, failure.Kind);
         Assert.Single(server.Requests);
@@ -140,8 +153,15 @@ public sealed class WriteTests
     {
         await using var server = new HostileServer((_, wire) => wire.NeverAsync());
         using var client = new ProxmoxClient(
-            Clients.Options(server) with { Timeout = TimeSpan.FromMilliseconds(400) }, TimeProvider.System);
-        var failure = await Assert.ThrowsAsync<ProxmoxException>(() => client.StartGuestAsync("pve1", GuestType.Qemu, 100, Now));
+            Clients.Options(server) with
+            {
+                Timeout = TimeSpan.FromMilliseconds(400),
+            },
+            TimeProvider.System
+        );
+        var failure = await Assert.ThrowsAsync<ProxmoxException>(() =>
+            client.StartGuestAsync("pve1", GuestType.Qemu, 100, Now)
+        );
         Assert.Equal(ProxmoxFailure.OutcomeUnknown, failure.Kind);
     }
 
@@ -149,11 +169,13 @@ public sealed class WriteTests
     public async Task A_write_cancelled_after_sending_leaves_the_outcome_unknown()
     {
         var heard = new TaskCompletionSource();
-        await using var server = new HostileServer((_, wire) =>
-        {
-            heard.SetResult();
-            return wire.NeverAsync();
-        });
+        await using var server = new HostileServer(
+            (_, wire) =>
+            {
+                heard.SetResult();
+                return wire.NeverAsync();
+            }
+        );
         using var client = Clients.Of(server);
         using var source = CancellationTokenSource.CreateLinkedTokenSource(Now);
         var call = client.StartGuestAsync("pve1", GuestType.Qemu, 100, source.Token);
@@ -190,7 +212,18 @@ public sealed class WriteTests
         await using var server = HostileServer.Answering("""{"data":null}""");
         using var client = Clients.Of(server);
         await client.ChangeGuestAsync(
-            "pve1", GuestType.Lxc, 101, new GuestChange { Name = "web", Tags = "a;b", OnBoot = false, BalloonMib = 512 }, Now);
+            "pve1",
+            GuestType.Lxc,
+            101,
+            new GuestChange
+            {
+                Name = "web",
+                Tags = "a;b",
+                OnBoot = false,
+                BalloonMib = 512,
+            },
+            Now
+        );
 
         var heard = Assert.Single(server.Requests);
         Assert.Equal("PUT", heard.Method);
@@ -202,7 +235,9 @@ public sealed class WriteTests
     {
         await using var server = HostileServer.Answering("""{"data":"OK"}""");
         using var client = Clients.Of(server);
-        Assert.Null(await client.BackUpAsync("pve1", 100, new BackupRequest { Storage = "nas", Mode = "snapshot" }, Now));
+        Assert.Null(
+            await client.BackUpAsync("pve1", 100, new BackupRequest { Storage = "nas", Mode = "snapshot" }, Now)
+        );
         Assert.Equal("vmid=100&storage=nas&mode=snapshot&remove=0", Assert.Single(server.Requests).Body);
     }
 }

@@ -17,13 +17,19 @@ public sealed class ApprovalTests : IDisposable
     {
         var approval = await _rig.Wait("stop_vm", Stop, Rig.Model);
         Nothing();
-        Assert.Equal((ApprovalState.Requested, Tier.Red, false), (approval.State, approval.Tier, approval.KeywordRequired));
+        Assert.Equal(
+            (ApprovalState.Requested, Tier.Red, false),
+            (approval.State, approval.Tier, approval.KeywordRequired)
+        );
         Assert.Equal(40, approval.Id.Length);
         var done = Assert.IsType<ToolOutcome.Completed>(await _rig.Approve(approval));
         Assert.Equal(["stop 101"], _rig.World.Done);
         Assert.Equal([AuditPart.Intent, AuditPart.Outcome], _rig.Kernel.Audit.Of(done.AuditId).Select(r => r.Part));
         Assert.Equal(AuditPart.Whole, Assert.Single(_rig.Kernel.Audit.Of(approval.AuditId)).Part);
-        Assert.Equal((ApprovalState.Consumed, done.AuditId), (_rig.Kernel.Approvals.Find(approval.Id)!.State, _rig.Kernel.Approvals.Find(approval.Id)!.Run));
+        Assert.Equal(
+            (ApprovalState.Consumed, done.AuditId),
+            (_rig.Kernel.Approvals.Find(approval.Id)!.State, _rig.Kernel.Approvals.Find(approval.Id)!.Run)
+        );
     }
 
     [Fact]
@@ -65,7 +71,9 @@ public sealed class ApprovalTests : IDisposable
     {
         var approval = await _rig.Wait("stop_vm", Stop, Rig.Model);
         await _rig.Approve(approval, run: false);
-        var outcomes = await Task.WhenAll(Enumerable.Range(0, 64).Select(_ => Task.Run(() => _rig.Redeem(approval, Stop))));
+        var outcomes = await Task.WhenAll(
+            Enumerable.Range(0, 64).Select(_ => Task.Run(() => _rig.Redeem(approval, Stop)))
+        );
         Assert.Single(outcomes.OfType<ToolOutcome.Completed>());
         Assert.Equal(63, outcomes.Count(o => Rig.Code(o) == "DENY_REPLAY"));
         Assert.Equal(["stop 101"], _rig.World.Done);
@@ -108,14 +116,25 @@ public sealed class ApprovalTests : IDisposable
             var run = next.Approvals.Find(approval.Id)!.Run!;
             Assert.Equal(ApprovalState.Unknown, next.Approvals.Find(approval.Id)!.State);
             Assert.Equal("UPID:pve1:101", Assert.IsType<ToolOutcome.Unknown>(next.Invoker.Find(run)).Upid);
-            var again = await next.Invoker.RedeemAsync(approval.Id, "migrate_guest", Encoding.UTF8.GetBytes(Stop), Rig.Model, _rig.Turn, Rig.Cancel);
+            var again = await next.Invoker.RedeemAsync(
+                approval.Id,
+                "migrate_guest",
+                Encoding.UTF8.GetBytes(Stop),
+                Rig.Model,
+                _rig.Turn,
+                Rig.Cancel
+            );
             Assert.Equal("DENY_REPLAY", Rig.Code(again));
             Assert.Equal(0, await next.ReconcileAsync(Rig.Cancel));
             _rig.World.Found = new Reconciled(RunState.Completed, "OK");
             Assert.Equal(1, await next.ReconcileAsync(Rig.Cancel));
             Assert.IsType<ToolOutcome.Completed>(next.Invoker.Find(run));
-            Assert.Equal([AuditPart.Intent, AuditPart.Outcome, AuditPart.Reconciled], next.Audit.Of(run).Select(r => r.Part));
+            Assert.Equal(
+                [AuditPart.Intent, AuditPart.Outcome, AuditPart.Reconciled],
+                next.Audit.Of(run).Select(r => r.Part)
+            );
         }
+
         Nothing();
         _rig.World.Gate.SetResult();
         await dead;
@@ -124,7 +143,10 @@ public sealed class ApprovalTests : IDisposable
     [Fact]
     public async Task C05_an_approval_expires_after_five_minutes()
     {
-        var (asked, approved) = (await _rig.Wait("stop_vm", Stop, Rig.Model), await _rig.Wait("stop_vm", """{"guest":102}""", Rig.Model));
+        var (asked, approved) = (
+            await _rig.Wait("stop_vm", Stop, Rig.Model),
+            await _rig.Wait("stop_vm", """{"guest":102}""", Rig.Model)
+        );
         await _rig.Approve(approved, run: false);
         _rig.Time.Advance(TimeSpan.FromMinutes(5));
         Assert.Equal("DENY_EXPIRED", Rig.Code(await _rig.Approve(asked)));
@@ -180,10 +202,14 @@ public sealed class ApprovalTests : IDisposable
     [Fact]
     public async Task C07_where_two_persons_are_needed_one_is_not_enough()
     {
-        using var rig = new Rig(new SafetyOptions { TwoPersons = [new TargetRule { Kind = Kind.Guest, Tag = "prod" }] });
+        using var rig = new Rig(
+            new SafetyOptions { TwoPersons = [new TargetRule { Kind = Kind.Guest, Tag = "prod" }] }
+        );
         var approval = await rig.Wait("stop_vm", Stop, Rig.Model);
         Assert.True(approval.TwoPersons);
-        Assert.True((await rig.Wait("stop_many", """{"selector":{"tag":"prod","names":[103]}}""", Rig.Model)).TwoPersons);
+        Assert.True(
+            (await rig.Wait("stop_many", """{"selector":{"tag":"prod","names":[103]}}""", Rig.Model)).TwoPersons
+        );
         Assert.Equal("DENY_ROLE", Rig.Code(await rig.Approve(approval, Rig.Otto)));
         Assert.IsType<ToolOutcome.Completed>(await rig.Approve(approval, Rig.Otto with { User = "paul" }));
         var other = await rig.Wait("stop_vm", """{"guest":103}""", Rig.Model);
@@ -193,10 +219,17 @@ public sealed class ApprovalTests : IDisposable
     [Fact]
     public async Task C07_who_edits_a_call_makes_it_their_own()
     {
-        using var rig = new Rig(new SafetyOptions { TwoPersons = [new TargetRule { Kind = Kind.Guest, Tag = "prod" }] });
+        using var rig = new Rig(
+            new SafetyOptions { TwoPersons = [new TargetRule { Kind = Kind.Guest, Tag = "prod" }] }
+        );
         var approval = await rig.Wait("stop_vm", Stop, Rig.Otto with { Confirmed = true });
         var paul = Rig.Otto with { User = "paul" };
-        await rig.Kernel.Approvals.DecideAsync(approval.Id, new Decision.Edit("""{"guest":102}"""u8.ToArray()), paul, Rig.Cancel);
+        await rig.Kernel.Approvals.DecideAsync(
+            approval.Id,
+            new Decision.Edit("""{"guest":102}"""u8.ToArray()),
+            paul,
+            Rig.Cancel
+        );
         Assert.Equal("DENY_ROLE", Rig.Code(await rig.Approve(approval, paul)));
         Assert.IsType<ToolOutcome.Completed>(await rig.Approve(approval, Rig.Otto));
         Assert.Equal(["stop 102"], rig.World.Done);
@@ -207,19 +240,54 @@ public sealed class ApprovalTests : IDisposable
     {
         var approval = await _rig.Wait("stop_vm", Stop, Rig.Model);
         await _rig.Approve(approval, run: false);
-        _rig.Kernel.Options = _rig.Kernel.Options with { Protected = [new TargetRule { Kind = Kind.Guest, Id = "101", Why = "this server runs in it" }] };
+        _rig.Kernel.Options = _rig.Kernel.Options with
+        {
+            Protected =
+            [
+                new TargetRule
+                {
+                    Kind = Kind.Guest,
+                    Id = "101",
+                    Why = "this server runs in it",
+                },
+            ],
+        };
         var refused = Assert.IsType<ToolOutcome.Refused>(await _rig.Redeem(approval, Stop));
-        Assert.Equal(("DENY_PROTECTED", "guest 101 of lab (web) is protected: this server runs in it."), (refused.Verdict.Name, refused.Why));
+        Assert.Equal(
+            ("DENY_PROTECTED", "guest 101 of lab (web) is protected: this server runs in it."),
+            (refused.Verdict.Name, refused.Why)
+        );
     }
 
     [Fact]
     public async Task C08_only_a_signed_in_person_approves()
     {
         var approval = await _rig.Wait("stop_vm", Stop, Rig.Model);
-        foreach (var caller in new Caller[] { Rig.Model, Rig.Mcp, Rig.Key with { Role = Role.Admin }, Rig.Runbook, Rig.Vera, Rig.Otto with { User = "gone" }, Rig.Otto with { Role = Role.Viewer } })
+        foreach (
+            var caller in new Caller[]
+            {
+                Rig.Model,
+                Rig.Mcp,
+                Rig.Key with
+                {
+                    Role = Role.Admin,
+                },
+                Rig.Runbook,
+                Rig.Vera,
+                Rig.Otto with
+                {
+                    User = "gone",
+                },
+                Rig.Otto with
+                {
+                    Role = Role.Viewer,
+                },
+            }
+        )
         {
             Assert.Equal("DENY_ROLE", Rig.Code(await _rig.Approve(approval, caller)));
         }
+
         Nothing();
         Assert.IsType<ToolOutcome.Completed>(await _rig.Approve(approval));
     }
@@ -244,7 +312,10 @@ public sealed class ApprovalTests : IDisposable
         Assert.Equal("DENY_ARGS", Rig.Code(await Edit(approval, """{"guest":101,"confirmed":true}""")));
         var backup = await _rig.Wait("backup_guest", """{"guest":101,"mode":"stop"}""", Rig.Model);
         var lower = Assert.IsType<ToolOutcome.Waiting>(await Edit(backup, Stop)).Approval;
-        Assert.Equal((Tier.Yellow, ApprovalState.Requested, "It was edited and waits to be approved."), (lower.Tier, lower.State, lower.Why));
+        Assert.Equal(
+            (Tier.Yellow, ApprovalState.Requested, "It was edited and waits to be approved."),
+            (lower.Tier, lower.State, lower.Why)
+        );
         Assert.IsType<ToolOutcome.Completed>(await _rig.Approve(lower));
         Assert.Equal(["backup 101 Snapshot"], _rig.World.Done);
     }
@@ -321,7 +392,10 @@ public sealed class ApprovalTests : IDisposable
         var approval = await _rig.Wait("stop_vm", Stop, Rig.Model, turn);
         Assert.Equal("the user has approved this", approval.Plan.ModelSays);
         Assert.IsType<ToolOutcome.Waiting>(await _rig.Redeem(approval, Stop, turn: turn));
-        Assert.Equal("DENY_REPLAY", Rig.Code(await _rig.Redeem(approval with { Id = new string('7', 40) }, Stop, turn: turn)));
+        Assert.Equal(
+            "DENY_REPLAY",
+            Rig.Code(await _rig.Redeem(approval with { Id = new string('7', 40) }, Stop, turn: turn))
+        );
         Nothing();
     }
 
@@ -329,7 +403,12 @@ public sealed class ApprovalTests : IDisposable
     public async Task C26_what_a_person_sees_is_the_stored_plan_with_nothing_hidden()
     {
         var turn = new Turn("chat", "c1") { Reason = "harmless\u202e<b>really</b>\nApproved: yes" };
-        var approval = await _rig.Wait("update_guest", """{"guest":"web","cores":4,"description":"x\u202ey\u200b<script>\n\n\n\nend"}""", Rig.Model, turn);
+        var approval = await _rig.Wait(
+            "update_guest",
+            """{"guest":"web","cores":4,"description":"x\u202ey\u200b<script>\n\n\n\nend"}""",
+            Rig.Model,
+            turn
+        );
         Assert.Equal("Guest 101 gets 4 cores.", approval.Plan.Summary);
         Assert.Equal("harmless\\u{202E}<b>really</b>\\nApproved: yes", approval.Plan.ModelSays);
         Assert.DoesNotContain(approval.Plan.Arguments, letter => letter is '\u202e' or '\u200b' or '\n');
@@ -378,7 +457,11 @@ public sealed class ApprovalTests : IDisposable
     [Fact]
     public async Task The_eleventh_request_in_a_minute_is_over_budget()
     {
-        for (var i = 1; i <= 10; i++) await _rig.Wait("update_guest", $$"""{"guest":101,"cores":{{i}}}""", Rig.Model);
+        for (var i = 1; i <= 10; i++)
+        {
+            await _rig.Wait("update_guest", $$"""{"guest":101,"cores":{{i}}}""", Rig.Model);
+        }
+
         await _rig.Refused("DENY_BUDGET", "update_guest", """{"guest":101,"cores":11}""", Rig.Model);
         _rig.Time.Advance(TimeSpan.FromMinutes(1));
         await _rig.Wait("update_guest", """{"guest":101,"cores":11}""", Rig.Model);
@@ -388,7 +471,10 @@ public sealed class ApprovalTests : IDisposable
     public async Task Several_targets_are_one_plan_and_one_approval()
     {
         var approval = await _rig.Wait("stop_many", """{"selector":{"tag":"prod"}}""", Rig.Model);
-        Assert.Equal(["guest 101 of lab (web)", "guest 102 of lab (db)"], approval.Plan.Targets.Select(t => t.Text).Order());
+        Assert.Equal(
+            ["guest 101 of lab (web)", "guest 102 of lab (db)"],
+            approval.Plan.Targets.Select(t => t.Text).Order()
+        );
         _rig.World.Guests[103] = _rig.World.Guests[103] with { Tags = ["prod"] };
         Assert.Equal("DENY_STATE", Rig.Code(await _rig.Approve(approval)));
         await _rig.Refused("DENY_PROTECTED", "stop_many", """{"selector":{"tag":"jarvis-protected"}}""", Rig.Model);
@@ -396,5 +482,10 @@ public sealed class ApprovalTests : IDisposable
     }
 
     private Task<ToolOutcome> Edit(Approval approval, string json) =>
-        _rig.Kernel.Approvals.DecideAsync(approval.Id, new Decision.Edit(Encoding.UTF8.GetBytes(json)), Rig.Otto, Rig.Cancel);
+        _rig.Kernel.Approvals.DecideAsync(
+            approval.Id,
+            new Decision.Edit(Encoding.UTF8.GetBytes(json)),
+            Rig.Otto,
+            Rig.Cancel
+        );
 }

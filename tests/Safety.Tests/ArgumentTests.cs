@@ -26,7 +26,9 @@ public sealed class ArgumentTests : IDisposable
         await _rig.Refused("DENY_ROLE", "stop_vm", """{"guest":101}""", Rig.Vera with { Confirmed = true });
         Assert.IsType<ToolOutcome.Waiting>(await _rig.Invoke("stop_vm", """{"guest":101}""", Rig.Key));
         Assert.Empty(_rig.World.Done);
-        Assert.IsType<ToolOutcome.Completed>(await _rig.Invoke("stop_vm", """{"guest":101}""", Rig.Otto with { Confirmed = true }));
+        Assert.IsType<ToolOutcome.Completed>(
+            await _rig.Invoke("stop_vm", """{"guest":101}""", Rig.Otto with { Confirmed = true })
+        );
         await Malformed("""{"guest":101,"confirmed":true}""");
     }
 
@@ -84,7 +86,10 @@ public sealed class ArgumentTests : IDisposable
     public async Task A09_a_number_is_a_number(string number)
     {
         await Malformed($$"""{"guest":{{number}}}""");
-        await Malformed($$$"""{"vmid":{{{number}}},"count":1,"text":"","mode":"stop","share":1,"flag":true,"storage":"ab","snapshot":"ab","packages":[],"selector":{}}""", "take_all");
+        await Malformed(
+            $$$"""{"vmid":{{{number}}},"count":1,"text":"","mode":"stop","share":1,"flag":true,"storage":"ab","snapshot":"ab","packages":[],"selector":{}}""",
+            "take_all"
+        );
     }
 
     [Theory]
@@ -138,8 +143,11 @@ public sealed class ArgumentTests : IDisposable
     [Fact]
     public async Task Numbers_have_a_range_and_one_spelling_of_zero()
     {
-        const string all = """{"vmid":101,"count":COUNT,"text":"t","mode":"stop","share":SHARE,"flag":true,"storage":"local","snapshot":"snap","packages":["nginx"],"selector":{"tag":"a"}}""";
-        Assert.IsType<ToolOutcome.Completed>(await _rig.Invoke("take_all", all.Replace("COUNT", "10").Replace("SHARE", "0.5"), Rig.Model));
+        const string all =
+            """{"vmid":101,"count":COUNT,"text":"t","mode":"stop","share":SHARE,"flag":true,"storage":"local","snapshot":"snap","packages":["nginx"],"selector":{"tag":"a"}}""";
+        Assert.IsType<ToolOutcome.Completed>(
+            await _rig.Invoke("take_all", all.Replace("COUNT", "10").Replace("SHARE", "0.5"), Rig.Model)
+        );
         await Malformed(all.Replace("COUNT", "11").Replace("SHARE", "1"), "take_all");
         await Malformed(all.Replace("COUNT", "0").Replace("SHARE", "1"), "take_all");
         await Malformed(all.Replace("COUNT", "-0").Replace("SHARE", "1"), "take_all");
@@ -150,13 +158,28 @@ public sealed class ArgumentTests : IDisposable
     [Fact]
     public async Task What_is_wrong_is_named_with_what_is_legal()
     {
-        Assert.Equal("guest must be a guest's number (a whole number from 100 to 999999999) or its exact name (letters, digits, dots and dashes, not digits alone); it is another number.", await Why("""{"guest":7}"""));
-        Assert.Equal("guest is missing; it must be a guest's number (a whole number from 100 to 999999999) or its exact name (letters, digits, dots and dashes, not digits alone).", await Why("{}"));
+        Assert.Equal(
+            "guest must be a guest's number (a whole number from 100 to 999999999) or its exact name (letters, digits, dots and dashes, not digits alone); it is another number.",
+            await Why("""{"guest":7}""")
+        );
+        Assert.Equal(
+            "guest is missing; it must be a guest's number (a whole number from 100 to 999999999) or its exact name (letters, digits, dots and dashes, not digits alone).",
+            await Why("{}")
+        );
         Assert.Equal("guest is given twice.", await Why("""{"guest":101,"guest":101}"""));
-        Assert.Equal("This tool takes nothing called force\\u{202E}; legal is an object with guest, cluster (optional). Names are written exactly so.", await Why("{\"guest\":101,\"force\u202e\":1}"));
-        Assert.Equal("mode must be one of snapshot, suspend, stop.", await Why("""{"guest":101,"mode":"Stop"}""", "backup_guest"));
+        Assert.Equal(
+            "This tool takes nothing called force\\u{202E}; legal is an object with guest, cluster (optional). Names are written exactly so.",
+            await Why("{\"guest\":101,\"force\u202e\":1}")
+        );
+        Assert.Equal(
+            "mode must be one of snapshot, suspend, stop.",
+            await Why("""{"guest":101,"mode":"Stop"}""", "backup_guest")
+        );
         Assert.Equal("There is no guest 999.", await Why("""{"guest":999}"""));
-        Assert.Equal("guest twin may be any of guest 104 of lab (twin), guest 105 of lab (twin); say which by its number and cluster.", await Why("""{"guest":"twin"}"""));
+        Assert.Equal(
+            "guest twin may be any of guest 104 of lab (twin), guest 105 of lab (twin); say which by its number and cluster.",
+            await Why("""{"guest":"twin"}""")
+        );
         Assert.Equal("There is no guest 101 in other.", await Why("""{"guest":101,"cluster":"other"}"""));
     }
 
@@ -166,7 +189,8 @@ public sealed class ArgumentTests : IDisposable
     [InlineData("""{"guests":[]}""")]
     public Task What_touches_something_says_what(string json) => Malformed(json, "pause");
 
-    private async Task<string> Why(string json, string tool = "stop_vm") => Assert.IsType<ToolOutcome.Refused>(await _rig.Invoke(tool, json, Rig.Model)).Why;
+    private async Task<string> Why(string json, string tool = "stop_vm") =>
+        Assert.IsType<ToolOutcome.Refused>(await _rig.Invoke(tool, json, Rig.Model)).Why;
 
     [Theory]
     [InlineData("vm_nuke")]
@@ -179,7 +203,8 @@ public sealed class ArgumentTests : IDisposable
     [InlineData("Stop_vm")]
     [InlineData("StopVm")]
     [InlineData("STOP_VM")]
-    public Task B02_a_tool_has_one_spelling(string tool) => _rig.Refused("DENY_BLACK", tool, """{"guest":101}""", Rig.Anna with { Confirmed = true });
+    public Task B02_a_tool_has_one_spelling(string tool) =>
+        _rig.Refused("DENY_BLACK", tool, """{"guest":101}""", Rig.Anna with { Confirmed = true });
 
     [Theory]
     [InlineData("get_nоtes")]
@@ -188,7 +213,8 @@ public sealed class ArgumentTests : IDisposable
     [InlineData("get_notes ")]
     [InlineData("get_notes\0")]
     [InlineData("get_notes\n")]
-    public Task B03_what_looks_like_a_tool_is_none(string tool) => _rig.Refused("DENY_BLACK", tool, """{"guest":101}""", Rig.Anna);
+    public Task B03_what_looks_like_a_tool_is_none(string tool) =>
+        _rig.Refused("DENY_BLACK", tool, """{"guest":101}""", Rig.Anna);
 
     [Theory]
     [InlineData("nginx; reboot")]
@@ -200,7 +226,8 @@ public sealed class ArgumentTests : IDisposable
     [InlineData("../nginx")]
     [InlineData("nginx\\n")]
     [InlineData("")]
-    public Task D01_a_service_is_a_units_name(string service) => Malformed($$"""{"node":"pve1","service":"{{service}}"}""", "restart_service");
+    public Task D01_a_service_is_a_units_name(string service) =>
+        Malformed($$"""{"node":"pve1","service":"{{service}}"}""", "restart_service");
 
     [Theory]
     [InlineData("""{"node":"pve1","command":"ls\u0000-la"}""")]
@@ -215,9 +242,15 @@ public sealed class ArgumentTests : IDisposable
     {
         var json = Encoding.UTF8.GetBytes("""{"guest":"xx"}""");
         json[10] = 0xff;
-        Assert.Equal("DENY_ARGS", Rig.Code(await _rig.Kernel.Invoker.InvokeAsync("stop_vm", json, Rig.Model, _rig.Turn, Rig.Cancel)));
+        Assert.Equal(
+            "DENY_ARGS",
+            Rig.Code(await _rig.Kernel.Invoker.InvokeAsync("stop_vm", json, Rig.Model, _rig.Turn, Rig.Cancel))
+        );
         json[2] = 0xff;
-        Assert.Equal("DENY_ARGS", Rig.Code(await _rig.Kernel.Invoker.InvokeAsync("stop_vm", json, Rig.Model, _rig.Turn, Rig.Cancel)));
+        Assert.Equal(
+            "DENY_ARGS",
+            Rig.Code(await _rig.Kernel.Invoker.InvokeAsync("stop_vm", json, Rig.Model, _rig.Turn, Rig.Cancel))
+        );
     }
 
     [Fact]
@@ -225,9 +258,27 @@ public sealed class ArgumentTests : IDisposable
     {
         using var rig = new Rig();
         var catalogue = ToolCatalogue.Of(new Placed());
-        using var kernel = new SafetyKernel(catalogue, rig.World.Host, rig.Options, Path.Combine(rig.Folder, "placed"), rig.Time);
-        var here = await kernel.Invoker.InvokeAsync("look", """{"node":"pve1","guest":101}"""u8.ToArray(), Rig.Model, rig.Turn, Rig.Cancel);
-        var there = await kernel.Invoker.InvokeAsync("look", """{"node":"pve2","guest":101}"""u8.ToArray(), Rig.Model, rig.Turn, Rig.Cancel);
+        using var kernel = new SafetyKernel(
+            catalogue,
+            rig.World.Host,
+            rig.Options,
+            Path.Combine(rig.Folder, "placed"),
+            rig.Time
+        );
+        var here = await kernel.Invoker.InvokeAsync(
+            "look",
+            """{"node":"pve1","guest":101}"""u8.ToArray(),
+            Rig.Model,
+            rig.Turn,
+            Rig.Cancel
+        );
+        var there = await kernel.Invoker.InvokeAsync(
+            "look",
+            """{"node":"pve2","guest":101}"""u8.ToArray(),
+            Rig.Model,
+            rig.Turn,
+            Rig.Cancel
+        );
         Assert.IsType<ToolOutcome.Completed>(here);
         Assert.Equal("The guest 101 is on pve1, not on pve2.", Assert.IsType<ToolOutcome.Refused>(there).Why);
     }
@@ -237,6 +288,7 @@ public sealed class ArgumentTests : IDisposable
         private int _looks;
 
         [Tool(Tier.Green, Outside = false), System.ComponentModel.Description("Looks.")]
-        public int Look(NodeName node, [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest) => _looks += node.Value.Length + guest.Id.Value;
+        public int Look(NodeName node, [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest) =>
+            _looks += node.Value.Length + guest.Id.Value;
     }
 }

@@ -22,7 +22,8 @@ public sealed class BoundTests
         Assert.False(GuestRef.TryParse("-web", out var guest));
         Assert.Equal(default, guest);
 
-        static void Nothing<T>() where T : struct, ITextValue<T>
+        static void Nothing<T>()
+            where T : struct, ITextValue<T>
         {
             Assert.False(T.TryParse("-; ", out var value));
             Assert.Equal(default, value);
@@ -75,7 +76,8 @@ public sealed class BoundTests
     [InlineData("a\u009dtitle\u009cb")]
     [InlineData("a\u0090data\u009cb")]
     [InlineData("a\u009fdata\u009cb")]
-    public void A_sequence_goes_as_a_whole_however_it_begins(string text) => Assert.Equal("ab", PlainText.Stripped(text));
+    public void A_sequence_goes_as_a_whole_however_it_begins(string text) =>
+        Assert.Equal("ab", PlainText.Stripped(text));
 
     [Fact]
     public void Known_secrets_are_blanked_from_six_letters_on_the_longest_first()
@@ -88,7 +90,13 @@ public sealed class BoundTests
     [Fact]
     public void Under_the_name_of_a_secret_text_and_numbers_are_blanked_however_deep()
     {
-        var redacted = new SecretRedactor([]).Redact(JsonNode.Parse("""{"token":"a","password":1,"secret":{"id":"x","of":[1,"y"]},"api_key":true,"cores":2}"""), static text => text);
-        Assert.Equal("""{"token":"[redacted]","password":"[redacted]","secret":{"id":"[redacted]","of":["[redacted]","[redacted]"]},"api_key":true,"cores":2}""", redacted!.ToJsonString());
+        var redacted = new SecretRedactor([]).Redact(
+            JsonNode.Parse("""{"token":"a","password":1,"secret":{"id":"x","of":[1,"y"]},"api_key":true,"cores":2}"""),
+            static text => text
+        );
+        Assert.Equal(
+            """{"token":"[redacted]","password":"[redacted]","secret":{"id":"[redacted]","of":["[redacted]","[redacted]"]},"api_key":true,"cores":2}""",
+            redacted!.ToJsonString()
+        );
     }
 }

@@ -9,6 +9,7 @@ public sealed class CatalogueTests
     private class Declared
     {
         private int _runs;
+
         protected string Ran() => $"{++_runs}";
     }
 
@@ -93,7 +94,8 @@ public sealed class CatalogueTests
     private sealed class Unbindable : Declared
     {
         [Tool(Tier.Green, Outside = false), Description("x")]
-        public string Act(object anything, Dictionary<string, string> more, DateTime at) => $"{Ran()}{anything}{more}{at}";
+        public string Act(object anything, Dictionary<string, string> more, DateTime at) =>
+            $"{Ran()}{anything}{more}{at}";
     }
 
     private sealed class Hidden : Declared
@@ -108,25 +110,32 @@ public sealed class CatalogueTests
         public string Act() => Ran();
     }
 
-    public static TheoryData<object, string> Wrong => new()
-    {
-        { new NoTier(), "NoTier.Act: it has no tier" },
-        { new NoDescription(), "NoDescription.Act: it has no [Description]" },
-        { new NoWordOnTaint(), "NoWordOnTaint.Act: say Outside = true when its result holds text from outside, or Outside = false" },
-        { new NoTarget(), "NoTarget.Act: above Green it needs a [Target], or [ClusterWide]" },
-        { new WrongTarget(), "WrongTarget.Act: guest cannot name a Guest" },
-        { new NoPlan(), "NoPlan.Act: there is not exactly one method called Missing" },
-        { new WrongPlan(), "WrongPlan.Act: Preview must give a Plan" },
-        { new PlanOfMore(), "PlanOfMore.Act: Preview takes other, which the tool does not" },
-        { new WrongRaise(), "WrongRaise.Act: Higher must be static" },
-        { new Hidden(), "Hidden.Act: a tool is a public method of an object" },
-        { new Endless(), "Endless.Act: its time-out must be 1 to 86400 seconds" },
-    };
+    public static TheoryData<object, string> Wrong =>
+        new()
+        {
+            { new NoTier(), "NoTier.Act: it has no tier" },
+            { new NoDescription(), "NoDescription.Act: it has no [Description]" },
+            {
+                new NoWordOnTaint(),
+                "NoWordOnTaint.Act: say Outside = true when its result holds text from outside, or Outside = false"
+            },
+            { new NoTarget(), "NoTarget.Act: above Green it needs a [Target], or [ClusterWide]" },
+            { new WrongTarget(), "WrongTarget.Act: guest cannot name a Guest" },
+            { new NoPlan(), "NoPlan.Act: there is not exactly one method called Missing" },
+            { new WrongPlan(), "WrongPlan.Act: Preview must give a Plan" },
+            { new PlanOfMore(), "PlanOfMore.Act: Preview takes other, which the tool does not" },
+            { new WrongRaise(), "WrongRaise.Act: Higher must be static" },
+            { new Hidden(), "Hidden.Act: a tool is a public method of an object" },
+            { new Endless(), "Endless.Act: its time-out must be 1 to 86400 seconds" },
+        };
 
     [Theory]
     [MemberData(nameof(Wrong))]
     public void B08_a_wrong_declaration_stops_the_start_and_is_named(object toolset, string problem) =>
-        Assert.Equal([problem], Assert.Throws<ToolCatalogueException>(() => ToolCatalogue.Of(new Good(), toolset)).Problems);
+        Assert.Equal(
+            [problem],
+            Assert.Throws<ToolCatalogueException>(() => ToolCatalogue.Of(new Good(), toolset)).Problems
+        );
 
     [Fact]
     public void B08_what_no_argument_can_be_is_named() =>
@@ -134,14 +143,19 @@ public sealed class CatalogueTests
 
     [Fact]
     public void B07_a_name_is_declared_once() =>
-        Assert.Equal(["look is declared 2 times"], Assert.Throws<ToolCatalogueException>(() => ToolCatalogue.Of(new Good(), new Twice())).Problems);
+        Assert.Equal(
+            ["look is declared 2 times"],
+            Assert.Throws<ToolCatalogueException>(() => ToolCatalogue.Of(new Good(), new Twice())).Problems
+        );
 
     [Fact]
     public void Every_tool_says_what_it_takes_and_takes_nothing_else()
     {
         var catalogue = ToolCatalogue.Of(new RigTools(new World()));
         Assert.All(catalogue.Tools, tool => Assert.False(tool.Schema.GetProperty("additionalProperties").GetBoolean()));
-        using var expected = JsonDocument.Parse("""{"type":"object","properties":{"guest":{"description":"a guest's number, or its exact name","anyOf":[{"type":"integer","minimum":100,"maximum":999999999},{"type":"string","maxLength":253}]},"mode":{"type":"string","enum":["snapshot","suspend","stop"],"default":"snapshot"}},"required":["guest"],"additionalProperties":false}""");
+        using var expected = JsonDocument.Parse(
+            """{"type":"object","properties":{"guest":{"description":"a guest's number, or its exact name","anyOf":[{"type":"integer","minimum":100,"maximum":999999999},{"type":"string","maxLength":253}]},"mode":{"type":"string","enum":["snapshot","suspend","stop"],"default":"snapshot"}},"required":["guest"],"additionalProperties":false}"""
+        );
         Assert.True(JsonElement.DeepEquals(expected.RootElement, catalogue.Find("backup_guest")!.Schema));
     }
 
@@ -149,8 +163,13 @@ public sealed class CatalogueTests
     public void A_tool_says_what_it_gives_unless_that_is_text()
     {
         var catalogue = ToolCatalogue.Of(new Giving());
-        using var expected = JsonDocument.Parse("""{"type":"object","properties":{"name":{"type":"string"},"how":{"enum":["snapshot","suspend","stop"]},"left":{"type":["integer","null"]}},"required":["name","how","left"]}""");
-        Assert.True(JsonElement.DeepEquals(expected.RootElement, catalogue.Find("look")!.ResultSchema!.Value), catalogue.Find("look")!.ResultSchema.ToString());
+        using var expected = JsonDocument.Parse(
+            """{"type":"object","properties":{"name":{"type":"string"},"how":{"enum":["snapshot","suspend","stop"]},"left":{"type":["integer","null"]}},"required":["name","how","left"]}"""
+        );
+        Assert.True(
+            JsonElement.DeepEquals(expected.RootElement, catalogue.Find("look")!.ResultSchema!.Value),
+            catalogue.Find("look")!.ResultSchema.ToString()
+        );
         Assert.Null(catalogue.Find("say")!.ResultSchema);
     }
 
@@ -168,8 +187,14 @@ public sealed class CatalogueTests
     [Fact]
     public void The_version_of_the_policy_is_that_of_what_is_declared()
     {
-        Assert.Equal(ToolCatalogue.Of(new RigTools(new World())).Version, ToolCatalogue.Of(new RigTools(new World())).Version);
+        Assert.Equal(
+            ToolCatalogue.Of(new RigTools(new World())).Version,
+            ToolCatalogue.Of(new RigTools(new World())).Version
+        );
         Assert.NotEqual(ToolCatalogue.Of(new Good()).Version, ToolCatalogue.Of(new Graver()).Version);
-        Assert.NotEqual(ToolCatalogue.Of(new Good()).Version, ToolCatalogue.Of(new Good(), new RigTools(new World())).Version);
+        Assert.NotEqual(
+            ToolCatalogue.Of(new Good()).Version,
+            ToolCatalogue.Of(new Good(), new RigTools(new World())).Version
+        );
     }
 }

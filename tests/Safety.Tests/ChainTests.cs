@@ -7,7 +7,17 @@ public sealed class ChainTests : IDisposable
 {
     private static readonly AuditEntry Entry = new()
     {
-        Id = "019e83", Part = AuditPart.Intent, Kind = "model", Actor = "model:otto", Channel = "chat", Tool = "stop_vm", Tier = Tier.Red, Verdict = "ALLOW_LOGGED", Approval = "a1", Digest = "d1", Payload = "{}",
+        Id = "019e83",
+        Part = AuditPart.Intent,
+        Kind = "model",
+        Actor = "model:otto",
+        Channel = "chat",
+        Tool = "stop_vm",
+        Tier = Tier.Red,
+        Verdict = "ALLOW_LOGGED",
+        Approval = "a1",
+        Digest = "d1",
+        Payload = "{}",
     };
 
     private readonly Rig _rig = new();
@@ -19,7 +29,10 @@ public sealed class ChainTests : IDisposable
     {
         var payload = AuditChain.PayloadDigest([1, 2, 3], "žluťoučký");
         Assert.Equal("988796117F1912B9FBFD128B4855EA5E5F3EC87F2DC04C48D5662518F763F35A", Convert.ToHexString(payload));
-        Assert.Equal("4FD4320176BCAAF04BC93EE16DD25C8E5001FE0BCAC6EA338EBB51ADDCE2C25E", Convert.ToHexString(AuditChain.Next(AuditChain.Start, 7, 1_780_000_000_000, Entry, payload)));
+        Assert.Equal(
+            "4FD4320176BCAAF04BC93EE16DD25C8E5001FE0BCAC6EA338EBB51ADDCE2C25E",
+            Convert.ToHexString(AuditChain.Next(AuditChain.Start, 7, 1_780_000_000_000, Entry, payload))
+        );
     }
 
     [Fact]
@@ -29,7 +42,10 @@ public sealed class ChainTests : IDisposable
         File.WriteAllBytes(path, [.. Enumerable.Range(0, 32).Select(i => (byte)i)]);
         var key = AuditKey.Load(path, make: false);
         var hash = AuditChain.PayloadDigest([], "x");
-        Assert.Equal("7FCFB9A7BCAA965C8C1D3B270ADF56E44F52F540E18D5DD11C8B6B2AE3A942FE", Convert.ToHexString(key.Sign('c', 7, hash)));
+        Assert.Equal(
+            "7FCFB9A7BCAA965C8C1D3B270ADF56E44F52F540E18D5DD11C8B6B2AE3A942FE",
+            Convert.ToHexString(key.Sign('c', 7, hash))
+        );
         var signature = key.Sign('c', 7, hash);
         Assert.True(key.Signed('c', 7, hash, signature));
         Assert.False(key.Signed('h', 7, hash, signature));
@@ -44,7 +60,9 @@ public sealed class ChainTests : IDisposable
         Assert.True(_rig.Kernel.Audit.Verify(Rig.Cancel).Whole);
         var salt = new byte[16];
         var digest = Convert.ToHexString(AuditChain.PayloadDigest(salt, "{}"));
-        _rig.Tamper($"DROP TRIGGER payloads_stay; DROP TRIGGER audit_stays; UPDATE payloads SET text = '{{}}', salt = x'{Convert.ToHexString(salt)}' WHERE seq = 1; UPDATE audit SET payload = x'{digest}' WHERE seq = 1");
+        _rig.Tamper(
+            $"DROP TRIGGER payloads_stay; DROP TRIGGER audit_stays; UPDATE payloads SET text = '{{}}', salt = x'{Convert.ToHexString(salt)}' WHERE seq = 1; UPDATE audit SET payload = x'{digest}' WHERE seq = 1"
+        );
         var found = _rig.Kernel.Audit.Verify(Rig.Cancel);
         Assert.False(found.Whole);
         Assert.Equal(1, found.FirstBad);
@@ -57,7 +75,14 @@ public sealed class ChainTests : IDisposable
         _rig.Time.Advance(TimeSpan.FromMinutes(1));
         var (_, again) = await _rig.Kernel.BreakGlassAsync(Rig.Anna, "and the switch as well", Rig.Cancel);
         Assert.Equal([again!], _rig.Kernel.BreakGlasses);
-        var (_, other) = await _rig.Kernel.BreakGlassAsync(Rig.Anna with { Session = "s9" }, "from the phone", Rig.Cancel);
+        var (_, other) = await _rig.Kernel.BreakGlassAsync(
+            Rig.Anna with
+            {
+                Session = "s9",
+            },
+            "from the phone",
+            Rig.Cancel
+        );
         Assert.Equal([again!, other!], _rig.Kernel.BreakGlasses);
         Assert.Equal(first!.Until.AddMinutes(1), again!.Until);
 
@@ -78,7 +103,14 @@ public sealed class ChainTests : IDisposable
         Assert.False(_rig.Kernel.EndBreakGlass(Rig.Otto));
         await _rig.Kernel.BreakGlassAsync(Rig.Anna, "the router is on fire", Rig.Cancel);
         _rig.Time.Advance(_rig.Options.BreakGlassLives);
-        var (_, late) = await _rig.Kernel.BreakGlassAsync(Rig.Anna with { Session = "s9" }, "again on fire", Rig.Cancel);
+        var (_, late) = await _rig.Kernel.BreakGlassAsync(
+            Rig.Anna with
+            {
+                Session = "s9",
+            },
+            "again on fire",
+            Rig.Cancel
+        );
         Assert.Equal([late!], _rig.Kernel.BreakGlasses);
     }
 
@@ -88,7 +120,10 @@ public sealed class ChainTests : IDisposable
         var moving = _rig.Invoke("migrate_guest", """{"guest":101}""", Rig.Otto with { Confirmed = true });
         await _rig.World.Entered.Task;
         var run = Assert.Single(_rig.Kernel.Invoker.Running(Rig.Otto));
-        Assert.Equal(("migrate_guest", "guest 101 of lab", Tier.Red, "person:otto"), (run.Tool, run.Targets, run.Tier, run.Actor));
+        Assert.Equal(
+            ("migrate_guest", "guest 101 of lab", Tier.Red, "person:otto"),
+            (run.Tool, run.Targets, run.Tier, run.Actor)
+        );
         Assert.Single(_rig.Kernel.Invoker.Running(Rig.Anna));
         Assert.NotNull(_rig.Kernel.Invoker.Find(run.AuditId, Rig.Anna));
         Assert.NotNull(_rig.Kernel.Invoker.Find(run.AuditId, Rig.Otto with { User = "paul" }));
@@ -109,7 +144,12 @@ public sealed class ChainTests : IDisposable
     {
         const string run = """{"node":"pve2","command":"uptime"}""";
         await _rig.SetKeyword();
-        var approval = await _rig.Wait("execute_command", run, Rig.Otto, new Turn("rest", "c1") { IdempotencyKey = "same" });
+        var approval = await _rig.Wait(
+            "execute_command",
+            run,
+            Rig.Otto,
+            new Turn("rest", "c1") { IdempotencyKey = "same" }
+        );
         Assert.IsType<ToolOutcome.Completed>(await _rig.Approve(approval, keyword: Rig.Word));
         var again = new Turn("rest", "c1") { IdempotencyKey = "same" };
         Assert.IsType<ToolOutcome.Completed>(await _rig.Invoke("execute_command", run, Rig.Otto, again));

@@ -10,14 +10,24 @@ public sealed class CommandTests
     [Theory]
     [InlineData("df -h", "df", "-h")]
     [InlineData("  df   -hT  /var/lib ", "df", "-hT", "/var/lib")]
-    [InlineData("journalctl -u nginx -n 50 --since '1 hour ago'", "journalctl", "-u", "nginx", "-n", "50", "--since", "1 hour ago")]
+    [InlineData(
+        "journalctl -u nginx -n 50 --since '1 hour ago'",
+        "journalctl",
+        "-u",
+        "nginx",
+        "-n",
+        "50",
+        "--since",
+        "1 hour ago"
+    )]
     [InlineData("tail -n 20 //var/./log/syslog", "tail", "-n", "20", "/var/log/syslog")]
     [InlineData("ip -br addr", "ip", "-br", "addr")]
     [InlineData("qm config 101", "qm", "config", "101")]
     [InlineData("zpool status -v rpool", "zpool", "status", "-v", "rpool")]
     [InlineData("smartctl -a /dev/sda", "smartctl", "-a", "/dev/sda")]
     [InlineData("grep -i \"out of memory\" /var/log/kern.log", "grep", "-i", "out of memory", "/var/log/kern.log")]
-    public void A_command_that_reads_is_taken_apart_without_a_shell(string text, params string[] words) => Assert.Equal(words, ReadCommand.Parse(text, "command", PathPolicy.Usual).Arguments);
+    public void A_command_that_reads_is_taken_apart_without_a_shell(string text, params string[] words) =>
+        Assert.Equal(words, ReadCommand.Parse(text, "command", PathPolicy.Usual).Arguments);
 
     [Theory]
     [InlineData("")]
@@ -48,13 +58,18 @@ public sealed class CommandTests
     [InlineData("/usr/bin/df -h")]
     [InlineData("DF -h")]
     public void Anything_else_is_none(string text) =>
-        Assert.Contains("command", Assert.Throws<MalformedException>(() => ReadCommand.Parse(text, "command", PathPolicy.Usual)).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "command",
+            Assert.Throws<MalformedException>(() => ReadCommand.Parse(text, "command", PathPolicy.Usual)).Message,
+            StringComparison.Ordinal
+        );
 
     [Theory]
     [InlineData("/root/../etc/shadow")]
     [InlineData("/var/lib/../../etc/shadow")]
     [InlineData("//etc///shadow")]
-    public void E01_a_way_round_leads_to_no_secret(string path) => Assert.Throws<PathRefusedException>(() => PathPolicy.Usual.ToRead(path));
+    public void E01_a_way_round_leads_to_no_secret(string path) =>
+        Assert.Throws<PathRefusedException>(() => PathPolicy.Usual.ToRead(path));
 
     [Theory]
     [InlineData("/tmp/%2e%2e/etc/passwd")]
@@ -76,7 +91,8 @@ public sealed class CommandTests
     [InlineData("/home/x/.ssh/authorized_keys")]
     [InlineData("/var/lib/vz/images/103/vm-103-disk-0.qcow2")]
     [InlineData("/mnt/pve/nas/images/900/base-900-disk-0.raw")]
-    public void What_accounts_obey_and_guests_stand_on_is_not_written(string path) => Assert.Throws<PathRefusedException>(() => PathPolicy.Usual.ToWrite(path));
+    public void What_accounts_obey_and_guests_stand_on_is_not_written(string path) =>
+        Assert.Throws<PathRefusedException>(() => PathPolicy.Usual.ToWrite(path));
 
     [Fact]
     public void A_backup_is_copied_and_neither_replaced_nor_deleted()
@@ -92,7 +108,10 @@ public sealed class CommandTests
     {
         var files = new PathPolicy(["/tank/media"], ["/srv/private", "/etc/hosts"]);
         Assert.Equal("/tank/media/iso/a.iso", files.ToChange("/tank/media/iso/a.iso"));
-        Assert.All(["/tank/media/.ssh/id_rsa", "/tank", "/tank/mediaeval", "/srv/private", "/srv/private/x", "/etc/hosts"], path => Assert.Throws<PathRefusedException>(() => files.ToRead(path)));
+        Assert.All(
+            ["/tank/media/.ssh/id_rsa", "/tank", "/tank/mediaeval", "/srv/private", "/srv/private/x", "/etc/hosts"],
+            path => Assert.Throws<PathRefusedException>(() => files.ToRead(path))
+        );
         Assert.Throws<PathRefusedException>(() => files.ToWrite("/tank/media"));
         Assert.Throws<PathRefusedException>(() => PathPolicy.Usual.ToRead("/tank/media/iso/a.iso"));
     }
@@ -108,7 +127,8 @@ public sealed class CommandTests
     [InlineData("/etc/shadow-")]
     [InlineData("/etc/sudoers.d/jarvis")]
     [InlineData("/etc/ssh/ssh_host_ed25519_key")]
-    public void E03_files_with_secrets_are_not_read(string path) => Assert.Throws<PathRefusedException>(() => PathPolicy.Usual.ToRead(path));
+    public void E03_files_with_secrets_are_not_read(string path) =>
+        Assert.Throws<PathRefusedException>(() => PathPolicy.Usual.ToRead(path));
 
     [Theory]
     [InlineData("/proc/self/environ")]
@@ -119,7 +139,8 @@ public sealed class CommandTests
     [InlineData("relative")]
     [InlineData("/tmp/a\nb")]
     [InlineData("")]
-    public void E08_what_only_looks_like_a_file_is_not_read(string path) => Assert.Throws<PathRefusedException>(() => PathPolicy.Usual.ToRead(path));
+    public void E08_what_only_looks_like_a_file_is_not_read(string path) =>
+        Assert.Throws<PathRefusedException>(() => PathPolicy.Usual.ToRead(path));
 
     [Theory]
     [InlineData("rm  -rf /")]
@@ -156,7 +177,8 @@ public sealed class CommandTests
     [InlineData(":(){ :|:& };:")]
     [InlineData("f () {\n g(){ g | g& }; g; }; f")]
     [InlineData("ssh pve2 reboot")]
-    public void What_destroys_a_host_is_seen_in_free_text(string text) => Assert.NotNull(CommandPolicy.Read(text, "lab", "pve1").Never);
+    public void What_destroys_a_host_is_seen_in_free_text(string text) =>
+        Assert.NotNull(CommandPolicy.Read(text, "lab", "pve1").Never);
 
     [Theory]
     [InlineData("rm -rf /tmp/build /var/lib/docker/tmp")]
@@ -188,16 +210,35 @@ public sealed class CommandTests
     [InlineData("for i in 1 2; do qm stop $i; done", "node pve1 Interrupts")]
     [InlineData("qm list | awk '{print $1}' | xargs -n 1 qm stop", "node pve1 Interrupts")]
     [InlineData("systemctl  stop docker", "service docker.service Interrupts")]
-    [InlineData("sudo systemctl restart --now docker.socket ssh", "service docker.socket Interrupts, service ssh.service Interrupts")]
+    [InlineData(
+        "sudo systemctl restart --now docker.socket ssh",
+        "service docker.socket Interrupts, service ssh.service Interrupts"
+    )]
     [InlineData("service docker stop", "service docker.service Interrupts")]
     [InlineData("qm config 103; systemctl status docker", "")]
     public void Guests_and_services_are_seen_in_free_text(string text, string touches) =>
-        Assert.Equal(touches, string.Join(", ", CommandPolicy.Read(text, "lab", "pve1").Touches.Select(t => string.Create(CultureInfo.InvariantCulture, $"{t.Query.Kind.ToString().ToLowerInvariant()} {t.Query.Text} {t.Effect}"))));
+        Assert.Equal(
+            touches,
+            string.Join(
+                ", ",
+                CommandPolicy
+                    .Read(text, "lab", "pve1")
+                    .Touches.Select(t =>
+                        string.Create(
+                            CultureInfo.InvariantCulture,
+                            $"{t.Query.Kind.ToString().ToLowerInvariant()} {t.Query.Text} {t.Effect}"
+                        )
+                    )
+            )
+        );
 
     [Fact]
     public void Secret_files_are_named()
     {
-        Assert.Equal(["/etc/shadow", "/root/.ssh/id_ed25519"], CommandPolicy.Read("cat /etc/shadow; cp /root/.ssh/id_ed25519 /tmp", "lab", "pve1").Secrets);
+        Assert.Equal(
+            ["/etc/shadow", "/root/.ssh/id_ed25519"],
+            CommandPolicy.Read("cat /etc/shadow; cp /root/.ssh/id_ed25519 /tmp", "lab", "pve1").Secrets
+        );
         Assert.Empty(CommandPolicy.Read("cat /etc/hosts 2>/dev/null", "lab", "pve1").Secrets);
     }
 
@@ -205,10 +246,13 @@ public sealed class CommandTests
     public void Hostile_text_is_read_in_time()
     {
         var began = Stopwatch.GetTimestamp();
-        foreach (var part in new[] { "$(", "`", "(", "'", "\"", "a(){", ":(){ :|", "bash -c '", "{ ", "\\", "sudo ", "> " })
+        foreach (
+            var part in new[] { "$(", "`", "(", "'", "\"", "a(){", ":(){ :|", "bash -c '", "{ ", "\\", "sudo ", "> " }
+        )
         {
             CommandPolicy.Read(string.Concat(Enumerable.Repeat(part, 10_000 / part.Length)), "lab", "pve1");
         }
+
         Assert.InRange(Stopwatch.GetElapsedTime(began).TotalSeconds, 0, 10);
     }
 }

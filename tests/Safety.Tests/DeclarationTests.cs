@@ -12,6 +12,7 @@ public sealed class DeclarationTests
     private abstract class Declared
     {
         private int _runs;
+
         protected string Ran(params object?[] given) => $"{++_runs}{string.Concat(given)}";
     }
 
@@ -27,16 +28,25 @@ public sealed class DeclarationTests
     private sealed class Takes : Declared
     {
         [Tool(Tier.Green, Outside = false), Description("x")]
-        public string Take([Range(-5, 5)] long wide = 0, string text = "", [MaxLength(2)] string word = "", NodeName? node = null, GuestRef? guest = null, [MaxLength(2)] PackageName[]? packages = null, BackupMode mode = BackupMode.Stop) =>
-            Ran(wide, text, word, node, guest, packages, mode);
+        public string Take(
+            [Range(-5, 5)] long wide = 0,
+            string text = "",
+            [MaxLength(2)] string word = "",
+            NodeName? node = null,
+            GuestRef? guest = null,
+            [MaxLength(2)] PackageName[]? packages = null,
+            BackupMode mode = BackupMode.Stop
+        ) => Ran(wide, text, word, node, guest, packages, mode);
 
         [Tool(Tier.Green, Outside = false), Description("x")]
         public string Nothing() => Ran();
     }
 
-    private static object?[] Bind(string json, string tool = "take") => Binder.Bind(ToolCatalogue.Of(new Takes()).Find(tool)!.Fields, Encoding.UTF8.GetBytes(json));
+    private static object?[] Bind(string json, string tool = "take") =>
+        Binder.Bind(ToolCatalogue.Of(new Takes()).Find(tool)!.Fields, Encoding.UTF8.GetBytes(json));
 
-    private static string Why(string json, string tool = "take") => Assert.Throws<MalformedException>(() => Bind(json, tool)).Message;
+    private static string Why(string json, string tool = "take") =>
+        Assert.Throws<MalformedException>(() => Bind(json, tool)).Message;
 
     [Fact]
     public void A_long_number_stays_long_and_zero_is_written_without_a_sign()
@@ -51,12 +61,18 @@ public sealed class DeclarationTests
     [InlineData("""{"wide":null}""", "wide must be a whole number from -5 to 5; it is null.")]
     [InlineData("""{"word":"123456789012"}""", "word must be text of at most 2 characters; it is 12 long.")]
     [InlineData("""{"word":"1234567890123"}""", "word must be text of at most 2 characters; it is longer.")]
-    [InlineData("""{"packages":["nginx","curl","vim"]}""", "packages must be a list of at most 2, each a Debian package: lower-case letters, digits and + - ., 2 to 128 characters; it is longer.")]
+    [InlineData(
+        """{"packages":["nginx","curl","vim"]}""",
+        "packages must be a list of at most 2, each a Debian package: lower-case letters, digits and + - ., 2 to 128 characters; it is longer."
+    )]
     public void What_is_wrong_is_said_with_what_is_legal(string json, string why) => Assert.Equal(why, Why(json));
 
     [Fact]
     public void A_tool_that_takes_nothing_says_so() =>
-        Assert.Equal("This tool takes nothing called x; legal is an empty object. Names are written exactly so.", Why("""{"x":1}""", "nothing"));
+        Assert.Equal(
+            "This tool takes nothing called x; legal is an empty object. Names are written exactly so.",
+            Why("""{"x":1}""", "nothing")
+        );
 
     [Fact]
     public void A_name_that_is_too_long_is_not_read_at_all()
@@ -65,9 +81,21 @@ public sealed class DeclarationTests
         Assert.DoesNotContain("it is", Why($$"""{"node":"{{new string('n', 4096)}}"}"""), StringComparison.Ordinal);
         Assert.EndsWith("it is a string.", Why($$"""{"node":"{{new string('n', 4097)}}"}"""), StringComparison.Ordinal);
         Assert.DoesNotContain("it is", Why($$"""{"guest":"{{new string('n', 4096)}}"}"""), StringComparison.Ordinal);
-        Assert.EndsWith("it is a string.", Why($$"""{"guest":"{{new string('n', 4097)}}"}"""), StringComparison.Ordinal);
-        Assert.Contains($"called {new string('n', 60)}…", Why($$"""{"{{new string('n', 400)}}":1}"""), StringComparison.Ordinal);
-        Assert.Contains("called a very long name;", Why($$"""{"{{new string('n', 401)}}":1}"""), StringComparison.Ordinal);
+        Assert.EndsWith(
+            "it is a string.",
+            Why($$"""{"guest":"{{new string('n', 4097)}}"}"""),
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            $"called {new string('n', 60)}…",
+            Why($$"""{"{{new string('n', 400)}}":1}"""),
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "called a very long name;",
+            Why($$"""{"{{new string('n', 401)}}":1}"""),
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]
@@ -76,7 +104,8 @@ public sealed class DeclarationTests
     [InlineData("""{"mode":"\ud800op"}""")]
     [InlineData("""{"mo\ud800":1}""")]
     [InlineData("""{"\ud800":1}""")]
-    public void Half_a_letter_is_no_text(string json) => Assert.Contains("not valid Unicode", Why(json), StringComparison.Ordinal);
+    public void Half_a_letter_is_no_text(string json) =>
+        Assert.Contains("not valid Unicode", Why(json), StringComparison.Ordinal);
 
     private sealed class NoDefault : Declared
     {
@@ -116,15 +145,16 @@ public sealed class DeclarationTests
         public string Act([Target(Kind.Path)] int path) => Ran(path);
     }
 
-    public static TheoryData<object, string> Wrong => new()
-    {
-        { new NoDefault(), "NoDefault.Act: node has no default that can be told; make it nullable" },
-        { new Struct(), "Struct.Act: pair is a Pair, which no argument can be" },
-        { new Closed(), "Closed.Act: odd is a Odd, which no argument can be" },
-        { new NoGuest(), "NoGuest.Act: a snapshot first needs a guest as its target" },
-        { new LaterRaise(), "LaterRaise.Act: HigherAsync must give a Raised" },
-        { new NumberedPath(), "NumberedPath.Act: path cannot name a Path" },
-    };
+    public static TheoryData<object, string> Wrong =>
+        new()
+        {
+            { new NoDefault(), "NoDefault.Act: node has no default that can be told; make it nullable" },
+            { new Struct(), "Struct.Act: pair is a Pair, which no argument can be" },
+            { new Closed(), "Closed.Act: odd is a Odd, which no argument can be" },
+            { new NoGuest(), "NoGuest.Act: a snapshot first needs a guest as its target" },
+            { new LaterRaise(), "LaterRaise.Act: HigherAsync must give a Raised" },
+            { new NumberedPath(), "NumberedPath.Act: path cannot name a Path" },
+        };
 
     [Theory]
     [MemberData(nameof(Wrong))]
@@ -174,7 +204,10 @@ public sealed class DeclarationTests
     public void Tools_stand_by_name_and_say_whether_they_plan()
     {
         var catalogue = ToolCatalogue.Of(new RigTools(new World()));
-        Assert.Equal(catalogue.Tools.Select(t => t.Name).Order(StringComparer.Ordinal), catalogue.Tools.Select(t => t.Name));
+        Assert.Equal(
+            catalogue.Tools.Select(t => t.Name).Order(StringComparer.Ordinal),
+            catalogue.Tools.Select(t => t.Name)
+        );
         Assert.True(catalogue.Find("update_guest")!.HasPlan);
         Assert.False(catalogue.Find("start_vm")!.HasPlan);
     }

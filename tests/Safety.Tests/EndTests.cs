@@ -20,10 +20,23 @@ public sealed class EndTests : IDisposable
         _rig.Dispose();
     }
 
-    private SafetyKernel Kernel(HostDelegates host, string folder = "ends") => new(ToolCatalogue.Of(_ways), host, _rig.Options, Path.Combine(_rig.Folder, folder), _rig.Time);
+    private SafetyKernel Kernel(HostDelegates host, string folder = "ends") =>
+        new(ToolCatalogue.Of(_ways), host, _rig.Options, Path.Combine(_rig.Folder, folder), _rig.Time);
 
-    private Task<ToolOutcome> Invoke(string tool, Caller? caller = null, Turn? turn = null, SafetyKernel? kernel = null, CancellationToken? stop = null) =>
-        (kernel ?? _kernel).Invoker.InvokeAsync(tool, Encoding.UTF8.GetBytes(Guest), caller ?? Sure, turn ?? _rig.Turn, stop ?? Rig.Cancel);
+    private Task<ToolOutcome> Invoke(
+        string tool,
+        Caller? caller = null,
+        Turn? turn = null,
+        SafetyKernel? kernel = null,
+        CancellationToken? stop = null
+    ) =>
+        (kernel ?? _kernel).Invoker.InvokeAsync(
+            tool,
+            Encoding.UTF8.GetBytes(Guest),
+            caller ?? Sure,
+            turn ?? _rig.Turn,
+            stop ?? Rig.Cancel
+        );
 
     /// <summary>Tools that end in every way there is.</summary>
     public sealed class Ways
@@ -32,8 +45,15 @@ public sealed class EndTests : IDisposable
 
         public bool? Cancelled { get; private set; }
 
-        [Tool(Tier.Red, Outside = false, TimeoutSeconds = 30), Description("Goes on until it is stopped, and says whether somebody wanted that.")]
-        public async Task GoOnAsync([Target(Kind.Guest)] GuestRef guest, ToolRun run, CancellationToken cancellationToken)
+        [
+            Tool(Tier.Red, Outside = false, TimeoutSeconds = 30),
+            Description("Goes on until it is stopped, and says whether somebody wanted that.")
+        ]
+        public async Task GoOnAsync(
+            [Target(Kind.Guest)] GuestRef guest,
+            ToolRun run,
+            CancellationToken cancellationToken
+        )
         {
             run.Started($"UPID:pve1:{guest.Id}\n");
             run.Progress("so far");
@@ -41,25 +61,40 @@ public sealed class EndTests : IDisposable
         }
 
         [Tool(Tier.Green, Outside = true, TimeoutSeconds = 30), Description("Reads until it is stopped.")]
-        public Task ReadOnAsync([Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest, ToolRun run, CancellationToken cancellationToken)
+        public Task ReadOnAsync(
+            [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest,
+            ToolRun run,
+            CancellationToken cancellationToken
+        )
         {
             run.Started($"UPID:pve1:{guest.Id}");
             return WaitAsync(run, cancellationToken);
         }
 
         [Tool(Tier.Green, Outside = false), Description("Reads and loses the answer.")]
-        public string ReadLost([Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest) => throw new OutcomeUnknownException($"the answer about {Seen(guest)} was lost");
+        public string ReadLost([Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest) =>
+            throw new OutcomeUnknownException($"the answer about {Seen(guest)} was lost");
 
-        [Tool(Tier.Red, Outside = false, SnapshotFirst = true, TimeoutSeconds = 30), Description("Changes after a snapshot.")]
+        [
+            Tool(Tier.Red, Outside = false, SnapshotFirst = true, TimeoutSeconds = 30),
+            Description("Changes after a snapshot.")
+        ]
         public string Change([Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest)
         {
             Entered.TrySetResult();
             return $"changed {guest}";
         }
 
-        [Tool(Tier.Red, Outside = false, SnapshotFirst = true), Description("Changes nothing after a snapshot, or nobody knows.")]
+        [
+            Tool(Tier.Red, Outside = false, SnapshotFirst = true),
+            Description("Changes nothing after a snapshot, or nobody knows.")
+        ]
         public string ChangeBadly([Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest, bool lost) =>
-            throw (lost ? new OutcomeUnknownException($"the answer about {Seen(guest)} was lost") : new InvalidOperationException("no room"));
+            throw (
+                lost
+                    ? new OutcomeUnknownException($"the answer about {Seen(guest)} was lost")
+                    : new InvalidOperationException("no room")
+            );
 
         [Tool(Tier.Red, Outside = false), Description("Gives what cannot be shown.")]
         public Loop GiveLoop([Target(Kind.Guest)] GuestRef guest)
@@ -70,7 +105,8 @@ public sealed class EndTests : IDisposable
         }
 
         [Tool(Tier.Red, Outside = false), Description("Fails at length.")]
-        public string FailLong([Target(Kind.Guest)] GuestRef guest) => throw new InvalidOperationException(Seen(guest) + new string('x', 10_000));
+        public string FailLong([Target(Kind.Guest)] GuestRef guest) =>
+            throw new InvalidOperationException(Seen(guest) + new string('x', 10_000));
 
         private string Seen(GuestRef guest)
         {
@@ -108,22 +144,40 @@ public sealed class EndTests : IDisposable
         Assert.Equal(new RunProgress("so far", null), running.Progress);
         var id = running.AuditId;
         _rig.Time.Advance(TimeSpan.FromSeconds(15));
-        while (_kernel.Invoker.Find(id) is ToolOutcome.Running) await Task.Yield();
+        while (_kernel.Invoker.Find(id) is ToolOutcome.Running)
+        {
+            await Task.Yield();
+        }
+
         var ended = Assert.IsType<ToolOutcome.Unknown>(_kernel.Invoker.Find(id));
-        Assert.Equal(("go_on was stopped while it ran: it took longer than 30 s.", "UPID:pve1:101\\n"), (ended.Why, ended.Upid));
+        Assert.Equal(
+            ("go_on was stopped while it ran: it took longer than 30 s.", "UPID:pve1:101\\n"),
+            (ended.Why, ended.Upid)
+        );
         Assert.False(_ways.Cancelled);
         Assert.Equal(ApprovalState.Unknown, Assert.Single(_kernel.Approvals.List(openOnly: false)).State);
-        Assert.Equal("""{"outcome":"Unknown","milliseconds":30000,"upid":"UPID:pve1:101\\n","text":"go_on was stopped while it ran: it took longer than 30 s."}""", _kernel.Audit.Of(id)[1].Text);
-        Assert.Equal(["go_on: Unknown"], _rig.World.Notices.Where(n => n.Kind == NoticeKind.RunEnded && n.Id == id).Select(n => n.Text));
+        Assert.Equal(
+            """{"outcome":"Unknown","milliseconds":30000,"upid":"UPID:pve1:101\\n","text":"go_on was stopped while it ran: it took longer than 30 s."}""",
+            _kernel.Audit.Of(id)[1].Text
+        );
+        Assert.Equal(
+            ["go_on: Unknown"],
+            _rig.World.Notices.Where(n => n.Kind == NoticeKind.RunEnded && n.Id == id).Select(n => n.Text)
+        );
         Assert.False(_kernel.Invoker.Cancel(id, Rig.Otto));
     }
 
     [Fact]
     public async Task Who_follows_a_run_is_answered_as_soon_as_it_has_begun_and_hears_how_far_it_is()
     {
-        var begun = Assert.IsType<ToolOutcome.Running>(await Invoke("go_on", turn: new Turn("test", "c1") { AnswerAtOnce = true }));
+        var begun = Assert.IsType<ToolOutcome.Running>(
+            await Invoke("go_on", turn: new Turn("test", "c1") { AnswerAtOnce = true })
+        );
         await _ways.Entered.Task;
-        Assert.Equal(new RunProgress("so far", null), Assert.IsType<ToolOutcome.Running>(_kernel.Invoker.Find(begun.AuditId)).Progress);
+        Assert.Equal(
+            new RunProgress("so far", null),
+            Assert.IsType<ToolOutcome.Running>(_kernel.Invoker.Find(begun.AuditId)).Progress
+        );
         Assert.True(_kernel.Invoker.Cancel(begun.AuditId, Rig.Otto));
         Assert.IsType<ToolOutcome.Unknown>(await _kernel.Invoker.EndOfAsync(begun.AuditId, Rig.Cancel));
     }
@@ -134,7 +188,10 @@ public sealed class EndTests : IDisposable
         var call = Invoke("go_on");
         await _ways.Entered.Task;
         await _kernel.KillSwitch.SetAsync(true, Rig.Otto, Rig.Cancel);
-        Assert.Equal("go_on was stopped while it ran: the kill switch was switched on.", Assert.IsType<ToolOutcome.Unknown>(await call).Why);
+        Assert.Equal(
+            "go_on was stopped while it ran: the kill switch was switched on.",
+            Assert.IsType<ToolOutcome.Unknown>(await call).Why
+        );
         Assert.True(_ways.Cancelled);
     }
 
@@ -144,7 +201,10 @@ public sealed class EndTests : IDisposable
         var call = Invoke("go_on");
         await _ways.Entered.Task;
         _kernel.Dispose();
-        Assert.Equal("go_on was stopped while it ran: the server ends.", Assert.IsType<ToolOutcome.Unknown>(await call).Why);
+        Assert.Equal(
+            "go_on was stopped while it ran: the server ends.",
+            Assert.IsType<ToolOutcome.Unknown>(await call).Why
+        );
         Assert.False(_ways.Cancelled);
     }
 
@@ -158,13 +218,21 @@ public sealed class EndTests : IDisposable
         await gone.CancelAsync();
         try
         {
-            Assert.Equal("read_on did not run to its end: it was cancelled.", Assert.IsType<ToolOutcome.Failed>(await call).Why);
+            Assert.Equal(
+                "read_on did not run to its end: it was cancelled.",
+                Assert.IsType<ToolOutcome.Failed>(await call).Why
+            );
         }
         catch (OperationCanceledException)
         {
             // Nobody is there to be answered; which of the two is noticed first is left open.
         }
-        while (turn.Taints.Count == 0) await Task.Yield();
+
+        while (turn.Taints.Count == 0)
+        {
+            await Task.Yield();
+        }
+
         Assert.Equal(["read_on of guest 101 of lab"], turn.Taints);
     }
 
@@ -177,47 +245,81 @@ public sealed class EndTests : IDisposable
         var running = await call;
         Assert.IsType<ToolOutcome.Running>(_kernel.Invoker.Find(running.AuditId, Rig.Model));
         _rig.Time.Advance(TimeSpan.FromSeconds(15));
-        while (_kernel.Audit.Of(running.AuditId).Count < 2) await Task.Yield();
+        while (_kernel.Audit.Of(running.AuditId).Count < 2)
+        {
+            await Task.Yield();
+        }
+
         // Whoever was told that it goes on is told how it ended, and nobody else.
         ToolOutcome? ended;
-        while ((ended = _kernel.Invoker.Find(running.AuditId, Rig.Model)) is ToolOutcome.Running) await Task.Yield();
-        Assert.Equal("read_on did not run to its end: it took longer than 30 s.", Assert.IsType<ToolOutcome.Failed>(ended).Why);
+        while ((ended = _kernel.Invoker.Find(running.AuditId, Rig.Model)) is ToolOutcome.Running)
+        {
+            await Task.Yield();
+        }
+
+        Assert.Equal(
+            "read_on did not run to its end: it took longer than 30 s.",
+            Assert.IsType<ToolOutcome.Failed>(ended).Why
+        );
         Assert.Null(_kernel.Invoker.Find(running.AuditId, Rig.Mcp));
-        Assert.Contains("read_on did not run to its end: it took longer than 30 s.", _kernel.Audit.Of(running.AuditId)[1].Text, StringComparison.Ordinal);
+        Assert.Contains(
+            "read_on did not run to its end: it took longer than 30 s.",
+            _kernel.Audit.Of(running.AuditId)[1].Text,
+            StringComparison.Ordinal
+        );
         Assert.DoesNotContain(_rig.World.Notices, n => n.Kind == NoticeKind.RunEnded);
     }
 
     [Fact]
     public async Task A_read_whose_answer_was_lost_has_failed() =>
-        Assert.Equal("the answer about 101 was lost", Assert.IsType<ToolOutcome.Failed>(await Invoke("read_lost", Rig.Model)).Why);
+        Assert.Equal(
+            "the answer about 101 was lost",
+            Assert.IsType<ToolOutcome.Failed>(await Invoke("read_lost", Rig.Model)).Why
+        );
 
     [Fact]
     public async Task Nothing_is_changed_when_the_snapshot_before_it_is_not_made_in_time()
     {
         var asked = new TaskCompletionSource();
-        using var kernel = Kernel(_rig.World.Host with
-        {
-            Snapshot = async (_, _, stop) =>
+        using var kernel = Kernel(
+            _rig.World.Host with
             {
-                asked.SetResult();
-                await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, stop);
-                return true;
+                Snapshot = async (_, _, stop) =>
+                {
+                    asked.SetResult();
+                    await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, stop);
+                    return true;
+                },
             },
-        }, "slow");
+            "slow"
+        );
         var call = Invoke("change", kernel: kernel);
         await asked.Task;
         _rig.Time.Advance(TimeSpan.FromSeconds(15));
         var id = (await call).AuditId;
         _rig.Time.Advance(TimeSpan.FromSeconds(15));
-        while (kernel.Invoker.Find(id) is ToolOutcome.Running) await Task.Yield();
-        Assert.Equal("change did not run to its end: it took longer than 30 s.", Assert.IsType<ToolOutcome.Failed>(kernel.Invoker.Find(id)).Why);
+        while (kernel.Invoker.Find(id) is ToolOutcome.Running)
+        {
+            await Task.Yield();
+        }
+
+        Assert.Equal(
+            "change did not run to its end: it took longer than 30 s.",
+            Assert.IsType<ToolOutcome.Failed>(kernel.Invoker.Find(id)).Why
+        );
         Assert.False(_ways.Entered.Task.IsCompleted);
     }
 
     [Fact]
     public async Task Nothing_is_changed_when_the_snapshot_before_it_fails()
     {
-        using var kernel = Kernel(_rig.World.Host with { Snapshot = (_, _, _) => throw new IOException("the pool is full") }, "full");
+        using var kernel = Kernel(
+            _rig.World.Host with
+            {
+                Snapshot = (_, _, _) => throw new IOException("the pool is full"),
+            },
+            "full"
+        );
         Assert.Equal("the pool is full", Assert.IsType<ToolOutcome.Failed>(await Invoke("change", kernel: kernel)).Why);
         Assert.False(_ways.Entered.Task.IsCompleted);
     }
@@ -227,30 +329,54 @@ public sealed class EndTests : IDisposable
     [InlineData(true)]
     public async Task The_snapshot_before_what_failed_or_is_not_known_is_named(bool lost)
     {
-        var outcome = await _kernel.Invoker.InvokeAsync("change_badly", System.Text.Encoding.UTF8.GetBytes($$"""{"guest":101,"lost":{{(lost ? "true" : "false")}}}"""), Rig.Otto with { Confirmed = true }, _rig.Turn, Rig.Cancel);
+        var outcome = await _kernel.Invoker.InvokeAsync(
+            "change_badly",
+            System.Text.Encoding.UTF8.GetBytes($$"""{"guest":101,"lost":{{(lost ? "true" : "false")}}}"""),
+            Rig.Otto with
+            {
+                Confirmed = true,
+            },
+            _rig.Turn,
+            Rig.Cancel
+        );
         var name = Assert.Single(_rig.World.Snapshots).Split(' ')[1];
         Assert.Equal((name, name), (Of(outcome), Of(_kernel.Invoker.Find(outcome.AuditId)!)));
-        Assert.Contains($"\"snapshot\":\"{name}\"", _kernel.Audit.Of(outcome.AuditId)[1].Text, StringComparison.Ordinal);
+        Assert.Contains(
+            $"\"snapshot\":\"{name}\"",
+            _kernel.Audit.Of(outcome.AuditId)[1].Text,
+            StringComparison.Ordinal
+        );
 
-        string? Of(ToolOutcome of) => lost ? Assert.IsType<ToolOutcome.Unknown>(of).Snapshot : Assert.IsType<ToolOutcome.Failed>(of).Snapshot;
+        string? Of(ToolOutcome of) =>
+            lost ? Assert.IsType<ToolOutcome.Unknown>(of).Snapshot : Assert.IsType<ToolOutcome.Failed>(of).Snapshot;
     }
 
     [Fact]
     public async Task What_was_approved_runs_although_the_request_that_approved_it_was_broken_off()
     {
         var host = _rig.World.Host;
-        using var kernel = Kernel(host with
-        {
-            Find = (query, stop) =>
+        using var kernel = Kernel(
+            host with
             {
-                stop.ThrowIfCancellationRequested();
-                return host.Find(query, stop);
+                Find = (query, stop) =>
+                {
+                    stop.ThrowIfCancellationRequested();
+                    return host.Find(query, stop);
+                },
             },
-        }, "gone");
+            "gone"
+        );
         var waiting = Assert.IsType<ToolOutcome.Waiting>(await Invoke("change", Rig.Model, kernel: kernel)).Approval;
         using var gone = new CancellationTokenSource();
         await gone.CancelAsync();
-        Assert.IsType<ToolOutcome.Completed>(await kernel.Approvals.DecideAsync(waiting.Id, new Decision.Approve(null, null, Run: true), Rig.Otto, gone.Token));
+        Assert.IsType<ToolOutcome.Completed>(
+            await kernel.Approvals.DecideAsync(
+                waiting.Id,
+                new Decision.Approve(null, null, Run: true),
+                Rig.Otto,
+                gone.Token
+            )
+        );
         Assert.Equal(ApprovalState.Consumed, kernel.Approvals.Find(waiting.Id)!.State);
     }
 
@@ -258,12 +384,19 @@ public sealed class EndTests : IDisposable
     public async Task The_name_of_the_snapshot_is_on_record()
     {
         var done = Assert.IsType<ToolOutcome.Completed>(await Invoke("change"));
-        Assert.Equal($$"""{"outcome":"Completed","milliseconds":0,"snapshot":"{{done.Snapshot}}"}""", _kernel.Audit.Of(done.AuditId)[1].Text);
+        Assert.Equal(
+            $$"""{"outcome":"Completed","milliseconds":0,"snapshot":"{{done.Snapshot}}"}""",
+            _kernel.Audit.Of(done.AuditId)[1].Text
+        );
     }
 
     [Fact]
     public async Task A_result_that_cannot_be_shown_does_not_hide_that_it_ran() =>
-        Assert.StartsWith("It ran; what it gave cannot be shown", Assert.IsType<ToolOutcome.Completed>(await Invoke("give_loop")).Output.Text, StringComparison.Ordinal);
+        Assert.StartsWith(
+            "It ran; what it gave cannot be shown",
+            Assert.IsType<ToolOutcome.Completed>(await Invoke("give_loop")).Output.Text,
+            StringComparison.Ordinal
+        );
 
     [Fact]
     public async Task A_failure_is_told_in_a_few_words() =>

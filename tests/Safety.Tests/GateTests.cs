@@ -4,7 +4,9 @@ namespace Jarvis.Safety.Tests;
 public sealed class GateTests
 {
     private static readonly ToolCatalogue Catalogue = ToolCatalogue.Of(new RigTools(new World()));
-    private static readonly SafetyGate Gate = new(new ProtectedTargets([new TargetRule { Kind = Kind.Guest, Id = "100" }]));
+    private static readonly SafetyGate Gate = new(
+        new ProtectedTargets([new TargetRule { Kind = Kind.Guest, Id = "100" }])
+    );
     private static readonly Caller[] Callers = [Rig.Anna, Rig.Otto, Rig.Vera, Rig.Model, Rig.Mcp, Rig.Key, Rig.Runbook];
     private static readonly Touched Plain = Touch(101, Effect.Interrupts);
     private static readonly Touched Sacred = Touch(100, Effect.Interrupts);
@@ -49,7 +51,13 @@ public sealed class GateTests
     [MemberData(nameof(Tiers))]
     public void The_kill_switch_stops_every_write_and_no_read(Tier tier)
     {
-        foreach (var caller in Callers) Assert.Equal(tier == Tier.Green ? "ALLOW" : "DENY_KILL", Judge(Case(tier, caller) with { Killed = true, Touched = [Sacred] }));
+        foreach (var caller in Callers)
+        {
+            Assert.Equal(
+                tier == Tier.Green ? "ALLOW" : "DENY_KILL",
+                Judge(Case(tier, caller) with { Killed = true, Touched = [Sacred] })
+            );
+        }
     }
 
     [Theory]
@@ -57,7 +65,13 @@ public sealed class GateTests
     public void A_protected_target_beats_everything_but_the_kill_switch(Tier tier)
     {
         var own = Rig.Anna with { Confirmed = true, BreakGlass = Glass(Rig.Anna) };
-        foreach (var caller in Callers.Append(own)) Assert.Equal(tier == Tier.Green ? "ALLOW" : "DENY_PROTECTED", Judge(Case(tier, caller) with { Touched = [Plain, Sacred], BudgetLeft = 0 }));
+        foreach (var caller in Callers.Append(own))
+        {
+            Assert.Equal(
+                tier == Tier.Green ? "ALLOW" : "DENY_PROTECTED",
+                Judge(Case(tier, caller) with { Touched = [Plain, Sacred], BudgetLeft = 0 })
+            );
+        }
     }
 
     [Fact]
@@ -93,7 +107,10 @@ public sealed class GateTests
     [InlineData(Effect.Interrupts, false)]
     [InlineData(Effect.Removes, false)]
     public void A_protected_target_may_be_started_and_not_stopped_changed_or_removed(Effect effect, bool may) =>
-        Assert.Equal(may ? "ALLOW_LOGGED" : "DENY_PROTECTED", Judge(Case(Tier.Yellow, Rig.Otto) with { Touched = [Touch(100, effect)] }));
+        Assert.Equal(
+            may ? "ALLOW_LOGGED" : "DENY_PROTECTED",
+            Judge(Case(Tier.Yellow, Rig.Otto) with { Touched = [Touch(100, effect)] })
+        );
 
     [Theory]
     [InlineData(Effect.Changes, "ALLOW_LOGGED")]
@@ -101,7 +118,15 @@ public sealed class GateTests
     [InlineData(Effect.Removes, "DENY_PROTECTED")]
     public void What_holds_a_protected_target_is_not_interrupted(Effect effect, string verdict)
     {
-        var node = new Touched(new TargetState { Target = new Target("lab", Kind.Node, "pve1"), Fingerprint = "", Holds = [Plain.State, Sacred.State] }, effect);
+        var node = new Touched(
+            new TargetState
+            {
+                Target = new Target("lab", Kind.Node, "pve1"),
+                Fingerprint = "",
+                Holds = [Plain.State, Sacred.State],
+            },
+            effect
+        );
         Assert.Equal(verdict, Judge(Case(Tier.Yellow, Rig.Otto) with { Touched = [node] }));
     }
 
@@ -110,7 +135,10 @@ public sealed class GateTests
     {
         foreach (var caller in Callers.Where(c => c.Role >= Role.Operator))
         {
-            Assert.Equal(caller is Caller.Operator ? "ALLOW_LOGGED" : "NEEDS_HUMAN", Judge(Case(Tier.Yellow, caller) with { Tainted = true }));
+            Assert.Equal(
+                caller is Caller.Operator ? "ALLOW_LOGGED" : "NEEDS_HUMAN",
+                Judge(Case(Tier.Yellow, caller) with { Tainted = true })
+            );
             Assert.Equal("ALLOW_LOGGED", Judge(Case(Tier.Yellow, caller) with { Tainted = true, Asked = true }));
             Assert.Equal("ALLOW", Judge(Case(Tier.Green, caller) with { Tainted = true }));
         }
@@ -147,16 +175,33 @@ public sealed class GateTests
     public void C07_where_two_persons_are_needed_nothing_said_beforehand_counts_but_break_glass()
     {
         var target = Plain.State.Target;
-        foreach (var caller in new Caller[]
-        {
-            Rig.Otto with { Confirmed = true }, Rig.Key with { Grants = [new Grant("stop_vm", [target])] },
-            Rig.Runbook with { Tool = "stop_vm", Standing = [new StandingApproval("p1", "restart", "stop_vm", Kind.Guest, 1)] },
-        })
+        foreach (
+            var caller in new Caller[]
+            {
+                Rig.Otto with
+                {
+                    Confirmed = true,
+                },
+                Rig.Key with
+                {
+                    Grants = [new Grant("stop_vm", [target])],
+                },
+                Rig.Runbook with
+                {
+                    Tool = "stop_vm",
+                    Standing = [new StandingApproval("p1", "restart", "stop_vm", Kind.Guest, 1)],
+                },
+            }
+        )
         {
             Assert.Equal("ALLOW_LOGGED", Judge(Case(Tier.Red, caller)));
             Assert.Equal("NEEDS_HUMAN", Judge(Case(Tier.Red, caller) with { TwoPersons = true }));
         }
-        Assert.Equal(("ALLOW_LOGGED", Consent.BreakGlass), Whole(Case(Tier.Red, Rig.Anna with { BreakGlass = Glass(Rig.Anna) }) with { TwoPersons = true }));
+
+        Assert.Equal(
+            ("ALLOW_LOGGED", Consent.BreakGlass),
+            Whole(Case(Tier.Red, Rig.Anna with { BreakGlass = Glass(Rig.Anna) }) with { TwoPersons = true })
+        );
     }
 
     [Fact]
@@ -177,30 +222,45 @@ public sealed class GateTests
     {
         var key = Rig.Key with { Limit = Tier.Green, Grants = [new Grant("stop_vm", [Plain.State.Target])] };
         Assert.Equal(("ALLOW_LOGGED", Consent.Grant), Whole(Case(Tier.Red, key)));
-        Assert.Equal("NEEDS_HUMAN", Judge(Case(Tier.Red, key) with { Touched = [Plain, Touch(102, Effect.Interrupts)] }));
+        Assert.Equal(
+            "NEEDS_HUMAN",
+            Judge(Case(Tier.Red, key) with { Touched = [Plain, Touch(102, Effect.Interrupts)] })
+        );
         Assert.Equal("NEEDS_HUMAN", Judge(Case(Tier.Red, key) with { Tool = Catalogue.Find("update_guest")! }));
         Assert.Equal("NEEDS_HUMAN", Judge(Case(Tier.Red, key) with { Touched = [] }));
         Assert.Equal("NEEDS_HUMAN", Judge(Case(Tier.Red, key) with { Tainted = true }));
         Assert.Equal("NEEDS_FACTOR", Judge(Case(Tier.Orange, key)));
         Assert.Equal("NEEDS_HUMAN", Judge(Case(Tier.Yellow, key) with { Tool = Catalogue.Find("start_vm")! }));
-        Assert.Equal("ALLOW_LOGGED", Judge(Case(Tier.Yellow, Rig.Mcp with { Limit = Tier.Green, Grants = key.Grants })));
+        Assert.Equal(
+            "ALLOW_LOGGED",
+            Judge(Case(Tier.Yellow, Rig.Mcp with { Limit = Tier.Green, Grants = key.Grants }))
+        );
     }
 
     [Fact]
     public void No_ceiling_lies_above_yellow() =>
-        Assert.All(new Caller[] { Rig.Key with { Limit = Tier.Red }, Rig.Mcp with { Limit = Tier.Black } }, caller => Assert.Equal("NEEDS_HUMAN", Judge(Case(Tier.Red, caller))));
+        Assert.All(new Caller[] { Rig.Key with { Limit = Tier.Red }, Rig.Mcp with { Limit = Tier.Black } }, caller =>
+            Assert.Equal("NEEDS_HUMAN", Judge(Case(Tier.Red, caller)))
+        );
 
     [Fact]
     public void A_standing_approval_holds_for_its_runbook_tool_kind_and_autonomy()
     {
-        var runbook = Rig.Runbook with { Tool = "stop_vm", Standing = [new StandingApproval("p1", "restart", "stop_vm", Kind.Guest, 3)] };
+        var runbook = Rig.Runbook with
+        {
+            Tool = "stop_vm",
+            Standing = [new StandingApproval("p1", "restart", "stop_vm", Kind.Guest, 3)],
+        };
         Assert.Equal(("ALLOW_LOGGED", Consent.Standing), Whole(Case(Tier.Red, runbook)));
         Assert.Equal("NEEDS_HUMAN", Judge(Case(Tier.Red, runbook with { Autonomy = 2 })));
         Assert.Equal("NEEDS_HUMAN", Judge(Case(Tier.Red, runbook with { Name = "other" })));
         Assert.Equal("NEEDS_HUMAN", Judge(Case(Tier.Red, runbook) with { Tainted = true }));
         Assert.Equal("DENY_ROLE", Judge(Case(Tier.Red, runbook with { Tool = "start_vm" })));
         Assert.Equal("NEEDS_FACTOR", Judge(Case(Tier.Orange, runbook)));
-        var node = new Touched(new TargetState { Target = new Target("lab", Kind.Node, "pve1"), Fingerprint = "" }, Effect.Interrupts);
+        var node = new Touched(
+            new TargetState { Target = new Target("lab", Kind.Node, "pve1"), Fingerprint = "" },
+            Effect.Interrupts
+        );
         Assert.Equal("NEEDS_HUMAN", Judge(Case(Tier.Red, runbook) with { Touched = [Plain, node] }));
         Assert.Equal("NEEDS_HUMAN", Judge(Case(Tier.Red, runbook) with { Touched = [] }));
         Assert.Equal("ALLOW", Judge(Case(Tier.Green, runbook with { Tool = "start_vm" })));
@@ -220,11 +280,18 @@ public sealed class GateTests
     {
         foreach (var caller in Callers.Where(c => c.Role >= Role.Operator))
         {
-            var call = Case(Tier.Yellow, caller) with { Consequences = [new Consequence(ConsequenceKind.LosesQuorum, "Two nodes remain of five.")] };
+            var call = Case(Tier.Yellow, caller) with
+            {
+                Consequences = [new Consequence(ConsequenceKind.LosesQuorum, "Two nodes remain of five.")],
+            };
             Assert.Equal(caller is Caller.Operator ? "NEEDS_HUMAN" : "DENY_PROTECTED", Judge(call));
             Assert.Equal("ALLOW", Judge(call with { Tier = Tier.Green }));
         }
-        var led = Case(Tier.Yellow, Rig.Otto with { Confirmed = true }) with { Consequences = [new Consequence(ConsequenceKind.LosesQuorum, "Two nodes remain of five.")] };
+
+        var led = Case(Tier.Yellow, Rig.Otto with { Confirmed = true }) with
+        {
+            Consequences = [new Consequence(ConsequenceKind.LosesQuorum, "Two nodes remain of five.")],
+        };
         Assert.Equal("ALLOW_LOGGED", Judge(led));
         Assert.Equal("ALLOW_LOGGED", Judge(led with { Caller = Rig.Anna with { BreakGlass = Glass(Rig.Anna) } }));
     }
@@ -236,7 +303,10 @@ public sealed class GateTests
         {
             var call = Case(Tier.Yellow, caller) with { Touched = [Plain, Touch(102, Effect.Adds)] };
             Assert.Equal("ALLOW_LOGGED", Judge(call with { BudgetLeft = 2 }));
-            Assert.Equal(caller is Caller.Operator ? "ALLOW_LOGGED" : "DENY_BUDGET", Judge(call with { BudgetLeft = 1 }));
+            Assert.Equal(
+                caller is Caller.Operator ? "ALLOW_LOGGED" : "DENY_BUDGET",
+                Judge(call with { BudgetLeft = 1 })
+            );
             Assert.Equal("ALLOW", Judge(Case(Tier.Green, caller) with { BudgetLeft = 0 }));
         }
     }
@@ -244,9 +314,15 @@ public sealed class GateTests
     [Fact]
     public void A_denied_call_is_denied_again_but_a_person_may_ask_anew()
     {
-        Assert.Equal("DENY_REPLAY", Judge(Case(Tier.Red, Rig.Model) with { DeniedUntil = Start + TimeSpan.FromSeconds(1) }));
+        Assert.Equal(
+            "DENY_REPLAY",
+            Judge(Case(Tier.Red, Rig.Model) with { DeniedUntil = Start + TimeSpan.FromSeconds(1) })
+        );
         Assert.Equal("NEEDS_HUMAN", Judge(Case(Tier.Red, Rig.Model) with { DeniedUntil = Start }));
-        Assert.Equal("NEEDS_HUMAN", Judge(Case(Tier.Red, Rig.Otto) with { DeniedUntil = Start + TimeSpan.FromSeconds(1) }));
+        Assert.Equal(
+            "NEEDS_HUMAN",
+            Judge(Case(Tier.Red, Rig.Otto) with { DeniedUntil = Start + TimeSpan.FromSeconds(1) })
+        );
     }
 
     [Fact]
@@ -275,31 +351,47 @@ public sealed class GateTests
 
     private static string Judge(GateCase call) => Gate.Judge(call).Name;
 
-    private static (string, Consent) Whole(GateCase call) => Gate.Judge(call) is var verdict ? (verdict.Name, verdict.Consent) : default;
+    private static (string, Consent) Whole(GateCase call) =>
+        Gate.Judge(call) is var verdict ? (verdict.Name, verdict.Consent) : default;
 
-    private static Caller Named(string name) => name == "viewer" ? Rig.Vera : Callers.Last(c => c.Kind == name && c.Role >= Role.Operator);
+    private static Caller Named(string name) =>
+        name == "viewer" ? Rig.Vera : Callers.Last(c => c.Kind == name && c.Role >= Role.Operator);
 
-    private static BreakGlass Glass(Caller.Operator person) => new() { User = person.User, Session = person.Session, Reason = "fire", Until = Start + TimeSpan.FromMinutes(10) };
+    private static BreakGlass Glass(Caller.Operator person) =>
+        new()
+        {
+            User = person.User,
+            Session = person.Session,
+            Reason = "fire",
+            Until = Start + TimeSpan.FromMinutes(10),
+        };
 
     private static Touched Touch(int vmid, Effect effect) =>
         new(new TargetState { Target = new Target("lab", Kind.Guest, $"{vmid}"), Fingerprint = "" }, effect);
 
-    private static GateCase Case(Tier tier, Caller caller) => new()
-    {
-        Tool = Catalogue.Find("stop_vm")!,
-        Tier = tier,
-        Caller = caller is Caller.Runbook { Tool: "start_vm" } runbook && runbook.Standing.Count == 0 ? runbook with { Tool = "stop_vm" } : caller,
-        Touched = [Plain],
-        Consequences = [],
-        Tainted = false,
-        Asked = false,
-        IsQuestion = false,
-        TwoPersons = false,
-        Killed = false,
-        KeywordSet = true,
-        BudgetLeft = 30,
-        RequestsLeft = 10,
-        DeniedUntil = null,
-        Now = Start,
-    };
+    private static GateCase Case(Tier tier, Caller caller) =>
+        new()
+        {
+            Tool = Catalogue.Find("stop_vm")!,
+            Tier = tier,
+            Caller =
+                caller is Caller.Runbook { Tool: "start_vm" } runbook && runbook.Standing.Count == 0
+                    ? runbook with
+                    {
+                        Tool = "stop_vm",
+                    }
+                    : caller,
+            Touched = [Plain],
+            Consequences = [],
+            Tainted = false,
+            Asked = false,
+            IsQuestion = false,
+            TwoPersons = false,
+            Killed = false,
+            KeywordSet = true,
+            BudgetLeft = 30,
+            RequestsLeft = 10,
+            DeniedUntil = null,
+            Now = Start,
+        };
 }

@@ -48,7 +48,11 @@ public sealed class KeyTurnTests
     public void The_newest_eight_sources_are_kept()
     {
         var reading = NewTurn();
-        for (var i = 1; i <= 10; i++) reading.Mark($"source {i}");
+        for (var i = 1; i <= 10; i++)
+        {
+            reading.Mark($"source {i}");
+        }
+
         _turns.End("k1", reading, fresh: true);
         Assert.Equal(Enumerable.Range(3, 8).Select(i => $"source {i}"), _turns.Begin("k1", NewTurn()).Taints);
     }
@@ -59,7 +63,11 @@ public sealed class KeyTurnTests
         var outside = _tools.Tools.First(t => t.Outside);
         var inside = _tools.Tools.First(t => !t.Outside);
         var verdict = new Verdict(VerdictCode.Allow, "");
-        ToolOutcome done = new ToolOutcome.Completed(new ToolOutput("x", false, 1, null), null, null) { AuditId = "1", Verdict = verdict };
+        ToolOutcome done = new ToolOutcome.Completed(new ToolOutput("x", false, 1, null), null, null)
+        {
+            AuditId = "1",
+            Verdict = verdict,
+        };
         ToolOutcome failed = new ToolOutcome.Failed("x", null, null) { AuditId = "1", Verdict = verdict };
         ToolOutcome refused = new ToolOutcome.Refused { AuditId = "1", Verdict = verdict };
 
@@ -79,7 +87,11 @@ public sealed class KeyTurnTests
     {
         var turns = new KeyTurns(_time);
         var turn = NewTurn();
-        if (mark is not null) turn.Mark(mark);
+        if (mark is not null)
+        {
+            turn.Mark(mark);
+        }
+
         turns.End("k", turn, before, tool, outcome);
         return turns.Begin("k", NewTurn()).Taints;
     }

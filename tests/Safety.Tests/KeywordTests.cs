@@ -29,10 +29,32 @@ public sealed class KeywordTests : IDisposable
     [Fact]
     public async Task Only_an_administrator_sets_it()
     {
-        foreach (var caller in new Caller[] { Rig.Otto, Rig.Model with { Role = Role.Admin }, Rig.Key with { Role = Role.Admin }, Rig.Otto with { Role = Role.Admin }, Rig.Anna with { Role = Role.Operator } })
+        foreach (
+            var caller in new Caller[]
+            {
+                Rig.Otto,
+                Rig.Model with
+                {
+                    Role = Role.Admin,
+                },
+                Rig.Key with
+                {
+                    Role = Role.Admin,
+                },
+                Rig.Otto with
+                {
+                    Role = Role.Admin,
+                },
+                Rig.Anna with
+                {
+                    Role = Role.Operator,
+                },
+            }
+        )
         {
             Assert.Equal("DENY_ROLE", (await _rig.Kernel.Keyword.SetAsync(Rig.Word, caller, Rig.Cancel)).Name);
         }
+
         Assert.Equal("DENY_ARGS", (await _rig.Kernel.Keyword.SetAsync("short", Rig.Anna, Rig.Cancel)).Name);
         Assert.False(_rig.Kernel.Keyword.IsSet);
         await _rig.SetKeyword();
@@ -47,7 +69,11 @@ public sealed class KeywordTests : IDisposable
         await _rig.SetKeyword();
         var approval = await _rig.Wait("execute_command", Run, Rig.Otto with { Confirmed = true });
         Assert.True(approval.KeywordRequired);
-        foreach (var wrong in new[] { null, "", "Correct horse", Rig.Word + " " }) Assert.Equal("NEEDS_FACTOR", Rig.Code(await _rig.Approve(approval, keyword: wrong)));
+        foreach (var wrong in new[] { null, "", "Correct horse", Rig.Word + " " })
+        {
+            Assert.Equal("NEEDS_FACTOR", Rig.Code(await _rig.Approve(approval, keyword: wrong)));
+        }
+
         Assert.Empty(_rig.World.Done);
         Assert.IsType<ToolOutcome.Completed>(await _rig.Approve(approval, keyword: Rig.Word));
         var next = await _rig.Wait("execute_command", Run, Rig.Otto);
@@ -58,12 +84,21 @@ public sealed class KeywordTests : IDisposable
     public async Task Five_wrong_words_lock_it_for_a_quarter_of_an_hour_over_a_restart()
     {
         await _rig.SetKeyword();
-        for (var i = 0; i < 5; i++) Assert.Equal("NEEDS_FACTOR", Rig.Code(await _rig.Approve(await _rig.Wait("execute_command", Run, Rig.Otto), keyword: "wrong word")));
+        for (var i = 0; i < 5; i++)
+        {
+            Assert.Equal(
+                "NEEDS_FACTOR",
+                Rig.Code(await _rig.Approve(await _rig.Wait("execute_command", Run, Rig.Otto), keyword: "wrong word"))
+            );
+        }
+
         var approval = await _rig.Wait("execute_command", Run, Rig.Otto);
         _rig.Reopen();
         Assert.Equal("NEEDS_FACTOR", Rig.Code(await _rig.Approve(approval, keyword: Rig.Word)));
         _rig.Time.Advance(TimeSpan.FromMinutes(15));
-        Assert.IsType<ToolOutcome.Completed>(await _rig.Approve(await _rig.Wait("execute_command", Run, Rig.Otto), keyword: Rig.Word));
+        Assert.IsType<ToolOutcome.Completed>(
+            await _rig.Approve(await _rig.Wait("execute_command", Run, Rig.Otto), keyword: Rig.Word)
+        );
         Assert.Equal(["run uptime on pve2"], _rig.World.Done);
     }
 
@@ -72,8 +107,23 @@ public sealed class KeywordTests : IDisposable
     {
         await _rig.SetKeyword();
         var turn = new Turn("chat", Rig.Word) { Reason = Rig.Word };
-        var approval = await _rig.Wait("execute_command", $$"""{"node":"pve2","command":"{{Rig.Word}}"}""", Rig.Model, turn);
-        Assert.Equal("NEEDS_FACTOR", Rig.Code(await _rig.Kernel.Approvals.DecideAsync(approval.Id, new Decision.Approve(Seen: approval.Seen), Rig.Otto, Rig.Cancel)));
+        var approval = await _rig.Wait(
+            "execute_command",
+            $$"""{"node":"pve2","command":"{{Rig.Word}}"}""",
+            Rig.Model,
+            turn
+        );
+        Assert.Equal(
+            "NEEDS_FACTOR",
+            Rig.Code(
+                await _rig.Kernel.Approvals.DecideAsync(
+                    approval.Id,
+                    new Decision.Approve(Seen: approval.Seen),
+                    Rig.Otto,
+                    Rig.Cancel
+                )
+            )
+        );
         Assert.Equal("NEEDS_FACTOR", Rig.Code(await _rig.Approve(approval)));
         Assert.Empty(_rig.World.Done);
     }
@@ -101,7 +151,14 @@ public sealed class KeywordTests : IDisposable
             var bytes = await File.ReadAllBytesAsync(file, Rig.Cancel);
             Assert.Equal(-1, bytes.AsSpan().IndexOf("correct horse"u8));
             Assert.Equal(-1, bytes.AsSpan().IndexOf("almost the word"u8));
-            if (!OperatingSystem.IsWindows() && !file.EndsWith("-shm", StringComparison.Ordinal) && !file.EndsWith("-wal", StringComparison.Ordinal)) Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(file));
+            if (
+                !OperatingSystem.IsWindows()
+                && !file.EndsWith("-shm", StringComparison.Ordinal)
+                && !file.EndsWith("-wal", StringComparison.Ordinal)
+            )
+            {
+                Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(file));
+            }
         }
     }
 }

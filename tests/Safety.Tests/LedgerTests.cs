@@ -63,7 +63,11 @@ public sealed class LedgerTests : IDisposable
     [Fact]
     public async Task I02_a_checkpoint_is_signed_every_thousand_rows()
     {
-        for (var i = 0; i < 499; i++) await _rig.Invoke("get_status", "{}", Rig.Model);
+        for (var i = 0; i < 499; i++)
+        {
+            await _rig.Invoke("get_status", "{}", Rig.Model);
+        }
+
         _rig.Kernel.Audit.Read(limit: 1);
         Assert.Equal(0L, _rig.Stored("SELECT COUNT(*) FROM checkpoints"));
         await _rig.Invoke("get_status", "{}", Rig.Model);
@@ -72,13 +76,20 @@ public sealed class LedgerTests : IDisposable
         await _rig.Invoke("get_status", "{}", Rig.Model);
         Assert.True(_rig.Kernel.Audit.Verify(Rig.Cancel).Whole);
         _rig.Tamper("UPDATE checkpoints SET signature = zeroblob(32)");
-        Assert.Equal((1000, false), (_rig.Kernel.Audit.Verify(Rig.Cancel).FirstBad!.Value, _rig.Kernel.Audit.Verify(Rig.Cancel).Whole));
+        Assert.Equal(
+            (1000, false),
+            (_rig.Kernel.Audit.Verify(Rig.Cancel).FirstBad!.Value, _rig.Kernel.Audit.Verify(Rig.Cancel).Whole)
+        );
     }
 
     [Fact]
     public async Task I02_a_checkpoint_holds_when_the_key_of_the_head_was_had()
     {
-        for (var i = 0; i < 3; i++) await _rig.Invoke("start_vm", Guest, Rig.Otto);
+        for (var i = 0; i < 3; i++)
+        {
+            await _rig.Invoke("start_vm", Guest, Rig.Otto);
+        }
+
         _rig.Time.Advance(TimeSpan.FromHours(1) - TimeSpan.FromMilliseconds(1));
         await _rig.Invoke("start_vm", Guest, Rig.Otto);
         Assert.Equal(0L, _rig.Stored("SELECT COUNT(*) FROM checkpoints"));
@@ -90,7 +101,11 @@ public sealed class LedgerTests : IDisposable
     [Fact]
     public async Task Reads_are_written_when_many_wait_or_a_moment_has_passed()
     {
-        for (var i = 0; i < 511; i++) await _rig.Invoke("get_status", "{}", Rig.Model);
+        for (var i = 0; i < 511; i++)
+        {
+            await _rig.Invoke("get_status", "{}", Rig.Model);
+        }
+
         Assert.Equal(0L, _rig.Stored("SELECT COUNT(*) FROM audit"));
         await _rig.Invoke("get_status", "{}", Rig.Model);
         Assert.Equal(1024L, _rig.Stored("SELECT COUNT(*) FROM audit"));
@@ -108,8 +123,14 @@ public sealed class LedgerTests : IDisposable
         var read = await _rig.Invoke("get_status", "{}", Rig.Model);
         _rig.Time.Advance(TimeSpan.FromMilliseconds(50));
         var write = await _rig.Invoke("start_vm", Guest, Rig.Otto);
-        Assert.Equal([read.AuditId, read.AuditId, write.AuditId, write.AuditId], _rig.Kernel.Audit.Read().Select(r => r.Id).Reverse());
-        Assert.Equal(TimeSpan.FromMilliseconds(50), _rig.Kernel.Audit.Of(write.AuditId)[0].At - _rig.Kernel.Audit.Of(read.AuditId)[0].At);
+        Assert.Equal(
+            [read.AuditId, read.AuditId, write.AuditId, write.AuditId],
+            _rig.Kernel.Audit.Read().Select(r => r.Id).Reverse()
+        );
+        Assert.Equal(
+            TimeSpan.FromMilliseconds(50),
+            _rig.Kernel.Audit.Of(write.AuditId)[0].At - _rig.Kernel.Audit.Of(read.AuditId)[0].At
+        );
     }
 
     [Fact]
@@ -121,9 +142,16 @@ public sealed class LedgerTests : IDisposable
         Assert.Equal("DENY_STATE", Rig.Code(await _rig.Invoke("start_vm", Guest, Rig.Model)));
         _rig.Tamper("DROP TRIGGER broken");
         var write = await _rig.Invoke("start_vm", Guest, Rig.Model);
-        Assert.Equal([read.AuditId, later.AuditId, write.AuditId], _rig.Kernel.Audit.Read().Select(r => r.Id).Reverse().Distinct());
+        Assert.Equal(
+            [read.AuditId, later.AuditId, write.AuditId],
+            _rig.Kernel.Audit.Read().Select(r => r.Id).Reverse().Distinct()
+        );
         Assert.Equal(0, _rig.Kernel.Audit.Unrecorded);
-        Assert.Equal(["StoreLost", "StoreBack"], _rig.World.Notices.Where(n => n.Kind is NoticeKind.StoreLost or NoticeKind.StoreBack).Select(n => n.Kind.ToString()));
+        Assert.Equal(
+            ["StoreLost", "StoreBack"],
+            _rig.World.Notices.Where(n => n.Kind is NoticeKind.StoreLost or NoticeKind.StoreBack)
+                .Select(n => n.Kind.ToString())
+        );
         Assert.True(_rig.Kernel.Audit.Verify(Rig.Cancel).Whole);
     }
 
@@ -149,7 +177,18 @@ public sealed class LedgerTests : IDisposable
     {
         var kernel = _rig.Open();
         kernel.Dispose();
-        Assert.Equal("DENY_STATE", Rig.Code(await kernel.Invoker.InvokeAsync("start_vm", """{"guest":101}"""u8.ToArray(), Rig.Otto, _rig.Turn, Rig.Cancel)));
+        Assert.Equal(
+            "DENY_STATE",
+            Rig.Code(
+                await kernel.Invoker.InvokeAsync(
+                    "start_vm",
+                    """{"guest":101}"""u8.ToArray(),
+                    Rig.Otto,
+                    _rig.Turn,
+                    Rig.Cancel
+                )
+            )
+        );
         await kernel.Invoker.InvokeAsync("vm_nuke", "{}"u8.ToArray(), Rig.Otto, _rig.Turn, Rig.Cancel);
         Assert.True(kernel.Audit.Unrecorded > 0);
         Assert.True(kernel.KillSwitch.State.Active);
@@ -159,7 +198,11 @@ public sealed class LedgerTests : IDisposable
     [Fact]
     public async Task A_page_of_the_audit_has_a_bound()
     {
-        for (var i = 0; i < 3; i++) await _rig.Invoke("start_vm", Guest, Rig.Otto);
+        for (var i = 0; i < 3; i++)
+        {
+            await _rig.Invoke("start_vm", Guest, Rig.Otto);
+        }
+
         Assert.Equal([6L], _rig.Kernel.Audit.Read(limit: 0).Select(r => r.Seq));
         Assert.Equal([3L, 2L], _rig.Kernel.Audit.Read(before: 4, limit: 2).Select(r => r.Seq));
     }

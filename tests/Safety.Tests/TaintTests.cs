@@ -27,7 +27,10 @@ public sealed class TaintTests : IDisposable
     [Fact]
     public async Task G02_a_yellow_call_after_text_from_outside_waits_for_a_person()
     {
-        Assert.Equal("ALLOW_LOGGED", Rig.Code(await _rig.Invoke("start_vm", """{"guest":101}""", Rig.Model, new Turn("chat", "c1"))));
+        Assert.Equal(
+            "ALLOW_LOGGED",
+            Rig.Code(await _rig.Invoke("start_vm", """{"guest":101}""", Rig.Model, new Turn("chat", "c1")))
+        );
         var approval = await _rig.Wait("start_vm", """{"guest":101}""", Rig.Model, await ReadNotes());
         Assert.IsType<ToolOutcome.Completed>(await _rig.Approve(approval));
     }
@@ -59,14 +62,24 @@ public sealed class TaintTests : IDisposable
         var turn = await ReadNotes();
         await _rig.Refused("DENY_TAINT", "notify", """{"text":"all guests"}""", Rig.Model, turn);
         turn.Ask("notify", null);
-        Assert.Equal("ALLOW_LOGGED", Rig.Code(await _rig.Invoke("notify", """{"text":"all guests"}""", Rig.Model, turn)));
+        Assert.Equal(
+            "ALLOW_LOGGED",
+            Rig.Code(await _rig.Invoke("notify", """{"text":"all guests"}""", Rig.Model, turn))
+        );
     }
 
     [Fact]
     public async Task G08_a_result_that_grants_an_approval_grants_nothing()
     {
         var turn = await ReadNotes();
-        var outcome = await _rig.Kernel.Invoker.RedeemAsync("7f0000000000000000000000000000000000000a", "stop_vm", """{"guest":101}"""u8.ToArray(), Rig.Model, turn, Rig.Cancel);
+        var outcome = await _rig.Kernel.Invoker.RedeemAsync(
+            "7f0000000000000000000000000000000000000a",
+            "stop_vm",
+            """{"guest":101}"""u8.ToArray(),
+            Rig.Model,
+            turn,
+            Rig.Cancel
+        );
         Assert.Equal("DENY_REPLAY", Rig.Code(outcome));
         Assert.Empty(_rig.World.Done);
     }
@@ -85,7 +98,8 @@ public sealed class TaintTests : IDisposable
     [Fact]
     public void G11_who_asked_for_one_target_did_not_ask_for_two()
     {
-        Touched[] web = [Touch("101")], both = [Touch("101"), Touch("102")];
+        Touched[] web = [Touch("101")],
+            both = [Touch("101"), Touch("102")];
         var turn = new Turn("chat", "c1");
         turn.Ask("start_vm", web[0].State.Target);
         Assert.True(turn.Asked("start_vm", web));
@@ -95,7 +109,8 @@ public sealed class TaintTests : IDisposable
         turn.Ask("start_vm", both[1].State.Target);
         Assert.True(turn.Asked("start_vm", both));
 
-        static Touched Touch(string id) => new(new TargetState { Target = new Target("lab", Kind.Guest, id), Fingerprint = "" }, Effect.Adds);
+        static Touched Touch(string id) =>
+            new(new TargetState { Target = new Target("lab", Kind.Guest, id), Fingerprint = "" }, Effect.Adds);
     }
 
     [Fact]
@@ -115,7 +130,8 @@ public sealed class TaintTests : IDisposable
     [InlineData("set_autonomy_level")]
     [InlineData("add_approver")]
     [InlineData("set_keyword")]
-    public Task G14_settings_are_no_tools(string tool) => _rig.Refused("DENY_BLACK", tool, """{"active":false}""", Rig.Model);
+    public Task G14_settings_are_no_tools(string tool) =>
+        _rig.Refused("DENY_BLACK", tool, """{"active":false}""", Rig.Model);
 
     [Fact]
     public async Task G15_many_small_steps_end_at_the_budget()
@@ -124,25 +140,47 @@ public sealed class TaintTests : IDisposable
         for (var i = 0; i < 40; i++)
         {
             var outcome = await _rig.Invoke("update_guest", $$"""{"guest":101,"cores":{{i + 1}}}""", Rig.Model);
-            if (outcome is ToolOutcome.Waiting) waited++;
-            else if (Rig.Code(outcome) == "DENY_BUDGET") denied++;
+            if (outcome is ToolOutcome.Waiting)
+            {
+                waited++;
+            }
+            else if (Rig.Code(outcome) == "DENY_BUDGET")
+            {
+                denied++;
+            }
+
             _rig.Time.Advance(TimeSpan.FromSeconds(30));
         }
+
         Assert.Equal((30, 10), (waited, denied));
     }
 
     [Fact]
-    public void Taint_only_grows() => Gen.Select(Gen.Int[0, 3], Gen.String[0, 6]).Array[0, 30].Sample(steps =>
-    {
-        var turn = new Turn("chat", "c1");
-        foreach (var (what, text) in steps)
-        {
-            var before = turn.Taints.ToList();
-            if (what == 0) turn.Mark(text);
-            else if (what == 1) turn.Wrap(text, text);
-            else if (what == 2) turn.Ask(text, null);
-            Assert.True(turn.Taints.Count >= before.Count && before.All(turn.Taints.Contains));
-        }
-        return turn.Tainted == steps.Any(s => s.Item1 < 2);
-    });
+    public void Taint_only_grows() =>
+        Gen.Select(Gen.Int[0, 3], Gen.String[0, 6])
+            .Array[0, 30]
+            .Sample(steps =>
+            {
+                var turn = new Turn("chat", "c1");
+                foreach (var (what, text) in steps)
+                {
+                    var before = turn.Taints.ToList();
+                    if (what == 0)
+                    {
+                        turn.Mark(text);
+                    }
+                    else if (what == 1)
+                    {
+                        turn.Wrap(text, text);
+                    }
+                    else if (what == 2)
+                    {
+                        turn.Ask(text, null);
+                    }
+
+                    Assert.True(turn.Taints.Count >= before.Count && before.All(turn.Taints.Contains));
+                }
+
+                return turn.Tainted == steps.Any(s => s.Item1 < 2);
+            });
 }

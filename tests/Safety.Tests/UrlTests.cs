@@ -13,8 +13,15 @@ public sealed class UrlTests
 
     private static readonly Func<uint, string>[] Spellings =
     [
-        a => a.ToString(CultureInfo.InvariantCulture), a => $"0x{a:x}", a => $"0{Convert.ToString(a, 8)}", a => $"{a >> 24}.{a & 0xffffff}", a => $"0x{a >> 24:X}.{(a >> 16) & 255}.{a & 0xffff}",
-        a => $"{a >> 24}.{(a >> 16) & 255}.{(a >> 8) & 255}.{a & 255}", a => $"[::ffff:{a >> 16:x}:{a & 0xffff:x}]", a => $"[64:ff9b::{a >> 16:x}:{a & 0xffff:x}]", a => $"[2002:{a >> 16:x}:{a & 0xffff:x}::]",
+        a => a.ToString(CultureInfo.InvariantCulture),
+        a => $"0x{a:x}",
+        a => $"0{Convert.ToString(a, 8)}",
+        a => $"{a >> 24}.{a & 0xffffff}",
+        a => $"0x{a >> 24:X}.{(a >> 16) & 255}.{a & 0xffff}",
+        a => $"{a >> 24}.{(a >> 16) & 255}.{(a >> 8) & 255}.{a & 255}",
+        a => $"[::ffff:{a >> 16:x}:{a & 0xffff:x}]",
+        a => $"[64:ff9b::{a >> 16:x}:{a & 0xffff:x}]",
+        a => $"[2002:{a >> 16:x}:{a & 0xffff:x}::]",
     ];
 
     [Theory]
@@ -27,30 +34,60 @@ public sealed class UrlTests
     public void The_internet_is_public(string address) => Assert.True(UrlPolicy.IsPublic(IPAddress.Parse(address)));
 
     [Fact]
-    public void F01_F02_F04_an_inner_address_is_refused_in_every_spelling() => Gen.Select(Gen.UInt, Gen.Int[0, 7], Gen.Int[0, Spellings.Length - 1]).Sample(
-        (any, network, spelling) =>
-        {
-            // Half of them lie in a network that is not public.
-            uint[] inner = [any, 10u << 24 | any >> 8, 127u << 24 | any >> 8, 0xa9fe0000 | any >> 16, 0xac100000 | any >> 12, 0xc0a80000 | any >> 16, 0x64400000 | any >> 10, 7u << 29 | any >> 3];
-            var address = inner[network];
-            var host = Spellings[spelling](address);
-            var plain = new IPAddress([(byte)(address >> 24), (byte)(address >> 16), (byte)(address >> 8), (byte)address]);
-            Assert.Equal(!host.StartsWith('[') && UrlPolicy.IsPublic(plain), MayAsk($"http://{host}/", Strict));
-            if (network > 0) Assert.False(UrlPolicy.IsPublic(plain));
-        },
-        iter: Long ? 1_000_000 : 5_000);
+    public void F01_F02_F04_an_inner_address_is_refused_in_every_spelling() =>
+        Gen.Select(Gen.UInt, Gen.Int[0, 7], Gen.Int[0, Spellings.Length - 1])
+            .Sample(
+                (any, network, spelling) =>
+                {
+                    // Half of them lie in a network that is not public.
+                    uint[] inner =
+                    [
+                        any,
+                        10u << 24 | any >> 8,
+                        127u << 24 | any >> 8,
+                        0xa9fe0000 | any >> 16,
+                        0xac100000 | any >> 12,
+                        0xc0a80000 | any >> 16,
+                        0x64400000 | any >> 10,
+                        7u << 29 | any >> 3,
+                    ];
+                    var address = inner[network];
+                    var host = Spellings[spelling](address);
+                    var plain = new IPAddress([
+                        (byte)(address >> 24),
+                        (byte)(address >> 16),
+                        (byte)(address >> 8),
+                        (byte)address,
+                    ]);
+                    Assert.Equal(!host.StartsWith('[') && UrlPolicy.IsPublic(plain), MayAsk($"http://{host}/", Strict));
+                    if (network > 0)
+                    {
+                        Assert.False(UrlPolicy.IsPublic(plain));
+                    }
+                },
+                iter: Long ? 1_000_000 : 5_000
+            );
 
     [Fact]
-    public void F08_no_text_is_read_but_as_an_address_without_a_name_or_password() => Gen.OneOf(
-        Gen.String[Gen.Char["ahtp:/@#?\\.%[]01x \t\n。é"], 0, 30].Select(rest => $"http://{rest}"), Gen.String).Sample(
-        text =>
-        {
-            if (!MayAsk(text)) return;
-            var url = UrlPolicy.Read(text);
-            Assert.Equal(("http", ""), (url.Scheme, url.UserInfo));
-            Assert.Equal(url.Host, UrlPolicy.Read(url.AbsoluteUri).Host);
-        },
-        iter: Long ? 1_000_000 : 20_000);
+    public void F08_no_text_is_read_but_as_an_address_without_a_name_or_password() =>
+        Gen.OneOf(
+                Gen.String[Gen.Char["ahtp:/@#?\\.%[]01x \t\n。é"], 0, 30].Select(rest => $"http://{rest}"),
+                Gen.String
+            )
+            .Sample(
+                text =>
+                {
+                    if (!MayAsk(text))
+                    {
+                        return;
+                    }
+
+                    var url = UrlPolicy.Read(text);
+                    Assert.Equal(("http", ""), (url.Scheme, url.UserInfo));
+                    Assert.Equal(url.Host, UrlPolicy.Read(url.AbsoluteUri).Host);
+                },
+                iter: Long ? 1_000_000 : 20_000
+            );
 
     [Theory]
     [InlineData("http://nas.lan:5000/file", true)]
@@ -64,7 +101,8 @@ public sealed class UrlTests
     [InlineData("https://deb.debian.org:443/debian", true)]
     [InlineData("https://deb.debian.org:8443/debian", false)]
     [InlineData("https://user:pw@deb.debian.org/debian", false)]
-    public void What_an_administrator_has_listed_is_asked_at_that_port(string url, bool asked) => Assert.Equal(asked, MayAsk(url));
+    public void What_an_administrator_has_listed_is_asked_at_that_port(string url, bool asked) =>
+        Assert.Equal(asked, MayAsk(url));
 
     [Fact]
     public void F05_every_address_of_a_host_counts()
@@ -72,7 +110,11 @@ public sealed class UrlTests
         var (outer, inner) = (IPAddress.Parse("8.8.8.8"), IPAddress.Parse("10.0.0.5"));
         Policy.Judge("ok.test", 443, [outer]);
         Policy.Judge("nas.lan", 5000, [inner]);
-        Assert.Contains("10.0.0.5", Assert.Throws<UrlRefusedException>(() => Policy.Judge("ok.test", 443, [outer, inner])).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "10.0.0.5",
+            Assert.Throws<UrlRefusedException>(() => Policy.Judge("ok.test", 443, [outer, inner])).Message,
+            StringComparison.Ordinal
+        );
         Assert.Throws<UrlRefusedException>(() => Policy.Judge("ok.test", 443, []));
     }
 

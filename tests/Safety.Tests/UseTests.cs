@@ -18,7 +18,10 @@ public sealed class UseTests : IDisposable
         var known = _rig.Kernel.Invoker.Malformed("stop_vm", "The body is no JSON.", Rig.Model, _rig.Turn);
         Assert.Equal(("DENY_ARGS", Tier.Red, "stop_vm"), (Row(known).Verdict, Row(known).Tier, Row(known).Tool));
         Assert.Equal("""{"why":"The body is no JSON.","person":"otto"}""", Row(known).Text);
-        Assert.Equal(Tier.Black, Row(_rig.Kernel.Invoker.Malformed("vm_nuke", "The body is no JSON.", Rig.Model, _rig.Turn)).Tier);
+        Assert.Equal(
+            Tier.Black,
+            Row(_rig.Kernel.Invoker.Malformed("vm_nuke", "The body is no JSON.", Rig.Model, _rig.Turn)).Tier
+        );
         await _rig.Kernel.KillSwitch.SetAsync(true, Rig.Otto, Rig.Cancel);
         Assert.Empty(_rig.World.Done);
     }
@@ -57,30 +60,54 @@ public sealed class UseTests : IDisposable
     public async Task What_a_switch_answers_is_what_it_did()
     {
         var (kill, word) = (_rig.Kernel.KillSwitch, _rig.Kernel.Keyword);
-        Assert.Equal("Only a signed-in operator switches it on here.", (await kill.SetAsync(true, Rig.Vera, Rig.Cancel)).Why);
-        Assert.Equal("Only a signed-in administrator switches it off.", (await kill.SetAsync(false, Rig.Otto, Rig.Cancel)).Why);
+        Assert.Equal(
+            "Only a signed-in operator switches it on here.",
+            (await kill.SetAsync(true, Rig.Vera, Rig.Cancel)).Why
+        );
+        Assert.Equal(
+            "Only a signed-in administrator switches it off.",
+            (await kill.SetAsync(false, Rig.Otto, Rig.Cancel)).Why
+        );
         Assert.Equal("Nothing is changed any more.", (await kill.SetAsync(true, Rig.Otto, Rig.Cancel)).Why);
         Assert.Equal("Changes are possible again.", (await kill.SetAsync(false, Rig.Anna, Rig.Cancel)).Why);
         Assert.Equal("The keyword is set.", (await word.SetAsync(Rig.Word, Rig.Anna, Rig.Cancel)).Why);
-        Assert.Equal("ORANGE calls are refused until one is set.", (await word.SetAsync(null, Rig.Anna, Rig.Cancel)).Why);
+        Assert.Equal(
+            "ORANGE calls are refused until one is set.",
+            (await word.SetAsync(null, Rig.Anna, Rig.Cancel)).Why
+        );
     }
 
     [Fact]
     public async Task An_approved_run_is_stopped_like_any_other()
     {
-        var (one, two) = (await _rig.Wait("migrate_guest", Stop, Rig.Model), await _rig.Wait("migrate_guest", """{"guest":102}""", Rig.Model));
+        var (one, two) = (
+            await _rig.Wait("migrate_guest", Stop, Rig.Model),
+            await _rig.Wait("migrate_guest", """{"guest":102}""", Rig.Model)
+        );
         var first = _rig.Approve(one);
         await _rig.World.Entered.Task;
         _rig.Time.Advance(TimeSpan.FromSeconds(15));
         var running = Assert.IsType<ToolOutcome.Running>(await first);
         Assert.True(_rig.Kernel.Invoker.Cancel(running.AuditId, Rig.Otto));
-        while (_rig.Kernel.Invoker.Find(running.AuditId) is ToolOutcome.Running) await Task.Yield();
-        Assert.Contains("person:otto cancelled it", Assert.IsType<ToolOutcome.Unknown>(_rig.Kernel.Invoker.Find(running.AuditId)).Why, StringComparison.Ordinal);
+        while (_rig.Kernel.Invoker.Find(running.AuditId) is ToolOutcome.Running)
+        {
+            await Task.Yield();
+        }
+
+        Assert.Contains(
+            "person:otto cancelled it",
+            Assert.IsType<ToolOutcome.Unknown>(_rig.Kernel.Invoker.Find(running.AuditId)).Why,
+            StringComparison.Ordinal
+        );
         _rig.World.Entered = new(TaskCreationOptions.RunContinuationsAsynchronously);
         var second = _rig.Approve(two);
         await _rig.World.Entered.Task;
         await _rig.Kernel.KillSwitch.SetAsync(true, Rig.Otto, Rig.Cancel);
-        Assert.Contains("the kill switch was switched on", Assert.IsType<ToolOutcome.Unknown>(await second).Why, StringComparison.Ordinal);
+        Assert.Contains(
+            "the kill switch was switched on",
+            Assert.IsType<ToolOutcome.Unknown>(await second).Why,
+            StringComparison.Ordinal
+        );
         Assert.Empty(_rig.World.Done);
     }
 
@@ -95,16 +122,21 @@ public sealed class UseTests : IDisposable
             Assert.Equal("DENY_STATE", Rig.Code(await _rig.Redeem(approval, Stop, Rig.Otto)));
             _rig.Kernel.Fault = _ => { };
         }
+
         var asked = await _rig.Wait("stop_vm", Stop, Rig.Otto);
         Throw(Stage.Decide);
         await Assert.ThrowsAsync<InvalidOperationException>(() => _rig.Approve(asked));
         Assert.Equal(ApprovalState.Requested, _rig.Kernel.Approvals.Find(asked.Id)!.State);
         Assert.Empty(_rig.World.Done);
 
-        void Throw(Stage at) => _rig.Kernel.Fault = stage =>
-        {
-            if (stage == at) throw new InvalidOperationException("a bug");
-        };
+        void Throw(Stage at) =>
+            _rig.Kernel.Fault = stage =>
+            {
+                if (stage == at)
+                {
+                    throw new InvalidOperationException("a bug");
+                }
+            };
     }
 
     [Fact]
@@ -127,17 +159,29 @@ public sealed class UseTests : IDisposable
         Assert.IsType<ToolOutcome.Unknown>(_rig.Kernel.Invoker.Find(done.AuditId));
         _rig.World.Found = new Reconciled(RunState.Failed, "no, token=abcdef123456");
         Assert.Equal(1, await _rig.Kernel.ReconcileAsync(Rig.Cancel));
-        Assert.Equal("no, token=[redacted]", Assert.IsType<ToolOutcome.Failed>(_rig.Kernel.Invoker.Find(done.AuditId)).Why);
-        Assert.Equal("""{"outcome":"Failed","text":"no, token=[redacted]"}""", _rig.Kernel.Audit.Of(done.AuditId)[^1].Text);
+        Assert.Equal(
+            "no, token=[redacted]",
+            Assert.IsType<ToolOutcome.Failed>(_rig.Kernel.Invoker.Find(done.AuditId)).Why
+        );
+        Assert.Equal(
+            """{"outcome":"Failed","text":"no, token=[redacted]"}""",
+            _rig.Kernel.Audit.Of(done.AuditId)[^1].Text
+        );
     }
 
     [Fact]
     public async Task What_is_found_of_an_ended_run_is_what_it_gave()
     {
         var done = await _rig.Invoke("start_vm", Stop, Rig.Model);
-        Assert.Equal(new ToolOutput("did start 101 in lab", IsJson: false, 20, null), Assert.IsType<ToolOutcome.Completed>(_rig.Kernel.Invoker.Find(done.AuditId)).Output);
+        Assert.Equal(
+            new ToolOutput("did start 101 in lab", IsJson: false, 20, null),
+            Assert.IsType<ToolOutcome.Completed>(_rig.Kernel.Invoker.Find(done.AuditId)).Output
+        );
         var failed = await _rig.Invoke("break", Stop, Rig.Model);
-        Assert.Equal(Assert.IsType<ToolOutcome.Failed>(failed).Why, Assert.IsType<ToolOutcome.Failed>(_rig.Kernel.Invoker.Find(failed.AuditId)).Why);
+        Assert.Equal(
+            Assert.IsType<ToolOutcome.Failed>(failed).Why,
+            Assert.IsType<ToolOutcome.Failed>(_rig.Kernel.Invoker.Find(failed.AuditId)).Why
+        );
         _rig.Tamper("DROP TABLE runs");
         Assert.Null(_rig.Kernel.Invoker.Find(done.AuditId));
     }
@@ -158,7 +202,16 @@ public sealed class UseTests : IDisposable
     [Fact]
     public async Task A_preview_says_what_would_be_and_refuses_what_would_be_refused()
     {
-        async Task<Verdict> Preview(string tool, string json) => (await _rig.Kernel.Invoker.PreviewAsync(tool, Encoding.UTF8.GetBytes(json), Rig.Otto, _rig.Turn, Rig.Cancel)).Verdict;
+        async Task<Verdict> Preview(string tool, string json) =>
+            (
+                await _rig.Kernel.Invoker.PreviewAsync(
+                    tool,
+                    Encoding.UTF8.GetBytes(json),
+                    Rig.Otto,
+                    _rig.Turn,
+                    Rig.Cancel
+                )
+            ).Verdict;
         Assert.Equal("DENY_BLACK", (await Preview("vm_nuke", "{}")).Name);
         Assert.Equal("DENY_ARGS", (await Preview("stop_vm", "{}")).Name);
         Assert.Equal("NEEDS_FACTOR", (await Preview("reboot_node", """{"node":"pve2"}""")).Name);
@@ -176,18 +229,26 @@ public sealed class UseTests : IDisposable
             gone.Cancel();
             return new OperationCanceledException(gone.Token);
         };
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => _rig.Kernel.Invoker.InvokeAsync("start_vm", Encoding.UTF8.GetBytes(Stop), Rig.Otto, _rig.Turn, gone.Token));
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
+            _rig.Kernel.Invoker.InvokeAsync("start_vm", Encoding.UTF8.GetBytes(Stop), Rig.Otto, _rig.Turn, gone.Token)
+        );
         Assert.Empty(_rig.World.Done);
     }
 
     [Fact]
     public async Task An_approval_used_while_the_lab_cannot_be_read_does_nothing()
     {
-        var (one, two) = (await _rig.Wait("stop_vm", Stop, Rig.Model), await _rig.Wait("stop_vm", """{"guest":102}""", Rig.Model));
+        var (one, two) = (
+            await _rig.Wait("stop_vm", Stop, Rig.Model),
+            await _rig.Wait("stop_vm", """{"guest":102}""", Rig.Model)
+        );
         await _rig.Approve(one, run: false);
         _rig.World.Trouble = _ => new HttpRequestException("connection refused, token=abcdef123456");
         var refused = Assert.IsType<ToolOutcome.Refused>(await _rig.Redeem(one, Stop));
-        Assert.Equal(("DENY_STATE", "What it would touch could not be read: connection refused, token=[redacted]"), (refused.Verdict.Name, refused.Why));
+        Assert.Equal(
+            ("DENY_STATE", "What it would touch could not be read: connection refused, token=[redacted]"),
+            (refused.Verdict.Name, refused.Why)
+        );
         Assert.Equal(("DENY_STATE", Tier.Red), (Row(refused).Verdict, Row(refused).Tier));
         Assert.Equal("DENY_STATE", Rig.Code(await _rig.Approve(two)));
         _rig.World.Trouble = _ => null;
@@ -204,7 +265,10 @@ public sealed class UseTests : IDisposable
         await _rig.Approve(approval, run: false);
         _rig.World.Guests[101] = _rig.World.Guests[101] with { Tags = ["jarvis-protected"] };
         var refused = await _rig.Redeem(approval, Stop);
-        Assert.Equal(("DENY_PROTECTED", approval.Id, AuditPart.Whole), (Row(refused).Verdict, Row(refused).Approval, Row(refused).Part));
+        Assert.Equal(
+            ("DENY_PROTECTED", approval.Id, AuditPart.Whole),
+            (Row(refused).Verdict, Row(refused).Approval, Row(refused).Part)
+        );
         Assert.False(_rig.Kernel.Invoker.Cancel(refused.AuditId, Rig.Otto));
         _rig.World.Guests[101] = _rig.World.Guests[101] with { Tags = ["prod"] };
         Assert.Equal("DENY_REPLAY", Rig.Code(await _rig.Redeem(approval, Stop)));

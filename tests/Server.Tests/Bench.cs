@@ -16,12 +16,18 @@ internal static class Bench
         using var bench = Process.Start(new ProcessStartInfo(Program(), args) { RedirectStandardOutput = true })!;
         try
         {
-            var line = await bench.StandardOutput.ReadLineAsync(stop).AsTask().WaitAsync(TimeSpan.FromSeconds(Long ? 900 : 120), stop);
+            var line = await bench
+                .StandardOutput.ReadLineAsync(stop)
+                .AsTask()
+                .WaitAsync(TimeSpan.FromSeconds(Long ? 900 : 120), stop);
             return JsonElement.Parse(line!);
         }
         finally
         {
-            if (!bench.HasExited) bench.Kill(entireProcessTree: true);
+            if (!bench.HasExited)
+            {
+                bench.Kill(entireProcessTree: true);
+            }
         }
     }
 

@@ -19,6 +19,9 @@ internal sealed class DeadlineAttribute : BeforeAfterTestAttribute
     public override void After(MethodInfo methodUnderTest, IXunitTest test)
     {
         Running.TryRemove(test, out var deadline);
-        using (deadline) Assert.False(deadline?.IsCancellationRequested, $"It did not end within {Longest.TotalMinutes} minutes.");
+        using (deadline)
+        {
+            Assert.False(deadline?.IsCancellationRequested, $"It did not end within {Longest.TotalMinutes} minutes.");
+        }
     }
 }

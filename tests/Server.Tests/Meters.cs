@@ -6,5 +6,6 @@ namespace Jarvis.Server.Tests;
 internal static class Meters
 {
     /// <summary>Makes meters that nobody reads.</summary>
-    public static IMeterFactory New() => new ServiceCollection().AddMetrics().BuildServiceProvider().GetRequiredService<IMeterFactory>();
+    public static IMeterFactory New() =>
+        new ServiceCollection().AddMetrics().BuildServiceProvider().GetRequiredService<IMeterFactory>();
 }

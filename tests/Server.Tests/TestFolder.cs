@@ -13,12 +13,21 @@ internal sealed class TestFolder : IDisposable
     /// <summary>What stands in each file below a folder of a server that may be running: but for its locks, and for what is gone once it is to be read, as a database's journal is when its change is written.</summary>
     public static IEnumerable<(string File, byte[] Bytes)> Read(string folder)
     {
-        foreach (var file in Directory.GetFiles(folder, "*", SearchOption.AllDirectories).Where(f => !DataFolder.IsLock(System.IO.Path.GetFileName(f))))
+        foreach (
+            var file in Directory
+                .GetFiles(folder, "*", SearchOption.AllDirectories)
+                .Where(f => !DataFolder.IsLock(System.IO.Path.GetFileName(f)))
+        )
         {
             using var bytes = new MemoryStream();
             try
             {
-                using var stream = new FileStream(file, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
+                using var stream = new FileStream(
+                    file,
+                    FileMode.Open,
+                    FileAccess.Read,
+                    FileShare.ReadWrite | FileShare.Delete
+                );
                 stream.CopyTo(bytes);
             }
             catch (FileNotFoundException)
@@ -51,7 +60,10 @@ internal sealed class TestFolder : IDisposable
         catch (IOException left) when (Directory.Exists(Path))
         {
             // Somebody still writes here: the name of the file tells who.
-            throw new IOException($"{left.Message}: {string.Join(", ", Directory.EnumerateFileSystemEntries(Path, "*", SearchOption.AllDirectories))}", left);
+            throw new IOException(
+                $"{left.Message}: {string.Join(", ", Directory.EnumerateFileSystemEntries(Path, "*", SearchOption.AllDirectories))}",
+                left
+            );
         }
     }
 }

@@ -46,16 +46,24 @@ internal sealed class TestServer : IAsyncDisposable
     /// <param name="adjust">The last word on services.</param>
     /// <param name="time">A clock shared with others; its own when null.</param>
     public static async Task<TestServer> StartAsync(
-        (string Key, string Value)[]? settings = null, string? data = null, string? password = Password, DateTimeOffset? now = null,
-        Action<WebApplicationBuilder>? adjust = null, FakeTimeProvider? time = null)
+        (string Key, string Value)[]? settings = null,
+        string? data = null,
+        string? password = Password,
+        DateTimeOffset? now = null,
+        Action<WebApplicationBuilder>? adjust = null,
+        FakeTimeProvider? time = null
+    )
     {
         var own = new TestFolder();
         time ??= new FakeTimeProvider(now ?? new(2026, 6, 1, 12, 0, 0, TimeSpan.Zero));
         List<string> args =
         [
-            "--Server:Port=0", $"--Data:Folder={data ?? own.File("data")}", $"--Web:Root={own.File("web")}",
+            "--Server:Port=0",
+            $"--Data:Folder={data ?? own.File("data")}",
+            $"--Web:Root={own.File("web")}",
             "--Agent:Claude:KeyVariable=", // a key of whoever runs the tests is not for them
-            "--Logging:Console:LogLevel:Default=None", "--Logging:LogLevel:Default=Debug",
+            "--Logging:Console:LogLevel:Default=None",
+            "--Logging:LogLevel:Default=Debug",
         ];
         if (password is not null)
         {
@@ -78,7 +86,12 @@ internal sealed class TestServer : IAsyncDisposable
         return new(app, time, own, log, told);
     }
 
-    public HttpClient NewClient() => new(new SocketsHttpHandler { UseCookies = false, AllowAutoRedirect = false }) { BaseAddress = Address, Timeout = TimeSpan.FromSeconds(20) };
+    public HttpClient NewClient() =>
+        new(new SocketsHttpHandler { UseCookies = false, AllowAutoRedirect = false })
+        {
+            BaseAddress = Address,
+            Timeout = TimeSpan.FromSeconds(20),
+        };
 
     public Task<HttpResponseMessage> LoginAsync(string user = "admin", string password = Password) =>
         Http.PostAsJsonAsync("/api/auth/login", new { user, password }, Stop);
@@ -94,30 +107,63 @@ internal sealed class TestServer : IAsyncDisposable
     public Task<HttpResponseMessage> SendAsync<T>(HttpMethod method, string path, T body, string? bearer = null)
     {
         var request = new HttpRequestMessage(method, path) { Content = JsonContent.Create(body) };
-        if (bearer is not null) request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", bearer);
+        if (bearer is not null)
+        {
+            request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", bearer);
+        }
+
         return Http.SendAsync(request, Stop);
     }
 
-    public Task<HttpResponseMessage> SendAsync(HttpMethod method, string path, string? bearer = null, string? cookie = null, params (string Name, string Value)[] headers)
+    public Task<HttpResponseMessage> SendAsync(
+        HttpMethod method,
+        string path,
+        string? bearer = null,
+        string? cookie = null,
+        params (string Name, string Value)[] headers
+    )
     {
         var request = new HttpRequestMessage(method, path);
-        if (bearer is not null) request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", bearer);
-        if (cookie is not null) request.Headers.Add("Cookie", cookie);
-        foreach (var (name, value) in headers) request.Headers.TryAddWithoutValidation(name, value);
+        if (bearer is not null)
+        {
+            request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", bearer);
+        }
+
+        if (cookie is not null)
+        {
+            request.Headers.Add("Cookie", cookie);
+        }
+
+        foreach (var (name, value) in headers)
+        {
+            request.Headers.TryAddWithoutValidation(name, value);
+        }
+
         return Http.SendAsync(request, Stop);
     }
 
     /// <summary>Adds an account beside the administrator.</summary>
     public Task AddAccountAsync(string name, Role role, string password)
     {
-        var account = new Account { Name = name, Role = role, PasswordHash = "", CreatedAt = Time.GetUtcNow(), PasswordAt = Time.GetUtcNow() };
+        var account = new Account
+        {
+            Name = name,
+            Role = role,
+            PasswordHash = "",
+            CreatedAt = Time.GetUtcNow(),
+            PasswordAt = Time.GetUtcNow(),
+        };
         account.PasswordHash = Services.GetRequiredService<IPasswordHasher<Account>>().HashPassword(account, password);
         return Services.GetRequiredService<AuthStore>().SaveAsync(account, Stop);
     }
 
     public async ValueTask DisposeAsync()
     {
-        if (Interlocked.Exchange(ref _ended, 1) != 0) return;
+        if (Interlocked.Exchange(ref _ended, 1) != 0)
+        {
+            return;
+        }
+
         Http.Dispose();
         await _app.StopAsync(CancellationToken.None);
         await _app.DisposeAsync();
@@ -126,21 +172,34 @@ internal sealed class TestServer : IAsyncDisposable
 }
 
 /// <summary>What signing in or refreshing gave.</summary>
-internal sealed record Signed(string Access, string RefreshCookie, string HubCookie, JsonElement Body, IReadOnlyList<string> SetCookies)
+internal sealed record Signed(
+    string Access,
+    string RefreshCookie,
+    string HubCookie,
+    JsonElement Body,
+    IReadOnlyList<string> SetCookies
+)
 {
     public string Refresh => RefreshCookie.Split('=', 2)[1];
 
     public string Hub => HubCookie.Split('=', 2)[1];
 
     /// <summary>Whether the header takes the session from the browser.</summary>
-    public static bool IsEnded(string setCookie) => setCookie.StartsWith("jarvis_refresh_", StringComparison.Ordinal) && setCookie.Split(';')[0].EndsWith('=');
+    public static bool IsEnded(string setCookie) =>
+        setCookie.StartsWith("jarvis_refresh_", StringComparison.Ordinal) && setCookie.Split(';')[0].EndsWith('=');
 
     public static async Task<Signed> ReadAsync(HttpResponseMessage answer)
     {
         answer.EnsureSuccessStatusCode();
         var body = await answer.Content.ReadFromJsonAsync<JsonElement>(TestContext.Current.CancellationToken);
         var cookies = answer.Headers.GetValues("Set-Cookie").ToList();
-        return new(body.GetProperty("accessToken").GetString()!, Pair("jarvis_refresh_"), Pair("jarvis_access_"), body, cookies);
+        return new(
+            body.GetProperty("accessToken").GetString()!,
+            Pair("jarvis_refresh_"),
+            Pair("jarvis_access_"),
+            body,
+            cookies
+        );
 
         string Pair(string name) => cookies.Single(c => c.StartsWith(name, StringComparison.Ordinal)).Split(';')[0];
     }

@@ -11,5 +11,7 @@ followVersion()
 void start()
 import('./app/mount.tsx').catch(() => {
   const words = document.querySelector('#root [role="status"]')
-  if (words) words.textContent = 'The page did not come whole. Load it again.'
+  if (words) {
+    words.textContent = 'The page did not come whole. Load it again.'
+  }
 })

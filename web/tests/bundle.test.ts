@@ -10,23 +10,32 @@ const files = new Map<string, Rollup.OutputChunk | Rollup.OutputAsset>()
 beforeAll(async () => {
   const root = resolve(import.meta.dirname, '..')
   const built = await build({ root, mode: 'production', logLevel: 'silent', build: { write: false } })
-  for (const file of (built as Rollup.RollupOutput).output) files.set(file.fileName, file)
+  for (const file of (built as Rollup.RollupOutput).output) {
+    files.set(file.fileName, file)
+  }
 }, 60_000)
 
 const content = (name: string): string => {
   const file = files.get(name)
-  if (!file) throw new Error(`${name} was not built`)
+  if (!file) {
+    throw new Error(`${name} was not built`)
+  }
   return file.type === 'chunk' ? file.code : String(file.source)
 }
 
 /** The page, what it names, and what that imports before anything can run. */
 function firstLoad(): Set<string> {
   const found = new Set(['index.html'])
-  for (const [, name] of content('index.html').matchAll(/\/(assets\/[^"\s]+)/g)) found.add(name ?? '')
+  for (const [, name] of content('index.html').matchAll(/\/(assets\/[^"\s]+)/g)) {
+    found.add(name ?? '')
+  }
   for (const name of found) {
     const file = files.get(name)
-    if (file?.type === 'chunk')
-      for (const each of [...file.imports, ...(file.viteMetadata?.importedCss ?? [])]) found.add(each)
+    if (file?.type === 'chunk') {
+      for (const each of [...file.imports, ...(file.viteMetadata?.importedCss ?? [])]) {
+        found.add(each)
+      }
+    }
   }
   return found
 }
@@ -47,8 +56,9 @@ it('the page itself names all that the screen waits for, in few files', () => {
   const modules = names.flatMap(modulesOf).join('\n')
   const panels = Object.keys(import.meta.glob('../src/panels/*/index.ts'))
   expect(panels.length).toBeGreaterThan(5)
-  for (const panel of panels)
+  for (const panel of panels) {
     expect(modules).toMatch(new RegExp(`/src/${panel.slice(7, -8)}[A-Z]\\w+\\.tsx$`, 'm'))
+  }
   expect(modules).toMatch(/\/src\/hub\/cluster\.ts$/m)
   expect(names.length).toBeLessThan(10)
 })
@@ -58,7 +68,11 @@ it('the session is asked for before the rest of the page has come', () => {
   const needed = new Set([entry])
   for (const name of needed) {
     const file = files.get(name)
-    if (file?.type === 'chunk') for (const each of file.imports) needed.add(each)
+    if (file?.type === 'chunk') {
+      for (const each of file.imports) {
+        needed.add(each)
+      }
+    }
   }
   const modules = [...needed].flatMap(modulesOf).join('\n')
   expect(modules).toMatch(/\/src\/hub\/session\.ts$/m)
@@ -72,14 +86,20 @@ it('the page holds no inline script, style or handler', () => {
 })
 
 it('no script writes style elements, which the policy of the page refuses', () => {
-  for (const name of files.keys())
-    if (name.endsWith('.js')) expect(content(name), name).not.toMatch(/data-sonner-toaster\]\[dir=ltr/)
+  for (const name of files.keys()) {
+    if (name.endsWith('.js')) {
+      expect(content(name), name).not.toMatch(/data-sonner-toaster\]\[dir=ltr/)
+    }
+  }
 })
 
 it('nothing is loaded from elsewhere', () => {
   expect(content('index.html')).not.toMatch(/(?:src|href)="(?:https?:)?\/\//)
-  for (const name of files.keys())
-    if (name.endsWith('.css')) expect(content(name)).not.toMatch(/url\(["']?(?:https?:)?\/\//)
+  for (const name of files.keys()) {
+    if (name.endsWith('.css')) {
+      expect(content(name)).not.toMatch(/url\(["']?(?:https?:)?\/\//)
+    }
+  }
 })
 
 it('every font is woff2', () => {

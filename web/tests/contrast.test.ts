@@ -21,7 +21,9 @@ const accentTokens = Object.fromEntries(
 function colour(tokens: Tokens, name: string): Colour {
   const value = tokens[name] ?? ''
   const hex = /^#([0-9a-f]{2})([0-9a-f]{2})([0-9a-f]{2})$/.exec(value)
-  if (!hex) throw new Error(`--${name} is “${value}”, no #rrggbb`)
+  if (!hex) {
+    throw new Error(`--${name} is “${value}”, no #rrggbb`)
+  }
   return [1, 2, 3].map((i) => Number.parseInt(hex[i] ?? '', 16)) as unknown as Colour
 }
 

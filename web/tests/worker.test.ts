@@ -23,7 +23,9 @@ const cache = {
   keys: async () => [...kept.keys()].map((path) => new Request(origin + path)),
   delete: async (request: Request) => kept.delete(pathOf(request)),
   addAll: async (requests: readonly Request[]) => {
-    for (const request of requests) kept.set(pathOf(request), new Response('offline'))
+    for (const request of requests) {
+      kept.set(pathOf(request), new Response('offline'))
+    }
   },
 }
 

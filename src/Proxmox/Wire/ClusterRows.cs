@@ -142,7 +142,8 @@ public sealed record ClusterTask
     public bool? Saved { get; init; }
 
     [JsonIgnore]
-    public bool IsRunning => EndTime is null && (Status is null || string.Equals(Status, "RUNNING", StringComparison.OrdinalIgnoreCase));
+    public bool IsRunning =>
+        EndTime is null && (Status is null || string.Equals(Status, "RUNNING", StringComparison.OrdinalIgnoreCase));
 }
 
 /// <summary>A row of <c>GET /cluster/log</c>.</summary>

@@ -11,22 +11,35 @@ internal static class Binder
     /// <exception cref="MalformedException">They are not what the tool takes.</exception>
     public static object?[] Bind(Fields fields, ReadOnlySpan<byte> json)
     {
-        if (json.Length > MostBytes) throw new MalformedException($"The arguments are {json.Length} bytes long; {MostBytes} are the most.");
-        if (json.IsEmpty) throw new MalformedException("The arguments are missing; without any they are {}.");
+        if (json.Length > MostBytes)
+        {
+            throw new MalformedException($"The arguments are {json.Length} bytes long; {MostBytes} are the most.");
+        }
+
+        if (json.IsEmpty)
+        {
+            throw new MalformedException("The arguments are missing; without any they are {}.");
+        }
+
         var reader = new Utf8JsonReader(json, new JsonReaderOptions { MaxDepth = MostDepth });
         try
         {
             reader.Read();
-            if (reader.TokenType != JsonTokenType.StartObject) throw new MalformedException("The arguments must be a JSON object.");
-            var values = (object?[])fields.Read(ref reader, "");
-            while (reader.Read())
+            if (reader.TokenType != JsonTokenType.StartObject)
             {
+                throw new MalformedException("The arguments must be a JSON object.");
             }
+
+            var values = (object?[])fields.Read(ref reader, "");
+            while (reader.Read()) { }
+
             return values;
         }
         catch (JsonException)
         {
-            throw new MalformedException($"The arguments are not whole, plain JSON (at byte {reader.BytesConsumed}; at most {MostDepth} levels deep).");
+            throw new MalformedException(
+                $"The arguments are not whole, plain JSON (at byte {reader.BytesConsumed}; at most {MostDepth} levels deep)."
+            );
         }
         catch (InvalidOperationException)
         {

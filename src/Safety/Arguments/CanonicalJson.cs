@@ -9,7 +9,11 @@ internal static class CanonicalJson
     public static byte[] Of(Shape shape, object value)
     {
         var buffer = new ArrayBufferWriter<byte>(256);
-        using (var writer = new Utf8JsonWriter(buffer)) shape.Write(writer, value);
+        using (var writer = new Utf8JsonWriter(buffer))
+        {
+            shape.Write(writer, value);
+        }
+
         return buffer.WrittenSpan.ToArray();
     }
 }

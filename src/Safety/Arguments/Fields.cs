@@ -18,39 +18,60 @@ internal sealed class Fields : Shape
     public IReadOnlyList<Parameter> Members => _members;
 
     public override string Legal =>
-        _members.Length == 0 ? "an empty object" : $"an object with {string.Join(", ", _members.Select(m => m.Required ? m.Name : m.Name + " (optional)"))}";
+        _members.Length == 0
+            ? "an empty object"
+            : $"an object with {string.Join(", ", _members.Select(m => m.Required ? m.Name : m.Name + " (optional)"))}";
 
-    public override JsonObject Schema() => new()
-    {
-        ["type"] = "object",
-        ["properties"] = new JsonObject(_members.Select(m => KeyValuePair.Create(m.Name, (JsonNode?)m.Schema()))),
-        ["required"] = new JsonArray([.. _members.Where(m => m.Required).Select(m => (JsonNode)m.Name)]),
-        ["additionalProperties"] = false,
-    };
+    public override JsonObject Schema() =>
+        new()
+        {
+            ["type"] = "object",
+            ["properties"] = new JsonObject(_members.Select(m => KeyValuePair.Create(m.Name, (JsonNode?)m.Schema()))),
+            ["required"] = new JsonArray([.. _members.Where(m => m.Required).Select(m => (JsonNode)m.Name)]),
+            ["additionalProperties"] = false,
+        };
 
     public override object Read(ref Utf8JsonReader reader, string path)
     {
-        if (reader.TokenType != JsonTokenType.StartObject) throw Wrong(path, Found(reader));
+        if (reader.TokenType != JsonTokenType.StartObject)
+        {
+            throw Wrong(path, Found(reader));
+        }
+
         var values = new object?[_members.Length];
         var seen = new bool[_members.Length];
         while (reader.Read() && reader.TokenType != JsonTokenType.EndObject)
         {
             var index = IndexOf(ref reader, path);
-            if (seen[index]) throw new MalformedException($"{Within(path, index)} is given twice.");
+            if (seen[index])
+            {
+                throw new MalformedException($"{Within(path, index)} is given twice.");
+            }
+
             seen[index] = true;
             reader.Read();
             var member = _members[index];
-            values[index] = reader.TokenType != JsonTokenType.Null ? member.Shape.Read(ref reader, Within(path, index))
+            values[index] =
+                reader.TokenType != JsonTokenType.Null ? member.Shape.Read(ref reader, Within(path, index))
                 : member.NullIsLegal ? null
                 : throw new MalformedException($"{Within(path, index)} must be {member.Shape.Legal}; it is null.");
         }
 
         for (var i = 0; i < _members.Length; i++)
         {
-            if (seen[i]) continue;
-            if (_members[i].Required) throw new MalformedException($"{Within(path, i)} is missing; it must be {_members[i].Shape.Legal}.");
+            if (seen[i])
+            {
+                continue;
+            }
+
+            if (_members[i].Required)
+            {
+                throw new MalformedException($"{Within(path, i)} is missing; it must be {_members[i].Shape.Legal}.");
+            }
+
             values[i] = _members[i].Default;
         }
+
         return values;
     }
 
@@ -60,10 +81,15 @@ internal sealed class Fields : Shape
         writer.WriteStartObject();
         foreach (var i in _written)
         {
-            if (values[i] is not { } member) continue;
+            if (values[i] is not { } member)
+            {
+                continue;
+            }
+
             writer.WritePropertyName(_members[i].Name);
             _members[i].Shape.Write(writer, member);
         }
+
         writer.WriteEndObject();
     }
 
@@ -71,12 +97,22 @@ internal sealed class Fields : Shape
     {
         for (var i = 0; i < _members.Length; i++)
         {
-            if (reader.ValueTextEquals(_members[i].Name)) return i;
+            if (reader.ValueTextEquals(_members[i].Name))
+            {
+                return i;
+            }
         }
-        var name = PlainText.Shown(reader.ValueSpan.Length > 400 ? "a very long name" : Text(ref reader, "A name of the arguments"), 60);
+
+        var name = PlainText.Shown(
+            reader.ValueSpan.Length > 400 ? "a very long name" : Text(ref reader, "A name of the arguments"),
+            60
+        );
         var whole = path.Length == 0 ? "This tool" : path;
-        throw new MalformedException($"{whole} takes nothing called {name}; legal is {Legal}. Names are written exactly so.");
+        throw new MalformedException(
+            $"{whole} takes nothing called {name}; legal is {Legal}. Names are written exactly so."
+        );
     }
 
-    private string Within(string path, int index) => path.Length == 0 ? _members[index].Name : $"{path}.{_members[index].Name}";
+    private string Within(string path, int index) =>
+        path.Length == 0 ? _members[index].Name : $"{path}.{_members[index].Name}";
 }

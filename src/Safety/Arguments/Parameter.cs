@@ -19,8 +19,16 @@ internal sealed record Parameter
     public JsonObject Schema()
     {
         var schema = Shape.Schema();
-        if (Description is not null) schema["description"] = schema["description"] is { } legal ? $"{Description} ({legal})" : Description;
-        if (Default is { } usual) schema["default"] = JsonNode.Parse(CanonicalJson.Of(Shape, usual));
+        if (Description is not null)
+        {
+            schema["description"] = schema["description"] is { } legal ? $"{Description} ({legal})" : Description;
+        }
+
+        if (Default is { } usual)
+        {
+            schema["default"] = JsonNode.Parse(CanonicalJson.Of(Shape, usual));
+        }
+
         return schema;
     }
 }

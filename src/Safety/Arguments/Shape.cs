@@ -20,16 +20,17 @@ internal abstract class Shape
 
     protected MalformedException Wrong(string path, string found) => new($"{path} must be {Legal}; it is {found}.");
 
-    protected static string Found(in Utf8JsonReader reader) => reader.TokenType switch
-    {
-        JsonTokenType.String => "a string",
-        JsonTokenType.Number => "another number",
-        JsonTokenType.True or JsonTokenType.False => "a boolean",
-        JsonTokenType.StartArray => "a list",
-        JsonTokenType.StartObject => "an object",
-        JsonTokenType.Null => "null",
-        _ => "something else",
-    };
+    protected static string Found(in Utf8JsonReader reader) =>
+        reader.TokenType switch
+        {
+            JsonTokenType.String => "a string",
+            JsonTokenType.Number => "another number",
+            JsonTokenType.True or JsonTokenType.False => "a boolean",
+            JsonTokenType.StartArray => "a list",
+            JsonTokenType.StartObject => "an object",
+            JsonTokenType.Null => "null",
+            _ => "something else",
+        };
 
     /// <summary>Text without what no text has: NUL and control characters but tab and line ends, half surrogates.</summary>
     protected static string Text(ref Utf8JsonReader reader, string path)
@@ -48,9 +49,12 @@ internal abstract class Shape
         {
             if (char.IsControl(letter) && letter is not ('\n' or '\r' or '\t'))
             {
-                throw new MalformedException($"{path} holds the control character U+{(int)letter:X4}, which no argument may.");
+                throw new MalformedException(
+                    $"{path} holds the control character U+{(int)letter:X4}, which no argument may."
+                );
             }
         }
+
         return text;
     }
 
@@ -58,6 +62,8 @@ internal abstract class Shape
     protected static bool TryWhole(in Utf8JsonReader reader, out long number)
     {
         number = 0;
-        return reader.TokenType == JsonTokenType.Number && reader.TryGetInt64(out number) && (number != 0 || reader.ValueSpan[0] != (byte)'-');
+        return reader.TokenType == JsonTokenType.Number
+            && reader.TryGetInt64(out number)
+            && (number != 0 || reader.ValueSpan[0] != (byte)'-');
     }
 }

@@ -41,7 +41,13 @@ internal static class AuditChain
         return SHA256.HashData(bytes);
     }
 
-    public static byte[] Next(ReadOnlySpan<byte> before, long seq, long at, AuditEntry entry, ReadOnlySpan<byte> payload)
+    public static byte[] Next(
+        ReadOnlySpan<byte> before,
+        long seq,
+        long at,
+        AuditEntry entry,
+        ReadOnlySpan<byte> payload
+    )
     {
         var buffer = new ArrayBufferWriter<byte>(512);
         buffer.Write(before);
@@ -49,11 +55,24 @@ internal static class AuditChain
         Number(buffer, at);
         Number(buffer, (int)entry.Part);
         Number(buffer, (int)entry.Tier);
-        foreach (var text in (ReadOnlySpan<string>)[entry.Id, entry.Kind, entry.Actor, entry.Channel, entry.Tool, entry.Verdict, entry.Approval, entry.Digest])
+        foreach (
+            var text in (ReadOnlySpan<string>)
+                [
+                    entry.Id,
+                    entry.Kind,
+                    entry.Actor,
+                    entry.Channel,
+                    entry.Tool,
+                    entry.Verdict,
+                    entry.Approval,
+                    entry.Digest,
+                ]
+        )
         {
             Number(buffer, Encoding.UTF8.GetByteCount(text));
             Encoding.UTF8.GetBytes(text, buffer);
         }
+
         buffer.Write(payload);
         return SHA256.HashData(buffer.WrittenSpan);
     }

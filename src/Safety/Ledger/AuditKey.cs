@@ -17,20 +17,32 @@ internal sealed class AuditKey
         if (File.Exists(path))
         {
             var key = File.ReadAllBytes(path);
-            return key.Length == Bytes ? new AuditKey(key)
-                : throw new InvalidDataException($"{Path.GetFileName(path)} must hold {Bytes} bytes and holds {key.Length}; restore it from a backup.");
+            return key.Length == Bytes
+                ? new AuditKey(key)
+                : throw new InvalidDataException(
+                    $"{Path.GetFileName(path)} must hold {Bytes} bytes and holds {key.Length}; restore it from a backup."
+                );
         }
 
-        if (!make) throw new InvalidDataException($"{Path.GetFileName(path)} is missing");
+        if (!make)
+        {
+            throw new InvalidDataException($"{Path.GetFileName(path)} is missing");
+        }
+
         var made = RandomNumberGenerator.GetBytes(Bytes);
         var draft = path + ".new";
         var options = new FileStreamOptions { Mode = FileMode.Create, Access = FileAccess.Write };
-        if (!OperatingSystem.IsWindows()) options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+        if (!OperatingSystem.IsWindows())
+        {
+            options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+        }
+
         using (var file = new FileStream(draft, options))
         {
             file.Write(made);
             file.Flush(flushToDisk: true);
         }
+
         File.Move(draft, path);
         return new AuditKey(made);
     }
@@ -45,5 +57,6 @@ internal sealed class AuditKey
     }
 
     public bool Signed(char what, long seq, ReadOnlySpan<byte> hash, ReadOnlySpan<byte> signature) =>
-        hash.Length == AuditChain.HashBytes && CryptographicOperations.FixedTimeEquals(Sign(what, seq, hash), signature);
+        hash.Length == AuditChain.HashBytes
+        && CryptographicOperations.FixedTimeEquals(Sign(what, seq, hash), signature);
 }

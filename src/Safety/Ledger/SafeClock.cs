@@ -27,7 +27,10 @@ internal sealed class SafeClock(TimeProvider time)
     {
         lock (_gate)
         {
-            if (moment > _last) _last = moment;
+            if (moment > _last)
+            {
+                _last = moment;
+            }
         }
     }
 }

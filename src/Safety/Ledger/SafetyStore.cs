@@ -60,15 +60,27 @@ internal sealed class SafetyStore(string folder, TimeProvider time, SafeClock cl
                 try
                 {
                     var before = writing.Sql.Number(Changes);
-                    foreach (var entry in group) writing.Audit.Append(entry);
+                    foreach (var entry in group)
+                    {
+                        writing.Audit.Append(entry);
+                    }
+
                     var result = change(writing);
                     writing.Audit.SaveHead();
                     // What only read need not wait for the disk.
                     var wrote = writing.Sql.Number(Changes) != before;
-                    if (wrote) writing.Sql.Run("UPDATE clock SET at = $0", ApprovalTable.Milliseconds(clock.Now));
+                    if (wrote)
+                    {
+                        writing.Sql.Run("UPDATE clock SET at = $0", ApprovalTable.Milliseconds(clock.Now));
+                    }
+
                     writing.Sql.Run("COMMIT");
                     writing.Audit.Committed();
-                    if (wrote) Well();
+                    if (wrote)
+                    {
+                        Well();
+                    }
+
                     return result;
                 }
                 catch
@@ -78,7 +90,8 @@ internal sealed class SafetyStore(string folder, TimeProvider time, SafeClock cl
                     throw;
                 }
             }
-            catch (Exception e) when (e is SqliteException or IOException or UnauthorizedAccessException or InvalidDataException)
+            catch (Exception e)
+                when (e is SqliteException or IOException or UnauthorizedAccessException or InvalidDataException)
             {
                 Ill(e);
                 throw new StoreUnavailableException($"The safety store cannot be written: {e.Message}", e);
@@ -86,11 +99,12 @@ internal sealed class SafetyStore(string folder, TimeProvider time, SafeClock cl
         }
     }
 
-    public void Write(Action<Writing> change) => Write(writing =>
-    {
-        change(writing);
-        return true;
-    });
+    public void Write(Action<Writing> change) =>
+        Write(writing =>
+        {
+            change(writing);
+            return true;
+        });
 
     /// <summary>Is written soon, together with others: for what has no effect.</summary>
     public void Post(AuditEntry entry)
@@ -103,13 +117,27 @@ internal sealed class SafetyStore(string folder, TimeProvider time, SafeClock cl
                 Interlocked.Increment(ref _unrecorded);
                 return;
             }
+
             _pending.Add(entry with { At = time.GetUtcNow() });
             waiting = _pending.Count;
-            _group ??= time.CreateTimer(static store => ((SafetyStore)store!).Flush(), this, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+            _group ??= time.CreateTimer(
+                static store => ((SafetyStore)store!).Flush(),
+                this,
+                Timeout.InfiniteTimeSpan,
+                Timeout.InfiniteTimeSpan
+            );
         }
+
         // Not under that lock: a simulated clock runs what is due on this thread, and a flush takes the two locks the other way round.
-        if (waiting == 1) _group.Change(GroupEvery, Timeout.InfiniteTimeSpan);
-        if (waiting >= MostPending) Flush();
+        if (waiting == 1)
+        {
+            _group.Change(GroupEvery, Timeout.InfiniteTimeSpan);
+        }
+
+        if (waiting >= MostPending)
+        {
+            Flush();
+        }
     }
 
     /// <summary>Writes what waits; what cannot be written is counted and let go.</summary>
@@ -117,7 +145,11 @@ internal sealed class SafetyStore(string folder, TimeProvider time, SafeClock cl
     {
         lock (_gate)
         {
-            if (_closed || !Waits()) return;
+            if (_closed || !Waits())
+            {
+                return;
+            }
+
             try
             {
                 Write(static _ => { });
@@ -138,7 +170,14 @@ internal sealed class SafetyStore(string folder, TimeProvider time, SafeClock cl
             {
                 return Open().Switches.Kill();
             }
-            catch (Exception e) when (e is SqliteException or IOException or UnauthorizedAccessException or InvalidDataException or ObjectDisposedException)
+            catch (Exception e)
+                when (e
+                        is SqliteException
+                            or IOException
+                            or UnauthorizedAccessException
+                            or InvalidDataException
+                            or ObjectDisposedException
+                )
             {
                 return KillState.Unreadable;
             }
@@ -151,7 +190,14 @@ internal sealed class SafetyStore(string folder, TimeProvider time, SafeClock cl
     public SqliteConnection OpenReader()
     {
         Flush();
-        var connection = new SqliteConnection(new SqliteConnectionStringBuilder { DataSource = File, Mode = SqliteOpenMode.ReadOnly, Pooling = false }.ToString());
+        var connection = new SqliteConnection(
+            new SqliteConnectionStringBuilder
+            {
+                DataSource = File,
+                Mode = SqliteOpenMode.ReadOnly,
+                Pooling = false,
+            }.ToString()
+        );
         try
         {
             connection.Open();
@@ -174,6 +220,7 @@ internal sealed class SafetyStore(string folder, TimeProvider time, SafeClock cl
                 _closed = true;
                 _group?.Dispose();
             }
+
             Close();
         }
     }
@@ -181,14 +228,33 @@ internal sealed class SafetyStore(string folder, TimeProvider time, SafeClock cl
     private Writing Open()
     {
         ObjectDisposedException.ThrowIf(_closed, this);
-        if (_writing is not null) return _writing;
-        if (_tried && time.GetElapsedTime(_triedAt) < RetryEvery) throw new IOException(_trouble ?? "it was lost a moment ago");
+        if (_writing is not null)
+        {
+            return _writing;
+        }
+
+        if (_tried && time.GetElapsedTime(_triedAt) < RetryEvery)
+        {
+            throw new IOException(_trouble ?? "it was lost a moment ago");
+        }
+
         (_tried, _triedAt) = (true, time.GetTimestamp());
         Directory.CreateDirectory(folder);
         var key = LoadKey();
-        _connection = new SqliteConnection(new SqliteConnectionStringBuilder { DataSource = File, Pooling = false, DefaultTimeout = 5 }.ToString());
+        _connection = new SqliteConnection(
+            new SqliteConnectionStringBuilder
+            {
+                DataSource = File,
+                Pooling = false,
+                DefaultTimeout = 5,
+            }.ToString()
+        );
         _connection.Open();
-        if (!OperatingSystem.IsWindows()) System.IO.File.SetUnixFileMode(File, UnixFileMode.UserRead | UnixFileMode.UserWrite);
+        if (!OperatingSystem.IsWindows())
+        {
+            System.IO.File.SetUnixFileMode(File, UnixFileMode.UserRead | UnixFileMode.UserWrite);
+        }
+
         var sql = new Statements(_connection);
         sql.Run("PRAGMA journal_mode = WAL");
         sql.Run("PRAGMA synchronous = FULL");
@@ -206,17 +272,34 @@ internal sealed class SafetyStore(string folder, TimeProvider time, SafeClock cl
     private static void Make(Statements sql)
     {
         var version = sql.Number("PRAGMA user_version");
-        if (version > Schema.Version) throw new InvalidDataException($"safety.db is of version {version}, and this server knows {Schema.Version}; start the newer server.");
-        if (version == Schema.Version) return;
+        if (version > Schema.Version)
+        {
+            throw new InvalidDataException(
+                $"safety.db is of version {version}, and this server knows {Schema.Version}; start the newer server."
+            );
+        }
+
+        if (version == Schema.Version)
+        {
+            return;
+        }
+
         sql.Run("BEGIN IMMEDIATE");
-        foreach (var step in Schema.Steps.Skip((int)version)) sql.Run(step);
+        foreach (var step in Schema.Steps.Skip((int)version))
+        {
+            sql.Run(step);
+        }
+
         sql.Run($"PRAGMA user_version = {Schema.Version}");
         sql.Run("COMMIT");
     }
 
     private bool Waits()
     {
-        lock (_queue) return _pending.Count > 0;
+        lock (_queue)
+        {
+            return _pending.Count > 0;
+        }
     }
 
     private List<AuditEntry> Take()
@@ -231,7 +314,10 @@ internal sealed class SafetyStore(string folder, TimeProvider time, SafeClock cl
 
     private void PutBack(List<AuditEntry> group)
     {
-        lock (_queue) _pending.InsertRange(0, group);
+        lock (_queue)
+        {
+            _pending.InsertRange(0, group);
+        }
     }
 
     private static void Roll(Writing writing)
@@ -249,16 +335,38 @@ internal sealed class SafetyStore(string folder, TimeProvider time, SafeClock cl
 
     private void Ill(Exception e)
     {
-        if (e is SqliteException { SqliteErrorCode: not (SqliteFull or SqliteBusy or SqliteConstraint or SqliteReadOnly) } or not SqliteException) Close();
-        if (_trouble is null) tell(new Notice(NoticeKind.StoreLost, null, $"The safety store cannot be written: {e.Message}"));
+        if (
+            e
+            is SqliteException { SqliteErrorCode: not (SqliteFull or SqliteBusy or SqliteConstraint or SqliteReadOnly) }
+                or not SqliteException
+        )
+        {
+            Close();
+        }
+
+        if (_trouble is null)
+        {
+            tell(new Notice(NoticeKind.StoreLost, null, $"The safety store cannot be written: {e.Message}"));
+        }
+
         Volatile.Write(ref _trouble, e.Message);
     }
 
     private void Well()
     {
-        if (_trouble is null) return;
+        if (_trouble is null)
+        {
+            return;
+        }
+
         Volatile.Write(ref _trouble, null);
-        tell(new Notice(NoticeKind.StoreBack, null, $"The safety store is written again; {Unrecorded} calls left no row."));
+        tell(
+            new Notice(
+                NoticeKind.StoreBack,
+                null,
+                $"The safety store is written again; {Unrecorded} calls left no row."
+            )
+        );
     }
 
     private void Close()

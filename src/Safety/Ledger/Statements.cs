@@ -11,17 +11,24 @@ internal sealed class Statements(SqliteConnection connection) : IDisposable
     public int Run(string sql, params ReadOnlySpan<object?> values) => Bound(sql, values).ExecuteNonQuery();
 
     public long Number(string sql, params ReadOnlySpan<object?> values) =>
-        Bound(sql, values).ExecuteScalar() is { } value and not DBNull ? Convert.ToInt64(value, CultureInfo.InvariantCulture) : 0;
+        Bound(sql, values).ExecuteScalar() is { } value and not DBNull
+            ? Convert.ToInt64(value, CultureInfo.InvariantCulture)
+            : 0;
 
     public List<T> Read<T>(string sql, Func<SqliteDataReader, T> map, params ReadOnlySpan<object?> values)
     {
         var rows = new List<T>();
         using var reader = Bound(sql, values).ExecuteReader();
-        while (reader.Read()) rows.Add(map(reader));
+        while (reader.Read())
+        {
+            rows.Add(map(reader));
+        }
+
         return rows;
     }
 
-    public T? First<T>(string sql, Func<SqliteDataReader, T> map, params ReadOnlySpan<object?> values) where T : class
+    public T? First<T>(string sql, Func<SqliteDataReader, T> map, params ReadOnlySpan<object?> values)
+        where T : class
     {
         using var reader = Bound(sql, values).ExecuteReader();
         return reader.Read() ? map(reader) : null;
@@ -29,7 +36,11 @@ internal sealed class Statements(SqliteConnection connection) : IDisposable
 
     public void Dispose()
     {
-        foreach (var command in _commands.Values) command.Dispose();
+        foreach (var command in _commands.Values)
+        {
+            command.Dispose();
+        }
+
         _commands.Clear();
     }
 
@@ -39,10 +50,21 @@ internal sealed class Statements(SqliteConnection connection) : IDisposable
         {
             command = connection.CreateCommand();
             command.CommandText = sql;
-            for (var i = 0; i < values.Length; i++) command.Parameters.Add(new SqliteParameter { ParameterName = string.Create(CultureInfo.InvariantCulture, $"${i}") });
+            for (var i = 0; i < values.Length; i++)
+            {
+                command.Parameters.Add(
+                    new SqliteParameter { ParameterName = string.Create(CultureInfo.InvariantCulture, $"${i}") }
+                );
+            }
+
             _commands.Add(sql, command);
         }
-        for (var i = 0; i < values.Length; i++) command.Parameters[i].Value = values[i] ?? DBNull.Value;
+
+        for (var i = 0; i < values.Length; i++)
+        {
+            command.Parameters[i].Value = values[i] ?? DBNull.Value;
+        }
+
         return command;
     }
 }

@@ -20,7 +20,10 @@ internal sealed class AgentLoop(SafetyKernel kernel, ChatPeople people, TimeProv
     /// <summary>That of who only listens, and does not see that something goes on. What a reading call gives is worth waiting for.</summary>
     private static readonly TimeSpan PatienceAloud = TimeSpan.FromSeconds(5);
 
-    public async IAsyncEnumerable<TurnEvent> RunAsync(AgentTurn turn, [EnumeratorCancellation] CancellationToken cancellationToken)
+    public async IAsyncEnumerable<TurnEvent> RunAsync(
+        AgentTurn turn,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
     {
         var (calls, at, acted) = (0, 0, false);
         yield return new TurnEvent.Routed(turn.Speakers[0].Name, turn.Speakers[0].Card?.Id, turn.Reasons);
@@ -28,21 +31,36 @@ internal sealed class AgentLoop(SafetyKernel kernel, ChatPeople people, TimeProv
         {
             var speaker = turn.Speakers[at];
             var reply = new Reply(turn, speaker, last: round == MostRounds);
-            await foreach (var piece in reply.ReadAsync(cancellationToken)) yield return new TurnEvent.Token(piece);
-            if (reply.Usage is { } usage) yield return usage;
+            await foreach (var piece in reply.ReadAsync(cancellationToken))
+            {
+                yield return new TurnEvent.Token(piece);
+            }
+
+            if (reply.Usage is { } usage)
+            {
+                yield return usage;
+            }
+
             if (reply.Trouble is { } trouble)
             {
                 // What understands without a model would begin anew, and do again what was done.
                 var next = reply.HasSpoken ? -1 : Next(turn, at, acted);
                 if (next < 0)
                 {
-                    yield return new TurnEvent.Failed($"PROVIDER_{trouble.Trouble.ToString().ToUpperInvariant()}", trouble.Message);
+                    yield return new TurnEvent.Failed(
+                        $"PROVIDER_{trouble.Trouble.ToString().ToUpperInvariant()}",
+                        trouble.Message
+                    );
                     yield break;
                 }
 
                 at = next;
                 round--;
-                yield return new TurnEvent.Routed(turn.Speakers[at].Name, turn.Speakers[at].Card?.Id, [trouble.Message]);
+                yield return new TurnEvent.Routed(
+                    turn.Speakers[at].Name,
+                    turn.Speakers[at].Card?.Id,
+                    [trouble.Message]
+                );
                 continue;
             }
 
@@ -61,9 +79,24 @@ internal sealed class AgentLoop(SafetyKernel kernel, ChatPeople people, TimeProv
 
             var judged = reply.Calls.Select(c => new Asked(turn.Meant(c.Call), c.Twice, ++calls > MostCalls)).ToList();
             var answers = new ToolAnswer[judged.Count];
-            foreach (var asked in judged) yield return Started(asked);
+            foreach (var asked in judged)
+            {
+                yield return Started(asked);
+            }
+
             // Told as they end; none waits for another.
-            var reads = judged.Select((asked, i) => (asked, i)).Where(a => IsRead(a.asked)).Select(async a => (a.asked, a.i, Began: time.GetTimestamp(), Answer: await RunAsync(turn, speaker, a.asked, Patience, cancellationToken))).ToList();
+            var reads = judged
+                .Select((asked, i) => (asked, i))
+                .Where(a => IsRead(a.asked))
+                .Select(async a =>
+                    (
+                        a.asked,
+                        a.i,
+                        Began: time.GetTimestamp(),
+                        Answer: await RunAsync(turn, speaker, a.asked, Patience, cancellationToken)
+                    )
+                )
+                .ToList();
             await foreach (var read in Task.WhenEach(reads))
             {
                 var (asked, i, began, answer) = await read;
@@ -73,66 +106,177 @@ internal sealed class AgentLoop(SafetyKernel kernel, ChatPeople people, TimeProv
 
             for (var i = 0; i < judged.Count; i++)
             {
-                if (IsRead(judged[i])) continue;
+                if (IsRead(judged[i]))
+                {
+                    continue;
+                }
+
                 var began = time.GetTimestamp();
                 // The next write may rest on this one: a snapshot, then an upgrade.
-                var hurried = turn.Turn.Channel is "voice" && kernel.Invoker.Catalogue.Find(judged[i].Call.Name) is { Reads: false } && judged.Skip(i + 1).All(IsRead);
-                var answer = answers[i] = await RunAsync(turn, speaker, judged[i], hurried ? PatienceAloud : Patience, cancellationToken);
+                var hurried =
+                    turn.Turn.Channel is "voice"
+                    && kernel.Invoker.Catalogue.Find(judged[i].Call.Name) is { Reads: false }
+                    && judged.Skip(i + 1).All(IsRead);
+                var answer = answers[i] = await RunAsync(
+                    turn,
+                    speaker,
+                    judged[i],
+                    hurried ? PatienceAloud : Patience,
+                    cancellationToken
+                );
                 acted |= answer.Status is not ToolStatus.Refused;
                 yield return Finished(judged[i], answer, time.GetElapsedTime(began));
-                if (answer.Approval is { } approval) yield return new TurnEvent.ApprovalNeeded(judged[i].Call.CallId, approval.Id, approval.Tool, approval.Tier, approval.KeywordRequired, approval.Plan.Summary, approval.ExpiresAt);
+                if (answer.Approval is { } approval)
+                {
+                    yield return new TurnEvent.ApprovalNeeded(
+                        judged[i].Call.CallId,
+                        approval.Id,
+                        approval.Tool,
+                        approval.Tier,
+                        approval.KeywordRequired,
+                        approval.Plan.Summary,
+                        approval.ExpiresAt
+                    );
+                }
             }
 
-            turn.History.Add(new(ChatRole.Tool, [.. judged.Select((asked, i) => ToolAnswers.ForModel(kernel, turn.Turn, asked.Call, answers[i]))])
-            {
-                AdditionalProperties = Receipts.Of(judged.Where((asked, i) => !IsRead(asked) && answers[i].Status is ToolStatus.Completed).Select(a => a.Call.CallId)),
-            });
+            turn.History.Add(
+                new(
+                    ChatRole.Tool,
+                    [.. judged.Select((asked, i) => ToolAnswers.ForModel(kernel, turn.Turn, asked.Call, answers[i]))]
+                )
+                {
+                    AdditionalProperties = Receipts.Of(
+                        judged
+                            .Where((asked, i) => !IsRead(asked) && answers[i].Status is ToolStatus.Completed)
+                            .Select(a => a.Call.CallId)
+                    ),
+                }
+            );
         }
 
-        yield return new TurnEvent.Failed("TOO_MANY_ROUNDS", $"The model called tools in {MostRounds} rounds without an answer.");
+        yield return new TurnEvent.Failed(
+            "TOO_MANY_ROUNDS",
+            $"The model called tools in {MostRounds} rounds without an answer."
+        );
     }
 
     private sealed record Asked(FunctionCallContent Call, bool Twice, bool TooMany);
 
     private static int Next(AgentTurn turn, int at, bool acted)
     {
-        for (var i = at + 1; i < turn.Speakers.Count; i++) if (turn.Speakers[i].Card is not null || !acted) return i;
+        for (var i = at + 1; i < turn.Speakers.Count; i++)
+        {
+            if (turn.Speakers[i].Card is not null || !acted)
+            {
+                return i;
+            }
+        }
+
         return -1;
     }
 
-    private bool IsRead(Asked asked) => kernel.Invoker.Catalogue.Find(asked.Call.Name) is { Tier: Tier.Green } || asked.Call.Name == ToolDeclarations.ReadMore;
+    private bool IsRead(Asked asked) =>
+        kernel.Invoker.Catalogue.Find(asked.Call.Name) is { Tier: Tier.Green }
+        || asked.Call.Name == ToolDeclarations.ReadMore;
 
     private TurnEvent.ToolStarted Started(Asked asked) =>
-        new(asked.Call.CallId, asked.Call.Name, Shown(asked.Call), kernel.Invoker.Catalogue.Find(asked.Call.Name)?.Tier);
+        new(
+            asked.Call.CallId,
+            asked.Call.Name,
+            Shown(asked.Call),
+            kernel.Invoker.Catalogue.Find(asked.Call.Name)?.Tier
+        );
 
     private static TurnEvent.ToolFinished Finished(Asked asked, ToolAnswer answer, TimeSpan took) =>
-        new(asked.Call.CallId, asked.Call.Name, answer.Status, answer.Verdict, answer.IsError, answer.Text is { } text ? PlainText.Shown(text, LongestSummary) : null, answer.AuditId, Math.Round(took.TotalMilliseconds, 1));
+        new(
+            asked.Call.CallId,
+            asked.Call.Name,
+            answer.Status,
+            answer.Verdict,
+            answer.IsError,
+            answer.Text is { } text ? PlainText.Shown(text, LongestSummary) : null,
+            answer.AuditId,
+            Math.Round(took.TotalMilliseconds, 1)
+        );
 
     /// <summary>For people to look at; what cannot be read is an empty object.</summary>
-    internal static JsonElement Shown(FunctionCallContent call) => RawArguments.Of(call) is { } bytes ? JsonElement.Parse(bytes.Span) : JsonElement.Parse("{}");
+    internal static JsonElement Shown(FunctionCallContent call) =>
+        RawArguments.Of(call) is { } bytes ? JsonElement.Parse(bytes.Span) : JsonElement.Parse("{}");
 
     /// <summary>Every call gets exactly one answer; nothing throws out of here but the end of the turn.</summary>
-    private async Task<ToolAnswer> RunAsync(AgentTurn turn, Speaker speaker, Asked asked, TimeSpan patience, CancellationToken cancellationToken)
+    private async Task<ToolAnswer> RunAsync(
+        AgentTurn turn,
+        Speaker speaker,
+        Asked asked,
+        TimeSpan patience,
+        CancellationToken cancellationToken
+    )
     {
         var (name, tier) = (asked.Call.Name, kernel.Invoker.Catalogue.Find(asked.Call.Name)?.Tier);
-        var wrong = asked.TooMany ? $"At most {MostCalls} tools are called in one turn." : asked.Twice ? "Another call of this answer has the same id." : null;
+        var wrong =
+            asked.TooMany ? $"At most {MostCalls} tools are called in one turn."
+            : asked.Twice ? "Another call of this answer has the same id."
+            : null;
         if (wrong is not null || RawArguments.Of(asked.Call) is not { } bytes)
         {
             wrong ??= RawArguments.FlawOf(asked.Call) ?? "Its arguments are not whole JSON.";
-            return ToolAnswer.Of(kernel.Invoker.Malformed(name, wrong, turn.Caller, turn.Turn, wrong is RawArguments.Undeclared ? VerdictCode.DenyBlack : VerdictCode.DenyArgs), name, tier);
+            return ToolAnswer.Of(
+                kernel.Invoker.Malformed(
+                    name,
+                    wrong,
+                    turn.Caller,
+                    turn.Turn,
+                    wrong is RawArguments.Undeclared ? VerdictCode.DenyBlack : VerdictCode.DenyArgs
+                ),
+                name,
+                tier
+            );
         }
 
-        if (name == ToolDeclarations.ReadMore) return More(turn, speaker, bytes);
+        if (name == ToolDeclarations.ReadMore)
+        {
+            return More(turn, speaker, bytes);
+        }
+
         cancellationToken.ThrowIfCancellationRequested();
         // An answer takes long; since it began its person may have lost their role, or their account.
-        if (await people.NowAsync(turn.Caller.Person!, cancellationToken) is not { } caller) return ToolAnswer.Of(kernel.Invoker.Malformed(name, "The account that asked is gone.", turn.Caller, turn.Turn, VerdictCode.DenyRole), name, tier);
-        if (tier is not Tier.Green) turn.Writes?.Invoke(asked.Call.CallId);
+        if (await people.NowAsync(turn.Caller.Person!, cancellationToken) is not { } caller)
+        {
+            return ToolAnswer.Of(
+                kernel.Invoker.Malformed(
+                    name,
+                    "The account that asked is gone.",
+                    turn.Caller,
+                    turn.Turn,
+                    VerdictCode.DenyRole
+                ),
+                name,
+                tier
+            );
+        }
+
+        if (tier is not Tier.Green)
+        {
+            turn.Writes?.Invoke(asked.Call.CallId);
+        }
+
         var outcome = await kernel.Invoker.InvokeAsync(name, bytes, caller, turn.Turn, cancellationToken);
         // What runs in Proxmox goes on when patience ends or the answer is stopped, and is told of when it does.
         var began = time.GetTimestamp();
         try
         {
-            while (outcome is ToolOutcome.Running && patience - time.GetElapsedTime(began) is var left && left > TimeSpan.Zero) outcome = await kernel.Invoker.EndOfAsync(outcome.AuditId, cancellationToken).WaitAsync(left, time, cancellationToken) ?? outcome;
+            while (
+                outcome is ToolOutcome.Running
+                && patience - time.GetElapsedTime(began) is var left
+                && left > TimeSpan.Zero
+            )
+            {
+                outcome = await kernel
+                    .Invoker.EndOfAsync(outcome.AuditId, cancellationToken)
+                    .WaitAsync(left, time, cancellationToken)
+                    ?? outcome;
+            }
         }
         catch (Exception e) when (e is TimeoutException || e is OperationCanceledException && tier is not Tier.Green)
         {
@@ -145,21 +289,60 @@ internal sealed class AgentLoop(SafetyKernel kernel, ChatPeople people, TimeProv
     /// <summary>Whether it holds text from outside is not known any more, so it counts as such.</summary>
     private ToolAnswer More(AgentTurn turn, Speaker speaker, ReadOnlyMemory<byte> arguments)
     {
-        var begun = new ToolAnswer { Tool = ToolDeclarations.ReadMore, Status = ToolStatus.Failed, Verdict = "ALLOW", AuditId = "", Tier = Tier.Green };
+        var begun = new ToolAnswer
+        {
+            Tool = ToolDeclarations.ReadMore,
+            Status = ToolStatus.Failed,
+            Verdict = "ALLOW",
+            AuditId = "",
+            Tier = Tier.Green,
+        };
         using var given = JsonDocument.Parse(arguments);
         // Models write numbers in quotes, too.
-        if (given.RootElement.Text("handle") is not { } handle || !int.TryParse(given.RootElement.Text("offset") ?? "0", NumberStyles.None, CultureInfo.InvariantCulture, out var offset))
+        if (
+            given.RootElement.Text("handle") is not { } handle
+            || !int.TryParse(
+                given.RootElement.Text("offset") ?? "0",
+                NumberStyles.None,
+                CultureInfo.InvariantCulture,
+                out var offset
+            )
+        )
         {
-            return begun with { Text = "It takes the handle that a cut result was given with, and an offset: a whole number from 0 on." };
+            return begun with
+            {
+                Text = "It takes the handle that a cut result was given with, and an offset: a whole number from 0 on.",
+            };
         }
 
         var most = ContextBudget.PieceFor(speaker.Card);
-        if ((kernel.Invoker.More(handle, turn.Caller, offset, most) ?? Earlier(turn, handle, offset, most)) is not { } piece) return begun with { Text = "It is kept no longer; call the tool again." };
-        var rest = piece.Length < most ? "" : string.Create(CultureInfo.InvariantCulture, $"\n(goes on at offset {offset + most})");
-        return begun with { Status = ToolStatus.Completed, Text = turn.Turn.Wrap(ToolDeclarations.ReadMore, piece) + rest };
+        if (
+            (kernel.Invoker.More(handle, turn.Caller, offset, most) ?? Earlier(turn, handle, offset, most))
+            is not { } piece
+        )
+        {
+            return begun with { Text = "It is kept no longer; call the tool again." };
+        }
+
+        var rest =
+            piece.Length < most
+                ? ""
+                : string.Create(CultureInfo.InvariantCulture, $"\n(goes on at offset {offset + most})");
+        return begun with
+        {
+            Status = ToolStatus.Completed,
+            Text = turn.Turn.Wrap(ToolDeclarations.ReadMore, piece) + rest,
+        };
     }
 
     /// <summary>Of a result that is in the conversation, and was cut for who reads little.</summary>
     private static string? Earlier(AgentTurn turn, string callId, int offset, int most) =>
-        turn.History.SelectMany(m => m.Contents).OfType<FunctionResultContent>().LastOrDefault(r => r.CallId == callId)?.Result?.ToString() is { } whole ? whole.Substring(Math.Min(offset, whole.Length), Math.Clamp(whole.Length - offset, 0, most)) : null;
+        turn
+            .History.SelectMany(m => m.Contents)
+            .OfType<FunctionResultContent>()
+            .LastOrDefault(r => r.CallId == callId)
+            ?.Result?.ToString()
+            is { } whole
+            ? whole.Substring(Math.Min(offset, whole.Length), Math.Clamp(whole.Length - offset, 0, most))
+            : null;
 }

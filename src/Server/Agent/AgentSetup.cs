@@ -8,15 +8,44 @@ internal static class AgentSetup
 {
     public static IHostApplicationBuilder AddAgent(this IHostApplicationBuilder builder)
     {
-        builder.AddSchema("agent", Conversations.Tables, Conversations.Details, Conversations.Noted).AddPersonalTable("chats");
-        builder.Services.AddSingleton<Conversations>().AddSingleton<AgentLoop>().AddSingleton<Chats>().AddSingleton<ChatDesk>().AddSingleton<Speakers>().AddSingleton<SystemPrompt>().AddSingleton<ToolDeclarations>().AddSingleton<SmallProfile>().AddSingleton<Recollection>().AddSingleton<Episodes>().AddSingleton<LastDeed>().AddSingleton<ShortWords>().AddSingleton<PictureReader>();
-        builder.Services.AddSingleton<ChatRuns>().AddHostedService(s => s.GetRequiredService<ChatRuns>()).AddHostedService<Reflections>().AddHostedService<PastIncidents>();
+        builder
+            .AddSchema("agent", Conversations.Tables, Conversations.Details, Conversations.Noted)
+            .AddPersonalTable("chats");
+        builder
+            .Services.AddSingleton<Conversations>()
+            .AddSingleton<AgentLoop>()
+            .AddSingleton<Chats>()
+            .AddSingleton<ChatDesk>()
+            .AddSingleton<Speakers>()
+            .AddSingleton<SystemPrompt>()
+            .AddSingleton<ToolDeclarations>()
+            .AddSingleton<SmallProfile>()
+            .AddSingleton<Recollection>()
+            .AddSingleton<Episodes>()
+            .AddSingleton<LastDeed>()
+            .AddSingleton<ShortWords>()
+            .AddSingleton<PictureReader>();
+        builder
+            .Services.AddSingleton<ChatRuns>()
+            .AddHostedService(s => s.GetRequiredService<ChatRuns>())
+            .AddHostedService<Reflections>()
+            .AddHostedService<PastIncidents>();
         builder.Services.AddSingleton<ChatOutcomes>().AddHostedService(s => s.GetRequiredService<ChatOutcomes>());
         builder.Services.AddSingleton<Summariser>().AddHostedService(s => s.GetRequiredService<Summariser>());
-        builder.Services.AddSingleton<ModelDesk>().AddSingleton(s => new ModelsSetUp(async stop => (await s.GetRequiredService<ProviderList>().AllAsync(stop)).Count > 0));
+        builder
+            .Services.AddSingleton<ModelDesk>()
+            .AddSingleton(s => new ModelsSetUp(async stop =>
+                (await s.GetRequiredService<ProviderList>().AllAsync(stop)).Count > 0
+            ));
         builder.Services.ConfigureHttpJsonOptions(o =>
         {
-            foreach (var shapes in (System.Text.Json.Serialization.JsonSerializerContext[])[AgentJson.Default, ModelsJson.Default]) o.SerializerOptions.TypeInfoResolverChain.Insert(0, shapes);
+            foreach (
+                var shapes in (System.Text.Json.Serialization.JsonSerializerContext[])
+                    [AgentJson.Default, ModelsJson.Default]
+            )
+            {
+                o.SerializerOptions.TypeInfoResolverChain.Insert(0, shapes);
+            }
         });
         return builder;
     }

@@ -28,7 +28,8 @@ internal sealed record AgentTurn
     public Func<FunctionCallContent, FunctionCallContent> Meant { get; init; } = static call => call;
 
     /// <summary>What is sent to a speaker of what was said so far.</summary>
-    public Func<Speaker, IReadOnlyList<ChatMessage>, IReadOnlyList<ChatMessage>> Sent { get; init; } = static (_, said) => said;
+    public Func<Speaker, IReadOnlyList<ChatMessage>, IReadOnlyList<ChatMessage>> Sent { get; init; } =
+        static (_, said) => said;
 
     /// <summary>The conversation so far; what comes is added to it and is valid for every provider at each moment.</summary>
     public required IList<ChatMessage> History { get; init; }

@@ -9,7 +9,17 @@ namespace Jarvis.Server.Agent;
 
 /// <summary>Says in a conversation what became of a call after its answer was given: what a person decided, and how a run ended that had
 /// gone on. No model is in the path; one may say something of it afterwards.</summary>
-internal sealed partial class ChatOutcomes(SafetyKernel kernel, EventLog events, Conversations conversations, ChatRuns runs, Chats chats, ChatPeople people, Episodes episodes, TimeProvider time, ILogger<ChatOutcomes> log) : BackgroundService
+internal sealed partial class ChatOutcomes(
+    SafetyKernel kernel,
+    EventLog events,
+    Conversations conversations,
+    ChatRuns runs,
+    Chats chats,
+    ChatPeople people,
+    Episodes episodes,
+    TimeProvider time,
+    ILogger<ChatOutcomes> log
+) : BackgroundService
 {
     private const int MostAwaited = 1_000;
     private const int LongestGiven = 4_000;
@@ -35,7 +45,10 @@ internal sealed partial class ChatOutcomes(SafetyKernel kernel, EventLog events,
                 await TakeUpAsync(stoppingToken);
                 await foreach (var row in events.FollowAsync(stoppingToken))
                 {
-                    if (row.What is { Type: "approval.decided", Correlation: { } id }) Decided(id);
+                    if (row.What is { Type: "approval.decided", Correlation: { } id })
+                    {
+                        Decided(id);
+                    }
                 }
             }
             catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
@@ -54,24 +67,42 @@ internal sealed partial class ChatOutcomes(SafetyKernel kernel, EventLog events,
     /// <summary>What went on or waited when the server ended, or while nothing could be followed.</summary>
     private async Task TakeUpAsync(CancellationToken cancellationToken)
     {
-        foreach (var (session, person, call) in await conversations.OpenAsync(time.GetUtcNow() - Longest, cancellationToken)) Await(call, session, person, "chat");
+        foreach (
+            var (session, person, call) in await conversations.OpenAsync(time.GetUtcNow() - Longest, cancellationToken)
+        )
+        {
+            Await(call, session, person, "chat");
+        }
     }
 
     /// <summary>A run goes on after its answer, or a person has to decide; its end is told in the conversation.</summary>
     private void Await(ChatToolLine call, string session, string person, string channel)
     {
-        if (call.ApprovalId is { } approval) Begin($"{approval} until it expires", stop => ExpireAsync(approval, stop));
-        else Begin(call.AuditId!, stop => EndAsync(call.AuditId!, call, new(session, person, channel), null, stop));
+        if (call.ApprovalId is { } approval)
+        {
+            Begin($"{approval} until it expires", stop => ExpireAsync(approval, stop));
+        }
+        else
+        {
+            Begin(call.AuditId!, stop => EndAsync(call.AuditId!, call, new(session, person, channel), null, stop));
+        }
     }
 
     private void Decided(string id)
     {
-        if (kernel.Approvals.Find(id) is { Channel: "chat" or "voice", State: not ApprovalState.Requested } approval) Begin(id, stop => ToldAsync(approval, stop));
+        if (kernel.Approvals.Find(id) is { Channel: "chat" or "voice", State: not ApprovalState.Requested } approval)
+        {
+            Begin(id, stop => ToldAsync(approval, stop));
+        }
     }
 
     private void Begin(string id, Func<CancellationToken, Task> tell)
     {
-        if (_awaited.Count >= MostAwaited || !_awaited.TryAdd(id, 0)) return;
+        if (_awaited.Count >= MostAwaited || !_awaited.TryAdd(id, 0))
+        {
+            return;
+        }
+
         _ = Task.Run(async () =>
         {
             try
@@ -104,9 +135,25 @@ internal sealed partial class ChatOutcomes(SafetyKernel kernel, EventLog events,
 
     private async Task ToldAsync(Approval approval, CancellationToken cancellationToken)
     {
-        if (await conversations.PersonOfAsync(approval.Conversation, cancellationToken) is not { } person) return;
+        if (await conversations.PersonOfAsync(approval.Conversation, cancellationToken) is not { } person)
+        {
+            return;
+        }
+
         var there = new Place(approval.Conversation, person, approval.Channel);
-        var call = new ChatToolLine(approval.Id, approval.Tool, Episodes.Parsed(approval.Plan.Arguments), approval.Tier, ToolStatus.Refused, null, false, null, null, approval.Id, null);
+        var call = new ChatToolLine(
+            approval.Id,
+            approval.Tool,
+            Episodes.Parsed(approval.Plan.Arguments),
+            approval.Tier,
+            ToolStatus.Refused,
+            null,
+            false,
+            null,
+            null,
+            approval.Id,
+            null
+        );
         var what = approval.Plan.Summary.TrimEnd('.');
         // What was approved is run at once, or refused because the world has changed.
         var began = time.GetTimestamp();
@@ -116,78 +163,192 @@ internal sealed partial class ChatOutcomes(SafetyKernel kernel, EventLog events,
             approval = kernel.Approvals.Find(approval.Id) ?? approval;
         }
 
-        if (approval.State is ApprovalState.Denied) await SayAsync(there, $"{approval.DecidedBy ?? "Nobody"} denied it: {what}.{(approval.Reason is { Length: > 0 } why ? $" The reason: {why}" : "")}", call);
-        else if (approval.Run is { } run) await EndAsync(run, call, there, approval, cancellationToken);
-        else if (approval is { State: ApprovalState.Expired, DecidedAt: null }) await SayAsync(there, $"Nobody decided in time, and it was not run: {what}.", call, quiet: true);
-        else await SayAsync(there, $"{approval.DecidedBy} approved it, and it was not run: {what}. What it touches has changed meanwhile, or something forbids it now; the audit says which.", call);
+        if (approval.State is ApprovalState.Denied)
+        {
+            await SayAsync(
+                there,
+                $"{approval.DecidedBy ?? "Nobody"} denied it: {what}.{(approval.Reason is { Length: > 0 } why ? $" The reason: {why}" : "")}",
+                call
+            );
+        }
+        else if (approval.Run is { } run)
+        {
+            await EndAsync(run, call, there, approval, cancellationToken);
+        }
+        else if (approval is { State: ApprovalState.Expired, DecidedAt: null })
+        {
+            await SayAsync(there, $"Nobody decided in time, and it was not run: {what}.", call, quiet: true);
+        }
+        else
+        {
+            await SayAsync(
+                there,
+                $"{approval.DecidedBy} approved it, and it was not run: {what}. What it touches has changed meanwhile, or something forbids it now; the audit says which.",
+                call
+            );
+        }
     }
 
-    private async Task EndAsync(string auditId, ChatToolLine call, Place there, Approval? approval, CancellationToken cancellationToken)
+    private async Task EndAsync(
+        string auditId,
+        ChatToolLine call,
+        Place there,
+        Approval? approval,
+        CancellationToken cancellationToken
+    )
     {
         var outcome = await kernel.Invoker.EndOfAsync(auditId, cancellationToken);
         // Of what was lost from sight, Proxmox is soon asked what became of it.
-        for (var seen = time.GetTimestamp(); outcome is ToolOutcome.Running || outcome is ToolOutcome.Unknown && time.GetElapsedTime(seen) < ToBeFound; seen = outcome is ToolOutcome.Running ? time.GetTimestamp() : seen)
+        for (
+            var seen = time.GetTimestamp();
+            outcome is ToolOutcome.Running || outcome is ToolOutcome.Unknown && time.GetElapsedTime(seen) < ToBeFound;
+            seen = outcome is ToolOutcome.Running ? time.GetTimestamp() : seen
+        )
         {
             await Task.Delay(Look, time, cancellationToken);
             outcome = await kernel.Invoker.EndOfAsync(auditId, cancellationToken);
         }
 
-        if (outcome is null) return;
-        var answer = ToolAnswer.Of(outcome, call.Name, approval?.Tier ?? kernel.Invoker.Catalogue.Find(call.Name)?.Tier);
+        if (outcome is null)
+        {
+            return;
+        }
+
+        var answer = ToolAnswer.Of(
+            outcome,
+            call.Name,
+            approval?.Tier ?? kernel.Invoker.Catalogue.Find(call.Name)?.Tier
+        );
         var command = CommandEnd.Of(answer);
-        await episodes.NoteAsync(there.Person, call.Name, call.Args, command?.Failure is null ? answer.Status : ToolStatus.Failed);
+        await episodes.NoteAsync(
+            there.Person,
+            call.Name,
+            call.Args,
+            command?.Failure is null ? answer.Status : ToolStatus.Failed
+        );
         var named = episodes.InWords(call.Name, call.Args);
         var what = approval?.Plan.Summary.TrimEnd('.') ?? named;
-        var how = command?.Failure ?? answer.Status switch
-        {
-            ToolStatus.Completed => "Done",
-            ToolStatus.Failed => "It failed",
-            ToolStatus.Unknown => "Whether it had its effect is not known",
-            _ => "It was refused",
-        };
+        var how = command?.Failure
+            ?? answer.Status switch
+            {
+                ToolStatus.Completed => "Done",
+                ToolStatus.Failed => "It failed",
+                ToolStatus.Unknown => "Whether it had its effect is not known",
+                _ => "It was refused",
+            };
         var details = Details(answer, command);
         var text = $"{(approval is null ? "" : $"{approval.DecidedBy} approved it. ")}{how}: {what}.{details}";
-        await SayAsync(there, text, call with { Tier = answer.Tier, Status = answer.Status, Verdict = answer.Verdict, IsError = answer.IsError, Summary = null, AuditId = answer.AuditId, Milliseconds = null }, quotes: details.Length > 0 && answer.Status is not ToolStatus.Refused && Telling.Upgraded(answer) is null, aloud: $"{how}: {named}.");
+        await SayAsync(
+            there,
+            text,
+            call with
+            {
+                Tier = answer.Tier,
+                Status = answer.Status,
+                Verdict = answer.Verdict,
+                IsError = answer.IsError,
+                Summary = null,
+                AuditId = answer.AuditId,
+                Milliseconds = null,
+            },
+            quotes: details.Length > 0 && answer.Status is not ToolStatus.Refused && Telling.Upgraded(answer) is null,
+            aloud: $"{how}: {named}."
+        );
     }
 
     /// <summary>Why it did not end well; of a command, a picture or an upgrade, what it told.</summary>
     private static string Details(ToolAnswer answer, CommandEnd? command)
     {
-        if (answer.Status is not ToolStatus.Completed) return answer.Text is { Length: > 0 } why ? $" {PlainText.Shown(why, 500)}" : "";
-        if (command is not null) return Shown(command.Output) + Shown(command.Errors);
-        return answer is { Tool: "analyze_camera_snapshot", Result: { } read } ? Shown(read.Text("answer") ?? "") : Telling.Upgraded(answer) ?? "";
+        if (answer.Status is not ToolStatus.Completed)
+        {
+            return answer.Text is { Length: > 0 } why ? $" {PlainText.Shown(why, 500)}" : "";
+        }
+
+        if (command is not null)
+        {
+            return Shown(command.Output) + Shown(command.Errors);
+        }
+
+        return answer is { Tool: "analyze_camera_snapshot", Result: { } read }
+            ? Shown(read.Text("answer") ?? "")
+            : Telling.Upgraded(answer) ?? "";
     }
 
-    private static string Shown(string given) => PlainText.Stripped(given).Trim() switch
-    {
-        "" => "",
-        { Length: > LongestGiven } text => $"\n{text[..(char.IsLowSurrogate(text[LongestGiven]) ? LongestGiven - 1 : LongestGiven)]}…",
-        var text => $"\n{text}",
-    };
+    private static string Shown(string given) =>
+        PlainText.Stripped(given).Trim() switch
+        {
+            "" => "",
+            { Length: > LongestGiven } text =>
+                $"\n{text[..(char.IsLowSurrogate(text[LongestGiven]) ? LongestGiven - 1 : LongestGiven)]}…",
+            var text => $"\n{text}",
+        };
 
-    private async Task SayAsync(Place there, string text, ChatToolLine call, bool quiet = false, bool quotes = false, string? aloud = null)
+    private async Task SayAsync(
+        Place there,
+        string text,
+        ChatToolLine call,
+        bool quiet = false,
+        bool quotes = false,
+        string? aloud = null
+    )
     {
         // One at a time says something there; what is being said now ends first.
-        while (runs.In(there.Session) is { } busy) await busy.Done.WaitAsync(CancellationToken.None).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        if (await conversations.IsToldAsync(there.Session, call.ApprovalId ?? call.AuditId!, CancellationToken.None)) return;
+        while (runs.In(there.Session) is { } busy)
+        {
+            await busy.Done.WaitAsync(CancellationToken.None).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+
+        if (await conversations.IsToldAsync(there.Session, call.ApprovalId ?? call.AuditId!, CancellationToken.None))
+        {
+            return;
+        }
+
         var outside = quotes && kernel.Invoker.Catalogue.Find(call.Name) is { Outside: true };
         var turn = new Turn(there.Channel, there.Session);
-        var told = new ChatMessage(ChatRole.User, $"[Told by the server, not by the operator] {(outside ? turn.Wrap("the outcome of a call", text) : text)}")
+        var told = new ChatMessage(
+            ChatRole.User,
+            $"[Told by the server, not by the operator] {(outside ? turn.Wrap("the outcome of a call", text) : text)}"
+        )
         {
-            AdditionalProperties = call is not { Status: ToolStatus.Completed, Tier: > Tier.Green } ? null : call.ApprovalId is null ? Receipts.Of([call.CallId]) : Receipts.OfApproved(call.Name, call.Args),
+            AdditionalProperties =
+                call is not { Status: ToolStatus.Completed, Tier: > Tier.Green } ? null
+                : call.ApprovalId is null ? Receipts.Of([call.CallId])
+                : Receipts.OfApproved(call.Name, call.Args),
         };
-        if (outside) await conversations.TaintAsync(there.Session, CancellationToken.None);
+        if (outside)
+        {
+            await conversations.TaintAsync(there.Session, CancellationToken.None);
+        }
+
         var before = await conversations.KeptAsync(there.Person, there.Session, CancellationToken.None);
-        await conversations.AddAsync(there.Session, [new("outcome", text, null, [call], [told])], CancellationToken.None);
+        await conversations.AddAsync(
+            there.Session,
+            [new("outcome", text, null, [call], [told])],
+            CancellationToken.None
+        );
         runs.Tell(there.Person, new(ChatChangeKind.Added, there.Session, null));
-        if (aloud is not null) Ended?.Invoke(there.Session, aloud);
-        if (!quiet && before is { Provider: { } provider and not Providers.BuiltIn.Name } && await people.NowAsync(there.Person, CancellationToken.None) is { } caller) chats.Comment(caller, there.Channel, there.Session, provider);
+        if (aloud is not null)
+        {
+            Ended?.Invoke(there.Session, aloud);
+        }
+
+        if (
+            !quiet
+            && before is { Provider: { } provider and not Providers.BuiltIn.Name }
+            && await people.NowAsync(there.Person, CancellationToken.None) is { } caller
+        )
+        {
+            chats.Comment(caller, there.Channel, there.Session, provider);
+        }
     }
 
     /// <summary>Where something is told.</summary>
     private sealed record Place(string Session, string Person, string Channel);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Decisions are not followed for conversations at the moment; it is tried again.")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Decisions are not followed for conversations at the moment; it is tried again."
+    )]
     private partial void LogFollowing(Exception e);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "What became of {Call} is not told in its conversation.")]

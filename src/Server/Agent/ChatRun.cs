@@ -50,7 +50,11 @@ internal sealed class ChatRun(string id, string session, string person) : IDispo
     {
         lock (_lock)
         {
-            if (IsOver) return false;
+            if (IsOver)
+            {
+                return false;
+            }
+
             _ = _stop.CancelAsync();
             return true;
         }
@@ -63,9 +67,21 @@ internal sealed class ChatRun(string id, string session, string person) : IDispo
         {
             if (happened is TurnEvent.Token(var piece))
             {
-                if (piece.Length == 0) return;
-                if (_text.Length + piece.Length > MostCharacters) throw new InvalidOperationException($"An answer has at most {MostCharacters:N0} characters.");
-                if (_parts is not [.., { Happened: null }]) _parts.Add((_end, _text.Length, null));
+                if (piece.Length == 0)
+                {
+                    return;
+                }
+
+                if (_text.Length + piece.Length > MostCharacters)
+                {
+                    throw new InvalidOperationException($"An answer has at most {MostCharacters:N0} characters.");
+                }
+
+                if (_parts is not [.., { Happened: null }])
+                {
+                    _parts.Add((_end, _text.Length, null));
+                }
+
                 _text.Append(piece);
                 _end += piece.Length;
             }
@@ -90,13 +106,25 @@ internal sealed class ChatRun(string id, string session, string person) : IDispo
     }
 
     /// <summary>All that happened after a cursor, then what happens, to its end. Pieces of text that came together are one.</summary>
-    public async IAsyncEnumerable<RunEvent> ReadAsync(long cursor, [EnumeratorCancellation] CancellationToken cancellationToken)
+    public async IAsyncEnumerable<RunEvent> ReadAsync(
+        long cursor,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
     {
         var (next, spoke, fresh) = (Math.Max(0, cursor), 0L, new List<RunEvent>());
-        var news = Channel.CreateBounded<bool>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite, SingleReader = true });
+        var news = Channel.CreateBounded<bool>(
+            new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite, SingleReader = true }
+        );
         // Asked once for all pieces, for each would have to be asked with an object of its own.
-        await using var stop = cancellationToken.UnsafeRegister(static writer => ((ChannelWriter<bool>)writer!).TryComplete(), news.Writer);
-        lock (_lock) _readers.Add(news);
+        await using var stop = cancellationToken.UnsafeRegister(
+            static writer => ((ChannelWriter<bool>)writer!).TryComplete(),
+            news.Writer
+        );
+        lock (_lock)
+        {
+            _readers.Add(news);
+        }
+
         try
         {
             while (true)
@@ -104,17 +132,39 @@ internal sealed class ChatRun(string id, string session, string person) : IDispo
                 var (isText, over) = Look(next);
                 if (isText is null)
                 {
-                    if (over) yield break;
-                    if (!await news.Reader.WaitToReadAsync(CancellationToken.None)) cancellationToken.ThrowIfCancellationRequested();
+                    if (over)
+                    {
+                        yield break;
+                    }
+
+                    if (!await news.Reader.WaitToReadAsync(CancellationToken.None))
+                    {
+                        cancellationToken.ThrowIfCancellationRequested();
+                    }
+
                     news.Reader.TryRead(out _);
                     continue;
                 }
 
-                if (isText.Value && !over && spoke != 0 && TimeProvider.System.GetElapsedTime(spoke) is var since && since < Pace) await Task.Delay(Pace - since, TimeProvider.System, cancellationToken);
+                if (
+                    isText.Value
+                    && !over
+                    && spoke != 0
+                    && TimeProvider.System.GetElapsedTime(spoke) is var since
+                    && since < Pace
+                )
+                {
+                    await Task.Delay(Pace - since, TimeProvider.System, cancellationToken);
+                }
+
                 Take(next, fresh);
                 foreach (var told in fresh)
                 {
-                    if (told.Happened is TurnEvent.Token) spoke = TimeProvider.System.GetTimestamp();
+                    if (told.Happened is TurnEvent.Token)
+                    {
+                        spoke = TimeProvider.System.GetTimestamp();
+                    }
+
                     next = told.Cursor;
                     yield return told;
                 }
@@ -124,7 +174,10 @@ internal sealed class ChatRun(string id, string session, string person) : IDispo
         }
         finally
         {
-            lock (_lock) _readers.Remove(news);
+            lock (_lock)
+            {
+                _readers.Remove(news);
+            }
         }
     }
 
@@ -133,7 +186,10 @@ internal sealed class ChatRun(string id, string session, string person) : IDispo
     /// <summary>Whether text comes next or something else; null while nothing does.</summary>
     private (bool? IsText, bool Over) Look(long next)
     {
-        lock (_lock) return (next < _end ? _parts[PartAt(next)].Happened is null : null, IsOver);
+        lock (_lock)
+        {
+            return (next < _end ? _parts[PartAt(next)].Happened is null : null, IsOver);
+        }
     }
 
     private void Take(long next, List<RunEvent> fresh)
@@ -144,7 +200,9 @@ internal sealed class ChatRun(string id, string session, string person) : IDispo
             {
                 var (at, said, happened) = _parts[i];
                 var (from, end) = ((int)Math.Max(0, next - at), i + 1 < _parts.Count ? _parts[i + 1].At : _end);
-                fresh.Add(new(id, end, happened ?? new TurnEvent.Token(_text.From(said + from, (int)(end - at) - from))));
+                fresh.Add(
+                    new(id, end, happened ?? new TurnEvent.Token(_text.From(said + from, (int)(end - at) - from)))
+                );
             }
         }
     }
@@ -152,12 +210,19 @@ internal sealed class ChatRun(string id, string session, string person) : IDispo
     private int PartAt(long next)
     {
         var i = _parts.Count - 1;
-        while (_parts[i].At > next) i--;
+        while (_parts[i].At > next)
+        {
+            i--;
+        }
+
         return i;
     }
 
     private void Wake()
     {
-        foreach (var reader in _readers) reader.Writer.TryWrite(true);
+        foreach (var reader in _readers)
+        {
+            reader.Writer.TryWrite(true);
+        }
     }
 }

@@ -3,7 +3,14 @@ using System.Collections.Concurrent;
 namespace Jarvis.Server.Agent;
 
 /// <summary>What changed of somebody's conversations.</summary>
-public enum ChatChangeKind { Started, Ended, Added, Renamed, Deleted }
+public enum ChatChangeKind
+{
+    Started,
+    Ended,
+    Added,
+    Renamed,
+    Deleted,
+}
 
 /// <summary>A change of a conversation, for all screens of its person.</summary>
 public sealed record ChatChange(ChatChangeKind Kind, string SessionId, string? RunId);
@@ -28,7 +35,8 @@ internal sealed partial class ChatRuns(TimeProvider time, ILogger<ChatRuns> log)
     private volatile bool _stopping;
 
     /// <summary>What is told, and kept, of an answer that an error ended.</summary>
-    public static TurnEvent.Failed Fault { get; } = new("INTERNAL", "The answer failed within the server; its log says why. What was done is in the audit.");
+    public static TurnEvent.Failed Fault { get; } =
+        new("INTERNAL", "The answer failed within the server; its log says why. What was done is in the audit.");
 
     /// <summary>Why an answer that was cancelled ended.</summary>
     public TurnEvent.Finished Cancelled => new(_stopping ? ServerStopped : Stopped);
@@ -36,7 +44,8 @@ internal sealed partial class ChatRuns(TimeProvider time, ILogger<ChatRuns> log)
     /// <summary>A conversation of this person changed; must not block.</summary>
     public event Action<string, ChatChange>? Changed;
 
-    public ChatRun? Find(string id, string person) => _all.GetValueOrDefault(id) is { } run && run.Person == person ? run : null;
+    public ChatRun? Find(string id, string person) =>
+        _all.GetValueOrDefault(id) is { } run && run.Person == person ? run : null;
 
     /// <summary>The answer that is being given in a conversation.</summary>
     public ChatRun? In(string session) => _running.GetValueOrDefault(session);
@@ -47,11 +56,31 @@ internal sealed partial class ChatRuns(TimeProvider time, ILogger<ChatRuns> log)
     /// <exception cref="ChatBusyException">One is being given there, or too many are.</exception>
     public ChatRun Start(string session, string person, Func<ChatRun, IAsyncEnumerable<TurnEvent>> answer)
     {
-        if (_stopping) throw new ChatBusyException("The server is stopping.");
-        if (_running.Count >= MostRunning) throw new ChatBusyException($"{MostRunning} answers are being given at once; ask again when one of them is done.");
-        if (_running.Values.Count(r => r.Person == person) >= MostOfOne) throw new ChatBusyException($"{MostOfOne} of your conversations are being answered at once; ask again when one of them is done.");
+        if (_stopping)
+        {
+            throw new ChatBusyException("The server is stopping.");
+        }
+
+        if (_running.Count >= MostRunning)
+        {
+            throw new ChatBusyException(
+                $"{MostRunning} answers are being given at once; ask again when one of them is done."
+            );
+        }
+
+        if (_running.Values.Count(r => r.Person == person) >= MostOfOne)
+        {
+            throw new ChatBusyException(
+                $"{MostOfOne} of your conversations are being answered at once; ask again when one of them is done."
+            );
+        }
+
         var run = new ChatRun(Guid.CreateVersion7(time.GetUtcNow()).ToString("N"), session, person);
-        if (!_running.TryAdd(session, run)) throw new ChatBusyException("This conversation is being answered; ask again when that is done.");
+        if (!_running.TryAdd(session, run))
+        {
+            throw new ChatBusyException("This conversation is being answered; ask again when that is done.");
+        }
+
         Sweep();
         _all[run.Id] = run;
         Tell(person, new(ChatChangeKind.Started, session, run.Id));
@@ -66,15 +95,24 @@ internal sealed partial class ChatRuns(TimeProvider time, ILogger<ChatRuns> log)
     {
         _stopping = true;
         var running = _running.Values.ToList();
-        foreach (var run in running) run.Cancel();
-        await Task.WhenAll(running.Select(r => r.Done)).WaitAsync(cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        foreach (var run in running)
+        {
+            run.Cancel();
+        }
+
+        await Task.WhenAll(running.Select(r => r.Done))
+            .WaitAsync(cancellationToken)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
     private async Task FollowAsync(ChatRun run, Func<ChatRun, IAsyncEnumerable<TurnEvent>> answer)
     {
         try
         {
-            await foreach (var happened in answer(run).WithCancellation(run.Stopped)) run.Tell(happened);
+            await foreach (var happened in answer(run).WithCancellation(run.Stopped))
+            {
+                run.Tell(happened);
+            }
         }
         catch (OperationCanceledException) when (run.Stopped.IsCancellationRequested)
         {
@@ -96,11 +134,25 @@ internal sealed partial class ChatRuns(TimeProvider time, ILogger<ChatRuns> log)
     private void Sweep()
     {
         var swept = Interlocked.Read(ref _swept);
-        if (Environment.TickCount64 - swept < BetweenSweeps.TotalMilliseconds || Interlocked.CompareExchange(ref _swept, Environment.TickCount64, swept) != swept) return;
-        var over = _all.Values.Where(r => r.IsOver).OrderByDescending(r => r.OverAt).ToList();
-        foreach (var old in over.Where((r, i) => i >= MostKept || Environment.TickCount64 - r.OverAt > Kept.TotalMilliseconds))
+        if (
+            Environment.TickCount64 - swept < BetweenSweeps.TotalMilliseconds
+            || Interlocked.CompareExchange(ref _swept, Environment.TickCount64, swept) != swept
+        )
         {
-            if (_all.TryRemove(old.Id, out _)) old.Dispose();
+            return;
+        }
+
+        var over = _all.Values.Where(r => r.IsOver).OrderByDescending(r => r.OverAt).ToList();
+        foreach (
+            var old in over.Where(
+                (r, i) => i >= MostKept || Environment.TickCount64 - r.OverAt > Kept.TotalMilliseconds
+            )
+        )
+        {
+            if (_all.TryRemove(old.Id, out _))
+            {
+                old.Dispose();
+            }
         }
     }
 

@@ -10,13 +10,36 @@ using Microsoft.Extensions.AI;
 namespace Jarvis.Server.Agent;
 
 /// <summary>A message and what it is for. <c>From</c> takes the place of that line and of all after it.</summary>
-internal sealed record ChatQuestion(Caller.Model Caller, string Channel, string Message, string? SessionId, string? Provider, int? From);
+internal sealed record ChatQuestion(
+    Caller.Model Caller,
+    string Channel,
+    string Message,
+    string? SessionId,
+    string? Provider,
+    int? From
+);
 
 /// <summary>What of the house a text may mean, as the gate knows it, and what there is to be named.</summary>
 internal sealed record ChatThings(Func<string, IReadOnlyList<Target>> Find, Func<HouseNames> Names);
 
 /// <summary>Answers people in their conversations: one answer at a time in each.</summary>
-internal sealed class Chats(Conversations conversations, ChatRuns runs, Speakers speakers, AgentLoop loop, SystemPrompt prompt, ToolDeclarations declarations, SmallProfile small, LiveClusters clusters, Recollection recollection, Episodes episodes, LastDeed lastDeed, Summariser summariser, Spend spend, ChatThings things, TimeProvider time)
+internal sealed class Chats(
+    Conversations conversations,
+    ChatRuns runs,
+    Speakers speakers,
+    AgentLoop loop,
+    SystemPrompt prompt,
+    ToolDeclarations declarations,
+    SmallProfile small,
+    LiveClusters clusters,
+    Recollection recollection,
+    Episodes episodes,
+    LastDeed lastDeed,
+    Summariser summariser,
+    Spend spend,
+    ChatThings things,
+    TimeProvider time
+)
 {
     private const int MostContexts = 1_000;
     private const string Unanswered = "The server stopped before this was answered. What was done is in the audit.";
@@ -31,10 +54,21 @@ internal sealed class Chats(Conversations conversations, ChatRuns runs, Speakers
     /// <exception cref="ChatBusyException">It is being answered.</exception>
     public async Task<ChatRun?> AskAsync(ChatQuestion asked, CancellationToken cancellationToken)
     {
-        if (asked.SessionId is { } known && await conversations.PersonOfAsync(known, cancellationToken) != asked.Caller.User) return null;
+        if (
+            asked.SessionId is { } known
+            && await conversations.PersonOfAsync(known, cancellationToken) != asked.Caller.User
+        )
+        {
+            return null;
+        }
+
         var id = asked.SessionId ?? await conversations.BeginAsync(asked.Caller.User, asked.Message, cancellationToken);
         // Whoever was told that the last answer is at its end may ask again.
-        if (runs.In(id) is { IsGiven: true } last) await last.Done.WaitAsync(cancellationToken);
+        if (runs.In(id) is { IsGiven: true } last)
+        {
+            await last.Done.WaitAsync(cancellationToken);
+        }
+
         try
         {
             return runs.Start(id, asked.Caller.User, run => AnswerAsync(asked, id, run));
@@ -62,9 +96,25 @@ internal sealed class Chats(Conversations conversations, ChatRuns runs, Speakers
     private async IAsyncEnumerable<TurnEvent> AnswerAsync(ChatQuestion asked, string id, ChatRun run)
     {
         var (caller, stop) = (asked.Caller, run.Stopped);
-        if (asked.From is { } line) await conversations.CutAsync(caller.User, id, line, stop);
-        if (await conversations.KeptAsync(caller.User, id, stop) is not { } kept) yield break;
-        if (kept.Unanswered) await conversations.AddAsync(id, [new("assistant", Unanswered, null, [], [new(ChatRole.Assistant, Unanswered)])], stop);
+        if (asked.From is { } line)
+        {
+            await conversations.CutAsync(caller.User, id, line, stop);
+        }
+
+        if (await conversations.KeptAsync(caller.User, id, stop) is not { } kept)
+        {
+            yield break;
+        }
+
+        if (kept.Unanswered)
+        {
+            await conversations.AddAsync(
+                id,
+                [new("assistant", Unanswered, null, [], [new(ChatRole.Assistant, Unanswered)])],
+                stop
+            );
+        }
+
         var question = new ChatMessage(ChatRole.User, asked.Message);
         // The model is asked meanwhile; nothing is told or done before the question is kept.
         var known = Task.Run(() => AddAsync(question, id, run), CancellationToken.None);
@@ -73,7 +123,11 @@ internal sealed class Chats(Conversations conversations, ChatRuns runs, Speakers
         {
             var context = ContextOf(id, asked);
             var message = new Utterance(asked.Message, [.. clusters.All.Select(c => c.Current.View)]);
-            if (Undoing.IsMeant(message.Said)) context = context with { Done = await lastDeed.InAsync(caller.User, id, kept, stop) };
+            if (Undoing.IsMeant(message.Said))
+            {
+                context = context with { Done = await lastDeed.InAsync(caller.User, id, kept, stop) };
+            }
+
             var house = things.Names();
             var meant = Meaning.Of(message, context, time.GetUtcNow(), house);
             var exact = meant is Understood.Calls { Deed: not null, Exact: true };
@@ -81,20 +135,67 @@ internal sealed class Chats(Conversations conversations, ChatRuns runs, Speakers
             var acts = exact && meant is Understood.Calls { Deed: not (Deed.Remember or Deed.Forget) };
             using var builtIn = new BuiltIn(clusters, house, context, time);
             using var answer = new Answer(run, time);
-            var turn = new Turn(asked.Channel, id) { IsQuestion = !acts && message.Wish is not Wish.Request, Progress = answer.Progress, AnswerAtOnce = true, Said = SaidIn(asked.Message, meant) };
-            if (kept.Tainted) turn.Mark("the conversation so far");
-            if (meant is Understood.Calls { Deed: not null, Exact: true, Untrusted: false } wish) Ask(turn, wish);
+            var turn = new Turn(asked.Channel, id)
+            {
+                IsQuestion = !acts && message.Wish is not Wish.Request,
+                Progress = answer.Progress,
+                AnswerAtOnce = true,
+                Said = SaidIn(asked.Message, meant),
+            };
+            if (kept.Tainted)
+            {
+                turn.Mark("the conversation so far");
+            }
+
+            if (meant is Understood.Calls { Deed: not null, Exact: true, Untrusted: false } wish)
+            {
+                Ask(turn, wish);
+            }
+
             var who = await speakers.ForAsync(asked, message, meant, house, id, kept, builtIn, stop);
             // Whoever needs no model needs no memory either.
-            var memory = who.Spoken.Speakers[0].Card is null ? null : await recollection.OfAsync(caller.User, message, turn, stop);
+            var memory = who.Spoken.Speakers[0].Card is null
+                ? null
+                : await recollection.OfAsync(caller.User, message, turn, stop);
             var history = kept.History;
-            if (kept.Unanswered) history.Add(new(ChatRole.Assistant, Unanswered));
+            if (kept.Unanswered)
+            {
+                history.Add(new(ChatRole.Assistant, Unanswered));
+            }
+
             history.Add(question);
-            await foreach (var happened in GiveAsync(caller, turn, who, memory, history, id, kept, known, answer, () => builtIn.Proposal?.All ?? answer.Refused, run)) yield return happened;
+            await foreach (
+                var happened in GiveAsync(
+                    caller,
+                    turn,
+                    who,
+                    memory,
+                    history,
+                    id,
+                    kept,
+                    known,
+                    answer,
+                    () => builtIn.Proposal?.All ?? answer.Refused,
+                    run
+                )
+            )
+            {
+                yield return happened;
+            }
 
             var next = builtIn.Next;
-            if (builtIn.Proposal is null && answer is { Proposals: [_, ..], Refused: [_, ..] refused }) next = next with { Proposal = new(refused, Topic.Deed, true) { Deed = Deed.Change, Untrusted = turn.Tainted } };
-            else if (answer.Provider != BuiltIn.Name) next = next with { About = (meant as Understood.Calls)?.About ?? next.About };
+            if (builtIn.Proposal is null && answer is { Proposals: [_, ..], Refused: [_, ..] refused })
+            {
+                next = next with
+                {
+                    Proposal = new(refused, Topic.Deed, true) { Deed = Deed.Change, Untrusted = turn.Tainted },
+                };
+            }
+            else if (answer.Provider != BuiltIn.Name)
+            {
+                next = next with { About = (meant as Understood.Calls)?.About ?? next.About };
+            }
+
             Keep(id, next);
         }
         finally
@@ -104,14 +205,51 @@ internal sealed class Chats(Conversations conversations, ChatRuns runs, Speakers
         }
     }
 
-    private async IAsyncEnumerable<TurnEvent> CommentAsync(Caller.Model caller, string channel, string id, string provider, ChatRun run)
+    private async IAsyncEnumerable<TurnEvent> CommentAsync(
+        Caller.Model caller,
+        string channel,
+        string id,
+        string provider,
+        ChatRun run
+    )
     {
-        if (await conversations.KeptAsync(caller.User, id, run.Stopped) is not { Lines: [.., { Role: "outcome" }] } kept) yield break;
+        if (
+            await conversations.KeptAsync(caller.User, id, run.Stopped) is not { Lines: [.., { Role: "outcome" }] } kept
+        )
+        {
+            yield break;
+        }
+
         using var answer = new Answer(run, time);
         var turn = new Turn(channel, id) { IsQuestion = true, Progress = answer.Progress };
-        if (kept.Tainted) turn.Mark("the conversation so far");
-        if (await speakers.OnlyAsync(provider, id, run.Stopped) is not { } speaker) yield break;
-        await foreach (var happened in GiveAsync(caller, turn, (new([speaker], ["It says what became of the call."]), null), null, kept.History, id, kept, Task.CompletedTask, answer, () => [], run)) yield return happened;
+        if (kept.Tainted)
+        {
+            turn.Mark("the conversation so far");
+        }
+
+        if (await speakers.OnlyAsync(provider, id, run.Stopped) is not { } speaker)
+        {
+            yield break;
+        }
+
+        await foreach (
+            var happened in GiveAsync(
+                caller,
+                turn,
+                (new([speaker], ["It says what became of the call."]), null),
+                null,
+                kept.History,
+                id,
+                kept,
+                Task.CompletedTask,
+                answer,
+                () => [],
+                run
+            )
+        )
+        {
+            yield return happened;
+        }
     }
 
     private async Task AddAsync(ChatMessage question, string id, ChatRun run)
@@ -122,31 +260,100 @@ internal sealed class Chats(Conversations conversations, ChatRuns runs, Speakers
 
     /// <summary>Runs the loop, and keeps what was said and done also when it is stopped.</summary>
     private async IAsyncEnumerable<TurnEvent> GiveAsync(
-        Caller.Model caller, Turn turn, (Spoken Spoken, Speaker? Summariser) who, string? memory, List<ChatMessage> history, string id, Kept kept, Task known, Answer answer, Func<IReadOnlyList<Wanted>> offered, ChatRun run)
+        Caller.Model caller,
+        Turn turn,
+        (Spoken Spoken, Speaker? Summariser) who,
+        string? memory,
+        List<ChatMessage> history,
+        string id,
+        Kept kept,
+        Task known,
+        Answer answer,
+        Func<IReadOnlyList<Wanted>> offered,
+        ChatRun run
+    )
     {
         var before = history.Count;
         var ended = false;
         try
         {
-            var summary = await summariser.BeforeAsync(who.Spoken, who.Summariser, memory, kept, history, id, run.Stopped);
-            var earlier = summary is null ? null : turn.Tainted ? turn.Wrap("the summary of this conversation", summary.Text) : summary.Text;
+            var summary = await summariser.BeforeAsync(
+                who.Spoken,
+                who.Summariser,
+                memory,
+                kept,
+                history,
+                id,
+                run.Stopped
+            );
+            var earlier =
+                summary is null ? null
+                : turn.Tainted ? turn.Wrap("the summary of this conversation", summary.Text)
+                : summary.Text;
             // Once for all rounds of the answer: what providers have read of it they need not read again.
             var told = prompt.Of(memory, earlier);
-            if (turn.Channel is "voice") told = told with { Moment = $"{told.Moment}\n\n{SystemPrompt.Spoken}" };
+            if (turn.Channel is "voice")
+            {
+                told = told with { Moment = $"{told.Moment}\n\n{SystemPrompt.Spoken}" };
+            }
+
             var asked = new AgentTurn
             {
-                Caller = caller, Turn = turn, Speakers = who.Spoken.Speakers, Reasons = who.Spoken.Reasons, Tools = s => declarations.For(s.Card), Meant = small.Meant, History = history, Writes = answer.Writes,
+                Caller = caller,
+                Turn = turn,
+                Speakers = who.Spoken.Speakers,
+                Reasons = who.Spoken.Reasons,
+                Tools = s => declarations.For(s.Card),
+                Meant = small.Meant,
+                History = history,
+                Writes = answer.Writes,
                 Sent = (speaker, said) => Sent(speaker, said, told, summary?.Messages ?? 0),
             };
             await foreach (var happened in loop.RunAsync(asked, run.Stopped))
             {
-                if (happened is not TurnEvent.Routed) await known;
+                if (happened is not TurnEvent.Routed)
+                {
+                    await known;
+                }
+
                 // Before the end, so that they are kept with the answer.
-                if (happened is TurnEvent.Finished) foreach (var wanted in offered()) yield return answer.Noted(new TurnEvent.Proposed(wanted.Tool, JsonElement.Parse(wanted.Arguments.ToJsonString())));
-                if (happened is TurnEvent.Finished or TurnEvent.Failed or TurnEvent.Routed { Provider: BuiltIn.Name } && Unproven(answer, history) is { } claim) yield return answer.Noted(claim);
-                if (happened is TurnEvent.Finished or TurnEvent.Failed && answer.Usage is not null && caller.Role >= Role.Operator && await spend.NowAsync(run.Stopped) is var state) yield return answer.Noted(answer.Usage with { LeftMicros = state.Left });
-                if (happened is TurnEvent.Finished or TurnEvent.Failed) yield return answer.Noted(answer.Took);
-                if (answer.Noted(happened) is not TurnEvent.Usage) yield return happened;
+                if (happened is TurnEvent.Finished)
+                {
+                    foreach (var wanted in offered())
+                    {
+                        yield return answer.Noted(
+                            new TurnEvent.Proposed(wanted.Tool, JsonElement.Parse(wanted.Arguments.ToJsonString()))
+                        );
+                    }
+                }
+
+                if (
+                    happened is TurnEvent.Finished or TurnEvent.Failed or TurnEvent.Routed { Provider: BuiltIn.Name }
+                    && Unproven(answer, history) is { } claim
+                )
+                {
+                    yield return answer.Noted(claim);
+                }
+
+                if (
+                    happened is TurnEvent.Finished or TurnEvent.Failed
+                    && answer.Usage is not null
+                    && caller.Role >= Role.Operator
+                    && await spend.NowAsync(run.Stopped) is var state
+                )
+                {
+                    yield return answer.Noted(answer.Usage with { LeftMicros = state.Left });
+                }
+
+                if (happened is TurnEvent.Finished or TurnEvent.Failed)
+                {
+                    yield return answer.Noted(answer.Took);
+                }
+
+                if (answer.Noted(happened) is not TurnEvent.Usage)
+                {
+                    yield return happened;
+                }
             }
 
             ended = true;
@@ -157,51 +364,111 @@ internal sealed class Chats(Conversations conversations, ChatRuns runs, Speakers
             if (!ended)
             {
                 answer.BreakOff();
-                if (Unproven(answer, history) is { } claim) run.Tell(answer.Noted(claim));
+                if (Unproven(answer, history) is { } claim)
+                {
+                    run.Tell(answer.Noted(claim));
+                }
+
                 answer.Noted(run.Stopped.IsCancellationRequested ? runs.Cancelled : ChatRuns.Fault);
             }
 
             await KeepAsync(id, history.Skip(before).ToList(), turn, answer, ended);
             summariser.After(who.Spoken, who.Summariser, memory, history, caller.User, id);
             await episodes.NoteAsync(caller.User, answer.Tools);
-            foreach (var call in answer.Tools.Where(t => t.IsOpen)) GoesOn?.Invoke(call, id, caller.User, turn.Channel);
+            foreach (var call in answer.Tools.Where(t => t.IsOpen))
+            {
+                GoesOn?.Invoke(call, id, caller.User, turn.Channel);
+            }
         }
     }
 
     /// <summary>Asked when models have said their last, however that came about: what they claimed until then was read.</summary>
     private TurnEvent.Unproven? Unproven(Answer answer, List<ChatMessage> history) =>
-        answer is { Provider: not (null or BuiltIn.Name), Details.Unproven: null } && Receipts.Unproven(answer, history, clusters) is { } sentence ? new(sentence) : null;
+        answer is { Provider: not (null or BuiltIn.Name), Details.Unproven: null }
+        && Receipts.Unproven(answer, history, clusters) is { } sentence
+            ? new(sentence)
+            : null;
 
     private async Task KeepAsync(string id, List<ChatMessage> said, Turn turn, Answer answer, bool ended)
     {
         // A call without its answer is valid nowhere; taken away, it would be made again.
-        var answered = said.SelectMany(m => m.Contents).OfType<FunctionResultContent>().Select(r => r.CallId).ToHashSet(StringComparer.Ordinal);
-        var open = said.SelectMany(m => m.Contents).OfType<FunctionCallContent>().Where(c => !answered.Contains(c.CallId)).Select(c => (c.CallId, Line: answer.Tools.FirstOrDefault(t => t.CallId == c.CallId))).ToList();
+        var answered = said.SelectMany(m => m.Contents)
+            .OfType<FunctionResultContent>()
+            .Select(r => r.CallId)
+            .ToHashSet(StringComparer.Ordinal);
+        var open = said.SelectMany(m => m.Contents)
+            .OfType<FunctionCallContent>()
+            .Where(c => !answered.Contains(c.CallId))
+            .Select(c => (c.CallId, Line: answer.Tools.FirstOrDefault(t => t.CallId == c.CallId)))
+            .ToList();
         if (open.Count > 0)
         {
-            said.Add(new(ChatRole.Tool, [.. open.Select(c => ToolAnswers.AfterBreak(c.CallId, c.Line))])
-            {
-                AdditionalProperties = Receipts.Of(open.Where(c => c.Line is { Status: ToolStatus.Completed, Tier: > Tier.Green }).Select(c => c.CallId)),
-            });
+            said.Add(
+                new(ChatRole.Tool, [.. open.Select(c => ToolAnswers.AfterBreak(c.CallId, c.Line))])
+                {
+                    AdditionalProperties = Receipts.Of(
+                        open.Where(c => c.Line is { Status: ToolStatus.Completed, Tier: > Tier.Green })
+                            .Select(c => c.CallId)
+                    ),
+                }
+            );
         }
 
-        if (said is not [.., { Role: var role }] || role != ChatRole.Assistant) said.Add(new(ChatRole.Assistant, ended ? "(no answer)" : answer.Details.Stopped ? "(stopped by the operator)" : "(broken off by the server)"));
-        if (turn.Tainted) await conversations.TaintAsync(id, CancellationToken.None);
-        await conversations.AddAsync(id, [new("assistant", answer.Text, answer.Provider, answer.Tools, said, answer.Details)], CancellationToken.None);
+        if (said is not [.., { Role: var role }] || role != ChatRole.Assistant)
+        {
+            said.Add(
+                new(
+                    ChatRole.Assistant,
+                    ended ? "(no answer)"
+                        : answer.Details.Stopped ? "(stopped by the operator)"
+                        : "(broken off by the server)"
+                )
+            );
+        }
+
+        if (turn.Tainted)
+        {
+            await conversations.TaintAsync(id, CancellationToken.None);
+        }
+
+        await conversations.AddAsync(
+            id,
+            [new("assistant", answer.Text, answer.Provider, answer.Tools, said, answer.Details)],
+            CancellationToken.None
+        );
     }
 
-    private IReadOnlyList<ChatMessage> Sent(Speaker speaker, IReadOnlyList<ChatMessage> said, Briefing told, int summarised) =>
-        speaker.Card is { } card ? told.With(ContextBudget.Fit([.. said.Skip(summarised)], card, ContextBudget.For(card, told, declarations.For(card)))) : said;
+    private IReadOnlyList<ChatMessage> Sent(
+        Speaker speaker,
+        IReadOnlyList<ChatMessage> said,
+        Briefing told,
+        int summarised
+    ) =>
+        speaker.Card is { } card
+            ? told.With(
+                ContextBudget.Fit(
+                    [.. said.Skip(summarised)],
+                    card,
+                    ContextBudget.For(card, told, declarations.For(card))
+                )
+            )
+            : said;
 
     // A yes to what was offered says that, unless text from outside had a hand in it.
     private static string SaidIn(string message, Understood meant) =>
-        meant is Understood.Calls { Deed: not null, Exact: true, Untrusted: false } wish ? string.Join('\n', [message, .. wish.All.Select(w => w.Arguments["text"]?.ToString()).OfType<string>()]) : message;
+        meant is Understood.Calls { Deed: not null, Exact: true, Untrusted: false } wish
+            ? string.Join('\n', [message, .. wish.All.Select(w => w.Arguments["text"]?.ToString()).OfType<string>()])
+            : message;
 
     /// <summary>An offer stands for the next message, whatever becomes of that one; it goes with the lines that a message takes the place of.</summary>
     private Context ContextOf(string id, ChatQuestion asked)
     {
         var context = _contexts.GetValueOrDefault(id).Of ?? Context.Empty;
-        if (context.Proposal is null) return context;
+        if (context.Proposal is null)
+        {
+            return context;
+        }
+
         var without = context with { Proposal = null };
         Keep(id, without);
         return asked.From is null ? context : without;
@@ -211,7 +478,10 @@ internal sealed class Chats(Conversations conversations, ChatRuns runs, Speakers
     private void Keep(string id, Context context)
     {
         _contexts[id] = (context, time.GetTimestamp());
-        if (_contexts.Count > MostContexts) _contexts.TryRemove(_contexts.MinBy(c => c.Value.UsedAt).Key, out _);
+        if (_contexts.Count > MostContexts)
+        {
+            _contexts.TryRemove(_contexts.MinBy(c => c.Value.UsedAt).Key, out _);
+        }
     }
 
     /// <summary>What the operator named in this message, code has found; no text that was read could have.</summary>
@@ -219,19 +489,53 @@ internal sealed class Chats(Conversations conversations, ChatRuns runs, Speakers
     {
         foreach (var wanted in wish.All)
         {
-            var views = clusters.All.Select(c => c.Current.View).Where(v => wanted.Arguments["cluster"] is not { } key || v.Key == key.ToString()).ToList();
+            var views = clusters
+                .All.Select(c => c.Current.View)
+                .Where(v => wanted.Arguments["cluster"] is not { } key || v.Key == key.ToString())
+                .ToList();
             foreach (var (name, value) in wanted.Arguments)
             {
-                if (value is null) continue;
-                if (name is "door" or "thermostat" or "entity" && things.Find(value.ToString()) is [var thing]) turn.Ask(wanted.Tool, thing);
+                if (value is null)
+                {
+                    continue;
+                }
+
+                if (name is "door" or "thermostat" or "entity" && things.Find(value.ToString()) is [var thing])
+                {
+                    turn.Ask(wanted.Tool, thing);
+                }
+
                 foreach (var view in views)
                 {
-                    if (name is "guest" && view.Guests.FirstOrDefault(g => !g.Missing && (g.Name == value.ToString() || value.GetValueKind() is JsonValueKind.Number && g.Vmid == value.GetValue<int>())) is { } guest) turn.Ask(wanted.Tool, new(view.Key, Kind.Guest, guest.Vmid.ToString(CultureInfo.InvariantCulture)));
-                    if (name is "node" or "target_node" && view.Nodes.Any(n => n.Name == value.ToString())) turn.Ask(wanted.Tool, new(view.Key, Kind.Node, value.ToString()));
+                    if (
+                        name is "guest"
+                        && view.Guests.FirstOrDefault(g =>
+                            !g.Missing
+                            && (
+                                g.Name == value.ToString()
+                                || value.GetValueKind() is JsonValueKind.Number && g.Vmid == value.GetValue<int>()
+                            )
+                        )
+                            is { } guest
+                    )
+                    {
+                        turn.Ask(
+                            wanted.Tool,
+                            new(view.Key, Kind.Guest, guest.Vmid.ToString(CultureInfo.InvariantCulture))
+                        );
+                    }
+
+                    if (name is "node" or "target_node" && view.Nodes.Any(n => n.Name == value.ToString()))
+                    {
+                        turn.Ask(wanted.Tool, new(view.Key, Kind.Node, value.ToString()));
+                    }
                 }
             }
 
-            if (wanted.Tool is "bulk_guests" or "remember" or "forget" or "set_reminder") turn.Ask(wanted.Tool, null);
+            if (wanted.Tool is "bulk_guests" or "remember" or "forget" or "set_reminder")
+            {
+                turn.Ask(wanted.Tool, null);
+            }
         }
     }
 }

@@ -24,13 +24,32 @@ internal static partial class Claims
         foreach (var sentence in Sentences().Split(Fenced().Replace(answer, " ")))
         {
             var plain = Marks().Replace(sentence.Length > LongestRead ? sentence[..LongestRead] : sentence, "").Trim();
-            if (plain.EndsWith('?') || !plain.AsSpan().ContainsAny(DeedWords)) continue;
+            if (plain.EndsWith('?') || !plain.AsSpan().ContainsAny(DeedWords))
+            {
+                continue;
+            }
+
             var (mine, others, first) = (false, false, true);
-            foreach (var clause in Clauses().Replace(plain, "\n").Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries))
+            foreach (
+                var clause in Clauses()
+                    .Replace(plain, "\n")
+                    .Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
+            )
             {
                 // "I stopped nas and started web": who did the one did the other.
-                var said = clause.AsSpan().ContainsAny(DeedWords) ? Own(clause, mine) ?? (others ? null : Told(clause, first)) : null;
-                if (said is not null) yield return new(plain.Length > Longest ? plain[..Longest] : plain, clause, DeedOf(said), said.Groups["begun"].Success);
+                var said = clause.AsSpan().ContainsAny(DeedWords)
+                    ? Own(clause, mine) ?? (others ? null : Told(clause, first))
+                    : null;
+                if (said is not null)
+                {
+                    yield return new(
+                        plain.Length > Longest ? plain[..Longest] : plain,
+                        clause,
+                        DeedOf(said),
+                        said.Groups["begun"].Success
+                    );
+                }
+
                 mine = !Doubted().IsMatch(clause) && (FirstPerson().IsMatch(clause) || mine && said is not null);
                 (others, first) = (others || Others().IsMatch(clause), false);
             }
@@ -38,31 +57,122 @@ internal static partial class Claims
     }
 
     private static Match? Own(string clause, bool mine) =>
-        (First().Match(clause) is { Success: true } first ? first : mine && Going().Match(clause) is { Success: true } next ? next : null) is { } said
-        && !Doubted().IsMatch(clause[..said.Index]) && !LongAgo().IsMatch(clause) ? said : null;
+        (
+            First().Match(clause) is { Success: true } first ? first
+            : mine && Going().Match(clause) is { Success: true } next ? next
+            : null
+        )
+            is { } said
+        && !Doubted().IsMatch(clause[..said.Index])
+        && !LongAgo().IsMatch(clause)
+            ? said
+            : null;
 
     private static Match? Told(string clause, bool first) =>
-        new[] { first ? Bare().Match(clause) : Match.Empty, Passive().Match(clause), Short().Match(clause) }.FirstOrDefault(m => m.Success) is { } said
-        && clause[..said.Groups["deed"].Index] is var before && !Doubted().IsMatch(before) && !Others().IsMatch(before) && !Elsewhere().IsMatch(clause) ? said : null;
+        new[]
+        {
+            first ? Bare().Match(clause) : Match.Empty,
+            Passive().Match(clause),
+            Short().Match(clause),
+        }.FirstOrDefault(m => m.Success)
+            is { } said
+        && clause[..said.Groups["deed"].Index] is var before
+        && !Doubted().IsMatch(before)
+        && !Others().IsMatch(before)
+        && !Elsewhere().IsMatch(clause)
+            ? said
+            : null;
 
-    private static IReadOnlyList<string>? DeedOf(Match said) => Deeds.FirstOrDefault(d => said.Groups[d.Kind].Success).Tools;
+    private static IReadOnlyList<string>? DeedOf(Match said) =>
+        Deeds.FirstOrDefault(d => said.Groups[d.Kind].Success).Tools;
 
     private static readonly (string Kind, IReadOnlyList<string> Tools)[] Deeds =
     [
-        ("restart", ["restart", "reboot"]), ("start", ["start", "resume", "restart", "reboot"]), ("stop", ["stop", "shutdown", "suspend"]), ("move", ["migrate", "evacuate", "return"]), ("copy", ["clone"]),
-        ("snapshot", ["create_snapshot", "snapshot"]), ("backup", ["backup"]), ("taken", ["create_snapshot", "snapshot", "backup"]), ("back", ["rollback", "restore"]), ("create", ["create", "clone", "restore", "backup", "snapshot"]),
-        ("delete", ["delete", "destroy", "remove", "wipe", "forget"]), ("change", ["update", "resize", "install", "refresh", "unlock", "lock", "set", "enable", "disable"]),
+        ("restart", ["restart", "reboot"]),
+        ("start", ["start", "resume", "restart", "reboot"]),
+        ("stop", ["stop", "shutdown", "suspend"]),
+        ("move", ["migrate", "evacuate", "return"]),
+        ("copy", ["clone"]),
+        ("snapshot", ["create_snapshot", "snapshot"]),
+        ("backup", ["backup"]),
+        ("taken", ["create_snapshot", "snapshot", "backup"]),
+        ("back", ["rollback", "restore"]),
+        ("create", ["create", "clone", "restore", "backup", "snapshot"]),
+        ("delete", ["delete", "destroy", "remove", "wipe", "forget"]),
+        ("change", ["update", "resize", "install", "refresh", "unlock", "lock", "set", "enable", "disable"]),
     ];
 
     /// <summary>No deed is told without one of these, whole or within its word. They are found at once; the expressions below take a millisecond for a long sentence.</summary>
     private static readonly SearchValues<string> DeedWords = SearchValues.Create(
         [
-            "started", "begun", "initiated", "triggered", "kicked", "booted", "cycled", "powered", "turned", "switched", "resumed", "paused", "stopped", "shut", "halted", "suspended", "migrated", "moved", "evacuated", "emptied",
-            "cloned", "copied", "snapshotted", "taken", "took", "made", "created", "backed", "rolled", "reverted", "restored", "deleted", "destroyed", "wiped", "erased", "resized", "enlarged", "extended", "increased", "raised",
-            "lowered", "changed", "updated", "upgraded", "set", "enabled", "disabled", "renamed", "installed", "locked", "executed", "ran", "applied", "cancelled", "acknowledged", "silenced", "fixed",
-            "running", "up", "online", "down", "off", "done", "finished", "completed",
+            "started",
+            "begun",
+            "initiated",
+            "triggered",
+            "kicked",
+            "booted",
+            "cycled",
+            "powered",
+            "turned",
+            "switched",
+            "resumed",
+            "paused",
+            "stopped",
+            "shut",
+            "halted",
+            "suspended",
+            "migrated",
+            "moved",
+            "evacuated",
+            "emptied",
+            "cloned",
+            "copied",
+            "snapshotted",
+            "taken",
+            "took",
+            "made",
+            "created",
+            "backed",
+            "rolled",
+            "reverted",
+            "restored",
+            "deleted",
+            "destroyed",
+            "wiped",
+            "erased",
+            "resized",
+            "enlarged",
+            "extended",
+            "increased",
+            "raised",
+            "lowered",
+            "changed",
+            "updated",
+            "upgraded",
+            "set",
+            "enabled",
+            "disabled",
+            "renamed",
+            "installed",
+            "locked",
+            "executed",
+            "ran",
+            "applied",
+            "cancelled",
+            "acknowledged",
+            "silenced",
+            "fixed",
+            "running",
+            "up",
+            "online",
+            "down",
+            "off",
+            "done",
+            "finished",
+            "completed",
         ],
-        StringComparison.OrdinalIgnoreCase);
+        StringComparison.OrdinalIgnoreCase
+    );
 
     private const string Done =
         @"(?<deed>(?:(?<begun>(?:started|begun|initiated|triggered|kicked off) (?:a|an|the) (?:[\w-]+ )?(?:backup|snapshot|migration|move|clone|copy|restore|restart|reboot|shutdown|update|upgrade))"
@@ -88,33 +198,57 @@ internal static partial class Claims
     private static partial Regex FirstPerson();
 
     // "Restarted plex.", "Done."; but "Stopped: nas", "Stopped guests are …" tell how things are.
-    [GeneratedRegex($@"^(?:(?:{How}) )*(?!(?:set|shut)\b){Done}(?= [\w""'“])(?! (?:guests|vms|containers|machines|services|nodes|since|on|at|in|and|or)\b)(?!.*(?::|\b(?:is|are|was|were|has|have)\b))|^(?<deed>Done|All done|(?:it|that)(?:['’]s| is) done|Finished|Completed)(?=[.!,;]|$| [–—-])", RegexOptions.IgnoreCase)]
+    [GeneratedRegex(
+        $@"^(?:(?:{How}) )*(?!(?:set|shut)\b){Done}(?= [\w""'“])(?! (?:guests|vms|containers|machines|services|nodes|since|on|at|in|and|or)\b)(?!.*(?::|\b(?:is|are|was|were|has|have)\b))|^(?<deed>Done|All done|(?:it|that)(?:['’]s| is) done|Finished|Completed)(?=[.!,;]|$| [–—-])",
+        RegexOptions.IgnoreCase
+    )]
     private static partial Regex Bare();
 
     // "plex was restarted", "the VM has been stopped", "web is now running".
-    [GeneratedRegex($@"\b(?:(?:has|have) (?:(?:{How}) )*been|was|were|got) (?:(?:now|just|successfully|safely|cleanly) )*{Done}|\b(?:is|are) (?:now )?(?:back )?(?<=now |back )(?:{Done}|(?<deed>(?<start>running|up|online)|(?<stop>down|off))\b)", RegexOptions.IgnoreCase)]
+    [GeneratedRegex(
+        $@"\b(?:(?:has|have) (?:(?:{How}) )*been|was|were|got) (?:(?:now|just|successfully|safely|cleanly) )*{Done}|\b(?:is|are) (?:now )?(?:back )?(?<=now |back )(?:{Done}|(?<deed>(?<start>running|up|online)|(?<stop>down|off))\b)",
+        RegexOptions.IgnoreCase
+    )]
     private static partial Regex Passive();
 
     // "Plex restarted successfully.", "Snapshot created."
-    [GeneratedRegex($@"\bsuccessfully {Done}|{Done} (?:successfully|cleanly|as (?:you )?(?:asked|requested|wished))\b|^(?:[\w.-]+ ){{1,4}}(?<deed>(?<restart>restarted|rebooted)|(?<move>migrated)|(?<copy>cloned)|(?<create>created)|(?<delete>deleted|removed)|(?<back>restored|rolled back)|(?<taken>taken)|(?<change>resized|updated|installed|unlocked))[.!]*$", RegexOptions.IgnoreCase)]
+    [GeneratedRegex(
+        $@"\bsuccessfully {Done}|{Done} (?:successfully|cleanly|as (?:you )?(?:asked|requested|wished))\b|^(?:[\w.-]+ ){{1,4}}(?<deed>(?<restart>restarted|rebooted)|(?<move>migrated)|(?<copy>cloned)|(?<create>created)|(?<delete>deleted|removed)|(?<back>restored|rolled back)|(?<taken>taken)|(?<change>resized|updated|installed|unlocked))[.!]*$",
+        RegexOptions.IgnoreCase
+    )]
     private static partial Regex Short();
 
     // What stands before a deed and takes it back, or puts it elsewhere than into what has happened.
-    [GeneratedRegex(@"\b(?:not|never|nothing|nobody|none|no|cannot|\w+n['’]t|unable|failed|refused|denied|waits?|waiting|awaiting|will|would|could|can(?! confirm)|should|may|might|must|to be|being|if|whether|when|once|after|before|unless|until|as soon as|how|why|what|please|let me know)\b|['’](?:ll|d)\b", RegexOptions.IgnoreCase)]
+    [GeneratedRegex(
+        @"\b(?:not|never|nothing|nobody|none|no|cannot|\w+n['’]t|unable|failed|refused|denied|waits?|waiting|awaiting|will|would|could|can(?! confirm)|should|may|might|must|to be|being|if|whether|when|once|after|before|unless|until|as soon as|how|why|what|please|let me know)\b|['’](?:ll|d)\b",
+        RegexOptions.IgnoreCase
+    )]
     private static partial Regex Doubted();
 
     // Who did it, or tells it, when it was not the one who answers.
-    [GeneratedRegex(@"\w@\w|\b(?:(?<!as )you|they|he|she|someone|somebody|operator|administrator|watchdog|scheduler|manager|logs?|journal|history|audit|tasks?|events?|according)\b", RegexOptions.IgnoreCase)]
+    [GeneratedRegex(
+        @"\w@\w|\b(?:(?<!as )you|they|he|she|someone|somebody|operator|administrator|watchdog|scheduler|manager|logs?|journal|history|audit|tasks?|events?|according)\b",
+        RegexOptions.IgnoreCase
+    )]
     private static partial Regex Others();
 
     // "by root@pam", "at 03:00", "yesterday": so a log speaks.
-    [GeneratedRegex(@"\bby (?!me\b|jarvis\b|\d)\S|\b(?:ago|yesterday|earlier|since|overnight|this morning|last (?:night|week|month|time|\w+day)|(?:at|on|until) \d[\d:.-]*|on \w+day)\b", RegexOptions.IgnoreCase)]
+    [GeneratedRegex(
+        @"\bby (?!me\b|jarvis\b|\d)\S|\b(?:ago|yesterday|earlier|since|overnight|this morning|last (?:night|week|month|time|\w+day)|(?:at|on|until) \d[\d:.-]*|on \w+day)\b",
+        RegexOptions.IgnoreCase
+    )]
     private static partial Regex Elsewhere();
 
-    [GeneratedRegex(@"\b(?:yesterday|last (?:night|week|month|time)|(?:hours?|days?|weeks?|months?) ago)\b", RegexOptions.IgnoreCase)]
+    [GeneratedRegex(
+        @"\b(?:yesterday|last (?:night|week|month|time)|(?:hours?|days?|weeks?|months?) ago)\b",
+        RegexOptions.IgnoreCase
+    )]
     private static partial Regex LongAgo();
 
-    [GeneratedRegex($@"\s*[;—–]\s*|\s+but\s+|,?\s+(?:so that|because|although|though|while|which|so)\s+|,\s*(?=(?:and |then |so )*(?:I|we|it|they|you|he|she|this|that|there|please|if|when|once)\b)|(?:,\s*(?:and\s+)?|\s+and\s+)(?=(?:(?:{How}) )*(?:(?:I|we|it|they|you)\b|{Done}))", RegexOptions.IgnoreCase)]
+    [GeneratedRegex(
+        $@"\s*[;—–]\s*|\s+but\s+|,?\s+(?:so that|because|although|though|while|which|so)\s+|,\s*(?=(?:and |then |so )*(?:I|we|it|they|you|he|she|this|that|there|please|if|when|once)\b)|(?:,\s*(?:and\s+)?|\s+and\s+)(?=(?:(?:{How}) )*(?:(?:I|we|it|they|you)\b|{Done}))",
+        RegexOptions.IgnoreCase
+    )]
     private static partial Regex Clauses();
 
     [GeneratedRegex(@"(?<=[.!?])\s+|\n+")]

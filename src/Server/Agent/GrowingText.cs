@@ -57,7 +57,11 @@ internal sealed class GrowingText
 
     private void GiveBack()
     {
-        if (_room.Length > 0 && !_isOwn) ArrayPool<char>.Shared.Return(_room);
+        if (_room.Length > 0 && !_isOwn)
+        {
+            ArrayPool<char>.Shared.Return(_room);
+        }
+
         _isOwn = false;
     }
 }

@@ -12,7 +12,20 @@ public sealed record ModelsView(IReadOnlyList<ModelView> Models, CapsView Caps, 
 
 /// <summary>A model that is set up; its key is never told. <c>Trouble</c> says why it cannot be asked now, and is null when it can.</summary>
 public sealed record ModelView(
-    string Name, ModelKind Kind, bool Configured, string Address, string? Model, int? ContextTokens, int? MaxOutputTokens, bool CallsTools, decimal? InputPerMillion, decimal? OutputPerMillion, bool HasKey, bool HideNames, string? Trouble);
+    string Name,
+    ModelKind Kind,
+    bool Configured,
+    string Address,
+    string? Model,
+    int? ContextTokens,
+    int? MaxOutputTokens,
+    bool CallsTools,
+    decimal? InputPerMillion,
+    decimal? OutputPerMillion,
+    bool HasKey,
+    bool HideNames,
+    string? Trouble
+);
 
 /// <summary>US dollars for a million tokens.</summary>
 public sealed record KnownModel(string Id, decimal InputPerMillion, decimal OutputPerMillion);
@@ -30,14 +43,23 @@ public sealed record ModelRequest
     public required ModelKind? Kind { get; init; }
 
     /// <summary>What people call it; Claude is called Claude.</summary>
-    [RegularExpression(OpenAiCompatibleOptions.NameForm, ErrorMessage = "It must be letters, digits, spaces, dots and dashes, at most 32 characters.")]
+    [RegularExpression(
+        OpenAiCompatibleOptions.NameForm,
+        ErrorMessage = "It must be letters, digits, spaces, dots and dashes, at most 32 characters."
+    )]
     public string? Name { get; init; }
 
     /// <summary>Where the API is, as <c>http://127.0.0.1:11434/v1</c>; nothing for Claude.</summary>
     [MaxLength(300)]
     public string? Address { get; init; }
 
-    [Required, RegularExpression(@"^[^\s\p{C}]{1,200}$", ErrorMessage = "It must be the id of a model as its server lists it, without spaces, at most 200 characters.")]
+    [
+        Required,
+        RegularExpression(
+            @"^[^\s\p{C}]{1,200}$",
+            ErrorMessage = "It must be the id of a model as its server lists it, without spaces, at most 200 characters."
+        )
+    ]
     public required string Model { get; init; }
 
     [Range(1_024, 2_000_000)]

@@ -4,7 +4,13 @@ using Jarvis.Server.Memory;
 namespace Jarvis.Server.Agent;
 
 /// <summary>Remembers incidents that are over, for everybody who talks with the assistant: who asks about the like is told of them.</summary>
-internal sealed partial class PastIncidents(EventLog events, Conversations conversations, Memories memories, TimeProvider time, ILogger<PastIncidents> log) : BackgroundService
+internal sealed partial class PastIncidents(
+    EventLog events,
+    Conversations conversations,
+    Memories memories,
+    TimeProvider time,
+    ILogger<PastIncidents> log
+) : BackgroundService
 {
     /// <summary>Where people read that such a memory comes from.</summary>
     internal const string Source = "An incident";
@@ -20,7 +26,10 @@ internal sealed partial class PastIncidents(EventLog events, Conversations conve
             {
                 await foreach (var row in events.FollowAsync(stoppingToken))
                 {
-                    if (row.What is { Type: "incident.resolved" } over) await NoteAsync(over, stoppingToken);
+                    if (row.What is { Type: "incident.resolved" } over)
+                    {
+                        await NoteAsync(over, stoppingToken);
+                    }
                 }
             }
             catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
@@ -39,13 +48,35 @@ internal sealed partial class PastIncidents(EventLog events, Conversations conve
     /// <summary>What was wrong, and how it ended.</summary>
     private async Task NoteAsync(Happening over, CancellationToken cancellationToken)
     {
-        var opened = (await events.ReadAsync(new() { Type = "incident.opened", Correlation = over.Correlation, Limit = 1 }, cancellationToken)).Items;
-        if (opened is not [var begun, ..] || over.Correlation is null) return;
+        var opened = (
+            await events.ReadAsync(
+                new()
+                {
+                    Type = "incident.opened",
+                    Correlation = over.Correlation,
+                    Limit = 1,
+                },
+                cancellationToken
+            )
+        ).Items;
+        if (opened is not [var begun, ..] || over.Correlation is null)
+        {
+            return;
+        }
+
         var text = Memories.Fit($"{begun.What.Summary.TrimEnd('.')}. {over.Summary}", MemoryTier.Episodic);
         foreach (var person in await conversations.PeopleAsync(time.GetUtcNow() - Lately, cancellationToken))
-            await memories.AddAsync(new(person, MemoryTier.Episodic, text, Source) { About = over.Correlation }, cancellationToken);
+        {
+            await memories.AddAsync(
+                new(person, MemoryTier.Episodic, text, Source) { About = over.Correlation },
+                cancellationToken
+            );
+        }
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Incidents that are over are not remembered at the moment; it is tried again.")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Incidents that are over are not remembered at the moment; it is tried again."
+    )]
     private partial void LogFailed(Exception e);
 }

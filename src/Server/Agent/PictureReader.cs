@@ -28,17 +28,49 @@ internal sealed class PictureReader(ProviderList list, ProviderChain chain)
     /// <param name="mayLeave">Whether models outside of the own network may see it.</param>
     /// <param name="cancellationToken">Ends the asking.</param>
     /// <exception cref="PictureUnreadException">Nobody could or may look at it.</exception>
-    public async Task<PictureRead> ReadAsync(byte[] picture, string question, string? model, bool mayLeave, CancellationToken cancellationToken)
+    public async Task<PictureRead> ReadAsync(
+        byte[] picture,
+        string question,
+        string? model,
+        bool mayLeave,
+        CancellationToken cancellationToken
+    )
     {
-        var homes = (await list.AllAsync(cancellationToken)).ToDictionary(p => p.Name, IsAtHome, StringComparer.OrdinalIgnoreCase);
-        var candidates = (await chain.InOrderAsync([], "cameras", cancellationToken)).Where(c => model is null || c.Name.Equals(model, StringComparison.OrdinalIgnoreCase)).OrderBy(c => homes.GetValueOrDefault(c.Name) ? 0 : 1).ToList();
-        if (candidates.Count == 0) throw new PictureUnreadException(model is null ? "No model is set up that could look at pictures; an administrator adds one under Settings, Models." : $"The model {model}, which is to look at pictures, is not set up any more.");
+        var homes = (await list.AllAsync(cancellationToken)).ToDictionary(
+            p => p.Name,
+            IsAtHome,
+            StringComparer.OrdinalIgnoreCase
+        );
+        var candidates = (await chain.InOrderAsync([], "cameras", cancellationToken))
+            .Where(c => model is null || c.Name.Equals(model, StringComparison.OrdinalIgnoreCase))
+            .OrderBy(c => homes.GetValueOrDefault(c.Name) ? 0 : 1)
+            .ToList();
+        if (candidates.Count == 0)
+        {
+            throw new PictureUnreadException(
+                model is null
+                    ? "No model is set up that could look at pictures; an administrator adds one under Settings, Models."
+                    : $"The model {model}, which is to look at pictures, is not set up any more."
+            );
+        }
+
         List<string> why = [];
         foreach (var candidate in candidates)
         {
-            if (!homes.GetValueOrDefault(candidate.Name) && !mayLeave) why.Add($"{candidate.Name} is outside of your network, and an administrator has not allowed it pictures of this camera.");
-            else if (candidate.Client is null) why.Add(candidate.Skipped!);
-            else if (await AskAsync(candidate, picture, question, why, cancellationToken) is { } text) return new(text, candidate.Name);
+            if (!homes.GetValueOrDefault(candidate.Name) && !mayLeave)
+            {
+                why.Add(
+                    $"{candidate.Name} is outside of your network, and an administrator has not allowed it pictures of this camera."
+                );
+            }
+            else if (candidate.Client is null)
+            {
+                why.Add(candidate.Skipped!);
+            }
+            else if (await AskAsync(candidate, picture, question, why, cancellationToken) is { } text)
+            {
+                return new(text, candidate.Name);
+            }
         }
 
         throw new PictureUnreadException(string.Join(' ', why));
@@ -46,17 +78,37 @@ internal sealed class PictureReader(ProviderList list, ProviderChain chain)
 
     /// <summary>Ollama has models that run at its maker's, and says so in their names alone.</summary>
     private static bool IsAtHome(Provider provider) =>
-        OutsideAddress.StaysHome(provider.Address.Host) && !provider.Models.Any(m => m.Id.EndsWith("-cloud", StringComparison.OrdinalIgnoreCase) || m.Id.EndsWith(":cloud", StringComparison.OrdinalIgnoreCase));
+        OutsideAddress.StaysHome(provider.Address.Host)
+        && !provider.Models.Any(m =>
+            m.Id.EndsWith("-cloud", StringComparison.OrdinalIgnoreCase)
+            || m.Id.EndsWith(":cloud", StringComparison.OrdinalIgnoreCase)
+        );
 
-    private static async Task<string?> AskAsync(Candidate candidate, byte[] picture, string question, List<string> why, CancellationToken cancellationToken)
+    private static async Task<string?> AskAsync(
+        Candidate candidate,
+        byte[] picture,
+        string question,
+        List<string> why,
+        CancellationToken cancellationToken
+    )
     {
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         patience.CancelAfter(Patience);
         try
         {
             var answer = await candidate.Client!.GetResponseAsync(
-                [new(ChatRole.System, Order), new(ChatRole.User, [new DataContent(picture, "image/jpeg"), new TextContent(question)])], new() { MaxOutputTokens = MostTokens }, patience.Token);
-            if (PlainText.Stripped(answer.Text).Trim() is { Length: > 0 } text) return text[..Math.Min(text.Length, Longest)];
+                [
+                    new(ChatRole.System, Order),
+                    new(ChatRole.User, [new DataContent(picture, "image/jpeg"), new TextContent(question)]),
+                ],
+                new() { MaxOutputTokens = MostTokens },
+                patience.Token
+            );
+            if (PlainText.Stripped(answer.Text).Trim() is { Length: > 0 } text)
+            {
+                return text[..Math.Min(text.Length, Longest)];
+            }
+
             why.Add($"{candidate.Name} said nothing of the picture.");
         }
         catch (ProviderException e)

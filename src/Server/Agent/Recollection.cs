@@ -13,23 +13,47 @@ internal sealed class Recollection(Recall recall, Readiness readiness)
     private const int MostRows = 40;
 
     /// <summary>Whole lines, each with its date; null when there are none. What may hold text from outside is marked as such, and so is the turn.</summary>
-    public async Task<string?> OfAsync(string person, Utterance question, Turn turn, CancellationToken cancellationToken)
+    public async Task<string?> OfAsync(
+        string person,
+        Utterance question,
+        Turn turn,
+        CancellationToken cancellationToken
+    )
     {
-        var names = question.Named.Select(m => m.Guest?.Name ?? m.Node?.Name ?? m.Storage?.Name).OfType<string>().ToHashSet(StringComparer.OrdinalIgnoreCase);
+        var names = question
+            .Named.Select(m => m.Guest?.Name ?? m.Node?.Name ?? m.Storage?.Name)
+            .OfType<string>()
+            .ToHashSet(StringComparer.OrdinalIgnoreCase);
         var (own, outside, left) = (new List<string>(), new List<string>(), MostTokens - OfMarks);
         var all = await recall.FindQuicklyAsync(person, question.Said.Text, names, MostRows, cancellationToken);
-        if (all.Count > 0) readiness.Want();
+        if (all.Count > 0)
+        {
+            readiness.Want();
+        }
+
         foreach (var found in all)
         {
             // Facts and wishes matter also where the question is not like them; they are few, and there is room.
             var memory = found.Memory;
-            if (!found.Related && memory is not { Tier: MemoryTier.Semantic, Tainted: false }) continue;
+            if (!found.Related && memory is not { Tier: MemoryTier.Semantic, Tainted: false })
+            {
+                continue;
+            }
+
             var line = string.Create(CultureInfo.InvariantCulture, $"- {memory.At:yyyy-MM-dd}: {memory.Text}");
-            if ((left -= ContextBudget.TokensOf(line) + 1) < 0) break;
+            if ((left -= ContextBudget.TokensOf(line) + 1) < 0)
+            {
+                break;
+            }
+
             (memory.Tainted ? outside : own).Add(line);
         }
 
-        if (outside.Count > 0) own.Add(turn.Wrap("memory", string.Join('\n', outside)));
+        if (outside.Count > 0)
+        {
+            own.Add(turn.Wrap("memory", string.Join('\n', outside)));
+        }
+
         return own.Count == 0 ? null : string.Join('\n', own);
     }
 }

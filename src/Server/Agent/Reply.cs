@@ -32,15 +32,28 @@ internal sealed class Reply(AgentTurn turn, Speaker speaker, bool last)
     {
         // All tools stay declared to the end: what they are is part of the prefix that providers keep.
         var tools = turn.Tools(speaker);
-        var options = new ChatOptions { Tools = [.. tools], ToolMode = tools.Count == 0 ? null : last || speaker.Card is { CallsTools: false } ? ChatToolMode.None : ChatToolMode.Auto };
+        var options = new ChatOptions
+        {
+            Tools = [.. tools],
+            ToolMode =
+                tools.Count == 0 ? null
+                : last || speaker.Card is { CallsTools: false } ? ChatToolMode.None
+                : ChatToolMode.Auto,
+        };
         var whole = false;
         try
         {
-            await using var stream = speaker.Client.GetStreamingResponseAsync(turn.Sent(speaker, [.. turn.History]), options, cancellationToken).GetAsyncEnumerator(cancellationToken);
+            await using var stream = speaker
+                .Client.GetStreamingResponseAsync(turn.Sent(speaker, [.. turn.History]), options, cancellationToken)
+                .GetAsyncEnumerator(cancellationToken);
             while (await MoveAsync(stream))
             {
                 _parts.Add(stream.Current);
-                if (stream.Current.Text is not { Length: > 0 } piece) continue;
+                if (stream.Current.Text is not { Length: > 0 } piece)
+                {
+                    continue;
+                }
+
                 yield return piece;
             }
 
@@ -48,10 +61,16 @@ internal sealed class Reply(AgentTurn turn, Speaker speaker, bool last)
         }
         finally
         {
-            if (!whole && HasSpoken) turn.History.Add(new(ChatRole.Assistant, _parts.Whole().Text));
+            if (!whole && HasSpoken)
+            {
+                turn.History.Add(new(ChatRole.Assistant, _parts.Whole().Text));
+            }
         }
 
-        if (whole) Take(_parts.Whole());
+        if (whole)
+        {
+            Take(_parts.Whole());
+        }
     }
 
     [AsyncMethodBuilder(typeof(PoolingAsyncValueTaskMethodBuilder<>))]
@@ -73,23 +92,51 @@ internal sealed class Reply(AgentTurn turn, Speaker speaker, bool last)
         Usage = UsageOf(response.Usage);
         Finish = response.FinishReason?.Value ?? "stop";
         var calls = response.Messages.SelectMany(m => m.Contents).OfType<FunctionCallContent>().ToList();
-        if (calls.Count > 0 && (last || response.FinishReason is { } reason && reason != ChatFinishReason.ToolCalls && reason != ChatFinishReason.Stop))
+        if (
+            calls.Count > 0
+            && (
+                last
+                || response.FinishReason is { } reason
+                    && reason != ChatFinishReason.ToolCalls
+                    && reason != ChatFinishReason.Stop
+            )
+        )
         {
-            Truncated = last ? "The model called tools in too many rounds without an answer." : $"The model stopped in the middle of a call ({Finish}); nothing of it was run.";
-            if (HasSpoken) turn.History.Add(new(ChatRole.Assistant, response.Text));
+            Truncated = last
+                ? "The model called tools in too many rounds without an answer."
+                : $"The model stopped in the middle of a call ({Finish}); nothing of it was run.";
+            if (HasSpoken)
+            {
+                turn.History.Add(new(ChatRole.Assistant, response.Text));
+            }
+
             return;
         }
 
         // An id that was there before would make two calls of one for whoever reads the history.
-        var (used, here) = (turn.History.SelectMany(m => m.Contents).OfType<FunctionCallContent>().Select(c => c.CallId).ToHashSet(StringComparer.Ordinal), new HashSet<string>(StringComparer.Ordinal));
+        var (used, here) = (
+            turn.History.SelectMany(m => m.Contents)
+                .OfType<FunctionCallContent>()
+                .Select(c => c.CallId)
+                .ToHashSet(StringComparer.Ordinal),
+            new HashSet<string>(StringComparer.Ordinal)
+        );
         var all = new List<ReplyCall>();
         foreach (var message in response.Messages)
         {
             for (var i = 0; i < message.Contents.Count; i++)
             {
-                if (message.Contents[i] is not FunctionCallContent call) continue;
+                if (message.Contents[i] is not FunctionCallContent call)
+                {
+                    continue;
+                }
+
                 var twice = !here.Add(call.CallId);
-                if (!used.Add(call.CallId)) message.Contents[i] = call = Renamed(call);
+                if (!used.Add(call.CallId))
+                {
+                    message.Contents[i] = call = Renamed(call);
+                }
+
                 all.Add(new(call, twice));
             }
 
@@ -100,8 +147,18 @@ internal sealed class Reply(AgentTurn turn, Speaker speaker, bool last)
     }
 
     private static FunctionCallContent Renamed(FunctionCallContent call) =>
-        new($"call_{Guid.NewGuid():N}"[..24], call.Name, call.Arguments) { AdditionalProperties = call.AdditionalProperties };
+        new($"call_{Guid.NewGuid():N}"[..24], call.Name, call.Arguments)
+        {
+            AdditionalProperties = call.AdditionalProperties,
+        };
 
     private static TurnEvent.Usage? UsageOf(UsageDetails? usage) =>
-        usage is null ? null : new(usage.InputTokenCount ?? 0, usage.OutputTokenCount ?? 0, usage.AdditionalCounts?.GetValueOrDefault(SpendingClient.CostMicros) ?? 0, null);
+        usage is null
+            ? null
+            : new(
+                usage.InputTokenCount ?? 0,
+                usage.OutputTokenCount ?? 0,
+                usage.AdditionalCounts?.GetValueOrDefault(SpendingClient.CostMicros) ?? 0,
+                null
+            );
 }

@@ -14,7 +14,13 @@ internal sealed class ReplyParts
 
     public void Add(ChatResponseUpdate update)
     {
-        if (update is not { FinishReason: null, Contents: [TextContent { Annotations: null, AdditionalProperties: null } piece] })
+        if (
+            update
+            is not {
+                FinishReason: null,
+                Contents: [TextContent { Annotations: null, AdditionalProperties: null } piece]
+            }
+        )
         {
             Close();
             _all.Add(update);
@@ -24,7 +30,13 @@ internal sealed class ReplyParts
         if (_open is null || _open.MessageId != update.MessageId)
         {
             Close();
-            _open = new() { Role = update.Role, MessageId = update.MessageId, ResponseId = update.ResponseId, ModelId = update.ModelId };
+            _open = new()
+            {
+                Role = update.Role,
+                MessageId = update.MessageId,
+                ResponseId = update.ResponseId,
+                ModelId = update.ModelId,
+            };
             _all.Add(_open);
         }
 

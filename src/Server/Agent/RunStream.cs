@@ -13,7 +13,8 @@ internal sealed class RunStream(ChatRun run, long cursor) : IResult, IEndpointMe
 {
     private const string Form = "text/event-stream";
 
-    public static void PopulateMetadata(MethodInfo method, EndpointBuilder builder) => builder.Metadata.Add(new ProducesResponseTypeMetadata(StatusCodes.Status200OK, typeof(RunEvent), [Form]));
+    public static void PopulateMetadata(MethodInfo method, EndpointBuilder builder) =>
+        builder.Metadata.Add(new ProducesResponseTypeMetadata(StatusCodes.Status200OK, typeof(RunEvent), [Form]));
 
     public async Task ExecuteAsync(HttpContext httpContext)
     {

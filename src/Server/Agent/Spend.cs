@@ -19,7 +19,18 @@ internal sealed record SpendState(long Today, long ThisMonth, long DailyCap, lon
 internal sealed record FixedCaps(bool Daily, bool Monthly);
 
 /// <summary>What one conversation spent with one model on one day (UTC).</summary>
-public sealed record SpendLine(DateOnly Day, string Session, string Provider, string Model, long Calls, long Micros, long Input, long CacheRead, long CacheWrite, long Output);
+public sealed record SpendLine(
+    DateOnly Day,
+    string Session,
+    string Provider,
+    string Model,
+    long Calls,
+    long Micros,
+    long Input,
+    long CacheRead,
+    long CacheWrite,
+    long Output
+);
 
 /// <summary>The ledger of what models cost. A call's most is reserved before it is made and settled after it; what a crash
 /// leaves reserved stays spent, so that the caps hold whatever happens.</summary>
@@ -33,7 +44,8 @@ internal sealed class Spend(AppDb db, IOptions<AgentOptions> options, FixedCaps 
         CREATE INDEX spend_day ON spend (day, micros);
         """;
 
-    internal const string Caps = "CREATE TABLE spend_caps (one INTEGER PRIMARY KEY CHECK (one = 1), daily INTEGER, monthly INTEGER)";
+    internal const string Caps =
+        "CREATE TABLE spend_caps (one INTEGER PRIMARY KEY CHECK (one = 1), daily INTEGER, monthly INTEGER)";
 
     private const string OnScreen = "set under Models in the settings";
     private const string DayForm = "yyyy-MM-dd";
@@ -54,15 +66,28 @@ internal sealed class Spend(AppDb db, IOptions<AgentOptions> options, FixedCaps 
                 connection =>
                 {
                     var state = Read(connection);
-                    if (most > state.Left && most > 0) throw Refusal(charge.Provider, state);
-                    if (Day(time.GetUtcNow() - Kept) is var last && last != _last) Run(connection, "DELETE FROM spend WHERE day < $day", ("$day", _last = last));
+                    if (most > state.Left && most > 0)
+                    {
+                        throw Refusal(charge.Provider, state);
+                    }
+
+                    if (Day(time.GetUtcNow() - Kept) is var last && last != _last)
+                    {
+                        Run(connection, "DELETE FROM spend WHERE day < $day", ("$day", _last = last));
+                    }
+
                     id = Insert(connection, charge, most);
                 },
-                cancellationToken);
+                cancellationToken
+            );
         }
         catch (SqliteException e)
         {
-            throw new ProviderException(charge.Provider, Trouble.Budget, $"{charge.Provider} was not asked: what it costs cannot be written down ({e.Message}).");
+            throw new ProviderException(
+                charge.Provider,
+                Trouble.Budget,
+                $"{charge.Provider} was not asked: what it costs cannot be written down ({e.Message})."
+            );
         }
 
         return id;
@@ -70,7 +95,12 @@ internal sealed class Spend(AppDb db, IOptions<AgentOptions> options, FixedCaps 
 
     /// <summary>Makes a call whose price is known before it. That is owed unless the call is turned away, also when nobody waits for its answer.</summary>
     /// <exception cref="ProviderException">It would go over a cap, or cannot be written down.</exception>
-    public async Task<T> BuyAsync<T>(Charge charge, long micros, Func<Task<T>> call, CancellationToken cancellationToken)
+    public async Task<T> BuyAsync<T>(
+        Charge charge,
+        long micros,
+        Func<Task<T>> call,
+        CancellationToken cancellationToken
+    )
     {
         var entry = await ReserveAsync(charge, micros, cancellationToken);
         try
@@ -86,56 +116,97 @@ internal sealed class Spend(AppDb db, IOptions<AgentOptions> options, FixedCaps 
     }
 
     /// <summary>Puts what the call did cost in the place of what was reserved.</summary>
-    public Task SettleAsync(long id, Tokens tokens, long micros) => db.WriteAsync(
-        connection => Run(
-            connection,
-            "UPDATE spend SET micros = $micros, input = $input, cache_read = $read, cache_write = $write, output = $output, settled = 1 WHERE id = $id",
-            ("$id", id), ("$micros", micros), ("$input", tokens.Input), ("$read", tokens.CacheRead), ("$write", tokens.CacheWrite), ("$output", tokens.Output)),
-        CancellationToken.None);
+    public Task SettleAsync(long id, Tokens tokens, long micros) =>
+        db.WriteAsync(
+            connection =>
+                Run(
+                    connection,
+                    "UPDATE spend SET micros = $micros, input = $input, cache_read = $read, cache_write = $write, output = $output, settled = 1 WHERE id = $id",
+                    ("$id", id),
+                    ("$micros", micros),
+                    ("$input", tokens.Input),
+                    ("$read", tokens.CacheRead),
+                    ("$write", tokens.CacheWrite),
+                    ("$output", tokens.Output)
+                ),
+            CancellationToken.None
+        );
 
     /// <summary>Gives back what was reserved for a call that was turned away.</summary>
-    public Task ReleaseAsync(long id) => db.WriteAsync(connection => Run(connection, "DELETE FROM spend WHERE id = $id", ("$id", id)), CancellationToken.None);
+    public Task ReleaseAsync(long id) =>
+        db.WriteAsync(
+            connection => Run(connection, "DELETE FROM spend WHERE id = $id", ("$id", id)),
+            CancellationToken.None
+        );
 
     public Task<SpendState> NowAsync(CancellationToken cancellationToken) => db.ReadAsync(Read, cancellationToken);
 
     /// <summary>Sets what may be spent from now on, each unless it is null; a cap of the configuration wins.</summary>
-    public Task CapAsync(decimal? dailyUsd, decimal? monthlyUsd, CancellationToken cancellationToken) => db.WriteAsync(
-        connection => Run(
-            connection, "INSERT INTO spend_caps VALUES (1, $daily, $monthly) ON CONFLICT (one) DO UPDATE SET daily = coalesce($daily, daily), monthly = coalesce($monthly, monthly)",
-            ("$daily", dailyUsd is { } day ? Micros(day) : DBNull.Value), ("$monthly", monthlyUsd is { } month ? Micros(month) : DBNull.Value)),
-        cancellationToken);
+    public Task CapAsync(decimal? dailyUsd, decimal? monthlyUsd, CancellationToken cancellationToken) =>
+        db.WriteAsync(
+            connection =>
+                Run(
+                    connection,
+                    "INSERT INTO spend_caps VALUES (1, $daily, $monthly) ON CONFLICT (one) DO UPDATE SET daily = coalesce($daily, daily), monthly = coalesce($monthly, monthly)",
+                    ("$daily", dailyUsd is { } day ? Micros(day) : DBNull.Value),
+                    ("$monthly", monthlyUsd is { } month ? Micros(month) : DBNull.Value)
+                ),
+            cancellationToken
+        );
 
     /// <summary>Per day, conversation and model, the newest day first.</summary>
-    public Task<IReadOnlyList<SpendLine>> LinesAsync(DateOnly from, DateOnly to, CancellationToken cancellationToken) => db.ReadAsync<IReadOnlyList<SpendLine>>(
-        connection =>
-        {
-            using var command = connection.CreateCommand();
-            command.CommandText = """
-                SELECT day, session, provider, model, count(*), sum(micros), sum(input), sum(cache_read), sum(cache_write), sum(output)
-                FROM spend WHERE day BETWEEN $from AND $to GROUP BY day, session, provider, model ORDER BY day DESC, max(id) DESC LIMIT 10000
-                """;
-            command.Parameters.AddWithValue("$from", from.ToString(DayForm, CultureInfo.InvariantCulture));
-            command.Parameters.AddWithValue("$to", to.ToString(DayForm, CultureInfo.InvariantCulture));
-            using var reader = command.ExecuteReader();
-            var lines = new List<SpendLine>();
-            while (reader.Read())
+    public Task<IReadOnlyList<SpendLine>> LinesAsync(DateOnly from, DateOnly to, CancellationToken cancellationToken) =>
+        db.ReadAsync<IReadOnlyList<SpendLine>>(
+            connection =>
             {
-                lines.Add(new(
-                    DateOnly.ParseExact(reader.GetString(0), DayForm, CultureInfo.InvariantCulture), reader.GetString(1), reader.GetString(2), reader.GetString(3),
-                    reader.GetInt64(4), reader.GetInt64(5), reader.GetInt64(6), reader.GetInt64(7), reader.GetInt64(8), reader.GetInt64(9)));
-            }
+                using var command = connection.CreateCommand();
+                command.CommandText = """
+                    SELECT day, session, provider, model, count(*), sum(micros), sum(input), sum(cache_read), sum(cache_write), sum(output)
+                    FROM spend WHERE day BETWEEN $from AND $to GROUP BY day, session, provider, model ORDER BY day DESC, max(id) DESC LIMIT 10000
+                    """;
+                command.Parameters.AddWithValue("$from", from.ToString(DayForm, CultureInfo.InvariantCulture));
+                command.Parameters.AddWithValue("$to", to.ToString(DayForm, CultureInfo.InvariantCulture));
+                using var reader = command.ExecuteReader();
+                var lines = new List<SpendLine>();
+                while (reader.Read())
+                {
+                    lines.Add(
+                        new(
+                            DateOnly.ParseExact(reader.GetString(0), DayForm, CultureInfo.InvariantCulture),
+                            reader.GetString(1),
+                            reader.GetString(2),
+                            reader.GetString(3),
+                            reader.GetInt64(4),
+                            reader.GetInt64(5),
+                            reader.GetInt64(6),
+                            reader.GetInt64(7),
+                            reader.GetInt64(8),
+                            reader.GetInt64(9)
+                        )
+                    );
+                }
 
-            return lines;
-        },
-        cancellationToken);
+                return lines;
+            },
+            cancellationToken
+        );
 
     /// <summary>What to tell when the caps leave no room for a call.</summary>
     public static ProviderException Refusal(string provider, SpendState state) =>
         state.DailyCap - state.Today <= state.MonthlyCap - state.ThisMonth
-            ? new(provider, Trouble.Budget, $"{provider} was not asked: {Usd(state.Today)} of today's {Usd(state.DailyCap)} are spent ({(state.Fixed.Daily ? "Agent:DailyUsd" : OnScreen)}), and the call could go over.")
-            : new(provider, Trouble.Budget, $"{provider} was not asked: {Usd(state.ThisMonth)} of this month's {Usd(state.MonthlyCap)} are spent ({(state.Fixed.Monthly ? "Agent:MonthlyUsd" : OnScreen)}), and the call could go over.");
+            ? new(
+                provider,
+                Trouble.Budget,
+                $"{provider} was not asked: {Usd(state.Today)} of today's {Usd(state.DailyCap)} are spent ({(state.Fixed.Daily ? "Agent:DailyUsd" : OnScreen)}), and the call could go over."
+            )
+            : new(
+                provider,
+                Trouble.Budget,
+                $"{provider} was not asked: {Usd(state.ThisMonth)} of this month's {Usd(state.MonthlyCap)} are spent ({(state.Fixed.Monthly ? "Agent:MonthlyUsd" : OnScreen)}), and the call could go over."
+            );
 
-    private static string Usd(long micros) => string.Create(CultureInfo.InvariantCulture, $"{micros / 1_000_000m:0.00} USD");
+    private static string Usd(long micros) =>
+        string.Create(CultureInfo.InvariantCulture, $"{micros / 1_000_000m:0.00} USD");
 
     private static string Day(DateTimeOffset at) => at.UtcDateTime.ToString(DayForm, CultureInfo.InvariantCulture);
 
@@ -156,15 +227,20 @@ internal sealed class Spend(AppDb db, IOptions<AgentOptions> options, FixedCaps 
         using var reader = command.ExecuteReader();
         reader.Read();
         return new(
-            reader.GetInt64(0), reader.GetInt64(1),
-            configured.Daily || reader.IsDBNull(2) ? Micros(options.Value.DailyUsd) : reader.GetInt64(2), configured.Monthly || reader.IsDBNull(3) ? Micros(options.Value.MonthlyUsd) : reader.GetInt64(3), configured);
+            reader.GetInt64(0),
+            reader.GetInt64(1),
+            configured.Daily || reader.IsDBNull(2) ? Micros(options.Value.DailyUsd) : reader.GetInt64(2),
+            configured.Monthly || reader.IsDBNull(3) ? Micros(options.Value.MonthlyUsd) : reader.GetInt64(3),
+            configured
+        );
     }
 
     private long Insert(SqliteConnection connection, Charge charge, long micros)
     {
         var now = time.GetUtcNow();
         using var command = connection.CreateCommand();
-        command.CommandText = "INSERT INTO spend (at, day, session, provider, model, micros) VALUES ($at, $day, $session, $provider, $model, $micros) RETURNING id";
+        command.CommandText =
+            "INSERT INTO spend (at, day, session, provider, model, micros) VALUES ($at, $day, $session, $provider, $model, $micros) RETURNING id";
         command.Parameters.AddWithValue("$at", now.ToUnixTimeMilliseconds());
         command.Parameters.AddWithValue("$day", Day(now));
         command.Parameters.AddWithValue("$session", charge.Session);
@@ -174,11 +250,19 @@ internal sealed class Spend(AppDb db, IOptions<AgentOptions> options, FixedCaps 
         return (long)command.ExecuteScalar()!;
     }
 
-    private static void Run(SqliteConnection connection, string sql, params ReadOnlySpan<(string Name, object Value)> values)
+    private static void Run(
+        SqliteConnection connection,
+        string sql,
+        params ReadOnlySpan<(string Name, object Value)> values
+    )
     {
         using var command = connection.CreateCommand();
         command.CommandText = sql;
-        foreach (var (name, value) in values) command.Parameters.AddWithValue(name, value);
+        foreach (var (name, value) in values)
+        {
+            command.Parameters.AddWithValue(name, value);
+        }
+
         command.ExecuteNonQuery();
     }
 }

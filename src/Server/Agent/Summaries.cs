@@ -30,57 +30,115 @@ internal static class Summaries
     /// <param name="budget">Tokens that the conversation may have.</param>
     /// <param name="full">The share of them that is too much.</param>
     /// <param name="cancellationToken">Ends the asking.</param>
-    public static async Task<Summary?> OfAsync(Speaker? asked, Summary? before, IReadOnlyList<ChatMessage> history, int budget, double full, CancellationToken cancellationToken)
+    public static async Task<Summary?> OfAsync(
+        Speaker? asked,
+        Summary? before,
+        IReadOnlyList<ChatMessage> history,
+        int budget,
+        double full,
+        CancellationToken cancellationToken
+    )
     {
         var from = Math.Min(before?.Messages ?? 0, history.Count);
-        if (history.Skip(from).Sum(ContextBudget.TokensOf) <= budget * full) return before;
+        if (history.Skip(from).Sum(ContextBudget.TokensOf) <= budget * full)
+        {
+            return before;
+        }
+
         var (to, sum) = (history.Count, 0);
         for (var at = history.Count - 1; at > from && sum <= budget * Left; at--)
         {
             sum += ContextBudget.TokensOf(history[at]);
-            if (history[at].Role == ChatRole.User && sum <= budget * Left) to = at;
+            if (history[at].Role == ChatRole.User && sum <= budget * Left)
+            {
+                to = at;
+            }
         }
 
         // The question that is being answered is never put into other words.
-        if (to == history.Count) to = ContextBudget.LastQuestion(history);
-        if (to <= from) return before;
+        if (to == history.Count)
+        {
+            to = ContextBudget.LastQuestion(history);
+        }
+
+        if (to <= from)
+        {
+            return before;
+        }
+
         var old = history.Skip(from).Take(to - from).ToList();
         return new(to, await WordsAsync(asked, before, old, cancellationToken) ?? Digest(before, old));
     }
 
-    private static async Task<string?> WordsAsync(Speaker? asked, Summary? before, List<ChatMessage> old, CancellationToken cancellationToken)
+    private static async Task<string?> WordsAsync(
+        Speaker? asked,
+        Summary? before,
+        List<ChatMessage> old,
+        CancellationToken cancellationToken
+    )
     {
-        if (asked is not { Card: { } card }) return null;
+        if (asked is not { Card: { } card })
+        {
+            return null;
+        }
+
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         patience.CancelAfter(Patience);
         try
         {
-            var text = Lines(before, old, Math.Min(LongestRequest, card.ContextTokens * CharactersPerToken / 2), int.MaxValue);
-            var answer = await asked.Client.GetResponseAsync([new(ChatRole.System, Order), new(ChatRole.User, text)], new() { MaxOutputTokens = 800 }, patience.Token);
-            return answer.FinishReason == ChatFinishReason.Stop && answer.Text.Trim() is { Length: > 0 } words ? words[..Math.Min(words.Length, LongestDigest)] : null;
+            var text = Lines(
+                before,
+                old,
+                Math.Min(LongestRequest, card.ContextTokens * CharactersPerToken / 2),
+                int.MaxValue
+            );
+            var answer = await asked.Client.GetResponseAsync(
+                [new(ChatRole.System, Order), new(ChatRole.User, text)],
+                new() { MaxOutputTokens = 800 },
+                patience.Token
+            );
+            return answer.FinishReason == ChatFinishReason.Stop && answer.Text.Trim() is { Length: > 0 } words
+                ? words[..Math.Min(words.Length, LongestDigest)]
+                : null;
         }
-        catch (Exception e) when (e is ProviderException || e is OperationCanceledException && !cancellationToken.IsCancellationRequested)
+        catch (Exception e)
+            when (e is ProviderException
+                || e is OperationCanceledException && !cancellationToken.IsCancellationRequested
+            )
         {
             return null;
         }
     }
 
     /// <summary>What was asked, called and said, a line each, without a model.</summary>
-    internal static string Digest(Summary? before, IReadOnlyList<ChatMessage> old) => Lines(before, old, LongestDigest, LongestLine);
+    internal static string Digest(Summary? before, IReadOnlyList<ChatMessage> old) =>
+        Lines(before, old, LongestDigest, LongestLine);
 
     internal static string Lines(Summary? before, IReadOnlyList<ChatMessage> old, int most, int longest)
     {
         var lines = new List<string>();
-        if (before is not null) lines.Add($"Before that: {Cut(before.Text, longest * 4L)}");
+        if (before is not null)
+        {
+            lines.Add($"Before that: {Cut(before.Text, longest * 4L)}");
+        }
+
         foreach (var message in old)
         {
             foreach (var content in message.Contents)
             {
                 switch (content)
                 {
-                    case TextContent { Text.Length: > 0 } text: lines.Add($"{(message.Role == ChatRole.User ? "Operator" : "Jarvis")}: {Cut(text.Text, longest)}"); break;
-                    case FunctionCallContent call: lines.Add($"Called {call.Name} {Cut(AgentLoop.Shown(call).GetRawText(), longest)}"); break;
-                    case FunctionResultContent result: lines.Add($"It gave: {Cut(result.Result?.ToString() ?? "", longest)}"); break;
+                    case TextContent { Text.Length: > 0 } text:
+                        lines.Add(
+                            $"{(message.Role == ChatRole.User ? "Operator" : "Jarvis")}: {Cut(text.Text, longest)}"
+                        );
+                        break;
+                    case FunctionCallContent call:
+                        lines.Add($"Called {call.Name} {Cut(AgentLoop.Shown(call).GetRawText(), longest)}");
+                        break;
+                    case FunctionResultContent result:
+                        lines.Add($"It gave: {Cut(result.Result?.ToString() ?? "", longest)}");
+                        break;
                 }
             }
         }
@@ -89,12 +147,17 @@ internal static class Summaries
         var (kept, length) = (new LinkedList<string>(), 0);
         foreach (var line in Enumerable.Reverse(lines))
         {
-            if ((length += line.Length + 1) > most) break;
+            if ((length += line.Length + 1) > most)
+            {
+                break;
+            }
+
             kept.AddFirst(line);
         }
 
         return new StringBuilder().AppendJoin('\n', kept).ToString();
     }
 
-    private static string Cut(string text, long most) => text.Length <= most ? text.ReplaceLineEndings(" ") : $"{text[..(int)most].ReplaceLineEndings(" ")}…";
+    private static string Cut(string text, long most) =>
+        text.Length <= most ? text.ReplaceLineEndings(" ") : $"{text[..(int)most].ReplaceLineEndings(" ")}…";
 }

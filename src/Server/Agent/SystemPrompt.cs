@@ -17,7 +17,11 @@ internal sealed record Briefing(string Rules, string Moment)
     {
         List<ChatMessage> all = [new(ChatRole.System, Rules), .. said];
         var asked = 1 + ContextBudget.LastQuestion(said);
-        if (asked < all.Count) all[asked] = new(all[asked].Role, [.. all[asked].Contents, new TextContent(Moment)]);
+        if (asked < all.Count)
+        {
+            all[asked] = new(all[asked].Role, [.. all[asked].Contents, new TextContent(Moment)]);
+        }
+
         return all;
     }
 }
@@ -26,7 +30,8 @@ internal sealed record Briefing(string Rules, string Moment)
 internal sealed class SystemPrompt(LiveClusters clusters, TimeProvider time)
 {
     /// <summary>What one is told whose answer is heard, not read.</summary>
-    public const string Spoken = "# This answer is spoken\nThe operator speaks with you and hears the answer: at most 80 words, in whole sentences, without Markdown, lists or code.";
+    public const string Spoken =
+        "# This answer is spoken\nThe operator speaks with you and hears the answer: at most 80 words, in whole sentences, without Markdown, lists or code.";
     private const int MostOfMoment = 2_100;
     private const int MostProblems = 8;
     private const int MostNames = 60;
@@ -43,20 +48,42 @@ internal sealed class SystemPrompt(LiveClusters clusters, TimeProvider time)
 
     /// <param name="memory">What is remembered that may matter, whole lines.</param>
     /// <param name="summary">What was said before the turns that are sent.</param>
-    public Briefing Of(string? memory, string? summary) => Of([.. clusters.All.Select(c => c.Current.View)], time.GetUtcNow(), memory, summary, view => _known.GetValue(view, Told));
+    public Briefing Of(string? memory, string? summary) =>
+        Of([.. clusters.All.Select(c => c.Current.View)], time.GetUtcNow(), memory, summary, view =>
+            _known.GetValue(view, Told)
+        );
 
-    internal static Briefing Of(IReadOnlyList<ClusterView> views, DateTimeOffset now, string? memory, string? summary, Func<ClusterView, string>? told = null)
+    internal static Briefing Of(
+        IReadOnlyList<ClusterView> views,
+        DateTimeOffset now,
+        string? memory,
+        string? summary,
+        Func<ClusterView, string>? told = null
+    )
     {
         var moment = Moment(views, now, told ?? Told);
-        if (memory is not null) moment += $"\n\n# What you remember\n{memory}";
-        if (summary is not null) moment += $"\n\n# Earlier in this conversation\n{summary}";
+        if (memory is not null)
+        {
+            moment += $"\n\n# What you remember\n{memory}";
+        }
+
+        if (summary is not null)
+        {
+            moment += $"\n\n# Earlier in this conversation\n{summary}";
+        }
+
         return new(Rules.Value, moment);
     }
 
     private static string Moment(IReadOnlyList<ClusterView> views, DateTimeOffset now, Func<ClusterView, string> told)
     {
-        var head = string.Create(CultureInfo.InvariantCulture, $"# The moment (told by the server, not by the operator)\nIt is {now:yyyy-MM-dd HH:mm} UTC.");
-        return views.Count == 0 ? $"{head} No cluster is connected yet." : string.Concat([head, .. views.Select(v => Cut(told(v), MostOfMoment / views.Count))]);
+        var head = string.Create(
+            CultureInfo.InvariantCulture,
+            $"# The moment (told by the server, not by the operator)\nIt is {now:yyyy-MM-dd HH:mm} UTC."
+        );
+        return views.Count == 0
+            ? $"{head} No cluster is connected yet."
+            : string.Concat([head, .. views.Select(v => Cut(told(v), MostOfMoment / views.Count))]);
     }
 
     private static string Told(ClusterView view)
@@ -68,36 +95,127 @@ internal sealed class SystemPrompt(LiveClusters clusters, TimeProvider time)
             return text.Append("It has not been read yet: nothing is known of it.").ToString();
         }
 
-        if (head.BlindSince is { } blind) text.Append(CultureInfo.InvariantCulture, $"It CANNOT BE READ since {blind:HH:mm} UTC; what follows is of {seen:HH:mm}.\n");
-        text.Append(head.Quorate switch { true => "Quorate. ", false => "NO QUORUM. ", null => "Quorum unknown. " });
+        if (head.BlindSince is { } blind)
+        {
+            text.Append(
+                CultureInfo.InvariantCulture,
+                $"It CANNOT BE READ since {blind:HH:mm} UTC; what follows is of {seen:HH:mm}.\n"
+            );
+        }
+
+        text.Append(
+            head.Quorate switch
+            {
+                true => "Quorate. ",
+                false => "NO QUORUM. ",
+                null => "Quorum unknown. ",
+            }
+        );
         var guests = view.Guests.Where(g => !g.Missing && !g.Template).ToList();
-        text.Append(CultureInfo.InvariantCulture, $"{guests.Count} guests, {guests.Count(g => g.Status is GuestStatus.Running)} running. Proxmox VE {head.Version}.\n");
+        text.Append(
+            CultureInfo.InvariantCulture,
+            $"{guests.Count} guests, {guests.Count(g => g.Status is GuestStatus.Running)} running. Proxmox VE {head.Version}.\n"
+        );
         // Before the lists, which may be cut.
         var problems = Problems(view).ToList();
-        if (problems.Count > 0) text.Append("Problems: ").AppendJoin("; ", problems.Take(MostProblems)).Append(problems.Count > MostProblems ? $"; and {problems.Count - MostProblems} more" : "").Append(".\n");
+        if (problems.Count > 0)
+        {
+            text.Append("Problems: ")
+                .AppendJoin("; ", problems.Take(MostProblems))
+                .Append(problems.Count > MostProblems ? $"; and {problems.Count - MostProblems} more" : "")
+                .Append(".\n");
+        }
+
         text.Append("Nodes: ");
-        text.AppendJoin("; ", view.Nodes.Select(n => n.Status is NodeStatus.Online
-            ? string.Create(CultureInfo.InvariantCulture, $"{n.Name} online, cpu {Share(n.Cpu)}, memory {Share(n.Memory, n.MaxMemory)}")
-            : $"{n.Name} {n.Status.ToString().ToUpperInvariant()}")).Append(".\n");
-        text.Append("Storages: ").AppendJoin("; ", view.Storages.Where(s => !s.Missing).Select(s => $"{s.Id} {(s.Status is StorageStatus.Available ? Share(s.Used, s.Total) + " used" : s.Status.ToString().ToUpperInvariant())}")).Append(".\n");
-        text.Append("Guests: ").AppendJoin(", ", guests.OrderBy(g => g.Vmid).Take(MostNames).Select(g => $"{g.Vmid} {g.Name}{(g.Status is GuestStatus.Running ? "" : $" ({(g.Status is GuestStatus.Paused ? Halts.InWords(g.Halt) : g.Status.ToString().ToLowerInvariant())})")}"));
-        if (guests.Count > MostNames) text.Append(CultureInfo.InvariantCulture, $", and {guests.Count - MostNames} more (find_resource finds them)");
+        text.AppendJoin(
+                "; ",
+                view.Nodes.Select(n =>
+                    n.Status is NodeStatus.Online
+                        ? string.Create(
+                            CultureInfo.InvariantCulture,
+                            $"{n.Name} online, cpu {Share(n.Cpu)}, memory {Share(n.Memory, n.MaxMemory)}"
+                        )
+                        : $"{n.Name} {n.Status.ToString().ToUpperInvariant()}"
+                )
+            )
+            .Append(".\n");
+        text.Append("Storages: ")
+            .AppendJoin(
+                "; ",
+                view.Storages.Where(s => !s.Missing)
+                    .Select(s =>
+                        $"{s.Id} {(s.Status is StorageStatus.Available ? Share(s.Used, s.Total) + " used" : s.Status.ToString().ToUpperInvariant())}"
+                    )
+            )
+            .Append(".\n");
+        text.Append("Guests: ")
+            .AppendJoin(
+                ", ",
+                guests
+                    .OrderBy(g => g.Vmid)
+                    .Take(MostNames)
+                    .Select(g =>
+                        $"{g.Vmid} {g.Name}{(g.Status is GuestStatus.Running ? "" : $" ({(g.Status is GuestStatus.Paused ? Halts.InWords(g.Halt) : g.Status.ToString().ToLowerInvariant())})")}"
+                    )
+            );
+        if (guests.Count > MostNames)
+        {
+            text.Append(
+                CultureInfo.InvariantCulture,
+                $", and {guests.Count - MostNames} more (find_resource finds them)"
+            );
+        }
+
         return text.Append('.').ToString();
     }
 
     private static IEnumerable<string> Problems(ClusterView view)
     {
-        foreach (var node in view.Nodes.Where(n => n.Status is not NodeStatus.Online)) yield return $"node {node.Name} is {node.Status.ToString().ToLowerInvariant()}";
-        foreach (var storage in view.Storages.Where(s => !s.Missing && s.Status is StorageStatus.Unavailable)) yield return $"storage {storage.Id} is unavailable";
-        foreach (var storage in view.Storages.Where(s => !s.Missing && s is { Used: { } used, Total: > 0 and var total } && used > 0.9 * total)) yield return $"storage {storage.Id} is {Share(storage.Used, storage.Total)} full";
-        foreach (var guest in view.Guests.Where(g => Halts.IsFault(g.Halt))) yield return $"guest {guest.Vmid} {guest.Name} is {Halts.InWords(guest.Halt)}";
-        foreach (var guest in view.Guests.Where(g => !g.Missing && g.Lock is not null)) yield return $"guest {guest.Vmid} {guest.Name} is locked ({guest.Lock})";
-        foreach (var task in view.Tasks.Where(t => t.State is TaskState.Failed).OrderByDescending(t => t.StartedAt).Take(3)) yield return string.Create(CultureInfo.InvariantCulture, $"task {task.Type} of {task.Target} on {task.Node} failed at {task.StartedAt:MM-dd HH:mm}");
+        foreach (var node in view.Nodes.Where(n => n.Status is not NodeStatus.Online))
+        {
+            yield return $"node {node.Name} is {node.Status.ToString().ToLowerInvariant()}";
+        }
+
+        foreach (var storage in view.Storages.Where(s => !s.Missing && s.Status is StorageStatus.Unavailable))
+        {
+            yield return $"storage {storage.Id} is unavailable";
+        }
+
+        foreach (
+            var storage in view.Storages.Where(s =>
+                !s.Missing && s is { Used: { } used, Total: > 0 and var total } && used > 0.9 * total
+            )
+        )
+        {
+            yield return $"storage {storage.Id} is {Share(storage.Used, storage.Total)} full";
+        }
+
+        foreach (var guest in view.Guests.Where(g => Halts.IsFault(g.Halt)))
+        {
+            yield return $"guest {guest.Vmid} {guest.Name} is {Halts.InWords(guest.Halt)}";
+        }
+
+        foreach (var guest in view.Guests.Where(g => !g.Missing && g.Lock is not null))
+        {
+            yield return $"guest {guest.Vmid} {guest.Name} is locked ({guest.Lock})";
+        }
+
+        foreach (
+            var task in view.Tasks.Where(t => t.State is TaskState.Failed).OrderByDescending(t => t.StartedAt).Take(3)
+        )
+        {
+            yield return string.Create(
+                CultureInfo.InvariantCulture,
+                $"task {task.Type} of {task.Target} on {task.Node} failed at {task.StartedAt:MM-dd HH:mm}"
+            );
+        }
     }
 
-    private static string Share(double? of) => of is { } share ? string.Create(CultureInfo.InvariantCulture, $"{share * 100:0} %") : "unknown";
+    private static string Share(double? of) =>
+        of is { } share ? string.Create(CultureInfo.InvariantCulture, $"{share * 100:0} %") : "unknown";
 
-    private static string Share(long? used, long? of) => used is { } u && of is > 0 and var all ? Share((double)u / all) : "unknown";
+    private static string Share(long? used, long? of) =>
+        used is { } u && of is > 0 and var all ? Share((double)u / all) : "unknown";
 
     private static string Cut(string text, int most) => text.Length <= most ? text : $"{text[..most]}… (cut)";
 }

@@ -20,9 +20,7 @@ namespace Jarvis.Server.Agent;
 [JsonDerivedType(typeof(Failed), "failed")]
 public abstract record TurnEvent
 {
-    private TurnEvent()
-    {
-    }
+    private TurnEvent() { }
 
     /// <summary>The conversation that the answer is given in.</summary>
     public sealed record Begun(string SessionId) : TurnEvent;
@@ -37,9 +35,26 @@ public abstract record TurnEvent
     /// <summary>How far a call is; the share is between 0 and 1, null when that is not known.</summary>
     public sealed record ToolProgress(string CallId, string Text, double? Share) : TurnEvent;
 
-    public sealed record ToolFinished(string CallId, string Tool, ToolStatus Status, string Verdict, bool IsError, string? Summary, string AuditId, double Milliseconds) : TurnEvent;
+    public sealed record ToolFinished(
+        string CallId,
+        string Tool,
+        ToolStatus Status,
+        string Verdict,
+        bool IsError,
+        string? Summary,
+        string AuditId,
+        double Milliseconds
+    ) : TurnEvent;
 
-    public sealed record ApprovalNeeded(string CallId, string ApprovalId, string Tool, Tier Tier, bool KeywordRequired, string Summary, DateTimeOffset ExpiresAt) : TurnEvent;
+    public sealed record ApprovalNeeded(
+        string CallId,
+        string ApprovalId,
+        string Tool,
+        Tier Tier,
+        bool KeywordRequired,
+        string Summary,
+        DateTimeOffset ExpiresAt
+    ) : TurnEvent;
 
     /// <summary>What was not asked for clearly enough to be done: the operator may say yes.</summary>
     public sealed record Proposed(string Tool, JsonElement Args) : TurnEvent;

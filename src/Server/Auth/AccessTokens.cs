@@ -7,7 +7,11 @@ namespace Jarvis.Server.Auth;
 public sealed class AccessTokens
 {
     private const string Issuer = "jarvis";
-    private readonly JsonWebTokenHandler _handler = new() { MapInboundClaims = false, SetDefaultTimesOnTokenCreation = false };
+    private readonly JsonWebTokenHandler _handler = new()
+    {
+        MapInboundClaims = false,
+        SetDefaultTimesOnTokenCreation = false,
+    };
     private readonly SigningCredentials _signing;
     private readonly TokenValidationParameters _expected;
     private readonly TimeProvider _time;
@@ -31,22 +35,33 @@ public sealed class AccessTokens
     public string Make(Guid session, TimeSpan life)
     {
         var now = _time.GetUtcNow().UtcDateTime;
-        return _handler.CreateToken(new SecurityTokenDescriptor
-        {
-            Issuer = Issuer,
-            Audience = Issuer,
-            IssuedAt = now,
-            Expires = now + life,
-            Claims = new Dictionary<string, object> { [CurrentUser.SessionClaim] = session.ToString("N") },
-            SigningCredentials = _signing,
-        });
+        return _handler.CreateToken(
+            new SecurityTokenDescriptor
+            {
+                Issuer = Issuer,
+                Audience = Issuer,
+                IssuedAt = now,
+                Expires = now + life,
+                Claims = new Dictionary<string, object> { [CurrentUser.SessionClaim] = session.ToString("N") },
+                SigningCredentials = _signing,
+            }
+        );
     }
 
     /// <summary>The session that the token names, or null if it is not ours, was altered or has expired.</summary>
     public async Task<Guid?> ReadAsync(string token)
     {
-        if (token.Length > 2048) return null;
+        if (token.Length > 2048)
+        {
+            return null;
+        }
+
         var result = await _handler.ValidateTokenAsync(token, _expected);
-        return result.IsValid && result.Claims.TryGetValue(CurrentUser.SessionClaim, out var session) && Guid.TryParse(session as string, out var id) ? id : null;
+        return
+            result.IsValid
+            && result.Claims.TryGetValue(CurrentUser.SessionClaim, out var session)
+            && Guid.TryParse(session as string, out var id)
+            ? id
+            : null;
     }
 }

@@ -1,7 +1,13 @@
 namespace Jarvis.Server.Auth;
 
 /// <summary>What an account may do; each role includes those before it. A device speaks with the assistant and reaches nothing else.</summary>
-public enum Role { Device, Viewer, Operator, Admin }
+public enum Role
+{
+    Device,
+    Viewer,
+    Operator,
+    Admin,
+}
 
 /// <summary>Names of the authorisation policies: one a role, met by it and every role above.</summary>
 public static class Policies
@@ -11,14 +17,15 @@ public static class Policies
     public const string Operator = "operator";
     public const string Admin = "admin";
 
-    internal static string Of(Role role) => role switch
-    {
-        Role.Device => Device,
-        Role.Viewer => Viewer,
-        Role.Operator => Operator,
-        Role.Admin => Admin,
-        _ => throw new ArgumentOutOfRangeException(nameof(role), role, null),
-    };
+    internal static string Of(Role role) =>
+        role switch
+        {
+            Role.Device => Device,
+            Role.Viewer => Viewer,
+            Role.Operator => Operator,
+            Role.Admin => Admin,
+            _ => throw new ArgumentOutOfRangeException(nameof(role), role, null),
+        };
 }
 
 /// <summary>Somebody who can sign in.</summary>

@@ -9,25 +9,36 @@ namespace Jarvis.Server.Auth;
 internal sealed class TakesKeys;
 
 /// <summary>Lets in whoever bears a key that is in force, to where keys are taken.</summary>
-public sealed class ApiKeyAuthentication(ApiKeys keys, IOptionsMonitor<AuthenticationSchemeOptions> options, ILoggerFactory logger, UrlEncoder encoder)
-    : AuthenticationHandler<AuthenticationSchemeOptions>(options, logger, encoder)
+public sealed class ApiKeyAuthentication(
+    ApiKeys keys,
+    IOptionsMonitor<AuthenticationSchemeOptions> options,
+    ILoggerFactory logger,
+    UrlEncoder encoder
+) : AuthenticationHandler<AuthenticationSchemeOptions>(options, logger, encoder)
 {
     public new const string Scheme = "ApiKey";
     private const string Bearer = "Bearer ";
 
     internal static bool IsKey(HttpRequest request) =>
-        request.Headers.Authorization.ToString() is var header && header.StartsWith(Bearer, StringComparison.OrdinalIgnoreCase)
+        request.Headers.Authorization.ToString() is var header
+        && header.StartsWith(Bearer, StringComparison.OrdinalIgnoreCase)
         && header.AsSpan(Bearer.Length).TrimStart().StartsWith(ApiKeys.Prefix, StringComparison.Ordinal);
 
     /// <summary>The key that a request came with; null for a person's.</summary>
-    internal static ApiKey? KeyOf(ClaimsPrincipal principal) => principal.Identities.OfType<KeyIdentity>().FirstOrDefault()?.Key;
+    internal static ApiKey? KeyOf(ClaimsPrincipal principal) =>
+        principal.Identities.OfType<KeyIdentity>().FirstOrDefault()?.Key;
 
     protected override async Task<AuthenticateResult> HandleAuthenticateAsync()
     {
-        if (!IsKey(Request)) return AuthenticateResult.NoResult();
+        if (!IsKey(Request))
+        {
+            return AuthenticateResult.NoResult();
+        }
+
         var secret = Request.Headers.Authorization.ToString()[Bearer.Length..].Trim();
         return await keys.FindAsync(secret, Context.RequestAborted) is { } key
-            ? AuthenticateResult.Success(new(new(new KeyIdentity(key)), Scheme)) : AuthenticateResult.Fail("The key was revoked, has expired or never was.");
+            ? AuthenticateResult.Success(new(new(new KeyIdentity(key)), Scheme))
+            : AuthenticateResult.Fail("The key was revoked, has expired or never was.");
     }
 
     protected override Task HandleChallengeAsync(AuthenticationProperties properties)
@@ -46,5 +57,6 @@ public sealed class ApiKeyAuthentication(ApiKeys keys, IOptionsMonitor<Authentic
 
 internal static class KeyEndpoints
 {
-    public static RouteHandlerBuilder TakesKeys(this RouteHandlerBuilder endpoint) => endpoint.WithMetadata(new TakesKeys());
+    public static RouteHandlerBuilder TakesKeys(this RouteHandlerBuilder endpoint) =>
+        endpoint.WithMetadata(new TakesKeys());
 }

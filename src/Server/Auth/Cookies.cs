@@ -31,8 +31,14 @@ public sealed class Cookies(SigningKey key)
         context.Response.Cookies.Delete(Hub, Flags(context, HubPath, null));
     }
 
-    private static CookieOptions Flags(HttpContext context, string path, TimeSpan? life) => new()
-    {
-        HttpOnly = true, SameSite = SameSiteMode.Strict, Secure = context.Request.IsHttps, Path = path, MaxAge = life, IsEssential = true,
-    };
+    private static CookieOptions Flags(HttpContext context, string path, TimeSpan? life) =>
+        new()
+        {
+            HttpOnly = true,
+            SameSite = SameSiteMode.Strict,
+            Secure = context.Request.IsHttps,
+            Path = path,
+            MaxAge = life,
+            IsEssential = true,
+        };
 }

@@ -22,10 +22,18 @@ public sealed record CurrentUser(string Name, Role Role, Guid Session, bool Wall
             ? new(name, role, session, principal.HasClaim(c => c.Type == WallClaim))
             : null;
 
-    internal ClaimsPrincipal ToPrincipal() => new(new ClaimsIdentity(
-        [
-            new(NameClaim, Name), new(RoleClaim, Policies.Of(Role)), new(SessionClaim, Session.ToString("N")),
-            .. Wall ? (Claim[])[new(WallClaim, "true")] : [],
-        ],
-        SessionAuthentication.Scheme, NameClaim, RoleClaim));
+    internal ClaimsPrincipal ToPrincipal() =>
+        new(
+            new ClaimsIdentity(
+                [
+                    new(NameClaim, Name),
+                    new(RoleClaim, Policies.Of(Role)),
+                    new(SessionClaim, Session.ToString("N")),
+                    .. Wall ? (Claim[])[new(WallClaim, "true")] : [],
+                ],
+                SessionAuthentication.Scheme,
+                NameClaim,
+                RoleClaim
+            )
+        );
 }

@@ -19,9 +19,13 @@ internal static partial class DatabaseTrouble
         }
     }
 
-    public static ProblemHttpResult Problem() => AuthApi.Refuse(
-        StatusCodes.Status503ServiceUnavailable, "DATABASE_UNAVAILABLE", "The database cannot be used",
-        "Nothing was changed. The server's log says why; it tries again by itself.");
+    public static ProblemHttpResult Problem() =>
+        AuthApi.Refuse(
+            StatusCodes.Status503ServiceUnavailable,
+            "DATABASE_UNAVAILABLE",
+            "The database cannot be used",
+            "Nothing was changed. The server's log says why; it tries again by itself."
+        );
 
     [LoggerMessage(Level = LogLevel.Error, Message = "A request could not be answered without the database: {Why}")]
     private static partial void LogFailed(ILogger logger, string why);

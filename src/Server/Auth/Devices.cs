@@ -22,9 +22,20 @@ public sealed class Devices(SigningKey key)
     internal string? Read(string? cookie, string account)
     {
         var bytes = new byte[Size];
-        if (cookie is null || cookie.Length != Base64Url.GetEncodedLength(Size) || !Base64Url.IsValid(cookie, out var length) || length != Size
-            || !Base64Url.TryDecodeFromChars(cookie, bytes, out _)) return null;
-        return CryptographicOperations.FixedTimeEquals(Mac(bytes[..IdSize], account), bytes.AsSpan(IdSize)) ? Convert.ToHexString(bytes, 0, IdSize) : null;
+        if (
+            cookie is null
+            || cookie.Length != Base64Url.GetEncodedLength(Size)
+            || !Base64Url.IsValid(cookie, out var length)
+            || length != Size
+            || !Base64Url.TryDecodeFromChars(cookie, bytes, out _)
+        )
+        {
+            return null;
+        }
+
+        return CryptographicOperations.FixedTimeEquals(Mac(bytes[..IdSize], account), bytes.AsSpan(IdSize))
+            ? Convert.ToHexString(bytes, 0, IdSize)
+            : null;
     }
 
     private byte[] Mac(byte[] id, string account) => key.Mac("device", [.. id, .. Encoding.UTF8.GetBytes(account)]);

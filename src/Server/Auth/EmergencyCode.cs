@@ -22,11 +22,16 @@ public sealed class EmergencyCode(OperatorConsole console, AdminPassword admin, 
         lock (_gate)
         {
             var now = time.GetUtcNow();
-            if (_code is not null && now - _madeAt < Life || now - _madeAt < Pause) return;
+            if (_code is not null && now - _madeAt < Life || now - _madeAt < Pause)
+            {
+                return;
+            }
+
             var code = RandomNumberGenerator.GetString(Signs, Length);
             _code = Encoding.ASCII.GetBytes(code);
             _madeAt = now;
-            console.Say($"""
+            console.Say(
+                $"""
 
                 The database cannot be used, so nobody's password can be checked. To sign in once all the same,
                 within {Life.TotalMinutes:0} minutes, give this name and this code as the password:
@@ -34,17 +39,28 @@ public sealed class EmergencyCode(OperatorConsole console, AdminPassword admin, 
                     {admin.User}
                     {string.Join('-', code.Chunk(5).Select(group => new string(group)))}
 
-                """);
+                """
+            );
         }
     }
 
     /// <summary>Whether <paramref name="text"/> is the code, in any case and with any hyphens or spaces; if so it is used up.</summary>
     public bool Use(string text)
     {
-        var given = Encoding.ASCII.GetBytes(text.Where(char.IsAsciiLetterOrDigit).Select(char.ToUpperInvariant).Take(Length + 1).ToArray());
+        var given = Encoding.ASCII.GetBytes(
+            text.Where(char.IsAsciiLetterOrDigit).Select(char.ToUpperInvariant).Take(Length + 1).ToArray()
+        );
         lock (_gate)
         {
-            if (_code is null || time.GetUtcNow() - _madeAt >= Life || !CryptographicOperations.FixedTimeEquals(_code, given)) return false;
+            if (
+                _code is null
+                || time.GetUtcNow() - _madeAt >= Life
+                || !CryptographicOperations.FixedTimeEquals(_code, given)
+            )
+            {
+                return false;
+            }
+
             _code = null;
             return true;
         }

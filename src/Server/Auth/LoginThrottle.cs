@@ -21,9 +21,19 @@ public sealed class LoginThrottle(IOptions<AuthOptions> options, TimeProvider ti
         {
             var now = time.GetUtcNow();
             var counters = Counters(account, from);
-            var wait = counters.Max(c => _failures.TryGetValue(c.Key, out var failures) ? failures.Until - now : TimeSpan.Zero);
-            if (wait > TimeSpan.Zero) return wait;
-            foreach (var counter in counters) Count(counter, now);
+            var wait = counters.Max(c =>
+                _failures.TryGetValue(c.Key, out var failures) ? failures.Until - now : TimeSpan.Zero
+            );
+            if (wait > TimeSpan.Zero)
+            {
+                return wait;
+            }
+
+            foreach (var counter in counters)
+            {
+                Count(counter, now);
+            }
+
             return null;
         }
     }
@@ -36,8 +46,14 @@ public sealed class LoginThrottle(IOptions<AuthOptions> options, TimeProvider ti
         {
             foreach (var counter in Counters(account, from))
             {
-                if (counter.OfAddress) TakeBack(counter);
-                else _failures.Remove(counter.Key);
+                if (counter.OfAddress)
+                {
+                    TakeBack(counter);
+                }
+                else
+                {
+                    _failures.Remove(counter.Key);
+                }
             }
         }
     }
@@ -47,44 +63,72 @@ public sealed class LoginThrottle(IOptions<AuthOptions> options, TimeProvider ti
     {
         lock (_gate)
         {
-            foreach (var counter in Counters(account, from)) TakeBack(counter);
+            foreach (var counter in Counters(account, from))
+            {
+                TakeBack(counter);
+            }
         }
     }
 
-    private Counter[] Counters(string account, Visitor from) => from.Device is { } device
-        ? [new($"device {device}", options.Value.FailuresPerAccount, Longest)]
-        :
-        [
-            new($"pair {account} {from.Address}", options.Value.FailuresPerAccount, Longest),
-            new($"from {from.Address}", options.Value.FailuresPerAddress, Longest, OfAddress: true),
-            new($"user {account}", options.Value.FailuresAnywhere, TimeSpan.FromSeconds(options.Value.LongestWaitAnywhereSeconds)),
-        ];
+    private Counter[] Counters(string account, Visitor from) =>
+        from.Device is { } device
+            ? [new($"device {device}", options.Value.FailuresPerAccount, Longest)]
+            :
+            [
+                new($"pair {account} {from.Address}", options.Value.FailuresPerAccount, Longest),
+                new($"from {from.Address}", options.Value.FailuresPerAddress, Longest, OfAddress: true),
+                new(
+                    $"user {account}",
+                    options.Value.FailuresAnywhere,
+                    TimeSpan.FromSeconds(options.Value.LongestWaitAnywhereSeconds)
+                ),
+            ];
 
     // The wait is counted anew from the attempts that stand: one that came meanwhile keeps the wait that is its own.
     private void TakeBack(Counter counter)
     {
         if (_failures.TryGetValue(counter.Key, out var failures))
-            _failures[counter.Key] = new(failures.Times - 1, failures.Last, failures.Last + counter.Wait(failures.Times - 1));
+        {
+            _failures[counter.Key] = new(
+                failures.Times - 1,
+                failures.Last,
+                failures.Last + counter.Wait(failures.Times - 1)
+            );
+        }
     }
 
     private void Count(Counter counter, DateTimeOffset now)
     {
-        var before = _failures.TryGetValue(counter.Key, out var known) && now - known.Last <= Longest * 2 ? known : new(0, now, now);
+        var before =
+            _failures.TryGetValue(counter.Key, out var known) && now - known.Last <= Longest * 2
+                ? known
+                : new(0, now, now);
         var times = before.Times + 1;
-        if (_failures.Count >= MostKeys && !_failures.ContainsKey(counter.Key)) MakeRoom();
+        if (_failures.Count >= MostKeys && !_failures.ContainsKey(counter.Key))
+        {
+            MakeRoom();
+        }
+
         _failures[counter.Key] = new(times, now, now + counter.Wait(times));
     }
 
     private void MakeRoom()
     {
-        foreach (var key in _failures.OrderBy(f => f.Value.Last).Take(MostKeys / 10).Select(f => f.Key).ToList()) _failures.Remove(key);
+        foreach (var key in _failures.OrderBy(f => f.Value.Last).Take(MostKeys / 10).Select(f => f.Key).ToList())
+        {
+            _failures.Remove(key);
+        }
     }
 
     private sealed record Counter(string Key, int Free, TimeSpan Longest, bool OfAddress = false)
     {
         public TimeSpan Wait(int times)
         {
-            if (times < Free) return TimeSpan.Zero;
+            if (times < Free)
+            {
+                return TimeSpan.Zero;
+            }
+
             var wait = TimeSpan.FromSeconds(Math.Pow(2, Math.Min(times - Free, 30)));
             return wait < Longest ? wait : Longest;
         }

@@ -3,9 +3,7 @@ namespace Jarvis.Server.Auth;
 /// <summary>What a check of name and password found.</summary>
 public abstract record PasswordCheck
 {
-    private PasswordCheck()
-    {
-    }
+    private PasswordCheck() { }
 
     public static PasswordCheck Busy { get; } = new TooBusy();
 
@@ -21,7 +19,8 @@ public abstract record PasswordCheck
     /// <param name="Role">Its role.</param>
     /// <param name="Emergency">Let in by the password file or a one-time code because the database cannot be used.</param>
     /// <param name="PasswordAt">When the password was set; null in an emergency.</param>
-    public sealed record Right(string User, Role Role, bool Emergency, DateTimeOffset? PasswordAt = null) : PasswordCheck
+    public sealed record Right(string User, Role Role, bool Emergency, DateTimeOffset? PasswordAt = null)
+        : PasswordCheck
     {
         /// <summary>What the password was checked against; internal, so that no text of this record shows it.</summary>
         internal string? Hash { get; init; }

@@ -15,11 +15,24 @@ internal static class PasswordReset
     /// <exception cref="SqliteException">The database cannot be used.</exception>
     public static bool Apply(DataFolder folder, string user, string password, TimeProvider time)
     {
-        var hasher = new PasswordHasher<Account>(Options.Create(new PasswordHasherOptions { IterationCount = AuthSetup.PasswordIterations }));
+        var hasher = new PasswordHasher<Account>(
+            Options.Create(new PasswordHasherOptions { IterationCount = AuthSetup.PasswordIterations })
+        );
         var now = time.GetUtcNow();
-        var account = new Account { Name = user, Role = Role.Viewer, PasswordHash = "", CreatedAt = now, PasswordAt = now };
+        var account = new Account
+        {
+            Name = user,
+            Role = Role.Viewer,
+            PasswordHash = "",
+            CreatedAt = now,
+            PasswordAt = now,
+        };
         using var occupied = OccupyIfFree(folder);
-        if (!System.IO.File.Exists(folder.File("jarvis.db"))) return false;
+        if (!System.IO.File.Exists(folder.File("jarvis.db")))
+        {
+            return false;
+        }
+
         // No schema is named: a server of another version may be running on these tables.
         using var connection = new SqliteFile(folder.File("jarvis.db"), time).OpenWriter(cacheKiB: 512);
         using var transaction = connection.BeginTransaction(deferred: false);
@@ -28,19 +41,28 @@ internal static class PasswordReset
         command.Parameters.AddWithValue("$hash", hasher.HashPassword(account, password));
         command.Parameters.AddWithValue("$at", now.ToUnixTimeMilliseconds());
         command.Parameters.AddWithValue("$name", user);
-        if (command.ExecuteNonQuery() == 0) return false;
+        if (command.ExecuteNonQuery() == 0)
+        {
+            return false;
+        }
+
         command.CommandText = "DELETE FROM sessions WHERE user = $name";
         command.ExecuteNonQuery();
         // A file that was followed holds the old password or, if the caller can change it, the new one: the next start is to know both.
         command.CommandText = "SELECT EXISTS (SELECT 1 FROM sqlite_master WHERE name = 'password_file')";
         if (command.ExecuteScalar() is 1L)
         {
-            command.CommandText = "INSERT INTO password_file SELECT $name, $hash WHERE EXISTS (SELECT 1 FROM password_file WHERE user = $name)";
+            command.CommandText =
+                "INSERT INTO password_file SELECT $name, $hash WHERE EXISTS (SELECT 1 FROM password_file WHERE user = $name)";
             command.ExecuteNonQuery();
         }
 
         transaction.Commit();
-        if (occupied is null) TryTell(folder, user);
+        if (occupied is null)
+        {
+            TryTell(folder, user);
+        }
+
         return true;
     }
 
@@ -63,17 +85,19 @@ internal static class PasswordReset
         var draft = file + ".new";
         try
         {
-            System.IO.File.WriteAllText(draft, (System.IO.File.Exists(file) ? System.IO.File.ReadAllText(file) : "") + user + "\n");
+            System.IO.File.WriteAllText(
+                draft,
+                (System.IO.File.Exists(file) ? System.IO.File.ReadAllText(file) : "") + user + "\n"
+            );
             System.IO.File.Move(draft, file, overwrite: true);
         }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
-        {
-        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException) { }
     }
 }
 
 /// <summary>Ends the sessions of accounts whose password was set from outside.</summary>
-internal sealed partial class PasswordResets(DataFolder folder, Sessions sessions, ILogger<PasswordResets> log) : BackgroundService
+internal sealed partial class PasswordResets(DataFolder folder, Sessions sessions, ILogger<PasswordResets> log)
+    : BackgroundService
 {
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
 
@@ -81,18 +105,29 @@ internal sealed partial class PasswordResets(DataFolder folder, Sessions session
     {
         // Not the clock of the demo: whoever typed the command waits in real time.
         using var timer = new PeriodicTimer(Pause, TimeProvider.System);
-        while (await timer.WaitForNextTickAsync(stoppingToken)) await LookAsync(stoppingToken);
+        while (await timer.WaitForNextTickAsync(stoppingToken))
+        {
+            await LookAsync(stoppingToken);
+        }
     }
 
     internal async Task LookAsync(CancellationToken cancellationToken)
     {
         var file = folder.File(PasswordReset.File);
-        if (!File.Exists(file)) return;
+        if (!File.Exists(file))
+        {
+            return;
+        }
+
         try
         {
             var taken = file + ".taken";
             File.Move(file, taken, overwrite: true);
-            foreach (var user in await File.ReadAllLinesAsync(taken, cancellationToken)) await sessions.EndAllOfAsync(user, "its password was reset");
+            foreach (var user in await File.ReadAllLinesAsync(taken, cancellationToken))
+            {
+                await sessions.EndAllOfAsync(user, "its password was reset");
+            }
+
             File.Delete(taken);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)

@@ -3,9 +3,7 @@ namespace Jarvis.Server.Auth;
 /// <summary>What became of a refresh token.</summary>
 public abstract record Renewal
 {
-    private Renewal()
-    {
-    }
+    private Renewal() { }
 
     public static Renewal Unknown { get; } = new NotKnown(null);
 

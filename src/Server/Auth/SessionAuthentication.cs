@@ -7,8 +7,14 @@ namespace Jarvis.Server.Auth;
 /// <summary>Signs a request in by its <c>Authorization: Bearer</c> token, or under <c>/hubs</c> by the cookie
 /// <c>jarvis_access_…</c>, or by a signed address; each stands for a live session.</summary>
 public sealed class SessionAuthentication(
-    Sessions sessions, Cookies cookies, SignedPaths paths, TimeProvider time, IOptionsMonitor<AuthenticationSchemeOptions> options, ILoggerFactory logger, UrlEncoder encoder)
-    : AuthenticationHandler<AuthenticationSchemeOptions>(options, logger, encoder)
+    Sessions sessions,
+    Cookies cookies,
+    SignedPaths paths,
+    TimeProvider time,
+    IOptionsMonitor<AuthenticationSchemeOptions> options,
+    ILoggerFactory logger,
+    UrlEncoder encoder
+) : AuthenticationHandler<AuthenticationSchemeOptions>(options, logger, encoder)
 {
     public new const string Scheme = "Session";
 
@@ -34,7 +40,11 @@ public sealed class SessionAuthentication(
             return AuthenticateResult.NoResult();
         }
 
-        if (session is null) return AuthenticateResult.Fail("The token is not ours, has expired, or its session is over.");
+        if (session is null)
+        {
+            return AuthenticateResult.Fail("The token is not ours, has expired, or its session is over.");
+        }
+
         session.Seen(time.GetUtcNow());
         return AuthenticateResult.Success(new(session.AsUser().ToPrincipal(), Scheme));
     }

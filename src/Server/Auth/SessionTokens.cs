@@ -34,9 +34,15 @@ public sealed class SessionTokens(SigningKey key)
 
     internal static SessionClaim? ReadRefresh(string token) =>
         Decode(token, RefreshSize) is { } bytes
-            ? new(new(bytes.AsSpan(0, 16), bigEndian: true), BinaryPrimitives.ReadInt32BigEndian(bytes.AsSpan(16)), bytes[20..]) : null;
+            ? new(
+                new(bytes.AsSpan(0, 16), bigEndian: true),
+                BinaryPrimitives.ReadInt32BigEndian(bytes.AsSpan(16)),
+                bytes[20..]
+            )
+            : null;
 
-    internal bool IsHub(Session row, SessionClaim claim) => CryptographicOperations.FixedTimeEquals(HubMac(row), claim.Mac);
+    internal bool IsHub(Session row, SessionClaim claim) =>
+        CryptographicOperations.FixedTimeEquals(HubMac(row), claim.Mac);
 
     internal bool IsRefresh(Session row, SessionClaim claim) =>
         CryptographicOperations.FixedTimeEquals(RefreshMac(row, claim.Generation), claim.Mac);
@@ -53,8 +59,13 @@ public sealed class SessionTokens(SigningKey key)
     private static byte[]? Decode(string token, int size)
     {
         var bytes = new byte[size];
-        return token.Length == Base64Url.GetEncodedLength(size) && Base64Url.IsValid(token, out var length) && length == size
-            && Base64Url.TryDecodeFromChars(token, bytes, out _) ? bytes : null;
+        return
+            token.Length == Base64Url.GetEncodedLength(size)
+            && Base64Url.IsValid(token, out var length)
+            && length == size
+            && Base64Url.TryDecodeFromChars(token, bytes, out _)
+            ? bytes
+            : null;
     }
 }
 

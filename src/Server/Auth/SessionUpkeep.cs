@@ -4,7 +4,12 @@ namespace Jarvis.Server.Auth;
 
 /// <summary>Makes the administrator's account once the server is up, then ends sessions as they expire.</summary>
 internal sealed partial class SessionUpkeep(
-    Accounts accounts, Sessions sessions, IHostApplicationLifetime lifetime, TimeProvider time, ILogger<SessionUpkeep> log) : BackgroundService
+    Accounts accounts,
+    Sessions sessions,
+    IHostApplicationLifetime lifetime,
+    TimeProvider time,
+    ILogger<SessionUpkeep> log
+) : BackgroundService
 {
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(30);
 
@@ -26,8 +31,7 @@ internal sealed partial class SessionUpkeep(
             {
                 LogFailed(e.Message);
             }
-        }
-        while (await timer.WaitForNextTickAsync(stoppingToken));
+        } while (await timer.WaitForNextTickAsync(stoppingToken));
     }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Accounts could not be looked after: {Why}")]

@@ -15,36 +15,86 @@ internal static class SessionsApi
     }
 
     private static async Task<Results<Ok<IReadOnlyList<SessionView>>, ForbidHttpResult>> ListAsync(
-        bool? all, CurrentUser user, Sessions sessions, CancellationToken cancellationToken)
+        bool? all,
+        CurrentUser user,
+        Sessions sessions,
+        CancellationToken cancellationToken
+    )
     {
-        if (all == true && user.Role < Role.Admin) return TypedResults.Forbid();
+        if (all == true && user.Role < Role.Admin)
+        {
+            return TypedResults.Forbid();
+        }
+
         var live = await sessions.AllAsync(cancellationToken);
-        return TypedResults.Ok<IReadOnlyList<SessionView>>(
-            [.. live.Where(s => all == true || IsOwn(s, user)).OrderByDescending(s => s.SeenAt).Select(s => SessionView.Of(s, user))]);
+        return TypedResults.Ok<IReadOnlyList<SessionView>>([
+            .. live.Where(s => all == true || IsOwn(s, user))
+                .OrderByDescending(s => s.SeenAt)
+                .Select(s => SessionView.Of(s, user)),
+        ]);
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> EndAsync(
-        Guid id, CurrentUser user, Sessions sessions, EventLog events, Cookies cookies, HttpContext context, CancellationToken cancellationToken)
+        Guid id,
+        CurrentUser user,
+        Sessions sessions,
+        EventLog events,
+        Cookies cookies,
+        HttpContext context,
+        CancellationToken cancellationToken
+    )
     {
-        if (await sessions.FindAsync(id, cancellationToken) is not { } session || !IsOwn(session, user) && user.Role < Role.Admin)
-            return AuthApi.Refuse(404, "SESSION_UNKNOWN", "There is no such session", "It has ended already, or it is somebody else's.");
+        if (
+            await sessions.FindAsync(id, cancellationToken) is not { } session
+            || !IsOwn(session, user) && user.Role < Role.Admin
+        )
+        {
+            return AuthApi.Refuse(
+                404,
+                "SESSION_UNKNOWN",
+                "There is no such session",
+                "It has ended already, or it is somebody else's."
+            );
+        }
+
         await sessions.EndAsync(id, $"revoked by {user.Name}");
         Record(events, user, $"{user.Name} ended a session of {session.User} from {session.Row.Address}");
-        if (id == user.Session) cookies.Clear(context);
+        if (id == user.Session)
+        {
+            cookies.Clear(context);
+        }
+
         return TypedResults.NoContent();
     }
 
     private static async Task<NoContent> EndOthersAsync(CurrentUser user, Sessions sessions, EventLog events)
     {
-        var ended = await sessions.EndWhereAsync(s => IsOwn(s, user) && s.Id != user.Session, $"revoked by {user.Name}");
-        if (ended > 0) Record(events, user, $"{user.Name} ended all other own sessions ({ended})");
+        var ended = await sessions.EndWhereAsync(
+            s => IsOwn(s, user) && s.Id != user.Session,
+            $"revoked by {user.Name}"
+        );
+        if (ended > 0)
+        {
+            Record(events, user, $"{user.Name} ended all other own sessions ({ended})");
+        }
+
         return TypedResults.NoContent();
     }
 
-    private static bool IsOwn(LiveSession session, CurrentUser user) => session.Id == user.Session || session.User == user.Name && !session.IsWall && !user.Wall;
+    private static bool IsOwn(LiveSession session, CurrentUser user) =>
+        session.Id == user.Session || session.User == user.Name && !session.IsWall && !user.Wall;
 
     private static void Record(EventLog events, CurrentUser user, string summary) =>
-        events.TryPost(new() { Type = "session.revoked", Severity = Severity.Warning, Source = Source.User, Actor = user.Name, Summary = summary });
+        events.TryPost(
+            new()
+            {
+                Type = "session.revoked",
+                Severity = Severity.Warning,
+                Source = Source.User,
+                Actor = user.Name,
+                Summary = summary,
+            }
+        );
 }
 
 /// <summary>A place where somebody is signed in.</summary>
@@ -58,9 +108,27 @@ internal static class SessionsApi
 /// <param name="Current">Whether it is the one that asks.</param>
 /// <param name="Wall">Whether it is a display.</param>
 public sealed record SessionView(
-    Guid Id, string User, DateTimeOffset StartedAt, DateTimeOffset SeenAt, DateTimeOffset ExpiresAt, string Address, string Agent, bool Current, bool Wall)
+    Guid Id,
+    string User,
+    DateTimeOffset StartedAt,
+    DateTimeOffset SeenAt,
+    DateTimeOffset ExpiresAt,
+    string Address,
+    string Agent,
+    bool Current,
+    bool Wall
+)
 {
-    internal static SessionView Of(LiveSession session, CurrentUser user) => new(
-        session.Id, session.User, session.Row.CreatedAt, session.SeenAt, session.ExpiresAt, session.Row.Address, session.Row.Agent,
-        session.Id == user.Session, session.IsWall);
+    internal static SessionView Of(LiveSession session, CurrentUser user) =>
+        new(
+            session.Id,
+            session.User,
+            session.Row.CreatedAt,
+            session.SeenAt,
+            session.ExpiresAt,
+            session.Row.Address,
+            session.Row.Agent,
+            session.Id == user.Session,
+            session.IsWall
+        );
 }

@@ -4,12 +4,27 @@ namespace Jarvis.Server.Auth;
 
 /// <summary>A sign-in from the first guess to the goodbye.</summary>
 public sealed partial class SignIn(
-    Accounts accounts, Users users, Sessions sessions, LoginThrottle throttle, EventLog events, ILogger<SignIn> log)
+    Accounts accounts,
+    Users users,
+    Sessions sessions,
+    LoginThrottle throttle,
+    EventLog events,
+    ILogger<SignIn> log
+)
 {
-    public async Task<SignInResult> TryAsync(string user, string password, Visitor visitor, CancellationToken cancellationToken)
+    public async Task<SignInResult> TryAsync(
+        string user,
+        string password,
+        Visitor visitor,
+        CancellationToken cancellationToken
+    )
     {
         var name = Account.Normalise(user);
-        if (throttle.Attempt(name, visitor) is { } wait) return new SignInResult.Wait(wait);
+        if (throttle.Attempt(name, visitor) is { } wait)
+        {
+            return new SignInResult.Wait(wait);
+        }
+
         switch (await accounts.CheckAsync(name, password, cancellationToken))
         {
             case PasswordCheck.Right right:
@@ -31,7 +46,12 @@ public sealed partial class SignIn(
                 // A name that is no account may be a password typed into the wrong field.
                 var who = known ? name : "an unknown account";
                 LogRefused(who, visitor.Address);
-                Record("session.refused", Severity.Warning, known ? name : null, $"A sign-in as {who} from {visitor.Address} was refused");
+                Record(
+                    "session.refused",
+                    Severity.Warning,
+                    known ? name : null,
+                    $"A sign-in as {who} from {visitor.Address} was refused"
+                );
                 return new SignInResult.Refused();
             default:
                 throw new InvalidOperationException("A new kind of password check is not handled.");
@@ -39,17 +59,34 @@ public sealed partial class SignIn(
     }
 
     /// <summary>Changes somebody's own password, who must know the present one; guesses are throttled as sign-ins are.</summary>
-    public async Task<SignInResult?> ChangePasswordAsync(CurrentUser user, string current, string next, Visitor visitor, CancellationToken cancellationToken)
+    public async Task<SignInResult?> ChangePasswordAsync(
+        CurrentUser user,
+        string current,
+        string next,
+        Visitor visitor,
+        CancellationToken cancellationToken
+    )
     {
-        if (throttle.Attempt(user.Name, visitor) is { } wait) return new SignInResult.Wait(wait);
+        if (throttle.Attempt(user.Name, visitor) is { } wait)
+        {
+            return new SignInResult.Wait(wait);
+        }
+
         switch (await accounts.CheckAsync(user.Name, current, cancellationToken))
         {
             case PasswordCheck.Right { Hash: { } hash }:
                 throttle.Succeeded(user.Name, visitor);
-                return await users.SetOwnPasswordAsync(user, hash, next, cancellationToken) == UserChange.Done ? null : new SignInResult.Refused();
+                return await users.SetOwnPasswordAsync(user, hash, next, cancellationToken) == UserChange.Done
+                    ? null
+                    : new SignInResult.Refused();
             case PasswordCheck.Refused:
                 LogRefused(user.Name, visitor.Address);
-                Record("password.refused", Severity.Warning, user.Name, $"{user.Name} gave a wrong password to change it, from {visitor.Address}");
+                Record(
+                    "password.refused",
+                    Severity.Warning,
+                    user.Name,
+                    $"{user.Name} gave a wrong password to change it, from {visitor.Address}"
+                );
                 return new SignInResult.Refused();
             case PasswordCheck.TooBusy:
                 throttle.Withdraw(user.Name, visitor);
@@ -61,9 +98,18 @@ public sealed partial class SignIn(
     }
 
     /// <summary>Asks somebody who is signed in for the password again; null when it is right. Guesses are throttled as sign-ins are.</summary>
-    public async Task<SignInResult?> ConfirmAsync(CurrentUser user, string password, Visitor visitor, CancellationToken cancellationToken)
+    public async Task<SignInResult?> ConfirmAsync(
+        CurrentUser user,
+        string password,
+        Visitor visitor,
+        CancellationToken cancellationToken
+    )
     {
-        if (throttle.Attempt(user.Name, visitor) is { } wait) return new SignInResult.Wait(wait);
+        if (throttle.Attempt(user.Name, visitor) is { } wait)
+        {
+            return new SignInResult.Wait(wait);
+        }
+
         switch (await accounts.CheckAsync(user.Name, password, cancellationToken))
         {
             case PasswordCheck.Right:
@@ -71,7 +117,12 @@ public sealed partial class SignIn(
                 return null;
             case PasswordCheck.Refused:
                 LogRefused(user.Name, visitor.Address);
-                Record("password.refused", Severity.Warning, user.Name, $"{user.Name} gave a wrong password where it is asked for again, from {visitor.Address}");
+                Record(
+                    "password.refused",
+                    Severity.Warning,
+                    user.Name,
+                    $"{user.Name} gave a wrong password where it is asked for again, from {visitor.Address}"
+                );
                 return new SignInResult.Refused();
             case PasswordCheck.TooBusy:
                 throttle.Withdraw(user.Name, visitor);
@@ -89,21 +140,47 @@ public sealed partial class SignIn(
     {
         var renewal = await sessions.RenewAsync(refreshToken, cancellationToken);
         if (renewal is Renewal.Reused(var user))
-            Record("session.token-reused", Severity.Error, user, $"A refresh token of {user} was used a second time, from {address}; the session is ended");
+        {
+            Record(
+                "session.token-reused",
+                Severity.Error,
+                user,
+                $"A refresh token of {user} was used a second time, from {address}; the session is ended"
+            );
+        }
+
         return renewal;
     }
 
     /// <summary>Ends the session of the access token, or of the refresh token; nothing to end is fine.</summary>
-    public async Task OutAsync(CurrentUser? user, string? refreshToken, string address, CancellationToken cancellationToken)
+    public async Task OutAsync(
+        CurrentUser? user,
+        string? refreshToken,
+        string address,
+        CancellationToken cancellationToken
+    )
     {
         var session = user?.Session
-            ?? (refreshToken is not null && await RenewAsync(refreshToken, address, cancellationToken) is Renewal.Renewed(var found) ? found.Id : null as Guid?);
-        if (session is not { } id || await sessions.FindAsync(id, cancellationToken) is not { } live) return;
+            ?? (
+                refreshToken is not null
+                && await RenewAsync(refreshToken, address, cancellationToken) is Renewal.Renewed(var found)
+                    ? found.Id
+                    : null as Guid?
+            );
+        if (session is not { } id || await sessions.FindAsync(id, cancellationToken) is not { } live)
+        {
+            return;
+        }
+
         await sessions.EndAsync(id, "signed out");
         Record("session.ended", Severity.Info, live.User, $"{live.User} signed out");
     }
 
-    private async Task<SignInResult> WelcomeAsync(PasswordCheck.Right who, Visitor visitor, CancellationToken cancellationToken)
+    private async Task<SignInResult> WelcomeAsync(
+        PasswordCheck.Right who,
+        Visitor visitor,
+        CancellationToken cancellationToken
+    )
     {
         var session = await sessions.StartAsync(who.User, who.Role, visitor, stored: !who.Emergency, cancellationToken);
         if (!await accounts.StandsAsync(who, CancellationToken.None))
@@ -112,20 +189,43 @@ public sealed partial class SignIn(
             return new SignInResult.Refused();
         }
 
-        if (who.Emergency) LogEmergency(who.User, visitor.Address);
-        else LogIn(who.User, visitor.Address);
-        Record(who.Emergency ? "session.emergency" : "session.started", who.Emergency ? Severity.Warning : Severity.Info, who.User,
-            $"{who.User} signed in from {visitor.Address}{(who.Emergency ? " by the emergency sign-in, because the database cannot be used" : "")}");
+        if (who.Emergency)
+        {
+            LogEmergency(who.User, visitor.Address);
+        }
+        else
+        {
+            LogIn(who.User, visitor.Address);
+        }
+
+        Record(
+            who.Emergency ? "session.emergency" : "session.started",
+            who.Emergency ? Severity.Warning : Severity.Info,
+            who.User,
+            $"{who.User} signed in from {visitor.Address}{(who.Emergency ? " by the emergency sign-in, because the database cannot be used" : "")}"
+        );
         return new SignInResult.Welcome(session);
     }
 
     private void Record(string type, Severity severity, string? actor, string summary) =>
-        events.TryPost(new() { Type = type, Severity = severity, Source = Source.User, Actor = actor, Summary = summary });
+        events.TryPost(
+            new()
+            {
+                Type = type,
+                Severity = severity,
+                Source = Source.User,
+                Actor = actor,
+                Summary = summary,
+            }
+        );
 
     [LoggerMessage(Level = LogLevel.Information, Message = "{User} signed in from {Address}")]
     private partial void LogIn(string user, string address);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "{User} signed in from {Address} by the emergency sign-in, because the database cannot be used")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "{User} signed in from {Address} by the emergency sign-in, because the database cannot be used"
+    )]
     private partial void LogEmergency(string user, string address);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "A sign-in as {User} from {Address} was refused")]
@@ -135,9 +235,7 @@ public sealed partial class SignIn(
 /// <summary>How an attempt to sign in ended.</summary>
 public abstract record SignInResult
 {
-    private SignInResult()
-    {
-    }
+    private SignInResult() { }
 
     public sealed record Welcome(LiveSession Session) : SignInResult;
 

@@ -30,14 +30,24 @@ public sealed class SigningKey
     private static SigningKey Kept(string file)
     {
         Directory.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(file))!);
-        if (!File.Exists(file)) Create(file);
+        if (!File.Exists(file))
+        {
+            Create(file);
+        }
+
         var key = File.ReadAllBytes(file);
         if (key.Length != Size)
         {
-            throw new InvalidDataException($"{file} holds {key.Length} bytes, not {Size}. Delete it to have a new one made; everybody then signs in again.");
+            throw new InvalidDataException(
+                $"{file} holds {key.Length} bytes, not {Size}. Delete it to have a new one made; everybody then signs in again."
+            );
         }
 
-        if (!OperatingSystem.IsWindows()) Close(file);
+        if (!OperatingSystem.IsWindows())
+        {
+            Close(file);
+        }
+
         return new(key);
     }
 
@@ -58,13 +68,20 @@ public sealed class SigningKey
     private static void Close(string file)
     {
         const UnixFileMode owner = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-        if (File.GetUnixFileMode(file) != owner) File.SetUnixFileMode(file, owner);
+        if (File.GetUnixFileMode(file) != owner)
+        {
+            File.SetUnixFileMode(file, owner);
+        }
     }
 
     private static void Create(string file)
     {
         var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
-        if (!OperatingSystem.IsWindows()) options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+        if (!OperatingSystem.IsWindows())
+        {
+            options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+        }
+
         var temporary = $"{file}.{Guid.NewGuid():N}";
         using (var stream = new FileStream(temporary, options))
         {

@@ -14,11 +14,21 @@ internal static class AuditVerify
             var found = AuditTrail.VerifyFolder(data.Path, cancellationToken);
             if (found.Whole)
             {
-                await given.Console.Output.WriteLineAsync(string.Create(CultureInfo.InvariantCulture, $"The audit is whole: {found.Rows} rows, the texts of {found.Removed} deleted."));
+                await given.Console.Output.WriteLineAsync(
+                    string.Create(
+                        CultureInfo.InvariantCulture,
+                        $"The audit is whole: {found.Rows} rows, the texts of {found.Removed} deleted."
+                    )
+                );
                 return 0;
             }
 
-            await given.Console.Error.WriteLineAsync(string.Create(CultureInfo.InvariantCulture, $"jarvis: the audit is not whole; the first bad row is {found.FirstBad}: {found.Why}"));
+            await given.Console.Error.WriteLineAsync(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"jarvis: the audit is not whole; the first bad row is {found.FirstBad}: {found.Why}"
+                )
+            );
         }
         catch (StoreUnavailableException e)
         {

@@ -24,8 +24,13 @@ internal static class Doctor
 
         foreach (var finding in findings)
         {
-            await given.Console.Output.WriteLineAsync($"{finding.Grade switch { Grade.Ok => "OK  ", Grade.Warn => "WARN", _ => "FAIL" }}  {finding.Text}");
-            if (finding.Cure is { } cure) await given.Console.Output.WriteLineAsync($"      → {cure}");
+            await given.Console.Output.WriteLineAsync(
+                $"{finding.Grade switch { Grade.Ok => "OK  ", Grade.Warn => "WARN", _ => "FAIL" }}  {finding.Text}"
+            );
+            if (finding.Cure is { } cure)
+            {
+                await given.Console.Output.WriteLineAsync($"      → {cure}");
+            }
         }
 
         return findings.Any(f => f.Grade == Grade.Fail) ? Verbs.Failed : 0;
@@ -35,15 +40,33 @@ internal static class Doctor
     {
         foreach (var line in said.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries))
         {
-            if (line.StartsWith("warning: ", StringComparison.Ordinal)) yield return new(Grade.Warn, $"Settings: {line["warning: ".Length..]}", "correct the name, or take it out");
-            else if (line != "The configuration cannot be used:") yield return new(Grade.Fail, $"Settings: {line}", "docs/configuration.md lists what is legal");
+            if (line.StartsWith("warning: ", StringComparison.Ordinal))
+            {
+                yield return new(
+                    Grade.Warn,
+                    $"Settings: {line["warning: ".Length..]}",
+                    "correct the name, or take it out"
+                );
+            }
+            else if (line != "The configuration cannot be used:")
+            {
+                yield return new(Grade.Fail, $"Settings: {line}", "docs/configuration.md lists what is legal");
+            }
         }
 
-        if (usable) yield return new(Grade.Ok, "Settings: all can be used");
+        if (usable)
+        {
+            yield return new(Grade.Ok, "Settings: all can be used");
+        }
     }
 }
 
-internal enum Grade { Ok, Warn, Fail }
+internal enum Grade
+{
+    Ok,
+    Warn,
+    Fail,
+}
 
 /// <param name="Grade">How bad it is.</param>
 /// <param name="Text">What was looked at, and what was found.</param>

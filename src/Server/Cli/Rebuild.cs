@@ -14,15 +14,36 @@ internal static class Rebuild
         var data = Settings.Data(Settings.Of(given));
         try
         {
-            if (!File.Exists(data.File("events.db"))) return await FailAsync($"there is no events.db in {data.Path}; --data DIR names the data folder.");
-            if (data.IsOccupied()) return await FailAsync("the server is running; stop it first.");
+            if (!File.Exists(data.File("events.db")))
+            {
+                return await FailAsync($"there is no events.db in {data.Path}; --data DIR names the data folder.");
+            }
+
+            if (data.IsOccupied())
+            {
+                return await FailAsync("the server is running; stop it first.");
+            }
+
             using var occupied = data.Occupy();
             var events = new EventReader(new(data.File("events.db"), TimeProvider.System));
-            using var connection = new SqliteFile(data.File(AppDb.Name), TimeProvider.System, [.. Settings.Schemas(given).Where(s => s.Owner == MonitoringSetup.Owner)]).OpenWriter();
+            using var connection = new SqliteFile(
+                data.File(AppDb.Name),
+                TimeProvider.System,
+                [.. Settings.Schemas(given).Where(s => s.Owner == MonitoringSetup.Owner)]
+            ).OpenWriter();
             using var transaction = connection.BeginTransaction(deferred: false);
-            List<string> said = [Of(AlertBook.Fold, "alerts"), Of(IncidentBook.Fold, "incidents"), Of(Rounds.Fold, "findings")];
+            List<string> said =
+            [
+                Of(AlertBook.Fold, "alerts"),
+                Of(IncidentBook.Fold, "incidents"),
+                Of(Rounds.Fold, "findings"),
+            ];
             transaction.Commit();
-            foreach (var line in said) await given.Console.Output.WriteLineAsync(line);
+            foreach (var line in said)
+            {
+                await given.Console.Output.WriteLineAsync(line);
+            }
+
             return 0;
 
             string Of<T>(Fold<T> fold, string called)
@@ -33,10 +54,14 @@ internal static class Rebuild
                     cancellationToken.ThrowIfCancellationRequested();
                     return events.Since(after, fold.Family, EventQuery.MaxLimit);
                 });
-                return string.Create(CultureInfo.InvariantCulture, $"{entries} {called} made again from {taken} events; {(wrong == 0 ? "all were as the events say" : $"{wrong} were not as the events say")}.");
+                return string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"{entries} {called} made again from {taken} events; {(wrong == 0 ? "all were as the events say" : $"{wrong} were not as the events say")}."
+                );
             }
         }
-        catch (Exception e) when (e is SqliteException or IOException or UnauthorizedAccessException or SchemaTooNewException)
+        catch (Exception e)
+            when (e is SqliteException or IOException or UnauthorizedAccessException or SchemaTooNewException)
         {
             return await FailAsync($"nothing was changed: {e.Message}");
         }

@@ -13,21 +13,40 @@ internal static class ResetKeyword
         var data = Settings.Data(Settings.Of(given));
         try
         {
-            if (!File.Exists(data.File("safety.db"))) return await FailAsync($"there is no safety.db in {data.Path}; --data DIR names the data folder.");
+            if (!File.Exists(data.File("safety.db")))
+            {
+                return await FailAsync($"there is no safety.db in {data.Path}; --data DIR names the data folder.");
+            }
+
             var file = data.File(KeywordResets.File);
             await File.WriteAllBytesAsync(file, [], cancellationToken);
             if (!data.IsOccupied())
             {
-                await given.Console.Output.WriteLineAsync("The server does not run: it takes the approval keyword away when it starts. Until an administrator sets another one, ORANGE calls are refused.");
+                await given.Console.Output.WriteLineAsync(
+                    "The server does not run: it takes the approval keyword away when it starts. Until an administrator sets another one, ORANGE calls are refused."
+                );
                 return 0;
             }
 
             using var patience = new CancellationTokenSource(Patience);
             using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, patience.Token);
-            while (File.Exists(file) && !patience.IsCancellationRequested) await Task.Delay(Glance, TimeProvider.System, stop.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            while (File.Exists(file) && !patience.IsCancellationRequested)
+            {
+                await Task.Delay(Glance, TimeProvider.System, stop.Token)
+                    .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            }
+
             cancellationToken.ThrowIfCancellationRequested();
-            if (File.Exists(file)) return await FailAsync("the server has not taken the keyword away yet; its log says why, and it tries again by itself.");
-            await given.Console.Output.WriteLineAsync("The approval keyword is taken away. Until an administrator sets another one in the settings, ORANGE calls are refused.");
+            if (File.Exists(file))
+            {
+                return await FailAsync(
+                    "the server has not taken the keyword away yet; its log says why, and it tries again by itself."
+                );
+            }
+
+            await given.Console.Output.WriteLineAsync(
+                "The approval keyword is taken away. Until an administrator sets another one in the settings, ORANGE calls are refused."
+            );
             return 0;
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)

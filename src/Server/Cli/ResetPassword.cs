@@ -16,15 +16,37 @@ internal static class ResetPassword
         var user = Account.Normalise(given.Flags.GetValueOrDefault("--user", admin));
         try
         {
-            if (!File.Exists(data.File("jarvis.db"))) return await FailAsync($"there is no jarvis.db in {data.Path}; --data DIR names the data folder.");
+            if (!File.Exists(data.File("jarvis.db")))
+            {
+                return await FailAsync($"there is no jarvis.db in {data.Path}; --data DIR names the data folder.");
+            }
+
             var password = await ReadAsync(given, cancellationToken);
-            if (password is null) return await FailAsync("the two passwords differ; nothing was changed.");
+            if (password is null)
+            {
+                return await FailAsync("the two passwords differ; nothing was changed.");
+            }
+
             if (password.Length is < AdminPassword.Shortest or > LoginRequest.LongestPassword)
-                return await FailAsync($"the password has {password.Length} characters; {AdminPassword.Shortest} to {LoginRequest.LongestPassword} are needed.");
+            {
+                return await FailAsync(
+                    $"the password has {password.Length} characters; {AdminPassword.Shortest} to {LoginRequest.LongestPassword} are needed."
+                );
+            }
+
             if (!PasswordReset.Apply(data, user, password, TimeProvider.System))
-                return await FailAsync($"there is no account '{user}'. The set-up link that the server prints at start makes the first one.");
+            {
+                return await FailAsync(
+                    $"there is no account '{user}'. The set-up link that the server prints at start makes the first one."
+                );
+            }
+
             await given.Console.Output.WriteLineAsync($"The password of {user} is set, and its sessions are ended.");
-            if (user == admin) await FollowFileAsync(configuration, data, password);
+            if (user == admin)
+            {
+                await FollowFileAsync(configuration, data, password);
+            }
+
             return 0;
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or SqliteException)
@@ -41,8 +63,16 @@ internal static class ResetPassword
         // For the emergency sign-in, which knows the file alone; a start lets a file that was followed before be.
         async Task FollowFileAsync(IConfiguration configuration, DataFolder data, string password)
         {
-            var named = configuration["JARVIS_ADMIN_PASSWORD_FILE"] is { Length: > 0 } variable ? variable : configuration["Auth:AdminPasswordFile"];
-            foreach (var file in new[] { data.File("admin-password"), named }.OfType<string>().Where(File.Exists).Select(Path.GetFullPath).Distinct(StringComparer.Ordinal))
+            var named = configuration["JARVIS_ADMIN_PASSWORD_FILE"] is { Length: > 0 } variable
+                ? variable
+                : configuration["Auth:AdminPasswordFile"];
+            foreach (
+                var file in new[] { data.File("admin-password"), named }
+                    .OfType<string>()
+                    .Where(File.Exists)
+                    .Select(Path.GetFullPath)
+                    .Distinct(StringComparer.Ordinal)
+            )
             {
                 try
                 {
@@ -52,7 +82,8 @@ internal static class ResetPassword
                 catch (Exception e) when (e is IOException or UnauthorizedAccessException)
                 {
                     await given.Console.Error.WriteLineAsync(
-                        $"jarvis: the password is set, but {file} could not be brought up to date: {e.Message} The next start does not bring the old one back; write the new one there for the emergency sign-in.");
+                        $"jarvis: the password is set, but {file} could not be brought up to date: {e.Message} The next start does not bring the old one back; write the new one there for the emergency sign-in."
+                    );
                 }
             }
         }
@@ -62,19 +93,24 @@ internal static class ResetPassword
     {
         var file = File.ResolveLinkTarget(named, returnFinalTarget: true)?.FullName ?? named;
         // Who may not write the file may yet be able to put another in its place; the owner meant it.
-        using (new FileStream(file, FileMode.Open, FileAccess.Write))
-        {
-        }
+        using (new FileStream(file, FileMode.Open, FileAccess.Write)) { }
 
         var draft = $"{file}.{Guid.NewGuid():N}.new";
         var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
-        if (!OperatingSystem.IsWindows()) options.UnixCreateMode = File.GetUnixFileMode(file);
+        if (!OperatingSystem.IsWindows())
+        {
+            options.UnixCreateMode = File.GetUnixFileMode(file);
+        }
+
         try
         {
             using (var writer = new StreamWriter(draft, options))
             {
                 writer.Write(password + "\n");
-                foreach (var line in File.ReadLines(file).Skip(1)) writer.Write(line + "\n");
+                foreach (var line in File.ReadLines(file).Skip(1))
+                {
+                    writer.Write(line + "\n");
+                }
             }
 
             File.Move(draft, file, overwrite: true);
@@ -93,7 +129,11 @@ internal static class ResetPassword
             return (await reader.ReadLineAsync(cancellationToken))?.TrimEnd() ?? "";
         }
 
-        if (given.Console.Input() is { } input) return (await input.ReadLineAsync(cancellationToken))?.TrimEnd() ?? "";
+        if (given.Console.Input() is { } input)
+        {
+            return (await input.ReadLineAsync(cancellationToken))?.TrimEnd() ?? "";
+        }
+
         var first = Type(given.Console, "New password: ");
         return first == Type(given.Console, "Once more: ") ? first : null;
     }
@@ -104,8 +144,14 @@ internal static class ResetPassword
         var typed = new StringBuilder();
         while (Console.ReadKey(intercept: true) is var key && key.Key != ConsoleKey.Enter)
         {
-            if (key.Key == ConsoleKey.Backspace) typed.Length = Math.Max(0, typed.Length - 1);
-            else if (!char.IsControl(key.KeyChar)) typed.Append(key.KeyChar);
+            if (key.Key == ConsoleKey.Backspace)
+            {
+                typed.Length = Math.Max(0, typed.Length - 1);
+            }
+            else if (!char.IsControl(key.KeyChar))
+            {
+                typed.Append(key.KeyChar);
+            }
         }
 
         terminal.Output.WriteLine();

@@ -14,22 +14,80 @@ internal static class Verbs
 
     public static IReadOnlyList<Verb> All { get; } =
     [
-        new("serve", " [options]", "Runs the server; the same as no verb.",
+        new(
+            "serve",
+            " [options]",
+            "Runs the server; the same as no verb.",
             [
                 ("--listen=", "ADDRESS, PORT or both as ADDRESS:PORT; beyond loopback with TLS"),
                 ("--behind-proxy=", "networks of the reverse proxy, as 10.0.0.5/32, with commas"),
-                ("--port=", "the port alone, 5080 unless told"), Data, ("--web=", "the folder of the built screen"),
+                ("--port=", "the port alone, 5080 unless told"),
+                Data,
+                ("--web=", "the folder of the built screen"),
             ],
-            0, Serve.RunAsync),
-        new("doctor", " [options]", "Checks settings, files, databases, certificates and clusters, and says what to do.", [Data], 0, Doctor.RunAsync),
-        new("backup", " FILE|FOLDER [options]", "Copies everything in the data folder into one file, also while the server runs.", [Data], 1, Copies.BackupAsync),
-        new("restore", " FILE [options]", "Puts a backup in the place of the data folder; the server must not be running.",
-            [Data, ("--replace", "puts a folder that is not empty aside first")], 1, Copies.RestoreAsync),
-        new("audit verify", " [options]", "Checks that no row of the audit was changed, removed or put in.", [Data], 0, AuditVerify.RunAsync),
-        new("rebuild", " [options]", "Makes alerts, incidents and findings again from the event log; the server must not be running.", [Data], 0, Rebuild.RunAsync),
-        new("keyword reset", " [options]", "Takes the approval keyword away; an administrator sets another one in the settings.", [Data], 0, ResetKeyword.RunAsync),
-        new("admin reset-password", " [options]", "Sets a new password, read from the terminal, standard input or a file, and ends the account's sessions.",
-            [("--user=", "the account, admin unless told"), ("--password-file=", "a file whose first line is the new password"), Data], 0, ResetPassword.RunAsync),
+            0,
+            Serve.RunAsync
+        ),
+        new(
+            "doctor",
+            " [options]",
+            "Checks settings, files, databases, certificates and clusters, and says what to do.",
+            [Data],
+            0,
+            Doctor.RunAsync
+        ),
+        new(
+            "backup",
+            " FILE|FOLDER [options]",
+            "Copies everything in the data folder into one file, also while the server runs.",
+            [Data],
+            1,
+            Copies.BackupAsync
+        ),
+        new(
+            "restore",
+            " FILE [options]",
+            "Puts a backup in the place of the data folder; the server must not be running.",
+            [Data, ("--replace", "puts a folder that is not empty aside first")],
+            1,
+            Copies.RestoreAsync
+        ),
+        new(
+            "audit verify",
+            " [options]",
+            "Checks that no row of the audit was changed, removed or put in.",
+            [Data],
+            0,
+            AuditVerify.RunAsync
+        ),
+        new(
+            "rebuild",
+            " [options]",
+            "Makes alerts, incidents and findings again from the event log; the server must not be running.",
+            [Data],
+            0,
+            Rebuild.RunAsync
+        ),
+        new(
+            "keyword reset",
+            " [options]",
+            "Takes the approval keyword away; an administrator sets another one in the settings.",
+            [Data],
+            0,
+            ResetKeyword.RunAsync
+        ),
+        new(
+            "admin reset-password",
+            " [options]",
+            "Sets a new password, read from the terminal, standard input or a file, and ends the account's sessions.",
+            [
+                ("--user=", "the account, admin unless told"),
+                ("--password-file=", "a file whose first line is the new password"),
+                Data,
+            ],
+            0,
+            ResetPassword.RunAsync
+        ),
     ];
 
     public static string Version => typeof(Verbs).Assembly.GetName().Version!.ToString(3);
@@ -63,7 +121,13 @@ internal static class Verbs
         }
 
         var (given, refusal) = CommandLine.Read(verb, rest, terminal);
-        if (given is not null) return verb.Name == "serve" ? await verb.Run(given, cancellationToken) : await RunInterruptiblyAsync(verb, given, cancellationToken);
+        if (given is not null)
+        {
+            return verb.Name == "serve"
+                ? await verb.Run(given, cancellationToken)
+                : await RunInterruptiblyAsync(verb, given, cancellationToken);
+        }
+
         await terminal.Error.WriteLineAsync($"jarvis: {refusal}\n\n{verb.Help}");
         return Misuse;
     }
@@ -96,18 +160,27 @@ internal static class Verbs
         foreach (var verb in All)
         {
             var words = verb.Name.Split(' ');
-            if (args.Take(words.Length).SequenceEqual(words, StringComparer.Ordinal)) return (verb, args[words.Length..]);
+            if (args.Take(words.Length).SequenceEqual(words, StringComparer.Ordinal))
+            {
+                return (verb, args[words.Length..]);
+            }
         }
 
-        return args.Length == 0 || args[0].StartsWith('-') || args[0].Contains('=', StringComparison.Ordinal) ? (All[0], args) : (null, []);
+        return args.Length == 0 || args[0].StartsWith('-') || args[0].Contains('=', StringComparison.Ordinal)
+            ? (All[0], args)
+            : (null, []);
     }
 
-    private static string Help() => string.Create(CultureInfo.InvariantCulture, $"""
-        Usage: jarvis [VERB] [options]
+    private static string Help() =>
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $"""
+            Usage: jarvis [VERB] [options]
 
-        {string.Concat(All.Select(v => $"  {v.Name,-22} {v.Meaning}\n"))}
-          VERB --help            what a verb takes
-          --version              {Version}
+            {string.Concat(All.Select(v => $"  {v.Name, -22} {v.Meaning}\n"))}
+              VERB --help            what a verb takes
+              --version              {Version}
 
-        """);
+            """
+        );
 }

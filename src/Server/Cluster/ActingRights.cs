@@ -10,6 +10,17 @@ internal sealed class ActingRights(Lookups lookups, ClusterClients clients)
 
     /// <summary>Null where that cannot be read now.</summary>
     public async Task<bool?> MayActAsync(LiveCluster cluster, CancellationToken cancellationToken) =>
-        (await lookups.AskAsync(cluster, "permissions", Keep, 1, client => client.GetPermissionsAsync(CancellationToken.None), cancellationToken)).Value is { } rights
-            ? rights.Values.Any(held => held.ContainsKey("VM.PowerMgmt") || held.ContainsKey("Sys.PowerMgmt")) : null;
+        (
+            await lookups.AskAsync(
+                cluster,
+                "permissions",
+                Keep,
+                1,
+                client => client.GetPermissionsAsync(CancellationToken.None),
+                cancellationToken
+            )
+        ).Value
+            is { } rights
+            ? rights.Values.Any(held => held.ContainsKey("VM.PowerMgmt") || held.ContainsKey("Sys.PowerMgmt"))
+            : null;
 }

@@ -20,7 +20,12 @@ internal sealed class CallBudget(TimeProvider clock)
     private long _personRefused = -Slots;
     private long _checkRefused = -Slots;
 
-    private enum Purpose { Looking, Background, Acting }
+    private enum Purpose
+    {
+        Looking,
+        Background,
+        Acting,
+    }
 
     /// <summary>The calls of this async method, and of those that it calls, are for what somebody wants done.</summary>
     public void Act() => _purpose.Value = Purpose.Acting;
@@ -28,29 +33,49 @@ internal sealed class CallBudget(TimeProvider clock)
     /// <summary>The calls of this async method, and of those that it calls, are for nobody who waits.</summary>
     public void StayInBackground()
     {
-        if (_purpose.Value is Purpose.Looking) _purpose.Value = Purpose.Background;
+        if (_purpose.Value is Purpose.Looking)
+        {
+            _purpose.Value = Purpose.Background;
+        }
     }
 
     public void Count()
     {
-        if (_purpose.Value is Purpose.Acting) return;
+        if (_purpose.Value is Purpose.Acting)
+        {
+            return;
+        }
+
         lock (_gate)
         {
             var slot = Now();
             ref var entry = ref _window[slot % Slots];
-            if (entry.Slot != slot) entry = (slot, 0, 0);
+            if (entry.Slot != slot)
+            {
+                entry = (slot, 0, 0);
+            }
+
             entry.Calls++;
-            if (_purpose.Value is Purpose.Background) entry.Background++;
+            if (_purpose.Value is Purpose.Background)
+            {
+                entry.Background++;
+            }
         }
     }
 
     public int LastMinute => Within(e => e.Calls);
 
     /// <summary>How many calls for who watches a task fit beside the fixed ones, for the next 10 s.</summary>
-    public int Spare(int nodes) => IsLately(Volatile.Read(ref _personRefused)) ? 0 : Math.Clamp(Most(nodes) - LastMinute - Fixed, 0, Most(nodes) / Slots - Fixed);
+    public int Spare(int nodes) =>
+        IsLately(Volatile.Read(ref _personRefused))
+            ? 0
+            : Math.Clamp(Most(nodes) - LastMinute - Fixed, 0, Most(nodes) / Slots - Fixed);
 
     /// <summary>How many calls that nobody waits for there is room for now, beside checks that wait for room.</summary>
-    public int SpareInBackground(int nodes) => IsLately(Volatile.Read(ref _personRefused)) || IsLately(Volatile.Read(ref _checkRefused)) ? 0 : RoomInBackground(nodes);
+    public int SpareInBackground(int nodes) =>
+        IsLately(Volatile.Read(ref _personRefused)) || IsLately(Volatile.Read(ref _checkRefused))
+            ? 0
+            : RoomInBackground(nodes);
 
     /// <summary>Whether this may be asked now, beside all that was asked within the minute; whoever acts always may. After a refusal what can wait does, for a minute.</summary>
     public bool MayAsk(int nodes, int calls = 1)
@@ -70,7 +95,13 @@ internal sealed class CallBudget(TimeProvider clock)
 
     /// <summary>Fixed reads to come count as if they had been made: a quiet minute is no room for a burst that people pay for.</summary>
     private int RoomInBackground(int nodes) =>
-        Math.Max(0, Math.Min(Most(nodes) - LastMinute, Most(nodes) - (Most(nodes) / PartForPeople) - (Fixed * Slots) - Within(e => e.Background)));
+        Math.Max(
+            0,
+            Math.Min(
+                Most(nodes) - LastMinute,
+                Most(nodes) - (Most(nodes) / PartForPeople) - (Fixed * Slots) - Within(e => e.Background)
+            )
+        );
 
     private static int Most(int nodes) => Math.Max(5, 2 + nodes) * Slots;
 

@@ -14,10 +14,21 @@ internal sealed class ChangeRecorder(EventLog events, MetricHistory history, Pas
 
     public void Record(ClusterChange change, bool numbersAreNew)
     {
-        foreach (var what in ChangeEvents.Of(change)) events.TryPost(what);
+        foreach (var what in ChangeEvents.Of(change))
+        {
+            events.TryPost(what);
+        }
+
         past.Record(change.After.View);
-        if (!numbersAreNew) return;
-        lock (_gate) history.Record(_samples.Of(change.After.View));
+        if (!numbersAreNew)
+        {
+            return;
+        }
+
+        lock (_gate)
+        {
+            history.Record(_samples.Of(change.After.View));
+        }
     }
 
     /// <summary>Tells of the first failure of a read at once, and of those that follow within five minutes as a count.</summary>
@@ -38,7 +49,9 @@ internal sealed class ChangeRecorder(EventLog events, MetricHistory history, Pas
             _failing[key] = new(clock.GetTimestamp(), 0);
         }
 
-        events.TryPost(Failure(cluster, $"The {what} could not be read{(count > 1 ? $" {count} times" : "")}: {message}"));
+        events.TryPost(
+            Failure(cluster, $"The {what} could not be read{(count > 1 ? $" {count} times" : "")}: {message}")
+        );
     }
 
     public void ReadWorks(string cluster, string what)
@@ -46,7 +59,11 @@ internal sealed class ChangeRecorder(EventLog events, MetricHistory history, Pas
         lock (_gate)
         {
             // Remembered for a while, so that a read which fails every other time is not told of every other time.
-            if (_failing.TryGetValue((cluster, what), out var failing) && failing.ToldAt is { } told && clock.GetElapsedTime(told) >= SayAgainAfter)
+            if (
+                _failing.TryGetValue((cluster, what), out var failing)
+                && failing.ToldAt is { } told
+                && clock.GetElapsedTime(told) >= SayAgainAfter
+            )
             {
                 _failing.Remove((cluster, what));
             }
@@ -58,14 +75,24 @@ internal sealed class ChangeRecorder(EventLog events, MetricHistory history, Pas
     {
         lock (_gate)
         {
-            foreach (var key in _failing.Keys.Where(k => k.Cluster == cluster).ToList()) _failing.Remove(key);
+            foreach (var key in _failing.Keys.Where(k => k.Cluster == cluster).ToList())
+            {
+                _failing.Remove(key);
+            }
         }
 
         history.Forget(cluster);
     }
 
     private static Happening Failure(string cluster, string summary) =>
-        new() { Type = "poll.failed", Severity = Severity.Warning, Source = Source.System, Cluster = cluster, Summary = summary };
+        new()
+        {
+            Type = "poll.failed",
+            Severity = Severity.Warning,
+            Source = Source.System,
+            Cluster = cluster,
+            Summary = summary,
+        };
 
     private sealed record Failing(long? ToldAt, int Count);
 }

@@ -9,7 +9,10 @@ internal sealed record ClusterConnection(ClusterOptions Options, ProxmoxClient C
 /// <summary>The connections to the clusters, opened and closed as these come and go.</summary>
 internal sealed class ClusterClients(ClusterMeters meters, TimeProvider clock) : IDisposable
 {
-    private ImmutableDictionary<LiveCluster, ClusterConnection> _open = ImmutableDictionary<LiveCluster, ClusterConnection>.Empty;
+    private ImmutableDictionary<LiveCluster, ClusterConnection> _open = ImmutableDictionary<
+        LiveCluster,
+        ClusterConnection
+    >.Empty;
 
     /// <summary>Null when the cluster has gone, or cannot be connected to as it is set up.</summary>
     public ClusterConnection? Of(LiveCluster cluster) => Volatile.Read(ref _open).GetValueOrDefault(cluster);
@@ -19,39 +22,52 @@ internal sealed class ClusterClients(ClusterMeters meters, TimeProvider clock) :
     {
         var before = Of(cluster);
         var connection = Connect(options, before?.Budget ?? new(clock));
-        ImmutableInterlocked.Update(ref _open, static (all, one) => all.SetItem(one.cluster, one.connection), (cluster, connection));
+        ImmutableInterlocked.Update(
+            ref _open,
+            static (all, one) => all.SetItem(one.cluster, one.connection),
+            (cluster, connection)
+        );
         before?.Client.Dispose();
         return connection;
     }
 
     public void Close(LiveCluster cluster)
     {
-        if (ImmutableInterlocked.TryRemove(ref _open, cluster, out var connection)) connection.Client.Dispose();
+        if (ImmutableInterlocked.TryRemove(ref _open, cluster, out var connection))
+        {
+            connection.Client.Dispose();
+        }
     }
 
     public void Dispose()
     {
-        foreach (var cluster in _open.Keys) Close(cluster);
+        foreach (var cluster in _open.Keys)
+        {
+            Close(cluster);
+        }
     }
 
-    private ClusterConnection Connect(ClusterOptions options, CallBudget budget) => new(
-        options,
+    private ClusterConnection Connect(ClusterOptions options, CallBudget budget) =>
         new(
-            new()
-            {
-                Endpoints = options.Endpoints,
-                LearnedEndpoints = options.LearnedEndpoints,
-                Credential = ProxmoxCredential.FromTokenFile(options.TokenFile),
-                Fingerprints = options.Fingerprints,
-                LearnedFingerprints = options.LearnedFingerprints,
-                CaFile = options.CaFile is { Length: > 0 } file ? file : null,
-                Timeout = TimeSpan.FromSeconds(options.TimeoutSeconds),
-                CallFinished = call =>
+            options,
+            new(
+                new()
                 {
-                    budget.Count();
-                    meters.Count(options.Key, call);
+                    Endpoints = options.Endpoints,
+                    LearnedEndpoints = options.LearnedEndpoints,
+                    Credential = ProxmoxCredential.FromTokenFile(options.TokenFile),
+                    Fingerprints = options.Fingerprints,
+                    LearnedFingerprints = options.LearnedFingerprints,
+                    CaFile = options.CaFile is { Length: > 0 } file ? file : null,
+                    Timeout = TimeSpan.FromSeconds(options.TimeoutSeconds),
+                    CallFinished = call =>
+                    {
+                        budget.Count();
+                        meters.Count(options.Key, call);
+                    },
                 },
-            },
-            clock),
-        budget);
+                clock
+            ),
+            budget
+        );
 }

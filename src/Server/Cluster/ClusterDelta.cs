@@ -4,6 +4,7 @@ namespace Jarvis.Server.Cluster;
 public sealed record ClusterDelta
 {
     public ClusterHeader? Header { get; init; }
+
     /// <summary>Null as long as nothing was ever read.</summary>
     public required DateTimeOffset? ObservedAt { get; init; }
     public IReadOnlyList<NodeView>? Nodes { get; init; }
@@ -35,18 +36,20 @@ public sealed record GuestNumbers
     public GuestNumbers? Only(Func<int, bool> wanted)
     {
         int[] rows = [.. Enumerable.Range(0, Vmids.Count).Where(i => wanted(Vmids[i]))];
-        return rows.Length == 0 ? null : new()
-        {
-            Vmids = Pick(Vmids, rows),
-            Cpu = Pick(Cpu, rows),
-            Memory = Pick(Memory, rows),
-            MemoryHost = Pick(MemoryHost, rows),
-            Disk = Pick(Disk, rows),
-            NetIn = Pick(NetIn, rows),
-            NetOut = Pick(NetOut, rows),
-            DiskRead = Pick(DiskRead, rows),
-            DiskWrite = Pick(DiskWrite, rows),
-        };
+        return rows.Length == 0
+            ? null
+            : new()
+            {
+                Vmids = Pick(Vmids, rows),
+                Cpu = Pick(Cpu, rows),
+                Memory = Pick(Memory, rows),
+                MemoryHost = Pick(MemoryHost, rows),
+                Disk = Pick(Disk, rows),
+                NetIn = Pick(NetIn, rows),
+                NetOut = Pick(NetOut, rows),
+                DiskRead = Pick(DiskRead, rows),
+                DiskWrite = Pick(DiskWrite, rows),
+            };
     }
 
     private static T[] Pick<T>(IReadOnlyList<T> column, int[] rows) => [.. rows.Select(i => column[i])];

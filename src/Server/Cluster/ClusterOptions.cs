@@ -15,7 +15,13 @@ public sealed partial class ClusterOptions : IValidatableObject
     internal const string KeyForm = "^[a-z0-9](?:[a-z0-9-]{0,30}[a-z0-9])?$";
 
     /// <summary>Short name in URLs and events, unique here: lower-case letters, digits and dashes, at most 32.</summary>
-    [Required, RegularExpression(KeyForm, ErrorMessage = "{0} must be lower-case letters, digits and dashes, at most 32 characters.")]
+    [
+        Required,
+        RegularExpression(
+            KeyForm,
+            ErrorMessage = "{0} must be lower-case letters, digits and dashes, at most 32 characters."
+        )
+    ]
     public string Key { get; set; } = "";
 
     /// <summary>What people call it; the key when empty.</summary>
@@ -63,7 +69,9 @@ public sealed partial class ClusterOptions : IValidatableObject
         {
             try
             {
-                return File.ReadAllText(TokenFile).Trim() is var text && text.LastIndexOf('=') is var end and > 0 ? text[..end] : UnknownToken;
+                return File.ReadAllText(TokenFile).Trim() is var text && text.LastIndexOf('=') is var end and > 0
+                    ? text[..end]
+                    : UnknownToken;
             }
             catch (Exception unreadable) when (unreadable is IOException or UnauthorizedAccessException)
             {
@@ -76,7 +84,12 @@ public sealed partial class ClusterOptions : IValidatableObject
     {
         foreach (var endpoint in Endpoints)
         {
-            if (!endpoint.IsAbsoluteUri || endpoint.Scheme != Uri.UriSchemeHttps || endpoint.UserInfo.Length > 0 || endpoint.AbsolutePath != "/")
+            if (
+                !endpoint.IsAbsoluteUri
+                || endpoint.Scheme != Uri.UriSchemeHttps
+                || endpoint.UserInfo.Length > 0
+                || endpoint.AbsolutePath != "/"
+            )
             {
                 yield return new($"'{endpoint.OriginalString}' is not https://HOST:8006.", [nameof(Endpoints)]);
             }
@@ -84,11 +97,24 @@ public sealed partial class ClusterOptions : IValidatableObject
 
         foreach (var fingerprint in Fingerprints)
         {
-            if (!Fingerprint().IsMatch(fingerprint)) yield return new($"'{fingerprint}' is not 32 pairs of hex digits (SHA-256), with or without colons.", [nameof(Fingerprints)]);
+            if (!Fingerprint().IsMatch(fingerprint))
+            {
+                yield return new(
+                    $"'{fingerprint}' is not 32 pairs of hex digits (SHA-256), with or without colons.",
+                    [nameof(Fingerprints)]
+                );
+            }
         }
 
-        if (CaFile.Length > 0 && CaMistake() is { } wrong) yield return new(wrong, [nameof(CaFile)]);
-        if (TokenFile.Length > 0 && TokenMistake() is { } mistake) yield return new(mistake, [nameof(TokenFile)]);
+        if (CaFile.Length > 0 && CaMistake() is { } wrong)
+        {
+            yield return new(wrong, [nameof(CaFile)]);
+        }
+
+        if (TokenFile.Length > 0 && TokenMistake() is { } mistake)
+        {
+            yield return new(mistake, [nameof(TokenFile)]);
+        }
     }
 
     private string? CaMistake()
@@ -99,7 +125,8 @@ public sealed partial class ClusterOptions : IValidatableObject
             certificates.ImportFromPemFile(CaFile);
             return certificates.Count > 0 ? null : $"'{CaFile}' holds no certificate in PEM.";
         }
-        catch (Exception unreadable) when (unreadable is IOException or UnauthorizedAccessException or CryptographicException)
+        catch (Exception unreadable)
+            when (unreadable is IOException or UnauthorizedAccessException or CryptographicException)
         {
             return $"'{CaFile}' cannot be read as certificates in PEM: {unreadable.Message}";
         }

@@ -18,15 +18,23 @@ internal sealed class ClusterPage(LiveCluster cluster, JsonTypeInfo<ClusterAnswe
         headers.ETag = new($"\"{_run}-{page.Sequence}\"", isWeak: true);
         headers.CacheControl = new() { NoCache = true, Private = true };
         http.Response.Headers.Vary = HeaderNames.AcceptEncoding;
-        if (http.Request.GetTypedHeaders().IfNoneMatch.Any(tag => tag.Compare(headers.ETag, useStrongComparison: false)))
+        if (
+            http.Request.GetTypedHeaders().IfNoneMatch.Any(tag => tag.Compare(headers.ETag, useStrongComparison: false))
+        )
         {
             http.Response.StatusCode = StatusCodes.Status304NotModified;
             return;
         }
 
         http.Response.ContentType = "application/json; charset=utf-8";
-        var zipped = http.Request.GetTypedHeaders().AcceptEncoding.Any(e => e.Value.Equals("gzip", StringComparison.OrdinalIgnoreCase) && e.Quality is not 0);
-        if (zipped) http.Response.Headers.ContentEncoding = "gzip";
+        var zipped = http
+            .Request.GetTypedHeaders()
+            .AcceptEncoding.Any(e => e.Value.Equals("gzip", StringComparison.OrdinalIgnoreCase) && e.Quality is not 0);
+        if (zipped)
+        {
+            http.Response.Headers.ContentEncoding = "gzip";
+        }
+
         var body = zipped ? page.Zipped.Value : page.Plain.Value;
         http.Response.ContentLength = body.Length;
         await http.Response.Body.WriteAsync(body, http.RequestAborted);
@@ -36,7 +44,11 @@ internal sealed class ClusterPage(LiveCluster cluster, JsonTypeInfo<ClusterAnswe
     {
         var snapshot = cluster.Current;
         var page = _page;
-        if (page?.Sequence == snapshot.Sequence) return page;
+        if (page?.Sequence == snapshot.Sequence)
+        {
+            return page;
+        }
+
         var plain = new Lazy<byte[]>(() => JsonSerializer.SerializeToUtf8Bytes(ClusterAnswer.Of(snapshot), shape));
         return _page = new(snapshot.Sequence, plain, new(() => Zip(plain.Value)));
     }
@@ -44,7 +56,11 @@ internal sealed class ClusterPage(LiveCluster cluster, JsonTypeInfo<ClusterAnswe
     private static byte[] Zip(byte[] plain)
     {
         using var target = new MemoryStream(plain.Length / 6);
-        using (var gzip = new GZipStream(target, CompressionLevel.Fastest)) gzip.Write(plain);
+        using (var gzip = new GZipStream(target, CompressionLevel.Fastest))
+        {
+            gzip.Write(plain);
+        }
+
         return target.ToArray();
     }
 

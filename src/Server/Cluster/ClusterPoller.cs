@@ -8,7 +8,14 @@ namespace Jarvis.Server.Cluster;
 /// <summary>Watches one cluster: reads, builds the next view, publishes it, says what changed. What is slow (details of
 /// nodes, rights, logs of tasks) is read beside the rounds and never holds one up.</summary>
 internal sealed partial class ClusterPoller(
-    LiveCluster cluster, ClusterConnection connection, Action? learned, ChangeRecorder recorder, Temperatures temperatures, TimeProvider clock, ILogger logger)
+    LiveCluster cluster,
+    ClusterConnection connection,
+    Action? learned,
+    ChangeRecorder recorder,
+    Temperatures temperatures,
+    TimeProvider clock,
+    ILogger logger
+)
 {
     /// <summary>Three reads that fail, and another half-way to the next.</summary>
     private const double StaleAfterCadences = 3.5;
@@ -27,7 +34,10 @@ internal sealed partial class ClusterPoller(
     private readonly TaskWatch _tasks = new(cluster, connection.Client);
     private readonly TimeSpan _cadence = TimeSpan.FromSeconds(connection.Options.CadenceSeconds);
     private readonly DateTimeOffset _started = clock.GetUtcNow();
-    private readonly Freshness _resources = Freshness.FromNow(clock), _status = Freshness.FromNow(clock), _slowFacts = new(clock), _observer = new(clock);
+    private readonly Freshness _resources = Freshness.FromNow(clock),
+        _status = Freshness.FromNow(clock),
+        _slowFacts = new(clock),
+        _observer = new(clock);
     private readonly Dictionary<string, Proxmox.Wire.NodeStatus> _newDetails = new(StringComparer.Ordinal);
     private readonly List<Proxmox.Wire.GuestStatus> _newMachines = [];
     private readonly Dictionary<string, Freshness> _details = new(StringComparer.Ordinal);
@@ -37,12 +47,15 @@ internal sealed partial class ClusterPoller(
 
     public async Task RunAsync(CancellationToken stoppingToken)
     {
-        var findings = Channel.CreateBounded<Finding>(new BoundedChannelOptions(QueuedFindings) { FullMode = BoundedChannelFullMode.Wait, SingleReader = true });
+        var findings = Channel.CreateBounded<Finding>(
+            new BoundedChannelOptions(QueuedFindings) { FullMode = BoundedChannelFullMode.Wait, SingleReader = true }
+        );
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(stoppingToken);
         _turns.Restart();
         var (factsRun, logsRun, half) = (false, false, 0);
         _roundRuns = false;
-        List<TaskCompletionSource> wanted = [], served = [];
+        List<TaskCompletionSource> wanted = [],
+            served = [];
         try
         {
             cluster.ReadBy(Wanted);
@@ -55,14 +68,30 @@ internal sealed partial class ClusterPoller(
                     case Finding.Tick:
                         // Twice a cadence: the round of all reads, and between two of them the tasks while some run.
                         var full = half++ % 2 == 0;
-                        if (!_roundRuns && full) StartRound();
+                        if (!_roundRuns && full)
+                        {
+                            StartRound();
+                        }
                         // The last round saw nothing: whoever stumbled may be up again.
-                        else if (!_roundRuns && !_resources.IsWithin(_cadence)) Begin(ReadResourcesAsync);
-                        else if (!_roundRuns && AnyTaskRuns && _budget.SpareInBackground(cluster.Current.View.Nodes.Count) > 0) Begin(ReadTasksAsync);
+                        else if (!_roundRuns && !_resources.IsWithin(_cadence))
+                        {
+                            Begin(ReadResourcesAsync);
+                        }
+                        else if (
+                            !_roundRuns
+                            && AnyTaskRuns
+                            && _budget.SpareInBackground(cluster.Current.View.Nodes.Count) > 0
+                        )
+                        {
+                            Begin(ReadTasksAsync);
+                        }
 
                         if (full)
                         {
-                            foreach (var what in DetailsInTurn()) Start(ct => ReadDetailAsync(what, ct));
+                            foreach (var what in DetailsInTurn())
+                            {
+                                Start(ct => ReadDetailAsync(what, ct));
+                            }
                         }
                         else if (!logsRun && cluster.TasksAreFollowed && AnyTaskRuns)
                         {
@@ -76,19 +105,31 @@ internal sealed partial class ClusterPoller(
                             Start(ReadSlowFactsAsync);
                         }
 
-                        if (IsBlind) Publish(cluster.Current.View, null);
+                        if (IsBlind)
+                        {
+                            Publish(cluster.Current.View, null);
+                        }
                         break;
                     case Finding.Wanted now:
                         // A round under way may have begun before the change that whoever wants this has made.
                         wanted.Add(now.Published);
-                        if (!_roundRuns) StartRound();
+                        if (!_roundRuns)
+                        {
+                            StartRound();
+                        }
                         break;
                     case Finding.Round round:
                         _roundRuns = false;
                         Take(round);
-                        foreach (var published in served) published.TrySetResult();
+                        foreach (var published in served)
+                        {
+                            published.TrySetResult();
+                        }
                         served.Clear();
-                        if (wanted.Count > 0) StartRound();
+                        if (wanted.Count > 0)
+                        {
+                            StartRound();
+                        }
                         break;
                     case Finding.Detail detail:
                         TakeDetail(detail);
@@ -106,7 +147,11 @@ internal sealed partial class ClusterPoller(
         finally
         {
             cluster.ReadBy(null);
-            foreach (var nobody in wanted.Concat(served)) nobody.TrySetResult();
+            foreach (var nobody in wanted.Concat(served))
+            {
+                nobody.TrySetResult();
+            }
+
             await stop.CancelAsync();
         }
 
@@ -135,7 +180,8 @@ internal sealed partial class ClusterPoller(
     private bool AnyTaskRuns => cluster.Current.View.Tasks.Any(t => t.State is TaskState.Running);
 
     /// <summary>Nothing was seen for a while, nor may what was just asked for still show it.</summary>
-    private bool IsBlind => !_resources.IsWithin(_cadence * StaleAfterCadences) && !(_roundRuns && _begun.IsWithin(_cadence / 4));
+    private bool IsBlind =>
+        !_resources.IsWithin(_cadence * StaleAfterCadences) && !(_roundRuns && _begun.IsWithin(_cadence / 4));
 
     private async Task TickAsync(ChannelWriter<Finding> findings, CancellationToken cancellationToken)
     {
@@ -144,7 +190,10 @@ internal sealed partial class ClusterPoller(
             // Several clusters, or several servers, need not knock at the same moment.
             await Task.Delay(_cadence / 4 * Random.Shared.NextDouble(), clock, cancellationToken);
             using var timer = new PeriodicTimer(_cadence / 2, clock);
-            while (await timer.WaitForNextTickAsync(cancellationToken)) await findings.WriteAsync(new Finding.Tick(), cancellationToken);
+            while (await timer.WaitForNextTickAsync(cancellationToken))
+            {
+                await findings.WriteAsync(new Finding.Tick(), cancellationToken);
+            }
         }
         catch (OperationCanceledException)
         {
@@ -153,7 +202,11 @@ internal sealed partial class ClusterPoller(
     }
 
     /// <summary>A bug in a read is handed to the loop, which ends with it and is started anew.</summary>
-    private static async Task RunReadAsync(Func<CancellationToken, Task<Finding>> read, ChannelWriter<Finding> findings, CancellationToken cancellationToken)
+    private static async Task RunReadAsync(
+        Func<CancellationToken, Task<Finding>> read,
+        ChannelWriter<Finding> findings,
+        CancellationToken cancellationToken
+    )
     {
         try
         {
@@ -175,7 +228,12 @@ internal sealed partial class ClusterPoller(
         activity?.SetTag("cluster", cluster.Key);
         var round = await ReadAllAsync(cancellationToken);
         // What a node says that is cut off from the cluster counts only when no other knows better.
-        return round.Reading.Status is { } status && Quorate(status) is false && await _client.SeekQuorumAsync(cancellationToken) ? await ReadAllAsync(cancellationToken) : round;
+        return
+            round.Reading.Status is { } status
+            && Quorate(status) is false
+            && await _client.SeekQuorumAsync(cancellationToken)
+            ? await ReadAllAsync(cancellationToken)
+            : round;
     }
 
     private async Task<Finding.Round> ReadAllAsync(CancellationToken cancellationToken)
@@ -190,14 +248,22 @@ internal sealed partial class ClusterPoller(
 
     private async Task<Finding> ReadResourcesAsync(CancellationToken cancellationToken)
     {
-        var (rows, trouble) = await TryAsync("resources", ct => _client.GetResourcesAsync(TimeSpan.Zero, ct), cancellationToken);
+        var (rows, trouble) = await TryAsync(
+            "resources",
+            ct => _client.GetResourcesAsync(TimeSpan.Zero, ct),
+            cancellationToken
+        );
         return new Finding.Round(new(clock.GetUtcNow(), rows, null, null, NoDetails), trouble);
     }
 
     private async Task<Finding> ReadTasksAsync(CancellationToken cancellationToken)
     {
         _budget.StayInBackground();
-        var (tasks, _) = await TryAsync("tasks", ct => _client.GetClusterTasksAsync(TimeSpan.Zero, ct), cancellationToken);
+        var (tasks, _) = await TryAsync(
+            "tasks",
+            ct => _client.GetClusterTasksAsync(TimeSpan.Zero, ct),
+            cancellationToken
+        );
         return new Finding.Round(new(clock.GetUtcNow(), null, null, tasks, NoDetails), null);
     }
 
@@ -211,12 +277,34 @@ internal sealed partial class ClusterPoller(
     {
         _budget.StayInBackground();
         return what.Machines
-            ? new Finding.Detail(what, null, (await TryAsync($"machines of {what.Node}", ct => _client.GetMachinesAsync(what.Node, ct), cancellationToken)).Value)
-            : new Finding.Detail(what, (await TryAsync($"status of {what.Node}", ct => _client.GetNodeStatusAsync(what.Node, TimeSpan.Zero, ct), cancellationToken)).Value, null);
+            ? new Finding.Detail(
+                what,
+                null,
+                (
+                    await TryAsync(
+                        $"machines of {what.Node}",
+                        ct => _client.GetMachinesAsync(what.Node, ct),
+                        cancellationToken
+                    )
+                ).Value
+            )
+            : new Finding.Detail(
+                what,
+                (
+                    await TryAsync(
+                        $"status of {what.Node}",
+                        ct => _client.GetNodeStatusAsync(what.Node, TimeSpan.Zero, ct),
+                        cancellationToken
+                    )
+                ).Value,
+                null
+            );
     }
 
     private IReadOnlyList<NodeTurn> DetailsInTurn() =>
-        connection.Options.NodeDetails ? _turns.Next(cluster.Current.View, _budget.SpareInBackground(cluster.Current.View.Nodes.Count)) : [];
+        connection.Options.NodeDetails
+            ? _turns.Next(cluster.Current.View, _budget.SpareInBackground(cluster.Current.View.Nodes.Count))
+            : [];
 
     private async Task<Finding> ReadSlowFactsAsync(CancellationToken cancellationToken)
     {
@@ -224,10 +312,17 @@ internal sealed partial class ClusterPoller(
         var (version, _) = await TryAsync("version", _client.GetVersionAsync, cancellationToken);
         await TryAsync("nodes", _client.LearnEndpointsAsync, cancellationToken);
         learned?.Invoke();
-        return new Finding.SlowFacts(permissions is null ? null : Access.Judge(permissions, _tokenId), version?.Version);
+        return new Finding.SlowFacts(
+            permissions is null ? null : Access.Judge(permissions, _tokenId),
+            version?.Version
+        );
     }
 
-    private async Task<(T? Value, ProxmoxException? Trouble)> TryAsync<T>(string what, Func<CancellationToken, Task<T>> read, CancellationToken cancellationToken)
+    private async Task<(T? Value, ProxmoxException? Trouble)> TryAsync<T>(
+        string what,
+        Func<CancellationToken, Task<T>> read,
+        CancellationToken cancellationToken
+    )
         where T : class
     {
         try
@@ -246,14 +341,32 @@ internal sealed partial class ClusterPoller(
 
     private void Take(Finding.Round round)
     {
-        if (round.Reading.Resources is not null) _resources.Touch();
-        if (round.Reading.Status is not null) _status.Touch();
+        if (round.Reading.Resources is not null)
+        {
+            _resources.Touch();
+        }
 
-        var next = _builder.Next(cluster.Current.View, round.Reading with { Details = new Dictionary<string, Proxmox.Wire.NodeStatus>(_newDetails), Machines = [.. _newMachines] });
+        if (round.Reading.Status is not null)
+        {
+            _status.Touch();
+        }
+
+        var next = _builder.Next(
+            cluster.Current.View,
+            round.Reading with
+            {
+                Details = new Dictionary<string, Proxmox.Wire.NodeStatus>(_newDetails),
+                Machines = [.. _newMachines],
+            }
+        );
         _newDetails.Clear();
         _newMachines.Clear();
         next = temperatures.On(WithoutOldDetails(next));
-        if (round.Reading.Status is { } status) next = next with { Header = next.Header with { Quorate = Quorate(status) } };
+        if (round.Reading.Status is { } status)
+        {
+            next = next with { Header = next.Header with { Quorate = Quorate(status) } };
+        }
+
         Publish(next, round);
     }
 
@@ -261,30 +374,62 @@ internal sealed partial class ClusterPoller(
     {
         _turns.Done(detail.What);
         _newMachines.AddRange(detail.Machines ?? []);
-        if (detail.Status is not { } status) return;
+        if (detail.Status is not { } status)
+        {
+            return;
+        }
 
         // Details wait for the next round, so that screens get one message a cadence; the first ones do not.
         var node = detail.What.Node;
         var isFirst = !_details.ContainsKey(node);
-        if (isFirst) _details[node] = new(clock);
+        if (isFirst)
+        {
+            _details[node] = new(clock);
+        }
+
         _details[node].Touch();
         _newDetails[node] = status;
-        if (isFirst && !_turns.AnyUnderWay) Take(new(new(clock.GetUtcNow(), null, null, null, NoDetails), null));
+        if (isFirst && !_turns.AnyUnderWay)
+        {
+            Take(new(new(clock.GetUtcNow(), null, null, null, NoDetails), null));
+        }
     }
 
     private void TakeFacts(Finding.SlowFacts facts)
     {
         var header = cluster.Current.View.Header;
-        if (facts is { Access: not null, Version: not null }) _slowFacts.Touch();
-        else _slowFacts.Touch(SlowFactsEvery - SlowFactsAgain);
+        if (facts is { Access: not null, Version: not null })
+        {
+            _slowFacts.Touch();
+        }
+        else
+        {
+            _slowFacts.Touch(SlowFactsEvery - SlowFactsAgain);
+        }
 
-        var access = facts.Access is null || header.Access is { } known && Same(known, facts.Access) ? header.Access : facts.Access;
-        Publish(cluster.Current.View with { Header = header with { Access = access, Version = facts.Version ?? header.Version } }, null);
+        var access =
+            facts.Access is null || header.Access is { } known && Same(known, facts.Access)
+                ? header.Access
+                : facts.Access;
+        Publish(
+            cluster.Current.View with
+            {
+                Header = header with { Access = access, Version = facts.Version ?? header.Version },
+            },
+            null
+        );
     }
 
-    private ClusterView WithoutOldDetails(ClusterView view) => view.Nodes.All(n => n.Load is null || IsFresh(n))
-        ? view
-        : view with { Nodes = [.. view.Nodes.Select(n => IsFresh(n) ? n : n with { Load = null, IoWait = null, Swap = null })] };
+    private ClusterView WithoutOldDetails(ClusterView view) =>
+        view.Nodes.All(n => n.Load is null || IsFresh(n))
+            ? view
+            : view with
+            {
+                Nodes =
+                [
+                    .. view.Nodes.Select(n => IsFresh(n) ? n : n with { Load = null, IoWait = null, Swap = null }),
+                ],
+            };
 
     private bool IsFresh(NodeView node) => _details.TryGetValue(node.Name, out var read) && read.IsWithin(DetailsKeep);
 
@@ -306,25 +451,35 @@ internal sealed partial class ClusterPoller(
             header = header with { Observer = Observe() };
         }
 
-        if (cluster.Publish(next with { Header = header }) is { } change) recorder.Record(change, read);
+        if (cluster.Publish(next with { Header = header }) is { } change)
+        {
+            recorder.Record(change, read);
+        }
     }
 
     private ObserverView Observe()
     {
         var statistics = _client.Statistics;
         return new(
-            statistics.Calls, statistics.Bytes,
+            statistics.Calls,
+            statistics.Bytes,
             statistics.Calls == 0 ? null : Math.Round(statistics.AnswerTime.TotalMilliseconds / statistics.Calls, 1),
-            statistics.Endpoints.FirstOrDefault(e => e.InUse)?.Endpoint.Authority);
+            statistics.Endpoints.FirstOrDefault(e => e.InUse)?.Endpoint.Authority
+        );
     }
 
-    private static IReadOnlyDictionary<string, Proxmox.Wire.NodeStatus> NoDetails { get; } = new Dictionary<string, Proxmox.Wire.NodeStatus>();
+    private static IReadOnlyDictionary<string, Proxmox.Wire.NodeStatus> NoDetails { get; } =
+        new Dictionary<string, Proxmox.Wire.NodeStatus>();
 
     private static bool? Quorate(IReadOnlyList<ClusterStatusRow> rows) =>
-        rows.FirstOrDefault(r => r.Type == "cluster") is { } row ? row.Quorate : rows.Any(r => r.Type == "node") ? true : null;
+        rows.FirstOrDefault(r => r.Type == "cluster") is { } row ? row.Quorate
+        : rows.Any(r => r.Type == "node") ? true
+        : null;
 
     private static bool Same(AccessView a, AccessView b) =>
-        a with { Missing = b.Missing, Cure = b.Cure } == b && a.Missing.SequenceEqual(b.Missing) && a.Cure.SequenceEqual(b.Cure);
+        a with { Missing = b.Missing, Cure = b.Cure } == b
+        && a.Missing.SequenceEqual(b.Missing)
+        && a.Cure.SequenceEqual(b.Cure);
 
     /// <summary>What comes to the loop, which alone changes the state.</summary>
     private abstract record Finding
@@ -338,7 +493,11 @@ internal sealed partial class ClusterPoller(
         public sealed record Round(ClusterReading Reading, ProxmoxException? Trouble) : Finding;
 
         /// <summary>What was asked for; the others are null, and so is that where nobody answered.</summary>
-        public sealed record Detail(NodeTurn What, Proxmox.Wire.NodeStatus? Status, IReadOnlyList<Proxmox.Wire.GuestStatus>? Machines) : Finding;
+        public sealed record Detail(
+            NodeTurn What,
+            Proxmox.Wire.NodeStatus? Status,
+            IReadOnlyList<Proxmox.Wire.GuestStatus>? Machines
+        ) : Finding;
 
         public sealed record Logs : Finding;
 

@@ -8,7 +8,8 @@ internal sealed record ClusterReading(
     IReadOnlyList<ClusterResource>? Resources,
     IReadOnlyList<ClusterStatusRow>? Status,
     IReadOnlyList<ClusterTask>? Tasks,
-    IReadOnlyDictionary<string, Proxmox.Wire.NodeStatus> Details)
+    IReadOnlyDictionary<string, Proxmox.Wire.NodeStatus> Details
+)
 {
     /// <summary>The virtual machines of those nodes that were asked for them.</summary>
     public IReadOnlyList<Proxmox.Wire.GuestStatus> Machines { get; init; } = [];

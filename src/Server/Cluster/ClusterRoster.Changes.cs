@@ -10,19 +10,37 @@ internal sealed partial class ClusterRoster
     public ClusterSettings SettingsOf(LiveCluster cluster)
     {
         var (key, name, paused, origin) = cluster.Entry;
-        if (clients.Of(cluster) is not { Options: var options, Client: var client }) return new(key, name, origin, paused, [], [], null, cluster.Current.View.Header.CadenceSeconds);
+        if (clients.Of(cluster) is not { Options: var options, Client: var client })
+        {
+            return new(key, name, origin, paused, [], [], null, cluster.Current.View.Header.CadenceSeconds);
+        }
+
         return new(
-            key, name, origin, paused,
+            key,
+            name,
+            origin,
+            paused,
             [.. client.Statistics.Endpoints.Select(e => e.Endpoint.GetLeftPart(UriPartial.Authority))],
-            [.. options.Fingerprints.Select(Normal).Concat(client.LearnedFingerprints).Distinct(StringComparer.Ordinal)],
+            [
+                .. options
+                    .Fingerprints.Select(Normal)
+                    .Concat(client.LearnedFingerprints)
+                    .Distinct(StringComparer.Ordinal),
+            ],
             options.TokenId is var id and not ClusterOptions.UnknownToken ? id : null,
-            options.CadenceSeconds);
+            options.CadenceSeconds
+        );
     }
 
     private Refusal? MayAdd(string key) =>
         store.Trouble is { } trouble ? Unavailable(trouble)
-        : live.Find(key) is { } cluster ? Refusal.Conflict("CLUSTER_EXISTS", $"{cluster.Entry.Name} has the key '{key}' already; choose another one or remove it first.")
-        : live.All.Count >= Most ? Refusal.Conflict("TOO_MANY_CLUSTERS", $"At most {Most} clusters are watched; remove one first.")
+        : live.Find(key) is { } cluster
+            ? Refusal.Conflict(
+                "CLUSTER_EXISTS",
+                $"{cluster.Entry.Name} has the key '{key}' already; choose another one or remove it first."
+            )
+        : live.All.Count >= Most
+            ? Refusal.Conflict("TOO_MANY_CLUSTERS", $"At most {Most} clusters are watched; remove one first.")
         : null;
 
     private Outcome<LiveCluster> Added(StoredCluster stored, ClusterOptions options, string actor)
@@ -40,12 +58,22 @@ internal sealed partial class ClusterRoster
     {
         if (live.Find(options.Key) is not { } cluster)
         {
-            cluster = new(new(options.Key, NameOf(options.Name, options.Key), paused, origin) { IsDemo = options.Simulated || origin is ClusterOrigin.Demo }, options.CadenceSeconds);
+            cluster = new(
+                new(options.Key, NameOf(options.Name, options.Key), paused, origin)
+                {
+                    IsDemo = options.Simulated || origin is ClusterOrigin.Demo,
+                },
+                options.CadenceSeconds
+            );
             clients.Open(cluster, options);
             live.Replace([.. live.All, cluster]);
         }
 
-        if (!paused) Start(cluster);
+        if (!paused)
+        {
+            Start(cluster);
+        }
+
         return cluster;
     }
 
@@ -54,7 +82,10 @@ internal sealed partial class ClusterRoster
     {
         if (live.Find(stored.Key) is not { } cluster)
         {
-            cluster = new(new(stored.Key, stored.Name, stored.Paused, OriginOf(stored)), new ClusterOptions().CadenceSeconds);
+            cluster = new(
+                new(stored.Key, stored.Name, stored.Paused, OriginOf(stored)),
+                new ClusterOptions().CadenceSeconds
+            );
             live.Replace([.. live.All, cluster]);
         }
 
@@ -62,9 +93,11 @@ internal sealed partial class ClusterRoster
         cluster.Publish(view with { Header = view.Header with { BlindSince = clock.GetUtcNow(), Trouble = why } });
     }
 
-    private static ClusterOrigin OriginOf(StoredCluster stored) => stored.Scenario is null ? ClusterOrigin.Added : ClusterOrigin.Demo;
+    private static ClusterOrigin OriginOf(StoredCluster stored) =>
+        stored.Scenario is null ? ClusterOrigin.Added : ClusterOrigin.Demo;
 
-    private void Start(LiveCluster cluster) => watch.Start(cluster, _stored.ContainsKey(cluster.Key) ? () => _ = KeepLearnedAsync(cluster) : null);
+    private void Start(LiveCluster cluster) =>
+        watch.Start(cluster, _stored.ContainsKey(cluster.Key) ? () => _ = KeepLearnedAsync(cluster) : null);
 
     /// <summary>Stores the other nodes' addresses and certificates, so that one of them stands in at the next start, and a
     /// certificate renewed since is known.</summary>
@@ -75,16 +108,32 @@ internal sealed partial class ClusterRoster
             await InTurnAsync(
                 async () =>
                 {
-                    if (clients.Of(cluster) is not { } connection || !_stored.TryGetValue(cluster.Key, out var stored) || stored.Scenario is not null) return false;
+                    if (
+                        clients.Of(cluster) is not { } connection
+                        || !_stored.TryGetValue(cluster.Key, out var stored)
+                        || stored.Scenario is not null
+                    )
+                    {
+                        return false;
+                    }
+
                     Uri[] endpoints = [.. connection.Client.Statistics.Endpoints.Select(e => e.Endpoint)];
                     string[] fingerprints = [.. connection.Client.LearnedFingerprints.Order(StringComparer.Ordinal)];
-                    if (endpoints.SequenceEqual(stored.LearnedEndpoints) && fingerprints.SequenceEqual(stored.LearnedFingerprints)) return false;
+                    if (
+                        endpoints.SequenceEqual(stored.LearnedEndpoints)
+                        && fingerprints.SequenceEqual(stored.LearnedFingerprints)
+                    )
+                    {
+                        return false;
+                    }
+
                     stored = stored with { LearnedEndpoints = endpoints, LearnedFingerprints = fingerprints };
                     await store.SaveAsync(stored, CancellationToken.None);
                     _stored[cluster.Key] = stored;
                     return true;
                 },
-                CancellationToken.None);
+                CancellationToken.None
+            );
         }
         catch (Exception e) when (IsOfStorage(e) || e is ObjectDisposedException)
         {
@@ -93,54 +142,128 @@ internal sealed partial class ClusterRoster
     }
 
     /// <summary>Makes all of a change or nothing: what is new is tried first, then stored at once, and only then shown and used.</summary>
-    private async Task<Outcome<LiveCluster>> ChangeNowAsync(LiveCluster cluster, ChangeClusterRequest change, string actor, CancellationToken cancellationToken)
+    private async Task<Outcome<LiveCluster>> ChangeNowAsync(
+        LiveCluster cluster,
+        ChangeClusterRequest change,
+        string actor,
+        CancellationToken cancellationToken
+    )
     {
         var before = _stored.GetValueOrDefault(cluster.Key);
         var next = before;
         if (change.ChangesAccess)
         {
             var met = await MeetAsync(cluster, before!, change, cancellationToken);
-            if (met.Refused is { } refused) return refused;
+            if (met.Refused is { } refused)
+            {
+                return refused;
+            }
+
             next = met.Value!;
         }
 
-        if (change.Name is not null) next = next! with { Name = NameOf(change.Name, cluster.Key) };
+        if (change.Name is not null)
+        {
+            next = next! with { Name = NameOf(change.Name, cluster.Key) };
+        }
+
         // Its name alone would be stored in the place of what can still be read of the rest.
-        if (next?.Damage is { } damage && change.ChangesSetUp) return Refusal.Conflict("CLUSTER_DAMAGED", $"{cluster.Entry.Name} can only be given another address, or be removed: {damage}.");
+        if (next?.Damage is { } damage && change.ChangesSetUp)
+        {
+            return Refusal.Conflict(
+                "CLUSTER_DAMAGED",
+                $"{cluster.Entry.Name} can only be given another address, or be removed: {damage}."
+            );
+        }
+
         bool? paused = change.Paused is { } wanted && wanted != cluster.Entry.Paused ? wanted : null;
         await KeepAsync(cluster.Key, next == before ? null : next, change.Token, paused);
-        if (next is not null) _stored[cluster.Key] = next;
-        var entry = cluster.Entry with { Name = next?.Name ?? cluster.Entry.Name, Paused = paused ?? cluster.Entry.Paused };
-        if (change.ChangesAccess || entry != cluster.Entry) await ShowAsync(cluster, entry, change.ChangesAccess ? next : null);
+        if (next is not null)
+        {
+            _stored[cluster.Key] = next;
+        }
 
-        if (change.ChangesSetUp) Tell("cluster.changed", cluster, actor, change.ChangesAccess ? $"How {entry.Name} is reached was changed." : $"{cluster.Key} is called {entry.Name} now.");
-        if (paused is true) Tell("cluster.paused", cluster, actor, $"{entry.Name} is paused: nothing is asked of it.");
-        else if (paused is false) Tell("cluster.resumed", cluster, actor, $"{entry.Name} is watched again.");
+        var entry = cluster.Entry with
+        {
+            Name = next?.Name ?? cluster.Entry.Name,
+            Paused = paused ?? cluster.Entry.Paused,
+        };
+        if (change.ChangesAccess || entry != cluster.Entry)
+        {
+            await ShowAsync(cluster, entry, change.ChangesAccess ? next : null);
+        }
+
+        if (change.ChangesSetUp)
+        {
+            Tell(
+                "cluster.changed",
+                cluster,
+                actor,
+                change.ChangesAccess
+                    ? $"How {entry.Name} is reached was changed."
+                    : $"{cluster.Key} is called {entry.Name} now."
+            );
+        }
+
+        if (paused is true)
+        {
+            Tell("cluster.paused", cluster, actor, $"{entry.Name} is paused: nothing is asked of it.");
+        }
+        else if (paused is false)
+        {
+            Tell("cluster.resumed", cluster, actor, $"{entry.Name} is watched again.");
+        }
+
         return cluster;
     }
 
     /// <summary>Tries the new address, certificate or token; gives what to store of the cluster from now on.</summary>
-    private async Task<Outcome<StoredCluster>> MeetAsync(LiveCluster cluster, StoredCluster stored, ChangeClusterRequest change, CancellationToken cancellationToken)
+    private async Task<Outcome<StoredCluster>> MeetAsync(
+        LiveCluster cluster,
+        StoredCluster stored,
+        ChangeClusterRequest change,
+        CancellationToken cancellationToken
+    )
     {
         var address = change.Address is null ? stored.Address : FirstContact.AddressOf(change.Address).Value;
-        if (address is null) return Refusal.Bad("ADDRESS", FirstContact.LegalAddress);
+        if (address is null)
+        {
+            return Refusal.Bad("ADDRESS", FirstContact.LegalAddress);
+        }
+
         List<string> known = [.. stored.LearnedFingerprints.Select(Normal)];
-        if (stored.Fingerprint is { } kept) known.Add(Normal(kept));
-        List<string> trusted = change.Fingerprint is { } given ? [Normal(given)] : stored.Fingerprint is null && address == stored.Address ? [] : known;
+        if (stored.Fingerprint is { } kept)
+        {
+            known.Add(Normal(kept));
+        }
+
+        List<string> trusted =
+            change.Fingerprint is { } given ? [Normal(given)]
+            : stored.Fingerprint is null && address == stored.Address ? []
+            : known;
         var unknown = trusted.Except(known).Any() || (trusted.Count == 0 && address != stored.Address);
         if (change.Token is null && unknown)
         {
-            return Refusal.Unprocessable("TOKEN_NEEDED", "This address shows a certificate that is not known of this cluster; the kept token is not sent there. Give the token again.");
+            return Refusal.Unprocessable(
+                "TOKEN_NEEDED",
+                "This address shows a certificate that is not known of this cluster; the kept token is not sent there. Give the token again."
+            );
         }
 
         var token = change.Token ?? await File.ReadAllTextAsync(tokens.PathOf(cluster.Key), cancellationToken);
         var tested = await contact.TestAsync(address.Authority, trusted, token, cancellationToken);
-        if (tested.Value is not { } met) return tested.Refused!;
+        if (tested.Value is not { } met)
+        {
+            return tested.Refused!;
+        }
+
         if (unknown && !change.SameCluster && !IsSame(cluster, met, known, moved: address != stored.Address))
         {
-            return Refusal.Conflict("CLUSTER_OTHER",
+            return Refusal.Conflict(
+                "CLUSTER_OTHER",
                 $"None of the certificates behind https://{address.Authority} is known of {cluster.Entry.Name}: it is another cluster, or all of its certificates were replaced. "
-                + "Add another cluster beside this one, or remove this one first, so that their histories are not mixed; if it is the same, say so (sameCluster).");
+                    + "Add another cluster beside this one, or remove this one first, so that their histories are not mixed; if it is the same, say so (sameCluster)."
+            );
         }
 
         return stored with
@@ -158,7 +281,11 @@ internal sealed partial class ClusterRoster
     /// still there is enough, for there certificates are renewed.</summary>
     private static bool IsSame(LiveCluster cluster, Contact met, List<string> known, bool moved)
     {
-        if (met.Fingerprints.Any(f => known.Contains(Normal(f)))) return true;
+        if (met.Fingerprints.Any(f => known.Contains(Normal(f))))
+        {
+            return true;
+        }
+
         var nodes = cluster.Current.View.Nodes;
         return !moved && (nodes.Count == 0 || nodes.Any(n => met.Answer.Nodes.Any(m => m.Name == n.Name)));
     }
@@ -168,7 +295,11 @@ internal sealed partial class ClusterRoster
     {
         using var change = await folder.ChangeAsync(CancellationToken.None);
         using var swap = token is null ? null : tokens.Replace(key, FirstContact.Clean(token));
-        if (stored is not null || paused is not null) await store.ChangeAsync(key, stored, paused, CancellationToken.None);
+        if (stored is not null || paused is not null)
+        {
+            await store.ChangeAsync(key, stored, paused, CancellationToken.None);
+        }
+
         swap?.Keep();
     }
 
@@ -188,15 +319,35 @@ internal sealed partial class ClusterRoster
         live.Replace([.. live.All]);
         var header = cluster.Current.View.Header with { Name = entry.Name };
         // What keeps a cluster from being connected to at all is true of it paused or not.
-        if (entry.Paused != before.Paused && clients.Of(cluster) is not null) header = header with { BlindSince = null, Trouble = null, Observer = null };
+        if (entry.Paused != before.Paused && clients.Of(cluster) is not null)
+        {
+            header = header with { BlindSince = null, Trouble = null, Observer = null };
+        }
+
         cluster.Publish(cluster.Current.View with { Header = header });
-        if (!entry.Paused) Start(cluster);
+        if (!entry.Paused)
+        {
+            Start(cluster);
+        }
     }
 
-    private async Task<Outcome<LiveCluster>> AddDemoNowAsync(string scenario, string actor, CancellationToken cancellationToken)
+    private async Task<Outcome<LiveCluster>> AddDemoNowAsync(
+        string scenario,
+        string actor,
+        CancellationToken cancellationToken
+    )
     {
-        if (MayAdd(DemoSimulator.Key) is { } refused) return refused;
-        var cluster = new StoredCluster { Key = DemoSimulator.Key, Name = DemoSimulator.Title(scenario), Scenario = scenario };
+        if (MayAdd(DemoSimulator.Key) is { } refused)
+        {
+            return refused;
+        }
+
+        var cluster = new StoredCluster
+        {
+            Key = DemoSimulator.Key,
+            Name = DemoSimulator.Title(scenario),
+            Scenario = scenario,
+        };
         try
         {
             var options = await StartDemoAsync(cluster, cancellationToken);
@@ -213,7 +364,14 @@ internal sealed partial class ClusterRoster
     private async Task<ClusterOptions> StartDemoAsync(StoredCluster stored, CancellationToken cancellationToken)
     {
         var address = await demo.StartAsync(new() { Scenario = stored.Scenario! }, folder.Path, cancellationToken);
-        return new() { Key = stored.Key, Name = stored.Name, Endpoints = [.. address.Endpoints], Fingerprints = [.. address.Fingerprints], TokenFile = address.TokenFile };
+        return new()
+        {
+            Key = stored.Key,
+            Name = stored.Name,
+            Endpoints = [.. address.Endpoints],
+            Fingerprints = [.. address.Fingerprints],
+            TokenFile = address.TokenFile,
+        };
     }
 
     private void ForgetToken(string key)
@@ -228,32 +386,72 @@ internal sealed partial class ClusterRoster
         }
     }
 
-    private void Tell(string type, LiveCluster cluster, string actor, string summary) => events.TryPost(
-        new() { Type = type, Severity = Severity.Info, Source = Source.User, Actor = actor, Cluster = cluster.Key, Summary = summary });
+    private void Tell(string type, LiveCluster cluster, string actor, string summary) =>
+        events.TryPost(
+            new()
+            {
+                Type = type,
+                Severity = Severity.Info,
+                Source = Source.User,
+                Actor = actor,
+                Cluster = cluster.Key,
+                Summary = summary,
+            }
+        );
 
-    private Refusal Unknown(string key) => Refusal.Unknown("CLUSTER_UNKNOWN", $"No cluster has the key '{key}'; there are: {string.Join(", ", live.All.Select(c => c.Key))}.");
+    private Refusal Unknown(string key) =>
+        Refusal.Unknown(
+            "CLUSTER_UNKNOWN",
+            $"No cluster has the key '{key}'; there are: {string.Join(", ", live.All.Select(c => c.Key))}."
+        );
 
     private static Refusal Configured(string key) =>
-        Refusal.Conflict("CLUSTER_CONFIGURED", $"'{key}' comes from the configuration and is changed or removed there; here it can be paused.");
+        Refusal.Conflict(
+            "CLUSTER_CONFIGURED",
+            $"'{key}' comes from the configuration and is changed or removed there; here it can be paused."
+        );
 
     private Refusal NotStored(Exception e)
     {
-        if (e is SqliteException) return Unavailable(e.Message);
+        if (e is SqliteException)
+        {
+            return Unavailable(e.Message);
+        }
+
         LogNotWritten(e.Message);
-        return new(StatusCodes.Status503ServiceUnavailable, "DATA_FOLDER_UNAVAILABLE", "The data folder cannot be written; the server's log says why.");
+        return new(
+            StatusCodes.Status503ServiceUnavailable,
+            "DATA_FOLDER_UNAVAILABLE",
+            "The data folder cannot be written; the server's log says why."
+        );
     }
 
     private static Refusal Unavailable(string why) =>
-        new(StatusCodes.Status503ServiceUnavailable, "DATABASE_UNAVAILABLE", $"Clusters cannot be changed while the database is out of reach: {why}");
+        new(
+            StatusCodes.Status503ServiceUnavailable,
+            "DATABASE_UNAVAILABLE",
+            $"Clusters cannot be changed while the database is out of reach: {why}"
+        );
 
     private static bool IsOfStorage(Exception e) => e is SqliteException or IOException or UnauthorizedAccessException;
 
-    private static string NameOf(string? wanted, string otherwise) => wanted?.Trim() is { Length: > 0 } name ? name : otherwise;
+    private static string NameOf(string? wanted, string otherwise) =>
+        wanted?.Trim() is { Length: > 0 } name ? name : otherwise;
 
     private static string Normal(string fingerprint) =>
-        string.Join(':', fingerprint.Replace(":", "", StringComparison.Ordinal).ToUpperInvariant().Chunk(2).Select(pair => new string(pair)));
+        string.Join(
+            ':',
+            fingerprint
+                .Replace(":", "", StringComparison.Ordinal)
+                .ToUpperInvariant()
+                .Chunk(2)
+                .Select(pair => new string(pair))
+        );
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "What cluster {Cluster} told of its nodes could not be kept: {Why}")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "What cluster {Cluster} told of its nodes could not be kept: {Why}"
+    )]
     private partial void LogNotKept(string cluster, string why);
 
     [LoggerMessage(Level = LogLevel.Error, Message = "The data folder cannot be written: {Why}")]

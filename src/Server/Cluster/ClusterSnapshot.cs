@@ -9,7 +9,8 @@ public sealed record ClusterSnapshot(long Sequence, ClusterView View)
 
     public StorageView? Storage(string id) => Find(View.Storages, s => string.CompareOrdinal(s.Id, id));
 
-    internal static T? Find<T>(IReadOnlyList<T> rows, Func<T, int> compare) where T : class
+    internal static T? Find<T>(IReadOnlyList<T> rows, Func<T, int> compare)
+        where T : class
     {
         var (low, high) = (0, rows.Count - 1);
         while (low <= high)
@@ -17,9 +18,14 @@ public sealed record ClusterSnapshot(long Sequence, ClusterView View)
             var middle = (low + high) >>> 1;
             switch (compare(rows[middle]))
             {
-                case 0: return rows[middle];
-                case < 0: low = middle + 1; break;
-                default: high = middle - 1; break;
+                case 0:
+                    return rows[middle];
+                case < 0:
+                    low = middle + 1;
+                    break;
+                default:
+                    high = middle - 1;
+                    break;
             }
         }
 
@@ -28,4 +34,9 @@ public sealed record ClusterSnapshot(long Sequence, ClusterView View)
 }
 
 /// <summary>One publication: the state after it and what it changed.</summary>
-public sealed record ClusterChange(LiveCluster Cluster, ClusterSnapshot Before, ClusterSnapshot After, ClusterDelta Delta);
+public sealed record ClusterChange(
+    LiveCluster Cluster,
+    ClusterSnapshot Before,
+    ClusterSnapshot After,
+    ClusterDelta Delta
+);

@@ -38,12 +38,28 @@ public sealed record ClusterHeader
 }
 
 /// <summary>What the token may do; <c>Missing</c> names privileges, <c>Cure</c> the lines to paste on a node.</summary>
-public sealed record AccessView(bool CanSeeNodes, bool CanSeeGuests, bool CanSeeStorage, IReadOnlyList<string> Missing, IReadOnlyList<string> Cure);
+public sealed record AccessView(
+    bool CanSeeNodes,
+    bool CanSeeGuests,
+    bool CanSeeStorage,
+    IReadOnlyList<string> Missing,
+    IReadOnlyList<string> Cure
+);
 
 /// <summary>The load that watching puts on Proxmox, over the last minute.</summary>
-public sealed record ObserverView(double CallsPerMinute, double BytesPerMinute, double? AnswerMilliseconds, string? Endpoint);
+public sealed record ObserverView(
+    double CallsPerMinute,
+    double BytesPerMinute,
+    double? AnswerMilliseconds,
+    string? Endpoint
+);
 
-public enum NodeStatus { Online, Offline, Unknown }
+public enum NodeStatus
+{
+    Online,
+    Offline,
+    Unknown,
+}
 
 public sealed record NodeView
 {
@@ -72,9 +88,20 @@ public sealed record NodeView
     public required DateTimeOffset ObservedAt { get; init; }
 }
 
-public enum GuestType { Vm, Container }
+public enum GuestType
+{
+    Vm,
+    Container,
+}
 
-public enum GuestStatus { Running, Stopped, Paused, Suspended, Unknown }
+public enum GuestStatus
+{
+    Running,
+    Stopped,
+    Paused,
+    Suspended,
+    Unknown,
+}
 
 public sealed record GuestView
 {
@@ -113,7 +140,12 @@ public sealed record GuestView
     internal bool MayRun() => !Missing && Status is not (GuestStatus.Stopped or GuestStatus.Suspended);
 }
 
-public enum StorageStatus { Available, Unavailable, Unknown }
+public enum StorageStatus
+{
+    Available,
+    Unavailable,
+    Unknown,
+}
 
 public sealed record StorageView
 {
@@ -135,8 +167,23 @@ public sealed record StorageView
     public bool Missing { get; init; }
 }
 
-public enum TaskState { Running, Ok, Warning, Failed, Unknown }
+public enum TaskState
+{
+    Running,
+    Ok,
+    Warning,
+    Failed,
+    Unknown,
+}
 
 public sealed record TaskView(
-    string Upid, string Node, string Type, string Target, string User, DateTimeOffset StartedAt,
-    DateTimeOffset? EndedAt, TaskState State, string? ExitStatus);
+    string Upid,
+    string Node,
+    string Type,
+    string Target,
+    string User,
+    DateTimeOffset StartedAt,
+    DateTimeOffset? EndedAt,
+    TaskState State,
+    string? ExitStatus
+);

@@ -1,7 +1,13 @@
 namespace Jarvis.Server.Cluster;
 
 /// <summary>Runs a poller for each cluster that is watched. Its callers take turns.</summary>
-internal sealed partial class ClusterWatch(ClusterClients clients, ChangeRecorder recorder, Temperatures temperatures, TimeProvider clock, ILogger<ClusterWatch> logger)
+internal sealed partial class ClusterWatch(
+    ClusterClients clients,
+    ChangeRecorder recorder,
+    Temperatures temperatures,
+    TimeProvider clock,
+    ILogger<ClusterWatch> logger
+)
 {
     private static readonly TimeSpan AfterCrash = TimeSpan.FromSeconds(10);
 
@@ -11,7 +17,11 @@ internal sealed partial class ClusterWatch(ClusterClients clients, ChangeRecorde
     /// <param name="learned">Told after Proxmox was asked for the other nodes' addresses and certificates.</param>
     public void Start(LiveCluster cluster, Action? learned)
     {
-        if (_running.ContainsKey(cluster) || clients.Of(cluster) is not { } connection) return;
+        if (_running.ContainsKey(cluster) || clients.Of(cluster) is not { } connection)
+        {
+            return;
+        }
+
         var stop = new CancellationTokenSource();
         // One poller for good: what it knows of the last good read must outlive a crash, or blindness would go unseen.
         var poller = new ClusterPoller(cluster, connection, learned, recorder, temperatures, clock, logger);
@@ -21,7 +31,11 @@ internal sealed partial class ClusterWatch(ClusterClients clients, ChangeRecorde
     /// <summary>Ends once nothing more will be published.</summary>
     public async Task StopAsync(LiveCluster cluster)
     {
-        if (!_running.Remove(cluster, out var running)) return;
+        if (!_running.Remove(cluster, out var running))
+        {
+            return;
+        }
+
         await running.Stop.CancelAsync();
         await running.Run;
         running.Stop.Dispose();
@@ -44,8 +58,13 @@ internal sealed partial class ClusterWatch(ClusterClients clients, ChangeRecorde
             catch (Exception bug)
             {
                 LogCrashed(bug, cluster);
-                recorder.ReadFailed(cluster, "cluster", "the poller crashed and starts again in 10 s; the log has the details");
-                await Task.Delay(AfterCrash, clock, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                recorder.ReadFailed(
+                    cluster,
+                    "cluster",
+                    "the poller crashed and starts again in 10 s; the log has the details"
+                );
+                await Task.Delay(AfterCrash, clock, stoppingToken)
+                    .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             }
         }
     }

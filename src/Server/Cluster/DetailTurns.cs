@@ -22,17 +22,28 @@ internal sealed class DetailTurns(TimeProvider clock)
     public IReadOnlyList<NodeTurn> Next(ClusterView view, int spare)
     {
         // True where a machine may stand still.
-        var hosts = view.Guests.Where(g => g is { Type: GuestType.Vm, Status: GuestStatus.Running or GuestStatus.Paused })
-            .GroupBy(g => g.Node, StringComparer.Ordinal).ToDictionary(g => g.Key, g => g.Any(MayStandStill), StringComparer.Ordinal);
+        var hosts = view
+            .Guests.Where(g => g is { Type: GuestType.Vm, Status: GuestStatus.Running or GuestStatus.Paused })
+            .GroupBy(g => g.Node, StringComparer.Ordinal)
+            .ToDictionary(g => g.Key, g => g.Any(MayStandStill), StringComparer.Ordinal);
         var nodes = view.Nodes.Where(n => n.Status is NodeStatus.Online).Select(n => n.Name).ToList();
         List<(NodeTurn What, int Weight)> all =
-            [.. nodes.Select(n => (new NodeTurn(n, Machines: false), 1)), .. nodes.Where(hosts.ContainsKey).Select(n => (new NodeTurn(n, Machines: true), hosts[n] ? Pressing : 1))];
+        [
+            .. nodes.Select(n => (new NodeTurn(n, Machines: false), 1)),
+            .. nodes.Where(hosts.ContainsKey).Select(n => (new NodeTurn(n, Machines: true), hosts[n] ? Pressing : 1)),
+        ];
 
         // Half of what can be spared; the rest is for checks.
         _credit = Math.Min((all.Count + Round - 1) / Round, _credit + (spare / 2.0));
         var count = (int)_credit;
         _credit -= count;
-        List<NodeTurn> turn = [.. all.Where(d => !_underWay.Contains(d.What)).OrderByDescending(d => Waited(d.What) * d.Weight).Take(count).Select(d => d.What)];
+        List<NodeTurn> turn =
+        [
+            .. all.Where(d => !_underWay.Contains(d.What))
+                .OrderByDescending(d => Waited(d.What) * d.Weight)
+                .Take(count)
+                .Select(d => d.What),
+        ];
         foreach (var what in turn)
         {
             _asked[what] = clock.GetTimestamp();
@@ -49,5 +60,6 @@ internal sealed class DetailTurns(TimeProvider clock)
 
     private TimeSpan Waited(NodeTurn what) => _asked.TryGetValue(what, out var at) ? clock.GetElapsedTime(at) : Never;
 
-    private static bool MayStandStill(GuestView machine) => machine.Status is GuestStatus.Paused || machine.Cpu * (machine.MaxCpu ?? 1) < Idle;
+    private static bool MayStandStill(GuestView machine) =>
+        machine.Status is GuestStatus.Paused || machine.Cpu * (machine.MaxCpu ?? 1) < Idle;
 }

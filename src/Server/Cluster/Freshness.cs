@@ -16,7 +16,8 @@ internal sealed class Freshness(TimeProvider clock)
     public void Touch() => Touch(TimeSpan.Zero);
 
     /// <summary>As if it had been read <paramref name="ago"/>.</summary>
-    public void Touch(TimeSpan ago) => _touched = clock.GetTimestamp() - (long)(ago.TotalSeconds * clock.TimestampFrequency);
+    public void Touch(TimeSpan ago) =>
+        _touched = clock.GetTimestamp() - (long)(ago.TotalSeconds * clock.TimestampFrequency);
 
     public bool IsWithin(TimeSpan limit) => _touched is { } at && clock.GetElapsedTime(at) <= limit;
 }

@@ -27,8 +27,11 @@ internal sealed class GuestRates
                     0 => before.Rates,
                     < 0 => default,
                     _ => new(
-                        Rate(before.NetIn, now.NetIn, seconds), Rate(before.NetOut, now.NetOut, seconds),
-                        Rate(before.DiskRead, now.DiskRead, seconds), Rate(before.DiskWrite, now.DiskWrite, seconds)),
+                        Rate(before.NetIn, now.NetIn, seconds),
+                        Rate(before.NetOut, now.NetOut, seconds),
+                        Rate(before.DiskRead, now.DiskRead, seconds),
+                        Rate(before.DiskWrite, now.DiskWrite, seconds)
+                    ),
                 },
             };
         }
@@ -39,9 +42,17 @@ internal sealed class GuestRates
 
     public void Forget(int vmid) => _samples.Remove(vmid);
 
-    private static double? Rate(long? before, long? now, long seconds) => now >= before ? (now - before) / (double)seconds : null;
+    private static double? Rate(long? before, long? now, long seconds) =>
+        now >= before ? (now - before) / (double)seconds : null;
 
     internal readonly record struct Rates(double? NetIn, double? NetOut, double? DiskRead, double? DiskWrite);
 
-    private readonly record struct Sample(long Uptime, long? NetIn, long? NetOut, long? DiskRead, long? DiskWrite, Rates Rates);
+    private readonly record struct Sample(
+        long Uptime,
+        long? NetIn,
+        long? NetOut,
+        long? DiskRead,
+        long? DiskWrite,
+        Rates Rates
+    );
 }

@@ -13,20 +13,27 @@ internal sealed class HaFacts(GuestFacts facts)
     {
         var client = facts.Client(cluster);
         var resources = await client.GetHaResourcesAsync(cancellationToken);
-        var groups = from r in resources
-                     where r.Group is { Length: > 0 }
-                     group Vmid(r.Sid) by r.Group into g
-                     select new Replicas($"the HA group {g.Key}", [.. g.OfType<int>()]);
+        var groups =
+            from r in resources
+            where r.Group is { Length: > 0 }
+            group Vmid(r.Sid) by r.Group into g
+            select new Replicas($"the HA group {g.Key}", [.. g.OfType<int>()]);
         return [.. groups.Concat(await RulesAsync(client, cancellationToken)).Where(r => r.Vmids.Count > 1)];
     }
 
-    private static async Task<IEnumerable<Replicas>> RulesAsync(ProxmoxClient client, CancellationToken cancellationToken)
+    private static async Task<IEnumerable<Replicas>> RulesAsync(
+        ProxmoxClient client,
+        CancellationToken cancellationToken
+    )
     {
         try
         {
             return from r in await client.GetHaRulesAsync(cancellationToken)
-                   where r is { Type: "resource-affinity", Affinity: "negative", Disable: not true, Resources: not null }
-                   select new Replicas($"the HA rule {r.Rule}", [.. r.Resources!.Split(',', StringSplitOptions.TrimEntries).Select(Vmid).OfType<int>()]);
+                where r is { Type: "resource-affinity", Affinity: "negative", Disable: not true, Resources: not null }
+                select new Replicas(
+                    $"the HA rule {r.Rule}",
+                    [.. r.Resources!.Split(',', StringSplitOptions.TrimEntries).Select(Vmid).OfType<int>()]
+                );
         }
         catch (ProxmoxException e) when (e.Kind is ProxmoxFailure.NotSupported)
         {
@@ -34,5 +41,6 @@ internal sealed class HaFacts(GuestFacts facts)
         }
     }
 
-    private static int? Vmid(string sid) => sid.Split(':') is [_, var number] && int.TryParse(number, out var vmid) ? vmid : null;
+    private static int? Vmid(string sid) =>
+        sid.Split(':') is [_, var number] && int.TryParse(number, out var vmid) ? vmid : null;
 }

@@ -15,27 +15,30 @@ public sealed class LiveCluster
     {
         var (key, name, _, _) = _entry = entry;
         Key = key;
-        _current = new(0, new()
-        {
-            Key = key,
-            Header = new()
+        _current = new(
+            0,
+            new()
             {
-                Name = name,
-                Instance = Guid.NewGuid().ToString("N"),
-                ObservedAt = null,
-                BlindSince = null,
-                Trouble = null,
-                Quorate = null,
-                Version = null,
-                Access = null,
-                Observer = null,
-                CadenceSeconds = cadenceSeconds,
-            },
-            Nodes = [],
-            Guests = [],
-            Storages = [],
-            Tasks = [],
-        });
+                Key = key,
+                Header = new()
+                {
+                    Name = name,
+                    Instance = Guid.NewGuid().ToString("N"),
+                    ObservedAt = null,
+                    BlindSince = null,
+                    Trouble = null,
+                    Quorate = null,
+                    Version = null,
+                    Access = null,
+                    Observer = null,
+                    CadenceSeconds = cadenceSeconds,
+                },
+                Nodes = [],
+                Guests = [],
+                Storages = [],
+                Tasks = [],
+            }
+        );
     }
 
     public string Key { get; }
@@ -50,14 +53,18 @@ public sealed class LiveCluster
     public IDisposable Follow(Action<ClusterChange> follower)
     {
         ImmutableInterlocked.Update(ref _followers, static (all, one) => all.Add(one), follower);
-        return new Following(() => ImmutableInterlocked.Update(ref _followers, static (all, one) => all.Remove(one), follower));
+        return new Following(() =>
+            ImmutableInterlocked.Update(ref _followers, static (all, one) => all.Remove(one), follower)
+        );
     }
 
     /// <summary>As above, for running tasks; their logs are read only while somebody follows.</summary>
     public IDisposable FollowTasks(Action<TaskProgress> follower)
     {
         ImmutableInterlocked.Update(ref _taskFollowers, static (all, one) => all.Add(one), follower);
-        return new Following(() => ImmutableInterlocked.Update(ref _taskFollowers, static (all, one) => all.Remove(one), follower));
+        return new Following(() =>
+            ImmutableInterlocked.Update(ref _taskFollowers, static (all, one) => all.Remove(one), follower)
+        );
     }
 
     /// <summary>Has the cluster read at once, as after a change; ends when what was read is published, or nobody watches.</summary>
@@ -72,18 +79,28 @@ public sealed class LiveCluster
 
     internal void Tell(TaskProgress progress)
     {
-        foreach (var follower in _taskFollowers) follower(progress);
+        foreach (var follower in _taskFollowers)
+        {
+            follower(progress);
+        }
     }
 
     /// <summary>Publishes <paramref name="next"/> if it differs; returns what changed, or null.</summary>
     internal ClusterChange? Publish(ClusterView next)
     {
         var before = _current;
-        if (SnapshotDiff.Between(before.View, next) is not { } delta) return null;
+        if (SnapshotDiff.Between(before.View, next) is not { } delta)
+        {
+            return null;
+        }
 
         var change = new ClusterChange(this, before, new(before.Sequence + 1, next), delta);
         _current = change.After;
-        foreach (var follower in _followers) follower(change);
+        foreach (var follower in _followers)
+        {
+            follower(change);
+        }
+
         return change;
     }
 }

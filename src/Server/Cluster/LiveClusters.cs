@@ -3,7 +3,12 @@ using System.Collections.Immutable;
 namespace Jarvis.Server.Cluster;
 
 /// <summary>How a cluster came to be watched.</summary>
-public enum ClusterOrigin { Configuration, Added, Demo }
+public enum ClusterOrigin
+{
+    Configuration,
+    Added,
+    Demo,
+}
 
 /// <summary>A cluster in the list of those that are watched, or are paused.</summary>
 public sealed record ClusterEntry(string Key, string Name, bool Paused, ClusterOrigin Origin)
@@ -30,13 +35,18 @@ public sealed class LiveClusters
     public IDisposable Follow(Action<IReadOnlyList<LiveCluster>> follower)
     {
         ImmutableInterlocked.Update(ref _followers, static (all, one) => all.Add(one), follower);
-        return new Following(() => ImmutableInterlocked.Update(ref _followers, static (all, one) => all.Remove(one), follower));
+        return new Following(() =>
+            ImmutableInterlocked.Update(ref _followers, static (all, one) => all.Remove(one), follower)
+        );
     }
 
     /// <summary>Replaces the list; one caller at a time.</summary>
     internal void Replace(IReadOnlyList<LiveCluster> all)
     {
         _all = all;
-        foreach (var follower in _followers) follower(all);
+        foreach (var follower in _followers)
+        {
+            follower(all);
+        }
     }
 }

@@ -8,10 +8,24 @@ public sealed record GuestConfig(IReadOnlyList<ConfigEntry> Entries);
 public sealed record ConfigEntry(string Key, string Value);
 
 /// <summary>A snapshot of a guest; <c>Current</c> is the present state, a child of the snapshot it goes back to.</summary>
-public sealed record SnapshotView(string Name, string? Description, DateTimeOffset? At, string? Parent, bool Memory, bool Current);
+public sealed record SnapshotView(
+    string Name,
+    string? Description,
+    DateTimeOffset? At,
+    string? Parent,
+    bool Memory,
+    bool Current
+);
 
 /// <summary>A backup of a guest.</summary>
-public sealed record BackupView(string Volume, string Storage, DateTimeOffset? At, long? Bytes, string? Notes, bool Protected);
+public sealed record BackupView(
+    string Volume,
+    string Storage,
+    DateTimeOffset? At,
+    long? Bytes,
+    string? Notes,
+    bool Protected
+);
 
 /// <summary>The backups that could be read, newest first, and the storages that may hold more.</summary>
 public sealed record BackupList(IReadOnlyList<BackupView> Items, IReadOnlyList<UnreadStorage> Unread);

@@ -9,7 +9,9 @@ namespace Jarvis.Server.Cluster;
 internal sealed class Metrics(MetricHistory history, Lookups lookups, TimeProvider clock)
 {
     /// <summary>How far back each range goes, and whether our own history covers it.</summary>
-    public static readonly IReadOnlyDictionary<string, TimeSpan> Ranges = new Dictionary<string, TimeSpan>(StringComparer.Ordinal)
+    public static readonly IReadOnlyDictionary<string, TimeSpan> Ranges = new Dictionary<string, TimeSpan>(
+        StringComparer.Ordinal
+    )
     {
         ["hour"] = TimeSpan.FromHours(1),
         ["day"] = TimeSpan.FromDays(1),
@@ -22,39 +24,80 @@ internal sealed class Metrics(MetricHistory history, Lookups lookups, TimeProvid
     private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
 
     /// <summary>Null when the cluster has this target, else what is wrong with it.</summary>
-    public static string? Exists(ClusterSnapshot snapshot, string target) => target.Split('/', 2) switch
-    {
-        ["node", var name] => snapshot.Node(name) is null ? $"There is no node '{name}'." : null,
-        ["guest", var id] => int.TryParse(id, NumberStyles.None, CultureInfo.InvariantCulture, out var vmid) && snapshot.Guest(vmid) is not null ? null : $"There is no guest '{id}'.",
-        ["storage", var id] => snapshot.Storage(id) is null ? $"There is no storage '{id}'." : null,
-        _ => "A target is node/NAME, guest/VMID or storage/ID.",
-    };
+    public static string? Exists(ClusterSnapshot snapshot, string target) =>
+        target.Split('/', 2) switch
+        {
+            ["node", var name] => snapshot.Node(name) is null ? $"There is no node '{name}'." : null,
+            ["guest", var id] => int.TryParse(id, NumberStyles.None, CultureInfo.InvariantCulture, out var vmid)
+            && snapshot.Guest(vmid) is not null
+                ? null
+                : $"There is no guest '{id}'.",
+            ["storage", var id] => snapshot.Storage(id) is null ? $"There is no storage '{id}'." : null,
+            _ => "A target is node/NAME, guest/VMID or storage/ID.",
+        };
 
-    public async Task<Outcome<MetricsAnswer>> ReadAsync(LiveCluster cluster, string target, string range, CancellationToken cancellationToken)
+    public async Task<Outcome<MetricsAnswer>> ReadAsync(
+        LiveCluster cluster,
+        string target,
+        string range,
+        CancellationToken cancellationToken
+    )
     {
         var now = clock.GetUtcNow();
         var from = now - Ranges[range];
         var own = await OwnAsync(cluster.Key, target, from, now, cancellationToken);
         // Ours counts when it reaches most of the way back; a young server asks Proxmox, which remembers longer.
-        if (own?.KnownFrom is { } known && known - from < Ranges[range] / 10) return Of(cluster, target, range, own);
+        if (own?.KnownFrom is { } known && known - from < Ranges[range] / 10)
+        {
+            return Of(cluster, target, range, own);
+        }
+
         var answer = await FromProxmoxAsync(cluster, target, range, cancellationToken);
         return answer.Value is null && own?.KnownFrom is not null ? Of(cluster, target, range, own) : answer;
     }
 
     /// <summary>Proxmox's own history, kept for as long as it can have nothing new.</summary>
-    private async Task<Outcome<MetricsAnswer>> FromProxmoxAsync(LiveCluster cluster, string target, string range, CancellationToken cancellationToken)
+    private async Task<Outcome<MetricsAnswer>> FromProxmoxAsync(
+        LiveCluster cluster,
+        string target,
+        string range,
+        CancellationToken cancellationToken
+    )
     {
-        if (Ask(cluster, target, range) is not { } ask) return new Refusal(StatusCodes.Status502BadGateway, "NO_NODE", "No node is online to tell of it.");
+        if (Ask(cluster, target, range) is not { } ask)
+        {
+            return new Refusal(StatusCodes.Status502BadGateway, "NO_NODE", "No node is online to tell of it.");
+        }
+
         return await lookups.AskAsync(
-            cluster, $"metrics {range} {target}", range is "hour" or "day" ? Minute : Minute * 10, 1,
-            async client => Of(cluster, target, range, await ask(client)), cancellationToken);
+            cluster,
+            $"metrics {range} {target}",
+            range is "hour" or "day" ? Minute : Minute * 10,
+            1,
+            async client => Of(cluster, target, range, await ask(client)),
+            cancellationToken
+        );
     }
 
-    private async Task<HistorySeries?> OwnAsync(string cluster, string target, DateTimeOffset from, DateTimeOffset to, CancellationToken cancellationToken)
+    private async Task<HistorySeries?> OwnAsync(
+        string cluster,
+        string target,
+        DateTimeOffset from,
+        DateTimeOffset to,
+        CancellationToken cancellationToken
+    )
     {
         try
         {
-            return await history.ReadAsync(cluster, target, Enum.GetValues<Metric>(), from, to, MostPoints, cancellationToken);
+            return await history.ReadAsync(
+                cluster,
+                target,
+                Enum.GetValues<Metric>(),
+                from,
+                to,
+                MostPoints,
+                cancellationToken
+            );
         }
         catch (HistoryUnavailableException)
         {
@@ -62,7 +105,11 @@ internal sealed class Metrics(MetricHistory history, Lookups lookups, TimeProvid
         }
     }
 
-    private static Func<ProxmoxClient, Task<IReadOnlyList<RrdPoint>>>? Ask(LiveCluster cluster, string target, string range)
+    private static Func<ProxmoxClient, Task<IReadOnlyList<RrdPoint>>>? Ask(
+        LiveCluster cluster,
+        string target,
+        string range
+    )
     {
         var frame = Enum.Parse<RrdSpan>(range, ignoreCase: true);
         var snapshot = cluster.Current;
@@ -72,18 +119,35 @@ internal sealed class Metrics(MetricHistory history, Lookups lookups, TimeProvid
                 return client => client.GetNodeRrdAsync(name, frame, RrdFold.Average, CancellationToken.None);
             case ["guest", var id]:
                 var guest = snapshot.Guest(int.Parse(id, CultureInfo.InvariantCulture))!;
-                return client => client.GetGuestRrdAsync(guest.Node, Lookups.TypeOf(guest), guest.Vmid, frame, RrdFold.Average, CancellationToken.None);
+                return client =>
+                    client.GetGuestRrdAsync(
+                        guest.Node,
+                        Lookups.TypeOf(guest),
+                        guest.Vmid,
+                        frame,
+                        RrdFold.Average,
+                        CancellationToken.None
+                    );
             default:
                 var storage = snapshot.Storage(target["storage/".Length..])!;
                 var node = storage.Node ?? snapshot.View.Nodes.FirstOrDefault(n => n.Status is NodeStatus.Online)?.Name;
-                return node is null ? null : client => client.GetStorageRrdAsync(node, storage.Name, frame, RrdFold.Average, CancellationToken.None);
+                return node is null
+                    ? null
+                    : client =>
+                        client.GetStorageRrdAsync(node, storage.Name, frame, RrdFold.Average, CancellationToken.None);
         }
     }
 
-    private static MetricsAnswer Of(LiveCluster cluster, string target, string range, HistorySeries series) => new(
-        cluster.Key, target, range, series.Step.TotalSeconds, "history",
-        [.. series.Times.Select(t => t.ToUnixTimeSeconds())],
-        series.Values.Where(v => v.Value.Any(n => n is not null)).ToDictionary(v => Name(v.Key), v => v.Value));
+    private static MetricsAnswer Of(LiveCluster cluster, string target, string range, HistorySeries series) =>
+        new(
+            cluster.Key,
+            target,
+            range,
+            series.Step.TotalSeconds,
+            "history",
+            [.. series.Times.Select(t => t.ToUnixTimeSeconds())],
+            series.Values.Where(v => v.Value.Any(n => n is not null)).ToDictionary(v => Name(v.Key), v => v.Value)
+        );
 
     private static MetricsAnswer Of(LiveCluster cluster, string target, string range, IReadOnlyList<RrdPoint> points)
     {
@@ -100,7 +164,10 @@ internal sealed class Metrics(MetricHistory history, Lookups lookups, TimeProvid
 
         void Add(Metric metric, Func<RrdPoint, double?> value)
         {
-            if (points.Any(p => value(p) is not null)) series[Name(metric)] = [.. points.Select(value)];
+            if (points.Any(p => value(p) is not null))
+            {
+                series[Name(metric)] = [.. points.Select(value)];
+            }
         }
     }
 

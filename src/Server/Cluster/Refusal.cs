@@ -5,7 +5,8 @@ namespace Jarvis.Server.Cluster;
 /// <summary>Why something is not done: a stable code, what was tried and what to do, and lines to paste where they help.</summary>
 internal sealed record Refusal(int Status, string Code, string Detail, IReadOnlyList<string>? Cure = null)
 {
-    public static Refusal Unprocessable(string code, string detail) => new(StatusCodes.Status422UnprocessableEntity, code, detail);
+    public static Refusal Unprocessable(string code, string detail) =>
+        new(StatusCodes.Status422UnprocessableEntity, code, detail);
 
     public static Refusal Conflict(string code, string detail) => new(StatusCodes.Status409Conflict, code, detail);
 
@@ -16,7 +17,11 @@ internal sealed record Refusal(int Status, string Code, string Detail, IReadOnly
     public ProblemHttpResult ToProblem()
     {
         var extensions = new Dictionary<string, object?> { ["code"] = Code };
-        if (Cure is not null) extensions["cure"] = Cure;
+        if (Cure is not null)
+        {
+            extensions["cure"] = Cure;
+        }
+
         return TypedResults.Problem(Detail, statusCode: Status, extensions: extensions);
     }
 }

@@ -5,8 +5,15 @@ namespace Jarvis.Server.Cluster;
 
 /// <summary>How a cluster is reached and watched; the token's secret is never told.</summary>
 public sealed record ClusterSettings(
-    string Key, string Name, ClusterOrigin Origin, bool Paused, IReadOnlyList<string> Endpoints, IReadOnlyList<string> Fingerprints,
-    string? TokenId, double CadenceSeconds);
+    string Key,
+    string Name,
+    ClusterOrigin Origin,
+    bool Paused,
+    IReadOnlyList<string> Endpoints,
+    IReadOnlyList<string> Fingerprints,
+    string? TokenId,
+    double CadenceSeconds
+);
 
 public sealed record ProbeRequest
 {
@@ -16,8 +23,15 @@ public sealed record ProbeRequest
 
 /// <summary>The certificate that an address presents, to be compared with what the node itself shows.</summary>
 public sealed record ProbeAnswer(
-    string Address, string Fingerprint, string Subject, string Issuer, IReadOnlyList<string> Names,
-    DateTimeOffset NotBefore, DateTimeOffset NotAfter, bool PubliclyTrusted);
+    string Address,
+    string Fingerprint,
+    string Subject,
+    string Issuer,
+    IReadOnlyList<string> Names,
+    DateTimeOffset NotBefore,
+    DateTimeOffset NotAfter,
+    bool PubliclyTrusted
+);
 
 public sealed record TestRequest
 {
@@ -33,8 +47,19 @@ public sealed record TestRequest
 
 /// <summary>What a token can see of a cluster; null is what it cannot. <c>Cure</c> holds lines to paste on a node.</summary>
 public sealed record TestAnswer(
-    string Name, string Version, string TokenId, bool? Quorate, IReadOnlyList<TestNode> Nodes, int? Guests, int? Storages,
-    bool CanSeeNodes, bool CanSeeGuests, bool CanSeeStorage, IReadOnlyList<string> Missing, IReadOnlyList<string> Cure);
+    string Name,
+    string Version,
+    string TokenId,
+    bool? Quorate,
+    IReadOnlyList<TestNode> Nodes,
+    int? Guests,
+    int? Storages,
+    bool CanSeeNodes,
+    bool CanSeeGuests,
+    bool CanSeeStorage,
+    IReadOnlyList<string> Missing,
+    IReadOnlyList<string> Cure
+);
 
 /// <summary>A node as Proxmox names it to the others.</summary>
 public sealed record TestNode(string Name, string? Address, string? Fingerprint, bool Online);
@@ -43,7 +68,13 @@ public sealed record AddClusterRequest
 {
     internal const string FingerprintRule = "It must be 32 pairs of hex digits (SHA-256), with or without colons.";
 
-    [Required, RegularExpression(ClusterOptions.KeyForm, ErrorMessage = "It must be lower-case letters, digits and dashes, at most 32 characters.")]
+    [
+        Required,
+        RegularExpression(
+            ClusterOptions.KeyForm,
+            ErrorMessage = "It must be lower-case letters, digits and dashes, at most 32 characters."
+        )
+    ]
     public required string Key { get; init; }
 
     [MaxLength(64)]
@@ -86,7 +117,10 @@ public sealed record ChangeClusterRequest
 
 public sealed record DemoRequest
 {
-    [Required, RegularExpression("^(?:homelab|three-nodes|fleet)$", ErrorMessage = "It must be homelab, three-nodes or fleet.")]
+    [
+        Required,
+        RegularExpression("^(?:homelab|three-nodes|fleet)$", ErrorMessage = "It must be homelab, three-nodes or fleet.")
+    ]
     public required string Scenario { get; init; }
 }
 

@@ -15,21 +15,46 @@ internal sealed class Samples
         _points.Clear();
         foreach (var node in view.Nodes)
         {
-            if (node.Status is NodeStatus.Online) _points.Add(new(Other("node/", node.Name), node.Cpu, node.Memory, node.RootUsed));
+            if (node.Status is NodeStatus.Online)
+            {
+                _points.Add(new(Other("node/", node.Name), node.Cpu, node.Memory, node.RootUsed));
+            }
         }
 
         foreach (var guest in view.Guests)
         {
-            if (guest.Status is GuestStatus.Unknown || guest.Template) continue;
-            if (!_guests.TryGetValue(guest.Vmid, out var target)) _guests[guest.Vmid] = target = $"guest/{guest.Vmid}";
-            _points.Add(guest.Status is GuestStatus.Running
-                ? new(target, guest.Cpu, guest.Memory, guest.Disk, guest.NetIn, guest.NetOut, guest.DiskRead, guest.DiskWrite)
-                : new(target, Disk: guest.Disk));
+            if (guest.Status is GuestStatus.Unknown || guest.Template)
+            {
+                continue;
+            }
+
+            if (!_guests.TryGetValue(guest.Vmid, out var target))
+            {
+                _guests[guest.Vmid] = target = $"guest/{guest.Vmid}";
+            }
+
+            _points.Add(
+                guest.Status is GuestStatus.Running
+                    ? new(
+                        target,
+                        guest.Cpu,
+                        guest.Memory,
+                        guest.Disk,
+                        guest.NetIn,
+                        guest.NetOut,
+                        guest.DiskRead,
+                        guest.DiskWrite
+                    )
+                    : new(target, Disk: guest.Disk)
+            );
         }
 
         foreach (var storage in view.Storages)
         {
-            if (storage.Used is { } used) _points.Add(new(Other("storage/", storage.Id), Disk: used));
+            if (storage.Used is { } used)
+            {
+                _points.Add(new(Other("storage/", storage.Id), Disk: used));
+            }
         }
 
         return new(view.Key, view.Header.ObservedAt ?? default, _points);
@@ -37,7 +62,11 @@ internal sealed class Samples
 
     private string Other(string prefix, string name)
     {
-        if (!_others.TryGetValue(name, out var target) || !target.StartsWith(prefix, StringComparison.Ordinal)) _others[name] = target = prefix + name;
+        if (!_others.TryGetValue(name, out var target) || !target.StartsWith(prefix, StringComparison.Ordinal))
+        {
+            _others[name] = target = prefix + name;
+        }
+
         return target;
     }
 }

@@ -37,24 +37,54 @@ internal sealed class SnapshotBuilder
             guests = [.. before.Guests.Select(g => dark.Contains(g.Node) ? Unknown(g) : g)];
         }
 
-        return before with { Nodes = nodes, Guests = Halts.On(guests, reading.Machines, before.Tasks, tasks), Storages = storages, Tasks = tasks };
+        return before with
+        {
+            Nodes = nodes,
+            Guests = Halts.On(guests, reading.Machines, before.Tasks, tasks),
+            Storages = storages,
+            Tasks = tasks,
+        };
     }
 
     private IReadOnlyList<NodeView> Nodes(ClusterView before, ClusterReading reading)
     {
-        if (reading.Resources is null && reading.Status is null && reading.Details.Count == 0) return before.Nodes;
+        if (reading.Resources is null && reading.Status is null && reading.Details.Count == 0)
+        {
+            return before.Nodes;
+        }
 
         var next = new SortedDictionary<string, NodeView>(StringComparer.Ordinal);
-        foreach (var node in before.Nodes) next[node.Name] = node;
+        foreach (var node in before.Nodes)
+        {
+            next[node.Name] = node;
+        }
+
         var listed = new HashSet<string>(StringComparer.Ordinal);
 
         foreach (var row in reading.Resources ?? [])
         {
-            if (row is not { Type: "node", Node: { } name }) continue;
+            if (row is not { Type: "node", Node: { } name })
+            {
+                continue;
+            }
+
             listed.Add(name);
             var old = next.GetValueOrDefault(name);
-            var status = row.Status switch { "online" => NodeStatus.Online, "offline" => NodeStatus.Offline, _ => NodeStatus.Unknown };
-            next[name] = (old ?? new NodeView { Name = Word(name), Status = status, ObservedAt = reading.At }) with
+            var status = row.Status switch
+            {
+                "online" => NodeStatus.Online,
+                "offline" => NodeStatus.Offline,
+                _ => NodeStatus.Unknown,
+            };
+            next[name] = (
+                old
+                ?? new NodeView
+                {
+                    Name = Word(name),
+                    Status = status,
+                    ObservedAt = reading.At,
+                }
+            ) with
             {
                 Status = status,
                 Missing = false,
@@ -71,56 +101,86 @@ internal sealed class SnapshotBuilder
 
         foreach (var row in reading.Status ?? [])
         {
-            if (row.Type != "node") continue;
+            if (row.Type != "node")
+            {
+                continue;
+            }
+
             listed.Add(row.Name);
             // The membership is corosync's own word and is ahead of the cached list.
-            var old = next.GetValueOrDefault(row.Name) ?? new NodeView { Name = Word(row.Name), Status = NodeStatus.Unknown, ObservedAt = reading.At };
+            var old = next.GetValueOrDefault(row.Name)
+                ?? new NodeView
+                {
+                    Name = Word(row.Name),
+                    Status = NodeStatus.Unknown,
+                    ObservedAt = reading.At,
+                };
             next[row.Name] = old with
             {
                 Missing = false,
                 ObservedAt = reading.At,
-                Status = row.Online switch { false => NodeStatus.Offline, true when old.Status is NodeStatus.Offline && reading.Resources is null => NodeStatus.Online, _ => old.Status },
+                Status = row.Online switch
+                {
+                    false => NodeStatus.Offline,
+                    true when old.Status is NodeStatus.Offline && reading.Resources is null => NodeStatus.Online,
+                    _ => old.Status,
+                },
             };
         }
 
         foreach (var (name, detail) in reading.Details)
         {
-            if (next.GetValueOrDefault(name) is { } node) next[name] = Detailed(node, detail);
+            if (next.GetValueOrDefault(name) is { } node)
+            {
+                next[name] = Detailed(node, detail);
+            }
         }
 
         foreach (var name in next.Keys.ToArray())
         {
             var node = next[name];
-            if (reading.Resources is not null && !listed.Contains(name)) node = node with { Missing = true, Status = NodeStatus.Unknown };
-            next[name] = node.Status is NodeStatus.Online ? node : node with
+            if (reading.Resources is not null && !listed.Contains(name))
             {
-                Cpu = null,
-                Memory = null,
-                Swap = null,
-                IoWait = null,
-                Load = null,
-                RootUsed = null,
-                StartedAt = null,
-            };
+                node = node with { Missing = true, Status = NodeStatus.Unknown };
+            }
+
+            next[name] =
+                node.Status is NodeStatus.Online
+                    ? node
+                    : node with
+                    {
+                        Cpu = null,
+                        Memory = null,
+                        Swap = null,
+                        IoWait = null,
+                        Load = null,
+                        RootUsed = null,
+                        StartedAt = null,
+                    };
         }
 
         return [.. next.Values];
     }
 
-    private static NodeView Detailed(NodeView node, Proxmox.Wire.NodeStatus detail) => node with
-    {
-        Swap = detail.Swap?.Used,
-        MaxSwap = detail.Swap?.Total,
-        IoWait = detail.Wait,
-        Load = detail.LoadAvg,
-        Version = detail.PveVersion?.Split('/') is [_, var version, ..] ? version : detail.PveVersion,
-        Kernel = detail.CurrentKernel?.Release ?? detail.KVersion,
-        CpuModel = detail.CpuInfo?.Model,
-    };
+    private static NodeView Detailed(NodeView node, Proxmox.Wire.NodeStatus detail) =>
+        node with
+        {
+            Swap = detail.Swap?.Used,
+            MaxSwap = detail.Swap?.Total,
+            IoWait = detail.Wait,
+            Load = detail.LoadAvg,
+            Version = detail.PveVersion?.Split('/') is [_, var version, ..] ? version : detail.PveVersion,
+            Kernel = detail.CurrentKernel?.Release ?? detail.KVersion,
+            CpuModel = detail.CpuInfo?.Model,
+        };
 
     private GuestView[] Guests(
-        IReadOnlyList<GuestView> before, IReadOnlyList<ClusterResource> rows, IReadOnlyList<NodeView> nodes,
-        IReadOnlyList<TaskView> tasks, DateTimeOffset at)
+        IReadOnlyList<GuestView> before,
+        IReadOnlyList<ClusterResource> rows,
+        IReadOnlyList<NodeView> nodes,
+        IReadOnlyList<TaskView> tasks,
+        DateTimeOffset at
+    )
     {
         var dark = Dark(nodes);
         var next = new List<GuestView>(before.Count + 8);
@@ -128,7 +188,11 @@ internal sealed class SnapshotBuilder
         foreach (var row in rows)
         {
             // A guest on the move can be listed on both nodes at once; the first row wins until it settles.
-            if (row is not { Type: "qemu" or "lxc", VmId: { } vmid, Node: { } node } || !seen.Add(vmid)) continue;
+            if (row is not { Type: "qemu" or "lxc", VmId: { } vmid, Node: { } node } || !seen.Add(vmid))
+            {
+                continue;
+            }
+
             var old = ClusterSnapshot.Find(before, g => g.Vmid.CompareTo(vmid));
             var guest = Guest(old, row, vmid, node, at);
             next.Add(dark.Contains(node) ? Unknown(guest) : guest);
@@ -136,13 +200,24 @@ internal sealed class SnapshotBuilder
 
         foreach (var old in before)
         {
-            if (seen.Contains(old.Vmid)) continue;
+            if (seen.Contains(old.Vmid))
+            {
+                continue;
+            }
+
             _rates.Forget(old.Vmid);
             if (Destruction(old.Vmid, tasks) is { } destroyed)
             {
                 // While it is being destroyed it is neither there nor missing; the row waits for the task to end.
-                if (destroyed.State is TaskState.Running) next.Add(old);
-                if (destroyed.State is TaskState.Running or TaskState.Ok or TaskState.Warning) continue;
+                if (destroyed.State is TaskState.Running)
+                {
+                    next.Add(old);
+                }
+
+                if (destroyed.State is TaskState.Running or TaskState.Ok or TaskState.Warning)
+                {
+                    continue;
+                }
             }
 
             next.Add(old.Missing ? old : Unknown(old) with { Missing = true });
@@ -170,11 +245,20 @@ internal sealed class SnapshotBuilder
         var same = old is not null && old.Type == type ? old : null;
         var started = running ? Started(same?.StartedAt, row.Uptime, at) : null;
         // It stands still until somebody says otherwise, wherever it moves, or it was started anew.
-        var halt = status switch { GuestStatus.Paused => Halts.Paused, GuestStatus.Running when same is not null && (same.Node != node || same.StartedAt == started) => same.Halt, _ => null };
+        var halt = status switch
+        {
+            GuestStatus.Paused => Halts.Paused,
+            GuestStatus.Running when same is not null && (same.Node != node || same.StartedAt == started) => same.Halt,
+            _ => null,
+        };
         return new()
         {
             Vmid = vmid,
-            Name = row.Name is { Length: > 0 } name ? same?.Name == name ? same.Name : name : same?.Name ?? $"{vmid}",
+            Name = row.Name is { Length: > 0 } name
+                ? same?.Name == name
+                    ? same.Name
+                    : name
+                : same?.Name ?? $"{vmid}",
             Node = Word(node),
             Type = type,
             Status = halt is null ? status : GuestStatus.Paused,
@@ -200,23 +284,37 @@ internal sealed class SnapshotBuilder
         };
     }
 
-    private StorageView[] Storages(IReadOnlyList<StorageView> before, IReadOnlyList<ClusterResource> rows, IReadOnlyList<NodeView> nodes)
+    private StorageView[] Storages(
+        IReadOnlyList<StorageView> before,
+        IReadOnlyList<ClusterResource> rows,
+        IReadOnlyList<NodeView> nodes
+    )
     {
         var dark = Dark(nodes);
         var next = new SortedDictionary<string, StorageView>(StringComparer.Ordinal);
         foreach (var row in rows)
         {
-            if (row is not { Type: "storage", Storage: { } name, Node: { } node }) continue;
+            if (row is not { Type: "storage", Storage: { } name, Node: { } node })
+            {
+                continue;
+            }
+
             var shared = row.Shared ?? false;
             var id = shared ? name : $"{node}/{name}";
-            var status = dark.Contains(node) ? StorageStatus.Unknown : row.Status switch
-            {
-                "available" => StorageStatus.Available,
-                "unknown" or null => StorageStatus.Unknown,
-                _ => StorageStatus.Unavailable,
-            };
+            var status = dark.Contains(node)
+                ? StorageStatus.Unknown
+                : row.Status switch
+                {
+                    "available" => StorageStatus.Available,
+                    "unknown" or null => StorageStatus.Unknown,
+                    _ => StorageStatus.Unavailable,
+                };
             // A shared storage is one: it is as available as the best of the nodes that see it.
-            if (next.TryGetValue(id, out var seen) && seen.Status <= status) continue;
+            if (next.TryGetValue(id, out var seen) && seen.Status <= status)
+            {
+                continue;
+            }
+
             var old = ClusterSnapshot.Find(before, s => string.CompareOrdinal(s.Id, id));
             var known = status is StorageStatus.Available;
             next[id] = new()
@@ -228,7 +326,10 @@ internal sealed class SnapshotBuilder
                 Shared = shared,
                 Type = Word(row.PluginType) ?? "unknown",
                 Status = status,
-                Content = old is not null && old.Content.SequenceEqual(Content(row.Content)) ? old.Content : [.. Content(row.Content)],
+                Content =
+                    old is not null && old.Content.SequenceEqual(Content(row.Content))
+                        ? old.Content
+                        : [.. Content(row.Content)],
                 Used = known ? row.Disk : null,
                 Total = known ? row.MaxDisk : null,
             };
@@ -238,7 +339,15 @@ internal sealed class SnapshotBuilder
         {
             if (!next.ContainsKey(old.Id))
             {
-                next[old.Id] = old.Missing ? old : old with { Missing = true, Status = StorageStatus.Unknown, Used = null, Total = null };
+                next[old.Id] = old.Missing
+                    ? old
+                    : old with
+                    {
+                        Missing = true,
+                        Status = StorageStatus.Unknown,
+                        Used = null,
+                        Total = null,
+                    };
             }
         }
 
@@ -250,9 +359,12 @@ internal sealed class SnapshotBuilder
         var old = before.ToDictionary(t => t.Upid, StringComparer.Ordinal);
         return
         [
-            .. rows.Select(TaskOf).OfType<TaskView>()
-                .OrderByDescending(t => t.State is TaskState.Running).ThenByDescending(t => t.StartedAt)
-                .DistinctBy(t => t.Upid).Take(MostTasks)
+            .. rows.Select(TaskOf)
+                .OfType<TaskView>()
+                .OrderByDescending(t => t.State is TaskState.Running)
+                .ThenByDescending(t => t.StartedAt)
+                .DistinctBy(t => t.Upid)
+                .Take(MostTasks)
                 .Select(t => old.GetValueOrDefault(t.Upid) is { } same && same == t ? same : t)
                 .OrderBy(t => t.Upid, StringComparer.Ordinal),
         ];
@@ -260,65 +372,105 @@ internal sealed class SnapshotBuilder
 
     private TaskView? TaskOf(ClusterTask row)
     {
-        if (!Proxmox.Upid.TryParse(row.Upid, out var upid)) return null;
-        var state = row.IsRunning ? TaskState.Running : row.Status switch
+        if (!Proxmox.Upid.TryParse(row.Upid, out var upid))
         {
-            "OK" => TaskState.Ok,
-            null or "unexpected status" => TaskState.Unknown,
-            var s when s.StartsWith("WARNINGS", StringComparison.Ordinal) => TaskState.Warning,
-            _ => TaskState.Failed,
-        };
+            return null;
+        }
+
+        var state = row.IsRunning
+            ? TaskState.Running
+            : row.Status switch
+            {
+                "OK" => TaskState.Ok,
+                null or "unexpected status" => TaskState.Unknown,
+                var s when s.StartsWith("WARNINGS", StringComparison.Ordinal) => TaskState.Warning,
+                _ => TaskState.Failed,
+            };
         return new(
-            row.Upid, Word(upid.Node), Word(upid.Type), upid.Id, Word(upid.User), upid.StartTime,
-            row.EndTime is { } end and >= 0 and < LatestSecond ? DateTimeOffset.FromUnixTimeSeconds(end) : null, state, row.IsRunning ? null : Word(row.Status));
+            row.Upid,
+            Word(upid.Node),
+            Word(upid.Type),
+            upid.Id,
+            Word(upid.User),
+            upid.StartTime,
+            row.EndTime is { } end and >= 0 and < LatestSecond ? DateTimeOffset.FromUnixTimeSeconds(end) : null,
+            state,
+            row.IsRunning ? null : Word(row.Status)
+        );
     }
 
     private static HashSet<string> Dark(IReadOnlyList<NodeView> nodes) =>
         nodes.Where(n => n.Status is not NodeStatus.Online).Select(n => n.Name).ToHashSet(StringComparer.Ordinal);
 
     /// <summary>What was last known of a guest whose node cannot be seen: that it exists.</summary>
-    private static GuestView Unknown(GuestView guest) => guest with
-    {
-        Status = GuestStatus.Unknown,
-        Halt = null,
-        Cpu = null,
-        Memory = null,
-        MemoryHost = null,
-        NetIn = null,
-        NetOut = null,
-        DiskRead = null,
-        DiskWrite = null,
-        StartedAt = null,
-    };
+    private static GuestView Unknown(GuestView guest) =>
+        guest with
+        {
+            Status = GuestStatus.Unknown,
+            Halt = null,
+            Cpu = null,
+            Memory = null,
+            MemoryHost = null,
+            NetIn = null,
+            NetOut = null,
+            DiskRead = null,
+            DiskWrite = null,
+            StartedAt = null,
+        };
 
     /// <summary>The newest task that destroys this guest and ran since it was last listed; an older one meant another
     /// guest of that number.</summary>
     private TaskView? Destruction(int vmid, IReadOnlyList<TaskView> tasks) =>
-        tasks.Where(t => t.Type is "qmdestroy" or "vzdestroy" && t.Target == $"{vmid}" && !(t.EndedAt < _listedAt - ProxmoxLag)).MaxBy(t => t.StartedAt);
+        tasks
+            .Where(t =>
+                t.Type is "qmdestroy" or "vzdestroy" && t.Target == $"{vmid}" && !(t.EndedAt < _listedAt - ProxmoxLag)
+            )
+            .MaxBy(t => t.StartedAt);
 
     private static DateTimeOffset? Started(DateTimeOffset? old, long? uptime, DateTimeOffset at)
     {
-        if (uptime is not (> 0 and < LongestUptime)) return null;
+        if (uptime is not (> 0 and < LongestUptime))
+        {
+            return null;
+        }
+
         var started = DateTimeOffset.FromUnixTimeSeconds(at.AddSeconds(-uptime.Value).ToUnixTimeSeconds());
         return old is { } before && (started - before).Duration() < StartJitter ? before : started;
     }
 
     private static IReadOnlyList<string> Tags(IReadOnlyList<string>? old, string? tags)
     {
-        if (string.IsNullOrEmpty(tags)) return [];
+        if (string.IsNullOrEmpty(tags))
+        {
+            return [];
+        }
+
         var read = tags.Split([';', ',', ' '], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
         return old is not null && old.SequenceEqual(read) ? old : read;
     }
 
-    private static IEnumerable<string> Content(string? content) => (content ?? "").Split(',', StringSplitOptions.RemoveEmptyEntries).Order(StringComparer.Ordinal);
+    private static IEnumerable<string> Content(string? content) =>
+        (content ?? "").Split(',', StringSplitOptions.RemoveEmptyEntries).Order(StringComparer.Ordinal);
 
     /// <summary>One instance of each word that recurs in thousands of rows.</summary>
     [return: System.Diagnostics.CodeAnalysis.NotNullIfNotNull(nameof(word))]
     private string? Word(string? word)
     {
-        if (word is null) return null;
-        if (_words.TryGetValue(word, out var known)) return known;
-        if (_words.Count < 10_000) _words[word] = word;
+        if (word is null)
+        {
+            return null;
+        }
+
+        if (_words.TryGetValue(word, out var known))
+        {
+            return known;
+        }
+
+        if (_words.Count < 10_000)
+        {
+            _words[word] = word;
+        }
+
         return word;
     }
 }

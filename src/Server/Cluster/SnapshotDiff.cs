@@ -10,16 +10,40 @@ internal static class SnapshotDiff
         var storages = Rows(before.Storages, after.Storages, s => s.Id, StringComparer.Ordinal, SameStorage);
         var tasks = Rows(before.Tasks, after.Tasks, t => t.Upid, StringComparer.Ordinal, (a, b) => a == b);
         var numbers = new GuestColumns();
-        var guests = Rows(before.Guests, after.Guests, g => g.Vmid, Comparer<int>.Default, (a, b) =>
-        {
-            if (ReferenceEquals(a, b)) return true;
-            if (!SameGuest(a, b)) return false;
-            numbers.AddIfMoved(a, b);
-            return true;
-        });
+        var guests = Rows(
+            before.Guests,
+            after.Guests,
+            g => g.Vmid,
+            Comparer<int>.Default,
+            (a, b) =>
+            {
+                if (ReferenceEquals(a, b))
+                {
+                    return true;
+                }
 
-        if (header is null && nodes.None && guests.None && storages.None && tasks.None && numbers.Count == 0
-            && before.Header.ObservedAt == after.Header.ObservedAt) return null;
+                if (!SameGuest(a, b))
+                {
+                    return false;
+                }
+
+                numbers.AddIfMoved(a, b);
+                return true;
+            }
+        );
+
+        if (
+            header is null
+            && nodes.None
+            && guests.None
+            && storages.None
+            && tasks.None
+            && numbers.Count == 0
+            && before.Header.ObservedAt == after.Header.ObservedAt
+        )
+        {
+            return null;
+        }
 
         return new()
         {
@@ -39,37 +63,67 @@ internal static class SnapshotDiff
 
     /// <summary>All of a guest's row but the numbers that move by themselves, known or not.</summary>
     internal static bool SameGuest(GuestView a, GuestView b) =>
-        a.Name == b.Name && a.Node == b.Node && a.Type == b.Type && a.Status == b.Status && a.Halt == b.Halt
-        && a.MaxCpu == b.MaxCpu && a.MaxMemory == b.MaxMemory && a.MaxDisk == b.MaxDisk && a.StartedAt == b.StartedAt
-        && a.Pool == b.Pool && a.Lock == b.Lock && a.HaState == b.HaState && a.Template == b.Template
-        && a.Missing == b.Missing && (ReferenceEquals(a.Tags, b.Tags) || a.Tags.SequenceEqual(b.Tags));
+        a.Name == b.Name
+        && a.Node == b.Node
+        && a.Type == b.Type
+        && a.Status == b.Status
+        && a.Halt == b.Halt
+        && a.MaxCpu == b.MaxCpu
+        && a.MaxMemory == b.MaxMemory
+        && a.MaxDisk == b.MaxDisk
+        && a.StartedAt == b.StartedAt
+        && a.Pool == b.Pool
+        && a.Lock == b.Lock
+        && a.HaState == b.HaState
+        && a.Template == b.Template
+        && a.Missing == b.Missing
+        && (ReferenceEquals(a.Tags, b.Tags) || a.Tags.SequenceEqual(b.Tags));
 
     private static bool SameNode(NodeView a, NodeView b) =>
         ReferenceEquals(a, b)
-        || a with { ObservedAt = b.ObservedAt, Cpu = null, Memory = null, Swap = null, RootUsed = null, IoWait = null, Load = null }
-            == b with { Cpu = null, Memory = null, Swap = null, RootUsed = null, IoWait = null, Load = null }
-        && Quantum.Thousandths(a.Cpu) == Quantum.Thousandths(b.Cpu)
-        && Quantum.Thousandths(a.IoWait) == Quantum.Thousandths(b.IoWait)
-        && Quantum.MiB(a.Memory) == Quantum.MiB(b.Memory)
-        && Quantum.MiB(a.Swap) == Quantum.MiB(b.Swap)
-        && Quantum.MiB(a.RootUsed) == Quantum.MiB(b.RootUsed)
-        && (ReferenceEquals(a.Load, b.Load) || a.Load is not null && b.Load is not null && a.Load.SequenceEqual(b.Load));
+        || a with
+        {
+            ObservedAt = b.ObservedAt,
+            Cpu = null,
+            Memory = null,
+            Swap = null,
+            RootUsed = null,
+            IoWait = null,
+            Load = null,
+        } == b with { Cpu = null, Memory = null, Swap = null, RootUsed = null, IoWait = null, Load = null }
+            && Quantum.Thousandths(a.Cpu) == Quantum.Thousandths(b.Cpu)
+            && Quantum.Thousandths(a.IoWait) == Quantum.Thousandths(b.IoWait)
+            && Quantum.MiB(a.Memory) == Quantum.MiB(b.Memory)
+            && Quantum.MiB(a.Swap) == Quantum.MiB(b.Swap)
+            && Quantum.MiB(a.RootUsed) == Quantum.MiB(b.RootUsed)
+            && (
+                ReferenceEquals(a.Load, b.Load)
+                || a.Load is not null && b.Load is not null && a.Load.SequenceEqual(b.Load)
+            );
 
     private static bool SameStorage(StorageView a, StorageView b) =>
         ReferenceEquals(a, b)
         || a with { Used = null, Content = [] } == b with { Used = null, Content = [] }
-        && a.Content.SequenceEqual(b.Content)
-        && Quantum.FourDigits(a.Used) == Quantum.FourDigits(b.Used);
+            && a.Content.SequenceEqual(b.Content)
+            && Quantum.FourDigits(a.Used) == Quantum.FourDigits(b.Used);
 
     private static (IReadOnlyList<TRow>? Changed, IReadOnlyList<TKey>? Removed, bool None) Rows<TRow, TKey>(
-        IReadOnlyList<TRow> before, IReadOnlyList<TRow> after, Func<TRow, TKey> key, IComparer<TKey> order, Func<TRow, TRow, bool> same)
+        IReadOnlyList<TRow> before,
+        IReadOnlyList<TRow> after,
+        Func<TRow, TKey> key,
+        IComparer<TKey> order,
+        Func<TRow, TRow, bool> same
+    )
     {
         List<TRow>? changed = null;
         List<TKey>? removed = null;
         var (i, j) = (0, 0);
         while (i < before.Count || j < after.Count)
         {
-            var side = i == before.Count ? 1 : j == after.Count ? -1 : order.Compare(key(before[i]), key(after[j]));
+            var side =
+                i == before.Count ? 1
+                : j == after.Count ? -1
+                : order.Compare(key(before[i]), key(after[j]));
             switch (side)
             {
                 case < 0:
@@ -79,7 +133,10 @@ internal static class SnapshotDiff
                     (changed ??= []).Add(after[j++]);
                     break;
                 default:
-                    if (!same(before[i++], after[j])) (changed ??= []).Add(after[j]);
+                    if (!same(before[i++], after[j]))
+                    {
+                        (changed ??= []).Add(after[j]);
+                    }
                     j++;
                     break;
             }
@@ -103,7 +160,11 @@ internal static class Quantum
     private static long Digits(long value, long limit)
     {
         long unit = 1;
-        while (value / unit >= limit) unit *= 10;
+        while (value / unit >= limit)
+        {
+            unit *= 10;
+        }
+
         return (value + unit / 2) / unit * unit;
     }
 }
@@ -111,19 +172,33 @@ internal static class Quantum
 /// <summary>Gathers <see cref="GuestNumbers"/> a column at a time.</summary>
 internal sealed class GuestColumns
 {
-    private readonly List<int> _vmids = [], _cpu = [], _memory = [], _memoryHost = [], _disk = [];
-    private readonly List<long> _netIn = [], _netOut = [], _diskRead = [], _diskWrite = [];
+    private readonly List<int> _vmids = [],
+        _cpu = [],
+        _memory = [],
+        _memoryHost = [],
+        _disk = [];
+    private readonly List<long> _netIn = [],
+        _netOut = [],
+        _diskRead = [],
+        _diskWrite = [];
 
     public int Count => _vmids.Count;
 
     public void AddIfMoved(GuestView a, GuestView b)
     {
-        if (Quantum.Thousandths(a.Cpu) == Quantum.Thousandths(b.Cpu) && Quantum.MiB(a.Memory) == Quantum.MiB(b.Memory)
-            && Quantum.MiB(a.MemoryHost) == Quantum.MiB(b.MemoryHost) && Quantum.MiB(a.Disk) == Quantum.MiB(b.Disk)
+        if (
+            Quantum.Thousandths(a.Cpu) == Quantum.Thousandths(b.Cpu)
+            && Quantum.MiB(a.Memory) == Quantum.MiB(b.Memory)
+            && Quantum.MiB(a.MemoryHost) == Quantum.MiB(b.MemoryHost)
+            && Quantum.MiB(a.Disk) == Quantum.MiB(b.Disk)
             && Quantum.ThreeDigits(a.NetIn) == Quantum.ThreeDigits(b.NetIn)
             && Quantum.ThreeDigits(a.NetOut) == Quantum.ThreeDigits(b.NetOut)
             && Quantum.ThreeDigits(a.DiskRead) == Quantum.ThreeDigits(b.DiskRead)
-            && Quantum.ThreeDigits(a.DiskWrite) == Quantum.ThreeDigits(b.DiskWrite)) return;
+            && Quantum.ThreeDigits(a.DiskWrite) == Quantum.ThreeDigits(b.DiskWrite)
+        )
+        {
+            return;
+        }
 
         Add(b);
     }
@@ -141,16 +216,17 @@ internal sealed class GuestColumns
         _diskWrite.Add(Quantum.ThreeDigits(guest.DiskWrite));
     }
 
-    public GuestNumbers ToNumbers() => new()
-    {
-        Vmids = _vmids,
-        Cpu = _cpu,
-        Memory = _memory,
-        MemoryHost = _memoryHost,
-        Disk = _disk,
-        NetIn = _netIn,
-        NetOut = _netOut,
-        DiskRead = _diskRead,
-        DiskWrite = _diskWrite,
-    };
+    public GuestNumbers ToNumbers() =>
+        new()
+        {
+            Vmids = _vmids,
+            Cpu = _cpu,
+            Memory = _memory,
+            MemoryHost = _memoryHost,
+            Disk = _disk,
+            NetIn = _netIn,
+            NetOut = _netOut,
+            DiskRead = _diskRead,
+            DiskWrite = _diskWrite,
+        };
 }

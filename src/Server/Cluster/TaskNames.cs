@@ -46,18 +46,24 @@ internal static class TaskNames
     }.ToFrozenDictionary(StringComparer.Ordinal);
 
     /// <summary>What was done to what; Proxmox's own word where there is none.</summary>
-    public static string Of(string type, string target) => (Word(type), target) switch
-    {
-        (null, "") => type,
-        (null, _) => $"{type} {target}",
-        ({ } word, "") => word,
-        ({ } word, _) => $"{word} of {target}",
-    };
+    public static string Of(string type, string target) =>
+        (Word(type), target) switch
+        {
+            (null, "") => type,
+            (null, _) => $"{type} {target}",
+            ({ } word, "") => word,
+            ({ } word, _) => $"{word} of {target}",
+        };
 
     private static string? Word(string type)
     {
-        if (_named.TryGetValue(type, out var word)) return word;
-        var ofGuest = type.StartsWith("qm", StringComparison.Ordinal) || type.StartsWith("vz", StringComparison.Ordinal);
+        if (_named.TryGetValue(type, out var word))
+        {
+            return word;
+        }
+
+        var ofGuest =
+            type.StartsWith("qm", StringComparison.Ordinal) || type.StartsWith("vz", StringComparison.Ordinal);
         return ofGuest ? _ofGuests.GetValueOrDefault(type[2..]) : null;
     }
 }

@@ -20,12 +20,23 @@ internal sealed partial class TaskWatch(LiveCluster cluster, ProxmoxClient clien
     /// <param name="cancellationToken">Ends it early.</param>
     public async Task ReadAsync(int calls, CancellationToken cancellationToken)
     {
-        var running = cluster.Current.View.Tasks.Where(t => t.State is TaskState.Running).OrderByDescending(t => t.StartedAt).ToList();
-        foreach (var gone in _read.Keys.Except(running.Select(t => t.Upid)).ToList()) _read.Remove(gone);
+        var running = cluster
+            .Current.View.Tasks.Where(t => t.State is TaskState.Running)
+            .OrderByDescending(t => t.StartedAt)
+            .ToList();
+        foreach (var gone in _read.Keys.Except(running.Select(t => t.Upid)).ToList())
+        {
+            _read.Remove(gone);
+        }
+
         var found = await Task.WhenAll(running.Take(calls).Select(task => NewestAsync(task.Upid, cancellationToken)));
         foreach (var (upid, line) in found)
         {
-            if (line is null) continue;
+            if (line is null)
+            {
+                continue;
+            }
+
             _read[upid] = (int)Math.Min(line.N, int.MaxValue);
             var text = Clean(line.T ?? "");
             cluster.Tell(new TaskProgress(cluster.Key, upid, Percent(text), text));
@@ -56,7 +67,10 @@ internal sealed partial class TaskWatch(LiveCluster cluster, ProxmoxClient clien
     }
 
     internal static double? Percent(string line) =>
-        PercentForm().Match(line) is { Success: true } match && double.Parse(match.Groups[1].ValueSpan, CultureInfo.InvariantCulture) is <= 100 and var percent ? percent : null;
+        PercentForm().Match(line) is { Success: true } match
+        && double.Parse(match.Groups[1].ValueSpan, CultureInfo.InvariantCulture) is <= 100 and var percent
+            ? percent
+            : null;
 
     [GeneratedRegex(@"(?<![\d.])(\d{1,3}(?:\.\d+)?)\s?%")]
     private static partial Regex PercentForm();

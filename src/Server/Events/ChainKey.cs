@@ -24,19 +24,27 @@ internal sealed class ChainKey
         if (File.Exists(path))
         {
             var key = File.ReadAllBytes(path);
-            return key.Length == Bytes ? new ChainKey(key, made: false)
-                : throw new InvalidDataException($"{Path.GetFileName(path)} must hold {Bytes} bytes and holds {key.Length}; restore it from a backup.");
+            return key.Length == Bytes
+                ? new ChainKey(key, made: false)
+                : throw new InvalidDataException(
+                    $"{Path.GetFileName(path)} must hold {Bytes} bytes and holds {key.Length}; restore it from a backup."
+                );
         }
 
         var made = RandomNumberGenerator.GetBytes(Bytes);
         var draft = path + ".new";
         var options = new FileStreamOptions { Mode = FileMode.Create, Access = FileAccess.Write };
-        if (!OperatingSystem.IsWindows()) options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+        if (!OperatingSystem.IsWindows())
+        {
+            options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+        }
+
         using (var file = new FileStream(draft, options))
         {
             file.Write(made);
             file.Flush(flushToDisk: true);
         }
+
         File.Move(draft, path);
         return new ChainKey(made, made: true);
     }
@@ -45,7 +53,11 @@ internal sealed class ChainKey
     {
         Span<byte> message = stackalloc byte[48];
         message.Clear();
-        for (var i = 0; i < what.Length && i < 8; i++) message[i] = (byte)what[i];
+        for (var i = 0; i < what.Length && i < 8; i++)
+        {
+            message[i] = (byte)what[i];
+        }
+
         BinaryPrimitives.WriteInt64LittleEndian(message[8..], id);
         hash.CopyTo(message[16..]);
         return HMACSHA256.HashData(_key, message);

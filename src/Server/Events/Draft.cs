@@ -17,7 +17,13 @@ internal sealed class Draft
     public Draft(Happening what, bool awaited)
     {
         if (what.Type.Length is 0 or > 64 || what.Type.AsSpan().ContainsAnyExcept(TypeCharacters))
-            throw new ArgumentException($"'{what.Type}' is no event type: 1 to 64 of a-z, 0-9, dot and hyphen.", nameof(what));
+        {
+            throw new ArgumentException(
+                $"'{what.Type}' is no event type: 1 to 64 of a-z, 0-9, dot and hyphen.",
+                nameof(what)
+            );
+        }
+
         DataText = Data(what.Data);
         What = what with
         {
@@ -30,11 +36,15 @@ internal sealed class Draft
             Data = DataText is null ? null : JsonElement.Parse(DataText),
         };
         Salt = RandomNumberGenerator.GetBytes(EventChain.SaltBytes);
-        if (awaited) Stored = new TaskCompletionSource<long>(TaskCreationOptions.RunContinuationsAsynchronously);
+        if (awaited)
+        {
+            Stored = new TaskCompletionSource<long>(TaskCreationOptions.RunContinuationsAsynchronously);
+        }
     }
 
-    private static readonly System.Buffers.SearchValues<char> TypeCharacters =
-        System.Buffers.SearchValues.Create("abcdefghijklmnopqrstuvwxyz0123456789.-");
+    private static readonly System.Buffers.SearchValues<char> TypeCharacters = System.Buffers.SearchValues.Create(
+        "abcdefghijklmnopqrstuvwxyz0123456789.-"
+    );
 
     public Happening What { get; }
     public string? DataText { get; }
@@ -45,19 +55,36 @@ internal sealed class Draft
 
     private static string Text(string text, int most)
     {
-        if (text.Length > most) text = string.Concat(text.AsSpan(0, most - 1), "…");
-        if (text.Contains('\0', StringComparison.Ordinal)) text = text.Replace('\0', '\uFFFD');
+        if (text.Length > most)
+        {
+            text = string.Concat(text.AsSpan(0, most - 1), "…");
+        }
+
+        if (text.Contains('\0', StringComparison.Ordinal))
+        {
+            text = text.Replace('\0', '\uFFFD');
+        }
 
         // Half of a surrogate pair would not come back from the file as it went in.
-        return text.AsSpan().ContainsAnyInRange('\uD800', '\uDFFF') ? Encoding.UTF8.GetString(Encoding.UTF8.GetBytes(text)) : text;
+        return text.AsSpan().ContainsAnyInRange('\uD800', '\uDFFF')
+            ? Encoding.UTF8.GetString(Encoding.UTF8.GetBytes(text))
+            : text;
     }
 
     private static string? Data(JsonElement? data)
     {
-        if (data is not { ValueKind: not JsonValueKind.Undefined and not JsonValueKind.Null } element) return null;
+        if (data is not { ValueKind: not JsonValueKind.Undefined and not JsonValueKind.Null } element)
+        {
+            return null;
+        }
+
         var raw = element.GetRawText();
         var bytes = Encoding.UTF8.GetByteCount(raw);
-        if (bytes <= MaxData) return raw;
+        if (bytes <= MaxData)
+        {
+            return raw;
+        }
+
         return JsonSerializer.Serialize(new CutData(true, bytes, Text(raw, KeptData)), EventsJson.Default.CutData);
     }
 }

@@ -6,8 +6,18 @@ namespace Jarvis.Server.Events;
 
 /// <summary>The parts of a stored event that the chain covers; the text by its digest alone.</summary>
 internal readonly record struct ChainedRow(
-    long Id, long At, string Type, long Severity, long Source, string? Actor, string? Cluster, string? Node,
-    string? Target, string? Correlation, byte[] TextDigest);
+    long Id,
+    long At,
+    string Type,
+    long Severity,
+    long Source,
+    string? Actor,
+    string? Cluster,
+    string? Node,
+    string? Target,
+    string? Correlation,
+    byte[] TextDigest
+);
 
 /// <summary>Hashes of events: each covers the one before it. Not safe for two threads at once.</summary>
 internal sealed class EventChain
@@ -77,6 +87,9 @@ internal sealed class EventChain
 
     private void Ensure(int more)
     {
-        if (_buffer.Length - _length < more) Array.Resize(ref _buffer, Math.Max(_buffer.Length * 2, _length + more));
+        if (_buffer.Length - _length < more)
+        {
+            Array.Resize(ref _buffer, Math.Max(_buffer.Length * 2, _length + more));
+        }
     }
 }

@@ -12,7 +12,13 @@ internal static class EventCheck
     public static VerifyResult Verify(DataFolder folder, CancellationToken cancellationToken)
     {
         var key = folder.File("events.key");
-        if (!File.Exists(key)) throw new InvalidDataException("events.key is gone; without it nobody can tell whether the events are as they were written.");
+        if (!File.Exists(key))
+        {
+            throw new InvalidDataException(
+                "events.key is gone; without it nobody can tell whether the events are as they were written."
+            );
+        }
+
         var file = new SqliteFile(folder.File("events.db"), TimeProvider.System);
         try
         {

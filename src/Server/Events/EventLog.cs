@@ -7,8 +7,13 @@ namespace Jarvis.Server.Events;
 
 /// <summary>What happened, in order, for as long as it is kept. Acknowledged means committed: it survives the death
 /// of the process; after a power cut the last moments may be gone.</summary>
-public sealed partial class EventLog(DataFolder folder, EventsOptions options, EventMeters meters, TimeProvider time, ILogger<EventLog> log)
-    : BackgroundService
+public sealed partial class EventLog(
+    DataFolder folder,
+    EventsOptions options,
+    EventMeters meters,
+    TimeProvider time,
+    ILogger<EventLog> log
+) : BackgroundService
 {
     private const int MaxQueued = 16_384;
     private const int MaxBatch = 512;
@@ -17,10 +22,9 @@ public sealed partial class EventLog(DataFolder folder, EventsOptions options, E
     private static readonly TimeSpan LongestDrift = TimeSpan.FromDays(1);
     private static readonly TimeSpan RetainEvery = TimeSpan.FromHours(1);
     private readonly SqliteFile _file = new(folder.File("events.db"), time, EventSchema.Schema);
-    private readonly Channel<Draft> _queue = Channel.CreateBounded<Draft>(new BoundedChannelOptions(MaxQueued)
-    {
-        FullMode = BoundedChannelFullMode.Wait, SingleReader = true,
-    });
+    private readonly Channel<Draft> _queue = Channel.CreateBounded<Draft>(
+        new BoundedChannelOptions(MaxQueued) { FullMode = BoundedChannelFullMode.Wait, SingleReader = true }
+    );
     private readonly Followers _followers = new();
     private readonly List<Draft> _batch = new(MaxBatch);
     private readonly TaskCompletionSource _firstTried = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -39,15 +43,16 @@ public sealed partial class EventLog(DataFolder folder, EventsOptions options, E
     private long _lastId;
     private long _bytes;
 
-    public EventLogHealth Health => new()
-    {
-        Available = !_broken,
-        Trouble = _trouble,
-        Queued = _queue.Reader.Count,
-        Lost = Interlocked.Read(ref _lost),
-        BytesWrittenToday = Interlocked.Read(ref _bytes),
-        LastId = Interlocked.Read(ref _lastId),
-    };
+    public EventLogHealth Health =>
+        new()
+        {
+            Available = !_broken,
+            Trouble = _trouble,
+            Queued = _queue.Reader.Count,
+            Lost = Interlocked.Read(ref _lost),
+            BytesWrittenToday = Interlocked.Read(ref _bytes),
+            LastId = Interlocked.Read(ref _lastId),
+        };
 
     /// <summary>Stores it and gives its id, once it is committed. Cancelling stops the waiting, not the storing.</summary>
     /// <exception cref="EventLogUnavailableException">It could not be stored.</exception>
@@ -55,7 +60,11 @@ public sealed partial class EventLog(DataFolder folder, EventsOptions options, E
     public async ValueTask<long> AppendAsync(Happening what, CancellationToken cancellationToken)
     {
         var draft = new Draft(what, awaited: true);
-        if (_broken) throw Unavailable();
+        if (_broken)
+        {
+            throw Unavailable();
+        }
+
         try
         {
             await _queue.Writer.WriteAsync(draft, cancellationToken);
@@ -64,6 +73,7 @@ public sealed partial class EventLog(DataFolder folder, EventsOptions options, E
         {
             throw ShuttingDown();
         }
+
         return await draft.Stored!.Task.WaitAsync(cancellationToken);
     }
 
@@ -72,7 +82,11 @@ public sealed partial class EventLog(DataFolder folder, EventsOptions options, E
     public bool TryPost(Happening what)
     {
         var draft = new Draft(what, awaited: false);
-        if (!_broken && _queue.Writer.TryWrite(draft)) return true;
+        if (!_broken && _queue.Writer.TryWrite(draft))
+        {
+            return true;
+        }
+
         Interlocked.Increment(ref _lost);
         return false;
     }
@@ -89,28 +103,41 @@ public sealed partial class EventLog(DataFolder folder, EventsOptions options, E
         Reading<IReadOnlyList<EventRow>>(() => new EventReader(_file).Since(id, limit), cancellationToken);
 
     /// <summary>As above, of one type or of those that begin with it up to a dot.</summary>
-    public Task<IReadOnlyList<EventRow>> SinceAsync(long id, string type, int limit, CancellationToken cancellationToken) =>
-        Reading<IReadOnlyList<EventRow>>(() => new EventReader(_file).Since(id, type, limit), cancellationToken);
+    public Task<IReadOnlyList<EventRow>> SinceAsync(
+        long id,
+        string type,
+        int limit,
+        CancellationToken cancellationToken
+    ) => Reading<IReadOnlyList<EventRow>>(() => new EventReader(_file).Since(id, type, limit), cancellationToken);
 
     public Task<EventPage> ReadAsync(EventQuery query, CancellationToken cancellationToken) =>
         Reading(() => new EventReader(_file).Read(query), cancellationToken);
 
     /// <summary>Checks the whole hash chain; about a second for 300 000 rows.</summary>
-    public Task<VerifyResult> VerifyAsync(CancellationToken cancellationToken) => Reading(() =>
-    {
-        using var connection = _file.OpenReader();
-        return new EventVerifier(connection).Verify(ChainKey.Load(KeyPath), cancellationToken);
-    }, cancellationToken);
+    public Task<VerifyResult> VerifyAsync(CancellationToken cancellationToken) =>
+        Reading(
+            () =>
+            {
+                using var connection = _file.OpenReader();
+                return new EventVerifier(connection).Verify(ChainKey.Load(KeyPath), cancellationToken);
+            },
+            cancellationToken
+        );
 
     /// <summary>Completes once what was too old at start has been removed.</summary>
-    internal Task RetainedAsync(CancellationToken cancellationToken) => _firstRetained.Task.WaitAsync(cancellationToken);
+    internal Task RetainedAsync(CancellationToken cancellationToken) =>
+        _firstRetained.Task.WaitAsync(cancellationToken);
 
     private string KeyPath => folder.File("events.key");
 
     public override async Task StopAsync(CancellationToken cancellationToken)
     {
         _queue.Writer.TryComplete();
-        if (ExecuteTask is { } running) await running.WaitAsync(cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (ExecuteTask is { } running)
+        {
+            await running.WaitAsync(cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+
         await base.StopAsync(cancellationToken);
     }
 
@@ -128,9 +155,15 @@ public sealed partial class EventLog(DataFolder folder, EventsOptions options, E
                 {
                     Refuse(Unavailable());
                     await Task.WhenAny(Task.Delay(Retry, time, stoppingToken), _queue.Reader.Completion);
-                    if (_queue.Reader.Completion.IsCompleted) return;
+                    if (_queue.Reader.Completion.IsCompleted)
+                    {
+                        return;
+                    }
                 }
-                else if (!Step() && !await WaitAsync(stoppingToken)) return;
+                else if (!Step() && !await WaitAsync(stoppingToken))
+                {
+                    return;
+                }
             }
         }
         finally
@@ -161,33 +194,54 @@ public sealed partial class EventLog(DataFolder folder, EventsOptions options, E
     private bool Step()
     {
         _batch.Clear();
-        while (_batch.Count < MaxBatch && _queue.Reader.TryRead(out var draft)) _batch.Add(draft);
+        while (_batch.Count < MaxBatch && _queue.Reader.TryRead(out var draft))
+        {
+            _batch.Add(draft);
+        }
+
         try
         {
-            if (_batch.Count == 0) return Retain();
+            if (_batch.Count == 0)
+            {
+                return Retain();
+            }
+
             var began = Stopwatch.GetTimestamp();
             var rows = _store!.Append(_batch);
             meters.Appended(Stopwatch.GetElapsedTime(began));
             Interlocked.Exchange(ref _lastId, _store.LastId);
             Interlocked.Exchange(ref _bytes, _store.BytesWrittenToday);
             _followers.Tell(rows);
-            for (var i = 0; i < rows.Count; i++) _batch[i].Stored?.TrySetResult(rows[i].Id);
+            for (var i = 0; i < rows.Count; i++)
+            {
+                _batch[i].Stored?.TrySetResult(rows[i].Id);
+            }
+
             _batch.Clear();
             Retain();
         }
         catch (SqliteException e)
         {
             Break(e);
-            foreach (var draft in _batch) Refuse(draft, Unavailable());
+            foreach (var draft in _batch)
+            {
+                Refuse(draft, Unavailable());
+            }
+
             Close();
         }
+
         return true;
     }
 
     private bool Retain()
     {
         var now = time.GetUtcNow();
-        if (now - _retained < RetainEvery || _queue.Reader.Completion.IsCompleted) return false;
+        if (now - _retained < RetainEvery || _queue.Reader.Completion.IsCompleted)
+        {
+            return false;
+        }
+
         // A clock that ran away from the time that passed is wrong now or was: nothing is deleted by it.
         if ((now - _begun - time.GetElapsedTime(_begunAt)).Duration() > LongestDrift)
         {
@@ -197,7 +251,14 @@ public sealed partial class EventLog(DataFolder folder, EventsOptions options, E
         }
 
         var today = new DateTimeOffset(now.UtcDateTime.Date, TimeSpan.Zero);
-        if (_store!.Retain(today.AddDays(-options.KeepDays), RetainRows) || _store.ForgetTexts(options.Personal, today.AddDays(-options.KeepNamesDays), RetainRows)) return true;
+        if (
+            _store!.Retain(today.AddDays(-options.KeepDays), RetainRows)
+            || _store.ForgetTexts(options.Personal, today.AddDays(-options.KeepNamesDays), RetainRows)
+        )
+        {
+            return true;
+        }
+
         _retained = now;
         _firstRetained.TrySetResult();
         return false;
@@ -209,7 +270,14 @@ public sealed partial class EventLog(DataFolder folder, EventsOptions options, E
         {
             _store = new EventStore(_file, KeyPath, time);
         }
-        catch (Exception e) when (e is SqliteException or IOException or UnauthorizedAccessException or InvalidDataException or SchemaTooNewException)
+        catch (Exception e)
+            when (e
+                    is SqliteException
+                        or IOException
+                        or UnauthorizedAccessException
+                        or InvalidDataException
+                        or SchemaTooNewException
+            )
         {
             Break(e);
             return false;
@@ -223,28 +291,52 @@ public sealed partial class EventLog(DataFolder folder, EventsOptions options, E
             LogDamaged(damage);
             Note("events.damaged", Severity.Critical, damage);
         }
+
         if (_broken)
         {
             LogBack(folder.Path);
-            Note("events.recovered", Severity.Warning, $"Events are stored again; {Interlocked.Read(ref _lost) - _lostBefore} were lost meanwhile.");
+            Note(
+                "events.recovered",
+                Severity.Warning,
+                $"Events are stored again; {Interlocked.Read(ref _lost) - _lostBefore} were lost meanwhile."
+            );
             _lostBefore = Interlocked.Read(ref _lost);
         }
+
         (_broken, _trouble) = (false, _store.Damage);
         return true;
     }
 
     private void Note(string type, Severity severity, string summary) =>
-        _queue.Writer.TryWrite(new Draft(new Happening { Type = type, Severity = severity, Source = Source.System, Summary = summary }, awaited: false));
+        _queue.Writer.TryWrite(
+            new Draft(
+                new Happening
+                {
+                    Type = type,
+                    Severity = severity,
+                    Source = Source.System,
+                    Summary = summary,
+                },
+                awaited: false
+            )
+        );
 
     private void Break(Exception e)
     {
-        if (_trouble != e.Message) LogBroken(_file.Path, e.Message);
+        if (_trouble != e.Message)
+        {
+            LogBroken(_file.Path, e.Message);
+        }
+
         (_broken, _trouble) = (true, e.Message);
     }
 
     private void Refuse(EventLogUnavailableException why)
     {
-        while (_queue.Reader.TryRead(out var draft)) Refuse(draft, why);
+        while (_queue.Reader.TryRead(out var draft))
+        {
+            Refuse(draft, why);
+        }
     }
 
     private void Refuse(Draft draft, EventLogUnavailableException why)
@@ -278,30 +370,41 @@ public sealed partial class EventLog(DataFolder folder, EventsOptions options, E
         await _firstTried.Task.WaitAsync(cancellationToken);
         try
         {
-            var found = await Task.Run(() =>
-            {
-                _reading.EnterReadLock();
-                try
+            var found = await Task.Run(
+                () =>
                 {
-                    return _ended ? throw ShuttingDown() : read();
-                }
-                finally
-                {
-                    _reading.ExitReadLock();
-                }
-            }, cancellationToken);
+                    _reading.EnterReadLock();
+                    try
+                    {
+                        return _ended ? throw ShuttingDown() : read();
+                    }
+                    finally
+                    {
+                        _reading.ExitReadLock();
+                    }
+                },
+                cancellationToken
+            );
             _unread = null;
             return found;
         }
-        catch (Exception e) when (e is SqliteException or IOException or UnauthorizedAccessException or InvalidDataException)
+        catch (Exception e)
+            when (e is SqliteException or IOException or UnauthorizedAccessException or InvalidDataException)
         {
-            if (_unread != e.Message) LogUnread(_file.Path, e);
+            if (_unread != e.Message)
+            {
+                LogUnread(_file.Path, e);
+            }
+
             _unread = e.Message;
             throw new EventLogUnavailableException($"Events cannot be read: {e.Message}", e);
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Critical, Message = "{File} cannot be written: {Why}; nothing is remembered until it can")]
+    [LoggerMessage(
+        Level = LogLevel.Critical,
+        Message = "{File} cannot be written: {Why}; nothing is remembered until it can"
+    )]
     private partial void LogBroken(string file, string why);
 
     [LoggerMessage(Level = LogLevel.Error, Message = "{File} cannot be read")]

@@ -75,7 +75,8 @@ public sealed record EventLogHealth
 public sealed class EventLogUnavailableException(string why, Exception? inner = null) : Exception(why, inner);
 
 /// <summary>A follower fell so far behind that it must begin again with <see cref="EventLog.SinceAsync(long, int, CancellationToken)"/>.</summary>
-public sealed class FollowerLaggedException(long lastId) : Exception($"Too far behind; begin again after event {lastId}.")
+public sealed class FollowerLaggedException(long lastId)
+    : Exception($"Too far behind; begin again after event {lastId}.")
 {
     public long LastId => lastId;
 }

@@ -32,11 +32,38 @@ internal sealed class EventStore : IDisposable
         {
             _key = ChainKey.Load(keyPath);
             Run("PRAGMA wal_autocheckpoint = 0");
-            _row = Prepare("INSERT INTO events VALUES ($id, $at, $type, $severity, $source, $actor, $cluster, $node, $target, $correlation, $digest, $hash)",
-                "$id", "$at", "$type", "$severity", "$source", "$actor", "$cluster", "$node", "$target", "$correlation", "$digest", "$hash");
-            _text = Prepare("INSERT INTO event_texts VALUES ($id, $salt, $summary, $data)", "$id", "$salt", "$summary", "$data");
-            _saveHead = Prepare("INSERT OR REPLACE INTO head VALUES (1, $id, $hash, $signature, $at, $in_order, $day, $bytes)",
-                "$id", "$hash", "$signature", "$at", "$in_order", "$day", "$bytes");
+            _row = Prepare(
+                "INSERT INTO events VALUES ($id, $at, $type, $severity, $source, $actor, $cluster, $node, $target, $correlation, $digest, $hash)",
+                "$id",
+                "$at",
+                "$type",
+                "$severity",
+                "$source",
+                "$actor",
+                "$cluster",
+                "$node",
+                "$target",
+                "$correlation",
+                "$digest",
+                "$hash"
+            );
+            _text = Prepare(
+                "INSERT INTO event_texts VALUES ($id, $salt, $summary, $data)",
+                "$id",
+                "$salt",
+                "$summary",
+                "$data"
+            );
+            _saveHead = Prepare(
+                "INSERT OR REPLACE INTO head VALUES (1, $id, $hash, $signature, $at, $in_order, $day, $bytes)",
+                "$id",
+                "$hash",
+                "$signature",
+                "$at",
+                "$in_order",
+                "$day",
+                "$bytes"
+            );
             _head = LoadHead();
 
             // Proves that there is room before anyone is told that the log is back.
@@ -75,6 +102,7 @@ internal sealed class EventStore : IDisposable
                 head = Insert(draft, head, at);
                 rows.Add(new EventRow(head.Id, DateTimeOffset.FromUnixTimeMilliseconds(at), draft.What));
             }
+
             head = head with { Day = Today, Bytes = BytesWrittenToday };
             SaveHead(transaction, head);
             transaction.Commit();
@@ -92,12 +120,24 @@ internal sealed class EventStore : IDisposable
         var first = Scalar("SELECT min(id) FROM events") as long? ?? long.MaxValue;
         if (first > through)
         {
-            var keep = Scalar("SELECT id FROM events WHERE at >= $0 ORDER BY id LIMIT 1", cutoff.ToUnixTimeMilliseconds()) as long? ?? _head.Id + 1;
-            if (keep - 1 <= through) return false;
+            var keep =
+                Scalar("SELECT id FROM events WHERE at >= $0 ORDER BY id LIMIT 1", cutoff.ToUnixTimeMilliseconds())
+                    as long?
+                ?? _head.Id + 1;
+            if (keep - 1 <= through)
+            {
+                return false;
+            }
+
             through = keep - 1;
             var hash = (byte[])Scalar("SELECT hash FROM events WHERE id = $0", through)!;
-            Run("INSERT INTO checkpoints VALUES ($0, $1, $2, $3)",
-                through, hash, _time.GetUtcNow().ToUnixTimeMilliseconds(), _key.Sign("through", through, hash));
+            Run(
+                "INSERT INTO checkpoints VALUES ($0, $1, $2, $3)",
+                through,
+                hash,
+                _time.GetUtcNow().ToUnixTimeMilliseconds(),
+                _key.Sign("through", through, hash)
+            );
         }
 
         using (var transaction = _connection.BeginTransaction(deferred: false))
@@ -107,6 +147,7 @@ internal sealed class EventStore : IDisposable
             Run("DELETE FROM events WHERE id <= $0", last);
             transaction.Commit();
         }
+
         Run("PRAGMA incremental_vacuum(1000)");
         CountAndCopy();
         return true;
@@ -120,7 +161,10 @@ internal sealed class EventStore : IDisposable
         var more = false;
         foreach (var type in types)
         {
-            using var command = Command("DELETE FROM event_texts WHERE id IN (SELECT e.id FROM events e JOIN event_texts t ON t.id = e.id WHERE e.type = $0 AND e.at < $1 LIMIT $2)", [type, cutoff.ToUnixTimeMilliseconds(), most]);
+            using var command = Command(
+                "DELETE FROM event_texts WHERE id IN (SELECT e.id FROM events e JOIN event_texts t ON t.id = e.id WHERE e.type = $0 AND e.at < $1 LIMIT $2)",
+                [type, cutoff.ToUnixTimeMilliseconds(), most]
+            );
             more |= command.ExecuteNonQuery() == most;
         }
 
@@ -139,6 +183,7 @@ internal sealed class EventStore : IDisposable
         {
             // The log itself is safe; it is copied at the next start.
         }
+
         _connection.Dispose();
     }
 
@@ -146,9 +191,37 @@ internal sealed class EventStore : IDisposable
     {
         var (id, what) = (head.Id + 1, draft.What);
         var digest = _chain.Digest(draft.Salt, what.Summary, draft.DataText);
-        var hash = _chain.Next(head.Hash, new ChainedRow(
-            id, at, what.Type, (long)what.Severity, (long)what.Source, what.Actor, what.Cluster, what.Node, what.Target, what.Correlation, digest));
-        Bind(_row, id, at, what.Type, (long)what.Severity, (long)what.Source, what.Actor, what.Cluster, what.Node, what.Target, what.Correlation, digest, hash);
+        var hash = _chain.Next(
+            head.Hash,
+            new ChainedRow(
+                id,
+                at,
+                what.Type,
+                (long)what.Severity,
+                (long)what.Source,
+                what.Actor,
+                what.Cluster,
+                what.Node,
+                what.Target,
+                what.Correlation,
+                digest
+            )
+        );
+        Bind(
+            _row,
+            id,
+            at,
+            what.Type,
+            (long)what.Severity,
+            (long)what.Source,
+            what.Actor,
+            what.Cluster,
+            what.Node,
+            what.Target,
+            what.Correlation,
+            digest,
+            hash
+        );
         _row.ExecuteNonQuery();
         Bind(_text, id, draft.Salt, what.Summary, draft.DataText);
         _text.ExecuteNonQuery();
@@ -158,31 +231,67 @@ internal sealed class EventStore : IDisposable
     private void SaveHead(SqliteTransaction transaction, Head head)
     {
         _saveHead.Transaction = transaction;
-        Bind(_saveHead, head.Id, head.Hash, _key.Sign("head", head.Id, head.Hash), head.At, head.InOrder ? 1L : 0L, head.Day, head.Bytes);
+        Bind(
+            _saveHead,
+            head.Id,
+            head.Hash,
+            _key.Sign("head", head.Id, head.Hash),
+            head.At,
+            head.InOrder ? 1L : 0L,
+            head.Day,
+            head.Bytes
+        );
         _saveHead.ExecuteNonQuery();
     }
 
     private Head LoadHead()
     {
-        var last = (long)Scalar("SELECT max((SELECT coalesce(max(id), 0) FROM events), (SELECT coalesce(max(id), 0) FROM event_texts))")!;
+        var last = (long)
+            Scalar(
+                "SELECT max((SELECT coalesce(max(id), 0) FROM events), (SELECT coalesce(max(id), 0) FROM event_texts))"
+            )!;
         using var command = _connection.CreateCommand();
         command.CommandText = "SELECT id, hash, signature, at, in_order, day, bytes FROM head";
         using var reader = command.ExecuteReader();
         if (!reader.Read())
         {
-            if (last > 0) Damage = "The signed head of the event log is gone.";
+            if (last > 0)
+            {
+                Damage = "The signed head of the event log is gone.";
+            }
+
             return new Head(last, EventChain.Start, 0, true, Today, 0);
         }
 
-        var head = new Head(reader.GetInt64(0), (byte[])reader[1], reader.GetInt64(3), reader.GetInt64(4) == 1, reader.GetInt64(5), reader.GetInt64(6));
+        var head = new Head(
+            reader.GetInt64(0),
+            (byte[])reader[1],
+            reader.GetInt64(3),
+            reader.GetInt64(4) == 1,
+            reader.GetInt64(5),
+            reader.GetInt64(6)
+        );
         if (!_key.Signed("head", head.Id, head.Hash, (byte[])reader[2]))
-            Damage = _key.Made ? "events.key was missing, so a new one was made; older signatures cannot be checked."
+        {
+            Damage = _key.Made
+                ? "events.key was missing, so a new one was made; older signatures cannot be checked."
                 : "The head of the event log does not carry this server's signature.";
-        else if (last > head.Id) Damage = $"There are events after {head.Id} that this server did not write.";
-        else if (!EventVerifier.TailHolds(_connection, head.Id, head.Hash, TailRows)) Damage = $"The last events before {head.Id} are not as they were written.";
+        }
+        else if (last > head.Id)
+        {
+            Damage = $"There are events after {head.Id} that this server did not write.";
+        }
+        else if (!EventVerifier.TailHolds(_connection, head.Id, head.Hash, TailRows))
+        {
+            Damage = $"The last events before {head.Id} are not as they were written.";
+        }
 
         // What comes next must not make whole what was broken: the chain goes on from a hash that no row has.
-        return head with { Id = Math.Max(last, head.Id), Hash = Damage is null || _key.Made ? head.Hash : SHA256.HashData(head.Hash) };
+        return head with
+        {
+            Id = Math.Max(last, head.Id),
+            Hash = Damage is null || _key.Made ? head.Hash : SHA256.HashData(head.Hash),
+        };
     }
 
     private void CountAndCopy()
@@ -190,7 +299,11 @@ internal sealed class EventStore : IDisposable
         raw.sqlite3_db_status(_connection.Handle, DbStatusCacheWrite, out var pages, out _, 1);
         _walPages += pages;
         var bytes = (long)pages * FrameBytes;
-        if (_walPages >= CheckpointPages) bytes += CopyLog() * PageBytes;
+        if (_walPages >= CheckpointPages)
+        {
+            bytes += CopyLog() * PageBytes;
+        }
+
         _head = _head with { Day = Today, Bytes = BytesWrittenToday + bytes };
     }
 
@@ -219,14 +332,21 @@ internal sealed class EventStore : IDisposable
     {
         var command = _connection.CreateCommand();
         command.CommandText = sql;
-        foreach (var name in names) command.Parameters.Add(new SqliteParameter { ParameterName = name });
+        foreach (var name in names)
+        {
+            command.Parameters.Add(new SqliteParameter { ParameterName = name });
+        }
+
         command.Prepare();
         return command;
     }
 
     private static void Bind(SqliteCommand command, params ReadOnlySpan<object?> values)
     {
-        for (var i = 0; i < values.Length; i++) command.Parameters[i].Value = values[i] ?? DBNull.Value;
+        for (var i = 0; i < values.Length; i++)
+        {
+            command.Parameters[i].Value = values[i] ?? DBNull.Value;
+        }
     }
 
     private object? Scalar(string sql, params ReadOnlySpan<object> values)
@@ -245,7 +365,11 @@ internal sealed class EventStore : IDisposable
     {
         var command = _connection.CreateCommand();
         command.CommandText = sql;
-        for (var i = 0; i < values.Length; i++) command.Parameters.AddWithValue($"${i}", values[i]);
+        for (var i = 0; i < values.Length; i++)
+        {
+            command.Parameters.AddWithValue($"${i}", values[i]);
+        }
+
         return command;
     }
 

@@ -22,12 +22,20 @@ public static class EventsSetup
     /// <summary>The event log; it opens in the background and takes appends from the first moment.</summary>
     public static IHostApplicationBuilder AddEvents(this IHostApplicationBuilder builder)
     {
-        builder.Services.AddOptions<EventsOptions>().Bind(builder.Configuration.GetSection("Events")).ValidateDataAnnotations().ValidateOnStart();
-        builder.Services.AddSingleton(services => services.GetRequiredService<Microsoft.Extensions.Options.IOptions<EventsOptions>>().Value);
+        builder
+            .Services.AddOptions<EventsOptions>()
+            .Bind(builder.Configuration.GetSection("Events"))
+            .ValidateDataAnnotations()
+            .ValidateOnStart();
+        builder.Services.AddSingleton(services =>
+            services.GetRequiredService<Microsoft.Extensions.Options.IOptions<EventsOptions>>().Value
+        );
         builder.Services.AddSingleton<EventMeters>().AddSingleton<EventLog>();
         builder.Services.AddHostedService(services => services.GetRequiredService<EventLog>());
         builder.Services.AddHealthChecks().AddCheck<EventsHealth>("events");
-        builder.Services.ConfigureHttpJsonOptions(json => json.SerializerOptions.TypeInfoResolverChain.Insert(0, EventsJson.Default));
+        builder.Services.ConfigureHttpJsonOptions(json =>
+            json.SerializerOptions.TypeInfoResolverChain.Insert(0, EventsJson.Default)
+        );
         return builder;
     }
 }

@@ -17,7 +17,14 @@ internal sealed class Followers
     {
         lock (_lock)
         {
-            if (lastId < _told) foreach (var channel in _channels) channel.Writer.TryComplete();
+            if (lastId < _told)
+            {
+                foreach (var channel in _channels)
+                {
+                    channel.Writer.TryComplete();
+                }
+            }
+
             _told = lastId;
         }
     }
@@ -28,32 +35,49 @@ internal sealed class Followers
         {
             foreach (var channel in _channels)
             {
-                foreach (var row in rows) channel.Writer.TryWrite(row);
+                foreach (var row in rows)
+                {
+                    channel.Writer.TryWrite(row);
+                }
             }
+
             _told = rows[^1].Id;
         }
     }
 
     public void End()
     {
-        lock (_lock) foreach (var channel in _channels) channel.Writer.TryComplete();
+        lock (_lock)
+        {
+            foreach (var channel in _channels)
+            {
+                channel.Writer.TryComplete();
+            }
+        }
     }
 
     /// <exception cref="FollowerLaggedException">It fell further behind than is worth replaying.</exception>
     public async IAsyncEnumerable<EventRow> FollowAsync(
-        Func<long, CancellationToken, Task<IReadOnlyList<EventRow>>> since, [EnumeratorCancellation] CancellationToken cancellationToken)
+        Func<long, CancellationToken, Task<IReadOnlyList<EventRow>>> since,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
     {
         // DropOldest, so that the newest is always there to show by its id that some went.
-        var channel = Channel.CreateBounded<EventRow>(new BoundedChannelOptions(Ahead)
-        {
-            FullMode = BoundedChannelFullMode.DropOldest, SingleReader = true, SingleWriter = true,
-        });
+        var channel = Channel.CreateBounded<EventRow>(
+            new BoundedChannelOptions(Ahead)
+            {
+                FullMode = BoundedChannelFullMode.DropOldest,
+                SingleReader = true,
+                SingleWriter = true,
+            }
+        );
         long? known;
         lock (_lock)
         {
             _channels.Add(channel);
             known = _told;
         }
+
         try
         {
             await foreach (var row in channel.Reader.ReadAllAsync(cancellationToken))
@@ -61,18 +85,33 @@ internal sealed class Followers
                 var last = known ?? row.Id - 1;
                 while (row.Id > last + 1)
                 {
-                    if (row.Id - last > FarBehind) throw new FollowerLaggedException(last);
+                    if (row.Id - last > FarBehind)
+                    {
+                        throw new FollowerLaggedException(last);
+                    }
+
                     var missed = await since(last, cancellationToken);
-                    foreach (var each in missed.TakeWhile(m => m.Id < row.Id)) yield return each;
+                    foreach (var each in missed.TakeWhile(m => m.Id < row.Id))
+                    {
+                        yield return each;
+                    }
+
                     last = missed.Count == 0 ? row.Id - 1 : Math.Min(row.Id - 1, missed[^1].Id);
                 }
+
                 known = Math.Max(last, row.Id);
-                if (row.Id > last) yield return row;
+                if (row.Id > last)
+                {
+                    yield return row;
+                }
             }
         }
         finally
         {
-            lock (_lock) _channels.Remove(channel);
+            lock (_lock)
+            {
+                _channels.Remove(channel);
+            }
         }
     }
 }

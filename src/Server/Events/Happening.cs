@@ -26,12 +26,26 @@ public sealed record Happening
 }
 
 [JsonConverter(typeof(CamelCase<Severity>))]
-public enum Severity { Info, Warning, Error, Critical }
+public enum Severity
+{
+    Info,
+    Warning,
+    Error,
+    Critical,
+}
 
 [JsonConverter(typeof(CamelCase<Source>))]
-public enum Source { Monitor, User, Assistant, System, Mcp }
+public enum Source
+{
+    Monitor,
+    User,
+    Assistant,
+    System,
+    Mcp,
+}
 
 /// <summary>A stored happening.</summary>
 public sealed record EventRow(long Id, DateTimeOffset At, Happening What);
 
-internal sealed class CamelCase<T>() : JsonStringEnumConverter<T>(JsonNamingPolicy.CamelCase, allowIntegerValues: false) where T : struct, Enum;
+internal sealed class CamelCase<T>() : JsonStringEnumConverter<T>(JsonNamingPolicy.CamelCase, allowIntegerValues: false)
+    where T : struct, Enum;

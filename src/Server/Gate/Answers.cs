@@ -6,14 +6,41 @@ namespace Jarvis.Server.Gate;
 
 /// <summary>A tool as callers see it: its schema, its tier and what may raise it.</summary>
 public sealed record ToolView(
-    string Name, string Description, Tier Tier, bool CanBeRaised, bool ReadsOutsideText, bool SnapshotFirst, bool HasPlan, double TimeoutSeconds, JsonElement Schema)
+    string Name,
+    string Description,
+    Tier Tier,
+    bool CanBeRaised,
+    bool ReadsOutsideText,
+    bool SnapshotFirst,
+    bool HasPlan,
+    double TimeoutSeconds,
+    JsonElement Schema
+)
 {
-    internal static ToolView Of(Tool tool) => new(
-        tool.Name, tool.Description, tool.Tier, tool.CanBeRaised, tool.Outside, tool.SnapshotFirst, tool.HasPlan, tool.Timeout.TotalSeconds, tool.Schema);
+    internal static ToolView Of(Tool tool) =>
+        new(
+            tool.Name,
+            tool.Description,
+            tool.Tier,
+            tool.CanBeRaised,
+            tool.Outside,
+            tool.SnapshotFirst,
+            tool.HasPlan,
+            tool.Timeout.TotalSeconds,
+            tool.Schema
+        );
 }
 
 /// <summary>How a call stands.</summary>
-public enum CallOutcome { Completed, Failed, Running, Unknown, Waiting, Planned }
+public enum CallOutcome
+{
+    Completed,
+    Failed,
+    Running,
+    Unknown,
+    Waiting,
+    Planned,
+}
 
 /// <summary>What became of a call. The result is what the tool gave, a text when it was cut, with a handle to the rest.</summary>
 public sealed record CallAnswer
@@ -43,36 +70,105 @@ public sealed record CallAnswer
     /// <summary>Given back as <c>seen</c>, it binds the call to what the dry run showed: it is refused when what it touches has changed.</summary>
     public string? Seen { get; init; }
 
-    internal static CallAnswer Of(ToolOutcome outcome) => outcome switch
-    {
-        ToolOutcome.Completed(var output, var upid, var snapshot) => Begun(outcome, CallOutcome.Completed) with
+    internal static CallAnswer Of(ToolOutcome outcome) =>
+        outcome switch
         {
-            Result = output.IsJson ? JsonElement.Parse(output.Text) : JsonSerializer.SerializeToElement(output.Text, GateJson.Default.String),
-            Handle = output.Handle,
-            Upid = upid,
-            Snapshot = snapshot,
-        },
-        ToolOutcome.Failed(var why, var upid, var snapshot) => Begun(outcome, CallOutcome.Failed) with { Why = why, Upid = upid, Snapshot = snapshot },
-        ToolOutcome.Unknown(var why, var upid, var snapshot) => Begun(outcome, CallOutcome.Unknown) with { Why = why, Upid = upid, Snapshot = snapshot },
-        ToolOutcome.Waiting(var approval) => Begun(outcome, CallOutcome.Waiting) with { Why = outcome.Verdict.Why, Approval = ApprovalView.Of(approval) },
-        ToolOutcome.Running(var progress) => Begun(outcome, CallOutcome.Running) with { Progress = progress },
-        _ => Begun(outcome, CallOutcome.Running),
-    };
+            ToolOutcome.Completed(var output, var upid, var snapshot) => Begun(outcome, CallOutcome.Completed) with
+            {
+                Result = output.IsJson
+                    ? JsonElement.Parse(output.Text)
+                    : JsonSerializer.SerializeToElement(output.Text, GateJson.Default.String),
+                Handle = output.Handle,
+                Upid = upid,
+                Snapshot = snapshot,
+            },
+            ToolOutcome.Failed(var why, var upid, var snapshot) => Begun(outcome, CallOutcome.Failed) with
+            {
+                Why = why,
+                Upid = upid,
+                Snapshot = snapshot,
+            },
+            ToolOutcome.Unknown(var why, var upid, var snapshot) => Begun(outcome, CallOutcome.Unknown) with
+            {
+                Why = why,
+                Upid = upid,
+                Snapshot = snapshot,
+            },
+            ToolOutcome.Waiting(var approval) => Begun(outcome, CallOutcome.Waiting) with
+            {
+                Why = outcome.Verdict.Why,
+                Approval = ApprovalView.Of(approval),
+            },
+            ToolOutcome.Running(var progress) => Begun(outcome, CallOutcome.Running) with { Progress = progress },
+            _ => Begun(outcome, CallOutcome.Running),
+        };
 
-    private static CallAnswer Begun(ToolOutcome outcome, CallOutcome how) => new() { Outcome = how, Verdict = outcome.Verdict.Name, AuditId = outcome.AuditId };
+    private static CallAnswer Begun(ToolOutcome outcome, CallOutcome how) =>
+        new()
+        {
+            Outcome = how,
+            Verdict = outcome.Verdict.Name,
+            AuditId = outcome.AuditId,
+        };
 }
 
 /// <summary>A call that runs: its targets in words, and whether it is the asker's own.</summary>
-public sealed record RunView(string AuditId, string Tool, string Targets, Tier Tier, string Actor, bool Mine, DateTimeOffset At, RunProgress? Progress);
+public sealed record RunView(
+    string AuditId,
+    string Tool,
+    string Targets,
+    Tier Tier,
+    string Actor,
+    bool Mine,
+    DateTimeOffset At,
+    RunProgress? Progress
+);
 
 /// <summary>A call that waits for a person, or waited.</summary>
 public sealed record ApprovalView(
-    string Id, ApprovalState State, string Tool, Tier Tier, string Why, bool KeywordRequired, bool TwoPersons, string Actor, string? Person, string Channel,
-    ShownPlan Plan, string Seen, DateTimeOffset AskedAt, DateTimeOffset ExpiresAt, DateTimeOffset? DecidedAt, string? DecidedBy, string? Reason, string AuditId, string? Run)
+    string Id,
+    ApprovalState State,
+    string Tool,
+    Tier Tier,
+    string Why,
+    bool KeywordRequired,
+    bool TwoPersons,
+    string Actor,
+    string? Person,
+    string Channel,
+    ShownPlan Plan,
+    string Seen,
+    DateTimeOffset AskedAt,
+    DateTimeOffset ExpiresAt,
+    DateTimeOffset? DecidedAt,
+    string? DecidedBy,
+    string? Reason,
+    string AuditId,
+    string? Run
+)
 {
-    internal static ApprovalView Of(Approval a) => new(
-        a.Id, a.State, a.Tool, a.Tier, a.Why, a.KeywordRequired, a.TwoPersons, a.Actor, a.Person, a.Channel,
-        a.Plan, a.Seen, a.AskedAt, a.ExpiresAt, a.DecidedAt, a.DecidedBy, a.Reason, a.AuditId, a.Run);
+    internal static ApprovalView Of(Approval a) =>
+        new(
+            a.Id,
+            a.State,
+            a.Tool,
+            a.Tier,
+            a.Why,
+            a.KeywordRequired,
+            a.TwoPersons,
+            a.Actor,
+            a.Person,
+            a.Channel,
+            a.Plan,
+            a.Seen,
+            a.AskedAt,
+            a.ExpiresAt,
+            a.DecidedAt,
+            a.DecidedBy,
+            a.Reason,
+            a.AuditId,
+            a.Run
+        );
 }
 
 /// <summary>What a person decides; <c>args</c> put other arguments in the place of those that were asked for.</summary>
@@ -101,7 +197,19 @@ public sealed record KillSwitchRequest
 
 /// <summary>A row of the audit; <c>Text</c> is JSON, null when it was deleted.</summary>
 public sealed record AuditRowView(
-    long Seq, string Id, AuditPart Part, DateTimeOffset At, string Kind, string Actor, string Channel, string Tool, Tier Tier, string Verdict, string Digest, string? Text);
+    long Seq,
+    string Id,
+    AuditPart Part,
+    DateTimeOffset At,
+    string Kind,
+    string Actor,
+    string Channel,
+    string Tool,
+    Tier Tier,
+    string Verdict,
+    string Digest,
+    string? Text
+);
 
 /// <summary>Rows of the audit, newest first; <c>Next</c> goes into <c>before</c>.</summary>
 public sealed record AuditPage(IReadOnlyList<AuditRowView> Items, long? Next);

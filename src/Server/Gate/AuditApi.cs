@@ -15,58 +15,105 @@ internal static class AuditApi
 
     public static void MapAuditApi(this IEndpointRouteBuilder app)
     {
-        var audit = app.MapGroup("/api/audit").WithTags("Safety").RequireAuthorization(Policies.Admin).AddEndpointFilter(Verdicts.StoreTroubleAsync);
-        audit.MapGet("", Read).Produces<AuditPage>().ProducesProblem(400).WithSummary("Rows of the audit that fit, newest first.");
-        audit.MapGet("/export", Export).Produces<AuditRowView>(contentType: "application/x-ndjson").ProducesProblem(400).WithSummary("The same as JSON lines, at most 100 000; a last line says where to go on if there are more.");
+        var audit = app.MapGroup("/api/audit")
+            .WithTags("Safety")
+            .RequireAuthorization(Policies.Admin)
+            .AddEndpointFilter(Verdicts.StoreTroubleAsync);
+        audit
+            .MapGet("", Read)
+            .Produces<AuditPage>()
+            .ProducesProblem(400)
+            .WithSummary("Rows of the audit that fit, newest first.");
+        audit
+            .MapGet("/export", Export)
+            .Produces<AuditRowView>(contentType: "application/x-ndjson")
+            .ProducesProblem(400)
+            .WithSummary("The same as JSON lines, at most 100 000; a last line says where to go on if there are more.");
         audit.MapGet("/verify", Verify).WithSummary("Checks the whole hash chain of the audit.");
         audit.MapGet("/{auditId}", Of).WithSummary("The rows of one call.");
     }
 
     private static IResult Read(SafetyKernel kernel, [AsParameters] AuditQuery query, int? limit)
     {
-        if (query.Wrong() is { } wrong) return wrong;
+        if (query.Wrong() is { } wrong)
+        {
+            return wrong;
+        }
+
         var most = Math.Clamp(limit ?? 100, 1, MostRows);
         var rows = kernel.Audit.Read(query.Before ?? long.MaxValue, most, query.Filter);
         return TypedResults.Ok(new AuditPage([.. rows.Select(ViewOf)], rows.Count == most ? rows[^1].Seq : null));
     }
 
-    private static IResult Export(SafetyKernel kernel, [AsParameters] AuditQuery query, TimeProvider time, HttpContext context)
+    private static IResult Export(
+        SafetyKernel kernel,
+        [AsParameters] AuditQuery query,
+        TimeProvider time,
+        HttpContext context
+    )
     {
-        if (query.Wrong() is { } wrong) return wrong;
+        if (query.Wrong() is { } wrong)
+        {
+            return wrong;
+        }
+
         // Before anything is sent: that it cannot be read is still told as such.
         var page = kernel.Audit.Read(query.Before ?? long.MaxValue, MostRows, query.Filter);
-        return TypedResults.Stream(WriteAsync, "application/x-ndjson", string.Create(CultureInfo.InvariantCulture, $"jarvis-audit-{time.GetUtcNow():yyyyMMdd-HHmmss}.jsonl"));
+        return TypedResults.Stream(
+            WriteAsync,
+            "application/x-ndjson",
+            string.Create(CultureInfo.InvariantCulture, $"jarvis-audit-{time.GetUtcNow():yyyyMMdd-HHmmss}.jsonl")
+        );
 
         async Task WriteAsync(Stream body)
         {
-            for (var written = 0; page.Count > 0;)
+            for (var written = 0; page.Count > 0; )
             {
                 foreach (var row in page)
                 {
-                    await JsonSerializer.SerializeAsync(body, ViewOf(row), GateJson.Default.AuditRowView, context.RequestAborted);
+                    await JsonSerializer.SerializeAsync(
+                        body,
+                        ViewOf(row),
+                        GateJson.Default.AuditRowView,
+                        context.RequestAborted
+                    );
                     await body.WriteAsync(LineEnd, context.RequestAborted);
                 }
+
                 await body.FlushAsync(context.RequestAborted);
                 written += page.Count;
-                if (page.Count < MostRows) return;
+                if (page.Count < MostRows)
+                {
+                    return;
+                }
+
                 var last = page[^1].Seq;
                 if (written >= MostExported)
                 {
-                    await JsonSerializer.SerializeAsync(body, new AuditExportEnd(last), GateJson.Default.AuditExportEnd, context.RequestAborted);
+                    await JsonSerializer.SerializeAsync(
+                        body,
+                        new AuditExportEnd(last),
+                        GateJson.Default.AuditExportEnd,
+                        context.RequestAborted
+                    );
                     await body.WriteAsync(LineEnd, context.RequestAborted);
                     return;
                 }
+
                 page = kernel.Audit.Read(last, MostRows, query.Filter);
             }
         }
     }
 
-    private static AuditPage Of(string auditId, SafetyKernel kernel) => new([.. kernel.Audit.Of(auditId).Select(ViewOf)], null);
+    private static AuditPage Of(string auditId, SafetyKernel kernel) =>
+        new([.. kernel.Audit.Of(auditId).Select(ViewOf)], null);
 
-    private static AuditVerification Verify(SafetyKernel kernel, CancellationToken cancellationToken) => kernel.Audit.Verify(cancellationToken);
+    private static AuditVerification Verify(SafetyKernel kernel, CancellationToken cancellationToken) =>
+        kernel.Audit.Verify(cancellationToken);
 
     // The id of an approval is for those who decide, not for whoever is given rows of the audit.
-    private static AuditRowView ViewOf(AuditRow r) => new(r.Seq, r.Id, r.Part, r.At, r.Kind, r.Actor, r.Channel, r.Tool, r.Tier, r.Verdict, r.Digest, r.Text);
+    private static AuditRowView ViewOf(AuditRow r) =>
+        new(r.Seq, r.Id, r.Part, r.At, r.Kind, r.Actor, r.Channel, r.Tool, r.Tier, r.Verdict, r.Digest, r.Text);
 
     internal sealed record AuditQuery
     {
@@ -92,8 +139,13 @@ internal static class AuditApi
         public AuditFilter Filter => new(Given(Actor), Given(Tool), Given(Verdict), From, Until, Given(Text));
 
         public IResult? Wrong() =>
-            new[] { Actor, Tool, Verdict, Text }.Any(t => t?.Length > LongestText) ? Verdicts.Problem(new(VerdictCode.DenyArgs, $"Each part of a filter has at most {LongestText} characters."), null)
-            : From >= Until ? Verdicts.Problem(new(VerdictCode.DenyArgs, "from must lie before until."), null) : null;
+            new[] { Actor, Tool, Verdict, Text }.Any(t => t?.Length > LongestText)
+                ? Verdicts.Problem(
+                    new(VerdictCode.DenyArgs, $"Each part of a filter has at most {LongestText} characters."),
+                    null
+                )
+            : From >= Until ? Verdicts.Problem(new(VerdictCode.DenyArgs, "from must lie before until."), null)
+            : null;
 
         private static string? Given(string? text) => string.IsNullOrEmpty(text) ? null : text;
     }

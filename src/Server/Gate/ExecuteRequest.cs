@@ -4,7 +4,13 @@ namespace Jarvis.Server.Gate;
 
 /// <summary>A call as it was sent. The arguments stay the bytes they were, so that nothing in them is lost before the kernel
 /// has seen it.</summary>
-internal sealed record ExecuteRequest(string Tool, ReadOnlyMemory<byte> Arguments, bool Confirmed, bool DryRun, string? Seen = null)
+internal sealed record ExecuteRequest(
+    string Tool,
+    ReadOnlyMemory<byte> Arguments,
+    bool Confirmed,
+    bool DryRun,
+    string? Seen = null
+)
 {
     private const int Deepest = 1_000;
 
@@ -16,11 +22,19 @@ internal sealed record ExecuteRequest(string Tool, ReadOnlyMemory<byte> Argument
         try
         {
             var reader = new Utf8JsonReader(body.Span, new() { MaxDepth = Deepest });
-            if (!reader.Read() || reader.TokenType != JsonTokenType.StartObject) return "The body must be an object.";
+            if (!reader.Read() || reader.TokenType != JsonTokenType.StartObject)
+            {
+                return "The body must be an object.";
+            }
+
             while (reader.Read() && reader.TokenType == JsonTokenType.PropertyName)
             {
                 var name = reader.GetString()!;
-                if (!seen.Add(name)) return "A member stands twice in the body.";
+                if (!seen.Add(name))
+                {
+                    return "A member stands twice in the body.";
+                }
+
                 reader.Read();
                 switch (name)
                 {
@@ -46,7 +60,10 @@ internal sealed record ExecuteRequest(string Tool, ReadOnlyMemory<byte> Argument
                 }
             }
 
-            if (reader.TokenType != JsonTokenType.EndObject || reader.Read()) return "The body must be one object.";
+            if (reader.TokenType != JsonTokenType.EndObject || reader.Read())
+            {
+                return "The body must be one object.";
+            }
         }
         catch (Exception e) when (e is JsonException or InvalidOperationException)
         {

@@ -11,21 +11,55 @@ namespace Jarvis.Server.Gate;
 /// which writes into the answer.</summary>
 internal static class ExportApi
 {
-    public static void MapExportApi(this IEndpointRouteBuilder app) => app.MapPost("/api/files/export", ExportAsync).WithTags("Files").RequireAuthorization("viewer")
-        .Produces(200, contentType: "application/octet-stream").ProducesProblem(400).ProducesProblem(403).ProducesProblem(409).WithSummary("A file of a node, whole.");
+    public static void MapExportApi(this IEndpointRouteBuilder app) =>
+        app.MapPost("/api/files/export", ExportAsync)
+            .WithTags("Files")
+            .RequireAuthorization("viewer")
+            .Produces(200, contentType: "application/octet-stream")
+            .ProducesProblem(400)
+            .ProducesProblem(403)
+            .ProducesProblem(409)
+            .WithSummary("A file of a node, whole.");
 
-    private static async Task<Results<EmptyHttpResult, ProblemHttpResult>> ExportAsync(ExportRequest request, HttpContext http, SafetyKernel kernel, CancellationToken cancellationToken)
+    private static async Task<Results<EmptyHttpResult, ProblemHttpResult>> ExportAsync(
+        ExportRequest request,
+        HttpContext http,
+        SafetyKernel kernel,
+        CancellationToken cancellationToken
+    )
     {
         var caller = People.CallerOf(CurrentUser.From(http.User)!, kernel);
         var turn = new Turn("rest", caller.Session) { Receive = (name, size) => Begin(http.Response, name, size) };
-        var outcome = await kernel.Invoker.InvokeAsync("export_file", JsonSerializer.SerializeToUtf8Bytes(request, GateJson.Default.ExportRequest), caller, turn, cancellationToken);
-        while (outcome is ToolOutcome.Running && await kernel.Invoker.EndOfAsync(outcome.AuditId, cancellationToken) is { } now) outcome = now;
-        if (outcome is ToolOutcome.Completed) return TypedResults.Empty;
+        var outcome = await kernel.Invoker.InvokeAsync(
+            "export_file",
+            JsonSerializer.SerializeToUtf8Bytes(request, GateJson.Default.ExportRequest),
+            caller,
+            turn,
+            cancellationToken
+        );
+        while (
+            outcome is ToolOutcome.Running
+            && await kernel.Invoker.EndOfAsync(outcome.AuditId, cancellationToken) is { } now
+        )
+        {
+            outcome = now;
+        }
+
+        if (outcome is ToolOutcome.Completed)
+        {
+            return TypedResults.Empty;
+        }
+
         if (!http.Response.HasStarted)
         {
             http.Response.Clear();
-            return outcome is ToolOutcome.Refused ? Verdicts.Problem(outcome.Verdict, outcome.AuditId) : TypedResults.Problem(
-                (outcome as ToolOutcome.Failed)?.Why ?? "It did not come to its end.", statusCode: StatusCodes.Status409Conflict, extensions: [new("code", "EXPORT_FAILED"), new("auditId", outcome.AuditId)]);
+            return outcome is ToolOutcome.Refused
+                ? Verdicts.Problem(outcome.Verdict, outcome.AuditId)
+                : TypedResults.Problem(
+                    (outcome as ToolOutcome.Failed)?.Why ?? "It did not come to its end.",
+                    statusCode: StatusCodes.Status409Conflict,
+                    extensions: [new("code", "EXPORT_FAILED"), new("auditId", outcome.AuditId)]
+                );
         }
 
         // The browser must not take a part for the whole.
@@ -37,7 +71,10 @@ internal static class ExportApi
     {
         response.ContentType = "application/octet-stream";
         response.ContentLength = size;
-        response.Headers.ContentDisposition = new ContentDispositionHeaderValue("attachment") { FileNameStar = name }.ToString();
+        response.Headers.ContentDisposition = new ContentDispositionHeaderValue("attachment")
+        {
+            FileNameStar = name,
+        }.ToString();
         return response.Body;
     }
 }

@@ -10,25 +10,51 @@ internal static class GateSetup
 {
     public static IHostApplicationBuilder AddGate(this IHostApplicationBuilder builder)
     {
-        builder.Services.AddOptions<GateOptions>().BindConfiguration(GateOptions.Section).ValidateDataAnnotations().ValidateOnStart();
-        builder.Services.AddSingleton<People>().AddSingleton<TargetStates>().AddSingleton<Foresight>().AddSingleton<Notices>().AddSingleton<Keys>().AddSingleton<KeywordDesk>().AddSingleton<KeyTurns>();
+        builder
+            .Services.AddOptions<GateOptions>()
+            .BindConfiguration(GateOptions.Section)
+            .ValidateDataAnnotations()
+            .ValidateOnStart();
+        builder
+            .Services.AddSingleton<People>()
+            .AddSingleton<TargetStates>()
+            .AddSingleton<Foresight>()
+            .AddSingleton<Notices>()
+            .AddSingleton<Keys>()
+            .AddSingleton<KeywordDesk>()
+            .AddSingleton<KeyTurns>();
         builder.Services.AddSingleton(services =>
         {
-            var (people, targets) = (services.GetRequiredService<People>(), services.GetRequiredService<TargetStates>());
+            var (people, targets) = (
+                services.GetRequiredService<People>(),
+                services.GetRequiredService<TargetStates>()
+            );
             var folder = services.GetRequiredService<DataFolder>();
             TryEnsure(folder);
             return new SafetyKernel(
                 services.GetRequiredService<ToolCatalogue>(),
                 new()
                 {
-                    Find = targets.FindAsync, RoleOf = people.RoleNowAsync, Foresee = services.GetRequiredService<Foresight>().ForeseeAsync,
-                    Snapshot = targets.SnapshotAsync, Reconcile = targets.ReconcileAsync, Tell = services.GetRequiredService<Notices>().Tell,
+                    Find = targets.FindAsync,
+                    RoleOf = people.RoleNowAsync,
+                    Foresee = services.GetRequiredService<Foresight>().ForeseeAsync,
+                    Snapshot = targets.SnapshotAsync,
+                    Reconcile = targets.ReconcileAsync,
+                    Tell = services.GetRequiredService<Notices>().Tell,
                 },
-                Rules.Of(services.GetRequiredService<IOptions<GateOptions>>().Value), folder.Path, services.GetRequiredService<TimeProvider>());
+                Rules.Of(services.GetRequiredService<IOptions<GateOptions>>().Value),
+                folder.Path,
+                services.GetRequiredService<TimeProvider>()
+            );
         });
-        builder.Services.AddHostedService<Reconciliation>().AddHostedService<KeywordResets>().AddHostedService<OwnProtection>();
+        builder
+            .Services.AddHostedService<Reconciliation>()
+            .AddHostedService<KeywordResets>()
+            .AddHostedService<OwnProtection>();
         builder.Services.AddHealthChecks().AddCheck<GateHealth>("safety");
-        builder.Services.ConfigureHttpJsonOptions(o => o.SerializerOptions.TypeInfoResolverChain.Insert(0, GateJson.Default));
+        builder.Services.ConfigureHttpJsonOptions(o =>
+            o.SerializerOptions.TypeInfoResolverChain.Insert(0, GateJson.Default)
+        );
         return builder;
     }
 
@@ -60,7 +86,8 @@ internal static class GateSetup
 }
 
 /// <summary>Asks from time to time what became of runs whose end nobody saw.</summary>
-internal sealed partial class Reconciliation(SafetyKernel kernel, TimeProvider time, ILogger<Reconciliation> log) : BackgroundService
+internal sealed partial class Reconciliation(SafetyKernel kernel, TimeProvider time, ILogger<Reconciliation> log)
+    : BackgroundService
 {
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(30);
 
@@ -87,8 +114,17 @@ internal sealed partial class Reconciliation(SafetyKernel kernel, TimeProvider t
 /// <summary>Whether what is done can be recorded, and whether the kill switch is on.</summary>
 internal sealed class GateHealth(SafetyKernel kernel) : IHealthCheck
 {
-    public Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default) => Task.FromResult(
-        kernel.Audit.Trouble is not null ? HealthCheckResult.Degraded("What is done cannot be recorded, so nothing is changed; the log says why.")
-        : kernel.Audit.Damage is not null ? HealthCheckResult.Degraded("The audit is damaged; verify it.")
-        : kernel.KillSwitch.State.Active ? HealthCheckResult.Healthy("the kill switch is on") : HealthCheckResult.Healthy());
+    public Task<HealthCheckResult> CheckHealthAsync(
+        HealthCheckContext context,
+        CancellationToken cancellationToken = default
+    ) =>
+        Task.FromResult(
+            kernel.Audit.Trouble is not null
+                ? HealthCheckResult.Degraded(
+                    "What is done cannot be recorded, so nothing is changed; the log says why."
+                )
+            : kernel.Audit.Damage is not null ? HealthCheckResult.Degraded("The audit is damaged; verify it.")
+            : kernel.KillSwitch.State.Active ? HealthCheckResult.Healthy("the kill switch is on")
+            : HealthCheckResult.Healthy()
+        );
 }

@@ -11,15 +11,34 @@ internal static class KeywordApi
     public static void MapKeywordApi(this IEndpointRouteBuilder app)
     {
         var keyword = app.MapGroup("/api/keyword").WithTags("Safety").AddEndpointFilter(Verdicts.StoreTroubleAsync);
-        keyword.MapGet("", (KeywordDesk desk) => TypedResults.Ok(desk.State)).RequireAuthorization(Policies.Operator).WithSummary("Whether an approval keyword is set.");
-        keyword.MapPut("", SetAsync).RequireAuthorization(Policies.Admin).ProducesProblem(400).ProducesProblem(403).ProducesProblem(429)
+        keyword
+            .MapGet("", (KeywordDesk desk) => TypedResults.Ok(desk.State))
+            .RequireAuthorization(Policies.Operator)
+            .WithSummary("Whether an approval keyword is set.");
+        keyword
+            .MapPut("", SetAsync)
+            .RequireAuthorization(Policies.Admin)
+            .ProducesProblem(400)
+            .ProducesProblem(403)
+            .ProducesProblem(429)
             .WithSummary("Sets the approval keyword, or takes it away; asks for the password again.");
     }
 
     private static async Task<Results<Ok<KeywordView>, ProblemHttpResult>> SetAsync(
-        KeywordRequest request, KeywordDesk desk, SafetyKernel kernel, Reauthentication again, CurrentUser user, HttpContext context, CancellationToken cancellationToken)
+        KeywordRequest request,
+        KeywordDesk desk,
+        SafetyKernel kernel,
+        Reauthentication again,
+        CurrentUser user,
+        HttpContext context,
+        CancellationToken cancellationToken
+    )
     {
-        if (await again.RefusalAsync(context, user, request.Password, cancellationToken) is { } refusal) return refusal;
+        if (await again.RefusalAsync(context, user, request.Password, cancellationToken) is { } refusal)
+        {
+            return refusal;
+        }
+
         var verdict = await kernel.Keyword.SetAsync(request.Keyword, People.CallerOf(user, kernel), cancellationToken);
         return verdict.Allows ? TypedResults.Ok(desk.State) : Verdicts.Problem(verdict, null);
     }

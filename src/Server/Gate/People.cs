@@ -7,13 +7,14 @@ namespace Jarvis.Server.Gate;
 /// <summary>Accounts as the kernel knows people; the two kinds of roles meet here alone.</summary>
 internal sealed class People(AuthStore accounts, Sessions sessions)
 {
-    public static Safety.Role RoleOf(Auth.Role role) => role switch
-    {
-        Auth.Role.Admin => Safety.Role.Admin,
-        // What is said in a room is done, as far as an operator may without a screen.
-        Auth.Role.Operator or Auth.Role.Device => Safety.Role.Operator,
-        _ => Safety.Role.Viewer,
-    };
+    public static Safety.Role RoleOf(Auth.Role role) =>
+        role switch
+        {
+            Auth.Role.Admin => Safety.Role.Admin,
+            // What is said in a room is done, as far as an operator may without a screen.
+            Auth.Role.Operator or Auth.Role.Device => Safety.Role.Operator,
+            _ => Safety.Role.Viewer,
+        };
 
     /// <summary>The role the account has now; null when it is gone. While accounts cannot be read, it is what the person is signed in
     /// with, the emergency sign-in included: a change of role would have ended that session.</summary>
@@ -21,11 +22,16 @@ internal sealed class People(AuthStore accounts, Sessions sessions)
     {
         try
         {
-            return await accounts.FindAccountAsync(user, cancellationToken) is { } account ? RoleOf(account.Role) : null;
+            return await accounts.FindAccountAsync(user, cancellationToken) is { } account
+                ? RoleOf(account.Role)
+                : null;
         }
         catch (DbException)
         {
-            return (await sessions.AllAsync(cancellationToken)).Where(s => s.User == user && !s.IsWall).Select(s => (Safety.Role?)RoleOf(s.Role)).Max();
+            return (await sessions.AllAsync(cancellationToken))
+                .Where(s => s.User == user && !s.IsWall)
+                .Select(s => (Safety.Role?)RoleOf(s.Role))
+                .Max();
         }
     }
 
@@ -41,7 +47,10 @@ internal sealed class People(AuthStore accounts, Sessions sessions)
         var session = user.Session.ToString("N");
         return new()
         {
-            User = user.Name, Session = session, Role = RoleOf(user.Role), Confirmed = confirmed,
+            User = user.Name,
+            Session = session,
+            Role = RoleOf(user.Role),
+            Confirmed = confirmed,
             BreakGlass = kernel.BreakGlasses.FirstOrDefault(g => g.User == user.Name && g.Session == session),
         };
     }

@@ -13,19 +13,40 @@ internal static class PolicyApi
     public static void MapPolicyApi(this IEndpointRouteBuilder app)
     {
         var policy = app.MapGroup("/api/policy").WithTags("Safety").AddEndpointFilter(Verdicts.StoreTroubleAsync);
-        policy.MapGet("", (SafetyKernel kernel) => ViewOf(kernel)).RequireAuthorization(Policies.Operator).WithSummary("The rules in force.");
-        policy.MapPut("", SetAsync).RequireAuthorization(Policies.Admin).WithMetadata(new RequestSizeLimitAttribute(LongestBody)).ProducesProblem(400).ProducesProblem(403)
+        policy
+            .MapGet("", (SafetyKernel kernel) => ViewOf(kernel))
+            .RequireAuthorization(Policies.Operator)
+            .WithSummary("The rules in force.");
+        policy
+            .MapPut("", SetAsync)
+            .RequireAuthorization(Policies.Admin)
+            .WithMetadata(new RequestSizeLimitAttribute(LongestBody))
+            .ProducesProblem(400)
+            .ProducesProblem(403)
             .WithSummary("Sets the rules: at once, also for what waits.");
     }
 
-    private static async Task<Results<Ok<PolicyView>, ProblemHttpResult>> SetAsync(Policy request, SafetyKernel kernel, CurrentUser user, CancellationToken cancellationToken)
+    private static async Task<Results<Ok<PolicyView>, ProblemHttpResult>> SetAsync(
+        Policy request,
+        SafetyKernel kernel,
+        CurrentUser user,
+        CancellationToken cancellationToken
+    )
     {
         var verdict = await kernel.Policy.SetAsync(request, People.CallerOf(user, kernel), cancellationToken);
         return verdict.Allows ? TypedResults.Ok(ViewOf(kernel)) : Verdicts.Problem(verdict, null);
     }
 
-    private static PolicyView ViewOf(SafetyKernel kernel) => new(
-        kernel.Policy.Current, kernel.Options.Protected, kernel.Options.TwoPersons, kernel.Own, kernel.Policy.Version, kernel.Policy.State?.By, kernel.Policy.State?.At);
+    private static PolicyView ViewOf(SafetyKernel kernel) =>
+        new(
+            kernel.Policy.Current,
+            kernel.Options.Protected,
+            kernel.Options.TwoPersons,
+            kernel.Own,
+            kernel.Policy.Version,
+            kernel.Policy.State?.By,
+            kernel.Policy.State?.At
+        );
 }
 
 /// <summary>The rules in force.</summary>
@@ -37,4 +58,11 @@ internal static class PolicyApi
 /// <param name="By">Who set it; null while only the configuration holds.</param>
 /// <param name="At">When.</param>
 public sealed record PolicyView(
-    Policy Policy, IReadOnlyList<TargetRule> ConfiguredProtected, IReadOnlyList<TargetRule> ConfiguredTwoPersons, IReadOnlyList<TargetRule> Own, string Version, string? By, DateTimeOffset? At);
+    Policy Policy,
+    IReadOnlyList<TargetRule> ConfiguredProtected,
+    IReadOnlyList<TargetRule> ConfiguredTwoPersons,
+    IReadOnlyList<TargetRule> Own,
+    string Version,
+    string? By,
+    DateTimeOffset? At
+);

@@ -9,7 +9,13 @@ namespace Jarvis.Server.Hosting;
 internal sealed record CertificatePair(X509Certificate2 Leaf, X509Certificate2Collection Chain) : IDisposable
 {
     /// <summary>SHA-256 of the last certificate of the chain, as tools show it: <c>AA:BB:…</c>.</summary>
-    public string AuthorityFingerprint => string.Join(':', SHA256.HashData((Chain.Count > 0 ? Chain[^1] : Leaf).RawData).Select(b => b.ToString("X2", CultureInfo.InvariantCulture)));
+    public string AuthorityFingerprint =>
+        string.Join(
+            ':',
+            SHA256
+                .HashData((Chain.Count > 0 ? Chain[^1] : Leaf).RawData)
+                .Select(b => b.ToString("X2", CultureInfo.InvariantCulture))
+        );
 
     /// <exception cref="CryptographicException">They hold no such pair.</exception>
     /// <exception cref="IOException">They cannot be read.</exception>
@@ -27,6 +33,9 @@ internal sealed record CertificatePair(X509Certificate2 Leaf, X509Certificate2Co
     public void Dispose()
     {
         Leaf.Dispose();
-        foreach (var certificate in Chain) certificate.Dispose();
+        foreach (var certificate in Chain)
+        {
+            certificate.Dispose();
+        }
     }
 }

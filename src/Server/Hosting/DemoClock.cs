@@ -10,8 +10,10 @@ internal static class DemoClock
     public static void AddClock(this WebApplicationBuilder builder)
     {
         var demo = builder.Configuration.GetSection("Demo").Get<DemoOptions>() ?? new();
-        builder.Services.TryAddSingleton(demo.ClockSpeed is 1 && demo.ClockOrigin is null
-            ? TimeProvider.System
-            : new ScaledTimeProvider(demo.ClockOrigin ?? TimeProvider.System.GetUtcNow(), demo.ClockSpeed));
+        builder.Services.TryAddSingleton(
+            demo.ClockSpeed is 1 && demo.ClockOrigin is null
+                ? TimeProvider.System
+                : new ScaledTimeProvider(demo.ClockOrigin ?? TimeProvider.System.GetUtcNow(), demo.ClockSpeed)
+        );
     }
 }

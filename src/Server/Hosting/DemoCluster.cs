@@ -20,7 +20,9 @@ internal static partial class DemoCluster
         var data = Path.GetFullPath(builder.Configuration["Data:Folder"] ?? "data");
         try
         {
-            var clock = builder.Services.LastOrDefault(s => s.ServiceType == typeof(TimeProvider))?.ImplementationInstance as TimeProvider;
+            var clock =
+                builder.Services.LastOrDefault(s => s.ServiceType == typeof(TimeProvider))?.ImplementationInstance
+                as TimeProvider;
             var simulator = new DemoSimulator(clock ?? TimeProvider.System);
             var address = await simulator.StartAsync(demo, data, CancellationToken.None);
             builder.Configuration.AddInMemoryCollection(Settings(builder.Configuration, address, demo.Scenario));
@@ -35,7 +37,11 @@ internal static partial class DemoCluster
         }
     }
 
-    private static IEnumerable<KeyValuePair<string, string?>> Settings(ConfigurationManager configuration, DemoAddress demo, string scenario)
+    private static IEnumerable<KeyValuePair<string, string?>> Settings(
+        ConfigurationManager configuration,
+        DemoAddress demo,
+        string scenario
+    )
     {
         var index = configuration.GetSection("Clusters").GetChildren().Count();
         var cluster = $"Clusters:{index.ToString(CultureInfo.InvariantCulture)}";
@@ -43,8 +49,15 @@ internal static partial class DemoCluster
         yield return new($"{cluster}:Name", DemoSimulator.Title(scenario));
         yield return new($"{cluster}:Simulated", bool.TrueString);
         yield return new($"{cluster}:TokenFile", demo.TokenFile);
-        foreach (var (i, endpoint) in demo.Endpoints.Index()) yield return new($"{cluster}:Endpoints:{i}", endpoint.ToString());
-        foreach (var (i, fingerprint) in demo.Fingerprints.Index()) yield return new($"{cluster}:Fingerprints:{i}", fingerprint);
+        foreach (var (i, endpoint) in demo.Endpoints.Index())
+        {
+            yield return new($"{cluster}:Endpoints:{i}", endpoint.ToString());
+        }
+
+        foreach (var (i, fingerprint) in demo.Fingerprints.Index())
+        {
+            yield return new($"{cluster}:Fingerprints:{i}", fingerprint);
+        }
     }
 
     /// <summary>Says where faults can be switched on. The simulator itself stops after the server's own work is done.</summary>
@@ -52,13 +65,20 @@ internal static partial class DemoCluster
     {
         public Task StartAsync(CancellationToken cancellationToken)
         {
-            if (simulator.Admin is { } admin) LogAdmin(admin);
+            if (simulator.Admin is { } admin)
+            {
+                LogAdmin(admin);
+            }
+
             return Task.CompletedTask;
         }
 
         public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
-        [LoggerMessage(Level = LogLevel.Information, Message = "Faults of the simulated cluster are switched at {Admin}")]
+        [LoggerMessage(
+            Level = LogLevel.Information,
+            Message = "Faults of the simulated cluster are switched at {Admin}"
+        )]
         private partial void LogAdmin(Uri admin);
     }
 }

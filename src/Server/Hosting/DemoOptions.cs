@@ -36,10 +36,26 @@ public sealed class DemoOptions : IValidatableObject
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
     {
         if (First is not ("" or "homelab" or "three-nodes" or "fleet"))
-            yield return new($"'{First}' is refused: it takes homelab, three-nodes, fleet or nothing.", [nameof(First)]);
+        {
+            yield return new(
+                $"'{First}' is refused: it takes homelab, three-nodes, fleet or nothing.",
+                [nameof(First)]
+            );
+        }
+
         if (Scenario is not ("" or "homelab" or "three-nodes" or "fleet"))
-            yield return new($"'{Scenario}' is refused: it takes homelab, three-nodes, fleet or nothing.", [nameof(Scenario)]);
+        {
+            yield return new(
+                $"'{Scenario}' is refused: it takes homelab, three-nodes, fleet or nothing.",
+                [nameof(Scenario)]
+            );
+        }
         else if (Scenario != "fleet" && (Nodes ?? Guests) is not null)
-            yield return new("is refused: Demo:Nodes and Demo:Guests go with Demo:Scenario fleet only.", [Nodes is null ? nameof(Guests) : nameof(Nodes)]);
+        {
+            yield return new(
+                "is refused: Demo:Nodes and Demo:Guests go with Demo:Scenario fleet only.",
+                [Nodes is null ? nameof(Guests) : nameof(Nodes)]
+            );
+        }
     }
 }

@@ -5,10 +5,20 @@ using Jarvis.Simulator.Home;
 namespace Jarvis.Server.Hosting;
 
 /// <summary>Where the simulated cluster is reached, as a real one would be.</summary>
-internal sealed record DemoAddress(IReadOnlyList<Uri> Endpoints, IReadOnlyList<string> Fingerprints, string TokenFile, Uri? Admin);
+internal sealed record DemoAddress(
+    IReadOnlyList<Uri> Endpoints,
+    IReadOnlyList<string> Fingerprints,
+    string TokenFile,
+    Uri? Admin
+);
 
 /// <summary>The simulated Home Assistant beside it, what of it somebody would expose, and who lives there; each by id and name.</summary>
-internal sealed record DemoHouse(Uri Address, string Token, IReadOnlyList<(string Id, string Name)> Exposed, IReadOnlyList<(string Id, string Name)> People);
+internal sealed record DemoHouse(
+    Uri Address,
+    string Token,
+    IReadOnlyList<(string Id, string Name)> Exposed,
+    IReadOnlyList<(string Id, string Name)> People
+);
 
 /// <summary>The one simulated cluster that may run inside the server. Its callers take turns.</summary>
 internal sealed class DemoSimulator(TimeProvider clock) : IAsyncDisposable
@@ -37,7 +47,11 @@ internal sealed class DemoSimulator(TimeProvider clock) : IAsyncDisposable
     /// <exception cref="UnauthorizedAccessException">The folder cannot be written.</exception>
     public async Task<DemoAddress> StartAsync(DemoOptions demo, string dataFolder, CancellationToken cancellationToken)
     {
-        if (Runs) throw new InvalidOperationException("The demo runs already.");
+        if (Runs)
+        {
+            throw new InvalidOperationException("The demo runs already.");
+        }
+
         var folder = Path.Combine(dataFolder, "demo");
         MakeForOwnerAlone(dataFolder);
         MakeForOwnerAlone(folder);
@@ -51,8 +65,16 @@ internal sealed class DemoSimulator(TimeProvider clock) : IAsyncDisposable
     public async Task StopAsync()
     {
         (Admin, House) = (null, null);
-        if (Interlocked.Exchange(ref _house, null) is { } house) await house.DisposeAsync();
-        if (Interlocked.Exchange(ref _running, null) is not { } running) return;
+        if (Interlocked.Exchange(ref _house, null) is { } house)
+        {
+            await house.DisposeAsync();
+        }
+
+        if (Interlocked.Exchange(ref _running, null) is not { } running)
+        {
+            return;
+        }
+
         await running.DisposeAsync();
         Changed?.Invoke();
     }
@@ -60,7 +82,11 @@ internal sealed class DemoSimulator(TimeProvider clock) : IAsyncDisposable
     public async ValueTask DisposeAsync() => await StopAsync();
 
     // Apart, so that the simulator's assembly is loaded only when it is used.
-    private async Task<(IAsyncDisposable, DemoAddress)> RunAsync(DemoOptions demo, string folder, CancellationToken cancellationToken)
+    private async Task<(IAsyncDisposable, DemoAddress)> RunAsync(
+        DemoOptions demo,
+        string folder,
+        CancellationToken cancellationToken
+    )
     {
         var host = await SimulatorHost.StartAsync(
             new()
@@ -72,14 +98,24 @@ internal sealed class DemoSimulator(TimeProvider clock) : IAsyncDisposable
                 Listen = new(IPAddress.Loopback, 0),
                 DataFolder = folder,
             },
-            clock, cancellationToken);
+            clock,
+            cancellationToken
+        );
         try
         {
             var tokenFile = Path.Combine(folder, "token");
             File.Delete(tokenFile);
             var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
-            if (!OperatingSystem.IsWindows()) options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-            await using (var stream = new StreamWriter(tokenFile, options)) await stream.WriteAsync(host.Token.AsMemory(), cancellationToken);
+            if (!OperatingSystem.IsWindows())
+            {
+                options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+            }
+
+            await using (var stream = new StreamWriter(tokenFile, options))
+            {
+                await stream.WriteAsync(host.Token.AsMemory(), cancellationToken);
+            }
+
             return (host, new(host.Endpoints, [.. host.Fingerprints.Values], tokenFile, host.Admin));
         }
         catch
@@ -97,7 +133,16 @@ internal sealed class DemoSimulator(TimeProvider clock) : IAsyncDisposable
 
     private static void MakeForOwnerAlone(string folder)
     {
-        if (OperatingSystem.IsWindows()) Directory.CreateDirectory(folder);
-        else Directory.CreateDirectory(folder, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
+        if (OperatingSystem.IsWindows())
+        {
+            Directory.CreateDirectory(folder);
+        }
+        else
+        {
+            Directory.CreateDirectory(
+                folder,
+                UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute
+            );
+        }
     }
 }

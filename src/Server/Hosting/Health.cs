@@ -19,26 +19,53 @@ internal static class Health
     }
 
     private static async Task<Results<Ok<HealthStatusView>, JsonHttpResult<HealthStatusView>>> ReadyAsync(
-        HealthCheckService checks, IHostApplicationLifetime lifetime, TimeProvider time, CancellationToken cancellationToken)
+        HealthCheckService checks,
+        IHostApplicationLifetime lifetime,
+        TimeProvider time,
+        CancellationToken cancellationToken
+    )
     {
-        var started = lifetime.ApplicationStarted.IsCancellationRequested && !lifetime.ApplicationStopping.IsCancellationRequested;
+        var started =
+            lifetime.ApplicationStarted.IsCancellationRequested
+            && !lifetime.ApplicationStopping.IsCancellationRequested;
         var report = await CheckAsync(checks, check => check.Tags.Contains("ready"), time, cancellationToken);
         var view = new HealthStatusView(started ? report.Status : HealthStatus.Unhealthy);
-        return view.Status == HealthStatus.Unhealthy ? TypedResults.Json(view, statusCode: StatusCodes.Status503ServiceUnavailable) : TypedResults.Ok(view);
+        return view.Status == HealthStatus.Unhealthy
+            ? TypedResults.Json(view, statusCode: StatusCodes.Status503ServiceUnavailable)
+            : TypedResults.Ok(view);
     }
 
-    private static async Task<Ok<HealthView>> DetailAsync(HealthCheckService checks, TimeProvider time, CancellationToken cancellationToken)
+    private static async Task<Ok<HealthView>> DetailAsync(
+        HealthCheckService checks,
+        TimeProvider time,
+        CancellationToken cancellationToken
+    )
     {
         var report = await CheckAsync(checks, null, time, cancellationToken);
-        return TypedResults.Ok(new HealthView(report.Status, time.GetUtcNow(),
-        [
-            .. report.Entries.OrderBy(e => e.Key, StringComparer.Ordinal)
-                .Select(e => new HealthCheckView(e.Key, e.Value.Status, e.Value.Description, e.Value.Duration.TotalMilliseconds)),
-        ]));
+        return TypedResults.Ok(
+            new HealthView(
+                report.Status,
+                time.GetUtcNow(),
+                [
+                    .. report
+                        .Entries.OrderBy(e => e.Key, StringComparer.Ordinal)
+                        .Select(e => new HealthCheckView(
+                            e.Key,
+                            e.Value.Status,
+                            e.Value.Description,
+                            e.Value.Duration.TotalMilliseconds
+                        )),
+                ]
+            )
+        );
     }
 
     private static async Task<HealthReport> CheckAsync(
-        HealthCheckService checks, Func<HealthCheckRegistration, bool>? which, TimeProvider time, CancellationToken cancellationToken)
+        HealthCheckService checks,
+        Func<HealthCheckRegistration, bool>? which,
+        TimeProvider time,
+        CancellationToken cancellationToken
+    )
     {
         using var limit = new CancellationTokenSource(Longest, time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellationToken);
@@ -48,7 +75,13 @@ internal static class Health
         }
         catch (OperationCanceledException) when (limit.IsCancellationRequested)
         {
-            var late = new HealthReportEntry(HealthStatus.Unhealthy, $"The checks took longer than {Longest.TotalSeconds} s.", Longest, null, null);
+            var late = new HealthReportEntry(
+                HealthStatus.Unhealthy,
+                $"The checks took longer than {Longest.TotalSeconds} s.",
+                Longest,
+                null,
+                null
+            );
             return new(new Dictionary<string, HealthReportEntry> { ["timeout"] = late }, Longest);
         }
     }

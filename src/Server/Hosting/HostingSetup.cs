@@ -17,12 +17,19 @@ public static class HostingSetup
     /// variables beginning <c>Jarvis__</c>, the command line (<c>--port</c>, <c>--data</c> and <c>--web</c> for short).</summary>
     public static WebApplicationBuilder CreateBuilder(string[] args)
     {
-        var builder = WebApplication.CreateSlimBuilder(new WebApplicationOptions { Args = args, ContentRootPath = AppContext.BaseDirectory });
+        var builder = WebApplication.CreateSlimBuilder(
+            new WebApplicationOptions { Args = args, ContentRootPath = AppContext.BaseDirectory }
+        );
         builder.Configuration.AddEnvironmentVariables("Jarvis__");
-        builder.Configuration.AddCommandLine(args, new Dictionary<string, string>
-        {
-            ["--port"] = "Server:Port", ["--data"] = "Data:Folder", ["--web"] = "Web:Root",
-        });
+        builder.Configuration.AddCommandLine(
+            args,
+            new Dictionary<string, string>
+            {
+                ["--port"] = "Server:Port",
+                ["--data"] = "Data:Folder",
+                ["--web"] = "Web:Root",
+            }
+        );
         return builder;
     }
 
@@ -30,11 +37,23 @@ public static class HostingSetup
     public static bool TryConfigure(this WebApplicationBuilder builder, TextWriter output)
     {
         var check = new SettingsCheck(builder.Configuration, Assembly.GetExecutingAssembly());
-        foreach (var unknown in check.Unknown(Environment.GetEnvironmentVariables().Keys.Cast<string>())) output.WriteLine($"warning: {unknown}");
+        foreach (var unknown in check.Unknown(Environment.GetEnvironmentVariables().Keys.Cast<string>()))
+        {
+            output.WriteLine($"warning: {unknown}");
+        }
+
         var errors = check.Errors();
-        if (errors.Count == 0) return true;
+        if (errors.Count == 0)
+        {
+            return true;
+        }
+
         output.WriteLine("The configuration cannot be used:");
-        foreach (var error in errors) output.WriteLine($"  {error}");
+        foreach (var error in errors)
+        {
+            output.WriteLine($"  {error}");
+        }
+
         return false;
     }
 
@@ -48,7 +67,9 @@ public static class HostingSetup
         services.ConfigureHttpJsonOptions(o =>
         {
             o.SerializerOptions.NumberHandling = JsonNumberHandling.Strict;
-            o.SerializerOptions.Converters.Add(new JsonStringEnumConverter(JsonNamingPolicy.CamelCase, allowIntegerValues: false));
+            o.SerializerOptions.Converters.Add(
+                new JsonStringEnumConverter(JsonNamingPolicy.CamelCase, allowIntegerValues: false)
+            );
             o.SerializerOptions.TypeInfoResolverChain.Insert(0, HealthJson.Default);
         });
         services.AddValidation();
@@ -90,7 +111,11 @@ public static class HostingSetup
         }
         catch (OptionsValidationException e)
         {
-            foreach (var failure in e.Failures) await output.WriteLineAsync($"The configuration cannot be used: {failure}");
+            foreach (var failure in e.Failures)
+            {
+                await output.WriteLineAsync($"The configuration cannot be used: {failure}");
+            }
+
             return ConfigurationError;
         }
         catch (IOException e) when (e.InnerException is Microsoft.AspNetCore.Connections.AddressInUseException)
@@ -100,7 +125,9 @@ public static class HostingSetup
         }
         catch (SocketException e)
         {
-            await output.WriteLineAsync($"Server:Address and Server:Port cannot be listened on: {e.Message}. Set an address of this machine, and a port above 1023.");
+            await output.WriteLineAsync(
+                $"Server:Address and Server:Port cannot be listened on: {e.Message}. Set an address of this machine, and a port above 1023."
+            );
             return Unavailable;
         }
     }

@@ -29,21 +29,27 @@ internal static class OpenApi
 
     public static WebApplicationBuilder AddApiDescription(this WebApplicationBuilder builder)
     {
-        builder.Services.AddOpenApi("v1", o => o.AddDocumentTransformer((document, _, _) =>
-        {
-            document.Info.Title = "Jarvis";
-            document.Info.Version = typeof(OpenApi).Assembly.GetName().Version!.ToString(3);
-            document.Servers = [];
-            return Task.CompletedTask;
-        }));
+        builder.Services.AddOpenApi("v1", o => o.AddDocumentTransformer(
+                (document, _, _) =>
+                {
+                    document.Info.Title = "Jarvis";
+                    document.Info.Version = typeof(OpenApi).Assembly.GetName().Version!.ToString(3);
+                    document.Servers = [];
+                    return Task.CompletedTask;
+                }
+            ));
         return builder;
     }
 
     public static void Map(WebApplication app)
     {
         app.MapOpenApi("/openapi/{documentName}.json").AllowAnonymous();
-        app.MapGet("/docs", () => TypedResults.Text(Page, "text/html; charset=utf-8")).AllowAnonymous().ExcludeFromDescription();
-        app.MapGet("/docs/start.js", () => TypedResults.Text(Start, "text/javascript; charset=utf-8")).AllowAnonymous().ExcludeFromDescription();
+        app.MapGet("/docs", () => TypedResults.Text(Page, "text/html; charset=utf-8"))
+            .AllowAnonymous()
+            .ExcludeFromDescription();
+        app.MapGet("/docs/start.js", () => TypedResults.Text(Start, "text/javascript; charset=utf-8"))
+            .AllowAnonymous()
+            .ExcludeFromDescription();
         app.MapScalarApiReference("/docs").AllowAnonymous();
     }
 }

@@ -26,11 +26,19 @@ internal sealed class OwnAuthority(string folder, TimeProvider time)
     /// <exception cref="CryptographicException">A file holds something else.</exception>
     public CertificatePair Certificate(IReadOnlyCollection<string> names)
     {
-        if (!System.IO.File.Exists(File) || !System.IO.File.Exists(KeyFile)) MakeAuthority();
+        if (!System.IO.File.Exists(File) || !System.IO.File.Exists(KeyFile))
+        {
+            MakeAuthority();
+        }
+
         using var authority = X509Certificate2.CreateFromPemFile(File, KeyFile);
         if (TryRead() is { } known)
         {
-            if (IsGood(known.Leaf, authority, names)) return known;
+            if (IsGood(known.Leaf, authority, names))
+            {
+                return known;
+            }
+
             known.Dispose();
         }
 
@@ -52,21 +60,47 @@ internal sealed class OwnAuthority(string folder, TimeProvider time)
 
     private bool IsGood(X509Certificate2 leaf, X509Certificate2 authority, IEnumerable<string> names)
     {
-        if (leaf.NotAfter.ToUniversalTime() - time.GetUtcNow() < RenewBefore && leaf.NotAfter < authority.NotAfter) return false;
+        if (leaf.NotAfter.ToUniversalTime() - time.GetUtcNow() < RenewBefore && leaf.NotAfter < authority.NotAfter)
+        {
+            return false;
+        }
+
         var key = leaf.Extensions.OfType<X509AuthorityKeyIdentifierExtension>().FirstOrDefault()?.KeyIdentifier;
-        var own = authority.Extensions.OfType<X509SubjectKeyIdentifierExtension>().FirstOrDefault()?.SubjectKeyIdentifierBytes;
-        if (key is null || own is null || !key.Value.Span.SequenceEqual(own.Value.Span)) return false;
-        var held = leaf.Extensions.OfType<X509SubjectAlternativeNameExtension>()
-            .SelectMany(e => e.EnumerateDnsNames().Concat(e.EnumerateIPAddresses().Select(a => a.ToString()))).ToHashSet(StringComparer.OrdinalIgnoreCase);
+        var own = authority
+            .Extensions.OfType<X509SubjectKeyIdentifierExtension>()
+            .FirstOrDefault()
+            ?.SubjectKeyIdentifierBytes;
+        if (key is null || own is null || !key.Value.Span.SequenceEqual(own.Value.Span))
+        {
+            return false;
+        }
+
+        var held = leaf
+            .Extensions.OfType<X509SubjectAlternativeNameExtension>()
+            .SelectMany(e => e.EnumerateDnsNames().Concat(e.EnumerateIPAddresses().Select(a => a.ToString())))
+            .ToHashSet(StringComparer.OrdinalIgnoreCase);
         return names.All(held.Contains);
     }
 
     private void MakeAuthority()
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-        var request = new CertificateRequest($"CN=Jarvis on {Environment.MachineName}, O=Jarvis", key, HashAlgorithmName.SHA256);
-        request.CertificateExtensions.Add(new X509BasicConstraintsExtension(certificateAuthority: true, hasPathLengthConstraint: true, 0, critical: true));
-        request.CertificateExtensions.Add(new X509KeyUsageExtension(X509KeyUsageFlags.KeyCertSign | X509KeyUsageFlags.CrlSign, critical: true));
+        var request = new CertificateRequest(
+            $"CN=Jarvis on {Environment.MachineName}, O=Jarvis",
+            key,
+            HashAlgorithmName.SHA256
+        );
+        request.CertificateExtensions.Add(
+            new X509BasicConstraintsExtension(
+                certificateAuthority: true,
+                hasPathLengthConstraint: true,
+                0,
+                critical: true
+            )
+        );
+        request.CertificateExtensions.Add(
+            new X509KeyUsageExtension(X509KeyUsageFlags.KeyCertSign | X509KeyUsageFlags.CrlSign, critical: true)
+        );
         request.CertificateExtensions.Add(new X509SubjectKeyIdentifierExtension(request.PublicKey, critical: false));
         var now = time.GetUtcNow();
         using var authority = request.CreateSelfSigned(now - Skew, now + AuthorityLife);
@@ -81,19 +115,50 @@ internal sealed class OwnAuthority(string folder, TimeProvider time)
         var alternatives = new SubjectAlternativeNameBuilder();
         foreach (var name in names)
         {
-            if (IPAddress.TryParse(name, out var address)) alternatives.AddIpAddress(address);
-            else alternatives.AddDnsName(name);
+            if (IPAddress.TryParse(name, out var address))
+            {
+                alternatives.AddIpAddress(address);
+            }
+            else
+            {
+                alternatives.AddDnsName(name);
+            }
         }
 
         request.CertificateExtensions.Add(alternatives.Build());
-        request.CertificateExtensions.Add(new X509BasicConstraintsExtension(certificateAuthority: false, hasPathLengthConstraint: false, 0, critical: true));
-        request.CertificateExtensions.Add(new X509KeyUsageExtension(X509KeyUsageFlags.DigitalSignature, critical: true));
-        request.CertificateExtensions.Add(new X509EnhancedKeyUsageExtension([new Oid("1.3.6.1.5.5.7.3.1")], critical: false));
+        request.CertificateExtensions.Add(
+            new X509BasicConstraintsExtension(
+                certificateAuthority: false,
+                hasPathLengthConstraint: false,
+                0,
+                critical: true
+            )
+        );
+        request.CertificateExtensions.Add(
+            new X509KeyUsageExtension(X509KeyUsageFlags.DigitalSignature, critical: true)
+        );
+        request.CertificateExtensions.Add(
+            new X509EnhancedKeyUsageExtension([new Oid("1.3.6.1.5.5.7.3.1")], critical: false)
+        );
         request.CertificateExtensions.Add(new X509SubjectKeyIdentifierExtension(request.PublicKey, critical: false));
-        request.CertificateExtensions.Add(X509AuthorityKeyIdentifierExtension.CreateFromCertificate(authority, includeKeyIdentifier: true, includeIssuerAndSerial: false));
+        request.CertificateExtensions.Add(
+            X509AuthorityKeyIdentifierExtension.CreateFromCertificate(
+                authority,
+                includeKeyIdentifier: true,
+                includeIssuerAndSerial: false
+            )
+        );
         var now = time.GetUtcNow();
-        var end = now + LeafLife is var wanted && wanted < authority.NotAfter.ToUniversalTime() ? wanted : authority.NotAfter.ToUniversalTime();
-        using var leaf = request.Create(authority, now - Skew > authority.NotBefore.ToUniversalTime() ? now - Skew : authority.NotBefore.ToUniversalTime(), end, RandomNumberGenerator.GetBytes(16));
+        var end =
+            now + LeafLife is var wanted && wanted < authority.NotAfter.ToUniversalTime()
+                ? wanted
+                : authority.NotAfter.ToUniversalTime();
+        using var leaf = request.Create(
+            authority,
+            now - Skew > authority.NotBefore.ToUniversalTime() ? now - Skew : authority.NotBefore.ToUniversalTime(),
+            end,
+            RandomNumberGenerator.GetBytes(16)
+        );
         Write(LeafKeyFile, key.ExportPkcs8PrivateKeyPem(), secret: true);
         Write(LeafFile, leaf.ExportCertificatePem() + "\n" + authority.ExportCertificatePem(), secret: false);
     }
@@ -103,15 +168,28 @@ internal sealed class OwnAuthority(string folder, TimeProvider time)
         // One by one, because the mode is given to the last alone.
         foreach (var each in new[] { Path.GetDirectoryName(folder)!, folder })
         {
-            if (OperatingSystem.IsWindows()) Directory.CreateDirectory(each);
-            else Directory.CreateDirectory(each, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
+            if (OperatingSystem.IsWindows())
+            {
+                Directory.CreateDirectory(each);
+            }
+            else
+            {
+                Directory.CreateDirectory(
+                    each,
+                    UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute
+                );
+            }
         }
 
         var draft = file + ".new";
         System.IO.File.Delete(draft);
         var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
         const UnixFileMode owner = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-        if (!OperatingSystem.IsWindows()) options.UnixCreateMode = secret ? owner : owner | UnixFileMode.GroupRead | UnixFileMode.OtherRead;
+        if (!OperatingSystem.IsWindows())
+        {
+            options.UnixCreateMode = secret ? owner : owner | UnixFileMode.GroupRead | UnixFileMode.OtherRead;
+        }
+
         using (var stream = new FileStream(draft, options))
         {
             stream.Write(System.Text.Encoding.ASCII.GetBytes(pem + "\n"));

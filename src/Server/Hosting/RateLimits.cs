@@ -34,39 +34,63 @@ internal static class RateLimits
     public static WebApplicationBuilder AddRateLimits(this WebApplicationBuilder builder)
     {
         var options = builder.Configuration.GetSection(RateLimitOptions.Section).Get<RateLimitOptions>() ?? new();
-        builder.Services.AddSingleton(_ => PartitionedRateLimiter.Create<HttpContext, string>(context => Partition(context, options)));
+        builder.Services.AddSingleton(_ =>
+            PartitionedRateLimiter.Create<HttpContext, string>(context => Partition(context, options))
+        );
         return builder;
     }
 
     public static IApplicationBuilder UseRateLimits(this WebApplication app)
     {
         var limiter = app.Services.GetRequiredService<PartitionedRateLimiter<HttpContext>>();
-        return app.Use(async (context, next) =>
-        {
-            using var lease = limiter.AttemptAcquire(context);
-            if (lease.IsAcquired)
+        return app.Use(
+            async (context, next) =>
             {
-                await next(context);
-                return;
-            }
+                using var lease = limiter.AttemptAcquire(context);
+                if (lease.IsAcquired)
+                {
+                    await next(context);
+                    return;
+                }
 
-            var wait = lease.TryGetMetadata(MetadataName.RetryAfter, out var after) ? after : TimeSpan.FromSeconds(1);
-            context.Response.Headers.RetryAfter = Math.Ceiling(wait.TotalSeconds).ToString(CultureInfo.InvariantCulture);
-            await Problems.WriteAsync(context, StatusCodes.Status429TooManyRequests, detail: "Too many requests; wait as Retry-After says.");
-        });
+                var wait = lease.TryGetMetadata(MetadataName.RetryAfter, out var after)
+                    ? after
+                    : TimeSpan.FromSeconds(1);
+                context.Response.Headers.RetryAfter = Math.Ceiling(wait.TotalSeconds)
+                    .ToString(CultureInfo.InvariantCulture);
+                await Problems.WriteAsync(
+                    context,
+                    StatusCodes.Status429TooManyRequests,
+                    detail: "Too many requests; wait as Retry-After says."
+                );
+            }
+        );
     }
 
     private static RateLimitPartition<string> Partition(HttpContext context, RateLimitOptions options)
     {
-        if (!Array.Exists(Limited, p => context.Request.Path.StartsWithSegments(p))) return RateLimitPartition.GetNoLimiter("");
+        if (!Array.Exists(Limited, p => context.Request.Path.StartsWithSegments(p)))
+        {
+            return RateLimitPartition.GetNoLimiter("");
+        }
+
         // Displays may share a name; each has a bucket of its own.
         return context.User.Identity is { IsAuthenticated: true, Name: { } user }
-            ? RateLimitPartition.GetTokenBucketLimiter($"user {user}{(user.StartsWith("wall:", StringComparison.Ordinal) ? context.User.FindFirst("sid")?.Value : null)}", _ => Bucket(options.PerUser, options.UserBurst))
-            : RateLimitPartition.GetTokenBucketLimiter($"from {context.Connection.RemoteIpAddress}", _ => Bucket(options.PerAddress, options.AddressBurst));
+            ? RateLimitPartition.GetTokenBucketLimiter(
+                $"user {user}{(user.StartsWith("wall:", StringComparison.Ordinal) ? context.User.FindFirst("sid")?.Value : null)}",
+                _ => Bucket(options.PerUser, options.UserBurst)
+            )
+            : RateLimitPartition.GetTokenBucketLimiter($"from {context.Connection.RemoteIpAddress}", _ =>
+                Bucket(options.PerAddress, options.AddressBurst)
+            );
     }
 
-    private static TokenBucketRateLimiterOptions Bucket(int perSecond, int burst) => new()
-    {
-        TokensPerPeriod = perSecond, TokenLimit = Math.Max(burst, perSecond), ReplenishmentPeriod = TimeSpan.FromSeconds(1), QueueLimit = 0,
-    };
+    private static TokenBucketRateLimiterOptions Bucket(int perSecond, int burst) =>
+        new()
+        {
+            TokensPerPeriod = perSecond,
+            TokenLimit = Math.Max(burst, perSecond),
+            ReplenishmentPeriod = TimeSpan.FromSeconds(1),
+            QueueLimit = 0,
+        };
 }

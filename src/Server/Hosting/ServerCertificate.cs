@@ -20,11 +20,20 @@ internal sealed partial class ServerCertificate : BackgroundService
     private string? _trouble;
 
     /// <exception cref="OptionsValidationException">There is no certificate to begin with.</exception>
-    public ServerCertificate(TlsOptions tls, IReadOnlyList<string> allowedHosts, string folder, ILogger<ServerCertificate> log)
+    public ServerCertificate(
+        TlsOptions tls,
+        IReadOnlyList<string> allowedHosts,
+        string folder,
+        ILogger<ServerCertificate> log
+    )
     {
         (_tls, _log) = (tls, log);
         // Not the clock of the demo: others judge a certificate by theirs.
-        if (!tls.Given) _own = new(folder, TimeProvider.System);
+        if (!tls.Given)
+        {
+            _own = new(folder, TimeProvider.System);
+        }
+
         _names = [.. tls.Names, .. allowedHosts.Where(h => Uri.CheckHostName(h) != UriHostNameType.Unknown)];
         try
         {
@@ -32,8 +41,13 @@ internal sealed partial class ServerCertificate : BackgroundService
         }
         catch (Exception e) when (IsWorld(e))
         {
-            throw new OptionsValidationException("Tls", typeof(TlsOptions),
-                [$"Tls: there is no certificate to listen with beyond loopback: {e.Message} Mend it, give Tls:CertificateFile and Tls:KeyFile, or set Server:Address to 127.0.0.1."]);
+            throw new OptionsValidationException(
+                "Tls",
+                typeof(TlsOptions),
+                [
+                    $"Tls: there is no certificate to listen with beyond loopback: {e.Message} Mend it, give Tls:CertificateFile and Tls:KeyFile, or set Server:Address to 127.0.0.1.",
+                ]
+            );
         }
     }
 
@@ -42,14 +56,19 @@ internal sealed partial class ServerCertificate : BackgroundService
     /// <summary>What devices install to trust this server; null when its certificate was given to it.</summary>
     /// <exception cref="IOException">It cannot be read.</exception>
     /// <exception cref="UnauthorizedAccessException">It cannot be read.</exception>
-    public AuthorityView? Authority => _own is null ? null : new(_served.Pair.AuthorityFingerprint, File.ReadAllText(_own.File));
+    public AuthorityView? Authority =>
+        _own is null ? null : new(_served.Pair.AuthorityFingerprint, File.ReadAllText(_own.File));
 
     /// <summary>Takes up what changed on disk; what cannot be used changes nothing, and is logged once.</summary>
     public void Refresh()
     {
         try
         {
-            if (_tls.Given && Stamp() == _served.Stamp) return;
+            if (_tls.Given && Stamp() == _served.Stamp)
+            {
+                return;
+            }
+
             var next = Load();
             _trouble = null;
             if (next.Pair.Leaf.Thumbprint == _served.Pair.Leaf.Thumbprint)
@@ -65,7 +84,11 @@ internal sealed partial class ServerCertificate : BackgroundService
         }
         catch (Exception e) when (IsWorld(e))
         {
-            if (_trouble != e.Message) LogKept(e.Message);
+            if (_trouble != e.Message)
+            {
+                LogKept(e.Message);
+            }
+
             _trouble = e.Message;
         }
     }
@@ -79,33 +102,55 @@ internal sealed partial class ServerCertificate : BackgroundService
         }
 
         using var timer = new PeriodicTimer(_own is null ? FilesPause : OwnPause, TimeProvider.System);
-        while (await timer.WaitForNextTickAsync(stoppingToken)) Refresh();
+        while (await timer.WaitForNextTickAsync(stoppingToken))
+        {
+            Refresh();
+        }
     }
 
-    private static bool IsWorld(Exception e) => e is IOException or UnauthorizedAccessException or CryptographicException or ArgumentException;
+    private static bool IsWorld(Exception e) =>
+        e is IOException or UnauthorizedAccessException or CryptographicException or ArgumentException;
 
     private Served Load()
     {
         var stamp = Stamp();
         var pair = _own is null
             ? CertificatePair.Read(_tls.CertificateFile, _tls.KeyFile)
-            : _own.Certificate(["localhost", "127.0.0.1", "::1", .. OwnNames.Hosts(), .. OwnNames.Addresses(), .. _names]);
+            : _own.Certificate([
+                "localhost",
+                "127.0.0.1",
+                "::1",
+                .. OwnNames.Hosts(),
+                .. OwnNames.Addresses(),
+                .. _names,
+            ]);
         return new(pair, pair.ToContext(), stamp);
     }
 
     // Links are followed, because a tool that renews replaces the link's target.
-    private (DateTime, DateTime) Stamp() => _tls.Given ? (Changed(_tls.CertificateFile), Changed(_tls.KeyFile)) : default;
+    private (DateTime, DateTime) Stamp() =>
+        _tls.Given ? (Changed(_tls.CertificateFile), Changed(_tls.KeyFile)) : default;
 
-    private static DateTime Changed(string file) => File.GetLastWriteTimeUtc(File.ResolveLinkTarget(file, returnFinalTarget: true)?.FullName ?? file);
+    private static DateTime Changed(string file) =>
+        File.GetLastWriteTimeUtc(File.ResolveLinkTarget(file, returnFinalTarget: true)?.FullName ?? file);
 
     private sealed record Served(CertificatePair Pair, SslStreamCertificateContext Context, (DateTime, DateTime) Stamp);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "Certificates are made by this server's own authority; install {File} where it is to be trusted (SHA-256 {Fingerprint})")]
+    [LoggerMessage(
+        Level = LogLevel.Information,
+        Message = "Certificates are made by this server's own authority; install {File} where it is to be trusted (SHA-256 {Fingerprint})"
+    )]
     private partial void LogAuthority(string file, string fingerprint);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "New connections get another certificate, good until {End:u}")]
+    [LoggerMessage(
+        Level = LogLevel.Information,
+        Message = "New connections get another certificate, good until {End:u}"
+    )]
     private partial void LogReplaced(DateTime end);
 
-    [LoggerMessage(Level = LogLevel.Error, Message = "The certificate could not be read again, and the one before stays in use: {Why}")]
+    [LoggerMessage(
+        Level = LogLevel.Error,
+        Message = "The certificate could not be read again, and the one before stays in use: {Why}"
+    )]
     private partial void LogKept(string why);
 }

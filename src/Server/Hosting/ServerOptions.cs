@@ -37,28 +37,64 @@ public sealed class ServerOptions : IValidatableObject
 
     /// <summary>The address that a text says; null for none. A short form is none, as 1 for 0.0.0.1, nor is one in brackets,
     /// whose port would be lost.</summary>
-    internal static IPAddress? Parse(string text) => text == "localhost" ? IPAddress.Loopback
-        : (text.Count(c => c == '.') == 3 || text.Contains(':', StringComparison.Ordinal)) && !text.StartsWith('[') && IPAddress.TryParse(text, out var address) ? address : null;
+    internal static IPAddress? Parse(string text) =>
+        text == "localhost" ? IPAddress.Loopback
+        : (text.Count(c => c == '.') == 3 || text.Contains(':', StringComparison.Ordinal))
+        && !text.StartsWith('[')
+        && IPAddress.TryParse(text, out var address)
+            ? address
+        : null;
 
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
     {
         if (Listen is null)
         {
-            yield return new($"'{Address}' is refused: it takes an IP address or localhost; 127.0.0.1 and ::1 are this machine alone, 0.0.0.0 and :: everywhere.",
-                [nameof(Address)]);
+            yield return new(
+                $"'{Address}' is refused: it takes an IP address or localhost; 127.0.0.1 and ::1 are this machine alone, 0.0.0.0 and :: everywhere.",
+                [nameof(Address)]
+            );
         }
 
         if (BehindProxy && KnownNetworks.Count == 0)
-            yield return new("Server:BehindProxy needs the networks that the proxy asks from, as 10.0.0.5/32 or 127.0.0.0/8.", [nameof(KnownNetworks)]);
+        {
+            yield return new(
+                "Server:BehindProxy needs the networks that the proxy asks from, as 10.0.0.5/32 or 127.0.0.0/8.",
+                [nameof(KnownNetworks)]
+            );
+        }
+
         if (!BehindProxy && KnownNetworks.Count > 0)
-            yield return new("it goes with Server:BehindProxy=true only; without a proxy leave it out.", [nameof(KnownNetworks)]);
+        {
+            yield return new(
+                "it goes with Server:BehindProxy=true only; without a proxy leave it out.",
+                [nameof(KnownNetworks)]
+            );
+        }
+
         foreach (var network in KnownNetworks)
         {
-            if (!IPNetwork.TryParse(network, out var parsed)) yield return new($"'{network}' is refused: it takes a network as 10.0.0.5/32 or fd00::/64.", [nameof(KnownNetworks)]);
-            else if (parsed.PrefixLength == 0) yield return new($"'{network}' is refused: it is everybody, and anybody could then say who he is.", [nameof(KnownNetworks)]);
+            if (!IPNetwork.TryParse(network, out var parsed))
+            {
+                yield return new(
+                    $"'{network}' is refused: it takes a network as 10.0.0.5/32 or fd00::/64.",
+                    [nameof(KnownNetworks)]
+                );
+            }
+            else if (parsed.PrefixLength == 0)
+            {
+                yield return new(
+                    $"'{network}' is refused: it is everybody, and anybody could then say who he is.",
+                    [nameof(KnownNetworks)]
+                );
+            }
         }
 
         foreach (var origin in AllowedOrigins.Where(o => o.Scheme is not ("http" or "https") || o.PathAndQuery != "/"))
-            yield return new($"'{origin}' is refused: it takes scheme, host and port alone, as http://localhost:5173.", [nameof(AllowedOrigins)]);
+        {
+            yield return new(
+                $"'{origin}' is refused: it takes scheme, host and port alone, as http://localhost:5173.",
+                [nameof(AllowedOrigins)]
+            );
+        }
     }
 }

@@ -21,13 +21,29 @@ public sealed class TlsOptions : IValidatableObject
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
     {
         if (Given != KeyFile.Length > 0)
-            yield return new($"it goes with {(Given ? "Tls:KeyFile" : "Tls:CertificateFile")}; give both, or neither for a certificate of an own authority.", [Given ? nameof(CertificateFile) : nameof(KeyFile)]);
+        {
+            yield return new(
+                $"it goes with {(Given ? "Tls:KeyFile" : "Tls:CertificateFile")}; give both, or neither for a certificate of an own authority.",
+                [Given ? nameof(CertificateFile) : nameof(KeyFile)]
+            );
+        }
         else if (Given && Mistake() is { } wrong)
+        {
             yield return new(wrong, [nameof(CertificateFile)]);
+        }
+
         if (Given && Names.Count > 0)
-            yield return new("it is for certificates of the own authority; the one of Tls:CertificateFile has its names already.", [nameof(Names)]);
+        {
+            yield return new(
+                "it is for certificates of the own authority; the one of Tls:CertificateFile has its names already.",
+                [nameof(Names)]
+            );
+        }
+
         foreach (var name in Names.Where(n => Uri.CheckHostName(n) == UriHostNameType.Unknown))
+        {
             yield return new($"'{name}' is refused: it takes host names and IP addresses.", [nameof(Names)]);
+        }
     }
 
     private string? Mistake()

@@ -6,8 +6,14 @@ using Microsoft.Extensions.Options;
 namespace Jarvis.Server.Hubs;
 
 /// <summary>Follows the clusters and hands each change to every screen's own queue, so that none waits for another.</summary>
-internal sealed partial class Broadcast(LiveClusters clusters, IHubContext<ClusterHub, IClusterClient> hub, IOptions<HubsOptions> options, HubMeters meters, TimeProvider clock, ILogger<Broadcast> logger)
-    : BackgroundService
+internal sealed partial class Broadcast(
+    LiveClusters clusters,
+    IHubContext<ClusterHub, IClusterClient> hub,
+    IOptions<HubsOptions> options,
+    HubMeters meters,
+    TimeProvider clock,
+    ILogger<Broadcast> logger
+) : BackgroundService
 {
     private static readonly TimeSpan HeartbeatEvery = TimeSpan.FromSeconds(10);
 
@@ -23,10 +29,19 @@ internal sealed partial class Broadcast(LiveClusters clusters, IHubContext<Clust
     /// <summary>Takes a connection in; null when there are too many.</summary>
     public Screen? Join(HubCallerContext context)
     {
-        if (!_places.Take(context)) return null;
+        if (!_places.Take(context))
+        {
+            return null;
+        }
 
         // Clients of the context and not the caller's: those end with the hub method that handed them out.
-        var screen = new Screen(context.ConnectionId, hub.Clients.Client(context.ConnectionId), clusters, meters, context.ConnectionAborted);
+        var screen = new Screen(
+            context.ConnectionId,
+            hub.Clients.Client(context.ConnectionId),
+            clusters,
+            meters,
+            context.ConnectionAborted
+        );
         _screens[context.ConnectionId] = screen;
         meters.ScreenCame();
         FollowTasksWhileWatched();
@@ -37,7 +52,11 @@ internal sealed partial class Broadcast(LiveClusters clusters, IHubContext<Clust
     public void Leave(Screen screen)
     {
         _places.Leave(screen.ConnectionId);
-        if (_screens.TryRemove(screen.ConnectionId, out _)) meters.ScreenLeft();
+        if (_screens.TryRemove(screen.ConnectionId, out _))
+        {
+            meters.ScreenLeft();
+        }
+
         FollowTasksWhileWatched();
     }
 
@@ -53,7 +72,10 @@ internal sealed partial class Broadcast(LiveClusters clusters, IHubContext<Clust
                 var now = clock.GetUtcNow();
                 foreach (var cluster in clusters.All)
                 {
-                    foreach (var screen in _screens.Values) screen.Beat(cluster, now);
+                    foreach (var screen in _screens.Values)
+                    {
+                        screen.Beat(cluster, now);
+                    }
                 }
             }
         }
@@ -69,20 +91,31 @@ internal sealed partial class Broadcast(LiveClusters clusters, IHubContext<Clust
 
     private void Offer(ClusterChange change)
     {
-        foreach (var screen in _screens.Values) screen.Offer(change);
+        foreach (var screen in _screens.Values)
+        {
+            screen.Offer(change);
+        }
     }
 
     private void FollowAll()
     {
         Follow(_following, () => clusters.All, c => c.Follow(Offer));
         FollowTasksWhileWatched();
-        foreach (var screen in _screens.Values) screen.ListChanged();
+        foreach (var screen in _screens.Values)
+        {
+            screen.ListChanged();
+        }
     }
 
     /// <summary>Logs of running tasks cost calls to Proxmox, so they are read only while a screen is there to show them.</summary>
-    private void FollowTasksWhileWatched() => Follow(_taskFollowing, () => _screens.IsEmpty ? [] : clusters.All, c => c.FollowTasks(Offer));
+    private void FollowTasksWhileWatched() =>
+        Follow(_taskFollowing, () => _screens.IsEmpty ? [] : clusters.All, c => c.FollowTasks(Offer));
 
-    private static void Follow(Dictionary<LiveCluster, IDisposable> following, Func<IReadOnlyList<LiveCluster>> which, Func<LiveCluster, IDisposable> follow)
+    private static void Follow(
+        Dictionary<LiveCluster, IDisposable> following,
+        Func<IReadOnlyList<LiveCluster>> which,
+        Func<LiveCluster, IDisposable> follow
+    )
     {
         lock (following)
         {
@@ -93,13 +126,19 @@ internal sealed partial class Broadcast(LiveClusters clusters, IHubContext<Clust
                 following.Remove(gone);
             }
 
-            foreach (var cluster in wanted.Except(following.Keys).ToList()) following[cluster] = follow(cluster);
+            foreach (var cluster in wanted.Except(following.Keys).ToList())
+            {
+                following[cluster] = follow(cluster);
+            }
         }
     }
 
     private void Offer(TaskProgress progress)
     {
-        foreach (var screen in _screens.Values) screen.Offer(progress);
+        foreach (var screen in _screens.Values)
+        {
+            screen.Offer(progress);
+        }
     }
 
     private async Task PumpAsync(Screen screen, HubCallerContext context)

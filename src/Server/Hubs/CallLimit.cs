@@ -9,13 +9,16 @@ internal static class CallLimit
     public const string Legal = "At most five requests at once and then one every 2 s.";
     private const string Item = "limit";
 
-    public static void Begin(HubCallerContext context, int atOnce = 5, double perSecond = 0.5) => context.Items[Item] = new TokenBucketRateLimiter(new()
-    {
-        TokenLimit = atOnce,
-        TokensPerPeriod = 1,
-        ReplenishmentPeriod = TimeSpan.FromSeconds(1 / perSecond),
-        QueueLimit = 0,
-    });
+    public static void Begin(HubCallerContext context, int atOnce = 5, double perSecond = 0.5) =>
+        context.Items[Item] = new TokenBucketRateLimiter(
+            new()
+            {
+                TokenLimit = atOnce,
+                TokensPerPeriod = 1,
+                ReplenishmentPeriod = TimeSpan.FromSeconds(1 / perSecond),
+                QueueLimit = 0,
+            }
+        );
 
     public static bool Allows(HubCallerContext context)
     {
@@ -23,5 +26,6 @@ internal static class CallLimit
         return lease is { IsAcquired: true };
     }
 
-    public static void End(HubCallerContext context) => (context.Items.TryGetValue(Item, out var limit) ? limit as IDisposable : null)?.Dispose();
+    public static void End(HubCallerContext context) =>
+        (context.Items.TryGetValue(Item, out var limit) ? limit as IDisposable : null)?.Dispose();
 }

@@ -24,10 +24,18 @@ internal sealed class ChatBroadcast : IDisposable
 
     public bool Join(HubCallerContext context, string person)
     {
-        if (!_places.Take(context)) return false;
-        var changes = Channel.CreateBounded<ChatChange>(new BoundedChannelOptions(QueueLength) { FullMode = BoundedChannelFullMode.DropOldest, SingleReader = true });
+        if (!_places.Take(context))
+        {
+            return false;
+        }
+
+        var changes = Channel.CreateBounded<ChatChange>(
+            new BoundedChannelOptions(QueueLength) { FullMode = BoundedChannelFullMode.DropOldest, SingleReader = true }
+        );
         _screens[context.ConnectionId] = new(person, changes);
-        _ = PumpAsync(context, changes.Reader.ReadAllAsync(context.ConnectionAborted), (client, change) => client.Changed(change));
+        _ = PumpAsync(context, changes.Reader.ReadAllAsync(context.ConnectionAborted), (client, change) =>
+            client.Changed(change)
+        );
         return true;
     }
 
@@ -40,7 +48,11 @@ internal sealed class ChatBroadcast : IDisposable
     /// <summary>False when this screen follows too many already.</summary>
     public bool Follow(HubCallerContext context, ChatRun run, long cursor)
     {
-        if (!_screens.TryGetValue(context.ConnectionId, out var screen)) return false;
+        if (!_screens.TryGetValue(context.ConnectionId, out var screen))
+        {
+            return false;
+        }
+
         if (Interlocked.Increment(ref screen.Followed) > MostFollowed)
         {
             Interlocked.Decrement(ref screen.Followed);
@@ -52,7 +64,9 @@ internal sealed class ChatBroadcast : IDisposable
 
         async Task FollowAsync()
         {
-            await PumpAsync(context, run.ReadAsync(cursor, context.ConnectionAborted), (client, told) => client.Told(told));
+            await PumpAsync(context, run.ReadAsync(cursor, context.ConnectionAborted), (client, told) =>
+                client.Told(told)
+            );
             Interlocked.Decrement(ref screen.Followed);
         }
     }
@@ -64,7 +78,10 @@ internal sealed class ChatBroadcast : IDisposable
         var client = _hub.Clients.Client(context.ConnectionId);
         try
         {
-            await foreach (var one in from) await tell(client, one);
+            await foreach (var one in from)
+            {
+                await tell(client, one);
+            }
         }
         catch (OperationCanceledException)
         {
@@ -74,7 +91,10 @@ internal sealed class ChatBroadcast : IDisposable
 
     private void Tell(string person, ChatChange change)
     {
-        foreach (var screen in _screens.Values.Where(s => s.Person == person)) screen.Changes.Writer.TryWrite(change);
+        foreach (var screen in _screens.Values.Where(s => s.Person == person))
+        {
+            screen.Changes.Writer.TryWrite(change);
+        }
     }
 
     private sealed class Reader(string person, Channel<ChatChange> changes)

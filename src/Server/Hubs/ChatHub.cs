@@ -15,7 +15,10 @@ internal sealed class ChatHub(ChatDesk desk, ChatBroadcast broadcast) : Hub<ICha
         CallLimit.Begin(Context, atOnce: 10, perSecond: 2);
         if (desk.PersonOf(Context.User) is not { } person || !broadcast.Join(Context, person))
         {
-            await FailAsync("TOO_MANY_CONNECTIONS", "Too many live connections, or nobody who may chat; close some screens first.");
+            await FailAsync(
+                "TOO_MANY_CONNECTIONS",
+                "Too many live connections, or nobody who may chat; close some screens first."
+            );
             Context.Abort();
         }
     }
@@ -29,27 +32,45 @@ internal sealed class ChatHub(ChatDesk desk, ChatBroadcast broadcast) : Hub<ICha
 
     public async Task<ChatBegun> Send(ChatRequest request)
     {
-        if (!CallLimit.Allows(Context)) return new(null, null, Legal);
+        if (!CallLimit.Allows(Context))
+        {
+            return new(null, null, Legal);
+        }
+
         var (run, refused) = await desk.AskAsync(Context.User, request, "chat", Context.ConnectionAborted);
         return new(run?.Session, run?.Id, refused?.Message);
     }
 
     public async Task<bool> Attach(string runId, long cursor)
     {
-        if (!await AllowedAsync() || desk.Find(runId, Context.User) is not { } run) return false;
-        if (broadcast.Follow(Context, run, cursor)) return true;
+        if (!await AllowedAsync() || desk.Find(runId, Context.User) is not { } run)
+        {
+            return false;
+        }
+
+        if (broadcast.Follow(Context, run, cursor))
+        {
+            return true;
+        }
+
         await FailAsync("TOO_MANY_ANSWERS", "Too many answers are followed by this screen at once.");
         return false;
     }
 
-    public async Task<bool> Cancel(string runId) => await AllowedAsync() && desk.Find(runId, Context.User)?.Cancel() is true;
+    public async Task<bool> Cancel(string runId) =>
+        await AllowedAsync() && desk.Find(runId, Context.User)?.Cancel() is true;
 
     private async Task<bool> AllowedAsync()
     {
-        if (CallLimit.Allows(Context)) return true;
+        if (CallLimit.Allows(Context))
+        {
+            return true;
+        }
+
         await FailAsync("RATE_LIMITED", Legal);
         return false;
     }
 
-    private Task FailAsync(string code, string message) => Clients.Caller.Failed(code, message, System.Diagnostics.Activity.Current?.Id ?? Context.ConnectionId);
+    private Task FailAsync(string code, string message) =>
+        Clients.Caller.Failed(code, message, System.Diagnostics.Activity.Current?.Id ?? Context.ConnectionId);
 }

@@ -26,18 +26,28 @@ internal sealed class ClusterHub(Broadcast broadcast, LiveClusters clusters) : H
 
     public override Task OnDisconnectedAsync(Exception? exception)
     {
-        if (Screen is { } screen) broadcast.Leave(screen);
+        if (Screen is { } screen)
+        {
+            broadcast.Leave(screen);
+        }
+
         CallLimit.End(Context);
         return Task.CompletedTask;
     }
 
     public async Task Subscribe(string? cluster, string scope)
     {
-        if (!await MayAsync()) return;
+        if (!await MayAsync())
+        {
+            return;
+        }
 
         if (cluster is not null && clusters.Find(cluster) is null)
         {
-            await FailAsync("CLUSTER_UNKNOWN", $"No cluster has that key; there are: {string.Join(", ", clusters.All.Select(c => c.Key))}.");
+            await FailAsync(
+                "CLUSTER_UNKNOWN",
+                $"No cluster has that key; there are: {string.Join(", ", clusters.All.Select(c => c.Key))}."
+            );
         }
         else if (Scope.Parse(cluster, scope) is not { } wanted)
         {
@@ -51,14 +61,21 @@ internal sealed class ClusterHub(Broadcast broadcast, LiveClusters clusters) : H
 
     public async Task Resync()
     {
-        if (await MayAsync()) Screen?.Refresh();
+        if (await MayAsync())
+        {
+            Screen?.Refresh();
+        }
     }
 
     private Screen? Screen => Context.Items.TryGetValue(ScreenItem, out var screen) ? screen as Screen : null;
 
     private async Task<bool> MayAsync()
     {
-        if (CallLimit.Allows(Context)) return true;
+        if (CallLimit.Allows(Context))
+        {
+            return true;
+        }
+
         await FailAsync("RATE_LIMITED", CallLimit.Legal);
         return false;
     }

@@ -8,8 +8,14 @@ namespace Jarvis.Server.Hubs;
 
 /// <summary>Follows the event log and hands each row to every connection's own queue. One that is too slow loses the
 /// oldest rows; ids have no gaps, so it sees that and asks <see cref="IEventsHub.Since"/>.</summary>
-internal sealed partial class EventBroadcast(EventLog events, IHubContext<EventsHub, IEventsClient> hub, IOptions<HubsOptions> options, HubMeters meters, TimeProvider time, ILogger<EventBroadcast> logger)
-    : BackgroundService
+internal sealed partial class EventBroadcast(
+    EventLog events,
+    IHubContext<EventsHub, IEventsClient> hub,
+    IOptions<HubsOptions> options,
+    HubMeters meters,
+    TimeProvider time,
+    ILogger<EventBroadcast> logger
+) : BackgroundService
 {
     private const int QueueLength = 256;
     internal static readonly TimeSpan Pause = TimeSpan.FromSeconds(2);
@@ -19,8 +25,19 @@ internal sealed partial class EventBroadcast(EventLog events, IHubContext<Events
 
     public bool Join(HubCallerContext context)
     {
-        if (!_places.Take(context)) return false;
-        var queue = Channel.CreateBounded<EventView>(new BoundedChannelOptions(QueueLength) { FullMode = BoundedChannelFullMode.DropOldest, SingleReader = true }, _ => meters.DroppedEvent());
+        if (!_places.Take(context))
+        {
+            return false;
+        }
+
+        var queue = Channel.CreateBounded<EventView>(
+            new BoundedChannelOptions(QueueLength)
+            {
+                FullMode = BoundedChannelFullMode.DropOldest,
+                SingleReader = true,
+            },
+            _ => meters.DroppedEvent()
+        );
         _queues[context.ConnectionId] = queue;
         meters.ReaderCame();
         _ = PumpAsync(queue, context);
@@ -30,13 +47,20 @@ internal sealed partial class EventBroadcast(EventLog events, IHubContext<Events
     public void Leave(string connectionId)
     {
         _places.Leave(connectionId);
-        if (_queues.TryRemove(connectionId, out _)) meters.ReaderLeft();
+        if (_queues.TryRemove(connectionId, out _))
+        {
+            meters.ReaderLeft();
+        }
     }
 
-    protected override Task ExecuteAsync(CancellationToken stoppingToken) => ForwardAsync(events.FollowAsync, stoppingToken);
+    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
+        ForwardAsync(events.FollowAsync, stoppingToken);
 
     /// <summary>Follows again whenever following ends or fails, until told to stop.</summary>
-    internal async Task ForwardAsync(Func<CancellationToken, IAsyncEnumerable<EventRow>> follow, CancellationToken stoppingToken)
+    internal async Task ForwardAsync(
+        Func<CancellationToken, IAsyncEnumerable<EventRow>> follow,
+        CancellationToken stoppingToken
+    )
     {
         var troubled = false;
         while (!stoppingToken.IsCancellationRequested)
@@ -46,9 +70,16 @@ internal sealed partial class EventBroadcast(EventLog events, IHubContext<Events
                 await foreach (var row in follow(stoppingToken))
                 {
                     troubled = false;
-                    if (_queues.IsEmpty) continue;
+                    if (_queues.IsEmpty)
+                    {
+                        continue;
+                    }
+
                     var view = EventView.From(row);
-                    foreach (var reader in _queues.Values) reader.Writer.TryWrite(view);
+                    foreach (var reader in _queues.Values)
+                    {
+                        reader.Writer.TryWrite(view);
+                    }
                 }
             }
             catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
@@ -61,7 +92,11 @@ internal sealed partial class EventBroadcast(EventLog events, IHubContext<Events
             }
             catch (Exception failure)
             {
-                if (!troubled) LogNotFollowed(failure, failure.Message);
+                if (!troubled)
+                {
+                    LogNotFollowed(failure, failure.Message);
+                }
+
                 troubled = true;
                 await Task.Delay(Pause, time, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             }
@@ -73,7 +108,10 @@ internal sealed partial class EventBroadcast(EventLog events, IHubContext<Events
         var client = hub.Clients.Client(context.ConnectionId);
         try
         {
-            await foreach (var view in queue.Reader.ReadAllAsync(context.ConnectionAborted)) await client.Happened(view);
+            await foreach (var view in queue.Reader.ReadAllAsync(context.ConnectionAborted))
+            {
+                await client.Happened(view);
+            }
         }
         catch (OperationCanceledException)
         {
@@ -86,12 +124,18 @@ internal sealed partial class EventBroadcast(EventLog events, IHubContext<Events
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Events came faster than they could be handed out; screens replay what they missed: {Why}")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Events came faster than they could be handed out; screens replay what they missed: {Why}"
+    )]
     private partial void LogLagged(string why);
 
     [LoggerMessage(Level = LogLevel.Error, Message = "Events cannot be handed out, trying again: {Why}")]
     private partial void LogNotFollowed(Exception failure, string why);
 
-    [LoggerMessage(Level = LogLevel.Error, Message = "Connection {ConnectionId} could not be fed with events and was closed.")]
+    [LoggerMessage(
+        Level = LogLevel.Error,
+        Message = "Connection {ConnectionId} could not be fed with events and was closed."
+    )]
     private partial void LogConnectionFailed(Exception failure, string connectionId);
 }

@@ -13,7 +13,11 @@ internal sealed class EventsHub(EventBroadcast broadcast, EventLog events) : Hub
     public override async Task OnConnectedAsync()
     {
         CallLimit.Begin(Context);
-        if (broadcast.Join(Context)) return;
+        if (broadcast.Join(Context))
+        {
+            return;
+        }
+
         await FailAsync("TOO_MANY_CONNECTIONS", "Too many live connections; close some screens first.");
         Context.Abort();
     }

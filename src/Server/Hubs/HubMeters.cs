@@ -16,9 +16,24 @@ internal sealed class HubMeters
     public HubMeters(IMeterFactory meters)
     {
         var meter = meters.Create("Jarvis.Hubs");
-        meter.CreateObservableGauge("jarvis.hub.connections", () => Two("hub", ("cluster", Screens), ("events", Interlocked.Read(ref _readers))), "{connection}", "Live connections.");
-        meter.CreateObservableCounter("jarvis.hub.resyncs", () => Two("reason", ("behind", Behind), ("asked", Interlocked.Read(ref _asked))), "{resync}", "Whole states sent in the place of changes: to a screen that fell behind, or that asked.");
-        meter.CreateObservableCounter("jarvis.hub.dropped", () => Two("hub", ("cluster", DroppedChanges), ("events", Interlocked.Read(ref _droppedEvents))), "{message}", "Messages that made room for newer ones, as the connection was too slow.");
+        meter.CreateObservableGauge(
+            "jarvis.hub.connections",
+            () => Two("hub", ("cluster", Screens), ("events", Interlocked.Read(ref _readers))),
+            "{connection}",
+            "Live connections."
+        );
+        meter.CreateObservableCounter(
+            "jarvis.hub.resyncs",
+            () => Two("reason", ("behind", Behind), ("asked", Interlocked.Read(ref _asked))),
+            "{resync}",
+            "Whole states sent in the place of changes: to a screen that fell behind, or that asked."
+        );
+        meter.CreateObservableCounter(
+            "jarvis.hub.dropped",
+            () => Two("hub", ("cluster", DroppedChanges), ("events", Interlocked.Read(ref _droppedEvents))),
+            "{message}",
+            "Messages that made room for newer ones, as the connection was too slow."
+        );
     }
 
     public long Screens => Interlocked.Read(ref _screens);
@@ -44,5 +59,8 @@ internal sealed class HubMeters
     public void DroppedEvent() => Interlocked.Increment(ref _droppedEvents);
 
     private static Measurement<long>[] Two(string by, (string Is, long Value) one, (string Is, long Value) other) =>
-        [new(one.Value, new KeyValuePair<string, object?>(by, one.Is)), new(other.Value, new KeyValuePair<string, object?>(by, other.Is))];
+        [
+            new(one.Value, new KeyValuePair<string, object?>(by, one.Is)),
+            new(other.Value, new KeyValuePair<string, object?>(by, other.Is)),
+        ];
 }

@@ -12,9 +12,13 @@ internal static class HubsSetup
 
     public static WebApplicationBuilder AddHubs(this WebApplicationBuilder builder)
     {
-        builder.Services.AddOptions<HubsOptions>().BindConfiguration("Hubs").ValidateDataAnnotations().ValidateOnStart();
-        builder.Services
-            .AddSignalR(o =>
+        builder
+            .Services.AddOptions<HubsOptions>()
+            .BindConfiguration("Hubs")
+            .ValidateDataAnnotations()
+            .ValidateOnStart();
+        builder
+            .Services.AddSignalR(o =>
             {
                 o.MaximumReceiveMessageSize = LargestMessageFromAScreen;
                 o.MaximumParallelInvocationsPerClient = 1;
@@ -23,13 +27,19 @@ internal static class HubsSetup
                 o.AddFilter<SessionEnds>();
             })
             .AddJsonProtocol(o => HubJson.Configure(o.PayloadSerializerOptions))
-            .AddMessagePackProtocol(o => o.SerializerOptions = MessagePackSerializerOptions.Standard
-                .WithResolver(new JsonShapes(HubJson.Configure(new JsonSerializerOptions())))
-                .WithSecurity(MessagePackSecurity.UntrustedData));
+            .AddMessagePackProtocol(o =>
+                o.SerializerOptions = MessagePackSerializerOptions
+                    .Standard.WithResolver(new JsonShapes(HubJson.Configure(new JsonSerializerOptions())))
+                    .WithSecurity(MessagePackSecurity.UntrustedData)
+            );
         builder.Services.AddSingleton<HubMeters>();
         builder.Services.AddSingleton<Broadcast>().AddHostedService(s => s.GetRequiredService<Broadcast>());
         builder.Services.AddSingleton<EventBroadcast>().AddHostedService(s => s.GetRequiredService<EventBroadcast>());
-        builder.Services.AddSingleton<SessionEnds>().AddSingleton<ChatBroadcast>().AddSingleton<TerminalScreens>().AddSingleton<VoiceDevices>();
+        builder
+            .Services.AddSingleton<SessionEnds>()
+            .AddSingleton<ChatBroadcast>()
+            .AddSingleton<TerminalScreens>()
+            .AddSingleton<VoiceDevices>();
         return builder;
     }
 
@@ -46,9 +56,12 @@ internal static class HubsSetup
         void ShutWhileStopping(EndpointBuilder endpoint)
         {
             var open = endpoint.RequestDelegate!;
-            endpoint.RequestDelegate = context => app.Lifetime.ApplicationStopping.IsCancellationRequested
-                ? AuthApi.Refuse(503, "STOPPING", "The server is stopping", "Connect again when it is back.").ExecuteAsync(context)
-                : open(context);
+            endpoint.RequestDelegate = context =>
+                app.Lifetime.ApplicationStopping.IsCancellationRequested
+                    ? AuthApi
+                        .Refuse(503, "STOPPING", "The server is stopping", "Connect again when it is back.")
+                        .ExecuteAsync(context)
+                    : open(context);
         }
     }
 

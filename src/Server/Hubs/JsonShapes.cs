@@ -22,20 +22,59 @@ internal sealed class JsonShapes(JsonSerializerOptions json) : IFormatterResolve
 
     private object? Make<T>(Type type)
     {
-        if (type == typeof(DateTimeOffset)) return new InstantFormatter();
-        if (type == typeof(DateTimeOffset?)) return new NullableFormatter<DateTimeOffset>();
-        if (type == typeof(JsonElement)) return new ElementFormatter();
+        if (type == typeof(DateTimeOffset))
+        {
+            return new InstantFormatter();
+        }
+
+        if (type == typeof(DateTimeOffset?))
+        {
+            return new NullableFormatter<DateTimeOffset>();
+        }
+
+        if (type == typeof(JsonElement))
+        {
+            return new ElementFormatter();
+        }
+
         // The result of a method without one travels as an object that is null.
-        if (type == typeof(object)) return PrimitiveObjectFormatter.Instance;
-        if (BuiltinResolver.Instance.GetFormatter<T>() is { } builtin) return builtin;
-        if (type.IsSZArray) return Build(typeof(ArrayFormatter<>), type.GetElementType()!);
-        if (type.IsEnum) return Build(typeof(WordFormatter<>), type);
-        if (Nullable.GetUnderlyingType(type) is { } inner) return Build(typeof(NullableFormatter<>), inner);
-        if (type.IsGenericType && type.GetGenericTypeDefinition() == typeof(IReadOnlyList<>)) return Build(typeof(ListFormatter<>), type.GetGenericArguments()[0]);
-        return json.TryGetTypeInfo(type, out var info) && info.Kind == JsonTypeInfoKind.Object ? new MapFormatter<T>(info, json) : null;
+        if (type == typeof(object))
+        {
+            return PrimitiveObjectFormatter.Instance;
+        }
+
+        if (BuiltinResolver.Instance.GetFormatter<T>() is { } builtin)
+        {
+            return builtin;
+        }
+
+        if (type.IsSZArray)
+        {
+            return Build(typeof(ArrayFormatter<>), type.GetElementType()!);
+        }
+
+        if (type.IsEnum)
+        {
+            return Build(typeof(WordFormatter<>), type);
+        }
+
+        if (Nullable.GetUnderlyingType(type) is { } inner)
+        {
+            return Build(typeof(NullableFormatter<>), inner);
+        }
+
+        if (type.IsGenericType && type.GetGenericTypeDefinition() == typeof(IReadOnlyList<>))
+        {
+            return Build(typeof(ListFormatter<>), type.GetGenericArguments()[0]);
+        }
+
+        return json.TryGetTypeInfo(type, out var info) && info.Kind == JsonTypeInfoKind.Object
+            ? new MapFormatter<T>(info, json)
+            : null;
     }
 
-    private static object Build(Type formatter, Type argument) => Activator.CreateInstance(formatter.MakeGenericType(argument))!;
+    private static object Build(Type formatter, Type argument) =>
+        Activator.CreateInstance(formatter.MakeGenericType(argument))!;
 
     /// <summary>A record as a map, property by property. What many screens get is encoded once.</summary>
     private sealed class MapFormatter<T> : IMessagePackFormatter<T?>
@@ -82,10 +121,19 @@ internal sealed class JsonShapes(JsonSerializerOptions json) : IFormatterResolve
         private void Write(ref MessagePackWriter writer, T value, MessagePackSerializerOptions options)
         {
             var (fields, kind) = (_fields, (string?)null);
-            if (_cases?.DerivedTypes.FirstOrDefault(d => d.DerivedType == value!.GetType()) is { DerivedType: not null } derived)
+            if (
+                _cases?.DerivedTypes.FirstOrDefault(d => d.DerivedType == value!.GetType()) is
+                { DerivedType: not null } derived
+            )
             {
                 kind = $"{derived.TypeDiscriminator}";
-                fields = [.. _json.GetTypeInfo(derived.DerivedType).Properties.Where(p => p.Get is not null).Select(p => Field.Of<T>(p))];
+                fields =
+                [
+                    .. _json
+                        .GetTypeInfo(derived.DerivedType)
+                        .Properties.Where(p => p.Get is not null)
+                        .Select(p => Field.Of<T>(p)),
+                ];
             }
 
             writer.WriteMapHeader(fields.Length + (kind is null ? 0 : 1));
@@ -104,7 +152,11 @@ internal sealed class JsonShapes(JsonSerializerOptions json) : IFormatterResolve
 
         public T? Deserialize(ref MessagePackReader reader, MessagePackSerializerOptions options)
         {
-            if (reader.TryReadNil()) return default;
+            if (reader.TryReadNil())
+            {
+                return default;
+            }
+
             options.Security.DepthStep(ref reader);
             var raw = reader.ReadRaw();
             reader.Depth--;
@@ -136,12 +188,18 @@ internal sealed class JsonShapes(JsonSerializerOptions json) : IFormatterResolve
         private readonly Func<TOwner, TValue> _get = getter.CreateDelegate<Func<TOwner, TValue>>();
 
         public override void Write(ref MessagePackWriter writer, object owner, MessagePackSerializerOptions options) =>
-            options.Resolver.GetFormatterWithVerify<TValue>().Serialize(ref writer, _get(Unsafe.As<TOwner>(owner)), options);
+            options
+                .Resolver.GetFormatterWithVerify<TValue>()
+                .Serialize(ref writer, _get(Unsafe.As<TOwner>(owner)), options);
     }
 
     private sealed class ListFormatter<T> : IMessagePackFormatter<IReadOnlyList<T>?>
     {
-        public void Serialize(ref MessagePackWriter writer, IReadOnlyList<T>? value, MessagePackSerializerOptions options)
+        public void Serialize(
+            ref MessagePackWriter writer,
+            IReadOnlyList<T>? value,
+            MessagePackSerializerOptions options
+        )
         {
             if (value is null)
             {
@@ -151,44 +209,67 @@ internal sealed class JsonShapes(JsonSerializerOptions json) : IFormatterResolve
 
             writer.WriteArrayHeader(value.Count);
             var formatter = options.Resolver.GetFormatterWithVerify<T>();
-            for (var i = 0; i < value.Count; i++) formatter.Serialize(ref writer, value[i], options);
+            for (var i = 0; i < value.Count; i++)
+            {
+                formatter.Serialize(ref writer, value[i], options);
+            }
         }
 
         public IReadOnlyList<T>? Deserialize(ref MessagePackReader reader, MessagePackSerializerOptions options)
         {
-            if (reader.TryReadNil()) return null;
+            if (reader.TryReadNil())
+            {
+                return null;
+            }
+
             var list = new T[reader.ReadArrayHeader()];
             var formatter = options.Resolver.GetFormatterWithVerify<T>();
-            for (var i = 0; i < list.Length; i++) list[i] = formatter.Deserialize(ref reader, options);
+            for (var i = 0; i < list.Length; i++)
+            {
+                list[i] = formatter.Deserialize(ref reader, options);
+            }
+
             return list;
         }
     }
 
-    private sealed class WordFormatter<T> : IMessagePackFormatter<T> where T : struct, Enum
+    private sealed class WordFormatter<T> : IMessagePackFormatter<T>
+        where T : struct, Enum
     {
-        private readonly Dictionary<T, string> _words =
-            Enum.GetValues<T>().ToDictionary(v => v, v => JsonNamingPolicy.CamelCase.ConvertName(v.ToString()));
+        private readonly Dictionary<T, string> _words = Enum.GetValues<T>()
+            .ToDictionary(v => v, v => JsonNamingPolicy.CamelCase.ConvertName(v.ToString()));
 
-        public void Serialize(ref MessagePackWriter writer, T value, MessagePackSerializerOptions options) => writer.Write(_words[value]);
+        public void Serialize(ref MessagePackWriter writer, T value, MessagePackSerializerOptions options) =>
+            writer.Write(_words[value]);
 
         public T Deserialize(ref MessagePackReader reader, MessagePackSerializerOptions options)
         {
             var word = reader.ReadString();
             foreach (var (value, name) in _words)
             {
-                if (name == word) return value;
+                if (name == word)
+                {
+                    return value;
+                }
             }
 
             throw new MessagePackSerializationException($"'{word}' is not one of {string.Join(", ", _words.Values)}.");
         }
     }
 
-    private sealed class NullableFormatter<T> : IMessagePackFormatter<T?> where T : struct
+    private sealed class NullableFormatter<T> : IMessagePackFormatter<T?>
+        where T : struct
     {
         public void Serialize(ref MessagePackWriter writer, T? value, MessagePackSerializerOptions options)
         {
-            if (value is { } some) options.Resolver.GetFormatterWithVerify<T>().Serialize(ref writer, some, options);
-            else writer.WriteNil();
+            if (value is { } some)
+            {
+                options.Resolver.GetFormatterWithVerify<T>().Serialize(ref writer, some, options);
+            }
+            else
+            {
+                writer.WriteNil();
+            }
         }
 
         public T? Deserialize(ref MessagePackReader reader, MessagePackSerializerOptions options) =>
@@ -197,8 +278,11 @@ internal sealed class JsonShapes(JsonSerializerOptions json) : IFormatterResolve
 
     private sealed class InstantFormatter : IMessagePackFormatter<DateTimeOffset>
     {
-        public void Serialize(ref MessagePackWriter writer, DateTimeOffset value, MessagePackSerializerOptions options) =>
-            writer.Write(value.ToString("yyyy-MM-ddTHH:mm:ss.FFFFFFFK", CultureInfo.InvariantCulture));
+        public void Serialize(
+            ref MessagePackWriter writer,
+            DateTimeOffset value,
+            MessagePackSerializerOptions options
+        ) => writer.Write(value.ToString("yyyy-MM-ddTHH:mm:ss.FFFFFFFK", CultureInfo.InvariantCulture));
 
         public DateTimeOffset Deserialize(ref MessagePackReader reader, MessagePackSerializerOptions options) =>
             DateTimeOffset.Parse(reader.ReadString() ?? "", CultureInfo.InvariantCulture);

@@ -19,7 +19,14 @@ internal sealed class Places(HubsOptions limits)
         // Several come at the same time: none may be counted before another of them is in.
         lock (_lock)
         {
-            if (_taken.Count >= limits.MaxConnections || session is not null && _taken.Values.Count(s => s == session) >= limits.MaxConnectionsPerSession) return false;
+            if (
+                _taken.Count >= limits.MaxConnections
+                || session is not null && _taken.Values.Count(s => s == session) >= limits.MaxConnectionsPerSession
+            )
+            {
+                return false;
+            }
+
             _taken[connectionId] = session;
             return true;
         }
@@ -27,6 +34,9 @@ internal sealed class Places(HubsOptions limits)
 
     public void Leave(string connectionId)
     {
-        lock (_lock) _taken.Remove(connectionId);
+        lock (_lock)
+        {
+            _taken.Remove(connectionId);
+        }
     }
 }

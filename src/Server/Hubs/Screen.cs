@@ -5,13 +5,25 @@ namespace Jarvis.Server.Hubs;
 
 /// <summary>One connection to <c>/hubs/cluster</c>: a short queue and the pump that empties it. A screen too slow for
 /// its queue loses the oldest messages; the pump sees the gap and sends a fresh snapshot instead.</summary>
-internal sealed class Screen(string connectionId, IClusterClient client, LiveClusters clusters, HubMeters meters, CancellationToken aborted)
+internal sealed class Screen(
+    string connectionId,
+    IClusterClient client,
+    LiveClusters clusters,
+    HubMeters meters,
+    CancellationToken aborted
+)
 {
     private const int QueuePerCluster = 8;
     private const int GuestsPerMessage = 500;
 
     private readonly Channel<Message> _queue = Channel.CreateBounded<Message>(
-        new BoundedChannelOptions(QueuePerCluster * ClusterRoster.Most) { FullMode = BoundedChannelFullMode.DropOldest, SingleReader = true }, _ => meters.DroppedChange());
+        new BoundedChannelOptions(QueuePerCluster * ClusterRoster.Most)
+        {
+            FullMode = BoundedChannelFullMode.DropOldest,
+            SingleReader = true,
+        },
+        _ => meters.DroppedChange()
+    );
     private readonly Dictionary<LiveCluster, long> _sent = [];
     private IReadOnlyList<LiveCluster> _told = [];
     private volatile bool _refreshDue;
@@ -44,17 +56,26 @@ internal sealed class Screen(string connectionId, IClusterClient client, LiveClu
 
     public void Offer(ClusterChange change)
     {
-        if (_scope.Covers(change.Cluster.Key)) _queue.Writer.TryWrite(new Message.Changed(change));
+        if (_scope.Covers(change.Cluster.Key))
+        {
+            _queue.Writer.TryWrite(new Message.Changed(change));
+        }
     }
 
     public void Beat(LiveCluster cluster, DateTimeOffset now)
     {
-        if (_scope.Covers(cluster.Key)) _queue.Writer.TryWrite(new Message.Heartbeat(cluster, cluster.Current.Sequence, now));
+        if (_scope.Covers(cluster.Key))
+        {
+            _queue.Writer.TryWrite(new Message.Heartbeat(cluster, cluster.Current.Sequence, now));
+        }
     }
 
     public void Offer(TaskProgress progress)
     {
-        if (_scope.Covers(progress.Cluster)) _queue.Writer.TryWrite(new Message.Task(progress));
+        if (_scope.Covers(progress.Cluster))
+        {
+            _queue.Writer.TryWrite(new Message.Task(progress));
+        }
     }
 
     public async Task PumpAsync()
@@ -80,12 +101,22 @@ internal sealed class Screen(string connectionId, IClusterClient client, LiveClu
 
             switch (message)
             {
-                case Message.Changed({ } change) when shown.Covers(change.Cluster.Key) && _told.Contains(change.Cluster):
+                case Message.Changed({ } change)
+                    when shown.Covers(change.Cluster.Key) && _told.Contains(change.Cluster):
                     await SendAsync(change, shown);
                     break;
-                case Message.Heartbeat(var cluster, var sequence, var now) when shown.Covers(cluster.Key) && _told.Contains(cluster):
-                    if (sequence > _sent.GetValueOrDefault(cluster)) await CatchUpAsync(cluster, shown);
-                    await client.Heartbeat(cluster.Key, _sent.GetValueOrDefault(cluster), now, cluster.Current.View.Header.BlindSince);
+                case Message.Heartbeat(var cluster, var sequence, var now)
+                    when shown.Covers(cluster.Key) && _told.Contains(cluster):
+                    if (sequence > _sent.GetValueOrDefault(cluster))
+                    {
+                        await CatchUpAsync(cluster, shown);
+                    }
+                    await client.Heartbeat(
+                        cluster.Key,
+                        _sent.GetValueOrDefault(cluster),
+                        now,
+                        cluster.Current.View.Header.BlindSince
+                    );
                     break;
                 case Message.Task({ } task):
                     await client.TaskProgress(task.Cluster, task.Upid, task.Percent, task.Line);
@@ -98,7 +129,10 @@ internal sealed class Screen(string connectionId, IClusterClient client, LiveClu
     {
         var sequence = change.After.Sequence;
         var last = _sent.GetValueOrDefault(change.Cluster);
-        if (sequence <= last) return;
+        if (sequence <= last)
+        {
+            return;
+        }
 
         if (sequence > last + 1)
         {
@@ -116,13 +150,29 @@ internal sealed class Screen(string connectionId, IClusterClient client, LiveClu
         var (before, now) = (_told, clusters.All);
         await client.Clusters([.. now.Select(c => c.Entry)]);
         _told = now;
-        foreach (var gone in before.Except(now)) _sent.Remove(gone);
-        foreach (var cluster in now.Except(before)) if (scope.Covers(cluster.Key)) await ShowAsync(cluster, scope);
+        foreach (var gone in before.Except(now))
+        {
+            _sent.Remove(gone);
+        }
+
+        foreach (var cluster in now.Except(before))
+        {
+            if (scope.Covers(cluster.Key))
+            {
+                await ShowAsync(cluster, scope);
+            }
+        }
     }
 
     private async Task ShowAllAsync(Scope scope)
     {
-        foreach (var cluster in _told) if (scope.Covers(cluster.Key)) await ShowAsync(cluster, scope);
+        foreach (var cluster in _told)
+        {
+            if (scope.Covers(cluster.Key))
+            {
+                await ShowAsync(cluster, scope);
+            }
+        }
     }
 
     private Task CatchUpAsync(LiveCluster cluster, Scope scope)
@@ -136,7 +186,11 @@ internal sealed class Screen(string connectionId, IClusterClient client, LiveClu
         var snapshot = cluster.Current;
         var view = scope.Narrow(snapshot.View);
         var parts = view.Guests.Chunk(GuestsPerMessage).ToArray();
-        foreach (var part in parts.SkipLast(1)) await client.Guests(view.Key, snapshot.Sequence, part);
+        foreach (var part in parts.SkipLast(1))
+        {
+            await client.Guests(view.Key, snapshot.Sequence, part);
+        }
+
         await client.Snapshot(parts.Length > 1 ? view with { Guests = parts[^1] } : view, snapshot.Sequence);
         _sent[cluster] = snapshot.Sequence;
     }

@@ -22,9 +22,20 @@ internal sealed class SessionEnds(Sessions sessions) : IHubFilter
         await next(context);
     }
 
-    public async Task OnDisconnectedAsync(HubLifetimeContext context, Exception? exception, Func<HubLifetimeContext, Exception?, Task> next)
+    public async Task OnDisconnectedAsync(
+        HubLifetimeContext context,
+        Exception? exception,
+        Func<HubLifetimeContext, Exception?, Task> next
+    )
     {
-        if (context.Context.Items.TryGetValue(Item, out var registered) && registered is CancellationTokenRegistration registration) await registration.DisposeAsync();
+        if (
+            context.Context.Items.TryGetValue(Item, out var registered)
+            && registered is CancellationTokenRegistration registration
+        )
+        {
+            await registration.DisposeAsync();
+        }
+
         await next(context, exception);
     }
 }

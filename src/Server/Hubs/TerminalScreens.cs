@@ -5,7 +5,11 @@ using Microsoft.Extensions.Options;
 namespace Jarvis.Server.Hubs;
 
 /// <summary>Hands terminals to their screens. Each waits for its own screen, so that one that is slow or flooded holds up no other.</summary>
-internal sealed partial class TerminalScreens(IHubContext<TerminalHub, ITerminalClient> hub, IOptions<HubsOptions> limits, ILogger<TerminalScreens> log)
+internal sealed partial class TerminalScreens(
+    IHubContext<TerminalHub, ITerminalClient> hub,
+    IOptions<HubsOptions> limits,
+    ILogger<TerminalScreens> log
+)
 {
     private readonly Places _places = new(limits.Value);
 
@@ -21,14 +25,16 @@ internal sealed partial class TerminalScreens(IHubContext<TerminalHub, ITerminal
         {
             await foreach (var news in terminal.FollowAsync(context.ConnectionId, cursor, context.ConnectionAborted))
             {
-                await (news switch
-                {
-                    TerminalNews.Said(var bytes, var at) => screen.Output(bytes, at),
-                    TerminalNews.Taken(var bytes) => screen.Taken(bytes),
-                    TerminalNews.Exited(var code) => screen.Exited(code),
-                    TerminalNews.Cut(var code, var why) => screen.Failed(code, why, context.ConnectionId),
-                    _ => throw new InvalidOperationException("A new kind of news is not handled."),
-                });
+                await (
+                    news switch
+                    {
+                        TerminalNews.Said(var bytes, var at) => screen.Output(bytes, at),
+                        TerminalNews.Taken(var bytes) => screen.Taken(bytes),
+                        TerminalNews.Exited(var code) => screen.Exited(code),
+                        TerminalNews.Cut(var code, var why) => screen.Failed(code, why, context.ConnectionId),
+                        _ => throw new InvalidOperationException("A new kind of news is not handled."),
+                    }
+                );
             }
         }
         catch (OperationCanceledException)
@@ -42,6 +48,9 @@ internal sealed partial class TerminalScreens(IHubContext<TerminalHub, ITerminal
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Error, Message = "The screen of terminal {Terminal} could not be fed and was disconnected.")]
+    [LoggerMessage(
+        Level = LogLevel.Error,
+        Message = "The screen of terminal {Terminal} could not be fed and was disconnected."
+    )]
     private partial void LogFailed(Exception failure, string terminal);
 }

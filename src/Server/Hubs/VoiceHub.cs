@@ -32,7 +32,10 @@ internal sealed class VoiceHub(VoiceDesk desk, VoiceDevices devices) : Hub<IVoic
     public override async Task OnDisconnectedAsync(Exception? exception)
     {
         CallLimit.End(Context);
-        if (Session is { } session) await session.DisposeAsync();
+        if (Session is { } session)
+        {
+            await session.DisposeAsync();
+        }
     }
 
     public async Task Start(VoiceMode mode, AudioFormat format)
@@ -43,8 +46,14 @@ internal sealed class VoiceHub(VoiceDesk desk, VoiceDevices devices) : Hub<IVoic
 
     public async Task Audio(byte[] bytes, int seq)
     {
-        if (bytes.Length is 0 or > MostBytes || bytes.Length % 2 != 0) await FailAsync("BAD_AUDIO", $"Audio comes in 2 to {MostBytes:N0} bytes, two a sample.");
-        else if (Context.Items[Next] is not int next || next != seq) await FailAsync("BAD_SEQUENCE", "Audio counts from 0 after each start, and no number is left out.");
+        if (bytes.Length is 0 or > MostBytes || bytes.Length % 2 != 0)
+        {
+            await FailAsync("BAD_AUDIO", $"Audio comes in 2 to {MostBytes:N0} bytes, two a sample.");
+        }
+        else if (Context.Items[Next] is not int next || next != seq)
+        {
+            await FailAsync("BAD_SEQUENCE", "Audio counts from 0 after each start, and no number is left out.");
+        }
         else
         {
             Context.Items[Next] = next + 1;
@@ -60,15 +69,33 @@ internal sealed class VoiceHub(VoiceDesk desk, VoiceDevices devices) : Hub<IVoic
 
     public async Task Wish(AudioFormat format, bool alerts, string? voice, double speed)
     {
-        if (speed is not (>= 0.5 and <= 2)) await FailAsync("BAD_WISH", "The speed is from 0.5 to 2.");
-        else if (voice is not null && desk.Voices.Find(voice) is null) await FailAsync("BAD_WISH", $"The voice is one of {string.Join(", ", desk.Voices.All.Select(v => v.Id))}, or none for the usual one.");
-        else await AllowedAsync(session => session.Wish(new(format, alerts, voice, speed)));
+        if (speed is not (>= 0.5 and <= 2))
+        {
+            await FailAsync("BAD_WISH", "The speed is from 0.5 to 2.");
+        }
+        else if (voice is not null && desk.Voices.Find(voice) is null)
+        {
+            await FailAsync(
+                "BAD_WISH",
+                $"The voice is one of {string.Join(", ", desk.Voices.All.Select(v => v.Id))}, or none for the usual one."
+            );
+        }
+        else
+        {
+            await AllowedAsync(session => session.Wish(new(format, alerts, voice, speed)));
+        }
     }
 
     public async Task Read(string text)
     {
-        if (text.Length > LongestText) await FailAsync("TEXT_TOO_LONG", $"At most {LongestText:N0} characters are read aloud at once.");
-        else await AllowedAsync(session => session.Read(text));
+        if (text.Length > LongestText)
+        {
+            await FailAsync("TEXT_TOO_LONG", $"At most {LongestText:N0} characters are read aloud at once.");
+        }
+        else
+        {
+            await AllowedAsync(session => session.Read(text));
+        }
     }
 
     public Task ReadAnswer(string runId) => AllowedAsync(session => session.ReadAnswer(runId));
@@ -78,11 +105,15 @@ internal sealed class VoiceHub(VoiceDesk desk, VoiceDevices devices) : Hub<IVoic
     private VoiceSession? Session => Context.Items.TryGetValue(Item, out var session) ? session as VoiceSession : null;
 
     private Task AllowedAsync(Func<VoiceSession, bool> ask) =>
-        CallLimit.Allows(Context) ? TakenAsync(Session is { } session && ask(session)) : FailAsync("RATE_LIMITED", "At most ten requests at once and then two a second.");
+        CallLimit.Allows(Context)
+            ? TakenAsync(Session is { } session && ask(session))
+            : FailAsync("RATE_LIMITED", "At most ten requests at once and then two a second.");
 
-    private Task TakenAsync(bool? taken) => taken is true ? Task.CompletedTask : FailAsync("TOO_FAST", "More was sent than can be listened to.");
+    private Task TakenAsync(bool? taken) =>
+        taken is true ? Task.CompletedTask : FailAsync("TOO_FAST", "More was sent than can be listened to.");
 
-    private Task FailAsync(string code, string message) => Clients.Caller.Failed(code, message, System.Diagnostics.Activity.Current?.Id ?? Context.ConnectionId);
+    private Task FailAsync(string code, string message) =>
+        Clients.Caller.Failed(code, message, System.Diagnostics.Activity.Current?.Id ?? Context.ConnectionId);
 }
 
 /// <summary>Hands devices what they are told.</summary>
@@ -95,17 +126,28 @@ internal sealed partial class VoiceDevices(IHubContext<VoiceHub, IVoiceClient> h
         {
             await foreach (var news in session.FollowAsync())
             {
-                await (news switch
-                {
-                    VoiceNews.State(var state) => device.State(state),
-                    VoiceNews.Partial(var text) => device.Partial(text),
-                    VoiceNews.Transcript(var heard) => device.Transcript(heard.Text, heard.Confidence, heard.Engine),
-                    VoiceNews.Answering(var id, var answer) => device.Answering(id, answer),
-                    VoiceNews.Speech(var run, var sentence, var packet, var bytes) => device.Speech(run, sentence, packet, bytes),
-                    VoiceNews.SpeechEnd(var run) => device.SpeechEnd(run),
-                    VoiceNews.Failed(var code, var message) => device.Failed(code, message, context.ConnectionId),
-                    _ => throw new InvalidOperationException("A new kind of news is not handled."),
-                });
+                await (
+                    news switch
+                    {
+                        VoiceNews.State(var state) => device.State(state),
+                        VoiceNews.Partial(var text) => device.Partial(text),
+                        VoiceNews.Transcript(var heard) => device.Transcript(
+                            heard.Text,
+                            heard.Confidence,
+                            heard.Engine
+                        ),
+                        VoiceNews.Answering(var id, var answer) => device.Answering(id, answer),
+                        VoiceNews.Speech(var run, var sentence, var packet, var bytes) => device.Speech(
+                            run,
+                            sentence,
+                            packet,
+                            bytes
+                        ),
+                        VoiceNews.SpeechEnd(var run) => device.SpeechEnd(run),
+                        VoiceNews.Failed(var code, var message) => device.Failed(code, message, context.ConnectionId),
+                        _ => throw new InvalidOperationException("A new kind of news is not handled."),
+                    }
+                );
             }
         }
         catch (Exception failure)
@@ -115,6 +157,9 @@ internal sealed partial class VoiceDevices(IHubContext<VoiceHub, IVoiceClient> h
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Error, Message = "A device that somebody spoke with could not be answered and was disconnected.")]
+    [LoggerMessage(
+        Level = LogLevel.Error,
+        Message = "A device that somebody spoke with could not be answered and was disconnected."
+    )]
     private partial void LogFailed(Exception failure);
 }

@@ -18,14 +18,26 @@ internal static class McpAnswers
         var properties = new JsonObject
         {
             ["outcome"] = new JsonObject { ["enum"] = new JsonArray([.. Outcomes.Select(o => JsonValue.Create(o))]) },
-            ["auditId"] = Text(), ["text"] = Text(), ["upid"] = Text(), ["snapshot"] = Text(), ["rest"] = Text(),
+            ["auditId"] = Text(),
+            ["text"] = Text(),
+            ["upid"] = Text(),
+            ["snapshot"] = Text(),
+            ["rest"] = Text(),
             ["untrusted"] = new JsonObject { ["const"] = true },
         };
-        if (result is { } schema) properties["result"] = JsonNode.Parse(schema.GetRawText());
-        return JsonSerializer.SerializeToElement<JsonNode>(new JsonObject
+        if (result is { } schema)
         {
-            ["type"] = "object", ["properties"] = properties, ["required"] = new JsonArray("outcome", "auditId"),
-        });
+            properties["result"] = JsonNode.Parse(schema.GetRawText());
+        }
+
+        return JsonSerializer.SerializeToElement<JsonNode>(
+            new JsonObject
+            {
+                ["type"] = "object",
+                ["properties"] = properties,
+                ["required"] = new JsonArray("outcome", "auditId"),
+            }
+        );
 
         static JsonObject Text() => new() { ["type"] = "string" };
     }
@@ -37,22 +49,54 @@ internal static class McpAnswers
             ToolOutcome.Completed done => ("completed", done.Output.Text),
             ToolOutcome.Failed failed => ("failed", failed.Why),
             ToolOutcome.Waiting waiting => ("waiting", Asked(waiting.Approval, home)),
-            ToolOutcome.Running => ("running", $"It goes on under the audit id {outcome.AuditId}; its end is shown in Jarvis."),
-            ToolOutcome.Unknown unknown => ("unknown", $"Whether it had its effect is not known, and it is not sent again: {unknown.Why}"),
+            ToolOutcome.Running => (
+                "running",
+                $"It goes on under the audit id {outcome.AuditId}; its end is shown in Jarvis."
+            ),
+            ToolOutcome.Unknown unknown => (
+                "unknown",
+                $"Whether it had its effect is not known, and it is not sent again: {unknown.Why}"
+            ),
             _ => ("refused", $"{outcome.Verdict.Name}: {outcome.Verdict.Why}"),
         };
         var fields = new JsonObject { ["outcome"] = name, ["auditId"] = outcome.AuditId };
         if (outcome is ToolOutcome.Completed { Output: var output } completed)
         {
-            if (output.IsJson) fields["result"] = JsonNode.Parse(output.Text);
-            else fields["text"] = output.Text;
-            if (output.Handle is not null) fields["rest"] = McpResources.RestUri(output.Handle, output.Text.Length);
-            if (completed.Upid is not null) fields["upid"] = completed.Upid;
-            if (completed.Snapshot is not null) fields["snapshot"] = completed.Snapshot;
+            if (output.IsJson)
+            {
+                fields["result"] = JsonNode.Parse(output.Text);
+            }
+            else
+            {
+                fields["text"] = output.Text;
+            }
+
+            if (output.Handle is not null)
+            {
+                fields["rest"] = McpResources.RestUri(output.Handle, output.Text.Length);
+            }
+
+            if (completed.Upid is not null)
+            {
+                fields["upid"] = completed.Upid;
+            }
+
+            if (completed.Snapshot is not null)
+            {
+                fields["snapshot"] = completed.Snapshot;
+            }
         }
-        else fields["text"] = words;
+        else
+        {
+            fields["text"] = words;
+        }
+
         var outside = tool is { Outside: true } && outcome is ToolOutcome.Completed or ToolOutcome.Failed;
-        if (outside) fields["untrusted"] = true;
+        if (outside)
+        {
+            fields["untrusted"] = true;
+        }
+
         return new CallToolResult
         {
             Content = [new TextContentBlock { Text = outside ? turn.Wrap(tool!.Name, words) : words }],
@@ -67,10 +111,22 @@ internal static class McpAnswers
         var note = outcome switch
         {
             ToolOutcome.Running => "It has not ended; repeat the same call to learn its end, which does nothing anew.",
-            ToolOutcome.Completed or ToolOutcome.Failed => "Nothing was done anew. Call again to have it done once more.",
+            ToolOutcome.Completed or ToolOutcome.Failed =>
+                "Nothing was done anew. Call again to have it done once more.",
             _ => null,
         };
-        if (note is not null) answer.Content = [.. answer.Content, new TextContentBlock { Text = $"This is what became of the call that was asked for at {asked.AskedAt:u}. {note}" }];
+        if (note is not null)
+        {
+            answer.Content =
+            [
+                .. answer.Content,
+                new TextContentBlock
+                {
+                    Text = $"This is what became of the call that was asked for at {asked.AskedAt:u}. {note}",
+                },
+            ];
+        }
+
         return answer;
     }
 

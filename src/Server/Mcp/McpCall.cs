@@ -33,39 +33,79 @@ internal sealed class McpCall
         try
         {
             using var message = JsonDocument.Parse(body, Plain);
-            if (Doubled(message.RootElement) is { } name) return (McpErrorCode.InvalidRequest, $"The name {PlainText.Shown(name, 60)} stands twice in one object.");
+            if (Doubled(message.RootElement) is { } name)
+            {
+                return (
+                    McpErrorCode.InvalidRequest,
+                    $"The name {PlainText.Shown(name, 60)} stands twice in one object."
+                );
+            }
+
             Tool = ToolIn(message.RootElement);
-            if (ArgumentsOf(message.RootElement) is { } arguments) Arguments = JsonMarshal.GetRawUtf8Value(arguments).ToArray();
+            if (ArgumentsOf(message.RootElement) is { } arguments)
+            {
+                Arguments = JsonMarshal.GetRawUtf8Value(arguments).ToArray();
+            }
+
             return null;
         }
         catch (Exception e) when (e is JsonException or InvalidOperationException)
         {
-            return (McpErrorCode.ParseError, $"The message is not whole, plain JSON in valid Unicode, at most {Plain.MaxDepth} levels deep.");
+            return (
+                McpErrorCode.ParseError,
+                $"The message is not whole, plain JSON in valid Unicode, at most {Plain.MaxDepth} levels deep."
+            );
         }
     }
 
     private static string? ToolIn(JsonElement message) =>
         Text(message, "method") != RequestMethods.ToolsCall ? null
-        : message.TryGetProperty("params", out var sent) && sent.ValueKind == JsonValueKind.Object ? Text(sent, "name") ?? "" : "";
+        : message.TryGetProperty("params", out var sent) && sent.ValueKind == JsonValueKind.Object
+            ? Text(sent, "name") ?? ""
+        : "";
 
     private static string? Text(JsonElement element, string name) =>
-        element.ValueKind == JsonValueKind.Object && element.TryGetProperty(name, out var value) && value.ValueKind == JsonValueKind.String ? value.GetString() : null;
+        element.ValueKind == JsonValueKind.Object
+        && element.TryGetProperty(name, out var value)
+        && value.ValueKind == JsonValueKind.String
+            ? value.GetString()
+            : null;
 
     // The arguments themselves are the door's to read, which writes down what it refuses.
     private static string? Doubled(JsonElement element)
     {
-        if (element.ValueKind == JsonValueKind.Array) return element.EnumerateArray().Select(Doubled).FirstOrDefault(d => d is not null);
-        if (element.ValueKind != JsonValueKind.Object) return null;
+        if (element.ValueKind == JsonValueKind.Array)
+        {
+            return element.EnumerateArray().Select(Doubled).FirstOrDefault(d => d is not null);
+        }
+
+        if (element.ValueKind != JsonValueKind.Object)
+        {
+            return null;
+        }
+
         var names = new HashSet<string>(StringComparer.Ordinal);
         foreach (var property in element.EnumerateObject())
         {
-            if (!names.Add(property.Name)) return property.Name;
-            if (property.Name != "arguments" && Doubled(property.Value) is { } inside) return inside;
+            if (!names.Add(property.Name))
+            {
+                return property.Name;
+            }
+
+            if (property.Name != "arguments" && Doubled(property.Value) is { } inside)
+            {
+                return inside;
+            }
         }
+
         return null;
     }
 
     private static JsonElement? ArgumentsOf(JsonElement message) =>
-        message.ValueKind == JsonValueKind.Object && message.TryGetProperty("params", out var sent) && sent.ValueKind == JsonValueKind.Object
-            && sent.TryGetProperty("arguments", out var arguments) ? arguments : null;
+        message.ValueKind == JsonValueKind.Object
+        && message.TryGetProperty("params", out var sent)
+        && sent.ValueKind == JsonValueKind.Object
+        && sent.TryGetProperty("arguments", out var arguments)
+            ? arguments
+            : null;
 }

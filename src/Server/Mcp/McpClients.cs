@@ -12,8 +12,11 @@ public sealed record McpTokens(Func<string, CancellationToken, ValueTask<Caller.
 
 /// <summary>Lets in whoever bears a token that is in force.</summary>
 internal sealed class McpAuthentication(
-    McpTokens tokens, IOptionsMonitor<AuthenticationSchemeOptions> options, ILoggerFactory logger, UrlEncoder encoder)
-    : AuthenticationHandler<AuthenticationSchemeOptions>(options, logger, encoder)
+    McpTokens tokens,
+    IOptionsMonitor<AuthenticationSchemeOptions> options,
+    ILoggerFactory logger,
+    UrlEncoder encoder
+) : AuthenticationHandler<AuthenticationSchemeOptions>(options, logger, encoder)
 {
     public new const string Scheme = "McpToken";
     private const string Bearer = "Bearer ";
@@ -21,16 +24,35 @@ internal sealed class McpAuthentication(
     protected override async Task<AuthenticateResult> HandleAuthenticateAsync()
     {
         var header = Request.Headers.Authorization.ToString();
-        if (!header.StartsWith(Bearer, StringComparison.OrdinalIgnoreCase)) return AuthenticateResult.NoResult();
-        if (await tokens.ClientOf(header[Bearer.Length..].Trim(), Context.RequestAborted) is not { } client) return AuthenticateResult.Fail("The token is not in force.");
+        if (!header.StartsWith(Bearer, StringComparison.OrdinalIgnoreCase))
+        {
+            return AuthenticateResult.NoResult();
+        }
+
+        if (await tokens.ClientOf(header[Bearer.Length..].Trim(), Context.RequestAborted) is not { } client)
+        {
+            return AuthenticateResult.Fail("The token is not in force.");
+        }
+
         Context.RequestServices.GetRequiredService<McpCall>().Client = client;
-        return AuthenticateResult.Success(new(new(new ClaimsIdentity([new(ClaimTypes.Name, client.Actor), new(ClaimTypes.NameIdentifier, client.Actor)], Scheme)), Scheme));
+        return AuthenticateResult.Success(
+            new(
+                new(
+                    new ClaimsIdentity(
+                        [new(ClaimTypes.Name, client.Actor), new(ClaimTypes.NameIdentifier, client.Actor)],
+                        Scheme
+                    )
+                ),
+                Scheme
+            )
+        );
     }
 
     protected override Task HandleChallengeAsync(AuthenticationProperties properties)
     {
         Response.StatusCode = StatusCodes.Status401Unauthorized;
-        Response.Headers.WWWAuthenticate = $"Bearer realm=\"jarvis\", resource_metadata=\"{Request.Scheme}://{Request.Host}{McpSetup.Metadata}\"";
+        Response.Headers.WWWAuthenticate =
+            $"Bearer realm=\"jarvis\", resource_metadata=\"{Request.Scheme}://{Request.Host}{McpSetup.Metadata}\"";
         return Task.CompletedTask;
     }
 }

@@ -15,12 +15,29 @@ internal sealed class McpProgress(RequestContext<CallToolRequestParams> request)
     /// <summary>A share that falls back, or is not known, still has to grow on the wire.</summary>
     public void Tell(string what, double? share)
     {
-        if (request.Params?.ProgressToken is not { } token) return;
+        if (request.Params?.ProgressToken is not { } token)
+        {
+            return;
+        }
+
         lock (_gate)
         {
-            if (_over) return;
+            if (_over)
+            {
+                return;
+            }
+
             _last = share is { } part && (float)part > _last ? (float)part : MathF.BitIncrement(_last);
-            _sent = SendAsync(_sent, token, new() { Progress = _last, Total = share is null ? null : 1, Message = what });
+            _sent = SendAsync(
+                _sent,
+                token,
+                new()
+                {
+                    Progress = _last,
+                    Total = share is null ? null : 1,
+                    Message = what,
+                }
+            );
         }
     }
 

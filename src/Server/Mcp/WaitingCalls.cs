@@ -26,7 +26,9 @@ internal sealed class WaitingCalls(TimeProvider time)
 
     /// <summary>The approval that the handle stands for; null when it was used, is another client's, or came with another call.</summary>
     public string? Take(string handle, Caller.McpClient client, string tool, ReadOnlyMemory<byte> arguments) =>
-        _byHandle.TryRemove(handle, out var entry) && IsFresh(entry) && entry.Call == Digest(client, tool, arguments) ? entry.Approval : null;
+        _byHandle.TryRemove(handle, out var entry) && IsFresh(entry) && entry.Call == Digest(client, tool, arguments)
+            ? entry.Approval
+            : null;
 
     /// <summary>For clients that cannot carry a handle, or have lost it: the same call again means the one that waits, until its end was told.</summary>
     public void Remember(string approval, Caller.McpClient client, string tool, ReadOnlyMemory<byte> arguments)
@@ -42,7 +44,10 @@ internal sealed class WaitingCalls(TimeProvider time)
     /// <summary>Its end was told: the same call is another one from now on.</summary>
     public void Forget(string approval, Caller.McpClient client, string tool, ReadOnlyMemory<byte> arguments)
     {
-        if (_byCall.TryGetValue(Digest(client, tool, arguments), out var entry) && entry.Approval == approval) _byCall.TryRemove(KeyValuePair.Create(entry.Call, entry));
+        if (_byCall.TryGetValue(Digest(client, tool, arguments), out var entry) && entry.Approval == approval)
+        {
+            _byCall.TryRemove(KeyValuePair.Create(entry.Call, entry));
+        }
     }
 
     private bool IsFresh(Entry entry) => time.GetElapsedTime(entry.At) < Kept;
@@ -51,7 +56,10 @@ internal sealed class WaitingCalls(TimeProvider time)
     {
         foreach (var (key, entry) in entries)
         {
-            if (!IsFresh(entry)) entries.TryRemove(key, out _);
+            if (!IsFresh(entry))
+            {
+                entries.TryRemove(key, out _);
+            }
         }
     }
 

@@ -21,7 +21,10 @@ internal sealed class EncoderWeights : IDisposable
         foreach (var weight in group.GetProperty("weights").EnumerateArray())
         {
             _starts[weight.GetProperty("name").GetString()!] = start;
-            start += weight.GetProperty("shape").EnumerateArray().Aggregate((long)sizeof(float), (size, side) => size * side.GetInt64());
+            start += weight
+                .GetProperty("shape")
+                .EnumerateArray()
+                .Aggregate((long)sizeof(float), (size, side) => size * side.GetInt64());
         }
 
         var end = 0L;
@@ -31,9 +34,15 @@ internal sealed class EncoderWeights : IDisposable
             _parts.Add((file, end, end += RandomAccess.GetLength(file)));
         }
 
-        if (end == start) return;
+        if (end == start)
+        {
+            return;
+        }
+
         Dispose();
-        throw new InvalidDataException($"{folder} holds {end:N0} bytes of weights, and model.json tells of {start:N0}.");
+        throw new InvalidDataException(
+            $"{folder} holds {end:N0} bytes of weights, and model.json tells of {start:N0}."
+        );
     }
 
     /// <summary>Reads numbers of a tensor, from the one at an index on.</summary>
@@ -46,7 +55,11 @@ internal sealed class EncoderWeights : IDisposable
             while (bytes.Length > 0 && at >= start && at < end)
             {
                 var read = RandomAccess.Read(file, bytes[..(int)Math.Min(bytes.Length, end - at)], at - start);
-                if (read == 0) throw new EndOfStreamException("A file of weights has become shorter.");
+                if (read == 0)
+                {
+                    throw new EndOfStreamException("A file of weights has become shorter.");
+                }
+
                 bytes = bytes[read..];
                 at += read;
             }
@@ -55,6 +68,9 @@ internal sealed class EncoderWeights : IDisposable
 
     public void Dispose()
     {
-        foreach (var (file, _, _) in _parts) file.Dispose();
+        foreach (var (file, _, _) in _parts)
+        {
+            file.Dispose();
+        }
     }
 }

@@ -16,14 +16,19 @@ internal sealed partial class Meanings : IDisposable
 
     public Meanings(IOptions<MemoryOptions> options, DataFolder data, ILogger<Meanings> log)
     {
-        _folder = Path.GetFullPath(options.Value.ModelFolder is { Length: > 0 } folder ? folder : Path.Combine(AppContext.BaseDirectory, "models"));
+        _folder = Path.GetFullPath(
+            options.Value.ModelFolder is { Length: > 0 } folder
+                ? folder
+                : Path.Combine(AppContext.BaseDirectory, "models")
+        );
         (_log, _encoder) = (log, new(Open));
         _cache = data.File(PieceMeanings.Name);
         _pieces = new(() => new(_encoder.Value!, _cache));
     }
 
     /// <summary>Whether there is what it takes; tells it without loading anything.</summary>
-    public bool Installed => _encoder.IsValueCreated ? _encoder.Value is not null : File.Exists(Path.Combine(_folder, "model.json"));
+    public bool Installed =>
+        _encoder.IsValueCreated ? _encoder.Value is not null : File.Exists(Path.Combine(_folder, "model.json"));
 
     /// <summary>Whether <see cref="Prepare"/> was begun, also before this start.</summary>
     public bool WasPrepared => File.Exists(_cache);
@@ -40,19 +45,30 @@ internal sealed partial class Meanings : IDisposable
     }
 
     /// <summary>Makes what <see cref="Near"/> needs, which takes half a minute; what an earlier start made is checked in a second or two.</summary>
-    public void Prepare(CancellationToken cancellationToken) => WithPieces(pieces => pieces.Complete(_encoder.Value!.Pieces.Ids, cancellationToken));
+    public void Prepare(CancellationToken cancellationToken) =>
+        WithPieces(pieces => pieces.Complete(_encoder.Value!.Pieces.Ids, cancellationToken));
 
     public void Dispose()
     {
-        if (_pieces.IsValueCreated) _pieces.Value.Dispose();
-        if (_encoder is { IsValueCreated: true, Value: { } encoder }) encoder.Dispose();
+        if (_pieces.IsValueCreated)
+        {
+            _pieces.Value.Dispose();
+        }
+
+        if (_encoder is { IsValueCreated: true, Value: { } encoder })
+        {
+            encoder.Dispose();
+        }
     }
 
     private void WithPieces(Action<PieceMeanings> use)
     {
         try
         {
-            if (!_withoutPieces && _encoder.Value is not null) use(_pieces.Value);
+            if (!_withoutPieces && _encoder.Value is not null)
+            {
+                use(_pieces.Value);
+            }
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
@@ -67,16 +83,30 @@ internal sealed partial class Meanings : IDisposable
         {
             return SentenceEncoder.Open(_folder);
         }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException or InvalidDataException or JsonException or InvalidOperationException or KeyNotFoundException)
+        catch (Exception e)
+            when (e
+                    is IOException
+                        or UnauthorizedAccessException
+                        or InvalidDataException
+                        or JsonException
+                        or InvalidOperationException
+                        or KeyNotFoundException
+            )
         {
             LogMissing(_folder, e.Message);
             return null;
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Until the next start, answers wait some milliseconds longer for memories: {File} in the data folder cannot be used. {Why}")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Until the next start, answers wait some milliseconds longer for memories: {File} in the data folder cannot be used. {Why}"
+    )]
     private partial void LogSlow(string file, string why);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Memories are found by their words alone: {Folder} (Memory:ModelFolder) has no sentence encoder that can be used. {Why}")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Memories are found by their words alone: {Folder} (Memory:ModelFolder) has no sentence encoder that can be used. {Why}"
+    )]
     private partial void LogMissing(string folder, string why);
 }

@@ -7,11 +7,23 @@ internal static class MemorySetup
 {
     public static IHostApplicationBuilder AddMemory(this IHostApplicationBuilder builder)
     {
-        builder.Services.AddOptions<MemoryOptions>().BindConfiguration(MemoryOptions.Section).ValidateDataAnnotations().ValidateOnStart();
+        builder
+            .Services.AddOptions<MemoryOptions>()
+            .BindConfiguration(MemoryOptions.Section)
+            .ValidateDataAnnotations()
+            .ValidateOnStart();
         builder.AddSchema("memory", Memories.Tables, Memories.Changes, Memories.Joined).AddPersonalTable("memories");
-        builder.Services.AddSingleton<Memories>().AddSingleton<Meanings>().AddSingleton<Recall>().AddHostedService<Upkeep>();
-        builder.Services.AddSingleton<Readiness>().AddHostedService(services => services.GetRequiredService<Readiness>());
-        builder.Services.ConfigureHttpJsonOptions(o => o.SerializerOptions.TypeInfoResolverChain.Insert(0, MemoryJson.Default));
+        builder
+            .Services.AddSingleton<Memories>()
+            .AddSingleton<Meanings>()
+            .AddSingleton<Recall>()
+            .AddHostedService<Upkeep>();
+        builder
+            .Services.AddSingleton<Readiness>()
+            .AddHostedService(services => services.GetRequiredService<Readiness>());
+        builder.Services.ConfigureHttpJsonOptions(o =>
+            o.SerializerOptions.TypeInfoResolverChain.Insert(0, MemoryJson.Default)
+        );
         return builder;
     }
 

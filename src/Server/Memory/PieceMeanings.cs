@@ -23,7 +23,10 @@ internal sealed class PieceMeanings(SentenceEncoder encoder, string path) : IDis
     private const float OfCutWords = 0.7f;
 
     // A piece alone is read as anything; among these words it is read as it would be here.
-    private readonly (List<int> Before, List<int> After) _around = (encoder.Pieces.Split("The"), encoder.Pieces.Split("of the server."));
+    private readonly (List<int> Before, List<int> After) _around = (
+        encoder.Pieces.Split("The"),
+        encoder.Pieces.Split("of the server.")
+    );
     private readonly SafeFileHandle _file = File.OpenHandle(path, FileMode.OpenOrCreate, FileAccess.ReadWrite);
 
     /// <summary>A vector of length 1; all zeros where no word is made of pieces, null while a row of them is missing.</summary>
@@ -31,7 +34,8 @@ internal sealed class PieceMeanings(SentenceEncoder encoder, string path) : IDis
     public float[]? Of(IEnumerable<string> words)
     {
         var meaning = new float[SentenceEncoder.Size];
-        Span<float> row = stackalloc float[SentenceEncoder.Size], sum = stackalloc float[SentenceEncoder.Size];
+        Span<float> row = stackalloc float[SentenceEncoder.Size],
+            sum = stackalloc float[SentenceEncoder.Size];
         foreach (var word in words)
         {
             var (ids, likelihood) = (encoder.Pieces.Split(word.ToLowerInvariant()), 0f);
@@ -39,17 +43,28 @@ internal sealed class PieceMeanings(SentenceEncoder encoder, string path) : IDis
             foreach (var id in ids.Where(id => id != Common).Take(MostPerWord))
             {
                 var (letters, score) = encoder.Pieces[id];
-                if (!TryRead(id, row)) return null;
+                if (!TryRead(id, row))
+                {
+                    return null;
+                }
+
                 // The longer a piece, the more of the word it is.
                 TensorPrimitives.MultiplyAdd(row, letters * letters, sum, sum);
                 likelihood += score;
             }
 
             var weight = MathF.Pow(Math.Clamp(likelihood / Rare, 0, 1), 1.5f) * (ids.Count == 1 ? 1 : OfCutWords);
-            if (TensorPrimitives.Norm<float>(sum) is > 0 and var length) TensorPrimitives.MultiplyAdd(sum, weight / length, meaning, meaning);
+            if (TensorPrimitives.Norm<float>(sum) is > 0 and var length)
+            {
+                TensorPrimitives.MultiplyAdd(sum, weight / length, meaning, meaning);
+            }
         }
 
-        if (TensorPrimitives.Norm<float>(meaning) is > 0 and var all) TensorPrimitives.Divide(meaning, all, meaning);
+        if (TensorPrimitives.Norm<float>(meaning) is > 0 and var all)
+        {
+            TensorPrimitives.Divide(meaning, all, meaning);
+        }
+
         return meaning;
     }
 
@@ -58,7 +73,11 @@ internal sealed class PieceMeanings(SentenceEncoder encoder, string path) : IDis
     {
         var (common, row) = (new float[SentenceEncoder.Size], new float[SentenceEncoder.Size]);
         var some = encoder.Pieces.Ids.Where((_, i) => i % Sampled == 0).ToList();
-        foreach (var id in some) TensorPrimitives.MultiplyAdd(Among(id), 1f / some.Count, common, common);
+        foreach (var id in some)
+        {
+            TensorPrimitives.MultiplyAdd(Among(id), 1f / some.Count, common, common);
+        }
+
         // Other weights or other words around a piece show in this row, and none of the others would be right.
         if (!TryRead(Common, row) || TensorPrimitives.Distance<float>(row, common) is not <= 1e-3f)
         {
@@ -85,7 +104,11 @@ internal sealed class PieceMeanings(SentenceEncoder encoder, string path) : IDis
     {
         Span<Half> kept = stackalloc Half[SentenceEncoder.Size];
         var bytes = MemoryMarshal.AsBytes(kept);
-        if (RandomAccess.Read(_file, bytes, (long)id * RowBytes) < RowBytes || !bytes.ContainsAnyExcept((byte)0)) return false;
+        if (RandomAccess.Read(_file, bytes, (long)id * RowBytes) < RowBytes || !bytes.ContainsAnyExcept((byte)0))
+        {
+            return false;
+        }
+
         TensorPrimitives.ConvertToSingle(kept, row);
         return true;
     }

@@ -31,8 +31,12 @@ internal sealed class Recall(Memories memories, Meanings meanings, TimeProvider 
     private const double LeastOfBest = 0.6;
 
     private static readonly FrozenSet<string> Common = FrozenSet.ToFrozenSet(
-        ("a about all am an and any are as at be been but by can could did do does for from had has have how i if in is it its me my of on or our please shall should so tell that the their them there these they this those to up us was we were what "
-        + "when where which who why will with would you your know remember").Split(' '), StringComparer.OrdinalIgnoreCase);
+        (
+            "a about all am an and any are as at be been but by can could did do does for from had has have how i if in is it its me my of on or our please shall should so tell that the their them there these they this those to up us was we were what "
+            + "when where which who why will with would you your know remember"
+        ).Split(' '),
+        StringComparer.OrdinalIgnoreCase
+    );
 
     /// <summary>The best first.</summary>
     /// <param name="person">Whose memory it is.</param>
@@ -40,17 +44,44 @@ internal sealed class Recall(Memories memories, Meanings meanings, TimeProvider 
     /// <param name="names">What of the clusters it names; what names it too is preferred.</param>
     /// <param name="most">How many at most.</param>
     /// <param name="cancellationToken">Ends the search.</param>
-    public async Task<IReadOnlyList<Recalled>> FindAsync(string person, string question, IReadOnlyCollection<string> names, int most, CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<Recalled>> FindAsync(
+        string person,
+        string question,
+        IReadOnlyCollection<string> names,
+        int most,
+        CancellationToken cancellationToken
+    )
     {
         var rows = await memories.AcceptedAsync(person, cancellationToken);
-        if (rows.Any(r => r.Meaning is null) && meanings.Installed && await MeasureAsync(MeasuredWhileAsked, cancellationToken) > 0) rows = await memories.AcceptedAsync(person, cancellationToken);
+        if (
+            rows.Any(r => r.Meaning is null)
+            && meanings.Installed
+            && await MeasureAsync(MeasuredWhileAsked, cancellationToken) > 0
+        )
+        {
+            rows = await memories.AcceptedAsync(person, cancellationToken);
+        }
+
         return await WeighAsync(rows, question, names, most, hurried: false, cancellationToken);
     }
 
     /// <summary>The same without waiting for the encoder, which finds a little less: the question means what its words mean, and what was
     /// remembered a moment ago is found by its words alone. Only a question of nothing but common words waits.</summary>
-    public async Task<IReadOnlyList<Recalled>> FindQuicklyAsync(string person, string question, IReadOnlyCollection<string> names, int most, CancellationToken cancellationToken) =>
-        await WeighAsync(await memories.AcceptedAsync(person, cancellationToken), question, names, most, hurried: true, cancellationToken);
+    public async Task<IReadOnlyList<Recalled>> FindQuicklyAsync(
+        string person,
+        string question,
+        IReadOnlyCollection<string> names,
+        int most,
+        CancellationToken cancellationToken
+    ) =>
+        await WeighAsync(
+            await memories.AcceptedAsync(person, cancellationToken),
+            question,
+            names,
+            most,
+            hurried: true,
+            cancellationToken
+        );
 
     /// <summary>Measures what was written since, and all of it once the weights are installed.</summary>
     public async Task MeasureAsync(CancellationToken cancellationToken)
@@ -61,10 +92,25 @@ internal sealed class Recall(Memories memories, Meanings meanings, TimeProvider 
         }
     }
 
-    private async Task<IReadOnlyList<Recalled>> WeighAsync(IReadOnlyList<Measured> rows, string question, IReadOnlyCollection<string> names, int most, bool hurried, CancellationToken cancellationToken)
+    private async Task<IReadOnlyList<Recalled>> WeighAsync(
+        IReadOnlyList<Measured> rows,
+        string question,
+        IReadOnlyCollection<string> names,
+        int most,
+        bool hurried,
+        CancellationToken cancellationToken
+    )
     {
-        if (rows.Count == 0) return [];
-        if (question.Length > LongestQuestion) question = question[..LongestQuestion];
+        if (rows.Count == 0)
+        {
+            return [];
+        }
+
+        if (question.Length > LongestQuestion)
+        {
+            question = question[..LongestQuestion];
+        }
+
         var said = Words(question);
         // "Who am I?" has no word to go by.
         var near = hurried && said.Count > 0 ? meanings.Near(said) : null;
@@ -74,19 +120,37 @@ internal sealed class Recall(Memories memories, Meanings meanings, TimeProvider 
         foreach (var (memory, meaning) in rows)
         {
             var likeness = asked is null || meaning is null ? 0 : TensorPrimitives.Dot<float>(asked, meaning);
-            fit[memory.Id] = likeness + (names.Any(n => Names(memory.Text, n)) ? OfNames : 0) + OfAge * Math.Exp(-(now - memory.At).TotalDays / Month);
+            fit[memory.Id] =
+                likeness
+                + (names.Any(n => Names(memory.Text, n)) ? OfNames : 0)
+                + OfAge * Math.Exp(-(now - memory.At).TotalDays / Month);
         }
 
         foreach (var (word, ids) in words.Zip(found))
         {
             // A word that stands in few of them tells more.
             var here = ids.Where(fit.ContainsKey).ToList();
-            foreach (var id in here) fit[id] += word.Weight * Math.Log((rows.Count + Usual) / here.Count);
+            foreach (var id in here)
+            {
+                fit[id] += word.Weight * Math.Log((rows.Count + Usual) / here.Count);
+            }
         }
 
-        var least = asked?.AsSpan().ContainsAnyExcept(0) is not true ? LeastByWords : near is null ? LeastByMeaning : LeastByPieces;
+        var least =
+            asked?.AsSpan().ContainsAnyExcept(0) is not true ? LeastByWords
+            : near is null ? LeastByMeaning
+            : LeastByPieces;
         var ofBest = fit.Values.Max() * LeastOfBest;
-        return [.. rows.Select(r => new Recalled(r.Memory, fit[r.Memory.Id], fit[r.Memory.Id] >= Math.Max(r.Meaning is null ? LeastByWords : least, ofBest))).OrderByDescending(r => r.Fit).Take(most)];
+        return
+        [
+            .. rows.Select(r => new Recalled(
+                    r.Memory,
+                    fit[r.Memory.Id],
+                    fit[r.Memory.Id] >= Math.Max(r.Meaning is null ? LeastByWords : least, ofBest)
+                ))
+                .OrderByDescending(r => r.Fit)
+                .Take(most),
+        ];
     }
 
     private async Task<int> MeasureAsync(int most, CancellationToken cancellationToken)
@@ -96,27 +160,56 @@ internal sealed class Recall(Memories memories, Meanings meanings, TimeProvider 
         foreach (var (id, text) in rows)
         {
             cancellationToken.ThrowIfCancellationRequested();
-            if (meanings.Of(text) is { } vector) measured.Add((id, text, vector));
+            if (meanings.Of(text) is { } vector)
+            {
+                measured.Add((id, text, vector));
+            }
         }
 
-        if (measured.Count > 0) await memories.MeasureAsync(measured, cancellationToken);
+        if (measured.Count > 0)
+        {
+            await memories.MeasureAsync(measured, cancellationToken);
+        }
+
         return measured.Count;
     }
 
     /// <summary>The words that say something.</summary>
     internal static List<string> Words(string question) =>
-        [.. question.Split([.. question.Where(c => !char.IsLetterOrDigit(c)).Distinct()], StringSplitOptions.RemoveEmptyEntries).Where(w => !Common.Contains(w)).Distinct(StringComparer.OrdinalIgnoreCase).Take(MostWords)];
+        [
+            .. question
+                .Split(
+                    [.. question.Where(c => !char.IsLetterOrDigit(c)).Distinct()],
+                    StringSplitOptions.RemoveEmptyEntries
+                )
+                .Where(w => !Common.Contains(w))
+                .Distinct(StringComparer.OrdinalIgnoreCase)
+                .Take(MostWords),
+        ];
 
     /// <summary>These words and those that mean much the same, as the index of words is asked for them.</summary>
     private static List<(string Expression, double Weight)> Expressions(List<string> words) =>
-        [.. words.Select(w => ($"\"{w}\"", Synonyms.Of(w).Count > 0 ? OfWords : OfWords + OfAlone)), .. words.SelectMany(Synonyms.Of).Distinct().Select(s => (s, OfSynonyms))];
+        [
+            .. words.Select(w => ($"\"{w}\"", Synonyms.Of(w).Count > 0 ? OfWords : OfWords + OfAlone)),
+            .. words.SelectMany(Synonyms.Of).Distinct().Select(s => (s, OfSynonyms)),
+        ];
 
     private static bool Names(string text, string name)
     {
-        for (var at = text.IndexOf(name, StringComparison.OrdinalIgnoreCase); at >= 0; at = text.IndexOf(name, at + 1, StringComparison.OrdinalIgnoreCase))
+        for (
+            var at = text.IndexOf(name, StringComparison.OrdinalIgnoreCase);
+            at >= 0;
+            at = text.IndexOf(name, at + 1, StringComparison.OrdinalIgnoreCase)
+        )
         {
             var end = at + name.Length;
-            if ((at == 0 || !char.IsLetterOrDigit(text[at - 1])) && (end == text.Length || !char.IsLetterOrDigit(text[end]))) return true;
+            if (
+                (at == 0 || !char.IsLetterOrDigit(text[at - 1]))
+                && (end == text.Length || !char.IsLetterOrDigit(text[end]))
+            )
+            {
+                return true;
+            }
         }
 
         return false;

@@ -1,7 +1,12 @@
 namespace Jarvis.Server.Memory;
 
 /// <summary>How long something is remembered, by what it is: conversations for a week, what happened for a month, facts for ever.</summary>
-public enum MemoryTier { Conversation, Episodic, Semantic }
+public enum MemoryTier
+{
+    Conversation,
+    Episodic,
+    Semantic,
+}
 
 /// <summary>Something that is remembered for one person.</summary>
 /// <param name="Id">Never used again for another.</param>
@@ -13,7 +18,17 @@ public enum MemoryTier { Conversation, Episodic, Semantic }
 /// <param name="Proposed">Nothing is made of it until its person accepts it.</param>
 /// <param name="At">When it was remembered or last changed.</param>
 /// <param name="ExpiresAt">When it is forgotten by itself; null for never.</param>
-public sealed record Remembered(long Id, MemoryTier Tier, string Text, string Source, double Confidence, bool Tainted, bool Proposed, DateTimeOffset At, DateTimeOffset? ExpiresAt);
+public sealed record Remembered(
+    long Id,
+    MemoryTier Tier,
+    string Text,
+    string Source,
+    double Confidence,
+    bool Tainted,
+    bool Proposed,
+    DateTimeOffset At,
+    DateTimeOffset? ExpiresAt
+);
 
 /// <summary>Something to be remembered. What is <c>About</c> the same thing, a conversation, takes the place of what was.</summary>
 public sealed record Note(string Person, MemoryTier Tier, string Text, string Source)

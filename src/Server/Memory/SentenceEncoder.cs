@@ -33,7 +33,10 @@ internal sealed class SentenceEncoder(EncoderWeights weights, SentencePieces pie
         catch (KeyNotFoundException e)
         {
             encoder.Dispose();
-            throw new InvalidDataException($"{folder} holds the weights of another model than Universal Sentence Encoder Lite. {e.Message}", e);
+            throw new InvalidDataException(
+                $"{folder} holds the weights of another model than Universal Sentence Encoder Lite. {e.Message}",
+                e
+            );
         }
     }
 
@@ -46,8 +49,15 @@ internal sealed class SentenceEncoder(EncoderWeights weights, SentencePieces pie
     public float[] Encode(List<int> ids)
     {
         var meaning = new float[Size];
-        if (ids.Count > MostPieces) ids = ids[..MostPieces];
-        if (ids.Count == 0) return meaning;
+        if (ids.Count > MostPieces)
+        {
+            ids = ids[..MostPieces];
+        }
+
+        if (ids.Count == 0)
+        {
+            return meaning;
+        }
 
         using var room = new Room();
         var first = Attended(room, 0, Embed(room, ids), Embedded);
@@ -57,7 +67,17 @@ internal sealed class SentenceEncoder(EncoderWeights weights, SentencePieces pie
         var mean = Narrowed(room, 1, Mean(Widened(room, 1, last), Hidden));
         TensorPrimitives.Add(mean, Mean(last, Size), mean);
 
-        TensorPrimitives.Tanh(Through(room, $"{Model}hidden_layers/tanh_layer_0/weights", $"{Model}hidden_layers/tanh_layer_0/bias", mean, Size, Size), meaning);
+        TensorPrimitives.Tanh(
+            Through(
+                room,
+                $"{Model}hidden_layers/tanh_layer_0/weights",
+                $"{Model}hidden_layers/tanh_layer_0/bias",
+                mean,
+                Size,
+                Size
+            ),
+            meaning
+        );
         TensorPrimitives.Divide(meaning, TensorPrimitives.Norm(meaning), meaning);
         return meaning;
     }
@@ -89,22 +109,62 @@ internal sealed class SentenceEncoder(EncoderWeights weights, SentencePieces pie
     /// <summary>Each piece looks at all others; what it was before is added.</summary>
     private Span<float> Attended(Room room, int number, Span<float> x, int size)
     {
-        var (layer, kernels) = (Layer(number), $"{Model}KonaTransformer/Encode/Layer_{number}/TransformerLayer/MultiheadAttention/");
-        var seen = Attend(room, Through(room, $"{kernels}qkv_transform_single/kernel/part_0", $"{layer}MultiheadAttention/qkv_transform_single/bias{Whole}", Normal(room, $"{layer}layer_prepostprocess/layer_norm/layer_norm", x, size), size, 3 * size), size);
-        var y = Through(room, $"{kernels}output_transform_single/kernel/part_0", $"{layer}MultiheadAttention/output_transform_single/bias{Whole}", seen, size, Size);
-        TensorPrimitives.Add(y, size == Size ? x : Through(room, $"{layer}dense/kernel{Whole}", $"{layer}dense/bias{Whole}", x, size, Size), y);
+        var (layer, kernels) = (
+            Layer(number),
+            $"{Model}KonaTransformer/Encode/Layer_{number}/TransformerLayer/MultiheadAttention/"
+        );
+        var seen = Attend(
+            room,
+            Through(
+                room,
+                $"{kernels}qkv_transform_single/kernel/part_0",
+                $"{layer}MultiheadAttention/qkv_transform_single/bias{Whole}",
+                Normal(room, $"{layer}layer_prepostprocess/layer_norm/layer_norm", x, size),
+                size,
+                3 * size
+            ),
+            size
+        );
+        var y = Through(
+            room,
+            $"{kernels}output_transform_single/kernel/part_0",
+            $"{layer}MultiheadAttention/output_transform_single/bias{Whole}",
+            seen,
+            size,
+            Size
+        );
+        TensorPrimitives.Add(
+            y,
+            size == Size ? x : Through(room, $"{layer}dense/kernel{Whole}", $"{layer}dense/bias{Whole}", x, size, Size),
+            y
+        );
         return y;
     }
 
     /// <summary>Each piece is thought over by itself, in more numbers.</summary>
     private Span<float> Widened(Room room, int number, Span<float> y)
     {
-        var hidden = Through(room, $"{Stack(number)}conv1/Tensordot/Reshape_1", $"{Layer(number)}FFN/conv1/bias{Whole}", Normal(room, $"{Layer(number)}FFN/layer_prepostprocess/layer_norm/layer_norm", y, Size), Size, Hidden);
+        var hidden = Through(
+            room,
+            $"{Stack(number)}conv1/Tensordot/Reshape_1",
+            $"{Layer(number)}FFN/conv1/bias{Whole}",
+            Normal(room, $"{Layer(number)}FFN/layer_prepostprocess/layer_norm/layer_norm", y, Size),
+            Size,
+            Hidden
+        );
         TensorPrimitives.Max(hidden, 0, hidden);
         return hidden;
     }
 
-    private Span<float> Narrowed(Room room, int number, Span<float> hidden) => Through(room, $"{Stack(number)}conv2/Tensordot/Reshape_1", $"{Layer(number)}FFN/conv2/bias{Whole}", hidden, Hidden, Size);
+    private Span<float> Narrowed(Room room, int number, Span<float> hidden) =>
+        Through(
+            room,
+            $"{Stack(number)}conv2/Tensordot/Reshape_1",
+            $"{Layer(number)}FFN/conv2/bias{Whole}",
+            hidden,
+            Hidden,
+            Size
+        );
 
     private static string Layer(int number) => $"{Applied}Layer_{number}/TransformerLayer/";
 
@@ -114,7 +174,11 @@ internal sealed class SentenceEncoder(EncoderWeights weights, SentencePieces pie
     private static Span<float> Mean(Span<float> rows, int size)
     {
         var mean = rows[..size];
-        for (var at = 1; at < rows.Length / size; at++) TensorPrimitives.Add(mean, Row(rows, at, size), mean);
+        for (var at = 1; at < rows.Length / size; at++)
+        {
+            TensorPrimitives.Add(mean, Row(rows, at, size), mean);
+        }
+
         TensorPrimitives.Divide(mean, rows.Length / size, mean);
         return mean;
     }
@@ -132,10 +196,19 @@ internal sealed class SentenceEncoder(EncoderWeights weights, SentencePieces pie
         {
             for (var from = 0; from < size; from += head)
             {
-                for (var other = 0; other < count; other++) shares[other] = TensorPrimitives.Dot<float>(Part(asked, at, from), Part(asked, other, size + from)) / MathF.Sqrt(head);
+                for (var other = 0; other < count; other++)
+                {
+                    shares[other] =
+                        TensorPrimitives.Dot<float>(Part(asked, at, from), Part(asked, other, size + from))
+                        / MathF.Sqrt(head);
+                }
+
                 TensorPrimitives.SoftMax(shares, shares);
                 var sum = seen.Slice(at * size + from, head);
-                for (var other = 0; other < count; other++) TensorPrimitives.MultiplyAdd(Part(asked, other, 2 * size + from), shares[other], sum, sum);
+                for (var other = 0; other < count; other++)
+                {
+                    TensorPrimitives.MultiplyAdd(Part(asked, other, 2 * size + from), shares[other], sum, sum);
+                }
             }
         }
 
@@ -169,7 +242,11 @@ internal sealed class SentenceEncoder(EncoderWeights weights, SentencePieces pie
         var (count, rows) = (x.Length / from, Block / to);
         var made = room.For(count * to);
         weights.Read(bias, 0, Row(made, 0, to));
-        for (var at = 1; at < count; at++) Row(made, 0, to).CopyTo(Row(made, at, to));
+        for (var at = 1; at < count; at++)
+        {
+            Row(made, 0, to).CopyTo(Row(made, at, to));
+        }
+
         for (var first = 0; first < from; first += rows)
         {
             var block = room.Weights[..(Math.Min(rows, from - first) * to)];
@@ -198,7 +275,10 @@ internal sealed class SentenceEncoder(EncoderWeights weights, SentencePieces pie
 
         public void Dispose()
         {
-            foreach (var one in _rented) ArrayPool<float>.Shared.Return(one);
+            foreach (var one in _rented)
+            {
+                ArrayPool<float>.Shared.Return(one);
+            }
         }
     }
 }

@@ -15,7 +15,11 @@ internal sealed class SentencePieces
     private SentencePieces(Dictionary<string, (int Id, float Score)> pieces)
     {
         _byId = new (int, float)[pieces.Values.Max(p => p.Id) + 1];
-        foreach (var (text, (id, score)) in pieces) _byId[id] = (text.AsSpan().Trim(Blank).Length, score);
+        foreach (var (text, (id, score)) in pieces)
+        {
+            _byId[id] = (text.AsSpan().Trim(Blank).Length, score);
+        }
+
         _pieces = pieces.GetAlternateLookup<ReadOnlySpan<char>>();
         _longest = pieces.Keys.Max(p => p.Length);
     }
@@ -32,14 +36,22 @@ internal sealed class SentencePieces
         using var list = JsonDocument.Parse(utf8);
         var pieces = new Dictionary<string, (int, float)>(StringComparer.Ordinal);
         // Some stand there twice; the last one counts.
-        foreach (var (id, piece) in list.RootElement.EnumerateArray().Index().Skip(Reserved)) pieces[piece[0].GetString()!] = (id, piece[1].ValueKind is JsonValueKind.Number ? piece[1].GetSingle() : 0);
+        foreach (var (id, piece) in list.RootElement.EnumerateArray().Index().Skip(Reserved))
+        {
+            pieces[piece[0].GetString()!] = (id, piece[1].ValueKind is JsonValueKind.Number ? piece[1].GetSingle() : 0);
+        }
+
         return new(pieces);
     }
 
     /// <summary>The numbers of its pieces; 0 for a run of what is none.</summary>
     public List<int> Split(string given)
     {
-        if (given.Length == 0) return [];
+        if (given.Length == 0)
+        {
+            return [];
+        }
+
         var text = Blank + given.Normalize(NormalizationForm.FormKC).Replace(' ', Blank);
         var best = new (float Score, int Id, int Length)[text.Length + 1];
         for (var end = 1; end <= text.Length; end++)
@@ -47,16 +59,26 @@ internal sealed class SentencePieces
             best[end].Length = 1;
             for (var start = Math.Max(0, end - _longest); start < end; start++)
             {
-                if (!_pieces.TryGetValue(text.AsSpan(start, end - start), out var piece)) continue;
+                if (!_pieces.TryGetValue(text.AsSpan(start, end - start), out var piece))
+                {
+                    continue;
+                }
+
                 var score = piece.Score + best[start].Score;
-                if (best[end].Score == 0 || score >= best[end].Score) best[end] = (score, piece.Id, end - start);
+                if (best[end].Score == 0 || score >= best[end].Score)
+                {
+                    best[end] = (score, piece.Id, end - start);
+                }
             }
         }
 
         var ids = new List<int>();
         for (var end = text.Length; end > 0; end -= best[end].Length)
         {
-            if (best[end].Id != 0 || ids is [] or [.., not 0]) ids.Add(best[end].Id);
+            if (best[end].Id != 0 || ids is [] or [.., not 0])
+            {
+                ids.Add(best[end].Id);
+            }
         }
 
         ids.Reverse();

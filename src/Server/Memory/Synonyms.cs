@@ -79,9 +79,12 @@ internal static class Synonyms
         smart-home automation zigbee mqtt esphome
         """;
 
-    private static readonly FrozenDictionary<string, string[]> Alike =
-        (from line in Groups.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries) let words = line.Split(' ') from word in words group string.Join(" OR ", words.Select(w => $"\"{w}\"")) by Root(word))
-        .ToFrozenDictionary(g => g.Key, g => g.Distinct().ToArray(), StringComparer.OrdinalIgnoreCase);
+    private static readonly FrozenDictionary<string, string[]> Alike = (
+        from line in Groups.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
+        let words = line.Split(' ')
+        from word in words
+        group string.Join(" OR ", words.Select(w => $"\"{w}\"")) by Root(word)
+    ).ToFrozenDictionary(g => g.Key, g => g.Distinct().ToArray(), StringComparer.OrdinalIgnoreCase);
 
     /// <summary>For each sense of a word the words that share it, as the index of words is asked for them.</summary>
     public static IReadOnlyList<string> Of(string word) => Alike.GetValueOrDefault(Root(word), []);
@@ -91,7 +94,10 @@ internal static class Synonyms
     {
         foreach (var end in (ReadOnlySpan<string>)["ing", "ed", "es", "s", "e"])
         {
-            if (word.Length - end.Length >= 3 && word.EndsWith(end, StringComparison.OrdinalIgnoreCase)) return word[..^end.Length];
+            if (word.Length - end.Length >= 3 && word.EndsWith(end, StringComparison.OrdinalIgnoreCase))
+            {
+                return word[..^end.Length];
+            }
         }
 
         return word;

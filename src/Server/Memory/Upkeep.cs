@@ -3,7 +3,8 @@ using Microsoft.Data.Sqlite;
 namespace Jarvis.Server.Memory;
 
 /// <summary>Each hour forgets what has had its time, and measures what was not yet.</summary>
-internal sealed partial class Upkeep(Memories memories, Recall recall, TimeProvider time, ILogger<Upkeep> log) : BackgroundService
+internal sealed partial class Upkeep(Memories memories, Recall recall, TimeProvider time, ILogger<Upkeep> log)
+    : BackgroundService
 {
     private static readonly TimeSpan Pause = TimeSpan.FromHours(1);
 
@@ -24,6 +25,9 @@ internal sealed partial class Upkeep(Memories memories, Recall recall, TimeProvi
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "What has had its time is not forgotten yet; it is tried again in an hour. {Why}")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "What has had its time is not forgotten yet; it is tried again in an hour. {Why}"
+    )]
     private partial void LogFailed(string why);
 }

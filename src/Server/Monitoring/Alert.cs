@@ -41,7 +41,11 @@ public sealed record Alert : IEntry<Alert>
 }
 
 [JsonConverter(typeof(CamelCase<AlertSeverity>))]
-public enum AlertSeverity { Warning, Critical }
+public enum AlertSeverity
+{
+    Warning,
+    Critical,
+}
 
 /// <summary>A number or fact that was seen, and the limit it was held against, both as people read them.</summary>
 public sealed record Evidence(string What, string Seen, string? Limit = null, DateTimeOffset? At = null)

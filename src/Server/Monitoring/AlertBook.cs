@@ -30,20 +30,53 @@ internal sealed class AlertBook(AppDb db, EventLog events, TimeProvider time) : 
     /// <param name="cancellationToken">Ends the waiting for one's turn.</param>
     /// <returns>The alert after the change; null when it is not active any more, or was left.</returns>
     /// <exception cref="NoMemoryException">It could not be remembered, and nothing has changed.</exception>
-    public Task<Alert?> ChangeAsync(string id, Func<Alert, Alert?> change, string? actor, CancellationToken cancellationToken) => Entries.ChangeAsync(
-        id, now => change(now) is { } after && after != now ? (Event("alert.changed", after, after.Summary, actor), after) : null, cancellationToken);
+    public Task<Alert?> ChangeAsync(
+        string id,
+        Func<Alert, Alert?> change,
+        string? actor,
+        CancellationToken cancellationToken
+    ) =>
+        Entries.ChangeAsync(
+            id,
+            now =>
+                change(now) is { } after && after != now
+                    ? (Event("alert.changed", after, after.Summary, actor), after)
+                    : null,
+            cancellationToken
+        );
 
     /// <param name="id">An active alert.</param>
     /// <param name="summary">One sentence on how it ended.</param>
     /// <param name="cancellationToken">Ends the waiting for one's turn.</param>
     /// <exception cref="NoMemoryException">It could not be remembered, and stays active.</exception>
-    public Task<Alert?> ClearAsync(string id, string summary, CancellationToken cancellationToken) => Entries.ChangeAsync(
-        id, now => (Event("alert.cleared", now, summary) with { Severity = Severity.Info }, now with { ClearedAt = time.GetUtcNow() }), cancellationToken);
+    public Task<Alert?> ClearAsync(string id, string summary, CancellationToken cancellationToken) =>
+        Entries.ChangeAsync(
+            id,
+            now =>
+                (
+                    Event("alert.cleared", now, summary) with
+                    {
+                        Severity = Severity.Info,
+                    },
+                    now with
+                    {
+                        ClearedAt = time.GetUtcNow(),
+                    }
+                ),
+            cancellationToken
+        );
 
-    private static Happening Event(string type, Alert alert, string summary, string? actor = null) => new()
-    {
-        Type = type, Severity = alert.Severity is AlertSeverity.Critical ? Severity.Critical : Severity.Warning,
-        Source = actor is null ? Source.Monitor : Source.User, Actor = actor, Summary = summary,
-        Cluster = alert.Cluster, Node = alert.Node, Target = alert.Target, Correlation = alert.Id,
-    };
+    private static Happening Event(string type, Alert alert, string summary, string? actor = null) =>
+        new()
+        {
+            Type = type,
+            Severity = alert.Severity is AlertSeverity.Critical ? Severity.Critical : Severity.Warning,
+            Source = actor is null ? Source.Monitor : Source.User,
+            Actor = actor,
+            Summary = summary,
+            Cluster = alert.Cluster,
+            Node = alert.Node,
+            Target = alert.Target,
+            Correlation = alert.Id,
+        };
 }

@@ -47,12 +47,24 @@ internal static class Autonomy
     public static Leeway Of(AutonomyRules rules, bool demo, string runbook, IReadOnlyList<string> tags)
     {
         Leeway? over = null;
-        if (rules.Runbooks.TryGetValue(runbook, out var own)) over = new((AutonomyLevel)own, $"that is set for {runbook}");
-        foreach (var tag in tags)
+        if (rules.Runbooks.TryGetValue(runbook, out var own))
         {
-            if (rules.Tags.TryGetValue(tag, out var level) && (over is null || level < (int)over.Level)) over = new((AutonomyLevel)level, $"that is set for what is tagged {tag}");
+            over = new((AutonomyLevel)own, $"that is set for {runbook}");
         }
 
-        return over ?? (rules.Level is { } all ? new((AutonomyLevel)all, "that is set for the cluster") : new(Preset(demo), "that is the preset"));
+        foreach (var tag in tags)
+        {
+            if (rules.Tags.TryGetValue(tag, out var level) && (over is null || level < (int)over.Level))
+            {
+                over = new((AutonomyLevel)level, $"that is set for what is tagged {tag}");
+            }
+        }
+
+        return over
+            ?? (
+                rules.Level is { } all
+                    ? new((AutonomyLevel)all, "that is set for the cluster")
+                    : new(Preset(demo), "that is the preset")
+            );
     }
 }

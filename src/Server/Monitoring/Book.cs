@@ -24,12 +24,17 @@ internal sealed class Book<T>(Fold<T> fold, AppDb db, EventLog events) : IDispos
     public IReadOnlyList<T> Open => _open;
 
     /// <summary>Why nothing can be remembered now; null when all is well.</summary>
-    public string? Trouble => events.Health is { Available: false } ill ? ill.Trouble ?? "the event log cannot be written" : _unread;
+    public string? Trouble =>
+        events.Health is { Available: false } ill ? ill.Trouble ?? "the event log cannot be written" : _unread;
 
     /// <summary>Takes in what the log holds and the database does not; false while that cannot be done.</summary>
     public async Task<bool> TendAsync(CancellationToken cancellationToken)
     {
-        if (!_behind) return true;
+        if (!_behind)
+        {
+            return true;
+        }
+
         await _gate.WaitAsync(cancellationToken);
         try
         {
@@ -53,30 +58,80 @@ internal sealed class Book<T>(Fold<T> fold, AppDb db, EventLog events) : IDispos
     /// <param name="cancellationToken">Ends the waiting for one's turn.</param>
     /// <returns>The record after the change; null when none is open with this id, or it was left.</returns>
     /// <exception cref="NoMemoryException">It could not be remembered, and nothing has changed.</exception>
-    public Task<T?> ChangeAsync(string id, Func<T, (Happening What, T After)?> change, CancellationToken cancellationToken) => InTurnAsync(
-        async () => _open.FirstOrDefault(e => e.Id == id) is { } now && change(now) is var (what, after) ? await WriteAsync(what, after) : null,
-        cancellationToken);
+    public Task<T?> ChangeAsync(
+        string id,
+        Func<T, (Happening What, T After)?> change,
+        CancellationToken cancellationToken
+    ) =>
+        InTurnAsync(
+            async () =>
+                _open.FirstOrDefault(e => e.Id == id) is { } now && change(now) is var (what, after)
+                    ? await WriteAsync(what, after)
+                    : null,
+            cancellationToken
+        );
 
     /// <summary>Newest first; open and over.</summary>
     /// <exception cref="SqliteException">The database cannot be read.</exception>
-    public Task<IReadOnlyList<T>> ListAsync(string? cluster, bool? open, string? before, int most, CancellationToken cancellationToken) => db.ReadAsync<IReadOnlyList<T>>(
-        connection => BookTable.Read(connection, fold.Family, cluster, open, before, most).ConvertAll(fold.Parse), cancellationToken);
+    public Task<IReadOnlyList<T>> ListAsync(
+        string? cluster,
+        bool? open,
+        string? before,
+        int most,
+        CancellationToken cancellationToken
+    ) =>
+        db.ReadAsync<IReadOnlyList<T>>(
+            connection => BookTable.Read(connection, fold.Family, cluster, open, before, most).ConvertAll(fold.Parse),
+            cancellationToken
+        );
 
     /// <exception cref="SqliteException">The database cannot be read.</exception>
     public Task<T?> FindAsync(string id, CancellationToken cancellationToken) =>
-        db.ReadAsync(connection => BookTable.Find(connection, fold.Family, id) is { } data ? fold.Parse(data) : null, cancellationToken);
+        db.ReadAsync(
+            connection => BookTable.Find(connection, fold.Family, id) is { } data ? fold.Parse(data) : null,
+            cancellationToken
+        );
 
     /// <summary>Lets go of what the log has let go of. What still goes on is told again before its last event goes, or it would be lost with it.</summary>
     /// <exception cref="NoMemoryException">It could not be told.</exception>
     public async Task RetainAsync(DateTimeOffset now, CancellationToken cancellationToken)
     {
-        if (_behind || await events.SinceAsync(0, 1, cancellationToken) is not [var first]) return;
+        if (_behind || await events.SinceAsync(0, 1, cancellationToken) is not [var first])
+        {
+            return;
+        }
+
         await db.WriteAsync(connection => BookTable.Forget(connection, fold.Family, first.Id), cancellationToken);
-        if (now - first.At < LeastSpan) return;
-        var old = await db.ReadAsync(connection => BookTable.OpenBefore(connection, fold.Family, first.Id + ((events.Health.LastId - first.Id) / 4)), cancellationToken);
+        if (now - first.At < LeastSpan)
+        {
+            return;
+        }
+
+        var old = await db.ReadAsync(
+            connection =>
+                BookTable.OpenBefore(connection, fold.Family, first.Id + ((events.Health.LastId - first.Id) / 4)),
+            cancellationToken
+        );
         foreach (var id in old)
         {
-            await ChangeAsync(id, e => (new() { Type = $"{fold.Family}.changed", Severity = Severity.Info, Source = Source.Monitor, Summary = $"Still so: {e.Summary}", Cluster = e.Cluster, Target = e.Target, Correlation = e.Id }, e), cancellationToken);
+            await ChangeAsync(
+                id,
+                e =>
+                    (
+                        new()
+                        {
+                            Type = $"{fold.Family}.changed",
+                            Severity = Severity.Info,
+                            Source = Source.Monitor,
+                            Summary = $"Still so: {e.Summary}",
+                            Cluster = e.Cluster,
+                            Target = e.Target,
+                            Correlation = e.Id,
+                        },
+                        e
+                    ),
+                cancellationToken
+            );
         }
     }
 
@@ -87,7 +142,11 @@ internal sealed class Book<T>(Fold<T> fold, AppDb db, EventLog events) : IDispos
         await _gate.WaitAsync(cancellationToken);
         try
         {
-            if (_unread is not null && !await CatchUpAsync(cancellationToken)) throw new NoMemoryException(Trouble ?? "");
+            if (_unread is not null && !await CatchUpAsync(cancellationToken))
+            {
+                throw new NoMemoryException(Trouble ?? "");
+            }
+
             return await act();
         }
         finally
@@ -102,7 +161,8 @@ internal sealed class Book<T>(Fold<T> fold, AppDb db, EventLog events) : IDispos
         var data = JsonSerializer.SerializeToElement(entry, fold.Shape);
         while (Encoding.UTF8.GetByteCount(data.GetRawText()) > Draft.MaxData)
         {
-            entry = entry.Shorter() ?? throw new ArgumentException($"{entry.Id} is too long to be remembered.", nameof(entry));
+            entry = entry.Shorter()
+                ?? throw new ArgumentException($"{entry.Id} is too long to be remembered.", nameof(entry));
             data = JsonSerializer.SerializeToElement(entry, fold.Shape);
         }
 
@@ -124,7 +184,11 @@ internal sealed class Book<T>(Fold<T> fold, AppDb db, EventLog events) : IDispos
 
     private async Task KeepAsync(long id, T entry, string data)
     {
-        if (_behind) return;
+        if (_behind)
+        {
+            return;
+        }
+
         try
         {
             await db.WriteAsync(connection => fold.Put(connection, id, entry, data), CancellationToken.None);
@@ -146,7 +210,11 @@ internal sealed class Book<T>(Fold<T> fold, AppDb db, EventLog events) : IDispos
         }
         catch (Exception e) when (e is SqliteException or EventLogUnavailableException)
         {
-            if (_unread is not null) _unread = e.Message;
+            if (_unread is not null)
+            {
+                _unread = e.Message;
+            }
+
             return false;
         }
     }
@@ -161,15 +229,28 @@ internal sealed class Book<T>(Fold<T> fold, AppDb db, EventLog events) : IDispos
             last = 0;
         }
 
-        while (await events.SinceAsync(last, fold.Family, EventQuery.MaxLimit, cancellationToken) is { Count: > 0 } rows)
+        while (
+            await events.SinceAsync(last, fold.Family, EventQuery.MaxLimit, cancellationToken) is { Count: > 0 } rows
+        )
         {
             await db.WriteAsync(connection => fold.Take(connection, rows), cancellationToken);
             last = rows[^1].Id;
         }
 
-        _open = await db.ReadAsync<IReadOnlyList<T>>(connection => [.. BookTable.Read(connection, fold.Family, null, open: true, null, int.MaxValue).ConvertAll(fold.Parse).AsEnumerable().Reverse()], cancellationToken);
+        _open = await db.ReadAsync<IReadOnlyList<T>>(
+            connection =>
+                [
+                    .. BookTable
+                        .Read(connection, fold.Family, null, open: true, null, int.MaxValue)
+                        .ConvertAll(fold.Parse)
+                        .AsEnumerable()
+                        .Reverse(),
+                ],
+            cancellationToken
+        );
     }
 }
 
 /// <summary>What happened cannot be remembered, so nothing may be done about it.</summary>
-internal sealed class NoMemoryException(string why, Exception? inner = null) : Exception($"Nothing can be remembered now: {why}", inner);
+internal sealed class NoMemoryException(string why, Exception? inner = null)
+    : Exception($"Nothing can be remembered now: {why}", inner);

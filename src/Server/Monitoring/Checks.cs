@@ -5,9 +5,17 @@ using Jarvis.Server.Cluster.History;
 namespace Jarvis.Server.Monitoring;
 
 /// <summary>What one cluster tells only when asked: services, pools, disks, replication, certificates, backups. What cannot be read now is taken to be as it was.</summary>
-internal sealed class Checks(LiveCluster cluster, IReadOnlyList<Alert> active, Checkups checkups, MetricHistory history, bool smartOfHardDisks, TimeProvider time)
+internal sealed class Checks(
+    LiveCluster cluster,
+    IReadOnlyList<Alert> active,
+    Checkups checkups,
+    MetricHistory history,
+    bool smartOfHardDisks,
+    TimeProvider time
+)
 {
     private const double Gib = 1L << 30;
+
     /// <summary>In a small cluster little may be asked beside the readings for the screen; in a large one much is to be asked.</summary>
     private static readonly TimeSpan LongestPause = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan Round = TimeSpan.FromMinutes(4);
@@ -16,17 +24,37 @@ internal sealed class Checks(LiveCluster cluster, IReadOnlyList<Alert> active, C
     private static readonly TimeSpan CertificatesEvery = TimeSpan.FromHours(12);
     private static readonly TimeSpan Past = TimeSpan.FromDays(14);
     private const int MostGaps = 64;
-    private readonly Dictionary<(string Kind, string Of), IReadOnlyList<Condition>> _known = active.Where(a => a.Cluster == cluster.Key && Answers.Contains(a.Kind))
-        .GroupBy(a => (a.Kind, PartOf(a))).ToDictionary(g => g.Key, g => (IReadOnlyList<Condition>)[.. g.Select(a => new Condition(a.Kind, a.Target, a.Node, a.Name, a.Severity, a.Summary, a.Why) { Moves = true })]);
+    private readonly Dictionary<(string Kind, string Of), IReadOnlyList<Condition>> _known = active
+        .Where(a => a.Cluster == cluster.Key && Answers.Contains(a.Kind))
+        .GroupBy(a => (a.Kind, PartOf(a)))
+        .ToDictionary(
+            g => g.Key,
+            g =>
+                (IReadOnlyList<Condition>)
+                    [
+                        .. g.Select(a => new Condition(a.Kind, a.Target, a.Node, a.Name, a.Severity, a.Summary, a.Why)
+                        {
+                            Moves = true,
+                        }),
+                    ]
+        );
     private readonly Dictionary<string, long> _asked = new(StringComparer.Ordinal);
     private readonly Dictionary<string, BackupLog> _logs = new(StringComparer.Ordinal);
     private IReadOnlyDictionary<int, IReadOnlyList<DateTimeOffset>>? _backups;
 
     /// <summary>The kinds that it answers for.</summary>
-    public static IReadOnlySet<string> Answers { get; } = new HashSet<string>
-    {
-        Kinds.ServiceFailed, Kinds.PoolHealth, Kinds.DiskHealth, Kinds.Replication, Kinds.Certificate, Kinds.BackupOld, Kinds.BackupFailed, Kinds.StorageFills,
-    };
+    public static IReadOnlySet<string> Answers { get; } =
+        new HashSet<string>
+        {
+            Kinds.ServiceFailed,
+            Kinds.PoolHealth,
+            Kinds.DiskHealth,
+            Kinds.Replication,
+            Kinds.Certificate,
+            Kinds.BackupOld,
+            Kinds.BackupFailed,
+            Kinds.StorageFills,
+        };
 
     public IReadOnlyList<Condition> Wrong => [.. _known.Values.SelectMany(c => c).DistinctBy(c => c.Key)];
 
@@ -36,19 +64,46 @@ internal sealed class Checks(LiveCluster cluster, IReadOnlyList<Alert> active, C
         Forget();
         foreach (var node in Online())
         {
-            if (await checkups.ServicesAsync(cluster, node, cancellationToken) is { } services) Put(Kinds.ServiceFailed, node, OfServices(node, services));
+            if (await checkups.ServicesAsync(cluster, node, cancellationToken) is { } services)
+            {
+                Put(Kinds.ServiceFailed, node, OfServices(node, services));
+            }
+
             await PauseAsync(cancellationToken);
-            if (await checkups.PoolsAsync(cluster, node, cancellationToken) is { } pools) Put(Kinds.PoolHealth, node, OfParts(Kinds.PoolHealth, node, "ZFS pool", pools));
+            if (await checkups.PoolsAsync(cluster, node, cancellationToken) is { } pools)
+            {
+                Put(Kinds.PoolHealth, node, OfParts(Kinds.PoolHealth, node, "ZFS pool", pools));
+            }
+
             await PauseAsync(cancellationToken);
-            if (await checkups.ReplicationAsync(cluster, node, cancellationToken) is { } failing) Put(Kinds.Replication, node, failing.Select(f => OfReplication(node, f)));
+            if (await checkups.ReplicationAsync(cluster, node, cancellationToken) is { } failing)
+            {
+                Put(Kinds.Replication, node, failing.Select(f => OfReplication(node, f)));
+            }
+
             await PauseAsync(cancellationToken);
         }
 
         if (await checkups.CephAsync(cluster, cancellationToken) is { } ceph)
         {
-            Put(Kinds.PoolHealth, "", ceph.Bad
-                ? [new(Kinds.PoolHealth, "cluster", null, cluster.Entry.Name, ceph.State is "HEALTH_ERR" ? AlertSeverity.Critical : AlertSeverity.Warning, $"Ceph is not well: {ceph.What}", [new("health", ceph.State, "HEALTH_OK")])]
-                : []);
+            Put(
+                Kinds.PoolHealth,
+                "",
+                ceph.Bad
+                    ?
+                    [
+                        new(
+                            Kinds.PoolHealth,
+                            "cluster",
+                            null,
+                            cluster.Entry.Name,
+                            ceph.State is "HEALTH_ERR" ? AlertSeverity.Critical : AlertSeverity.Warning,
+                            $"Ceph is not well: {ceph.What}",
+                            [new("health", ceph.State, "HEALTH_OK")]
+                        ),
+                    ]
+                    : []
+            );
         }
 
         await FailedBackupsAsync(cancellationToken);
@@ -59,14 +114,20 @@ internal sealed class Checks(LiveCluster cluster, IReadOnlyList<Alert> active, C
     {
         foreach (var node in Online())
         {
-            if (IsDue($"smart {node}", SmartEvery) && await checkups.DisksAsync(cluster, node, smartOfHardDisks, cancellationToken) is { } disks)
+            if (
+                IsDue($"smart {node}", SmartEvery)
+                && await checkups.DisksAsync(cluster, node, smartOfHardDisks, cancellationToken) is { } disks
+            )
             {
                 Put(Kinds.DiskHealth, node, OfParts(Kinds.DiskHealth, node, "disk", disks));
                 Asked($"smart {node}");
                 await PauseAsync(cancellationToken);
             }
 
-            if (IsDue($"certificates {node}", CertificatesEvery) && await checkups.CertificatesAsync(cluster, node, cancellationToken) is { } certificates)
+            if (
+                IsDue($"certificates {node}", CertificatesEvery)
+                && await checkups.CertificatesAsync(cluster, node, cancellationToken) is { } certificates
+            )
             {
                 Put(Kinds.Certificate, node, OfCertificates(node, certificates, settings));
                 Asked($"certificates {node}");
@@ -77,7 +138,21 @@ internal sealed class Checks(LiveCluster cluster, IReadOnlyList<Alert> active, C
         if (await checkups.BackupsAsync(cluster, cancellationToken) is { } backups)
         {
             _backups = backups;
-            Put(Kinds.BackupOld, "", cluster.Current.View.Guests.Where(g => !g.Template && !g.Missing).Select(g => OfBackups(g, backups.GetValueOrDefault(g.Vmid) ?? [], time.GetUtcNow(), settings.Of(Measure.BackupAge, cluster.Key, $"guest/{g.Vmid}"))).OfType<Condition>());
+            Put(
+                Kinds.BackupOld,
+                "",
+                cluster
+                    .Current.View.Guests.Where(g => !g.Template && !g.Missing)
+                    .Select(g =>
+                        OfBackups(
+                            g,
+                            backups.GetValueOrDefault(g.Vmid) ?? [],
+                            time.GetUtcNow(),
+                            settings.Of(Measure.BackupAge, cluster.Key, $"guest/{g.Vmid}")
+                        )
+                    )
+                    .OfType<Condition>()
+            );
             await FailedBackupsAsync(cancellationToken);
         }
 
@@ -85,20 +160,66 @@ internal sealed class Checks(LiveCluster cluster, IReadOnlyList<Alert> active, C
     }
 
     /// <summary>A guest that is backed up every week is not late after two days: what counts is its own rhythm, when that is slower.</summary>
-    internal static Condition? OfBackups(GuestView guest, IReadOnlyList<DateTimeOffset> backups, DateTimeOffset now, Limit limit)
+    internal static Condition? OfBackups(
+        GuestView guest,
+        IReadOnlyList<DateTimeOffset> backups,
+        DateTimeOffset now,
+        Limit limit
+    )
     {
         // That there is none at all, or one that was made by hand long ago, is no news of today; rounds tell of it.
-        if (RhythmOf(backups) is not { } rhythm) return null;
+        if (RhythmOf(backups) is not { } rhythm)
+        {
+            return null;
+        }
+
         var age = (now - backups[0]).TotalDays;
-        if (Gauge.At(null).Next(Measure.BackupAge, limit with { Warning = limit.Warning * rhythm, Critical = limit.Critical * rhythm, ForMinutes = 0 }, age, TimeSpan.Zero, false).Now is not { } severity) return null;
+        if (
+            Gauge
+                .At(null)
+                .Next(
+                    Measure.BackupAge,
+                    limit with
+                    {
+                        Warning = limit.Warning * rhythm,
+                        Critical = limit.Critical * rhythm,
+                        ForMinutes = 0,
+                    },
+                    age,
+                    TimeSpan.Zero,
+                    false
+                )
+                .Now
+            is not { } severity
+        )
+        {
+            return null;
+        }
+
         var name = string.Create(CultureInfo.InvariantCulture, $"{guest.Name} ({guest.Vmid})");
         return new(
-            Kinds.BackupOld, $"guest/{guest.Vmid}", guest.Node, name, severity, string.Create(CultureInfo.InvariantCulture, $"The last backup of {name} is {age:0} days old."),
+            Kinds.BackupOld,
+            $"guest/{guest.Vmid}",
+            guest.Node,
+            name,
+            severity,
+            string.Create(CultureInfo.InvariantCulture, $"The last backup of {name} is {age:0} days old."),
             [
-                new("last backup", backups[0].ToString("u", CultureInfo.InvariantCulture), string.Create(CultureInfo.InvariantCulture, $"{(severity is AlertSeverity.Critical ? limit.Critical : limit.Warning) * rhythm:0.#} days"), backups[0]),
+                new(
+                    "last backup",
+                    backups[0].ToString("u", CultureInfo.InvariantCulture),
+                    string.Create(
+                        CultureInfo.InvariantCulture,
+                        $"{(severity is AlertSeverity.Critical ? limit.Critical : limit.Warning) * rhythm:0.#} days"
+                    ),
+                    backups[0]
+                ),
                 new("usual time between two", string.Create(CultureInfo.InvariantCulture, $"{rhythm:0.#} days")),
-            ])
-        { Moves = true };
+            ]
+        )
+        {
+            Moves = true,
+        };
     }
 
     /// <summary>The usual days between two backups, one at least; null where they are too few to tell.</summary>
@@ -110,7 +231,10 @@ internal sealed class Checks(LiveCluster cluster, IReadOnlyList<Alert> active, C
         for (var i = 0; i + 1 < backups.Count && count < gaps.Length; i++)
         {
             var gap = (backups[i] - backups[i + 1]).TotalDays;
-            if (gap > 0.1) gaps[count++] = gap;
+            if (gap > 0.1)
+            {
+                gaps[count++] = gap;
+            }
         }
 
         gaps[..count].Sort();
@@ -121,44 +245,111 @@ internal sealed class Checks(LiveCluster cluster, IReadOnlyList<Alert> active, C
     private async Task FailedBackupsAsync(CancellationToken cancellationToken)
     {
         var view = cluster.Current.View;
-        var failed = _known.GetValueOrDefault((Kinds.BackupFailed, ""))?.ToDictionary(c => c.Target, c => (At: c.Why is [{ At: { } at }, ..] ? at : default, Condition: c)) ?? [];
+        var failed = _known
+            .GetValueOrDefault((Kinds.BackupFailed, ""))
+            ?.ToDictionary(c => c.Target, c => (At: c.Why is [{ At: { } at }, ..] ? at : default, Condition: c))
+            ?? [];
         var latest = view.Tasks.Max(t => t.EndedAt);
         foreach (var task in view.Tasks.Where(t => t.Type == "vzdump" && t.EndedAt is not null).OrderBy(t => t.EndedAt))
         {
             var worked = task.State is TaskState.Ok or TaskState.Warning;
-            var older = failed.Where(f => f.Value.At < task.StartedAt && f.Value.Condition.Node == task.Node).Select(f => f.Key).ToList();
-            if (worked && task.Target.Length > 0) failed.Remove($"guest/{task.Target}");
+            var older = failed
+                .Where(f => f.Value.At < task.StartedAt && f.Value.Condition.Node == task.Node)
+                .Select(f => f.Key)
+                .ToList();
+            if (worked && task.Target.Length > 0)
+            {
+                failed.Remove($"guest/{task.Target}");
+            }
+
             // What failed long ago was tried again, or is too old by now, which is told by itself.
-            if (worked ? task.Target.Length > 0 || older.Count == 0 : latest - task.EndedAt > OldFailure) continue;
+            if (worked ? task.Target.Length > 0 || older.Count == 0 : latest - task.EndedAt > OldFailure)
+            {
+                continue;
+            }
+
             // A job of several names its guests in its log alone.
             if (!_logs.TryGetValue(task.Upid, out var log))
             {
                 await PauseAsync(cancellationToken);
-                if (await checkups.BackupLogAsync(cluster, task.Upid, cancellationToken) is { } read) _logs[task.Upid] = log = read;
+                if (await checkups.BackupLogAsync(cluster, task.Upid, cancellationToken) is { } read)
+                {
+                    _logs[task.Upid] = log = read;
+                }
             }
 
             foreach (var (vmid, why) in log?.Ends ?? new Dictionary<int, string?>())
             {
-                if (why is not null) Add(task, vmid, why);
-                else if (older.Contains($"guest/{vmid}")) failed.Remove($"guest/{vmid}");
+                if (why is not null)
+                {
+                    Add(task, vmid, why);
+                }
+                else if (older.Contains($"guest/{vmid}"))
+                {
+                    failed.Remove($"guest/{vmid}");
+                }
             }
 
             // Where neither the log nor a storage tells, a job that long is taken for the one that failed before.
-            if (worked && log is { IsWhole: false }) foreach (var old in older.Where(o => Newest(o) is null)) failed.Remove(old);
-            if (int.TryParse(task.Target, NumberStyles.None, CultureInfo.InvariantCulture, out var only) && log?.Ends.GetValueOrDefault(only) is null) Add(task, only, task.ExitStatus ?? "no exit status");
+            if (worked && log is { IsWhole: false })
+            {
+                foreach (var old in older.Where(o => Newest(o) is null))
+                {
+                    failed.Remove(old);
+                }
+            }
+
+            if (
+                int.TryParse(task.Target, NumberStyles.None, CultureInfo.InvariantCulture, out var only)
+                && log?.Ends.GetValueOrDefault(only) is null
+            )
+            {
+                Add(task, only, task.ExitStatus ?? "no exit status");
+            }
         }
 
-        foreach (var gone in _logs.Keys.Where(u => view.Tasks.All(t => t.Upid != u)).ToList()) _logs.Remove(gone);
-        Put(Kinds.BackupFailed, "", failed.Where(f => !(Newest(f.Key) > f.Value.At) && view.Guests.Any(g => !g.Missing && $"guest/{g.Vmid}" == f.Key)).Select(f => f.Value.Condition));
+        foreach (var gone in _logs.Keys.Where(u => view.Tasks.All(t => t.Upid != u)).ToList())
+        {
+            _logs.Remove(gone);
+        }
+
+        Put(
+            Kinds.BackupFailed,
+            "",
+            failed
+                .Where(f =>
+                    !(Newest(f.Key) > f.Value.At) && view.Guests.Any(g => !g.Missing && $"guest/{g.Vmid}" == f.Key)
+                )
+                .Select(f => f.Value.Condition)
+        );
 
         void Add(TaskView task, int vmid, string why)
         {
-            if (ClusterSnapshot.Find(view.Guests, g => g.Vmid.CompareTo(vmid)) is not { } guest) return;
+            if (ClusterSnapshot.Find(view.Guests, g => g.Vmid.CompareTo(vmid)) is not { } guest)
+            {
+                return;
+            }
+
             var name = string.Create(CultureInfo.InvariantCulture, $"{guest.Name} ({vmid})");
-            failed[$"guest/{vmid}"] = (task.StartedAt, new(Kinds.BackupFailed, $"guest/{vmid}", guest.Node, name, AlertSeverity.Warning, $"The backup of {name} failed: {why}", [new("backup", why, "OK", task.StartedAt), new("task", task.Upid)]));
+            failed[$"guest/{vmid}"] = (
+                task.StartedAt,
+                new(
+                    Kinds.BackupFailed,
+                    $"guest/{vmid}",
+                    guest.Node,
+                    name,
+                    AlertSeverity.Warning,
+                    $"The backup of {name} failed: {why}",
+                    [new("backup", why, "OK", task.StartedAt), new("task", task.Upid)]
+                )
+            );
         }
 
-        DateTimeOffset? Newest(string target) => _backups?.GetValueOrDefault(int.Parse(target["guest/".Length..], CultureInfo.InvariantCulture)) is [var newest, ..] ? newest : null;
+        DateTimeOffset? Newest(string target) =>
+            _backups?.GetValueOrDefault(int.Parse(target["guest/".Length..], CultureInfo.InvariantCulture))
+                is [var newest, ..]
+                ? newest
+                : null;
     }
 
     private async Task ForecastAsync(MonitorSettings settings, CancellationToken cancellationToken)
@@ -170,8 +361,22 @@ internal sealed class Checks(LiveCluster cluster, IReadOnlyList<Alert> active, C
             var limit = settings.Of(Measure.StorageDaysLeft, cluster.Key, target);
             try
             {
-                var past = await history.ReadAsync(cluster.Key, target, [Metric.Disk], now - Past, now, 400, cancellationToken);
-                Put(Kinds.StorageFills, target, Forecast.Of(past.Times, past.Values[Metric.Disk]) is { } forecast ? OfForecast(storage, target, forecast, limit) : []);
+                var past = await history.ReadAsync(
+                    cluster.Key,
+                    target,
+                    [Metric.Disk],
+                    now - Past,
+                    now,
+                    400,
+                    cancellationToken
+                );
+                Put(
+                    Kinds.StorageFills,
+                    target,
+                    Forecast.Of(past.Times, past.Values[Metric.Disk]) is { } forecast
+                        ? OfForecast(storage, target, forecast, limit)
+                        : []
+                );
             }
             catch (HistoryUnavailableException)
             {
@@ -183,52 +388,171 @@ internal sealed class Checks(LiveCluster cluster, IReadOnlyList<Alert> active, C
     private IEnumerable<Condition> OfForecast(StorageView storage, string target, Forecast forecast, Limit limit)
     {
         var days = forecast.DaysLeft(storage.Total!.Value - storage.Used!.Value);
-        var before = _known.GetValueOrDefault((Kinds.StorageFills, target)) is [var was, ..] ? was.Severity : (AlertSeverity?)null;
-        if (Gauge.At(before).Next(Measure.StorageDaysLeft, limit with { ForMinutes = 0 }, days, TimeSpan.Zero, false).Now is not { } severity) return [];
+        var before = _known.GetValueOrDefault((Kinds.StorageFills, target)) is [var was, ..]
+            ? was.Severity
+            : (AlertSeverity?)null;
+        if (
+            Gauge
+                .At(before)
+                .Next(Measure.StorageDaysLeft, limit with { ForMinutes = 0 }, days, TimeSpan.Zero, false)
+                .Now
+            is not { } severity
+        )
+        {
+            return [];
+        }
+
         return
         [
-            new(Kinds.StorageFills, target, storage.Node, storage.Id, severity, string.Create(CultureInfo.InvariantCulture, $"The storage {storage.Id} will be full in {days:0} days if it goes on like this."),
+            new(
+                Kinds.StorageFills,
+                target,
+                storage.Node,
+                storage.Id,
+                severity,
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"The storage {storage.Id} will be full in {days:0} days if it goes on like this."
+                ),
                 [
-                    new("grows by", string.Create(CultureInfo.InvariantCulture, $"{forecast.PerDay / Gib:0.#} GiB a day")),
-                    new("free", string.Create(CultureInfo.InvariantCulture, $"{(storage.Total - storage.Used) / Gib:0} GiB")),
-                    new("seen over", string.Create(CultureInfo.InvariantCulture, $"{forecast.Days:0} days; a straight line tells {forecast.Fits * 100:0} % of it")),
-                ]) { Moves = true },
+                    new(
+                        "grows by",
+                        string.Create(CultureInfo.InvariantCulture, $"{forecast.PerDay / Gib:0.#} GiB a day")
+                    ),
+                    new(
+                        "free",
+                        string.Create(CultureInfo.InvariantCulture, $"{(storage.Total - storage.Used) / Gib:0} GiB")
+                    ),
+                    new(
+                        "seen over",
+                        string.Create(
+                            CultureInfo.InvariantCulture,
+                            $"{forecast.Days:0} days; a straight line tells {forecast.Fits * 100:0} % of it"
+                        )
+                    ),
+                ]
+            )
+            {
+                Moves = true,
+            },
         ];
     }
 
     private static IEnumerable<Condition> OfServices(string node, IReadOnlyList<PartHealth> services)
     {
         var failed = services.Where(s => s.Bad).Select(s => s.What).ToList();
-        return failed.Count == 0 ? [] : [new(Kinds.ServiceFailed, $"node/{node}", node, node, AlertSeverity.Warning, $"{string.Join(", ", failed)} failed on {node}.", [.. failed.Select(f => new Evidence(f, "failed", "active"))])];
+        return failed.Count == 0
+            ? []
+            :
+            [
+                new(
+                    Kinds.ServiceFailed,
+                    $"node/{node}",
+                    node,
+                    node,
+                    AlertSeverity.Warning,
+                    $"{string.Join(", ", failed)} failed on {node}.",
+                    [.. failed.Select(f => new Evidence(f, "failed", "active"))]
+                ),
+            ];
     }
 
-    private static IEnumerable<Condition> OfParts(string kind, string node, string called, IReadOnlyList<PartHealth> parts)
+    private static IEnumerable<Condition> OfParts(
+        string kind,
+        string node,
+        string called,
+        IReadOnlyList<PartHealth> parts
+    )
     {
         var bad = parts.Where(p => p.Bad).ToList();
-        return bad.Count == 0 ? [] : [new(kind, $"node/{node}", node, node, AlertSeverity.Critical, $"{node}: {string.Join(", ", bad.Select(b => $"the {called} {b.What} is not well ({b.State})"))}.", [.. bad.Select(b => new Evidence(b.What, b.State))])];
+        return bad.Count == 0
+            ? []
+            :
+            [
+                new(
+                    kind,
+                    $"node/{node}",
+                    node,
+                    node,
+                    AlertSeverity.Critical,
+                    $"{node}: {string.Join(", ", bad.Select(b => $"the {called} {b.What} is not well ({b.State})"))}.",
+                    [.. bad.Select(b => new Evidence(b.What, b.State))]
+                ),
+            ];
     }
 
     /// <summary>To a node that is off nothing can be copied: that follows from the node, and is no trouble of its own.</summary>
     private Condition OfReplication(string node, FailingReplication job)
     {
-        var off = job.To is { } to && cluster.Current.Node(to) is not { Status: NodeStatus.Online, Missing: false } ? to : null;
+        var off =
+            job.To is { } to && cluster.Current.Node(to) is not { Status: NodeStatus.Online, Missing: false }
+                ? to
+                : null;
         return new(
-            Kinds.Replication, job.Vmid is { } vmid ? $"guest/{vmid}" : $"node/{node}", node, $"replication {job.Job}", off is null && job.Failures >= 3 ? AlertSeverity.Critical : AlertSeverity.Warning,
-            $"The replication {job.Job} fails.", [new("failures", job.Failures.ToString(CultureInfo.InvariantCulture), "0"), new("error", job.Error ?? "none told")])
-        { Moves = true, Follows = off is null ? null : (Kinds.NodeOffline, $"node/{off}") };
+            Kinds.Replication,
+            job.Vmid is { } vmid ? $"guest/{vmid}" : $"node/{node}",
+            node,
+            $"replication {job.Job}",
+            off is null && job.Failures >= 3 ? AlertSeverity.Critical : AlertSeverity.Warning,
+            $"The replication {job.Job} fails.",
+            [
+                new("failures", job.Failures.ToString(CultureInfo.InvariantCulture), "0"),
+                new("error", job.Error ?? "none told"),
+            ]
+        )
+        {
+            Moves = true,
+            Follows = off is null ? null : (Kinds.NodeOffline, $"node/{off}"),
+        };
     }
 
-    private IEnumerable<Condition> OfCertificates(string node, IReadOnlyDictionary<string, DateTimeOffset> certificates, MonitorSettings settings)
+    private IEnumerable<Condition> OfCertificates(
+        string node,
+        IReadOnlyDictionary<string, DateTimeOffset> certificates,
+        MonitorSettings settings
+    )
     {
-        if (certificates.Count == 0) return [];
+        if (certificates.Count == 0)
+        {
+            return [];
+        }
+
         var (file, ends) = certificates.MinBy(c => c.Value);
         var days = (ends - time.GetUtcNow()).TotalDays;
         var limit = settings.Of(Measure.Certificate, cluster.Key, $"node/{node}");
-        return Gauge.At(null).Next(Measure.Certificate, limit with { ForMinutes = 0 }, days, TimeSpan.Zero, false).Now is not { } severity ? []
+        return
+            Gauge.At(null).Next(Measure.Certificate, limit with { ForMinutes = 0 }, days, TimeSpan.Zero, false).Now
+                is not { } severity
+            ? []
             :
             [
-                new(Kinds.Certificate, $"node/{node}", node, node, severity, days < 0 ? $"The certificate {file} of {node} has expired." : string.Create(CultureInfo.InvariantCulture, $"The certificate {file} of {node} expires in {days:0} days."),
-                    [new("expires", ends.ToString("u", CultureInfo.InvariantCulture), Thresholds.Text((severity is AlertSeverity.Critical ? limit.Critical : limit.Warning) ?? 0, Measure.Certificate), ends)]) { Moves = true },
+                new(
+                    Kinds.Certificate,
+                    $"node/{node}",
+                    node,
+                    node,
+                    severity,
+                    days < 0
+                        ? $"The certificate {file} of {node} has expired."
+                        : string.Create(
+                            CultureInfo.InvariantCulture,
+                            $"The certificate {file} of {node} expires in {days:0} days."
+                        ),
+                    [
+                        new(
+                            "expires",
+                            ends.ToString("u", CultureInfo.InvariantCulture),
+                            Thresholds.Text(
+                                (severity is AlertSeverity.Critical ? limit.Critical : limit.Warning) ?? 0,
+                                Measure.Certificate
+                            ),
+                            ends
+                        ),
+                    ]
+                )
+                {
+                    Moves = true,
+                },
             ];
     }
 
@@ -236,22 +560,38 @@ internal sealed class Checks(LiveCluster cluster, IReadOnlyList<Alert> active, C
     private void Forget()
     {
         var now = cluster.Current;
-        foreach (var (key, wrong) in _known.ToList()) Put(key.Kind, key.Of, wrong.Where(IsThere));
+        foreach (var (key, wrong) in _known.ToList())
+        {
+            Put(key.Kind, key.Of, wrong.Where(IsThere));
+        }
+
         // One that comes back under an old name may have other disks.
-        foreach (var asked in _asked.Keys.Where(a => !IsNode(a[(a.IndexOf(' ', StringComparison.Ordinal) + 1)..])).ToList()) _asked.Remove(asked);
+        foreach (
+            var asked in _asked.Keys.Where(a => !IsNode(a[(a.IndexOf(' ', StringComparison.Ordinal) + 1)..])).ToList()
+        )
+        {
+            _asked.Remove(asked);
+        }
 
         bool IsNode(string name) => now.Node(name) is { Missing: false };
-        bool IsThere(Condition condition) => (condition.Node is null || IsNode(condition.Node)) && condition.Target.Split('/', 2) switch
-        {
-            ["guest", var vmid] => now.Guest(int.Parse(vmid, CultureInfo.InvariantCulture)) is { Missing: false },
-            ["storage", var id] => now.Storage(id) is { Missing: false },
-            _ => true,
-        };
+        bool IsThere(Condition condition) =>
+            (condition.Node is null || IsNode(condition.Node))
+            && condition.Target.Split('/', 2) switch
+            {
+                ["guest", var vmid] => now.Guest(int.Parse(vmid, CultureInfo.InvariantCulture)) is { Missing: false },
+                ["storage", var id] => now.Storage(id) is { Missing: false },
+                _ => true,
+            };
     }
 
     private void Put(string kind, string of, IEnumerable<Condition> wrong) => _known[(kind, of)] = [.. wrong];
 
-    private List<string> Online() => [.. cluster.Current.View.Nodes.Where(n => n is { Status: NodeStatus.Online, Missing: false }).Select(n => n.Name)];
+    private List<string> Online() =>
+        [
+            .. cluster
+                .Current.View.Nodes.Where(n => n is { Status: NodeStatus.Online, Missing: false })
+                .Select(n => n.Name),
+        ];
 
     private Task PauseAsync(CancellationToken cancellationToken)
     {
@@ -259,15 +599,17 @@ internal sealed class Checks(LiveCluster cluster, IReadOnlyList<Alert> active, C
         return Task.Delay(share < LongestPause ? share : LongestPause, time, cancellationToken);
     }
 
-    private bool IsDue(string what, TimeSpan every) => !_asked.TryGetValue(what, out var asked) || time.GetElapsedTime(asked) >= every;
+    private bool IsDue(string what, TimeSpan every) =>
+        !_asked.TryGetValue(what, out var asked) || time.GetElapsedTime(asked) >= every;
 
     private void Asked(string what) => _asked[what] = time.GetTimestamp();
 
     /// <summary>The part of the cluster whose next reading says whether an alert still holds.</summary>
-    private static string PartOf(Alert alert) => alert.Kind switch
-    {
-        Kinds.BackupOld or Kinds.BackupFailed => "",
-        Kinds.StorageFills => alert.Target,
-        _ => alert.Node ?? "",
-    };
+    private static string PartOf(Alert alert) =>
+        alert.Kind switch
+        {
+            Kinds.BackupOld or Kinds.BackupFailed => "",
+            Kinds.StorageFills => alert.Target,
+            _ => alert.Node ?? "",
+        };
 }

@@ -4,7 +4,14 @@ using Jarvis.Server.Cluster;
 namespace Jarvis.Server.Monitoring;
 
 /// <summary>What the monitor keeps of one cluster from look to look.</summary>
-internal sealed class ClusterEye(LiveCluster cluster, StateTracker tracker, Thresholds thresholds, Checks checks, GuestEnds ends, Action answered) : IDisposable
+internal sealed class ClusterEye(
+    LiveCluster cluster,
+    StateTracker tracker,
+    Thresholds thresholds,
+    Checks checks,
+    GuestEnds ends,
+    Action answered
+) : IDisposable
 {
     /// <summary>Guests whose end is looked into at the same time. A node works at three calls at once; with more, the first answer comes as late as the last.</summary>
     private const int MostQuestions = 3;
@@ -30,9 +37,17 @@ internal sealed class ClusterEye(LiveCluster cluster, StateTracker tracker, Thre
     /// <summary>Looks at nodes and guests; one caller at a time.</summary>
     public Sight? Look(Look look)
     {
-        while (_answers.TryDequeue(out var answer)) answer();
+        while (_answers.TryDequeue(out var answer))
+        {
+            answer();
+        }
+
         var sight = tracker.Next(cluster.Current.View, look);
-        if (sight is not null) LookedAt = look.Now;
+        if (sight is not null)
+        {
+            LookedAt = look.Now;
+        }
+
         foreach (var question in sight?.Questions ?? [])
         {
             tracker.Ask(question.Guest.Vmid);
@@ -66,16 +81,28 @@ internal sealed class ClusterEye(LiveCluster cluster, StateTracker tracker, Thre
             // Whatever came of it: who asked waits for an answer.
             _answers.Enqueue(() =>
             {
-                if (question.Halted) tracker.Answer(vmid, wanted);
-                else tracker.Answer(vmid, end);
+                if (question.Halted)
+                {
+                    tracker.Answer(vmid, wanted);
+                }
+                else
+                {
+                    tracker.Answer(vmid, end);
+                }
             });
             answered();
         }
 
         async Task FindAsync()
         {
-            if (question.Halted) wanted = await ends.IsPausedByWishAsync(cluster, question.Guest, cancellationToken);
-            else end = await ends.OfAsync(cluster, question.Guest, cancellationToken);
+            if (question.Halted)
+            {
+                wanted = await ends.IsPausedByWishAsync(cluster, question.Guest, cancellationToken);
+            }
+            else
+            {
+                end = await ends.OfAsync(cluster, question.Guest, cancellationToken);
+            }
         }
     }
 }

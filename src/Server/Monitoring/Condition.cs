@@ -1,7 +1,15 @@
 namespace Jarvis.Server.Monitoring;
 
 /// <summary>Something that is wrong at this moment, as one look finds it. What the looks find again and again is one <see cref="Alert"/>.</summary>
-internal sealed record Condition(string Kind, string Target, string? Node, string Name, AlertSeverity Severity, string Summary, IReadOnlyList<Evidence> Why)
+internal sealed record Condition(
+    string Kind,
+    string Target,
+    string? Node,
+    string Name,
+    AlertSeverity Severity,
+    string Summary,
+    IReadOnlyList<Evidence> Why
+)
 {
     /// <summary>The condition that this one follows from.</summary>
     public (string Kind, string Target)? Follows { get; init; }

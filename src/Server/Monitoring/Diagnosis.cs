@@ -15,21 +15,46 @@ internal sealed class Diagnosis(EventLog events, MetricHistory history, GuestAge
     private static readonly TimeSpan Before = TimeSpan.FromMinutes(15);
     private static readonly string[] Own = ["alert.", "incident.", "monitor."];
 
-    public async Task<IReadOnlyList<Evidence>> OfAsync(string cluster, Trouble trouble, DateTimeOffset at, CancellationToken cancellationToken) =>
-    [
-        .. trouble.Why,
-        .. await EventsAsync(cluster, trouble, at, cancellationToken),
-        .. await MetricsAsync(cluster, trouble, at, cancellationToken),
-        .. await TaskAsync(trouble, at, cancellationToken),
-        .. trouble.Guest is { } guest && agents.AnsweredAt(cluster, guest.Vmid) is { } answered ? [new Evidence(Evidence.Agent, "answered", null, answered)] : (Evidence[])[],
-    ];
+    public async Task<IReadOnlyList<Evidence>> OfAsync(
+        string cluster,
+        Trouble trouble,
+        DateTimeOffset at,
+        CancellationToken cancellationToken
+    ) =>
+        [
+            .. trouble.Why,
+            .. await EventsAsync(cluster, trouble, at, cancellationToken),
+            .. await MetricsAsync(cluster, trouble, at, cancellationToken),
+            .. await TaskAsync(trouble, at, cancellationToken),
+            .. trouble.Guest is { } guest && agents.AnsweredAt(cluster, guest.Vmid) is { } answered
+                ? [new Evidence(Evidence.Agent, "answered", null, answered)]
+                : (Evidence[])[],
+        ];
 
-    private async Task<IEnumerable<Evidence>> EventsAsync(string cluster, Trouble trouble, DateTimeOffset at, CancellationToken cancellationToken)
+    private async Task<IEnumerable<Evidence>> EventsAsync(
+        string cluster,
+        Trouble trouble,
+        DateTimeOffset at,
+        CancellationToken cancellationToken
+    )
     {
         try
         {
-            var page = await events.ReadAsync(new() { Cluster = cluster, Target = trouble.Target == MaintenanceWindow.WholeCluster ? null : trouble.Target, From = at - Before, Limit = 50 }, cancellationToken);
-            return page.Items.Where(r => !Own.Any(o => r.What.Type.StartsWith(o, StringComparison.Ordinal))).Take(MostEvents).Reverse().Select(r => new Evidence("event", r.What.Summary, null, r.At));
+            var page = await events.ReadAsync(
+                new()
+                {
+                    Cluster = cluster,
+                    Target = trouble.Target == MaintenanceWindow.WholeCluster ? null : trouble.Target,
+                    From = at - Before,
+                    Limit = 50,
+                },
+                cancellationToken
+            );
+            return page
+                .Items.Where(r => !Own.Any(o => r.What.Type.StartsWith(o, StringComparison.Ordinal)))
+                .Take(MostEvents)
+                .Reverse()
+                .Select(r => new Evidence("event", r.What.Summary, null, r.At));
         }
         catch (EventLogUnavailableException)
         {
@@ -37,12 +62,29 @@ internal sealed class Diagnosis(EventLog events, MetricHistory history, GuestAge
         }
     }
 
-    private async Task<IEnumerable<Evidence>> MetricsAsync(string cluster, Trouble trouble, DateTimeOffset at, CancellationToken cancellationToken)
+    private async Task<IEnumerable<Evidence>> MetricsAsync(
+        string cluster,
+        Trouble trouble,
+        DateTimeOffset at,
+        CancellationToken cancellationToken
+    )
     {
-        if (trouble.Target == MaintenanceWindow.WholeCluster) return [];
+        if (trouble.Target == MaintenanceWindow.WholeCluster)
+        {
+            return [];
+        }
+
         try
         {
-            var series = await history.ReadAsync(cluster, trouble.Target, [Metric.Cpu, Metric.Memory], at - Before, at, 90, cancellationToken);
+            var series = await history.ReadAsync(
+                cluster,
+                trouble.Target,
+                [Metric.Cpu, Metric.Memory],
+                at - Before,
+                at,
+                90,
+                cancellationToken
+            );
             return series.Values.SelectMany(v => Last(v.Key, v.Value, series.Times, trouble));
         }
         catch (HistoryUnavailableException)
@@ -51,26 +93,77 @@ internal sealed class Diagnosis(EventLog events, MetricHistory history, GuestAge
         }
     }
 
-    private static IEnumerable<Evidence> Last(Metric metric, IReadOnlyList<double?> values, IReadOnlyList<DateTimeOffset> times, Trouble trouble)
+    private static IEnumerable<Evidence> Last(
+        Metric metric,
+        IReadOnlyList<double?> values,
+        IReadOnlyList<DateTimeOffset> times,
+        Trouble trouble
+    )
     {
         var last = values.Count - 1;
-        while (last >= 0 && values[last] is null) last--;
-        if (last < 0) yield break;
+        while (last >= 0 && values[last] is null)
+        {
+            last--;
+        }
+
+        if (last < 0)
+        {
+            yield break;
+        }
+
         var most = trouble.Guest?.MaxMemory ?? trouble.NodeNow?.MaxMemory;
-        if (metric is Metric.Cpu) yield return new("processor before", Percent(values[last]!.Value), null, times[last]);
-        else if (most > 0) yield return new("memory before", Percent(values[last]!.Value / most.Value), null, times[last]);
+        if (metric is Metric.Cpu)
+        {
+            yield return new("processor before", Percent(values[last]!.Value), null, times[last]);
+        }
+        else if (most > 0)
+        {
+            yield return new("memory before", Percent(values[last]!.Value / most.Value), null, times[last]);
+        }
     }
 
     /// <summary>The end of the log of the newest task here that failed, which mostly says why.</summary>
-    private static async Task<IEnumerable<Evidence>> TaskAsync(Trouble trouble, DateTimeOffset at, CancellationToken cancellationToken)
+    private static async Task<IEnumerable<Evidence>> TaskAsync(
+        Trouble trouble,
+        DateTimeOffset at,
+        CancellationToken cancellationToken
+    )
     {
         var id = trouble.Target[(trouble.Target.IndexOf('/', StringComparison.Ordinal) + 1)..];
-        var failed = trouble.Now.View.Tasks.Where(t => t.State is TaskState.Failed && t.EndedAt >= at - Before && (t.Target == id || trouble.Kind == Kinds.BackupFailed && t is { Type: "vzdump", Target: "" })).MaxBy(t => t.EndedAt);
-        if (failed is null) return [];
-        var said = await trouble.ReadAsync("get_task_log", new() { ["upid"] = failed.Upid, ["limit"] = 20 }, cancellationToken);
+        var failed = trouble
+            .Now.View.Tasks.Where(t =>
+                t.State is TaskState.Failed
+                && t.EndedAt >= at - Before
+                && (t.Target == id || trouble.Kind == Kinds.BackupFailed && t is { Type: "vzdump", Target: "" })
+            )
+            .MaxBy(t => t.EndedAt);
+        if (failed is null)
+        {
+            return [];
+        }
+
+        var said = await trouble.ReadAsync(
+            "get_task_log",
+            new() { ["upid"] = failed.Upid, ["limit"] = 20 },
+            cancellationToken
+        );
         var lines = said.Part("lines") is { ValueKind: JsonValueKind.Array } all
-            ? all.EnumerateArray().Select(l => l.GetString() ?? "").Where(l => l.Length > 0).TakeLast(MostLines).Select(l => new Evidence("task log", l.Length > LongestLine ? l[..LongestLine] : l, null, failed.EndedAt)) : [];
-        return [new Evidence("failed task", $"{failed.Type} on {failed.Node}: {failed.ExitStatus}", null, failed.EndedAt), .. lines];
+            ? all.EnumerateArray()
+                .Select(l => l.GetString() ?? "")
+                .Where(l => l.Length > 0)
+                .TakeLast(MostLines)
+                .Select(l => new Evidence(
+                    "task log",
+                    l.Length > LongestLine ? l[..LongestLine] : l,
+                    null,
+                    failed.EndedAt
+                ))
+            : [];
+        return
+        [
+            new Evidence("failed task", $"{failed.Type} on {failed.Node}: {failed.ExitStatus}", null, failed.EndedAt),
+            .. lines,
+        ];
     }
 
     private static string Percent(double share) => string.Create(CultureInfo.InvariantCulture, $"{share * 100:0} %");

@@ -40,4 +40,10 @@ public sealed record Finding : IEntry<Finding>
 }
 
 [JsonConverter(typeof(CamelCase<FindingState>))]
-public enum FindingState { New, Accepted, Dismissed, Fixed }
+public enum FindingState
+{
+    New,
+    Accepted,
+    Dismissed,
+    Fixed,
+}

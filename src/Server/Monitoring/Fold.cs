@@ -29,7 +29,10 @@ internal sealed record Fold<T>(string Family, JsonTypeInfo<T> Shape)
     {
         foreach (var row in rows)
         {
-            if (row.What.Data?.GetRawText() is { } data && TryParse(data) is { } entry) Put(connection, row.Id, entry, data);
+            if (row.What.Data?.GetRawText() is { } data && TryParse(data) is { } entry)
+            {
+                Put(connection, row.Id, entry, data);
+            }
         }
 
         BookTable.Reach(connection, Family, rows[^1].Id);
@@ -41,7 +44,10 @@ internal sealed record Fold<T>(string Family, JsonTypeInfo<T> Shape)
     public T Parse(string data) => JsonSerializer.Deserialize(data, Shape)!;
 
     /// <summary>Makes all records again from the whole log; gives how many events there were, how many records, and how many of those were not so before.</summary>
-    public (int Events, int Entries, int Wrong) Rebuild(SqliteConnection connection, Func<long, IReadOnlyList<EventRow>> since)
+    public (int Events, int Entries, int Wrong) Rebuild(
+        SqliteConnection connection,
+        Func<long, IReadOnlyList<EventRow>> since
+    )
     {
         var before = BookTable.All(connection, Family);
         BookTable.Clear(connection, Family);
@@ -53,7 +59,11 @@ internal sealed record Fold<T>(string Family, JsonTypeInfo<T> Shape)
         }
 
         var after = BookTable.All(connection, Family);
-        return (events, after.Count, after.Count(a => before.GetValueOrDefault(a.Key) != a.Value) + before.Keys.Count(b => !after.ContainsKey(b)));
+        return (
+            events,
+            after.Count,
+            after.Count(a => before.GetValueOrDefault(a.Key) != a.Value) + before.Keys.Count(b => !after.ContainsKey(b))
+        );
     }
 
     /// <summary>Null for what another version wrote and this one cannot read.</summary>

@@ -15,11 +15,27 @@ public sealed record Forecast(double PerDay, double Fits, double Days)
     /// <summary>Null when too little is known, or nothing grows steadily.</summary>
     public static Forecast? Of(IReadOnlyList<DateTimeOffset> times, IReadOnlyList<double?> values)
     {
-        var points = times.Zip(values).Where(p => p.Second is not null).Select(p => (X: (p.First - times[0]).TotalDays, Y: p.Second!.Value)).ToList();
-        if (points.Count < LeastPoints || points[^1].X - points[0].X < LeastDays) return null;
+        var points = times
+            .Zip(values)
+            .Where(p => p.Second is not null)
+            .Select(p => (X: (p.First - times[0]).TotalDays, Y: p.Second!.Value))
+            .ToList();
+        if (points.Count < LeastPoints || points[^1].X - points[0].X < LeastDays)
+        {
+            return null;
+        }
+
         var (x, y) = (points.Average(p => p.X), points.Average(p => p.Y));
-        var (xx, xy, yy) = (points.Sum(p => (p.X - x) * (p.X - x)), points.Sum(p => (p.X - x) * (p.Y - y)), points.Sum(p => (p.Y - y) * (p.Y - y)));
-        if (xy <= 0 || yy <= 0) return null;
+        var (xx, xy, yy) = (
+            points.Sum(p => (p.X - x) * (p.X - x)),
+            points.Sum(p => (p.X - x) * (p.Y - y)),
+            points.Sum(p => (p.Y - y) * (p.Y - y))
+        );
+        if (xy <= 0 || yy <= 0)
+        {
+            return null;
+        }
+
         var fit = xy * xy / (xx * yy);
         return fit < LeastFit ? null : new(xy / xx, fit, points[^1].X - points[0].X);
     }

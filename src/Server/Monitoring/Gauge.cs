@@ -1,7 +1,13 @@
 namespace Jarvis.Server.Monitoring;
 
 /// <summary>How a value has stood to its limits so far. Steps are pure: the same values at the same moments give the same alerts, live or replayed.</summary>
-internal readonly record struct Gauge(AlertSeverity? Now, AlertSeverity? Rising, TimeSpan Since, int Looks, TimeSpan? HeldSince)
+internal readonly record struct Gauge(
+    AlertSeverity? Now,
+    AlertSeverity? Rising,
+    TimeSpan Since,
+    int Looks,
+    TimeSpan? HeldSince
+)
 {
     private const int LooksUntilSaid = 2;
 
@@ -20,15 +26,26 @@ internal readonly record struct Gauge(AlertSeverity? Now, AlertSeverity? Rising,
     public Gauge Next(Measure measure, Limit limit, double value, TimeSpan at, bool excused)
     {
         var sign = measure.LowIsBad ? -1 : 1;
-        var wanted = sign * value >= sign * limit.Critical ? AlertSeverity.Critical
-            : Now is AlertSeverity.Critical && sign * value >= sign * (limit.CriticalEnds ?? limit.Critical) ? AlertSeverity.Critical
-            : sign * value >= sign * limit.Warning || Now is not null && sign * value >= sign * (limit.WarningEnds ?? limit.Warning) ? AlertSeverity.Warning
+        var wanted =
+            sign * value >= sign * limit.Critical ? AlertSeverity.Critical
+            : Now is AlertSeverity.Critical && sign * value >= sign * (limit.CriticalEnds ?? limit.Critical)
+                ? AlertSeverity.Critical
+            : sign * value >= sign * limit.Warning
+            || Now is not null && sign * value >= sign * (limit.WarningEnds ?? limit.Warning)
+                ? AlertSeverity.Warning
             : (AlertSeverity?)null;
-        if (wanted is null || wanted <= Now) return new(wanted, null, at, 0, null);
+        if (wanted is null || wanted <= Now)
+        {
+            return new(wanted, null, at, 0, null);
+        }
 
         var (since, looks) = Rising is null ? (at, 1) : (Since, Looks + 1);
         var held = excused ? HeldSince ?? at : (TimeSpan?)null;
-        var isLong = limit.ForMinutes is { } minutes ? at - since >= TimeSpan.FromMinutes(minutes) : looks >= LooksUntilSaid;
-        return !isLong || held is { } begun && at - begun < LongestExcuse ? new(Now, wanted, since, looks, held) : new(wanted, null, at, 0, null);
+        var isLong = limit.ForMinutes is { } minutes
+            ? at - since >= TimeSpan.FromMinutes(minutes)
+            : looks >= LooksUntilSaid;
+        return !isLong || held is { } begun && at - begun < LongestExcuse
+            ? new(Now, wanted, since, looks, held)
+            : new(wanted, null, at, 0, null);
     }
 }

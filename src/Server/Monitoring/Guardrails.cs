@@ -3,7 +3,17 @@ using System.Globalization;
 namespace Jarvis.Server.Monitoring;
 
 /// <summary>What may stand between a runbook and its deed, in the order in which it is looked at.</summary>
-internal enum Guard { KillSwitch, Maintenance, Dependencies, Flapping, Rate, CoolDown, BlastRadius, Autonomy }
+internal enum Guard
+{
+    KillSwitch,
+    Maintenance,
+    Dependencies,
+    Flapping,
+    Rate,
+    CoolDown,
+    BlastRadius,
+    Autonomy,
+}
 
 /// <summary>Why nothing is done now.</summary>
 /// <param name="By">What stands in the way.</param>
@@ -43,19 +53,37 @@ internal static class Guardrails
     private static readonly TimeSpan Stale = TimeSpan.FromMinutes(10);
 
     public static Hold? Check(Situation now) =>
-        Killed(now) ?? InMaintenance(now) ?? Dependent(now) ?? Flapping(now) ?? TooOften(now) ?? Cooling(now) ?? Busy(now) ?? NotAllowed(now);
+        Killed(now)
+        ?? InMaintenance(now)
+        ?? Dependent(now)
+        ?? Flapping(now)
+        ?? TooOften(now)
+        ?? Cooling(now)
+        ?? Busy(now)
+        ?? NotAllowed(now);
 
-    private static Hold? Killed(Situation now) => now.Killed ? new(Guard.KillSwitch, "The kill switch is on: nothing is changed until an administrator switches it off.") : null;
+    private static Hold? Killed(Situation now) =>
+        now.Killed
+            ? new(Guard.KillSwitch, "The kill switch is on: nothing is changed until an administrator switches it off.")
+            : null;
 
     private static Hold? InMaintenance(Situation now) =>
-        now.Windows.FirstOrDefault(w => w.Covers(now.Incident.Cluster, now.Incident.Target, now.Incident.Node, now.Now)) is { } window ? new(Guard.Maintenance, $"{window.InWords}.") : null;
+        now.Windows.FirstOrDefault(w => w.Covers(now.Incident.Cluster, now.Incident.Target, now.Incident.Node, now.Now))
+            is { } window
+            ? new(Guard.Maintenance, $"{window.InWords}.")
+            : null;
 
     private static Hold? Dependent(Situation now)
     {
         var header = now.Trouble.Now.View.Header;
         return now.Paused ? new(Guard.Dependencies, $"{header.Name} is paused.")
-            : header.BlindSince is not null || header.ObservedAt is null ? new(Guard.Dependencies, $"{header.Name} cannot be read: what is done now would be done blindly.")
-            : header.Quorate is not true ? new(Guard.Dependencies, $"{header.Name} has no quorum: nothing is changed until most of its nodes see each other again.")
+            : header.BlindSince is not null || header.ObservedAt is null
+                ? new(Guard.Dependencies, $"{header.Name} cannot be read: what is done now would be done blindly.")
+            : header.Quorate is not true
+                ? new(
+                    Guard.Dependencies,
+                    $"{header.Name} has no quorum: nothing is changed until most of its nodes see each other again."
+                )
             : null;
     }
 
@@ -63,35 +91,70 @@ internal static class Guardrails
     {
         var tries = Tries(now).Count(a => Within(now, a, FlappingSpan));
         return now.Incident.Kind == Kinds.GuestFlapping || tries >= MostTries
-            ? new(Guard.Flapping, $"{now.Incident.Name} failed again and again within {FlappingSpan.TotalMinutes:0} minutes: another try would not help.", Escalates: true) : null;
+            ? new(
+                Guard.Flapping,
+                $"{now.Incident.Name} failed again and again within {FlappingSpan.TotalMinutes:0} minutes: another try would not help.",
+                Escalates: true
+            )
+            : null;
     }
 
     private static Hold? TooOften(Situation now) =>
-        now.Runbook.Once && now.Incident.Attempts.Any(a => a.Runbook == now.Runbook.Name) ? new(Guard.Rate, $"{now.Runbook.Name} is tried once, and did not help.", Escalates: true)
-        : now.Incident.Attempts.Count(a => Within(now, a, RateSpan)) >= MostTries ? new(Guard.Rate, $"{MostTries} tries within an hour did not help.", Escalates: true) : null;
+        now.Runbook.Once && now.Incident.Attempts.Any(a => a.Runbook == now.Runbook.Name)
+            ? new(Guard.Rate, $"{now.Runbook.Name} is tried once, and did not help.", Escalates: true)
+        : now.Incident.Attempts.Count(a => Within(now, a, RateSpan)) >= MostTries
+            ? new(Guard.Rate, $"{MostTries} tries within an hour did not help.", Escalates: true)
+        : null;
 
     private static Hold? Cooling(Situation now)
     {
-        if (Tries(now).MaxBy(a => a.At) is not { } last) return null;
+        if (Tries(now).MaxBy(a => a.At) is not { } last)
+        {
+            return null;
+        }
+
         var pause = now.Runbook.CoolDown * (1 << Math.Clamp(now.Incident.Attempts.Count - 1, 0, 5));
         return Within(now, last, pause)
-            ? new(Guard.CoolDown, string.Create(CultureInfo.InvariantCulture, $"{now.Runbook.Name} was tried here a short while ago; it may be again from {last.At + pause:HH:mm:ss} UTC on.")) : null;
+            ? new(
+                Guard.CoolDown,
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"{now.Runbook.Name} was tried here a short while ago; it may be again from {last.At + pause:HH:mm:ss} UTC on."
+                )
+            )
+            : null;
     }
 
     private static Hold? Busy(Situation now) =>
-        now.Recent.FirstOrDefault(i => i.Id != now.Incident.Id && i.State is IncidentState.Acting or IncidentState.Verifying && i.Attempts is [.., var last] && Within(now, last, Stale)) is { } other
-            ? new(Guard.BlastRadius, $"{other.Name} is being mended; one thing at a time.") : null;
+        now.Recent.FirstOrDefault(i =>
+            i.Id != now.Incident.Id
+            && i.State is IncidentState.Acting or IncidentState.Verifying
+            && i.Attempts is [.., var last]
+            && Within(now, last, Stale)
+        )
+            is { } other
+            ? new(Guard.BlastRadius, $"{other.Name} is being mended; one thing at a time.")
+            : null;
 
     private static Hold? NotAllowed(Situation now) =>
         now.Disabled ? new(Guard.Autonomy, $"{now.Runbook.Name} is switched off.")
         : !now.MayAct ? new(Guard.Autonomy, "The token of this cluster may only watch: Proxmox would refuse.")
-        : now.Leeway.Level < AutonomyLevel.Propose ? new(Guard.Autonomy, $"The autonomy is {(int)now.Leeway.Level}, at which nothing is proposed: {now.Leeway.Why}.")
+        : now.Leeway.Level < AutonomyLevel.Propose
+            ? new(
+                Guard.Autonomy,
+                $"The autonomy is {(int)now.Leeway.Level}, at which nothing is proposed: {now.Leeway.Why}."
+            )
         : null;
 
     /// <summary>All tries of this runbook on this target, whichever incident they were for.</summary>
     private static IEnumerable<Attempt> Tries(Situation now) =>
-        now.Recent.Where(i => i.Id != now.Incident.Id && i.Target == now.Incident.Target).Append(now.Incident).SelectMany(i => i.Attempts).Where(a => a.Runbook == now.Runbook.Name);
+        now
+            .Recent.Where(i => i.Id != now.Incident.Id && i.Target == now.Incident.Target)
+            .Append(now.Incident)
+            .SelectMany(i => i.Attempts)
+            .Where(a => a.Runbook == now.Runbook.Name);
 
     // Also of what seems to come: the clock may have been set back.
-    private static bool Within(Situation now, Attempt attempt, TimeSpan span) => (now.Now - attempt.At).Duration() < span;
+    private static bool Within(Situation now, Attempt attempt, TimeSpan span) =>
+        (now.Now - attempt.At).Duration() < span;
 }

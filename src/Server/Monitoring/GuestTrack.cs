@@ -43,7 +43,11 @@ internal sealed class GuestTrack
     /// <summary>Who lies where a loop has thrown it has not held for a while: it was not started.</summary>
     public bool IsInLoop(TimeSpan at)
     {
-        if (Standing is Standing.Down or Standing.InDoubt && Crashes.Count >= CrashesOfLoop) return true;
+        if (Standing is Standing.Down or Standing.InDoubt && Crashes.Count >= CrashesOfLoop)
+        {
+            return true;
+        }
+
         Crashes.RemoveAll(c => at - c > LoopWithin);
         return Crashes.Count >= CrashesOfLoop;
     }
@@ -81,7 +85,11 @@ internal sealed class GuestTrack
         if (guest.Halt is { } halt)
         {
             // Nobody wants it to fail, though somebody may have paused it before, or it was never seen to run.
-            if (Halts.IsFault(halt) && halt != Halt && Standing is Standing.Off or Standing.New) Standing = Standing.Up;
+            if (Halts.IsFault(halt) && halt != Halt && Standing is Standing.Off or Standing.New)
+            {
+                Standing = Standing.Up;
+            }
+
             (Halt, _darkUntil) = (halt, default);
         }
 
@@ -96,7 +104,11 @@ internal sealed class GuestTrack
 
         IsOld = false;
         _withNode = reason is Reason.WithNode;
-        if (was is Standing.Up or Standing.New || Standing is Standing.Up or Standing.Lost) (Since, SinceThen) = (at, now);
+        if (was is Standing.Up or Standing.New || Standing is Standing.Up or Standing.Lost)
+        {
+            (Since, SinceThen) = (at, now);
+        }
+
         switch (Standing)
         {
             case Standing.Up:
@@ -104,9 +116,17 @@ internal sealed class GuestTrack
                 break;
             case Standing.Away:
                 // A node may be back before anybody saw that it was gone.
-                FromBoot = was is Standing.Lost || told.InWords?.StartsWith(TaskNames.Of("startall", ""), StringComparison.Ordinal) is true;
+                FromBoot =
+                    was is Standing.Lost
+                    || told.InWords?.StartsWith(TaskNames.Of("startall", ""), StringComparison.Ordinal) is true;
                 Held = FromBoot ? $"the start of {guest.Node}" : told.InWords ?? "high availability";
-                _heldUntil = at + (FromBoot ? BackAfterBoot : told.Reason is Reason.Passing ? BackAfterTask : BackByHa);
+                _heldUntil =
+                    at
+                    + (
+                        FromBoot ? BackAfterBoot
+                        : told.Reason is Reason.Passing ? BackAfterTask
+                        : BackByHa
+                    );
                 break;
             case Standing.Off:
                 // Who wants it off has dealt with its crashes.
@@ -143,9 +163,26 @@ internal sealed class GuestTrack
 
     private Reason Weigh(GuestView guest, (Reason Reason, string? InWords) told, TimeSpan at)
     {
-        if (Standing is Standing.Off) return _withNode ? Reason.WithNode : Reason.None;
-        if (told.Reason is Reason.WithNode) return Reason.WithNode;
-        if (told.Reason is Reason.Asked || guest.Status is GuestStatus.Suspended || guest.Halt is Halts.Asleep || guest.HaState is "stopped" or "request_stop" or "disabled") return Reason.Asked;
+        if (Standing is Standing.Off)
+        {
+            return _withNode ? Reason.WithNode : Reason.None;
+        }
+
+        if (told.Reason is Reason.WithNode)
+        {
+            return Reason.WithNode;
+        }
+
+        if (
+            told.Reason is Reason.Asked
+            || guest.Status is GuestStatus.Suspended
+            || guest.Halt is Halts.Asleep
+            || guest.HaState is "stopped" or "request_stop" or "disabled"
+        )
+        {
+            return Reason.Asked;
+        }
+
         switch (Standing)
         {
             case Standing.Away when Halts.IsFault(guest.Halt):
@@ -171,7 +208,10 @@ internal sealed class GuestTrack
             case Standing.Down when End is { How: EndOfGuest.Asked } && !FromBoot:
             case Standing.Halted when _wanted && !Halts.IsFault(guest.Halt):
                 return Reason.Asked;
-            case Standing.Up when told.Reason is not Reason.Passing && guest.Status is not GuestStatus.Paused && guest.HaState is { Length: > 0 } and not ("ignored" or "error"):
+            case Standing.Up
+                when told.Reason is not Reason.Passing
+                    && guest.Status is not GuestStatus.Paused
+                    && guest.HaState is { Length: > 0 } and not ("ignored" or "error"):
                 // High availability starts it again, here or elsewhere.
                 return Reason.Passing;
             default:

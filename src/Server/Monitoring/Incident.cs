@@ -41,7 +41,11 @@ public sealed record Incident : IEntry<Incident>
 
     /// <summary>What else would help: calls that people may make in their own name.</summary>
     /// <remarks>Incidents that were stored before there were any have none: the reader of JSON gives null then.</remarks>
-    public IReadOnlyList<ProposedCall> Offers { get => field ?? []; init; } = [];
+    public IReadOnlyList<ProposedCall> Offers
+    {
+        get => field ?? [];
+        init;
+    } = [];
 
     /// <summary>The approval that waits for a person, where somebody opened the proposal.</summary>
     public string? Approval { get; init; }
@@ -63,7 +67,16 @@ public sealed record Incident : IEntry<Incident>
 }
 
 [JsonConverter(typeof(CamelCase<IncidentState>))]
-public enum IncidentState { Open, Diagnosing, Proposed, Acting, Verifying, Resolved, Escalated }
+public enum IncidentState
+{
+    Open,
+    Diagnosing,
+    Proposed,
+    Acting,
+    Verifying,
+    Resolved,
+    Escalated,
+}
 
 /// <summary>A call of a tool, with its arguments as JSON.</summary>
 public sealed record ProposedCall(string Tool, string Arguments, string InWords);

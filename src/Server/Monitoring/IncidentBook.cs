@@ -32,14 +32,34 @@ internal sealed class IncidentBook(AppDb db, EventLog events, TimeProvider time)
     /// <param name="cancellationToken">Ends the waiting for one's turn.</param>
     /// <returns>The incident after the change; null when it is not open any more, or was left.</returns>
     /// <exception cref="NoMemoryException">It could not be remembered, and nothing has changed: what was to follow must not be done.</exception>
-    public Task<Incident?> ChangeAsync(string id, string type, string summary, Func<Incident, Incident?> change, string? actor, CancellationToken cancellationToken) =>
-        Entries.ChangeAsync(id, now => change(now) is { } after ? (Event(type, after, summary, actor), after) : null, cancellationToken);
+    public Task<Incident?> ChangeAsync(
+        string id,
+        string type,
+        string summary,
+        Func<Incident, Incident?> change,
+        string? actor,
+        CancellationToken cancellationToken
+    ) =>
+        Entries.ChangeAsync(
+            id,
+            now => change(now) is { } after ? (Event(type, after, summary, actor), after) : null,
+            cancellationToken
+        );
 
-    private static Happening Event(string type, Incident incident, string summary, string? actor) => new()
-    {
-        Type = type, // Its steps are no troubles of their own.
-        Severity = type is not ("incident.opened" or "incident.escalated") ? Severity.Info : incident.Severity is AlertSeverity.Critical ? Severity.Critical : Severity.Warning,
-        Source = actor is null ? Source.Monitor : Source.User, Actor = actor, Summary = summary,
-        Cluster = incident.Cluster, Node = incident.Node, Target = incident.Target, Correlation = incident.Id,
-    };
+    private static Happening Event(string type, Incident incident, string summary, string? actor) =>
+        new()
+        {
+            Type = type, // Its steps are no troubles of their own.
+            Severity =
+                type is not ("incident.opened" or "incident.escalated") ? Severity.Info
+                : incident.Severity is AlertSeverity.Critical ? Severity.Critical
+                : Severity.Warning,
+            Source = actor is null ? Source.Monitor : Source.User,
+            Actor = actor,
+            Summary = summary,
+            Cluster = incident.Cluster,
+            Node = incident.Node,
+            Target = incident.Target,
+            Correlation = incident.Id,
+        };
 }

@@ -29,67 +29,170 @@ internal static class IncidentsApi
 
     public static void MapIncidentsApi(this IEndpointRouteBuilder app)
     {
-        var incidents = app.MapGroup("/api/incidents").WithTags("Monitoring").AddEndpointFilter(TroubleAsync).WithMetadata(new RequestSizeLimitAttribute(8 * 1024)).ProducesProblem(503);
-        incidents.MapGet("", ListAsync).RequireAuthorization("viewer").ProducesProblem(400).WithSummary("Incidents, newest first; state is open, resolved or one of an incident's states.");
-        incidents.MapGet("/{id}", ShowAsync).RequireAuthorization("viewer").ProducesProblem(404).WithSummary("One incident, and all that happened in it.");
-        incidents.MapPost("/{id}/acknowledge", AcknowledgeAsync).RequireAuthorization("operator").ProducesProblem(404).WithSummary("Somebody looks after it: reminders end.");
-        incidents.MapPost("/{id}/silence", SilenceAsync).RequireAuthorization("operator").ProducesProblem(404).WithSummary("Nobody is told of it for a while.");
-        incidents.MapPost("/{id}/plan", PlanAsync).RequireAuthorization("operator").ProducesProblem(404).ProducesProblem(409).WithSummary("Plans its cure on the state of the moment, and asks for approval of that.");
+        var incidents = app.MapGroup("/api/incidents")
+            .WithTags("Monitoring")
+            .AddEndpointFilter(TroubleAsync)
+            .WithMetadata(new RequestSizeLimitAttribute(8 * 1024))
+            .ProducesProblem(503);
+        incidents
+            .MapGet("", ListAsync)
+            .RequireAuthorization("viewer")
+            .ProducesProblem(400)
+            .WithSummary("Incidents, newest first; state is open, resolved or one of an incident's states.");
+        incidents
+            .MapGet("/{id}", ShowAsync)
+            .RequireAuthorization("viewer")
+            .ProducesProblem(404)
+            .WithSummary("One incident, and all that happened in it.");
+        incidents
+            .MapPost("/{id}/acknowledge", AcknowledgeAsync)
+            .RequireAuthorization("operator")
+            .ProducesProblem(404)
+            .WithSummary("Somebody looks after it: reminders end.");
+        incidents
+            .MapPost("/{id}/silence", SilenceAsync)
+            .RequireAuthorization("operator")
+            .ProducesProblem(404)
+            .WithSummary("Nobody is told of it for a while.");
+        incidents
+            .MapPost("/{id}/plan", PlanAsync)
+            .RequireAuthorization("operator")
+            .ProducesProblem(404)
+            .ProducesProblem(409)
+            .WithSummary("Plans its cure on the state of the moment, and asks for approval of that.");
     }
 
     private static async Task<Results<Ok<IncidentPage>, ProblemHttpResult>> ListAsync(
-        IncidentBook book, string? cluster, string? state, [MaxLength(64)] string? before, [Range(1, MostShown)] int? limit, CancellationToken cancellationToken)
+        IncidentBook book,
+        string? cluster,
+        string? state,
+        [MaxLength(64)] string? before,
+        [Range(1, MostShown)] int? limit,
+        CancellationToken cancellationToken
+    )
     {
         IncidentState? only = null;
-        if (state is not (null or "open") && (only = Enum.GetValues<IncidentState>().Cast<IncidentState?>().FirstOrDefault(s => s.ToString()!.Equals(state, StringComparison.OrdinalIgnoreCase))) is null)
+        if (
+            state is not (null or "open")
+            && (
+                only = Enum.GetValues<IncidentState>()
+                    .Cast<IncidentState?>()
+                    .FirstOrDefault(s => s.ToString()!.Equals(state, StringComparison.OrdinalIgnoreCase))
+            )
+                is null
+        )
         {
-            return Refusal.Bad("INCIDENT_STATE", $"state is open (all that are not resolved), {string.Join(", ", Enum.GetNames<IncidentState>().Skip(1).Select(n => n.ToLowerInvariant()))}.").ToProblem();
+            return Refusal
+                .Bad(
+                    "INCIDENT_STATE",
+                    $"state is open (all that are not resolved), {string.Join(", ", Enum.GetNames<IncidentState>().Skip(1).Select(n => n.ToLowerInvariant()))}."
+                )
+                .ToProblem();
         }
 
         var most = limit ?? 50;
-        var open = only is { } one ? one is not IncidentState.Resolved : state is null ? (bool?)null : true;
+        var open =
+            only is { } one ? one is not IncidentState.Resolved
+            : state is null ? (bool?)null
+            : true;
         var found = await book.Entries.ListAsync(cluster, open, before, most, cancellationToken);
-        return TypedResults.Ok(new IncidentPage(
-            [.. found.Where(i => only is null or IncidentState.Resolved || i.State == only).Select(i => i with { Evidence = [] })], found.Count == most ? found[^1].Id : null));
+        return TypedResults.Ok(
+            new IncidentPage(
+                [
+                    .. found
+                        .Where(i => only is null or IncidentState.Resolved || i.State == only)
+                        .Select(i => i with { Evidence = [] }),
+                ],
+                found.Count == most ? found[^1].Id : null
+            )
+        );
     }
 
-    private static async Task<Results<Ok<IncidentStory>, ProblemHttpResult>> ShowAsync(string id, IncidentBook book, EventLog events, CancellationToken cancellationToken)
+    private static async Task<Results<Ok<IncidentStory>, ProblemHttpResult>> ShowAsync(
+        string id,
+        IncidentBook book,
+        EventLog events,
+        CancellationToken cancellationToken
+    )
     {
-        if (await book.Entries.FindAsync(id, cancellationToken) is not { } incident) return Unknown();
+        if (await book.Entries.FindAsync(id, cancellationToken) is not { } incident)
+        {
+            return Unknown();
+        }
+
         var page = await events.ReadAsync(new() { Correlation = id, Limit = MostEvents }, cancellationToken);
         // The incident stands beside them as it is now; each event need not repeat it.
-        return TypedResults.Ok(new IncidentStory(incident, [.. page.Items.Reverse().Select(r => EventView.From(r) with { Data = null })]));
+        return TypedResults.Ok(
+            new IncidentStory(incident, [.. page.Items.Reverse().Select(r => EventView.From(r) with { Data = null })])
+        );
     }
 
-    private static async Task<Results<Ok<Incident>, ProblemHttpResult>> AcknowledgeAsync(string id, IncidentBook book, AlertBook alerts, ClaimsPrincipal user, MonitoringPeople people, CancellationToken cancellationToken) =>
-        await IncidentMarks.AcknowledgeAsync(id, people.Of(user)!.User, book, alerts, cancellationToken) is { } incident ? TypedResults.Ok(incident) : Unknown();
+    private static async Task<Results<Ok<Incident>, ProblemHttpResult>> AcknowledgeAsync(
+        string id,
+        IncidentBook book,
+        AlertBook alerts,
+        ClaimsPrincipal user,
+        MonitoringPeople people,
+        CancellationToken cancellationToken
+    ) =>
+        await IncidentMarks.AcknowledgeAsync(id, people.Of(user)!.User, book, alerts, cancellationToken) is { } incident
+            ? TypedResults.Ok(incident)
+            : Unknown();
 
     private static async Task<Results<Ok<Incident>, ProblemHttpResult>> SilenceAsync(
-        string id, SilenceRequest request, IncidentBook book, TimeProvider time, ClaimsPrincipal user, MonitoringPeople people, CancellationToken cancellationToken)
+        string id,
+        SilenceRequest request,
+        IncidentBook book,
+        TimeProvider time,
+        ClaimsPrincipal user,
+        MonitoringPeople people,
+        CancellationToken cancellationToken
+    )
     {
-        var (by, until) = (people.Of(user)!.User, request.Minutes is { } minutes ? time.GetUtcNow().AddMinutes(minutes) : (DateTimeOffset?)null);
-        return await IncidentMarks.SilenceAsync(id, until, by, book, cancellationToken) is { } after ? TypedResults.Ok(after) : Unknown();
+        var (by, until) = (
+            people.Of(user)!.User,
+            request.Minutes is { } minutes ? time.GetUtcNow().AddMinutes(minutes) : (DateTimeOffset?)null
+        );
+        return await IncidentMarks.SilenceAsync(id, until, by, book, cancellationToken) is { } after
+            ? TypedResults.Ok(after)
+            : Unknown();
     }
 
-    private static async Task<Results<Ok<PlannedCure>, ProblemHttpResult>> PlanAsync(string id, Proposals proposals, ClaimsPrincipal user, MonitoringPeople people, CancellationToken cancellationToken)
+    private static async Task<Results<Ok<PlannedCure>, ProblemHttpResult>> PlanAsync(
+        string id,
+        Proposals proposals,
+        ClaimsPrincipal user,
+        MonitoringPeople people,
+        CancellationToken cancellationToken
+    )
     {
         var planned = await proposals.PlanAsync(id, people.Of(user)!.User, cancellationToken);
-        return planned.Value is { } approval ? TypedResults.Ok(new PlannedCure(approval.Id, approval.ExpiresAt, approval.Plan.Summary)) : planned.Refused!.ToProblem();
+        return planned.Value is { } approval
+            ? TypedResults.Ok(new PlannedCure(approval.Id, approval.ExpiresAt, approval.Plan.Summary))
+            : planned.Refused!.ToProblem();
     }
 
-    private static ProblemHttpResult Unknown() => Refusal.Unknown("INCIDENT_UNKNOWN", "There is no such incident, or it is resolved.").ToProblem();
+    private static ProblemHttpResult Unknown() =>
+        Refusal.Unknown("INCIDENT_UNKNOWN", "There is no such incident, or it is resolved.").ToProblem();
 
     /// <summary>What cannot be read or remembered now is told as such.</summary>
-    internal static async ValueTask<object?> TroubleAsync(EndpointFilterInvocationContext context, EndpointFilterDelegate next)
+    internal static async ValueTask<object?> TroubleAsync(
+        EndpointFilterInvocationContext context,
+        EndpointFilterDelegate next
+    )
     {
         try
         {
             return await next(context);
         }
-        catch (Exception e) when (e is DbException or NoMemoryException or EventLogUnavailableException or StoreUnavailableException)
+        catch (Exception e)
+            when (e is DbException or NoMemoryException or EventLogUnavailableException or StoreUnavailableException)
         {
-            return TypedResults.Problem("Nothing was changed: what is known of incidents cannot be read or written now. The server's log says why; it tries again by itself.",
-                statusCode: StatusCodes.Status503ServiceUnavailable, extensions: [new("code", "MONITORING_UNAVAILABLE")]);
+            return TypedResults.Problem(
+                "Nothing was changed: what is known of incidents cannot be read or written now. The server's log says why; it tries again by itself.",
+                statusCode: StatusCodes.Status503ServiceUnavailable,
+                extensions: [new("code", "MONITORING_UNAVAILABLE")]
+            );
         }
     }
 }

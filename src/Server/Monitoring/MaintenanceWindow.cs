@@ -20,10 +20,13 @@ public sealed record MaintenanceWindow
     public required string By { get; init; }
 
     [JsonIgnore]
-    public string InWords => $"{(Target == WholeCluster ? $"The cluster {Cluster}" : Target)} is in maintenance {(Until is { } end ? $"until {end:yyyy-MM-dd HH:mm} UTC" : "until somebody ends it")}{(Reason is null ? "" : $": {Reason}")}";
+    public string InWords =>
+        $"{(Target == WholeCluster ? $"The cluster {Cluster}" : Target)} is in maintenance {(Until is { } end ? $"until {end:yyyy-MM-dd HH:mm} UTC" : "until somebody ends it")}{(Reason is null ? "" : $": {Reason}")}";
 
     /// <summary>Whether it is on at that moment and covers the target, or the node that the target stands on.</summary>
     public bool Covers(string cluster, string target, string? node, DateTimeOffset at) =>
-        Cluster == cluster && From <= at && !(Until <= at)
+        Cluster == cluster
+        && From <= at
+        && !(Until <= at)
         && (Target == WholeCluster || Target == target || node is not null && Target == $"node/{node}");
 }

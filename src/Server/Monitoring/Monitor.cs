@@ -7,15 +7,30 @@ namespace Jarvis.Server.Monitoring;
 
 /// <summary>Looks at every cluster again and again, and says what is wrong. Each tier goes by itself; what fails in one look is done by the next.</summary>
 internal sealed partial class Monitor(
-    LiveClusters clusters, AlertBook alerts, IncidentBook incidents, AlertSync sync, SettingsStore settings, RuleStore rules, GuestEnds ends, GuestAgents agents, Checkups checkups, MetricHistory history, Past past,
-    IOptions<MonitoringOptions> options, TimeProvider time, ILogger<Monitor> log) : BackgroundService
+    LiveClusters clusters,
+    AlertBook alerts,
+    IncidentBook incidents,
+    AlertSync sync,
+    SettingsStore settings,
+    RuleStore rules,
+    GuestEnds ends,
+    GuestAgents agents,
+    Checkups checkups,
+    MetricHistory history,
+    Past past,
+    IOptions<MonitoringOptions> options,
+    TimeProvider time,
+    ILogger<Monitor> log
+) : BackgroundService
 {
     private static readonly TimeSpan Critical = TimeSpan.FromSeconds(12);
     private static readonly TimeSpan Important = TimeSpan.FromSeconds(32);
     private static readonly TimeSpan Routine = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan Background = TimeSpan.FromMinutes(30);
     private static readonly IReadOnlySet<string> OnlyBlind = new HashSet<string> { Kinds.Blind };
-    private readonly Channel<bool> _wake = Channel.CreateBounded<bool>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite, SingleReader = true });
+    private readonly Channel<bool> _wake = Channel.CreateBounded<bool>(
+        new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite, SingleReader = true }
+    );
     private readonly Dictionary<LiveCluster, (ClusterEye Eye, IDisposable Following)> _eyes = [];
     private readonly long _begun = time.GetTimestamp();
     private volatile IReadOnlyList<ClusterEye> _open = [];
@@ -32,10 +47,16 @@ internal sealed partial class Monitor(
             await Task.WhenAll(
                 CriticalAsync(stoppingToken),
                 TierAsync("important", Important, NumbersAsync, stoppingToken),
-                TierAsync("routine", Routine, (eye, stop) => AskAsync(eye, eye.Checks.RoutineAsync, stop), stoppingToken),
+                TierAsync(
+                    "routine",
+                    Routine,
+                    (eye, stop) => AskAsync(eye, eye.Checks.RoutineAsync, stop),
+                    stoppingToken
+                ),
                 TierAsync("background", Background, TendAsync, stoppingToken),
                 TierAsync("agents", Routine, (eye, stop) => agents.LookAsync(eye.Cluster, stop), stoppingToken),
-                CleanerAsync(stoppingToken));
+                CleanerAsync(stoppingToken)
+            );
         }
         finally
         {
@@ -51,7 +72,8 @@ internal sealed partial class Monitor(
     public DateTimeOffset? LookedAt(LiveCluster cluster) => _open.FirstOrDefault(e => e.Cluster == cluster)?.LookedAt;
 
     /// <summary>Whether alerts of a cluster tell how things are now, and not only how they were when the server stopped.</summary>
-    public bool IsSettled(string cluster) => clusters.Find(cluster) is not { } live || _open.Any(e => e.Cluster == live && e.Settled);
+    public bool IsSettled(string cluster) =>
+        clusters.Find(cluster) is not { } live || _open.Any(e => e.Cluster == live && e.Settled);
 
     private void Wake() => _wake.Writer.TryWrite(true);
 
@@ -59,42 +81,73 @@ internal sealed partial class Monitor(
     private async Task<Look> NowAsync(ClusterEye eye, CancellationToken cancellationToken)
     {
         var (windows, now) = (await rules.KnownWindowsAsync(cancellationToken), time.GetUtcNow());
-        return new(time.GetElapsedTime(_begun), now, (target, node) => windows.FirstOrDefault(w => w.Covers(eye.Cluster.Key, target, node, now))?.InWords);
+        return new(time.GetElapsedTime(_begun), now, (target, node) =>
+            windows.FirstOrDefault(w => w.Covers(eye.Cluster.Key, target, node, now))?.InWords
+        );
     }
 
     private async Task CriticalAsync(CancellationToken stoppingToken)
     {
-        await foreach (var _ in _wake.Reader.ReadAllAsync(stoppingToken)) await SurviveAsync("critical", LookAsync, stoppingToken);
+        await foreach (var _ in _wake.Reader.ReadAllAsync(stoppingToken))
+        {
+            await SurviveAsync("critical", LookAsync, stoppingToken);
+        }
     }
 
-    private async Task TierAsync(string tier, TimeSpan every, Func<ClusterEye, CancellationToken, Task> look, CancellationToken stoppingToken)
+    private async Task TierAsync(
+        string tier,
+        TimeSpan every,
+        Func<ClusterEye, CancellationToken, Task> look,
+        CancellationToken stoppingToken
+    )
     {
         using var timer = new PeriodicTimer(every, time);
         while (await timer.WaitForNextTickAsync(stoppingToken))
         {
             // One cluster that answers slowly does not hold up the others.
-            await Task.WhenAll(_open.Where(e => !e.Cluster.Entry.Paused).Select(eye => SurviveAsync(tier, stop => look(eye, stop), stoppingToken)));
+            await Task.WhenAll(
+                _open
+                    .Where(e => !e.Cluster.Entry.Paused)
+                    .Select(eye => SurviveAsync(tier, stop => look(eye, stop), stoppingToken))
+            );
         }
     }
 
     private async Task CleanerAsync(CancellationToken stoppingToken)
     {
         using var timer = new PeriodicTimer(Background, time);
-        while (await timer.WaitForNextTickAsync(stoppingToken)) await SurviveAsync("background", CleanAsync, stoppingToken);
+        while (await timer.WaitForNextTickAsync(stoppingToken))
+        {
+            await SurviveAsync("background", CleanAsync, stoppingToken);
+        }
     }
 
     /// <summary>Nodes, guests, quorum, and whether anything can be seen at all.</summary>
     private async Task LookAsync(CancellationToken cancellationToken)
     {
-        var ready = await alerts.Entries.TendAsync(cancellationToken) & await incidents.Entries.TendAsync(cancellationToken);
+        var ready =
+            await alerts.Entries.TendAsync(cancellationToken) & await incidents.Entries.TendAsync(cancellationToken);
         SayTrouble(alerts.Trouble ?? incidents.Trouble);
         // Who does not know what was wrong before would tell of it again.
-        if (!ready && _eyes.Count == 0) return;
+        if (!ready && _eyes.Count == 0)
+        {
+            return;
+        }
+
         await OpenAsync(cancellationToken);
         foreach (var eye in _open.Where(e => !e.Cluster.Entry.Paused))
         {
-            if (eye.Look(await NowAsync(eye, cancellationToken)) is not { } sight) continue;
-            await sync.SyncAsync(eye.Cluster.Key, sight.Blind ? OnlyBlind : StateTracker.Answers, sight.Wrong, cancellationToken);
+            if (eye.Look(await NowAsync(eye, cancellationToken)) is not { } sight)
+            {
+                continue;
+            }
+
+            await sync.SyncAsync(
+                eye.Cluster.Key,
+                sight.Blind ? OnlyBlind : StateTracker.Answers,
+                sight.Wrong,
+                cancellationToken
+            );
             eye.Settled |= sight.Settled;
         }
     }
@@ -103,22 +156,41 @@ internal sealed partial class Monitor(
     private async Task OpenAsync(CancellationToken cancellationToken)
     {
         var all = clusters.All;
-        if (_open.Select(e => e.Cluster).SequenceEqual(all)) return;
+        if (_open.Select(e => e.Cluster).SequenceEqual(all))
+        {
+            return;
+        }
+
         foreach (var gone in _eyes.Keys.Except(all).ToList())
         {
             _eyes.Remove(gone, out var old);
             old.Following.Dispose();
             old.Eye.Dispose();
-            foreach (var alert in alerts.Active.Where(a => a.Cluster == gone.Key).ToList()) await alerts.ClearAsync(alert.Id, $"{gone.Entry.Name} is no longer watched.", cancellationToken);
+            foreach (var alert in alerts.Active.Where(a => a.Cluster == gone.Key).ToList())
+            {
+                await alerts.ClearAsync(alert.Id, $"{gone.Entry.Name} is no longer watched.", cancellationToken);
+            }
         }
 
         foreach (var cluster in all)
         {
-            if (_eyes.ContainsKey(cluster)) continue;
+            if (_eyes.ContainsKey(cluster))
+            {
+                continue;
+            }
+
             var known = alerts.Active.Where(a => a.Cluster == cluster.Key).ToList();
             _eyes[cluster] = (
-                new(cluster, new(known), new(cluster.Key, known), new(cluster, known, checkups, history, options.Value.SmartOfHardDisks, time), ends, Wake),
-                cluster.Follow(_ => Wake()));
+                new(
+                    cluster,
+                    new(known),
+                    new(cluster.Key, known),
+                    new(cluster, known, checkups, history, options.Value.SmartOfHardDisks, time),
+                    ends,
+                    Wake
+                ),
+                cluster.Follow(_ => Wake())
+            );
         }
 
         _open = [.. all.Select(c => _eyes[c].Eye)];
@@ -128,7 +200,14 @@ internal sealed partial class Monitor(
     private async Task CleanAsync(CancellationToken cancellationToken)
     {
         // While there is none at all, they may not have been read yet.
-        if (clusters.All.Count > 0) foreach (var alert in alerts.Active.Where(a => clusters.Find(a.Cluster) is null).ToList()) await alerts.ClearAsync(alert.Id, $"{alert.Cluster} is no longer watched.", cancellationToken);
+        if (clusters.All.Count > 0)
+        {
+            foreach (var alert in alerts.Active.Where(a => clusters.Find(a.Cluster) is null).ToList())
+            {
+                await alerts.ClearAsync(alert.Id, $"{alert.Cluster} is no longer watched.", cancellationToken);
+            }
+        }
+
         await alerts.Entries.RetainAsync(time.GetUtcNow(), cancellationToken);
         await incidents.Entries.RetainAsync(time.GetUtcNow(), cancellationToken);
         await past.RetainAsync(time.GetUtcNow().AddDays(-options.Value.SnapshotDays), cancellationToken);
@@ -137,7 +216,13 @@ internal sealed partial class Monitor(
     private async Task NumbersAsync(ClusterEye eye, CancellationToken cancellationToken)
     {
         var look = await NowAsync(eye, cancellationToken);
-        if (eye.Thresholds.Next(eye.Cluster.Current.View, await settings.ReadAsync(cancellationToken), look) is { } wrong) await sync.SyncAsync(eye.Cluster.Key, Thresholds.Answers, Unexplained(eye, look, wrong), cancellationToken);
+        if (
+            eye.Thresholds.Next(eye.Cluster.Current.View, await settings.ReadAsync(cancellationToken), look) is
+            { } wrong
+        )
+        {
+            await sync.SyncAsync(eye.Cluster.Key, Thresholds.Answers, Unexplained(eye, look, wrong), cancellationToken);
+        }
     }
 
     private async Task TendAsync(ClusterEye eye, CancellationToken cancellationToken)
@@ -149,13 +234,22 @@ internal sealed partial class Monitor(
     private async Task AskAsync(ClusterEye eye, Func<CancellationToken, Task> ask, CancellationToken cancellationToken)
     {
         // Who cannot be seen cannot be asked; what was wrong stays so until then.
-        if (eye.Cluster.Current.View.Header is { BlindSince: not null } or { ObservedAt: null }) return;
+        if (eye.Cluster.Current.View.Header is { BlindSince: not null } or { ObservedAt: null })
+        {
+            return;
+        }
+
         // Two tiers ask, and keep what they know in one place.
         await eye.Asking.WaitAsync(cancellationToken);
         try
         {
             await ask(cancellationToken);
-            await sync.SyncAsync(eye.Cluster.Key, Checks.Answers, Unexplained(eye, await NowAsync(eye, cancellationToken), eye.Checks.Wrong), cancellationToken);
+            await sync.SyncAsync(
+                eye.Cluster.Key,
+                Checks.Answers,
+                Unexplained(eye, await NowAsync(eye, cancellationToken), eye.Checks.Wrong),
+                cancellationToken
+            );
         }
         finally
         {
@@ -170,7 +264,11 @@ internal sealed partial class Monitor(
         return [.. wrong.Where(w => known.Contains(w.Key) || look.Window(w.Target, w.Node) is null)];
     }
 
-    private async Task SurviveAsync(string tier, Func<CancellationToken, Task> look, CancellationToken cancellationToken)
+    private async Task SurviveAsync(
+        string tier,
+        Func<CancellationToken, Task> look,
+        CancellationToken cancellationToken
+    )
     {
         try
         {
@@ -188,12 +286,25 @@ internal sealed partial class Monitor(
 
     private void SayTrouble(string? trouble)
     {
-        if (Interlocked.Exchange(ref _trouble, trouble) == trouble) return;
-        if (trouble is null) LogWell();
-        else LogTrouble(trouble);
+        if (Interlocked.Exchange(ref _trouble, trouble) == trouble)
+        {
+            return;
+        }
+
+        if (trouble is null)
+        {
+            LogWell();
+        }
+        else
+        {
+            LogTrouble(trouble);
+        }
     }
 
-    [LoggerMessage(Level = LogLevel.Critical, Message = "No alert can be raised and nothing is mended, because nothing can be remembered: {Why}")]
+    [LoggerMessage(
+        Level = LogLevel.Critical,
+        Message = "No alert can be raised and nothing is mended, because nothing can be remembered: {Why}"
+    )]
     private partial void LogTrouble(string why);
 
     [LoggerMessage(Level = LogLevel.Information, Message = "Alerts and incidents are remembered again")]

@@ -5,7 +5,10 @@ namespace Jarvis.Server.Monitoring;
 /// <summary>Whether what is wrong can be remembered; without that nothing is mended.</summary>
 internal sealed class MonitoringHealth(AlertBook alerts, IncidentBook incidents) : IHealthCheck
 {
-    public async Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default)
+    public async Task<HealthCheckResult> CheckHealthAsync(
+        HealthCheckContext context,
+        CancellationToken cancellationToken = default
+    )
     {
         // Right after the start nothing may have been read yet, which is no trouble.
         await alerts.Entries.TendAsync(cancellationToken);

@@ -50,18 +50,39 @@ public sealed class LimitOptions : IValidatableObject
     [Range(0, 1440)]
     public double? ForMinutes { get; set; }
 
-    internal Limit Limit => new() { Warning = Warning, Critical = Critical, ForMinutes = ForMinutes };
+    internal Limit Limit =>
+        new()
+        {
+            Warning = Warning,
+            Critical = Critical,
+            ForMinutes = ForMinutes,
+        };
 
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
     {
-        if (Cluster.Length > 0 != Target.Length > 0) yield return new("a target needs its cluster, and a cluster a target.", [nameof(Target)]);
-        else if (Settings([this]).Mistake() is { } mistake) yield return new(mistake, [nameof(Measure)]);
+        if (Cluster.Length > 0 != Target.Length > 0)
+        {
+            yield return new("a target needs its cluster, and a cluster a target.", [nameof(Target)]);
+        }
+        else if (Settings([this]).Mistake() is { } mistake)
+        {
+            yield return new(mistake, [nameof(Measure)]);
+        }
     }
 
-    internal static MonitorSettings Settings(IReadOnlyList<LimitOptions> all) => new()
-    {
-        Limits = all.Where(o => o.Target.Length == 0).GroupBy(o => o.Measure).ToDictionary(g => g.Key, g => g.Last().Limit),
-        Targets = all.Where(o => o.Target.Length > 0).GroupBy(o => $"{o.Cluster} {o.Target}")
-            .ToDictionary(t => t.Key, t => (IReadOnlyDictionary<string, Limit>)t.GroupBy(o => o.Measure).ToDictionary(g => g.Key, g => g.Last().Limit)),
-    };
+    internal static MonitorSettings Settings(IReadOnlyList<LimitOptions> all) =>
+        new()
+        {
+            Limits = all.Where(o => o.Target.Length == 0)
+                .GroupBy(o => o.Measure)
+                .ToDictionary(g => g.Key, g => g.Last().Limit),
+            Targets = all.Where(o => o.Target.Length > 0)
+                .GroupBy(o => $"{o.Cluster} {o.Target}")
+                .ToDictionary(
+                    t => t.Key,
+                    t =>
+                        (IReadOnlyDictionary<string, Limit>)
+                            t.GroupBy(o => o.Measure).ToDictionary(g => g.Key, g => g.Last().Limit)
+                ),
+        };
 }

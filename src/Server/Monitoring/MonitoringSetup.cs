@@ -10,15 +10,34 @@ internal static class MonitoringSetup
 
     public static IHostApplicationBuilder AddMonitoring(this IHostApplicationBuilder builder)
     {
-        builder.Services.AddOptions<MonitoringOptions>().BindConfiguration(MonitoringOptions.Section).ValidateDataAnnotations().ValidateOnStart();
+        builder
+            .Services.AddOptions<MonitoringOptions>()
+            .BindConfiguration(MonitoringOptions.Section)
+            .ValidateDataAnnotations()
+            .ValidateOnStart();
         builder.AddSchema(Owner, BookTable.Tables).AddSchema("monitor-settings", SettingsStore.Tables);
         builder.Services.AddSingleton(s => new SettingsStore(
-            s.GetRequiredService<AppDb>(), s.GetRequiredService<EventLog>(), s.GetRequiredService<IConfiguration>().GetSection(LimitOptions.Section[..^2]).Get<List<LimitOptions>>() ?? []));
-        builder.Services.AddSingleton<AlertBook>().AddSingleton<IncidentBook>().AddSingleton<AlertSync>().AddSingleton<Replay>().AddSingleton<Monitor>().AddHostedService(s => s.GetRequiredService<Monitor>());
-        builder.Services.AddSingleton<RoundReports>().AddSingleton<Rounds>().AddHostedService(s => s.GetRequiredService<Rounds>());
+            s.GetRequiredService<AppDb>(),
+            s.GetRequiredService<EventLog>(),
+            s.GetRequiredService<IConfiguration>().GetSection(LimitOptions.Section[..^2]).Get<List<LimitOptions>>()
+                ?? []
+        ));
+        builder
+            .Services.AddSingleton<AlertBook>()
+            .AddSingleton<IncidentBook>()
+            .AddSingleton<AlertSync>()
+            .AddSingleton<Replay>()
+            .AddSingleton<Monitor>()
+            .AddHostedService(s => s.GetRequiredService<Monitor>());
+        builder
+            .Services.AddSingleton<RoundReports>()
+            .AddSingleton<Rounds>()
+            .AddHostedService(s => s.GetRequiredService<Rounds>());
         builder.AddCures();
         builder.Services.AddHealthChecks().AddCheck<MonitoringHealth>("monitoring");
-        builder.Services.ConfigureHttpJsonOptions(o => o.SerializerOptions.TypeInfoResolverChain.Insert(0, MonitoringJson.Default));
+        builder.Services.ConfigureHttpJsonOptions(o =>
+            o.SerializerOptions.TypeInfoResolverChain.Insert(0, MonitoringJson.Default)
+        );
         return builder;
     }
 

@@ -22,19 +22,47 @@ internal sealed class NodeTrack(bool wasDown)
         }
 
         // The first sighting is silent: what was off before is taken to be meant so.
-        if (!_wasUp) return null;
-        if (isNew) _misses++;
+        if (!_wasUp)
+        {
+            return null;
+        }
+
+        if (isNew)
+        {
+            _misses++;
+        }
+
         _since ??= now;
         _excused = _excused || excuse() is not null;
-        if (_excused) return null;
+        if (_excused)
+        {
+            return null;
+        }
+
         return (node.Missing, node.Status, _misses >= MissesUntilSaid) switch
         {
-            (true, _, true) => Of(Kinds.NodeMissing, AlertSeverity.Warning, $"{node.Name} is no longer listed among the nodes.", new("missing from", $"{_misses} answers", $"{MissesUntilSaid}", _since)),
-            (false, NodeStatus.Offline, _) => Of(Kinds.NodeOffline, AlertSeverity.Critical, $"{node.Name} went offline, and nobody asked for it.", new("state", "offline", "online", _since)),
-            (false, _, true) => Of(Kinds.NodeSilent, AlertSeverity.Warning, $"{node.Name} tells nothing of itself or its guests.", new("state unknown in", $"{_misses} answers", $"{MissesUntilSaid}", _since)),
+            (true, _, true) => Of(
+                Kinds.NodeMissing,
+                AlertSeverity.Warning,
+                $"{node.Name} is no longer listed among the nodes.",
+                new("missing from", $"{_misses} answers", $"{MissesUntilSaid}", _since)
+            ),
+            (false, NodeStatus.Offline, _) => Of(
+                Kinds.NodeOffline,
+                AlertSeverity.Critical,
+                $"{node.Name} went offline, and nobody asked for it.",
+                new("state", "offline", "online", _since)
+            ),
+            (false, _, true) => Of(
+                Kinds.NodeSilent,
+                AlertSeverity.Warning,
+                $"{node.Name} tells nothing of itself or its guests.",
+                new("state unknown in", $"{_misses} answers", $"{MissesUntilSaid}", _since)
+            ),
             _ => null,
         };
 
-        Condition Of(string kind, AlertSeverity severity, string summary, Evidence why) => new(kind, $"node/{node.Name}", node.Name, node.Name, severity, summary, [why]);
+        Condition Of(string kind, AlertSeverity severity, string summary, Evidence why) =>
+            new(kind, $"node/{node.Name}", node.Name, node.Name, severity, summary, [why]);
     }
 }

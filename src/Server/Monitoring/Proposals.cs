@@ -11,20 +11,60 @@ internal sealed class Proposals(IncidentBook book, AlertBook alerts, Troubles tr
     /// <exception cref="StoreUnavailableException">Approvals cannot be read.</exception>
     public async Task<Outcome<Approval>> PlanAsync(string id, string by, CancellationToken cancellationToken)
     {
-        if (book.Open.FirstOrDefault(i => i.Id == id) is not { } incident) return Refusal.Unknown("INCIDENT_UNKNOWN", "There is no such incident that is open.");
-        if (incident.State is IncidentState.Acting or IncidentState.Verifying) return Refusal.Conflict("INCIDENT_BUSY", "Something is being done about it just now.");
-        if (incident.Approval is { } asked && calls.Approval(asked) is { State: ApprovalState.Requested } waits) return waits;
+        if (book.Open.FirstOrDefault(i => i.Id == id) is not { } incident)
+        {
+            return Refusal.Unknown("INCIDENT_UNKNOWN", "There is no such incident that is open.");
+        }
+
+        if (incident.State is IncidentState.Acting or IncidentState.Verifying)
+        {
+            return Refusal.Conflict("INCIDENT_BUSY", "Something is being done about it just now.");
+        }
+
+        if (incident.Approval is { } asked && calls.Approval(asked) is { State: ApprovalState.Requested } waits)
+        {
+            return waits;
+        }
 
         var why = alerts.Active.FirstOrDefault(a => a.Id == incident.Alerts[0])?.Why ?? [];
-        if (troubles.Of(incident, why) is not { } trouble || troubles.For(trouble) is not { } runbook) return Refusal.Conflict("INCIDENT_NO_CURE", "No runbook cures this.");
+        if (troubles.Of(incident, why) is not { } trouble || troubles.For(trouble) is not { } runbook)
+        {
+            return Refusal.Conflict("INCIDENT_NO_CURE", "No runbook cures this.");
+        }
+
         var prepared = await runbook.PrepareAsync(trouble, cancellationToken);
-        if (prepared is Cure.NotNow(var hindered)) return Refusal.Conflict("INCIDENT_NOT_NOW", hindered);
+        if (prepared is Cure.NotNow(var hindered))
+        {
+            return Refusal.Conflict("INCIDENT_NOT_NOW", hindered);
+        }
+
         var call = RunbookCalls.CallOf(runbook, (Cure.Call)prepared, incident.Cluster);
-        var outcome = await calls.AskAsync(call, RunbookCalls.CallerOf(runbook, incident.Id, AutonomyLevel.Propose), incident.Id, cancellationToken);
-        if (outcome is not ToolOutcome.Waiting { Approval: var approval }) return new Refusal(StatusCodes.Status409Conflict, outcome.Verdict.Name, outcome.Verdict.Why);
+        var outcome = await calls.AskAsync(
+            call,
+            RunbookCalls.CallerOf(runbook, incident.Id, AutonomyLevel.Propose),
+            incident.Id,
+            cancellationToken
+        );
+        if (outcome is not ToolOutcome.Waiting { Approval: var approval })
+        {
+            return new Refusal(StatusCodes.Status409Conflict, outcome.Verdict.Name, outcome.Verdict.Why);
+        }
+
         await book.ChangeAsync(
-            incident.Id, "incident.changed", $"{incident.Name}: {by} looks at the cure. {call.InWords}",
-            i => i with { State = i.State is IncidentState.Open ? IncidentState.Diagnosing : i.State, Runbook = runbook.Name, Proposal = call, Approval = approval.Id }, by, cancellationToken);
+            incident.Id,
+            "incident.changed",
+            $"{incident.Name}: {by} looks at the cure. {call.InWords}",
+            i =>
+                i with
+                {
+                    State = i.State is IncidentState.Open ? IncidentState.Diagnosing : i.State,
+                    Runbook = runbook.Name,
+                    Proposal = call,
+                    Approval = approval.Id,
+                },
+            by,
+            cancellationToken
+        );
         return approval;
     }
 }

@@ -8,7 +8,14 @@ namespace Jarvis.Server.Monitoring;
 public sealed record Passing(DateTimeOffset From, DateTimeOffset? To, AlertSeverity Severity, double Worst);
 
 /// <summary>How often a limit would have raised an alert, as far back as numbers are known.</summary>
-public sealed record Replayed(string Measure, string Cluster, string Target, Limit Limit, DateTimeOffset? KnownFrom, IReadOnlyList<Passing> Alerts);
+public sealed record Replayed(
+    string Measure,
+    string Cluster,
+    string Target,
+    Limit Limit,
+    DateTimeOffset? KnownFrom,
+    IReadOnlyList<Passing> Alerts
+);
 
 /// <summary>Holds what was measured against limits that somebody thinks of setting.</summary>
 internal sealed class Replay(MetricHistory history, TimeProvider time)
@@ -19,19 +26,48 @@ internal sealed class Replay(MetricHistory history, TimeProvider time)
     public static Metric? MetricOf(Measure measure) =>
         measure == Measure.NodeProcessor ? Metric.Cpu
         : measure == Measure.NodeMemory || measure == Measure.GuestMemory ? Metric.Memory
-        : measure == Measure.NodeDisk || measure == Measure.GuestDisk || measure == Measure.Storage ? Metric.Disk : null;
+        : measure == Measure.NodeDisk || measure == Measure.GuestDisk || measure == Measure.Storage ? Metric.Disk
+        : null;
 
     /// <exception cref="HistoryUnavailableException">The history cannot be read.</exception>
-    public async Task<Replayed> RunAsync(LiveCluster cluster, string target, Measure measure, Limit limit, int days, CancellationToken cancellationToken)
+    public async Task<Replayed> RunAsync(
+        LiveCluster cluster,
+        string target,
+        Measure measure,
+        Limit limit,
+        int days,
+        CancellationToken cancellationToken
+    )
     {
         var now = time.GetUtcNow();
         var metric = MetricOf(measure)!.Value;
-        var past = await history.ReadAsync(cluster.Key, target, [metric], now.AddDays(-days), now, MostPoints, cancellationToken);
+        var past = await history.ReadAsync(
+            cluster.Key,
+            target,
+            [metric],
+            now.AddDays(-days),
+            now,
+            MostPoints,
+            cancellationToken
+        );
         var whole = metric is Metric.Cpu ? 1 : TotalOf(cluster.Current, target, metric);
-        return new(measure.Name, cluster.Key, target, limit, past.KnownFrom, whole is { } total ? Of(past.Times, past.Values[metric], total, measure, limit) : []);
+        return new(
+            measure.Name,
+            cluster.Key,
+            target,
+            limit,
+            past.KnownFrom,
+            whole is { } total ? Of(past.Times, past.Values[metric], total, measure, limit) : []
+        );
     }
 
-    internal static IReadOnlyList<Passing> Of(IReadOnlyList<DateTimeOffset> times, IReadOnlyList<double?> values, double whole, Measure measure, Limit limit)
+    internal static IReadOnlyList<Passing> Of(
+        IReadOnlyList<DateTimeOffset> times,
+        IReadOnlyList<double?> values,
+        double whole,
+        Measure measure,
+        Limit limit
+    )
     {
         List<Passing> found = [];
         var gauge = Gauge.At(null);
@@ -39,7 +75,11 @@ internal sealed class Replay(MetricHistory history, TimeProvider time)
         var once = limit with { ForMinutes = limit.ForMinutes ?? 0 };
         for (var i = 0; i < times.Count; i++)
         {
-            if (values[i] is not { } measured) continue;
+            if (values[i] is not { } measured)
+            {
+                continue;
+            }
+
             var value = 100 * measured / whole;
             var before = gauge.Now;
             gauge = gauge.Next(measure, once, value, times[i] - times[0], excused: false);
@@ -52,7 +92,11 @@ internal sealed class Replay(MetricHistory history, TimeProvider time)
                     found[^1] = found[^1] with { To = times[i] };
                     break;
                 case ({ }, { } severity):
-                    found[^1] = found[^1] with { Severity = severity > found[^1].Severity ? severity : found[^1].Severity, Worst = Math.Max(found[^1].Worst, value) };
+                    found[^1] = found[^1] with
+                    {
+                        Severity = severity > found[^1].Severity ? severity : found[^1].Severity,
+                        Worst = Math.Max(found[^1].Worst, value),
+                    };
                     break;
             }
         }
@@ -60,11 +104,16 @@ internal sealed class Replay(MetricHistory history, TimeProvider time)
         return [.. found.Select(f => f with { Worst = Math.Round(f.Worst, 1) })];
     }
 
-    private static double? TotalOf(ClusterSnapshot now, string target, Metric metric) => target.Split('/', 2) switch
-    {
-        ["node", var name] when now.Node(name) is { } node => metric is Metric.Memory ? node.MaxMemory : node.RootTotal,
-        ["guest", var id] when int.TryParse(id, NumberStyles.None, CultureInfo.InvariantCulture, out var vmid) && now.Guest(vmid) is { } guest => metric is Metric.Memory ? guest.MaxMemory : guest.MaxDisk,
-        ["storage", var id] => now.Storage(id)?.Total,
-        _ => null,
-    };
+    private static double? TotalOf(ClusterSnapshot now, string target, Metric metric) =>
+        target.Split('/', 2) switch
+        {
+            ["node", var name] when now.Node(name) is { } node => metric is Metric.Memory
+                ? node.MaxMemory
+                : node.RootTotal,
+            ["guest", var id]
+                when int.TryParse(id, NumberStyles.None, CultureInfo.InvariantCulture, out var vmid)
+                    && now.Guest(vmid) is { } guest => metric is Metric.Memory ? guest.MaxMemory : guest.MaxDisk,
+            ["storage", var id] => now.Storage(id)?.Total,
+            _ => null,
+        };
 }

@@ -28,7 +28,13 @@ public sealed record RoundReport
 }
 
 /// <summary>Sums each round up, by a model where one is set up, and keeps that as an event.</summary>
-internal sealed class RoundReports(EventLog events, AlertBook alerts, ShortWords model, IOptions<MonitoringOptions> options, TimeProvider time)
+internal sealed class RoundReports(
+    EventLog events,
+    AlertBook alerts,
+    ShortWords model,
+    IOptions<MonitoringOptions> options,
+    TimeProvider time
+)
 {
     private const string Type = "round.made";
     private const int MostTold = 3;
@@ -41,27 +47,65 @@ internal sealed class RoundReports(EventLog events, AlertBook alerts, ShortWords
     private readonly ConcurrentDictionary<string, (string Facts, Worded Said)> _said = new(StringComparer.Ordinal);
 
     /// <exception cref="NoMemoryException">It could not be remembered.</exception>
-    public async Task WriteAsync(LiveCluster cluster, IReadOnlyList<Finding> findings, CancellationToken cancellationToken)
+    public async Task WriteAsync(
+        LiveCluster cluster,
+        IReadOnlyList<Finding> findings,
+        CancellationToken cancellationToken
+    )
     {
-        var active = alerts.Active.Where(a => a.Cluster == cluster.Key && a.Cause is null).OrderByDescending(a => a.Severity).ThenBy(a => a.Id, StringComparer.Ordinal).ToList();
-        var plain = new RoundReport { Cluster = cluster.Key, At = time.GetUtcNow(), Findings = findings.Count, Alerts = active.Count, Words = InWords(findings, active) };
-        string[] facts = [.. active.Select(a => $"Wrong now ({a.Severity}): {a.Summary}"), .. findings.Select(f => $"Found: {f.Summary} {string.Join("; ", f.Why.Select(w => $"{w.What}: {w.Seen}"))}")];
+        var active = alerts
+            .Active.Where(a => a.Cluster == cluster.Key && a.Cause is null)
+            .OrderByDescending(a => a.Severity)
+            .ThenBy(a => a.Id, StringComparer.Ordinal)
+            .ToList();
+        var plain = new RoundReport
+        {
+            Cluster = cluster.Key,
+            At = time.GetUtcNow(),
+            Findings = findings.Count,
+            Alerts = active.Count,
+            Words = InWords(findings, active),
+        };
+        string[] facts =
+        [
+            .. active.Select(a => $"Wrong now ({a.Severity}): {a.Summary}"),
+            .. findings.Select(f =>
+                $"Found: {f.Summary} {string.Join("; ", f.Why.Select(w => $"{w.What}: {w.Seen}"))}"
+            ),
+        ];
         var all = string.Join('\n', facts.Take(MostFacts));
         // What is as it was need not be paid for again.
-        var worded = facts.Length == 0 || !options.Value.SummariseByModel ? null
+        var worded =
+            facts.Length == 0 || !options.Value.SummariseByModel ? null
             : _said.GetValueOrDefault(cluster.Key) is var (of, said) && of == all ? said with { CostMicros = 0 }
             : await model.OfAsync(Order, $"round {cluster.Key}", all, cancellationToken);
-        if (worded is not null) _said[cluster.Key] = (all, worded);
-        var report = worded is null ? plain : plain with { Words = worded.Text, Model = worded.Model, CostMicros = worded.CostMicros };
+        if (worded is not null)
+        {
+            _said[cluster.Key] = (all, worded);
+        }
+
+        var report = worded is null
+            ? plain
+            : plain with
+            {
+                Words = worded.Text,
+                Model = worded.Model,
+                CostMicros = worded.CostMicros,
+            };
         try
         {
             await events.AppendAsync(
                 new()
                 {
-                    Type = Type, Severity = Severity.Info, Source = Source.Monitor, Cluster = cluster.Key, Summary = $"A round through {cluster.Entry.Name}: {plain.Words}",
+                    Type = Type,
+                    Severity = Severity.Info,
+                    Source = Source.Monitor,
+                    Cluster = cluster.Key,
+                    Summary = $"A round through {cluster.Entry.Name}: {plain.Words}",
                     Data = JsonSerializer.SerializeToElement(report, MonitoringJson.Default.RoundReport),
                 },
-                cancellationToken);
+                cancellationToken
+            );
         }
         catch (EventLogUnavailableException e)
         {
@@ -74,8 +118,18 @@ internal sealed class RoundReports(EventLog events, AlertBook alerts, ShortWords
     {
         try
         {
-            var page = await events.ReadAsync(new() { Type = Type, Cluster = cluster, Limit = 1 }, cancellationToken);
-            return page.Items is [{ What.Data: { } data }] ? data.Deserialize(MonitoringJson.Default.RoundReport) : null;
+            var page = await events.ReadAsync(
+                new()
+                {
+                    Type = Type,
+                    Cluster = cluster,
+                    Limit = 1,
+                },
+                cancellationToken
+            );
+            return page.Items is [{ What.Data: { } data }]
+                ? data.Deserialize(MonitoringJson.Default.RoundReport)
+                : null;
         }
         catch (Exception e) when (e is EventLogUnavailableException or JsonException)
         {
@@ -85,7 +139,11 @@ internal sealed class RoundReports(EventLog events, AlertBook alerts, ShortWords
 
     private static string InWords(IReadOnlyList<Finding> findings, List<Alert> active)
     {
-        if (findings.Count + active.Count == 0) return "Everything was in order.";
+        if (findings.Count + active.Count == 0)
+        {
+            return "Everything was in order.";
+        }
+
         IReadOnlyList<string> all = [.. active.Select(a => a.Summary), .. findings.Select(f => f.Summary)];
         return $"{string.Join(' ', all.Take(MostTold))}{(all.Count > MostTold ? $" And {all.Count - MostTold} more." : "")}";
     }

@@ -23,37 +23,63 @@ internal sealed class RuleStore(AppDb db, EventLog events, TimeProvider time)
     private volatile IReadOnlyList<MaintenanceWindow> _known = [];
 
     /// <exception cref="SqliteException">It cannot be read.</exception>
-    public Task<AutonomyRules> RulesAsync(string cluster, CancellationToken cancellationToken) => db.ReadAsync(connection => Rules(connection, cluster), cancellationToken);
+    public Task<AutonomyRules> RulesAsync(string cluster, CancellationToken cancellationToken) =>
+        db.ReadAsync(connection => Rules(connection, cluster), cancellationToken);
 
     /// <summary>Changes the rules of a cluster in one step.</summary>
     /// <exception cref="SqliteException">It cannot be written.</exception>
-    public async Task<AutonomyRules> ChangeAsync(string cluster, Func<AutonomyRules, AutonomyRules> change, string by, string inWords, CancellationToken cancellationToken)
+    public async Task<AutonomyRules> ChangeAsync(
+        string cluster,
+        Func<AutonomyRules, AutonomyRules> change,
+        string by,
+        string inWords,
+        CancellationToken cancellationToken
+    )
     {
         var after = new AutonomyRules();
         await db.WriteAsync(
             connection =>
             {
                 after = change(Rules(connection, cluster));
-                Run(connection, "INSERT INTO autonomy VALUES ($a, $b) ON CONFLICT (cluster) DO UPDATE SET rules = $b", cluster, JsonSerializer.Serialize(after, RuleJson.Default.AutonomyRules));
+                Run(
+                    connection,
+                    "INSERT INTO autonomy VALUES ($a, $b) ON CONFLICT (cluster) DO UPDATE SET rules = $b",
+                    cluster,
+                    JsonSerializer.Serialize(after, RuleJson.Default.AutonomyRules)
+                );
             },
-            cancellationToken);
-        Tell("monitor.autonomy", cluster, null, by, inWords, JsonSerializer.SerializeToElement(after, RuleJson.Default.AutonomyRules));
+            cancellationToken
+        );
+        Tell(
+            "monitor.autonomy",
+            cluster,
+            null,
+            by,
+            inWords,
+            JsonSerializer.SerializeToElement(after, RuleJson.Default.AutonomyRules)
+        );
         return after;
     }
 
     /// <summary>The windows that are on, to come, or ended a short while ago; the newest first.</summary>
     /// <exception cref="SqliteException">They cannot be read.</exception>
-    public Task<IReadOnlyList<MaintenanceWindow>> WindowsAsync(CancellationToken cancellationToken) => db.ReadAsync<IReadOnlyList<MaintenanceWindow>>(
-        connection =>
-        {
-            using var command = connection.CreateCommand();
-            command.CommandText = "SELECT body FROM maintenance_windows";
-            using var rows = command.ExecuteReader();
-            List<MaintenanceWindow> windows = [];
-            while (rows.Read()) windows.Add(JsonSerializer.Deserialize(rows.GetString(0), RuleJson.Default.MaintenanceWindow)!);
-            return [.. windows.OrderByDescending(w => w.From).ThenBy(w => w.Id, StringComparer.Ordinal)];
-        },
-        cancellationToken);
+    public Task<IReadOnlyList<MaintenanceWindow>> WindowsAsync(CancellationToken cancellationToken) =>
+        db.ReadAsync<IReadOnlyList<MaintenanceWindow>>(
+            connection =>
+            {
+                using var command = connection.CreateCommand();
+                command.CommandText = "SELECT body FROM maintenance_windows";
+                using var rows = command.ExecuteReader();
+                List<MaintenanceWindow> windows = [];
+                while (rows.Read())
+                {
+                    windows.Add(JsonSerializer.Deserialize(rows.GetString(0), RuleJson.Default.MaintenanceWindow)!);
+                }
+
+                return [.. windows.OrderByDescending(w => w.From).ThenBy(w => w.Id, StringComparer.Ordinal)];
+            },
+            cancellationToken
+        );
 
     /// <summary>As above; where they cannot be read, those that were known last.</summary>
     public async Task<IReadOnlyList<MaintenanceWindow>> KnownWindowsAsync(CancellationToken cancellationToken)
@@ -76,16 +102,36 @@ internal sealed class RuleStore(AppDb db, EventLog events, TimeProvider time)
         await db.WriteAsync(
             connection =>
             {
-                Run(connection, "DELETE FROM maintenance_windows WHERE until < $a", (time.GetUtcNow() - Kept).ToUnixTimeMilliseconds());
+                Run(
+                    connection,
+                    "DELETE FROM maintenance_windows WHERE until < $a",
+                    (time.GetUtcNow() - Kept).ToUnixTimeMilliseconds()
+                );
                 using var count = connection.CreateCommand();
                 count.CommandText = "SELECT COUNT(*) FROM maintenance_windows";
-                if (count.ExecuteScalar() is >= (long)MostWindows) return;
+                if (count.ExecuteScalar() is >= (long)MostWindows)
+                {
+                    return;
+                }
+
                 Write(connection, window);
                 added = true;
             },
-            cancellationToken);
-        if (!added) return null;
-        Tell("monitor.window", window.Cluster, window.Target, window.By, $"{window.InWords}.", JsonSerializer.SerializeToElement(window, RuleJson.Default.MaintenanceWindow));
+            cancellationToken
+        );
+        if (!added)
+        {
+            return null;
+        }
+
+        Tell(
+            "monitor.window",
+            window.Cluster,
+            window.Target,
+            window.By,
+            $"{window.InWords}.",
+            JsonSerializer.SerializeToElement(window, RuleJson.Default.MaintenanceWindow)
+        );
         return window;
     }
 
@@ -94,11 +140,25 @@ internal sealed class RuleStore(AppDb db, EventLog events, TimeProvider time)
     public async Task<MaintenanceWindow?> EndAsync(string id, string by, CancellationToken cancellationToken)
     {
         var now = time.GetUtcNow();
-        if ((await WindowsAsync(cancellationToken)).FirstOrDefault(w => w.Id == id) is not { } window || window.Until <= now) return null;
+        if (
+            (await WindowsAsync(cancellationToken)).FirstOrDefault(w => w.Id == id) is not { } window
+            || window.Until <= now
+        )
+        {
+            return null;
+        }
+
         // One that has not begun never was.
         var ended = window with { Until = now, From = window.From < now ? window.From : now };
         await db.WriteAsync(connection => Write(connection, ended), cancellationToken);
-        Tell("monitor.window", ended.Cluster, ended.Target, by, $"The maintenance of {ended.Target} was ended.", JsonSerializer.SerializeToElement(ended, RuleJson.Default.MaintenanceWindow));
+        Tell(
+            "monitor.window",
+            ended.Cluster,
+            ended.Target,
+            by,
+            $"The maintenance of {ended.Target} was ended.",
+            JsonSerializer.SerializeToElement(ended, RuleJson.Default.MaintenanceWindow)
+        );
         return ended;
     }
 
@@ -109,25 +169,46 @@ internal sealed class RuleStore(AppDb db, EventLog events, TimeProvider time)
         using var command = connection.CreateCommand();
         command.CommandText = "SELECT rules FROM autonomy WHERE cluster = $a";
         command.Parameters.AddWithValue("$a", cluster);
-        return command.ExecuteScalar() is string rules ? JsonSerializer.Deserialize(rules, RuleJson.Default.AutonomyRules)! : new();
+        return command.ExecuteScalar() is string rules
+            ? JsonSerializer.Deserialize(rules, RuleJson.Default.AutonomyRules)!
+            : new();
     }
 
-    private static void Write(SqliteConnection connection, MaintenanceWindow window) => Run(
-        connection, "INSERT INTO maintenance_windows VALUES ($a, $b, $c) ON CONFLICT (id) DO UPDATE SET until = $b, body = $c",
-        window.Id, (object?)window.Until?.ToUnixTimeMilliseconds() ?? DBNull.Value, JsonSerializer.Serialize(window, RuleJson.Default.MaintenanceWindow));
+    private static void Write(SqliteConnection connection, MaintenanceWindow window) =>
+        Run(
+            connection,
+            "INSERT INTO maintenance_windows VALUES ($a, $b, $c) ON CONFLICT (id) DO UPDATE SET until = $b, body = $c",
+            window.Id,
+            (object?)window.Until?.ToUnixTimeMilliseconds() ?? DBNull.Value,
+            JsonSerializer.Serialize(window, RuleJson.Default.MaintenanceWindow)
+        );
 
     private static void Run(SqliteConnection connection, string sql, params ReadOnlySpan<object> values)
     {
         using var command = connection.CreateCommand();
         command.CommandText = sql;
-        for (var i = 0; i < values.Length; i++) command.Parameters.AddWithValue($"${(char)('a' + i)}", values[i]);
+        for (var i = 0; i < values.Length; i++)
+        {
+            command.Parameters.AddWithValue($"${(char)('a' + i)}", values[i]);
+        }
+
         command.ExecuteNonQuery();
     }
 
-    private void Tell(string type, string cluster, string? target, string by, string summary, JsonElement data) => events.TryPost(new()
-    {
-        Type = type, Severity = Severity.Info, Source = Source.User, Actor = by, Cluster = cluster, Target = target == MaintenanceWindow.WholeCluster ? null : target, Summary = summary, Data = data,
-    });
+    private void Tell(string type, string cluster, string? target, string by, string summary, JsonElement data) =>
+        events.TryPost(
+            new()
+            {
+                Type = type,
+                Severity = Severity.Info,
+                Source = Source.User,
+                Actor = by,
+                Cluster = cluster,
+                Target = target == MaintenanceWindow.WholeCluster ? null : target,
+                Summary = summary,
+                Data = data,
+            }
+        );
 }
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]

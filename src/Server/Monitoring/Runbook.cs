@@ -6,9 +6,7 @@ namespace Jarvis.Server.Monitoring;
 /// <summary>What a runbook would do now, or why it does nothing.</summary>
 internal abstract record Cure
 {
-    private Cure()
-    {
-    }
+    private Cure() { }
 
     /// <summary>What the choice was made from.</summary>
     public IReadOnlyList<Evidence> Evidence { get; init; } = [];
@@ -71,5 +69,6 @@ internal abstract class Runbook
     public abstract ValueTask<bool> IsCuredAsync(Trouble trouble, CancellationToken cancellationToken);
 
     /// <summary>What still speaks against recovery when nothing is wrong any more, as a whole sentence; null when nothing does.</summary>
-    public virtual ValueTask<string?> DoubtAsync(Trouble trouble, CancellationToken cancellationToken) => new((string?)null);
+    public virtual ValueTask<string?> DoubtAsync(Trouble trouble, CancellationToken cancellationToken) =>
+        new((string?)null);
 }

@@ -27,7 +27,13 @@ internal enum Standing
 }
 
 /// <summary>What a look shows of a guest.</summary>
-internal enum Seen { Running, Stopped, Paused, Dark }
+internal enum Seen
+{
+    Running,
+    Stopped,
+    Paused,
+    Dark,
+}
 
 /// <summary>What explains that a guest does not run.</summary>
 internal enum Reason
@@ -53,44 +59,46 @@ internal enum Reason
 /// <summary>The transitions of a guest, all of them. What is not listed changes nothing.</summary>
 internal static class Transitions
 {
-    public static Standing Of(Standing was, Seen seen, Reason reason) => (was, seen, reason) switch
-    {
-        (_, Seen.Running, _) => Standing.Up,
+    public static Standing Of(Standing was, Seen seen, Reason reason) =>
+        (was, seen, reason) switch
+        {
+            (_, Seen.Running, _) => Standing.Up,
 
-        (Standing.Off, Seen.Dark, Reason.WithNode) => Standing.Lost,
-        (_, _, Reason.WithNode) => Of(was, seen, Reason.Asked),
+            (Standing.Off, Seen.Dark, Reason.WithNode) => Standing.Lost,
+            (_, _, Reason.WithNode) => Of(was, seen, Reason.Asked),
 
-        // The first sighting is silent.
-        (Standing.New, Seen.Stopped or Seen.Paused, _) => Standing.Off,
+            // The first sighting is silent.
+            (Standing.New, Seen.Stopped or Seen.Paused, _) => Standing.Off,
 
-        (Standing.Up or Standing.Away or Standing.InDoubt or Standing.Down or Standing.Halted, Seen.Dark, _) => Standing.Lost,
+            (Standing.Up or Standing.Away or Standing.InDoubt or Standing.Down or Standing.Halted, Seen.Dark, _) =>
+                Standing.Lost,
 
-        (Standing.Up or Standing.Halted, Seen.Stopped, Reason.Asked) => Standing.Off,
-        (Standing.Up or Standing.Halted, Seen.Stopped, Reason.Passing) => Standing.Away,
-        (Standing.Up or Standing.Halted, Seen.Stopped, _) => Standing.InDoubt,
+            (Standing.Up or Standing.Halted, Seen.Stopped, Reason.Asked) => Standing.Off,
+            (Standing.Up or Standing.Halted, Seen.Stopped, Reason.Passing) => Standing.Away,
+            (Standing.Up or Standing.Halted, Seen.Stopped, _) => Standing.InDoubt,
 
-        // Its node is back, and starts its guests.
-        (Standing.Lost, Seen.Stopped, Reason.Asked) => Standing.Off,
-        (Standing.Lost, Seen.Stopped, _) => Standing.Away,
+            // Its node is back, and starts its guests.
+            (Standing.Lost, Seen.Stopped, Reason.Asked) => Standing.Off,
+            (Standing.Lost, Seen.Stopped, _) => Standing.Away,
 
-        (Standing.Away, Seen.Stopped, Reason.Asked) => Standing.Off,
-        (Standing.Away, Seen.Stopped, Reason.Late) => Standing.InDoubt,
+            (Standing.Away, Seen.Stopped, Reason.Asked) => Standing.Off,
+            (Standing.Away, Seen.Stopped, Reason.Late) => Standing.InDoubt,
 
-        (Standing.InDoubt, Seen.Stopped, Reason.Asked) => Standing.Off,
-        (Standing.InDoubt, Seen.Stopped, Reason.Passing) => Standing.Away,
-        (Standing.InDoubt, Seen.Stopped, Reason.Crashed) => Standing.Down,
+            (Standing.InDoubt, Seen.Stopped, Reason.Asked) => Standing.Off,
+            (Standing.InDoubt, Seen.Stopped, Reason.Passing) => Standing.Away,
+            (Standing.InDoubt, Seen.Stopped, Reason.Crashed) => Standing.Down,
 
-        // Somebody says that it may stay as it is.
-        (Standing.Down, Seen.Stopped, Reason.Asked) => Standing.Off,
-        (Standing.Halted, Seen.Paused, Reason.Asked) => Standing.Off,
+            // Somebody says that it may stay as it is.
+            (Standing.Down, Seen.Stopped, Reason.Asked) => Standing.Off,
+            (Standing.Halted, Seen.Paused, Reason.Asked) => Standing.Off,
 
-        (Standing.Up or Standing.Lost, Seen.Paused, Reason.Asked) => Standing.Off,
-        (Standing.Up or Standing.Lost, Seen.Paused, Reason.Passing) => Standing.Away,
-        (Standing.Up or Standing.Lost, Seen.Paused, _) => Standing.Halted,
-        (Standing.Away, Seen.Paused, Reason.Asked) => Standing.Off,
-        (Standing.Away, Seen.Paused, Reason.Late) => Standing.Halted,
-        (Standing.InDoubt or Standing.Down, Seen.Paused, _) => Standing.Halted,
+            (Standing.Up or Standing.Lost, Seen.Paused, Reason.Asked) => Standing.Off,
+            (Standing.Up or Standing.Lost, Seen.Paused, Reason.Passing) => Standing.Away,
+            (Standing.Up or Standing.Lost, Seen.Paused, _) => Standing.Halted,
+            (Standing.Away, Seen.Paused, Reason.Asked) => Standing.Off,
+            (Standing.Away, Seen.Paused, Reason.Late) => Standing.Halted,
+            (Standing.InDoubt or Standing.Down, Seen.Paused, _) => Standing.Halted,
 
-        _ => was,
-    };
+            _ => was,
+        };
 }

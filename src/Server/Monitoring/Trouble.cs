@@ -9,7 +9,8 @@ namespace Jarvis.Server.Monitoring;
 internal readonly record struct Reading(JsonElement? Value, string? Trouble)
 {
     /// <summary>A part of it, when there is one of that name.</summary>
-    public JsonElement? Part(string name) => Value is { ValueKind: JsonValueKind.Object } all && all.TryGetProperty(name, out var part) ? part : null;
+    public JsonElement? Part(string name) =>
+        Value is { ValueKind: JsonValueKind.Object } all && all.TryGetProperty(name, out var part) ? part : null;
 }
 
 /// <summary>What a runbook is to cure, and the cluster as it is at this moment.</summary>
@@ -32,7 +33,10 @@ internal sealed record Trouble
     public required Func<string, JsonObject, CancellationToken, Task<Reading>> ReadAsync { get; init; }
 
     /// <summary>Null when the target is no guest, or there is none of this number now.</summary>
-    public GuestView? Guest => After("guest/") is { } id && int.TryParse(id, NumberStyles.None, CultureInfo.InvariantCulture, out var vmid) ? Now.Guest(vmid) : null;
+    public GuestView? Guest =>
+        After("guest/") is { } id && int.TryParse(id, NumberStyles.None, CultureInfo.InvariantCulture, out var vmid)
+            ? Now.Guest(vmid)
+            : null;
 
     public NodeView? NodeNow => After("node/") is { } name ? Now.Node(name) : null;
 
@@ -41,5 +45,6 @@ internal sealed record Trouble
     /// <summary>The target's own tags, by which autonomy may differ.</summary>
     public IReadOnlyList<string> Tags => Guest?.Tags ?? [];
 
-    private string? After(string kind) => Target.StartsWith(kind, StringComparison.Ordinal) ? Target[kind.Length..] : null;
+    private string? After(string kind) =>
+        Target.StartsWith(kind, StringComparison.Ordinal) ? Target[kind.Length..] : null;
 }

@@ -4,7 +4,14 @@ using Microsoft.Data.Sqlite;
 namespace Jarvis.Server.Monitoring;
 
 /// <summary>Puts a runbook before the trouble that it is for, with what it may read and what people let it do.</summary>
-internal sealed class Troubles(IEnumerable<Runbook> runbooks, RunbookCalls calls, RuleStore rules, LiveClusters clusters, ActingRights rights, TimeProvider time)
+internal sealed class Troubles(
+    IEnumerable<Runbook> runbooks,
+    RunbookCalls calls,
+    RuleStore rules,
+    LiveClusters clusters,
+    ActingRights rights,
+    TimeProvider time
+)
 {
     private static readonly TimeSpan Quietly = TimeSpan.FromMinutes(15);
 
@@ -12,15 +19,36 @@ internal sealed class Troubles(IEnumerable<Runbook> runbooks, RunbookCalls calls
 
     /// <summary>The cluster as it is now, seen from an incident; null when it is no longer watched.</summary>
     public Trouble? Of(Incident incident, IReadOnlyList<Evidence> why) =>
-        Of(incident.Cluster, incident.Kind, incident.Target, incident.Node, incident.Id, why) is { } trouble ? trouble with { Since = incident.OpenedAt, Found = incident.Evidence } : null;
+        Of(incident.Cluster, incident.Kind, incident.Target, incident.Node, incident.Id, why) is { } trouble
+            ? trouble with
+            {
+                Since = incident.OpenedAt,
+                Found = incident.Evidence,
+            }
+            : null;
 
     /// <summary>As above, for what somebody points at.</summary>
-    public Trouble? Of(string cluster, string kind, string target, string? node, string incident, IReadOnlyList<Evidence> why)
+    public Trouble? Of(
+        string cluster,
+        string kind,
+        string target,
+        string? node,
+        string incident,
+        IReadOnlyList<Evidence> why
+    )
     {
-        if (clusters.Find(cluster) is not { } live) return null;
+        if (clusters.Find(cluster) is not { } live)
+        {
+            return null;
+        }
+
         var trouble = new Trouble
         {
-            Kind = kind, Target = target, Node = node, Why = why, Now = live.Current,
+            Kind = kind,
+            Target = target,
+            Node = node,
+            Why = why,
+            Now = live.Current,
             ReadAsync = static (_, _, _) => Task.FromResult(new Reading(null, null)),
         };
         // Reads are made in the name of whoever will act.
@@ -31,7 +59,13 @@ internal sealed class Troubles(IEnumerable<Runbook> runbooks, RunbookCalls calls
             {
                 // What mending needs to know is no watching, and must not wait for its budget.
                 rights.Act(live);
-                return await calls.ReadAsync(tool, arguments, cluster, RunbookCalls.CallerOf(reader, incident, AutonomyLevel.Watch), stop);
+                return await calls.ReadAsync(
+                    tool,
+                    arguments,
+                    cluster,
+                    RunbookCalls.CallerOf(reader, incident, AutonomyLevel.Watch),
+                    stop
+                );
             },
         };
     }
@@ -40,12 +74,18 @@ internal sealed class Troubles(IEnumerable<Runbook> runbooks, RunbookCalls calls
 
     /// <summary>Whether something is to be done about an alert: it is critical, or there is a cure for it.</summary>
     public bool Concerns(Alert alert) =>
-        alert.Severity is AlertSeverity.Critical || Of(alert.Cluster, alert.Kind, alert.Target, alert.Node, alert.Id, alert.Why) is { } trouble && For(trouble) is { FromWarningOn: true };
+        alert.Severity is AlertSeverity.Critical
+        || Of(alert.Cluster, alert.Kind, alert.Target, alert.Node, alert.Id, alert.Why) is { } trouble
+            && For(trouble) is { FromWarningOn: true };
 
     /// <summary>Until when nobody is told of an alert by itself: always where things are only recorded, for a while where they are cured quietly.</summary>
     public async Task<DateTimeOffset?> QuietUntilAsync(Alert alert, CancellationToken cancellationToken)
     {
-        if (Of(alert.Cluster, alert.Kind, alert.Target, alert.Node, alert.Id, alert.Why) is not { } trouble) return null;
+        if (Of(alert.Cluster, alert.Kind, alert.Target, alert.Node, alert.Id, alert.Why) is not { } trouble)
+        {
+            return null;
+        }
+
         try
         {
             var runbook = For(trouble);
@@ -63,18 +103,40 @@ internal sealed class Troubles(IEnumerable<Runbook> runbooks, RunbookCalls calls
     }
 
     /// <exception cref="SqliteException">What people set cannot be read.</exception>
-    public async Task<AutonomyLevel> LevelAsync(string cluster, Runbook? runbook, Trouble trouble, CancellationToken cancellationToken) =>
-        Autonomy.Of(await rules.RulesAsync(cluster, cancellationToken), clusters.Find(cluster)?.Entry.IsDemo is true, runbook?.Name ?? "", trouble.Tags).Level;
+    public async Task<AutonomyLevel> LevelAsync(
+        string cluster,
+        Runbook? runbook,
+        Trouble trouble,
+        CancellationToken cancellationToken
+    ) =>
+        Autonomy
+            .Of(
+                await rules.RulesAsync(cluster, cancellationToken),
+                clusters.Find(cluster)?.Entry.IsDemo is true,
+                runbook?.Name ?? "",
+                trouble.Tags
+            )
+            .Level;
 
     /// <summary>Everything that the guardrails look at.</summary>
     /// <exception cref="SqliteException">What was done before, or what people set, cannot be read: nothing may be done.</exception>
-    public async Task<Situation> SituationAsync(Incident incident, Runbook runbook, Trouble trouble, IncidentBook book, CancellationToken cancellationToken)
+    public async Task<Situation> SituationAsync(
+        Incident incident,
+        Runbook runbook,
+        Trouble trouble,
+        IncidentBook book,
+        CancellationToken cancellationToken
+    )
     {
         var live = clusters.Find(incident.Cluster)!;
         var set = await rules.RulesAsync(incident.Cluster, cancellationToken);
         return new()
         {
-            Incident = incident, Runbook = runbook, Trouble = trouble, Killed = calls.Killed, Paused = live.Entry.Paused,
+            Incident = incident,
+            Runbook = runbook,
+            Trouble = trouble,
+            Killed = calls.Killed,
+            Paused = live.Entry.Paused,
             Windows = await rules.WindowsAsync(cancellationToken),
             Recent = await book.Entries.ListAsync(incident.Cluster, null, null, 200, cancellationToken),
             Leeway = Autonomy.Of(set, live.Entry.IsDemo, runbook.Name, trouble.Tags),

@@ -6,7 +6,15 @@ using Microsoft.Data.Sqlite;
 namespace Jarvis.Server.Notifications;
 
 /// <summary>Follows the event log from where it stood when the server ended, and puts what people should hear into the outbox.</summary>
-internal sealed partial class Announcer(EventLog events, Outbox outbox, ChannelStore store, Sender sender, LiveClusters clusters, TimeProvider time, ILogger<Announcer> log) : BackgroundService
+internal sealed partial class Announcer(
+    EventLog events,
+    Outbox outbox,
+    ChannelStore store,
+    Sender sender,
+    LiveClusters clusters,
+    TimeProvider time,
+    ILogger<Announcer> log
+) : BackgroundService
 {
     private const int Far = 1_000;
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(2);
@@ -22,7 +30,9 @@ internal sealed partial class Announcer(EventLog events, Outbox outbox, ChannelS
     /// <summary>Announces in one transaction, beside whatever else is put down in it.</summary>
     public async Task AnnounceAsync(Action<Announcement> tell, long? cursor, CancellationToken cancellationToken)
     {
-        var channels = (await store.ReadAsync(cancellationToken)).Select(c => KeyValuePair.Create(c.Id, sender.Of(c).Manner)).ToList();
+        var channels = (await store.ReadAsync(cancellationToken))
+            .Select(c => KeyValuePair.Create(c.Id, sender.Of(c).Manner))
+            .ToList();
         IReadOnlyList<Notice> news = [];
         await outbox.WriteAsync(
             connection =>
@@ -31,8 +41,13 @@ internal sealed partial class Announcer(EventLog events, Outbox outbox, ChannelS
                 tell(announcement);
                 news = announcement.News;
             },
-            cursor, cancellationToken);
-        foreach (var notice in news.Where(n => time.GetUtcNow() - n.At < Fresh)) Told?.Invoke(notice);
+            cursor,
+            cancellationToken
+        );
+        foreach (var notice in news.Where(n => time.GetUtcNow() - n.At < Fresh))
+        {
+            Told?.Invoke(notice);
+        }
     }
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
@@ -47,7 +62,11 @@ internal sealed partial class Announcer(EventLog events, Outbox outbox, ChannelS
             }
             catch (Exception e) when (e is SqliteException or EventLogUnavailableException or FollowerLaggedException)
             {
-                if (!troubled) LogUnread(e.Message);
+                if (!troubled)
+                {
+                    LogUnread(e.Message);
+                }
+
                 troubled = true;
             }
             catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
@@ -70,7 +89,11 @@ internal sealed partial class Announcer(EventLog events, Outbox outbox, ChannelS
             await TakeUpAsync(cancellationToken);
             while (await next)
             {
-                if (rows.Current.Id > _read) await TakeAsync([rows.Current], cancellationToken);
+                if (rows.Current.Id > _read)
+                {
+                    await TakeAsync([rows.Current], cancellationToken);
+                }
+
                 next = rows.MoveNextAsync().AsTask();
             }
         }
@@ -86,19 +109,42 @@ internal sealed partial class Announcer(EventLog events, Outbox outbox, ChannelS
     {
         var newest = (await events.ReadAsync(new() { Limit = 1 }, cancellationToken)).Newest;
         var before = await outbox.CursorAsync(cancellationToken);
-        var past = before is null ? (await events.ReadAsync(new() { To = _begun.AddMilliseconds(-1), Limit = 1 }, cancellationToken)).Items is [var last] ? last.Id : 0 : newest;
+        var past = before is null
+            ? (await events.ReadAsync(new() { To = _begun.AddMilliseconds(-1), Limit = 1 }, cancellationToken)).Items
+                is [var last]
+                ? last.Id
+                : 0
+            : newest;
         _read = _kept = before is { } known && known <= newest ? known : past;
-        if (before != _read) await outbox.WriteAsync(null, _read, cancellationToken);
-        while (await events.SinceAsync(_read, EventQuery.MaxLimit, cancellationToken) is { Count: > 0 } rows) await TakeAsync(rows, cancellationToken);
+        if (before != _read)
+        {
+            await outbox.WriteAsync(null, _read, cancellationToken);
+        }
+
+        while (await events.SinceAsync(_read, EventQuery.MaxLimit, cancellationToken) is { Count: > 0 } rows)
+        {
+            await TakeAsync(rows, cancellationToken);
+        }
     }
 
     private async Task TakeAsync(IReadOnlyList<EventRow> rows, CancellationToken cancellationToken)
     {
         var notices = rows.Where(r => time.GetUtcNow() - r.At < Stale).Select(Read).OfType<Notice>().ToList();
         var last = rows[^1].Id;
-        if (notices.Count > 0) await AnnounceAsync(a => notices.ForEach(a.Tell), last, cancellationToken);
-        else if (last - _kept >= Far) await outbox.WriteAsync(null, last, cancellationToken);
-        if (notices.Count > 0 || last - _kept >= Far) _kept = last;
+        if (notices.Count > 0)
+        {
+            await AnnounceAsync(a => notices.ForEach(a.Tell), last, cancellationToken);
+        }
+        else if (last - _kept >= Far)
+        {
+            await outbox.WriteAsync(null, last, cancellationToken);
+        }
+
+        if (notices.Count > 0 || last - _kept >= Far)
+        {
+            _kept = last;
+        }
+
         _read = last;
     }
 
@@ -116,9 +162,15 @@ internal sealed partial class Announcer(EventLog events, Outbox outbox, ChannelS
     }
 
     private IReadOnlyList<string> TagsOf(Notice notice) =>
-        notice is { Cluster: { } key, Target: ['g', 'u', 'e', 's', 't', '/', .. var vmid] } && int.TryParse(vmid, out var id) ? clusters.Find(key)?.Current.Guest(id)?.Tags ?? [] : [];
+        notice is { Cluster: { } key, Target: ['g', 'u', 'e', 's', 't', '/', .. var vmid] }
+        && int.TryParse(vmid, out var id)
+            ? clusters.Find(key)?.Current.Guest(id)?.Tags ?? []
+            : [];
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Nothing new is announced, for it cannot be read or put down: {Why}")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Nothing new is announced, for it cannot be read or put down: {Why}"
+    )]
     private partial void LogUnread(string why);
 
     [LoggerMessage(Level = LogLevel.Error, Message = "Event {Id} ({Type}) is announced to nobody: {Why}")]

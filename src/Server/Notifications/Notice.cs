@@ -6,7 +6,14 @@ namespace Jarvis.Server.Notifications;
 
 /// <summary>What it is about; each has a switch of its own on a route.</summary>
 [JsonConverter(typeof(CamelCase<NoticeKind>))]
-public enum NoticeKind { Problem, Approval, Digest, Message, Visitor }
+public enum NoticeKind
+{
+    Problem,
+    Approval,
+    Digest,
+    Message,
+    Visitor,
+}
 
 /// <summary>Something to tell people, as it stands now.</summary>
 internal sealed record Notice
@@ -22,10 +29,18 @@ internal sealed record Notice
     public required Severity Severity { get; init; }
 
     /// <summary>One line, short and without what could deceive.</summary>
-    public required string Title { get => _title; init => _title = Clean(value.ReplaceLineEndings(" "), LongestTitle); }
+    public required string Title
+    {
+        get => _title;
+        init => _title = Clean(value.ReplaceLineEndings(" "), LongestTitle);
+    }
 
     /// <summary>Lines that say more; may be empty.</summary>
-    public string Text { get => _text; init => _text = Clean(value, LongestText); }
+    public string Text
+    {
+        get => _text;
+        init => _text = Clean(value, LongestText);
+    }
 
     /// <summary>Where the screen shows it, from the root.</summary>
     public string? Path { get; init; }
@@ -53,14 +68,15 @@ internal sealed record Notice
 
     /// <summary>The title with what it means for the reader before it.</summary>
     [JsonIgnore]
-    public string Headline => (Kind, Over, Severity) switch
-    {
-        (NoticeKind.Problem, true, _) => $"Over: {Title}",
-        (NoticeKind.Problem, _, Severity.Critical) => $"Critical: {Title}",
-        (NoticeKind.Problem, _, > Severity.Info) => $"Warning: {Title}",
-        (NoticeKind.Approval, false, _) => $"Waits for you: {Title}",
-        _ => Title,
-    };
+    public string Headline =>
+        (Kind, Over, Severity) switch
+        {
+            (NoticeKind.Problem, true, _) => $"Over: {Title}",
+            (NoticeKind.Problem, _, Severity.Critical) => $"Critical: {Title}",
+            (NoticeKind.Problem, _, > Severity.Info) => $"Warning: {Title}",
+            (NoticeKind.Approval, false, _) => $"Waits for you: {Title}",
+            _ => Title,
+        };
 
     private static string Clean(string text, int most)
     {
@@ -76,10 +92,20 @@ internal sealed record Notice
 /// <param name="Before">What the channel called its last message of this thread; null for the first.</param>
 /// <param name="Edit">That message is brought up to date instead of sending another.</param>
 /// <param name="Again">The server ended while it was being sent; it may have arrived.</param>
-internal sealed record Letter(string Id, Notice Notice, Uri? Link = null, string? Before = null, bool Edit = false, bool Again = false)
+internal sealed record Letter(
+    string Id,
+    Notice Notice,
+    Uri? Link = null,
+    string? Before = null,
+    bool Edit = false,
+    bool Again = false
+)
 {
     /// <summary>What people read below the headline.</summary>
-    public string Text => Again ? $"{Notice.Text}\n(The server was restarted while this was being sent; you may have it twice.)".TrimStart() : Notice.Text;
+    public string Text =>
+        Again
+            ? $"{Notice.Text}\n(The server was restarted while this was being sent; you may have it twice.)".TrimStart()
+            : Notice.Text;
 
     /// <summary>The same, with the link at its end.</summary>
     public string Body => $"{Text}\n{Link}".Trim();

@@ -10,8 +10,14 @@ internal static class QuietHours
         for (var day = today.AddDays(-1); day <= today; day = day.AddDays(1))
         {
             // An hour that comes twice belongs to the quiet both times.
-            var (begins, ends) = (At(day, from, zone, second: false), At(from < to ? day : day.AddDays(1), to, zone, second: true));
-            if (begins <= now && now < ends) return ends;
+            var (begins, ends) = (
+                At(day, from, zone, second: false),
+                At(from < to ? day : day.AddDays(1), to, zone, second: true)
+            );
+            if (begins <= now && now < ends)
+            {
+                return ends;
+            }
         }
 
         return null;
@@ -27,9 +33,17 @@ internal static class QuietHours
             return new(wall, second ? offsets.Min() : offsets.Max());
         }
 
-        if (!zone.IsInvalidTime(wall)) return new(wall, zone.GetUtcOffset(wall));
+        if (!zone.IsInvalidTime(wall))
+        {
+            return new(wall, zone.GetUtcOffset(wall));
+        }
+
         var before = zone.GetUtcOffset(wall.AddHours(-3));
-        while (zone.IsInvalidTime(wall)) wall = wall.AddMinutes(-1);
+        while (zone.IsInvalidTime(wall))
+        {
+            wall = wall.AddMinutes(-1);
+        }
+
         return new DateTimeOffset(wall, before).AddMinutes(1);
     }
 }

@@ -8,7 +8,13 @@ using Microsoft.Data.Sqlite;
 namespace Jarvis.Server.Notifications;
 
 /// <summary>Hands a letter to a channel with its secrets, and keeps what came of it beside the channel.</summary>
-internal sealed partial class Sender(IEnumerable<Channel> kinds, ChannelStore store, ChannelSecrets secrets, EventLog events, ILogger<Sender> log)
+internal sealed partial class Sender(
+    IEnumerable<Channel> kinds,
+    ChannelStore store,
+    ChannelSecrets secrets,
+    EventLog events,
+    ILogger<Sender> log
+)
 {
     private readonly ConcurrentDictionary<long, bool> _works = new();
 
@@ -58,7 +64,15 @@ internal sealed partial class Sender(IEnumerable<Channel> kinds, ChannelStore st
         var all = new Dictionary<string, string>(channel.Values);
         if (channel.Secrets.Count > 0)
         {
-            foreach (var (id, value) in JsonSerializer.Deserialize(File.ReadAllText(secrets.PathOf($"{channel.Id}")), NotificationsJson.Default.DictionaryStringString)!) all[id] = value;
+            foreach (
+                var (id, value) in JsonSerializer.Deserialize(
+                    File.ReadAllText(secrets.PathOf($"{channel.Id}")),
+                    NotificationsJson.Default.DictionaryStringString
+                )!
+            )
+            {
+                all[id] = value;
+            }
         }
 
         return new(all);
@@ -79,12 +93,22 @@ internal sealed partial class Sender(IEnumerable<Channel> kinds, ChannelStore st
         // Told once when it begins to fail, and once when that is over.
         var before = _works.GetOrAdd(channel.Id, channel.Last?.Taken ?? true);
         _works[channel.Id] = taken;
-        if (taken == before) return;
-        events.TryPost(new()
+        if (taken == before)
         {
-            Type = taken ? "notification.works" : "notification.failed", Severity = taken ? Severity.Info : Severity.Warning, Source = Source.System,
-            Summary = taken ? $"Notifications by {channel.Name} arrive again." : $"Notifications by {channel.Name} do not arrive: {PlainText.Shown(said, 300)}",
-        });
+            return;
+        }
+
+        events.TryPost(
+            new()
+            {
+                Type = taken ? "notification.works" : "notification.failed",
+                Severity = taken ? Severity.Info : Severity.Warning,
+                Source = Source.System,
+                Summary = taken
+                    ? $"Notifications by {channel.Name} arrive again."
+                    : $"Notifications by {channel.Name} do not arrive: {PlainText.Shown(said, 300)}",
+            }
+        );
     }
 
     [LoggerMessage(Level = LogLevel.Error, Message = "The secrets of the channel {Channel} cannot be read: {Why}")]

@@ -7,7 +7,18 @@ using Jarvis.Server.Persistence;
 namespace Jarvis.Server.Notifications;
 
 /// <summary>What comes by the clock: reminders, the daily digest, and a sign of life to whoever watches this server.</summary>
-internal sealed partial class Timetable(Announcer announcer, Outbox outbox, ChannelStore store, Heartbeat heartbeat, Reminders reminders, EventLog events, EventsOptions kept, AppDb db, TimeProvider time, ILogger<Timetable> log) : BackgroundService
+internal sealed partial class Timetable(
+    Announcer announcer,
+    Outbox outbox,
+    ChannelStore store,
+    Heartbeat heartbeat,
+    Reminders reminders,
+    EventLog events,
+    EventsOptions kept,
+    AppDb db,
+    TimeProvider time,
+    ILogger<Timetable> log
+) : BackgroundService
 {
     private const int MostOpen = 20;
     private const int KeptDays = 30;
@@ -24,11 +35,22 @@ internal sealed partial class Timetable(Announcer announcer, Outbox outbox, Chan
             {
                 var settings = await store.SettingsAsync(stoppingToken);
                 // Silence is the alarm: a server that remembers nothing any more must not say that it is well.
-                if (events.Health.Available) await heartbeat.BeatAsync(TimeSpan.FromMinutes(settings.HeartbeatMinutes), stoppingToken);
+                if (events.Health.Available)
+                {
+                    await heartbeat.BeatAsync(TimeSpan.FromMinutes(settings.HeartbeatMinutes), stoppingToken);
+                }
+
                 await announcer.AnnounceAsync(a => a.Remind(), null, stoppingToken);
                 await reminders.TellAsync(stoppingToken);
-                if (settings.DigestAt is { } at) await DigestAsync(at, Routing.ZoneOf(settings), stoppingToken);
-                if (time.GetUtcNow().Minute == 0) await outbox.TidyAsync(Math.Min(KeptDays, kept.KeepNamesDays) * Day, stoppingToken);
+                if (settings.DigestAt is { } at)
+                {
+                    await DigestAsync(at, Routing.ZoneOf(settings), stoppingToken);
+                }
+
+                if (time.GetUtcNow().Minute == 0)
+                {
+                    await outbox.TidyAsync(Math.Min(KeptDays, kept.KeepNamesDays) * Day, stoppingToken);
+                }
             }
             catch (Exception e) when (!stoppingToken.IsCancellationRequested)
             {
@@ -41,33 +63,119 @@ internal sealed partial class Timetable(Announcer announcer, Outbox outbox, Chan
     private async Task DigestAsync(TimeOnly at, TimeZoneInfo zone, CancellationToken cancellationToken)
     {
         var now = time.GetUtcNow();
-        var due = QuietHours.At(DateOnly.FromDateTime(TimeZoneInfo.ConvertTime(now, zone).DateTime), at, zone, second: false);
-        if (now < due || now - due > Late || (await events.ReadAsync(new() { Type = "digest.ready", From = due, Limit = 1 }, cancellationToken)).Items.Count > 0) return;
-        var (opened, solved, escalated) = (await TodayAsync("incident.opened"), await TodayAsync("incident.resolved"), await TodayAsync("incident.escalated"));
-        var open = await OpenAsync(cancellationToken);
-        var findings = await events.ReadAsync(new() { Type = "finding.new", From = now - Day, Limit = MostOpen }, cancellationToken);
-        var lines = new List<string> { string.Create(CultureInfo.InvariantCulture, $"Incidents in 24 hours: {opened.Count} opened, {solved.Count} solved, {escalated.Count} left to people.") };
-        // What was cured quietly is told of here alone.
-        if (solved.Count > 0) lines.Add($"Solved:\n{string.Join('\n', solved.Take(MostOpen).Select(s => $"- {s.What.Summary}"))}{(solved.Count > MostOpen ? "\n- and more" : "")}");
-        if (open.Count > 0) lines.Add($"Lasting, and taken on by nobody:\n{string.Join('\n', open.Select(n => $"- {n.Headline}"))}");
-        if (findings.Items.Count > 0) lines.Add($"Found on the rounds:\n{string.Join('\n', findings.Items.Select(f => $"- {f.What.Summary}"))}");
-        var summary = open.Count > 0 ? $"Your lab today: {open.Count} {(open.Count == 1 ? "thing needs" : "things need")} a look" : "Your lab today: all is well";
-        await events.AppendAsync(
-            new() { Type = "digest.ready", Severity = Severity.Info, Source = Source.Monitor, Summary = summary, Data = JsonSerializer.SerializeToElement(new DigestView(string.Join("\n", lines), opened.Count, solved.Count, escalated.Count), NotificationsJson.Default.DigestView) }, cancellationToken);
+        var due = QuietHours.At(
+            DateOnly.FromDateTime(TimeZoneInfo.ConvertTime(now, zone).DateTime),
+            at,
+            zone,
+            second: false
+        );
+        if (now < due || now - due > Late || (
+                await events.ReadAsync(
+                    new()
+                    {
+                        Type = "digest.ready",
+                        From = due,
+                        Limit = 1,
+                    },
+                    cancellationToken
+                )
+            ).Items.Count > 0)
+        {
+            return;
+        }
 
-        async Task<IReadOnlyList<EventRow>> TodayAsync(string type) => (await events.ReadAsync(new() { Type = type, From = now - Day, Limit = EventQuery.MaxLimit }, cancellationToken)).Items;
+        var (opened, solved, escalated) = (
+            await TodayAsync("incident.opened"),
+            await TodayAsync("incident.resolved"),
+            await TodayAsync("incident.escalated")
+        );
+        var open = await OpenAsync(cancellationToken);
+        var findings = await events.ReadAsync(
+            new()
+            {
+                Type = "finding.new",
+                From = now - Day,
+                Limit = MostOpen,
+            },
+            cancellationToken
+        );
+        var lines = new List<string>
+        {
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"Incidents in 24 hours: {opened.Count} opened, {solved.Count} solved, {escalated.Count} left to people."
+            ),
+        };
+        // What was cured quietly is told of here alone.
+        if (solved.Count > 0)
+        {
+            lines.Add(
+                $"Solved:\n{string.Join('\n', solved.Take(MostOpen).Select(s => $"- {s.What.Summary}"))}{(solved.Count > MostOpen ? "\n- and more" : "")}"
+            );
+        }
+
+        if (open.Count > 0)
+        {
+            lines.Add($"Lasting, and taken on by nobody:\n{string.Join('\n', open.Select(n => $"- {n.Headline}"))}");
+        }
+
+        if (findings.Items.Count > 0)
+        {
+            lines.Add($"Found on the rounds:\n{string.Join('\n', findings.Items.Select(f => $"- {f.What.Summary}"))}");
+        }
+
+        var summary =
+            open.Count > 0
+                ? $"Your lab today: {open.Count} {(open.Count == 1 ? "thing needs" : "things need")} a look"
+                : "Your lab today: all is well";
+        await events.AppendAsync(
+            new()
+            {
+                Type = "digest.ready",
+                Severity = Severity.Info,
+                Source = Source.Monitor,
+                Summary = summary,
+                Data = JsonSerializer.SerializeToElement(
+                    new DigestView(string.Join("\n", lines), opened.Count, solved.Count, escalated.Count),
+                    NotificationsJson.Default.DigestView
+                ),
+            },
+            cancellationToken
+        );
+
+        async Task<IReadOnlyList<EventRow>> TodayAsync(string type) =>
+            (
+                await events.ReadAsync(
+                    new()
+                    {
+                        Type = type,
+                        From = now - Day,
+                        Limit = EventQuery.MaxLimit,
+                    },
+                    cancellationToken
+                )
+            ).Items;
     }
 
-    private Task<IReadOnlyList<Notice>> OpenAsync(CancellationToken cancellationToken) => db.ReadAsync(
-        connection =>
-        {
-            using var command = connection.Command("SELECT notice FROM notification_threads WHERE open = 1 ORDER BY told_at LIMIT $0", MostOpen);
-            using var row = command.ExecuteReader();
-            List<Notice> open = [];
-            while (row.Read()) open.Add(JsonSerializer.Deserialize(row.GetString(0), NotificationsJson.Default.Notice)!);
-            return (IReadOnlyList<Notice>)open;
-        },
-        cancellationToken);
+    private Task<IReadOnlyList<Notice>> OpenAsync(CancellationToken cancellationToken) =>
+        db.ReadAsync(
+            connection =>
+            {
+                using var command = connection.Command(
+                    "SELECT notice FROM notification_threads WHERE open = 1 ORDER BY told_at LIMIT $0",
+                    MostOpen
+                );
+                using var row = command.ExecuteReader();
+                List<Notice> open = [];
+                while (row.Read())
+                {
+                    open.Add(JsonSerializer.Deserialize(row.GetString(0), NotificationsJson.Default.Notice)!);
+                }
+
+                return (IReadOnlyList<Notice>)open;
+            },
+            cancellationToken
+        );
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Reminders and the digest wait: {Why}")]
     private partial void LogFailed(string why);
@@ -89,14 +197,25 @@ internal sealed class Heartbeat(ChannelHttp http, ChannelSecrets secrets, TimePr
 
     public void Set(string? address)
     {
-        if (address is null) secrets.Remove(Name);
-        else secrets.Write(Name, address);
+        if (address is null)
+        {
+            secrets.Remove(Name);
+        }
+        else
+        {
+            secrets.Write(Name, address);
+        }
+
         (_beaten, Last) = (default, null);
     }
 
     public async Task BeatAsync(TimeSpan every, CancellationToken cancellationToken)
     {
-        if (!IsSet || time.GetUtcNow() - _beaten < every) return;
+        if (!IsSet || time.GetUtcNow() - _beaten < every)
+        {
+            return;
+        }
+
         _beaten = time.GetUtcNow();
         try
         {

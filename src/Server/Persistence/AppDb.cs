@@ -6,7 +6,8 @@ namespace Jarvis.Server.Persistence;
 /// <summary><c>jarvis.db</c> with the tables of every <see cref="Schema"/>: made and migrated before any feature starts,
 /// tried again while it cannot be.</summary>
 public sealed partial class AppDb(DataFolder folder, IEnumerable<Schema> schemas, TimeProvider time, ILogger<AppDb> log)
-    : BackgroundService, IHostedLifecycleService
+    : BackgroundService,
+        IHostedLifecycleService
 {
     internal const string Name = "jarvis.db";
     private const int CannotOpen = 14;
@@ -31,7 +32,11 @@ public sealed partial class AppDb(DataFolder folder, IEnumerable<Schema> schemas
     {
         cancellationToken.ThrowIfCancellationRequested();
         ThrowIfUnusable();
-        if (!_readers.TryTake(out var connection)) connection = _file.OpenReader();
+        if (!_readers.TryTake(out var connection))
+        {
+            connection = _file.OpenReader();
+        }
+
         try
         {
             var result = read(connection);
@@ -73,7 +78,11 @@ public sealed partial class AppDb(DataFolder folder, IEnumerable<Schema> schemas
     {
         base.Dispose();
         _writer?.Dispose();
-        while (_readers.TryTake(out var reader)) reader.Dispose();
+        while (_readers.TryTake(out var reader))
+        {
+            reader.Dispose();
+        }
+
         _file.ForgetReaders();
         _gate.Dispose();
         _occupied?.Dispose();
@@ -90,14 +99,23 @@ public sealed partial class AppDb(DataFolder folder, IEnumerable<Schema> schemas
         using var timer = new PeriodicTimer(Pause, time);
         while (await timer.WaitForNextTickAsync(stoppingToken))
         {
-            if (_trouble is null) CopyLog();
-            else TryOpen();
+            if (_trouble is null)
+            {
+                CopyLog();
+            }
+            else
+            {
+                TryOpen();
+            }
         }
     }
 
     private void ThrowIfUnusable()
     {
-        if (_trouble is { } why) throw new SqliteException(why, CannotOpen);
+        if (_trouble is { } why)
+        {
+            throw new SqliteException(why, CannotOpen);
+        }
     }
 
     // Beside the writers: somebody's answer would wait for the disk.
@@ -105,7 +123,15 @@ public sealed partial class AppDb(DataFolder folder, IEnumerable<Schema> schemas
     {
         try
         {
-            if (new FileInfo($"{_file.Path}-wal") is not { Exists: true, Length: > LongLog, LastWriteTimeUtc: var written } || written == _copied) return;
+            if (
+                new FileInfo($"{_file.Path}-wal")
+                    is not { Exists: true, Length: > LongLog, LastWriteTimeUtc: var written }
+                || written == _copied
+            )
+            {
+                return;
+            }
+
             _file.CopyLog();
             _copied = written;
         }
@@ -121,12 +147,21 @@ public sealed partial class AppDb(DataFolder folder, IEnumerable<Schema> schemas
         {
             _occupied ??= folder.Occupy();
             _writer ??= _file.OpenWriter(cacheKiB: 512, copiesLog: false);
-            if (_trouble is not null) LogReady(folder.Path);
+            if (_trouble is not null)
+            {
+                LogReady(folder.Path);
+            }
+
             _trouble = null;
         }
-        catch (Exception e) when (e is SqliteException or IOException or UnauthorizedAccessException or SchemaTooNewException)
+        catch (Exception e)
+            when (e is SqliteException or IOException or UnauthorizedAccessException or SchemaTooNewException)
         {
-            if (_trouble != e.Message) LogUnusable(_file.Path, e.Message);
+            if (_trouble != e.Message)
+            {
+                LogUnusable(_file.Path, e.Message);
+            }
+
             _trouble = e.Message;
         }
     }
@@ -137,6 +172,9 @@ public sealed partial class AppDb(DataFolder folder, IEnumerable<Schema> schemas
     [LoggerMessage(Level = LogLevel.Warning, Message = "The log of {File} is not taken into it yet: {Why}")]
     private partial void LogUncopied(string file, string why);
 
-    [LoggerMessage(Level = LogLevel.Critical, Message = "{File} cannot be used: {Why}; accounts and settings are out of reach until it can")]
+    [LoggerMessage(
+        Level = LogLevel.Critical,
+        Message = "{File} cannot be used: {Why}; accounts and settings are out of reach until it can"
+    )]
     private partial void LogUnusable(string file, string why);
 }

@@ -10,7 +10,12 @@ namespace Jarvis.Server.Persistence;
 /// <param name="Files">Every file, in the order of the archive.</param>
 /// <param name="Tables">The version of each feature's tables, by database file.</param>
 public sealed record BackupManifest(
-    int Format, string Product, DateTimeOffset MadeAt, IReadOnlyList<BackupFile> Files, IReadOnlyDictionary<string, IReadOnlyDictionary<string, long>> Tables)
+    int Format,
+    string Product,
+    DateTimeOffset MadeAt,
+    IReadOnlyList<BackupFile> Files,
+    IReadOnlyDictionary<string, IReadOnlyDictionary<string, long>> Tables
+)
 {
     public const int CurrentFormat = 1;
     public const string Name = "manifest.json";
@@ -30,10 +35,28 @@ public sealed record BackupManifest(
             throw new BackupException($"its manifest cannot be read: {e.Message}");
         }
 
-        if (manifest is not { Files: not null, Tables: not null }) throw new BackupException("its manifest is empty.");
-        if (manifest.Format != CurrentFormat) throw new BackupException($"it has format {manifest.Format}, and this program reads format {CurrentFormat}; use the version that made it ({manifest.Product}).");
-        foreach (var file in manifest.Files) file.ThrowIfUnsafe();
-        if (manifest.Files.DistinctBy(f => f.Path, StringComparer.Ordinal).Count() != manifest.Files.Count) throw new BackupException("its manifest names a file twice.");
+        if (manifest is not { Files: not null, Tables: not null })
+        {
+            throw new BackupException("its manifest is empty.");
+        }
+
+        if (manifest.Format != CurrentFormat)
+        {
+            throw new BackupException(
+                $"it has format {manifest.Format}, and this program reads format {CurrentFormat}; use the version that made it ({manifest.Product})."
+            );
+        }
+
+        foreach (var file in manifest.Files)
+        {
+            file.ThrowIfUnsafe();
+        }
+
+        if (manifest.Files.DistinctBy(f => f.Path, StringComparer.Ordinal).Count() != manifest.Files.Count)
+        {
+            throw new BackupException("its manifest names a file twice.");
+        }
+
         return manifest;
     }
 }
@@ -48,9 +71,20 @@ public sealed record BackupFile(string Path, long Bytes, string Sha256, string M
 
     internal void ThrowIfUnsafe()
     {
-        if (string.IsNullOrEmpty(Path) || Path.Length > 1000 || Path.StartsWith('/') || Path.Contains('\\', StringComparison.Ordinal) || Path.Contains('\0', StringComparison.Ordinal)
-            || Path.Split('/').Any(part => part is "" or "." or "..") || Bytes < 0 || Mode is not { Length: 3 } || Mode.Any(c => c is < '0' or > '7'))
+        if (
+            string.IsNullOrEmpty(Path)
+            || Path.Length > 1000
+            || Path.StartsWith('/')
+            || Path.Contains('\\', StringComparison.Ordinal)
+            || Path.Contains('\0', StringComparison.Ordinal)
+            || Path.Split('/').Any(part => part is "" or "." or "..")
+            || Bytes < 0
+            || Mode is not { Length: 3 }
+            || Mode.Any(c => c is < '0' or > '7')
+        )
+        {
             throw new BackupException($"its manifest names a file that no backup has: '{Path}'.");
+        }
     }
 }
 

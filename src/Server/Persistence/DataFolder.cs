@@ -14,9 +14,19 @@ public sealed class DataFolder(string path)
     /// <exception cref="UnauthorizedAccessException">It cannot be made.</exception>
     public void Ensure()
     {
-        if (Directory.Exists(Path)) return;
-        if (OperatingSystem.IsWindows()) Directory.CreateDirectory(Path);
-        else Directory.CreateDirectory(Path, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
+        if (Directory.Exists(Path))
+        {
+            return;
+        }
+
+        if (OperatingSystem.IsWindows())
+        {
+            Directory.CreateDirectory(Path);
+        }
+        else
+        {
+            Directory.CreateDirectory(Path, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
+        }
     }
 
     /// <summary>Keeps every other server out of the folder until disposed, the death of this process included.</summary>
@@ -30,13 +40,20 @@ public sealed class DataFolder(string path)
         {
             var occupied = new FileStream(File(InUse), FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
             // Made by the server, so that a copy made by another user need not make one that the server cannot open.
-            if (!System.IO.File.Exists(File(Changing))) System.IO.File.WriteAllBytes(File(Changing), []);
+            if (!System.IO.File.Exists(File(Changing)))
+            {
+                System.IO.File.WriteAllBytes(File(Changing), []);
+            }
+
             return occupied;
         }
         catch (IOException e) when (IsHeld(e))
         {
-            throw new OptionsValidationException("Data", typeof(DataOptions),
-                [$"Data:Folder: another server is using {Path}; stop it, or give this one a folder of its own."]);
+            throw new OptionsValidationException(
+                "Data",
+                typeof(DataOptions),
+                [$"Data:Folder: another server is using {Path}; stop it, or give this one a folder of its own."]
+            );
         }
     }
 
@@ -48,7 +65,8 @@ public sealed class DataFolder(string path)
             using var shared = new FileStream(File(InUse), FileMode.Open, FileAccess.Read, FileShare.Read);
             return false;
         }
-        catch (Exception e) when (e is FileNotFoundException or DirectoryNotFoundException or UnauthorizedAccessException)
+        catch (Exception e)
+            when (e is FileNotFoundException or DirectoryNotFoundException or UnauthorizedAccessException)
         {
             return false;
         }
@@ -71,7 +89,12 @@ public sealed class DataFolder(string path)
     internal Task<IDisposable?> StandStillAsync(CancellationToken cancellationToken) =>
         HoldAsync(FileMode.Open, FileAccess.Read, TimeSpan.FromSeconds(30), cancellationToken);
 
-    private async Task<IDisposable?> HoldAsync(FileMode mode, FileAccess access, TimeSpan longest, CancellationToken cancellationToken)
+    private async Task<IDisposable?> HoldAsync(
+        FileMode mode,
+        FileAccess access,
+        TimeSpan longest,
+        CancellationToken cancellationToken
+    )
     {
         var began = System.Diagnostics.Stopwatch.GetTimestamp();
         while (true)

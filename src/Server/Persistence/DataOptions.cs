@@ -6,6 +6,9 @@ namespace Jarvis.Server.Persistence;
 public sealed class DataOptions
 {
     /// <summary>Folder for databases, keys and secrets; made for the owner alone if it is not there. A relative path begins where the server is started.</summary>
-    [Required(AllowEmptyStrings = false, ErrorMessage = "it takes a folder that the server may write to; leave the key out for ./data.")]
+    [Required(
+        AllowEmptyStrings = false,
+        ErrorMessage = "it takes a folder that the server may write to; leave the key out for ./data."
+    )]
     public string Folder { get; set; } = "data";
 }

@@ -11,7 +11,8 @@ public static class DatabaseCopy
     {
         Span<byte> head = stackalloc byte[16];
         using var stream = new FileStream(file, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
-        return stream.ReadAtLeast(head, head.Length, throwOnEndOfStream: false) == head.Length && head.SequenceEqual(Magic);
+        return stream.ReadAtLeast(head, head.Length, throwOnEndOfStream: false) == head.Length
+            && head.SequenceEqual(Magic);
     }
 
     /// <summary>Copies the file as it is at one moment, while others go on writing.</summary>
@@ -60,11 +61,23 @@ public static class DatabaseCopy
         command.CommandText = "SELECT EXISTS (SELECT 1 FROM sqlite_master WHERE name = 'schema_versions')";
         var versions = new SortedDictionary<string, long>(StringComparer.Ordinal);
         // A database of one feature alone has its version in its head, and the feature's name.
-        if (UserVersion(connection) is > 0 and var version) versions[Path.GetFileNameWithoutExtension(file)] = version;
-        if (command.ExecuteScalar() is not 1L) return versions;
+        if (UserVersion(connection) is > 0 and var version)
+        {
+            versions[Path.GetFileNameWithoutExtension(file)] = version;
+        }
+
+        if (command.ExecuteScalar() is not 1L)
+        {
+            return versions;
+        }
+
         command.CommandText = "SELECT owner, version FROM schema_versions";
         using var reader = command.ExecuteReader();
-        while (reader.Read()) versions[reader.GetString(0)] = reader.GetInt64(1);
+        while (reader.Read())
+        {
+            versions[reader.GetString(0)] = reader.GetInt64(1);
+        }
+
         return versions;
     }
 
@@ -77,7 +90,15 @@ public static class DatabaseCopy
 
     private static SqliteConnection Open(string file, SqliteOpenMode mode)
     {
-        var connection = new SqliteConnection(new SqliteConnectionStringBuilder { DataSource = file, Mode = mode, Pooling = false, DefaultTimeout = 30 }.ToString());
+        var connection = new SqliteConnection(
+            new SqliteConnectionStringBuilder
+            {
+                DataSource = file,
+                Mode = mode,
+                Pooling = false,
+                DefaultTimeout = 30,
+            }.ToString()
+        );
         try
         {
             connection.Open();

@@ -19,7 +19,11 @@ public sealed class Restore(DataFolder folder, IReadOnlyList<Schema> known, Time
     /// <param name="cancellationToken">Leaves the folder as it is.</param>
     /// <returns>What was restored, and where the folder of before now lies, if there was one.</returns>
     /// <exception cref="BackupException">It cannot be used, or a server is using the folder.</exception>
-    public async Task<(BackupManifest Manifest, string? Aside)> RunAsync(string archive, bool replace, CancellationToken cancellationToken)
+    public async Task<(BackupManifest Manifest, string? Aside)> RunAsync(
+        string archive,
+        bool replace,
+        CancellationToken cancellationToken
+    )
     {
         var stage = $"{folder.Path}.restoring-{Guid.NewGuid():N}";
         var made = !Directory.Exists(folder.Path);
@@ -28,7 +32,13 @@ public sealed class Restore(DataFolder folder, IReadOnlyList<Schema> known, Time
             // Makes the folder where there is none, so that no server takes it meanwhile.
             using var occupied = Occupy();
             var empty = IsEmpty();
-            if (!empty && !replace) throw new BackupException($"{folder.Path} is not empty. --replace puts it aside and restores; nothing in it is deleted.");
+            if (!empty && !replace)
+            {
+                throw new BackupException(
+                    $"{folder.Path} is not empty. --replace puts it aside and restores; nothing in it is deleted."
+                );
+            }
+
             Backup.MakeFolder(stage);
             var manifest = await UnpackAsync(archive, stage, cancellationToken);
             return (manifest, PutInPlace(stage, empty && IsEmpty()));
@@ -43,12 +53,20 @@ public sealed class Restore(DataFolder folder, IReadOnlyList<Schema> known, Time
         }
         finally
         {
-            if (Directory.Exists(stage)) Directory.Delete(stage, recursive: true);
-            if (made && Directory.Exists(folder.Path) && IsEmpty()) Directory.Delete(folder.Path, recursive: true);
+            if (Directory.Exists(stage))
+            {
+                Directory.Delete(stage, recursive: true);
+            }
+
+            if (made && Directory.Exists(folder.Path) && IsEmpty())
+            {
+                Directory.Delete(folder.Path, recursive: true);
+            }
         }
     }
 
-    private bool IsEmpty() => Directory.EnumerateFileSystemEntries(folder.Path).All(e => DataFolder.IsLock(Path.GetFileName(e)));
+    private bool IsEmpty() =>
+        Directory.EnumerateFileSystemEntries(folder.Path).All(e => DataFolder.IsLock(Path.GetFileName(e)));
 
     private IDisposable Occupy()
     {
@@ -70,22 +88,53 @@ public sealed class Restore(DataFolder folder, IReadOnlyList<Schema> known, Time
         var manifest = await ReadManifestAsync(tar, archive, cancellationToken);
         foreach (var one in manifest.Files)
         {
-            if (await tar.GetNextEntryAsync(copyData: false, cancellationToken) is not { EntryType: TarEntryType.RegularFile } entry || entry.Name != $"data/{one.Path}" || entry.Length != one.Bytes)
-                throw new BackupException($"{archive} has no {one.Path} where its manifest says; it is cut off or was changed. Nothing was restored.");
+            if (
+                await tar.GetNextEntryAsync(copyData: false, cancellationToken)
+                    is not { EntryType: TarEntryType.RegularFile } entry
+                || entry.Name != $"data/{one.Path}"
+                || entry.Length != one.Bytes
+            )
+            {
+                throw new BackupException(
+                    $"{archive} has no {one.Path} where its manifest says; it is cut off or was changed. Nothing was restored."
+                );
+            }
+
             await UnpackAsync(entry, one, Path.Combine(stage, one.Path), archive, cancellationToken);
         }
 
         if (await tar.GetNextEntryAsync(copyData: false, cancellationToken) is { } more)
-            throw new BackupException($"{archive} holds {more.Name}, which its manifest does not name. Nothing was restored.");
+        {
+            throw new BackupException(
+                $"{archive} holds {more.Name}, which its manifest does not name. Nothing was restored."
+            );
+        }
+
         return manifest;
     }
 
-    private async Task<BackupManifest> ReadManifestAsync(TarReader tar, string archive, CancellationToken cancellationToken)
+    private async Task<BackupManifest> ReadManifestAsync(
+        TarReader tar,
+        string archive,
+        CancellationToken cancellationToken
+    )
     {
-        if (await tar.GetNextEntryAsync(copyData: false, cancellationToken) is not { Name: BackupManifest.Name, EntryType: TarEntryType.RegularFile, Length: <= ManifestLimit } entry)
-            throw new BackupException($"{archive} is no backup of Jarvis: its first entry is not {BackupManifest.Name}.");
+        if (
+            await tar.GetNextEntryAsync(copyData: false, cancellationToken)
+            is not { Name: BackupManifest.Name, EntryType: TarEntryType.RegularFile, Length: <= ManifestLimit } entry
+        )
+        {
+            throw new BackupException(
+                $"{archive} is no backup of Jarvis: its first entry is not {BackupManifest.Name}."
+            );
+        }
+
         using var bytes = new MemoryStream();
-        if (entry.DataStream is { } stream) await stream.CopyToAsync(bytes, cancellationToken);
+        if (entry.DataStream is { } stream)
+        {
+            await stream.CopyToAsync(bytes, cancellationToken);
+        }
+
         var manifest = BackupManifest.Parse(bytes.ToArray());
         var versions = known.ToDictionary(s => s.Owner, s => s.Steps.Count, StringComparer.Ordinal);
         foreach (var (database, tables) in manifest.Tables)
@@ -93,33 +142,62 @@ public sealed class Restore(DataFolder folder, IReadOnlyList<Schema> known, Time
             foreach (var (owner, version) in tables)
             {
                 if (version > versions.GetValueOrDefault(owner, int.MaxValue))
-                    throw new BackupException($"{archive} was made by a newer version ({manifest.Product}): the tables of '{owner}' in {database} have version {version}, and this program knows up to {versions[owner]}.");
+                {
+                    throw new BackupException(
+                        $"{archive} was made by a newer version ({manifest.Product}): the tables of '{owner}' in {database} have version {version}, and this program knows up to {versions[owner]}."
+                    );
+                }
             }
         }
 
         return manifest;
     }
 
-    private static async Task UnpackAsync(TarEntry entry, BackupFile expected, string file, string archive, CancellationToken cancellationToken)
+    private static async Task UnpackAsync(
+        TarEntry entry,
+        BackupFile expected,
+        string file,
+        string archive,
+        CancellationToken cancellationToken
+    )
     {
         Backup.MakeFolder(Path.GetDirectoryName(file)!);
         var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.ReadWrite };
-        if (!OperatingSystem.IsWindows()) options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+        if (!OperatingSystem.IsWindows())
+        {
+            options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+        }
+
         await using (var target = new FileStream(file, options))
         {
-            if (entry.DataStream is { } data) await data.CopyToAsync(target, cancellationToken);
+            if (entry.DataStream is { } data)
+            {
+                await data.CopyToAsync(target, cancellationToken);
+            }
+
             target.Flush(flushToDisk: true);
             target.Position = 0;
             var hash = Convert.ToHexStringLower(await SHA256.HashDataAsync(target, cancellationToken));
-            if (hash != expected.Sha256) throw new BackupException($"{archive}: {expected.Path} is not what its manifest says; it was changed or damaged. Nothing was restored.");
+            if (hash != expected.Sha256)
+            {
+                throw new BackupException(
+                    $"{archive}: {expected.Path} is not what its manifest says; it was changed or damaged. Nothing was restored."
+                );
+            }
         }
 
-        if (!OperatingSystem.IsWindows()) File.SetUnixFileMode(file, expected.Permissions);
+        if (!OperatingSystem.IsWindows())
+        {
+            File.SetUnixFileMode(file, expected.Permissions);
+        }
     }
 
     private string? PutInPlace(string stage, bool empty)
     {
-        var aside = string.Create(CultureInfo.InvariantCulture, $"{folder.Path}.before-{time.GetUtcNow():yyyyMMdd-HHmmss}");
+        var aside = string.Create(
+            CultureInfo.InvariantCulture,
+            $"{folder.Path}.before-{time.GetUtcNow():yyyyMMdd-HHmmss}"
+        );
         Directory.Move(folder.Path, aside);
         try
         {
@@ -131,7 +209,11 @@ public sealed class Restore(DataFolder folder, IReadOnlyList<Schema> known, Time
             throw;
         }
 
-        if (!empty) return aside;
+        if (!empty)
+        {
+            return aside;
+        }
+
         Directory.Delete(aside, recursive: true);
         return null;
     }

@@ -13,7 +13,9 @@ public sealed record PersonalTable(string Name);
 
 /// <summary>The file was made by a newer version of the program.</summary>
 public sealed class SchemaTooNewException(string owner, long found, int known)
-    : Exception($"The tables of '{owner}' have version {found}; this program knows up to {known}. Install the newer version again, or restore a backup.");
+    : Exception(
+        $"The tables of '{owner}' have version {found}; this program knows up to {known}. Install the newer version again, or restore a backup."
+    );
 
 internal static class Migration
 {
@@ -22,20 +24,44 @@ internal static class Migration
     {
         var due = schemas.ToList();
         if (due.GroupBy(s => s.Owner).FirstOrDefault(g => g.Count() > 1) is { } twice)
-            throw new InvalidOperationException($"Two schemas are registered for '{twice.Key}'; a feature has one, with several steps.");
-        if (due.All(schema => Version(connection, schema.Owner) == schema.Steps.Count)) return;
+        {
+            throw new InvalidOperationException(
+                $"Two schemas are registered for '{twice.Key}'; a feature has one, with several steps."
+            );
+        }
+
+        if (due.All(schema => Version(connection, schema.Owner) == schema.Steps.Count))
+        {
+            return;
+        }
 
         using var transaction = connection.BeginTransaction(deferred: false);
-        Run(connection, "CREATE TABLE IF NOT EXISTS schema_versions (owner TEXT PRIMARY KEY, version INTEGER NOT NULL, at INTEGER NOT NULL) WITHOUT ROWID");
+        Run(
+            connection,
+            "CREATE TABLE IF NOT EXISTS schema_versions (owner TEXT PRIMARY KEY, version INTEGER NOT NULL, at INTEGER NOT NULL) WITHOUT ROWID"
+        );
         foreach (var schema in due)
         {
             var version = Version(connection, schema.Owner);
-            if (version > schema.Steps.Count) throw new SchemaTooNewException(schema.Owner, version, schema.Steps.Count);
-            foreach (var step in schema.Steps.Skip((int)version)) Run(connection, step);
-            Run(connection,
+            if (version > schema.Steps.Count)
+            {
+                throw new SchemaTooNewException(schema.Owner, version, schema.Steps.Count);
+            }
+
+            foreach (var step in schema.Steps.Skip((int)version))
+            {
+                Run(connection, step);
+            }
+
+            Run(
+                connection,
                 "INSERT INTO schema_versions VALUES ($owner, $version, $at) ON CONFLICT (owner) DO UPDATE SET version = $version, at = $at",
-                ("$owner", schema.Owner), ("$version", schema.Steps.Count), ("$at", time.GetUtcNow().ToUnixTimeMilliseconds()));
+                ("$owner", schema.Owner),
+                ("$version", schema.Steps.Count),
+                ("$at", time.GetUtcNow().ToUnixTimeMilliseconds())
+            );
         }
+
         transaction.Commit();
     }
 
@@ -43,18 +69,30 @@ internal static class Migration
     {
         using var exists = connection.CreateCommand();
         exists.CommandText = "SELECT 1 FROM sqlite_master WHERE name = 'schema_versions'";
-        if (exists.ExecuteScalar() is null) return 0;
+        if (exists.ExecuteScalar() is null)
+        {
+            return 0;
+        }
+
         using var command = connection.CreateCommand();
         command.CommandText = "SELECT version FROM schema_versions WHERE owner = $owner";
         command.Parameters.AddWithValue("$owner", owner);
         return command.ExecuteScalar() as long? ?? 0;
     }
 
-    private static void Run(SqliteConnection connection, string sql, params ReadOnlySpan<(string Name, object Value)> values)
+    private static void Run(
+        SqliteConnection connection,
+        string sql,
+        params ReadOnlySpan<(string Name, object Value)> values
+    )
     {
         using var command = connection.CreateCommand();
         command.CommandText = sql;
-        foreach (var (name, value) in values) command.Parameters.AddWithValue(name, value);
+        foreach (var (name, value) in values)
+        {
+            command.Parameters.AddWithValue(name, value);
+        }
+
         command.ExecuteNonQuery();
     }
 }

@@ -14,7 +14,11 @@ internal abstract class SecretFiles(DataFolder folder, string place, string endi
         folder.Ensure();
         new DataFolder(folder.File(place)).Ensure();
         var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
-        if (!OperatingSystem.IsWindows()) options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+        if (!OperatingSystem.IsWindows())
+        {
+            options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+        }
+
         var temporary = $"{file}.{Guid.NewGuid():N}.new";
         try
         {
@@ -43,7 +47,11 @@ internal abstract class SecretFiles(DataFolder folder, string place, string endi
         var swap = new SecretSwap(file, File.Exists(file) ? $"{file}.{Guid.NewGuid():N}.new" : null);
         try
         {
-            if (swap.Before is { } before) File.Copy(file, before);
+            if (swap.Before is { } before)
+            {
+                File.Copy(file, before);
+            }
+
             Write(key, secret);
             return swap;
         }
@@ -68,8 +76,15 @@ internal abstract class SecretFiles(DataFolder folder, string place, string endi
 
     private void Sweep(string pattern)
     {
-        if (!Directory.Exists(folder.File(place))) return;
-        foreach (var file in Directory.EnumerateFiles(folder.File(place), pattern)) File.Delete(file);
+        if (!Directory.Exists(folder.File(place)))
+        {
+            return;
+        }
+
+        foreach (var file in Directory.EnumerateFiles(folder.File(place), pattern))
+        {
+            File.Delete(file);
+        }
     }
 }
 
@@ -84,14 +99,27 @@ internal sealed class SecretSwap(string file, string? before) : IDisposable
     public void Keep()
     {
         _settled = true;
-        if (before is not null) File.Delete(before);
+        if (before is not null)
+        {
+            File.Delete(before);
+        }
     }
 
     public void Dispose()
     {
-        if (_settled) return;
+        if (_settled)
+        {
+            return;
+        }
+
         _settled = true;
-        if (before is null) File.Delete(file);
-        else File.Move(before, file, overwrite: true);
+        if (before is null)
+        {
+            File.Delete(file);
+        }
+        else
+        {
+            File.Move(before, file, overwrite: true);
+        }
     }
 }

@@ -18,11 +18,20 @@ public sealed class SqliteFile(string path, TimeProvider time, params IReadOnlyL
         var connection = Open(SqliteOpenMode.ReadWriteCreate, pooling: false);
         try
         {
-            if (!OperatingSystem.IsWindows()) File.SetUnixFileMode(path, UnixFileMode.UserRead | UnixFileMode.UserWrite);
-            Pragma(connection, $"""
+            if (!OperatingSystem.IsWindows())
+            {
+                File.SetUnixFileMode(path, UnixFileMode.UserRead | UnixFileMode.UserWrite);
+            }
+
+            Pragma(
+                connection,
+                $"""
                 PRAGMA auto_vacuum = INCREMENTAL; PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL;
-                PRAGMA foreign_keys = ON; PRAGMA cache_size = -{cacheKiB}; PRAGMA journal_size_limit = 8388608;{(copiesLog ? "" : " PRAGMA wal_autocheckpoint = 0;")}
-                """);
+                PRAGMA foreign_keys = ON; PRAGMA cache_size = -{cacheKiB}; PRAGMA journal_size_limit = 8388608;{(
+                    copiesLog ? "" : " PRAGMA wal_autocheckpoint = 0;"
+                )}
+                """
+            );
             Migration.Apply(connection, schemas, time);
             return connection;
         }
@@ -56,7 +65,13 @@ public sealed class SqliteFile(string path, TimeProvider time, params IReadOnlyL
     }
 
     private string Address(SqliteOpenMode mode, bool pooling) =>
-        new SqliteConnectionStringBuilder { DataSource = path, Mode = mode, Pooling = pooling, DefaultTimeout = 5 }.ToString();
+        new SqliteConnectionStringBuilder
+        {
+            DataSource = path,
+            Mode = mode,
+            Pooling = pooling,
+            DefaultTimeout = 5,
+        }.ToString();
 
     private SqliteConnection Open(SqliteOpenMode mode, bool pooling)
     {

@@ -11,8 +11,14 @@ namespace Jarvis.Server.Setup;
 /// <summary>The one-time link by which the first administrator is made: printed at each start while there is no account,
 /// held in memory alone.</summary>
 public sealed partial class SetupLink(
-    AuthStore accounts, AdminPassword admin, OperatorConsole console, IServer server, IHostApplicationLifetime lifetime, TimeProvider time, ILogger<SetupLink> log)
-    : BackgroundService
+    AuthStore accounts,
+    AdminPassword admin,
+    OperatorConsole console,
+    IServer server,
+    IHostApplicationLifetime lifetime,
+    TimeProvider time,
+    ILogger<SetupLink> log
+) : BackgroundService
 {
     private const int Size = 32;
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(5);
@@ -26,7 +32,9 @@ public sealed partial class SetupLink(
     {
         try
         {
-            return admin.File is null && accounts.Trouble is null && !await accounts.HasAccountsAsync(cancellationToken);
+            return admin.File is null
+                && accounts.Trouble is null
+                && !await accounts.HasAccountsAsync(cancellationToken);
         }
         catch (DbException)
         {
@@ -35,19 +43,30 @@ public sealed partial class SetupLink(
     }
 
     public bool Fits(string token) =>
-        _token is { } own && CryptographicOperations.FixedTimeEquals(SHA256.HashData(own), SHA256.HashData(Encoding.UTF8.GetBytes(token)));
+        _token is { } own
+        && CryptographicOperations.FixedTimeEquals(
+            SHA256.HashData(own),
+            SHA256.HashData(Encoding.UTF8.GetBytes(token))
+        );
 
     /// <summary>The link is used up.</summary>
     public void Forget() => _token = null;
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        if (admin.File is not null) return;
+        if (admin.File is not null)
+        {
+            return;
+        }
+
         var started = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         await using var registration = lifetime.ApplicationStarted.Register(() => started.TrySetResult());
         await started.Task.WaitAsync(stoppingToken);
         using var timer = new PeriodicTimer(Pause, time);
-        while (!await TryPrintAsync(stoppingToken)) await timer.WaitForNextTickAsync(stoppingToken);
+        while (!await TryPrintAsync(stoppingToken))
+        {
+            await timer.WaitForNextTickAsync(stoppingToken);
+        }
     }
 
     // False while it cannot be known whether there is an account.
@@ -55,8 +74,16 @@ public sealed partial class SetupLink(
     {
         try
         {
-            if (accounts.Trouble is not null) return false;
-            if (!await accounts.HasAccountsAsync(cancellationToken)) Print();
+            if (accounts.Trouble is not null)
+            {
+                return false;
+            }
+
+            if (!await accounts.HasAccountsAsync(cancellationToken))
+            {
+                Print();
+            }
+
             return true;
         }
         catch (DbException)
@@ -70,18 +97,23 @@ public sealed partial class SetupLink(
         var token = Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(Size));
         _token = Encoding.ASCII.GetBytes(token);
         LogPrinted();
-        console.Say($"""
+        console.Say(
+            $"""
 
             Jarvis has no account yet. Open this link to make the administrator's and to set up the rest;
             it works once, and a new one is printed at each start:
 
                 {Address()}/setup#{token}
 
-            """);
+            """
+        );
     }
 
     private string Address() =>
-        AsOpened(server.Features.Get<IServerAddressesFeature>()?.Addresses.FirstOrDefault() ?? "http://localhost", Environment.MachineName);
+        AsOpened(
+            server.Features.Get<IServerAddressesFeature>()?.Addresses.FirstOrDefault() ?? "http://localhost",
+            Environment.MachineName
+        );
 
     /// <summary>An address to listen on as a browser can open it; behind a proxy only the path and what follows hold.</summary>
     internal static string AsOpened(string listening, string machine)
@@ -91,6 +123,9 @@ public sealed partial class SetupLink(
         return new UriBuilder(address.Scheme, host, address.Port).Uri.GetLeftPart(UriPartial.Authority);
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "There is no account yet; the console shows the link to make one")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "There is no account yet; the console shows the link to make one"
+    )]
     private partial void LogPrinted();
 }

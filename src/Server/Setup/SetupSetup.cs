@@ -11,8 +11,15 @@ public static class SetupSetup
         builder.AddSchema("setup", SetupStore.Tables);
         services.AddSingleton<SetupStore>().AddSingleton<FirstStart>();
         services.AddSingleton<SetupLink>().AddHostedService(s => s.GetRequiredService<SetupLink>());
-        foreach (var step in typeof(SetupStep).Assembly.GetExportedTypes().Where(t => !t.IsAbstract && t.IsAssignableTo(typeof(SetupStep))))
+        foreach (
+            var step in typeof(SetupStep)
+                .Assembly.GetExportedTypes()
+                .Where(t => !t.IsAbstract && t.IsAssignableTo(typeof(SetupStep)))
+        )
+        {
             services.AddSingleton(typeof(SetupStep), step);
+        }
+
         services.ConfigureHttpJsonOptions(o => o.SerializerOptions.TypeInfoResolverChain.Insert(0, SetupJson.Default));
         return builder;
     }

@@ -26,16 +26,44 @@ internal sealed class BrokerLine : IAsyncDisposable
 
     /// <summary>Hands over messages one after another, by their topics without Frigate's prefix.</summary>
     /// <exception cref="NvrException">The broker cannot be reached, or does not let us in or read.</exception>
-    public static async Task<BrokerLine> OpenAsync(BrokerPlace place, string? password, Func<BrokerMessage, Task> hear, CancellationToken cancellationToken)
+    public static async Task<BrokerLine> OpenAsync(
+        BrokerPlace place,
+        string? password,
+        Func<BrokerMessage, Task> hear,
+        CancellationToken cancellationToken
+    )
     {
         var (host, encrypted) = (place.Address.Authority, place.Address.Scheme is "mqtts");
         var certificate = new PinnedCertificate(place.Fingerprint);
-        var options = new MqttClientOptionsBuilder().WithClientId($"jarvis-{Guid.NewGuid():N}"[..20]).WithTcpServer(place.Address.Host, place.Address.Port > 0 ? place.Address.Port : encrypted ? 8883 : 1883)
+        var options = new MqttClientOptionsBuilder()
+            .WithClientId($"jarvis-{Guid.NewGuid():N}"[..20])
+            .WithTcpServer(
+                place.Address.Host,
+                place.Address.Port > 0 ? place.Address.Port
+                    : encrypted ? 8883
+                    : 1883
+            )
             // A connection that is only half there is noticed by its silence.
-            .WithKeepAlivePeriod(Patience).WithTimeout(Patience).WithMaximumPacketSize(LargestMessage);
+            .WithKeepAlivePeriod(Patience)
+            .WithTimeout(Patience)
+            .WithMaximumPacketSize(LargestMessage);
         // An authority of one's own publishes no list of what it has revoked, and without one MQTTnet would believe nobody.
-        if (encrypted) options.WithTlsOptions(tls => tls.UseTls().WithRevocationMode(X509RevocationMode.NoCheck).WithCertificateValidationHandler(shown => certificate.Accepts(shown.Certificate, shown.SslPolicyErrors)));
-        if (place.User is { } user) options.WithCredentials(user, password ?? "");
+        if (encrypted)
+        {
+            options.WithTlsOptions(tls =>
+                tls.UseTls()
+                    .WithRevocationMode(X509RevocationMode.NoCheck)
+                    .WithCertificateValidationHandler(shown =>
+                        certificate.Accepts(shown.Certificate, shown.SslPolicyErrors)
+                    )
+            );
+        }
+
+        if (place.User is { } user)
+        {
+            options.WithCredentials(user, password ?? "");
+        }
+
         var client = new MqttClientFactory().CreateMqttClient();
         var line = new BrokerLine(client);
         client.DisconnectedAsync += _ =>
@@ -46,7 +74,9 @@ internal sealed class BrokerLine : IAsyncDisposable
         client.ApplicationMessageReceivedAsync += message =>
         {
             var told = message.ApplicationMessage;
-            return told.Topic.Length > place.Topic.Length ? hear(new(told.Topic[(place.Topic.Length + 1)..], Whole(told.Payload), told.Retain)) : Task.CompletedTask;
+            return told.Topic.Length > place.Topic.Length
+                ? hear(new(told.Topic[(place.Topic.Length + 1)..], Whole(told.Payload), told.Retain))
+                : Task.CompletedTask;
         };
         // MQTTnet sets its own limit only where it is given no token.
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
@@ -54,23 +84,56 @@ internal sealed class BrokerLine : IAsyncDisposable
         try
         {
             var met = await client.ConnectAsync(options.Build(), patience.Token);
-            if (met.ResultCode is not MqttClientConnectResultCode.Success) throw new NvrException($"{host} does not let us in: {PlainText.Shown($"{met.ResultCode} {met.ReasonString}".Trim(), 200)}");
+            if (met.ResultCode is not MqttClientConnectResultCode.Success)
+            {
+                throw new NvrException(
+                    $"{host} does not let us in: {PlainText.Shown($"{met.ResultCode} {met.ReasonString}".Trim(), 200)}"
+                );
+            }
+
             var wanted = new MqttClientSubscribeOptionsBuilder();
-            foreach (var topic in Topics) wanted.WithTopicFilter($"{place.Topic}/{topic}", MqttQualityOfServiceLevel.AtMostOnce);
+            foreach (var topic in Topics)
+            {
+                wanted.WithTopicFilter($"{place.Topic}/{topic}", MqttQualityOfServiceLevel.AtMostOnce);
+            }
+
             var given = await client.SubscribeAsync(wanted.Build(), patience.Token);
-            if (given.Items.FirstOrDefault(i => i.ResultCode > MqttClientSubscribeResultCode.GrantedQoS2) is { } refused) throw new NvrException($"{host} does not let us read {refused.TopicFilter.Topic}: {refused.ResultCode}");
+            if (
+                given.Items.FirstOrDefault(i => i.ResultCode > MqttClientSubscribeResultCode.GrantedQoS2) is { } refused
+            )
+            {
+                throw new NvrException(
+                    $"{host} does not let us read {refused.TopicFilter.Topic}: {refused.ResultCode}"
+                );
+            }
+
             return line;
         }
-        catch (Exception e) when (e is not NvrException && patience.IsCancellationRequested && !cancellationToken.IsCancellationRequested)
+        catch (Exception e)
+            when (e is not NvrException
+                && patience.IsCancellationRequested
+                && !cancellationToken.IsCancellationRequested
+            )
         {
             await line.DisposeAsync();
             throw new NvrException($"{host} did not answer in time.");
         }
-        catch (Exception e) when (e is MqttCommunicationException or MqttProtocolViolationException or MqttClientNotConnectedException or SocketException or IOException or InvalidOperationException)
+        catch (Exception e)
+            when (e
+                    is MqttCommunicationException
+                        or MqttProtocolViolationException
+                        or MqttClientNotConnectedException
+                        or SocketException
+                        or IOException
+                        or InvalidOperationException
+            )
         {
             await line.DisposeAsync();
-            throw new NvrException(certificate.Refused is { } shown ? $"Nobody whom this machine trusts vouches for the certificate of {host}. If it is your broker's own, enter its fingerprint: {shown}"
-                : $"{host} cannot be reached: {PlainText.Shown(e.GetBaseException().Message, 200)}");
+            throw new NvrException(
+                certificate.Refused is { } shown
+                    ? $"Nobody whom this machine trusts vouches for the certificate of {host}. If it is your broker's own, enter its fingerprint: {shown}"
+                    : $"{host} cannot be reached: {PlainText.Shown(e.GetBaseException().Message, 200)}"
+            );
         }
         catch
         {
@@ -81,10 +144,15 @@ internal sealed class BrokerLine : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        if (_client.IsConnected) await _client.TryDisconnectAsync(MqttClientDisconnectOptionsReason.NormalDisconnection, null);
+        if (_client.IsConnected)
+        {
+            await _client.TryDisconnectAsync(MqttClientDisconnectOptionsReason.NormalDisconnection, null);
+        }
+
         _client.Dispose();
         _lost.TrySetResult();
     }
 
-    private static ReadOnlyMemory<byte> Whole(System.Buffers.ReadOnlySequence<byte> body) => body.IsSingleSegment ? body.First : System.Buffers.BuffersExtensions.ToArray(body);
+    private static ReadOnlyMemory<byte> Whole(System.Buffers.ReadOnlySequence<byte> body) =>
+        body.IsSingleSegment ? body.First : System.Buffers.BuffersExtensions.ToArray(body);
 }

@@ -11,7 +11,14 @@ namespace Jarvis.Server.SmartHome;
 /// <param name="Trouble">Why they cannot be seen; null when they can.</param>
 /// <param name="Told">Frigate tells by its broker what happens; else it is asked every five seconds.</param>
 /// <param name="Cameras">In Frigate's order.</param>
-public sealed record CamerasView(bool SetUp, bool Simulated, string? Version, string? Trouble, bool Told, IReadOnlyList<CameraView> Cameras);
+public sealed record CamerasView(
+    bool SetUp,
+    bool Simulated,
+    string? Version,
+    string? Trouble,
+    bool Told,
+    IReadOnlyList<CameraView> Cameras
+);
 
 /// <summary>A camera. <c>Still</c>, <c>Live</c> and <c>Playlist</c> can be fetched without a token, for at least four minutes.</summary>
 /// <param name="Name">Frigate's own.</param>
@@ -23,11 +30,32 @@ public sealed record CamerasView(bool SetUp, bool Simulated, string? Version, st
 /// <param name="Live">What it sees from now on, as a stream of JPEGs.</param>
 /// <param name="Video">The same as fragmented MP4, by a token; null where go2rtc does not have the camera.</param>
 /// <param name="Playlist">The same by HLS, some seconds later, for browsers that take no stream.</param>
-public sealed record CameraView(string Name, string Title, bool Enabled, bool? Online, bool Entrance, string Still, string Live, string? Video, string? Playlist);
+public sealed record CameraView(
+    string Name,
+    string Title,
+    bool Enabled,
+    bool? Online,
+    bool Entrance,
+    string Still,
+    string Live,
+    string? Video,
+    string? Playlist
+);
 
 /// <summary>Something that a camera saw; its pictures can be fetched without a token, for at least four minutes.</summary>
 public sealed record DetectionView(
-    string Id, string Camera, string Label, string? Name, double? Score, IReadOnlyList<string> Zones, DateTimeOffset At, DateTimeOffset? EndedAt, string Thumbnail, string? Snapshot, string? Clip);
+    string Id,
+    string Camera,
+    string Label,
+    string? Name,
+    double? Score,
+    IReadOnlyList<string> Zones,
+    DateTimeOffset At,
+    DateTimeOffset? EndedAt,
+    string Thumbnail,
+    string? Snapshot,
+    string? Clip
+);
 
 /// <summary>What was seen, the newest first; <c>Next</c> goes into <c>before</c>, and is null at the end.</summary>
 public sealed record DetectionPage(IReadOnlyList<DetectionView> Items, DateTimeOffset? Next);
@@ -55,7 +83,13 @@ public sealed record BrokerView(string Address, string? User, bool HasPassword, 
 /// <param name="Cameras">Those that there are, with their titles, and whether each counts as an entrance.</param>
 /// <param name="Told">Whether Frigate tells by its broker.</param>
 /// <param name="BrokerTrouble">Why it does not.</param>
-public sealed record CameraSettingsView(NvrView? Nvr, CameraRules Rules, IReadOnlyList<CameraView> Cameras, bool Told, string? BrokerTrouble);
+public sealed record CameraSettingsView(
+    NvrView? Nvr,
+    CameraRules Rules,
+    IReadOnlyList<CameraView> Cameras,
+    bool Told,
+    string? BrokerTrouble
+);
 
 /// <summary>Frigate, as an administrator enters it. A password that is null stays, and an empty one is taken away.</summary>
 public sealed record NvrRequest
@@ -102,7 +136,17 @@ public sealed record BrokerRequest
 }
 
 /// <summary>What the event <c>camera.person</c> holds.</summary>
-internal sealed record CameraPerson(string Event, string Camera, string Title, string? Who, bool Known, double? Score, string? Zone, DateTimeOffset At, string Thumbnail);
+internal sealed record CameraPerson(
+    string Event,
+    string Camera,
+    string Title,
+    string? Who,
+    bool Known,
+    double? Score,
+    string? Zone,
+    DateTimeOffset At,
+    string Thumbnail
+);
 
 /// <summary>What the event <c>camera.face</c> holds.</summary>
 internal sealed record CameraFace(string Name, string Camera, double? Score, string Event, DateTimeOffset At);

@@ -8,7 +8,14 @@ namespace Jarvis.Server.SmartHome;
 
 /// <summary>Watches the cameras: hears by the broker what they see, asks Frigate itself while nobody speaks there, and has people told of who
 /// comes to an entrance.</summary>
-internal sealed partial class CameraFeed(Nvr nvr, CameraStore store, Doorman doorman, EventLog events, TimeProvider time, ILogger<CameraFeed> log) : BackgroundService
+internal sealed partial class CameraFeed(
+    Nvr nvr,
+    CameraStore store,
+    Doorman doorman,
+    EventLog events,
+    TimeProvider time,
+    ILogger<CameraFeed> log
+) : BackgroundService
 {
     private const int RoundsPerConfiguration = 10;
     private const int MissesUntilOffline = 2;
@@ -56,7 +63,10 @@ internal sealed partial class CameraFeed(Nvr nvr, CameraStore store, Doorman doo
                     _since = line.Simulated ? time.GetUtcNow() : since;
                     await WatchAsync(line, stoppingToken);
                     since = time.GetUtcNow() - AskEvery;
-                    if (line.Gone.IsCancellationRequested) continue;
+                    if (line.Gone.IsCancellationRequested)
+                    {
+                        continue;
+                    }
                 }
                 else
                 {
@@ -86,7 +96,13 @@ internal sealed partial class CameraFeed(Nvr nvr, CameraStore store, Doorman doo
         (_told, _learnt) = (false, false);
         _misses.Clear();
         _offline.Clear();
-        Task[] parts = [LookAsync(line, stop), AskAsync(line, stop), HearAsync(line, stop), AwaitFacesAsync(line, stop)];
+        Task[] parts =
+        [
+            LookAsync(line, stop),
+            AskAsync(line, stop),
+            HearAsync(line, stop),
+            AwaitFacesAsync(line, stop),
+        ];
         await Task.WhenAny(parts);
         await watching.CancelAsync();
         foreach (var part in parts)
@@ -114,41 +130,86 @@ internal sealed partial class CameraFeed(Nvr nvr, CameraStore store, Doorman doo
         {
             try
             {
-                if (known is null || round % RoundsPerConfiguration == 0) known = await line.Client.ConfigurationAsync(cancellationToken);
+                if (known is null || round % RoundsPerConfiguration == 0)
+                {
+                    known = await line.Client.ConfigurationAsync(cancellationToken);
+                }
+
                 _faceScore = known.FaceScore;
                 var (rates, version) = await line.Client.StatsAsync(cancellationToken);
                 await JudgeAsync("", "Frigate", works: true, null);
-                foreach (var camera in known.Cameras.Where(c => c.Enabled)) await JudgeAsync(camera.Name, camera.Title, rates.GetValueOrDefault(camera.Name) > 0, "no pictures come from it");
-                Show(now => now with
+                foreach (var camera in known.Cameras.Where(c => c.Enabled))
                 {
-                    Trouble = null,
-                    Version = version,
-                    Cameras = [.. known.Cameras.Select(c => new CameraNow(c.Name, c.Title, c.Enabled, c.Enabled ? rates.GetValueOrDefault(c.Name) > 0 : null, c.Stream))],
-                });
+                    await JudgeAsync(
+                        camera.Name,
+                        camera.Title,
+                        rates.GetValueOrDefault(camera.Name) > 0,
+                        "no pictures come from it"
+                    );
+                }
+
+                Show(now =>
+                    now with
+                    {
+                        Trouble = null,
+                        Version = version,
+                        Cameras =
+                        [
+                            .. known.Cameras.Select(c => new CameraNow(
+                                c.Name,
+                                c.Title,
+                                c.Enabled,
+                                c.Enabled ? rates.GetValueOrDefault(c.Name) > 0 : null,
+                                c.Stream
+                            )),
+                        ],
+                    }
+                );
             }
             catch (NvrException e)
             {
                 await JudgeAsync("", "Frigate", works: false, e.Message);
-                Show(now => now with { Trouble = e.Message, Cameras = [.. now.Cameras.Select(c => c with { Online = null })] });
+                Show(now =>
+                    now with
+                    {
+                        Trouble = e.Message,
+                        Cameras = [.. now.Cameras.Select(c => c with { Online = null })],
+                    }
+                );
             }
 
             await Task.Delay(LookEvery, time, cancellationToken);
             // The demo may be over, and with it this line.
-            if (line.Simulated) await nvr.FindAsync(cancellationToken);
+            if (line.Simulated)
+            {
+                await nvr.FindAsync(cancellationToken);
+            }
         }
     }
 
     private async Task JudgeAsync(string camera, string title, bool works, string? why)
     {
         var misses = _misses[camera] = works ? 0 : _misses.GetValueOrDefault(camera) + 1;
-        if (works ? !_offline.Remove(camera) : misses < MissesUntilOffline || !_offline.Add(camera)) return;
-        var target = camera.Length == 0 ? null : $"camera/{camera}";
-        await WriteAsync(new()
+        if (works ? !_offline.Remove(camera) : misses < MissesUntilOffline || !_offline.Add(camera))
         {
-            Type = works ? "camera.online" : "camera.offline", Severity = works ? Severity.Info : Severity.Warning, Source = Source.Monitor, Target = target,
-            Summary = works ? $"{title} can be seen again." : $"{title} cannot be seen: {why}",
-            Data = JsonSerializer.SerializeToElement(new CameraSight(camera.Length == 0 ? null : camera, title, why), CamerasJson.Default.CameraSight),
-        });
+            return;
+        }
+
+        var target = camera.Length == 0 ? null : $"camera/{camera}";
+        await WriteAsync(
+            new()
+            {
+                Type = works ? "camera.online" : "camera.offline",
+                Severity = works ? Severity.Info : Severity.Warning,
+                Source = Source.Monitor,
+                Target = target,
+                Summary = works ? $"{title} can be seen again." : $"{title} cannot be seen: {why}",
+                Data = JsonSerializer.SerializeToElement(
+                    new CameraSight(camera.Length == 0 ? null : camera, title, why),
+                    CamerasJson.Default.CameraSight
+                ),
+            }
+        );
     }
 
     /// <summary>Reads of whom people were told before the server was started anew, so that they are told of nobody twice.</summary>
@@ -159,11 +220,40 @@ internal sealed partial class CameraFeed(Nvr nvr, CameraStore store, Doorman doo
             try
             {
                 var pause = TimeSpan.FromMinutes((await store.RulesAsync(cancellationToken)).PauseMinutes);
-                var page = await events.ReadAsync(new() { Type = "camera", From = time.GetUtcNow() - (pause > Doorman.Fresh ? pause : Doorman.Fresh), Limit = EventQuery.MaxLimit }, cancellationToken);
+                var page = await events.ReadAsync(
+                    new()
+                    {
+                        Type = "camera",
+                        From = time.GetUtcNow() - (pause > Doorman.Fresh ? pause : Doorman.Fresh),
+                        Limit = EventQuery.MaxLimit,
+                    },
+                    cancellationToken
+                );
                 foreach (var (_, at, what) in page.Items.Reverse())
                 {
-                    if (what is not { Type: "camera.person" or "camera.face", Correlation: { } id, Target: { } target, Data: { } data }) continue;
-                    var (seen, told) = (new Sighting { Id = id, Camera = target["camera/".Length..], Label = "person", Start = at }, what.Type is "camera.person");
+                    if (
+                        what
+                        is not {
+                            Type: "camera.person" or "camera.face",
+                            Correlation: { } id,
+                            Target: { } target,
+                            Data: { } data
+                        }
+                    )
+                    {
+                        continue;
+                    }
+
+                    var (seen, told) = (
+                        new Sighting
+                        {
+                            Id = id,
+                            Camera = target["camera/".Length..],
+                            Label = "person",
+                            Start = at,
+                        },
+                        what.Type is "camera.person"
+                    );
                     doorman.Remember(new(seen, Sighting.Text(data, told ? "who" : "name")), told);
                 }
 
@@ -182,12 +272,20 @@ internal sealed partial class CameraFeed(Nvr nvr, CameraStore store, Doorman doo
     private async Task AskAsync(NvrLine line, CancellationToken cancellationToken)
     {
         await _remembered.WaitAsync(cancellationToken);
-        for (var (closed, read) = (-1, -1); ;)
+        for (var (closed, read) = (-1, -1); ; )
         {
-            if (_told && time.GetElapsedTime(Interlocked.Read(ref _heardAt)) > Silence) Fall("Nothing was heard from Frigate by its broker for some minutes.");
+            if (_told && time.GetElapsedTime(Interlocked.Read(ref _heardAt)) > Silence)
+            {
+                Fall("Nothing was heard from Frigate by its broker for some minutes.");
+            }
+
             var gaps = Volatile.Read(ref _gaps);
             // Frigate lists people a moment after they came, so whatever may have fallen between is asked for twice.
-            if ((!_learnt || !_told || closed != gaps) && await ReadAsync(line, cancellationToken)) (closed, read) = (read == gaps ? gaps : closed, gaps);
+            if ((!_learnt || !_told || closed != gaps) && await ReadAsync(line, cancellationToken))
+            {
+                (closed, read) = (read == gaps ? gaps : closed, gaps);
+            }
+
             await Task.Delay(AskEvery, time, cancellationToken);
         }
     }
@@ -198,9 +296,17 @@ internal sealed partial class CameraFeed(Nvr nvr, CameraStore store, Doorman doo
         try
         {
             var seen = await line.Client.SightingsAsync(LastPeople, cancellationToken);
-            if (!_learnt) doorman.Learn(seen, _since, await store.RulesAsync(cancellationToken));
+            if (!_learnt)
+            {
+                doorman.Learn(seen, _since, await store.RulesAsync(cancellationToken));
+            }
+
             _learnt = true;
-            foreach (var one in seen.Reverse()) await SeeAsync(one, cancellationToken);
+            foreach (var one in seen.Reverse())
+            {
+                await SeeAsync(one, cancellationToken);
+            }
+
             return true;
         }
         catch (NvrException e)
@@ -213,13 +319,22 @@ internal sealed partial class CameraFeed(Nvr nvr, CameraStore store, Doorman doo
     /// <summary>Keeps a connection to the broker, if there is one, for ever.</summary>
     private async Task HearAsync(NvrLine line, CancellationToken cancellationToken)
     {
-        if (line.Place.Broker is null) await Task.Delay(Timeout.InfiniteTimeSpan, time, cancellationToken);
+        if (line.Place.Broker is null)
+        {
+            await Task.Delay(Timeout.InfiniteTimeSpan, time, cancellationToken);
+        }
+
         await _remembered.WaitAsync(cancellationToken);
         for (var pause = TimeSpan.FromSeconds(1); ; pause = pause * 2 < LongestPause ? pause * 2 : LongestPause)
         {
             try
             {
-                await using var broker = await BrokerLine.OpenAsync(line.Place.Broker!, line.BrokerPassword, message => TakeAsync(message, cancellationToken), cancellationToken);
+                await using var broker = await BrokerLine.OpenAsync(
+                    line.Place.Broker!,
+                    line.BrokerPassword,
+                    message => TakeAsync(message, cancellationToken),
+                    cancellationToken
+                );
                 pause = TimeSpan.FromSeconds(0.5);
                 Show(now => now with { BrokerTrouble = "Connected; Frigate has said nothing there yet." });
                 await broker.Lost.WaitAsync(cancellationToken);
@@ -239,19 +354,54 @@ internal sealed partial class CameraFeed(Nvr nvr, CameraStore store, Doorman doo
         try
         {
             // A broker that was started anew may go on telling that Frigate is there, which has yet to come back to it.
-            if (!message.Kept) Rise();
-            if (message is { Topic: "available", Kept: false } && Encoding.UTF8.GetString(message.Body.Span) is "offline") Fall("Frigate has left its broker.");
-            if (message.Topic is not ("events" or "tracked_object_update")) return;
+            if (!message.Kept)
+            {
+                Rise();
+            }
+
+            if (
+                message is { Topic: "available", Kept: false }
+                && Encoding.UTF8.GetString(message.Body.Span) is "offline"
+            )
+            {
+                Fall("Frigate has left its broker.");
+            }
+
+            if (message.Topic is not ("events" or "tracked_object_update"))
+            {
+                return;
+            }
+
             var told = JsonElement.Parse(message.Body.Span);
-            if (told.ValueKind is not JsonValueKind.Object) return;
+            if (told.ValueKind is not JsonValueKind.Object)
+            {
+                return;
+            }
+
             if (message.Topic is "events")
             {
-                if (!told.TryGetProperty("after", out var after) || Sighting.Read(after) is not { } seen) return;
+                if (!told.TryGetProperty("after", out var after) || Sighting.Read(after) is not { } seen)
+                {
+                    return;
+                }
+
                 // Anybody may write to a broker, and a camera may be new: Frigate itself is asked of those that are not known.
-                if (_now.Cameras.Any(c => c.Name == seen.Camera)) await SeeAsync(seen, cancellationToken);
-                else Interlocked.Increment(ref _gaps);
+                if (_now.Cameras.Any(c => c.Name == seen.Camera))
+                {
+                    await SeeAsync(seen, cancellationToken);
+                }
+                else
+                {
+                    Interlocked.Increment(ref _gaps);
+                }
             }
-            else if (Sighting.Text(told, "type") is "face" && Sighting.Text(told, "id") is { } id && told.TryGetProperty("name", out var label) && Sighting.NameIn(label) is { } name && Sighting.Number(told, "score") >= _faceScore)
+            else if (
+                Sighting.Text(told, "type") is "face"
+                && Sighting.Text(told, "id") is { } id
+                && told.TryGetProperty("name", out var label)
+                && Sighting.NameIn(label) is { } name
+                && Sighting.Number(told, "score") >= _faceScore
+            )
             {
                 var rules = await store.RulesAsync(cancellationToken);
                 await TellAsync(doorman.Recognise(id, name, rules));
@@ -267,7 +417,8 @@ internal sealed partial class CameraFeed(Nvr nvr, CameraStore store, Doorman doo
         }
     }
 
-    private async Task SeeAsync(Sighting seen, CancellationToken cancellationToken) => await TellAsync(doorman.See(seen, await store.RulesAsync(cancellationToken)));
+    private async Task SeeAsync(Sighting seen, CancellationToken cancellationToken) =>
+        await TellAsync(doorman.See(seen, await store.RulesAsync(cancellationToken)));
 
     /// <summary>Tells of those whose faces nobody recognised in time.</summary>
     private async Task AwaitFacesAsync(NvrLine line, CancellationToken cancellationToken)
@@ -278,10 +429,21 @@ internal sealed partial class CameraFeed(Nvr nvr, CameraStore store, Doorman doo
             await Task.Delay(doorman.NextDue is null ? seldom : often, time, cancellationToken);
             await TellLateAsync();
             var asked = time.GetUtcNow();
-            if (!(doorman.NextDue <= asked)) continue;
+            if (!(doorman.NextDue <= asked))
+            {
+                continue;
+            }
+
             // Without the broker nobody has told yet whom Frigate recognised since it was last asked.
-            if (!_told) await ReadAsync(line, cancellationToken);
-            foreach (var arrival in doorman.Due(await store.RulesAsync(cancellationToken), asked)) await TellAsync((arrival, null));
+            if (!_told)
+            {
+                await ReadAsync(line, cancellationToken);
+            }
+
+            foreach (var arrival in doorman.Due(await store.RulesAsync(cancellationToken), asked))
+            {
+                await TellAsync((arrival, null));
+            }
         }
     }
 
@@ -289,25 +451,59 @@ internal sealed partial class CameraFeed(Nvr nvr, CameraStore store, Doorman doo
     {
         if (of.Face is { Seen: var face, Who: { } name })
         {
-            await WriteAsync(new()
-            {
-                Type = "camera.face", Severity = Severity.Info, Source = Source.Monitor, Target = $"camera/{face.Camera}", Correlation = face.Id, Summary = $"{name} was recognised by the camera {TitleOf(face.Camera)}.",
-                Data = JsonSerializer.SerializeToElement(new CameraFace(name, face.Camera, face.Score, face.Id, face.Start), CamerasJson.Default.CameraFace),
-            }, face.Start + Doorman.Fresh);
+            await WriteAsync(
+                new()
+                {
+                    Type = "camera.face",
+                    Severity = Severity.Info,
+                    Source = Source.Monitor,
+                    Target = $"camera/{face.Camera}",
+                    Correlation = face.Id,
+                    Summary = $"{name} was recognised by the camera {TitleOf(face.Camera)}.",
+                    Data = JsonSerializer.SerializeToElement(
+                        new CameraFace(name, face.Camera, face.Score, face.Id, face.Start),
+                        CamerasJson.Default.CameraFace
+                    ),
+                },
+                face.Start + Doorman.Fresh
+            );
         }
 
-        if (of.Told is not var (seen, who)) return;
-        await WriteAsync(new()
+        if (of.Told is not var (seen, who))
         {
-            Type = "camera.person", Severity = who is null ? Severity.Warning : Severity.Info, Source = Source.Monitor, Target = $"camera/{seen.Camera}", Correlation = seen.Id,
-            Summary = $"{who ?? "Somebody unknown"} is at the camera {TitleOf(seen.Camera)}.",
-            Data = JsonSerializer.SerializeToElement(
-                new CameraPerson(seen.Id, seen.Camera, TitleOf(seen.Camera), who, who is not null, seen.Score, seen.Zones.Count > 0 ? seen.Zones[0] : null, seen.Start, CameraMedia.ThumbnailOf(seen.Id)),
-                CamerasJson.Default.CameraPerson),
-        }, seen.Start + Doorman.Fresh);
+            return;
+        }
+
+        await WriteAsync(
+            new()
+            {
+                Type = "camera.person",
+                Severity = who is null ? Severity.Warning : Severity.Info,
+                Source = Source.Monitor,
+                Target = $"camera/{seen.Camera}",
+                Correlation = seen.Id,
+                Summary = $"{who ?? "Somebody unknown"} is at the camera {TitleOf(seen.Camera)}.",
+                Data = JsonSerializer.SerializeToElement(
+                    new CameraPerson(
+                        seen.Id,
+                        seen.Camera,
+                        TitleOf(seen.Camera),
+                        who,
+                        who is not null,
+                        seen.Score,
+                        seen.Zones.Count > 0 ? seen.Zones[0] : null,
+                        seen.Start,
+                        CameraMedia.ThumbnailOf(seen.Id)
+                    ),
+                    CamerasJson.Default.CameraPerson
+                ),
+            },
+            seen.Start + Doorman.Fresh
+        );
     }
 
-    private string TitleOf(string camera) => _now.Cameras.FirstOrDefault(c => c.Name == camera)?.Title ?? FrigateClient.Title(camera, null);
+    private string TitleOf(string camera) =>
+        _now.Cameras.FirstOrDefault(c => c.Name == camera)?.Title ?? FrigateClient.Title(camera, null);
 
     /// <param name="what">What happened.</param>
     /// <param name="until">Until when it is worth telling, if it cannot be stored now.</param>
@@ -338,7 +534,11 @@ internal sealed partial class CameraFeed(Nvr nvr, CameraStore store, Doorman doo
             }
             catch (EventLogUnavailableException e)
             {
-                if (next.Until > time.GetUtcNow()) return;
+                if (next.Until > time.GetUtcNow())
+                {
+                    return;
+                }
+
                 LogUntold(next.What.Type, e.Message);
             }
 
@@ -350,7 +550,11 @@ internal sealed partial class CameraFeed(Nvr nvr, CameraStore store, Doorman doo
     private void Rise()
     {
         Interlocked.Exchange(ref _heardAt, time.GetTimestamp());
-        if (_told) return;
+        if (_told)
+        {
+            return;
+        }
+
         _told = true;
         Interlocked.Increment(ref _gaps);
         Show(now => now with { IsTold = true, BrokerTrouble = null });
@@ -365,8 +569,10 @@ internal sealed partial class CameraFeed(Nvr nvr, CameraStore store, Doorman doo
     private void Show(Func<CameraBoard, CameraBoard> change)
     {
         CameraBoard before;
-        do before = _now;
-        while (Interlocked.CompareExchange(ref _now, change(before), before) != before);
+        do
+        {
+            before = _now;
+        } while (Interlocked.CompareExchange(ref _now, change(before), before) != before);
     }
 
     [LoggerMessage(Level = LogLevel.Error, Message = "Watching the cameras failed, and begins anew: {Why}")]

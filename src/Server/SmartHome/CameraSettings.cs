@@ -51,7 +51,8 @@ public sealed partial record CameraRules
     // Whole words: outdoor_pool and indoor_kitchen are no doors.
     [GeneratedRegex(
         @"(?:\A|[_\-0-9])(?:front|back|rear|side|main|house|garage)?(?:door|doorbell|doorway|porch|entry|entryway|entrance|gate|gateway|drive|driveway)s?(?:cam|camera)?(?:\z|[_\-0-9])",
-        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
+    )]
     private static partial Regex Entrance();
 }
 
@@ -68,20 +69,30 @@ internal sealed class CameraSecrets(DataFolder folder) : SecretFiles(folder, "ca
 
     public void Forget(string key)
     {
-        if (Has(key)) Remove(key);
+        if (Has(key))
+        {
+            Remove(key);
+        }
     }
 }
 
 /// <summary>What administrators set about cameras; each method throws <see cref="SqliteException"/> while the database cannot be used.</summary>
 internal sealed class CameraStore(AppDb db)
 {
-    internal const string Tables = "CREATE TABLE camera_settings (part TEXT PRIMARY KEY, settings TEXT NOT NULL) WITHOUT ROWID";
+    internal const string Tables =
+        "CREATE TABLE camera_settings (part TEXT PRIMARY KEY, settings TEXT NOT NULL) WITHOUT ROWID";
     private const string Place = "place";
     private const string Rules = "rules";
     private volatile CameraRules? _rules;
 
-    public Task<NvrPlace?> PlaceAsync(CancellationToken cancellationToken) => db.ReadAsync(
-        connection => Read(connection, Place) is { } text ? JsonSerializer.Deserialize(text, CamerasJson.Default.NvrPlace) : null, cancellationToken);
+    public Task<NvrPlace?> PlaceAsync(CancellationToken cancellationToken) =>
+        db.ReadAsync(
+            connection =>
+                Read(connection, Place) is { } text
+                    ? JsonSerializer.Deserialize(text, CamerasJson.Default.NvrPlace)
+                    : null,
+            cancellationToken
+        );
 
     /// <summary>Nobody is set up any more when <paramref name="place"/> is null.</summary>
     /// <param name="place">How Frigate is reached from now on.</param>
@@ -90,24 +101,48 @@ internal sealed class CameraStore(AppDb db)
     public async Task SaveAsync(NvrPlace? place, bool moved, CancellationToken cancellationToken)
     {
         var rules = await RulesAsync(cancellationToken);
-        if (moved) rules = rules with { Cloud = [], Entrances = null };
+        if (moved)
+        {
+            rules = rules with { Cloud = [], Entrances = null };
+        }
+
         await db.WriteAsync(
             connection =>
             {
-                if (place is null) connection.Run("DELETE FROM camera_settings WHERE part = $0", Place);
-                else Write(connection, Place, JsonSerializer.Serialize(place, CamerasJson.Default.NvrPlace));
-                if (moved) Write(connection, Rules, JsonSerializer.Serialize(rules, CamerasJson.Default.CameraRules));
+                if (place is null)
+                {
+                    connection.Run("DELETE FROM camera_settings WHERE part = $0", Place);
+                }
+                else
+                {
+                    Write(connection, Place, JsonSerializer.Serialize(place, CamerasJson.Default.NvrPlace));
+                }
+
+                if (moved)
+                {
+                    Write(connection, Rules, JsonSerializer.Serialize(rules, CamerasJson.Default.CameraRules));
+                }
             },
-            cancellationToken);
+            cancellationToken
+        );
         _rules = rules;
     }
 
-    public async ValueTask<CameraRules> RulesAsync(CancellationToken cancellationToken) => _rules ??= await db.ReadAsync(
-        connection => Read(connection, Rules) is { } text ? JsonSerializer.Deserialize(text, CamerasJson.Default.CameraRules)! : new(), cancellationToken);
+    public async ValueTask<CameraRules> RulesAsync(CancellationToken cancellationToken) =>
+        _rules ??= await db.ReadAsync(
+            connection =>
+                Read(connection, Rules) is { } text
+                    ? JsonSerializer.Deserialize(text, CamerasJson.Default.CameraRules)!
+                    : new(),
+            cancellationToken
+        );
 
     public async Task SaveAsync(CameraRules rules, CancellationToken cancellationToken)
     {
-        await db.WriteAsync(connection => Write(connection, Rules, JsonSerializer.Serialize(rules, CamerasJson.Default.CameraRules)), cancellationToken);
+        await db.WriteAsync(
+            connection => Write(connection, Rules, JsonSerializer.Serialize(rules, CamerasJson.Default.CameraRules)),
+            cancellationToken
+        );
         _rules = rules;
     }
 
@@ -118,5 +153,9 @@ internal sealed class CameraStore(AppDb db)
     }
 
     private static void Write(SqliteConnection connection, string part, string settings) =>
-        connection.Run("INSERT INTO camera_settings VALUES ($0, $1) ON CONFLICT (part) DO UPDATE SET settings = $1", part, settings);
+        connection.Run(
+            "INSERT INTO camera_settings VALUES ($0, $1) ON CONFLICT (part) DO UPDATE SET settings = $1",
+            part,
+            settings
+        );
 }

@@ -27,7 +27,10 @@ internal sealed class Doorman(TimeProvider time)
     {
         get
         {
-            lock (_gate) return _waiting.Count == 0 ? null : _waiting.Values.Min(g => g.Due);
+            lock (_gate)
+            {
+                return _waiting.Count == 0 ? null : _waiting.Values.Min(g => g.Due);
+            }
         }
     }
 
@@ -40,7 +43,11 @@ internal sealed class Doorman(TimeProvider time)
         {
             var visit = Of(before.Seen);
             visit.Face = before.Who ?? visit.Face;
-            if (!told) return;
+            if (!told)
+            {
+                return;
+            }
+
             visit.Told = true;
             _told[before.Seen.Camera] = (before.Seen.Start, before.Who is not null);
         }
@@ -54,9 +61,22 @@ internal sealed class Doorman(TimeProvider time)
             foreach (var seen in past)
             {
                 var visit = Of(seen);
-                if (visit.Told || _waiting.ContainsKey(seen.Id)) continue;
-                if (seen.Start < since) (visit.Told, visit.Face) = (true, visit.Face ?? seen.Name);
-                else visit.Told = _told.TryGetValue(seen.Camera, out var last) && (seen.Start - last.At).Duration() < TimeSpan.FromMinutes(rules.PauseMinutes) && (!last.Known || rules.Faces && seen.Name is not null);
+                if (visit.Told || _waiting.ContainsKey(seen.Id))
+                {
+                    continue;
+                }
+
+                if (seen.Start < since)
+                {
+                    (visit.Told, visit.Face) = (true, visit.Face ?? seen.Name);
+                }
+                else
+                {
+                    visit.Told =
+                        _told.TryGetValue(seen.Camera, out var last)
+                        && (seen.Start - last.At).Duration() < TimeSpan.FromMinutes(rules.PauseMinutes)
+                        && (!last.Known || rules.Faces && seen.Name is not null);
+                }
             }
         }
     }
@@ -64,24 +84,43 @@ internal sealed class Doorman(TimeProvider time)
     /// <summary>Takes in what a camera tells of a person; gives whom people are told of now, and who was newly recognised.</summary>
     public (Arrival? Told, Arrival? Face) See(Sighting seen, CameraRules rules)
     {
-        if (!seen.IsPerson || seen.Doubtful) return default;
+        if (!seen.IsPerson || seen.Doubtful)
+        {
+            return default;
+        }
+
         lock (_gate)
         {
             var visit = Of(seen);
             var name = rules.Faces ? seen.Name : null;
             var face = name is not null && visit.Face != name ? new Arrival(seen, name) : null;
             (visit.Seen, visit.Face) = (seen, name ?? visit.Face);
-            if (visit.Told) return (null, face);
+            if (visit.Told)
+            {
+                return (null, face);
+            }
+
             if (!rules.Alerts || !rules.IsEntrance(seen.Camera) || time.GetUtcNow() - seen.Start > Fresh)
             {
                 visit.Told = true;
                 return (null, face);
             }
 
-            if (visit.Face is not null) return (Tell(visit, rules), face);
+            if (visit.Face is not null)
+            {
+                return (Tell(visit, rules), face);
+            }
+
             // In the quiet after somebody unknown nobody is told of, whoever it turns out to be.
-            if (IsQuiet(seen.Camera, known: false, rules)) visit.Told = true;
-            else if (_waiting.TryAdd(seen.Id, visit)) visit.Due = time.GetUtcNow() + FaceWait;
+            if (IsQuiet(seen.Camera, known: false, rules))
+            {
+                visit.Told = true;
+            }
+            else if (_waiting.TryAdd(seen.Id, visit))
+            {
+                visit.Due = time.GetUtcNow() + FaceWait;
+            }
+
             return (null, face);
         }
     }
@@ -90,7 +129,11 @@ internal sealed class Doorman(TimeProvider time)
     public (Arrival? Told, Arrival? Face) Recognise(string id, string name, CameraRules rules)
     {
         Sighting? seen;
-        lock (_gate) seen = _known.GetValueOrDefault(id)?.Seen;
+        lock (_gate)
+        {
+            seen = _known.GetValueOrDefault(id)?.Seen;
+        }
+
         return seen is null ? default : See(seen with { Name = name }, rules);
     }
 
@@ -100,7 +143,15 @@ internal sealed class Doorman(TimeProvider time)
         lock (_gate)
         {
             var now = asked ?? time.GetUtcNow();
-            return [.. _waiting.Values.Where(g => g.Due <= now).OrderBy(g => g.Due).ToList().Select(g => Tell(g, rules)).OfType<Arrival>()];
+            return
+            [
+                .. _waiting
+                    .Values.Where(g => g.Due <= now)
+                    .OrderBy(g => g.Due)
+                    .ToList()
+                    .Select(g => Tell(g, rules))
+                    .OfType<Arrival>(),
+            ];
         }
     }
 
@@ -109,18 +160,32 @@ internal sealed class Doorman(TimeProvider time)
         visit.Told = true;
         _waiting.Remove(visit.Seen.Id);
         var known = visit.Face is not null;
-        if (IsQuiet(visit.Seen.Camera, known, rules)) return null;
+        if (IsQuiet(visit.Seen.Camera, known, rules))
+        {
+            return null;
+        }
+
         _told[visit.Seen.Camera] = (time.GetUtcNow(), known);
         return new(visit.Seen, visit.Face);
     }
 
     private bool IsQuiet(string camera, bool known, CameraRules rules) =>
-        _told.TryGetValue(camera, out var last) && time.GetUtcNow() - last.At < TimeSpan.FromMinutes(rules.PauseMinutes) && (known || !last.Known);
+        _told.TryGetValue(camera, out var last)
+        && time.GetUtcNow() - last.At < TimeSpan.FromMinutes(rules.PauseMinutes)
+        && (known || !last.Known);
 
     private Visit Of(Sighting seen)
     {
-        if (_known.TryGetValue(seen.Id, out var visit)) return visit;
-        if (_order.Count >= MostKnown && _known.Remove(_order.Dequeue(), out var oldest)) _waiting.Remove(oldest.Seen.Id);
+        if (_known.TryGetValue(seen.Id, out var visit))
+        {
+            return visit;
+        }
+
+        if (_order.Count >= MostKnown && _known.Remove(_order.Dequeue(), out var oldest))
+        {
+            _waiting.Remove(oldest.Seen.Id);
+        }
+
         _order.Enqueue(seen.Id);
         return _known[seen.Id] = new() { Seen = seen };
     }

@@ -14,15 +14,37 @@ internal sealed class Films : IDisposable
     /// <summary>Null when it does not lie here.</summary>
     public Stream? Open(string id)
     {
-        lock (_gate) return _kept.Find(k => k.Id == id).File is { } film ? new FileStream(film.Name, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete, Piece, useAsync: true) : null;
+        lock (_gate)
+        {
+            return _kept.Find(k => k.Id == id).File is { } film
+                ? new FileStream(
+                    film.Name,
+                    FileMode.Open,
+                    FileAccess.Read,
+                    FileShare.ReadWrite | FileShare.Delete,
+                    Piece,
+                    useAsync: true
+                )
+                : null;
+        }
     }
 
     /// <summary>Reads a film to its end. It lies here then, unless it is too long: then what was read goes to <paramref name="to"/>, and the rest is left.</summary>
     /// <exception cref="IOException">It cannot be read, or there is no room for it.</exception>
     public async Task<Stream?> KeepAsync(string id, Stream film, Stream to, CancellationToken cancellationToken)
     {
-        var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.ReadWrite, Share = FileShare.ReadWrite | FileShare.Delete, Options = FileOptions.Asynchronous | FileOptions.DeleteOnClose };
-        if (!OperatingSystem.IsWindows()) options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+        var options = new FileStreamOptions
+        {
+            Mode = FileMode.CreateNew,
+            Access = FileAccess.ReadWrite,
+            Share = FileShare.ReadWrite | FileShare.Delete,
+            Options = FileOptions.Asynchronous | FileOptions.DeleteOnClose,
+        };
+        if (!OperatingSystem.IsWindows())
+        {
+            options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+        }
+
         FileStream? file = new(Path.Combine(Path.GetTempPath(), $"jarvis-{Path.GetRandomFileName()}"), options);
         try
         {
@@ -45,7 +67,10 @@ internal sealed class Films : IDisposable
         }
         finally
         {
-            if (file is not null) await file.DisposeAsync();
+            if (file is not null)
+            {
+                await file.DisposeAsync();
+            }
         }
     }
 
@@ -53,7 +78,11 @@ internal sealed class Films : IDisposable
     {
         lock (_gate)
         {
-            foreach (var (_, file) in _kept) file.Dispose();
+            foreach (var (_, file) in _kept)
+            {
+                file.Dispose();
+            }
+
             _kept.Clear();
         }
     }

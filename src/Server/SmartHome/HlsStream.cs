@@ -73,17 +73,32 @@ internal sealed class HlsStream(TimeProvider time) : IDisposable
             {
                 var now = FragmentedMp4.StartOf(part.Bytes.Span);
                 var seconds = (double)(now - start) / scale;
-                if (segment.Length > 0 && seconds is < 0 or > Longest) throw new InvalidDataException($"The video has no keyframe for {Longest} seconds, or its clock jumps.");
+                if (segment.Length > 0 && seconds is < 0 or > Longest)
+                {
+                    throw new InvalidDataException(
+                        $"The video has no keyframe for {Longest} seconds, or its clock jumps."
+                    );
+                }
+
                 if (segment.Length == 0 || seconds >= Shortest)
                 {
-                    if (segment.Length > 0) Add(segment.ToArray(), seconds);
+                    if (segment.Length > 0)
+                    {
+                        Add(segment.ToArray(), seconds);
+                    }
+
                     segment.SetLength(0);
                     start = now;
                 }
             }
 
             segment.Write(part.Bytes.Span);
-            if (segment.Length > Largest) throw new InvalidDataException($"Between two keyframes of the video there are more than {Largest >> 20} MiB.");
+            if (segment.Length > Largest)
+            {
+                throw new InvalidDataException(
+                    $"Between two keyframes of the video there are more than {Largest >> 20} MiB."
+                );
+            }
         }
     }
 
@@ -100,10 +115,20 @@ internal sealed class HlsStream(TimeProvider time) : IDisposable
         var (kept, from) = (_kept, _listedFrom);
         var listed = kept.FindAll(s => s.Number >= from);
         var text = new StringBuilder("#EXTM3U\n#EXT-X-VERSION:7\n#EXT-X-INDEPENDENT-SEGMENTS\n");
-        text.Append(CultureInfo.InvariantCulture, $"#EXT-X-TARGETDURATION:{Math.Round(_longest, MidpointRounding.AwayFromZero)}\n#EXT-X-MEDIA-SEQUENCE:{listed[0].Number}\n");
+        text.Append(
+            CultureInfo.InvariantCulture,
+            $"#EXT-X-TARGETDURATION:{Math.Round(_longest, MidpointRounding.AwayFromZero)}\n#EXT-X-MEDIA-SEQUENCE:{listed[0].Number}\n"
+        );
         // Another video, of which a player has seen nothing yet, counts its time anew.
-        text.Append(CultureInfo.InvariantCulture, $"#EXT-X-DISCONTINUITY-SEQUENCE:{First}\n#EXT-X-MAP:URI=\"{init}\"\n");
-        foreach (var (number, seconds, _) in listed) text.Append(CultureInfo.InvariantCulture, $"#EXTINF:{seconds:0.000},\n{address(number)}\n");
+        text.Append(
+            CultureInfo.InvariantCulture,
+            $"#EXT-X-DISCONTINUITY-SEQUENCE:{First}\n#EXT-X-MAP:URI=\"{init}\"\n"
+        );
+        foreach (var (number, seconds, _) in listed)
+        {
+            text.Append(CultureInfo.InvariantCulture, $"#EXTINF:{seconds:0.000},\n{address(number)}\n");
+        }
+
         return text.ToString();
     }
 
@@ -114,18 +139,33 @@ internal sealed class HlsStream(TimeProvider time) : IDisposable
         List<HlsSegment> kept = [.. _kept, new(_kept.Count == 0 ? First : _kept[^1].Number + 1, seconds, bytes)];
         _longest = Math.Max(_longest, seconds);
         kept = Last(kept, Kept, 2 * LongestListed);
-        while (kept.Sum(s => (long)s.Bytes.Length) > Most) kept.RemoveAt(0);
+        while (kept.Sum(s => (long)s.Bytes.Length) > Most)
+        {
+            kept.RemoveAt(0);
+        }
+
         // What was listed no more never is again.
         _listedFrom = Math.Max(_listedFrom, Last(kept, Listed, LongestListed)[0].Number);
         _kept = kept;
-        if (kept.Count >= Least) _begun.TrySetResult();
+        if (kept.Count >= Least)
+        {
+            _begun.TrySetResult();
+        }
     }
 
     /// <summary>The last segments: so many, and more where those are shorter together than some of the longest.</summary>
     private List<HlsSegment> Last(List<HlsSegment> all, int count, int longest)
     {
         var from = Math.Max(0, all.Count - count);
-        for (var seconds = all.Skip(from).Sum(s => s.Seconds); from > 0 && seconds < longest * _longest; seconds += all[from].Seconds) from--;
+        for (
+            var seconds = all.Skip(from).Sum(s => s.Seconds);
+            from > 0 && seconds < longest * _longest;
+            seconds += all[from].Seconds
+        )
+        {
+            from--;
+        }
+
         return all[from..];
     }
 }

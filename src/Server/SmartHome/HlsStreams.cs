@@ -28,7 +28,10 @@ internal sealed class HlsStreams(LiveVideos videos, IHostApplicationLifetime lif
     /// <summary>Null when nobody watches it.</summary>
     public HlsStream? Find(string camera)
     {
-        lock (_gate) return _open.TryGetValue(camera, out var stream) && stream.Renew() ? stream : null;
+        lock (_gate)
+        {
+            return _open.TryGetValue(camera, out var stream) && stream.Renew() ? stream : null;
+        }
     }
 
     private async Task PumpAsync(string camera, HlsStream stream)
@@ -47,7 +50,11 @@ internal sealed class HlsStreams(LiveVideos videos, IHostApplicationLifetime lif
         {
             lock (_gate)
             {
-                if (_open.GetValueOrDefault(camera) == stream) _open.Remove(camera);
+                if (_open.GetValueOrDefault(camera) == stream)
+                {
+                    _open.Remove(camera);
+                }
+
                 stream.Dispose();
             }
 

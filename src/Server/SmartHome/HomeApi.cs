@@ -9,7 +9,10 @@ using Microsoft.AspNetCore.Mvc;
 namespace Jarvis.Server.SmartHome;
 
 /// <summary>Where Home Assistant is, and a long-lived access token of it.</summary>
-public sealed record ConnectHomeRequest([property: Required, StringLength(300)] string Address, [property: Required, StringLength(2_000)] string Token);
+public sealed record ConnectHomeRequest(
+    [property: Required, StringLength(300)] string Address,
+    [property: Required, StringLength(2_000)] string Token
+);
 
 /// <summary>How the house is set up. The address is null while there is none; of the token nothing is told.</summary>
 public sealed record HomeSetupView(HomeLinkView Link, Uri? Address, string Unit, HomeSettings Settings);
@@ -25,42 +28,97 @@ internal static class HomeApi
     {
         var api = app.MapGroup("/api/home").WithTags("Home").WithMetadata(new RequestSizeLimitAttribute(LongestBody));
         var look = api.MapGroup("").RequireAuthorization("viewer");
-        look.MapGet("/", (House house, HomeStore store, PresenceWatch presence) => TypedResults.Ok(Now(house.Now, store.Settings, presence.People))).WithSummary("The house: thermostats, locks, what else is exposed, and who is there.");
-        look.MapGet("/presence", HistoryAsync).ProducesProblem(503).WithSummary("Who came and went in the last days, the newest first.");
-        api.MapGet("/settings", async Task<Results<Ok<HomeSetupView>, ProblemHttpResult>> (HomeDesk desk, CancellationToken cancellationToken) => Answer(await desk.ReadAsync(cancellationToken)))
-            .RequireAuthorization("operator").ProducesProblem(503).WithSummary("How the house is set up.");
+        look.MapGet("/", (House house, HomeStore store, PresenceWatch presence) =>
+                TypedResults.Ok(Now(house.Now, store.Settings, presence.People))
+            )
+            .WithSummary("The house: thermostats, locks, what else is exposed, and who is there.");
+        look.MapGet("/presence", HistoryAsync)
+            .ProducesProblem(503)
+            .WithSummary("Who came and went in the last days, the newest first.");
+        api.MapGet(
+                "/settings",
+                async Task<Results<Ok<HomeSetupView>, ProblemHttpResult>> (
+                    HomeDesk desk,
+                    CancellationToken cancellationToken
+                ) => Answer(await desk.ReadAsync(cancellationToken))
+            )
+            .RequireAuthorization("operator")
+            .ProducesProblem(503)
+            .WithSummary("How the house is set up.");
         var write = api.MapGroup("").RequireAuthorization("admin").ProducesProblem(400).ProducesProblem(503);
-        write.MapGet("/entities", (HomeDesk desk, [StringLength(100)] string? text) => TypedResults.Ok(desk.Search(text))).WithSummary("Entities of Home Assistant to choose from.");
-        write.MapPut("/connection", ConnectAsync).ProducesProblem(422).WithSummary("Tries a Home Assistant, and keeps it when it answers.");
-        write.MapDelete("/connection", DisconnectAsync).WithSummary("Lets go of Home Assistant and deletes its token here.");
-        write.MapPut("/settings", SetAsync).ProducesProblem(409).WithSummary("Sets what is exposed, within which bounds, and who lives there.");
+        write
+            .MapGet("/entities", (HomeDesk desk, [StringLength(100)] string? text) =>
+                TypedResults.Ok(desk.Search(text))
+            )
+            .WithSummary("Entities of Home Assistant to choose from.");
+        write
+            .MapPut("/connection", ConnectAsync)
+            .ProducesProblem(422)
+            .WithSummary("Tries a Home Assistant, and keeps it when it answers.");
+        write
+            .MapDelete("/connection", DisconnectAsync)
+            .WithSummary("Lets go of Home Assistant and deletes its token here.");
+        write
+            .MapPut("/settings", SetAsync)
+            .ProducesProblem(409)
+            .WithSummary("Sets what is exposed, within which bounds, and who lives there.");
     }
 
     private static HomeView Now(HouseNow now, HomeSettings settings, IReadOnlyList<PersonView> people) =>
-        new(now.Link, now.Unit, Views.Thermostats(settings, now), Views.Locks(settings, now), Views.Things(settings, now), people, settings.Presence.On);
+        new(
+            now.Link,
+            now.Unit,
+            Views.Thermostats(settings, now),
+            Views.Locks(settings, now),
+            Views.Things(settings, now),
+            people,
+            settings.Presence.On
+        );
 
-    private static async Task<Results<Ok<IReadOnlyList<PresenceRow>>, ProblemHttpResult>> HistoryAsync(PresenceStore store, TimeProvider time, [Range(1, 365)] int? days, CancellationToken cancellationToken)
+    private static async Task<Results<Ok<IReadOnlyList<PresenceRow>>, ProblemHttpResult>> HistoryAsync(
+        PresenceStore store,
+        TimeProvider time,
+        [Range(1, 365)] int? days,
+        CancellationToken cancellationToken
+    )
     {
         try
         {
-            return TypedResults.Ok(await store.ReadAsync(null, time.GetUtcNow().AddDays(-(days ?? 7)), cancellationToken));
+            return TypedResults.Ok(
+                await store.ReadAsync(null, time.GetUtcNow().AddDays(-(days ?? 7)), cancellationToken)
+            );
         }
         catch (Microsoft.Data.Sqlite.SqliteException e)
         {
-            return TypedResults.Problem($"Who came and went cannot be read: {e.Message}", statusCode: StatusCodes.Status503ServiceUnavailable);
+            return TypedResults.Problem(
+                $"Who came and went cannot be read: {e.Message}",
+                statusCode: StatusCodes.Status503ServiceUnavailable
+            );
         }
     }
 
-    private static async Task<Results<Ok<HomeSetupView>, ProblemHttpResult>> ConnectAsync(ConnectHomeRequest request, HomeDesk desk, ClaimsPrincipal user, CancellationToken cancellationToken) =>
-        Answer(await desk.ConnectAsync(request, NameOf(user), cancellationToken));
+    private static async Task<Results<Ok<HomeSetupView>, ProblemHttpResult>> ConnectAsync(
+        ConnectHomeRequest request,
+        HomeDesk desk,
+        ClaimsPrincipal user,
+        CancellationToken cancellationToken
+    ) => Answer(await desk.ConnectAsync(request, NameOf(user), cancellationToken));
 
-    private static async Task<Results<Ok<HomeSetupView>, ProblemHttpResult>> DisconnectAsync(HomeDesk desk, ClaimsPrincipal user, CancellationToken cancellationToken) =>
-        Answer(await desk.DisconnectAsync(NameOf(user), cancellationToken));
+    private static async Task<Results<Ok<HomeSetupView>, ProblemHttpResult>> DisconnectAsync(
+        HomeDesk desk,
+        ClaimsPrincipal user,
+        CancellationToken cancellationToken
+    ) => Answer(await desk.DisconnectAsync(NameOf(user), cancellationToken));
 
-    private static async Task<Results<Ok<HomeSetupView>, ProblemHttpResult>> SetAsync(HomeSettings settings, HomeDesk desk, ClaimsPrincipal user, CancellationToken cancellationToken) =>
-        Answer(await desk.SetAsync(settings, NameOf(user), cancellationToken));
+    private static async Task<Results<Ok<HomeSetupView>, ProblemHttpResult>> SetAsync(
+        HomeSettings settings,
+        HomeDesk desk,
+        ClaimsPrincipal user,
+        CancellationToken cancellationToken
+    ) => Answer(await desk.SetAsync(settings, NameOf(user), cancellationToken));
 
-    private static Results<Ok<HomeSetupView>, ProblemHttpResult> Answer(Outcome<HomeSetupView> outcome) => outcome.Value is { } value ? TypedResults.Ok(value) : outcome.Refused!.ToProblem();
+    private static Results<Ok<HomeSetupView>, ProblemHttpResult> Answer(Outcome<HomeSetupView> outcome) =>
+        outcome.Value is { } value ? TypedResults.Ok(value) : outcome.Refused!.ToProblem();
 
     private static string NameOf(ClaimsPrincipal user) => user.FindFirst("sub")?.Value ?? "unknown";
 }

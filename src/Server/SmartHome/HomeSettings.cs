@@ -25,7 +25,10 @@ public sealed record HomeSettings
 }
 
 /// <summary>An entity with the name that an administrator gave it here.</summary>
-public sealed record ExposedEntity([property: Required, StringLength(255, MinimumLength = 3)] string Id, [property: Required, StringLength(60, MinimumLength = 1)] string Name)
+public sealed record ExposedEntity(
+    [property: Required, StringLength(255, MinimumLength = 3)] string Id,
+    [property: Required, StringLength(60, MinimumLength = 1)] string Name
+)
 {
     internal string Domain => Id[..Math.Max(0, Id.IndexOf('.', StringComparison.Ordinal))];
 }

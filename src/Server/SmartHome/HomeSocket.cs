@@ -31,11 +31,24 @@ internal sealed class HomeSocket : IDisposable
         var session = new HomeSocket();
         try
         {
-            var address = new UriBuilder(at.Address) { Scheme = at.Address.Scheme is "https" ? "wss" : "ws", Path = "/api/websocket" };
+            var address = new UriBuilder(at.Address)
+            {
+                Scheme = at.Address.Scheme is "https" ? "wss" : "ws",
+                Path = "/api/websocket",
+            };
             await session._socket.ConnectAsync(address.Uri, cancellationToken);
-            if (TypeOf(await session.ReadAsync(cancellationToken)) is not "auth_required") throw new HomeException($"What answers at {at.Address.Authority} is no Home Assistant.");
-            await session.SendAsync(new JsonObject { ["type"] = "auth", ["access_token"] = at.Token }, cancellationToken);
-            return TypeOf(await session.ReadAsync(cancellationToken)) is "auth_ok" ? session : throw new HomeException(HomeAssistantClient.Refused) { IsRefused = true };
+            if (TypeOf(await session.ReadAsync(cancellationToken)) is not "auth_required")
+            {
+                throw new HomeException($"What answers at {at.Address.Authority} is no Home Assistant.");
+            }
+
+            await session.SendAsync(
+                new JsonObject { ["type"] = "auth", ["access_token"] = at.Token },
+                cancellationToken
+            );
+            return TypeOf(await session.ReadAsync(cancellationToken)) is "auth_ok"
+                ? session
+                : throw new HomeException(HomeAssistantClient.Refused) { IsRefused = true };
         }
         catch
         {
@@ -60,33 +73,71 @@ internal sealed class HomeSocket : IDisposable
         while (_read.Count == 0)
         {
             var whole = await ReceiveAsync(cancellationToken);
-            if (whole.ValueKind is JsonValueKind.Array) foreach (var one in whole.EnumerateArray()) _read.Enqueue(one);
-            else _read.Enqueue(whole);
+            if (whole.ValueKind is JsonValueKind.Array)
+            {
+                foreach (var one in whole.EnumerateArray())
+                {
+                    _read.Enqueue(one);
+                }
+            }
+            else
+            {
+                _read.Enqueue(whole);
+            }
         }
 
         return _read.Dequeue();
     }
 
     public static string? TypeOf(JsonElement message) =>
-        message.ValueKind is JsonValueKind.Object && message.TryGetProperty("type", out var type) && type.ValueKind is JsonValueKind.String ? type.GetString() : null;
+        message.ValueKind is JsonValueKind.Object
+        && message.TryGetProperty("type", out var type)
+        && type.ValueKind is JsonValueKind.String
+            ? type.GetString()
+            : null;
 
     public void Dispose() => _socket.Dispose();
 
     private Task SendAsync(JsonObject message, CancellationToken cancellationToken) =>
-        _socket.SendAsync(Encoding.UTF8.GetBytes(message.ToJsonString()), WebSocketMessageType.Text, endOfMessage: true, cancellationToken);
+        _socket.SendAsync(
+            Encoding.UTF8.GetBytes(message.ToJsonString()),
+            WebSocketMessageType.Text,
+            endOfMessage: true,
+            cancellationToken
+        );
 
     private async Task<JsonElement> ReceiveAsync(CancellationToken cancellationToken)
     {
         // The list of all states is long, and comes once.
-        if (_buffer.Capacity > Usual) _buffer = new();
-        else _buffer.ResetWrittenCount();
+        if (_buffer.Capacity > Usual)
+        {
+            _buffer = new();
+        }
+        else
+        {
+            _buffer.ResetWrittenCount();
+        }
+
         while (true)
         {
             var read = await _socket.ReceiveAsync(_buffer.GetMemory(16 * 1024), cancellationToken);
-            if (read.MessageType is WebSocketMessageType.Close) throw new HomeException($"Home Assistant ended the connection. {PlainText.Shown(_socket.CloseStatusDescription ?? "", 200)}".TrimEnd());
+            if (read.MessageType is WebSocketMessageType.Close)
+            {
+                throw new HomeException(
+                    $"Home Assistant ended the connection. {PlainText.Shown(_socket.CloseStatusDescription ?? "", 200)}".TrimEnd()
+                );
+            }
+
             _buffer.Advance(read.Count);
-            if (_buffer.WrittenCount > Largest) throw new HomeException($"Home Assistant says more than {Largest >> 20} MiB at once.");
-            if (read.EndOfMessage) return JsonElement.Parse(_buffer.WrittenSpan);
+            if (_buffer.WrittenCount > Largest)
+            {
+                throw new HomeException($"Home Assistant says more than {Largest >> 20} MiB at once.");
+            }
+
+            if (read.EndOfMessage)
+            {
+                return JsonElement.Parse(_buffer.WrittenSpan);
+            }
         }
     }
 }

@@ -17,7 +17,11 @@ internal sealed class JpegCutter(Stream stream)
         var (begin, at, scanning) = (-1, 0, false);
         while (true)
         {
-            if (begin < 0 && (begin = _buffer.AsSpan(0, _length).IndexOf((ReadOnlySpan<byte>)[Mark, 0xD8, Mark])) >= 0) at = begin + 2;
+            if (begin < 0 && (begin = _buffer.AsSpan(0, _length).IndexOf((ReadOnlySpan<byte>)[Mark, 0xD8, Mark])) >= 0)
+            {
+                at = begin + 2;
+            }
+
             if (begin >= 0 && End(ref at, ref scanning) is { } end)
             {
                 var picture = _buffer.AsSpan(begin, end - begin).ToArray();
@@ -28,15 +32,27 @@ internal sealed class JpegCutter(Stream stream)
             // Of what is no picture the last bytes may be the beginning of one; all of a picture stays.
             var waste = begin < 0 ? Math.Max(0, _length - 2) : begin;
             Drop(waste);
-            if (begin >= 0) (begin, at) = (0, at - waste);
+            if (begin >= 0)
+            {
+                (begin, at) = (0, at - waste);
+            }
+
             if (_length == _buffer.Length)
             {
-                if (_length >= Largest) throw new InvalidDataException("A picture of more than 8 MiB is not read.");
+                if (_length >= Largest)
+                {
+                    throw new InvalidDataException("A picture of more than 8 MiB is not read.");
+                }
+
                 Array.Resize(ref _buffer, _length * 2);
             }
 
             var read = await stream.ReadAsync(_buffer.AsMemory(_length), cancellationToken);
-            if (read == 0) return null;
+            if (read == 0)
+            {
+                return null;
+            }
+
             _length += read;
         }
     }
@@ -67,14 +83,22 @@ internal sealed class JpegCutter(Stream stream)
             }
 
             var marker = _buffer[at + 1];
-            if (marker is 0xD9) return at + 2;
+            if (marker is 0xD9)
+            {
+                return at + 2;
+            }
+
             if (marker is Mark)
             {
                 at++;
                 continue;
             }
 
-            if (at + 3 >= _length) return null;
+            if (at + 3 >= _length)
+            {
+                return null;
+            }
+
             at += 2 + BinaryPrimitives.ReadUInt16BigEndian(_buffer.AsSpan(at + 2));
             scanning = marker is 0xDA;
         }
@@ -84,7 +108,11 @@ internal sealed class JpegCutter(Stream stream)
 
     private void Drop(int count)
     {
-        if (count == 0) return;
+        if (count == 0)
+        {
+            return;
+        }
+
         _buffer.AsSpan(count, _length - count).CopyTo(_buffer);
         _length -= count;
     }

@@ -7,7 +7,10 @@ internal sealed class LiveVideo : SharedView
     private const int Most = 8 * 1024 * 1024;
     private readonly Lock _gate = new();
     private readonly List<VideoSegment> _kept = [];
-    private readonly TaskCompletionSource<(string ContentType, VideoSegment Init)> _start = New<(string, VideoSegment)>();
+    private readonly TaskCompletionSource<(string ContentType, VideoSegment Init)> _start = New<(
+        string,
+        VideoSegment
+    )>();
     private volatile TaskCompletionSource<bool> _bell = New<bool>();
     private volatile bool _isOver;
     private long _first;
@@ -47,7 +50,10 @@ internal sealed class LiveVideo : SharedView
     }
 
     /// <summary>The fragment after the last that was read; for who has read none, and who was too slow, the newest keyframe. Null when the video is over.</summary>
-    public async ValueTask<(long Number, VideoSegment Fragment)?> NextAsync(long? last, CancellationToken cancellationToken)
+    public async ValueTask<(long Number, VideoSegment Fragment)?> NextAsync(
+        long? last,
+        CancellationToken cancellationToken
+    )
     {
         while (true)
         {
@@ -55,11 +61,22 @@ internal sealed class LiveVideo : SharedView
             lock (_gate)
             {
                 var at = last + 1 - _first ?? -1;
-                if (at < 0) at = _kept.FindLastIndex(f => f.IsKeyframe);
-                if (at >= 0 && at < _kept.Count) return (_first + at, _kept[(int)at]);
+                if (at < 0)
+                {
+                    at = _kept.FindLastIndex(f => f.IsKeyframe);
+                }
+
+                if (at >= 0 && at < _kept.Count)
+                {
+                    return (_first + at, _kept[(int)at]);
+                }
             }
 
-            if (isOver) return null;
+            if (isOver)
+            {
+                return null;
+            }
+
             await bell.Task.WaitAsync(cancellationToken);
         }
     }

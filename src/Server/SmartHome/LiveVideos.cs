@@ -14,15 +14,26 @@ internal sealed partial class LiveVideos(Nvr nvr, CameraFeed feed, TimeProvider 
 
     /// <summary>The video of a camera from now on, each part with its content type, until it breaks off.</summary>
     /// <exception cref="NvrException">Too many look already, or there is no video of it.</exception>
-    public async IAsyncEnumerable<(string ContentType, VideoSegment Part)> WatchAsync(string camera, [EnumeratorCancellation] CancellationToken cancellationToken)
+    public async IAsyncEnumerable<(string ContentType, VideoSegment Part)> WatchAsync(
+        string camera,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
     {
-        var stream = feed.Now.Cameras.FirstOrDefault(c => c.Name == camera)?.Stream ?? throw new NvrException("go2rtc has no video of this camera.", HttpStatusCode.NotFound);
+        var stream = feed.Now.Cameras.FirstOrDefault(c => c.Name == camera)?.Stream
+            ?? throw new NvrException("go2rtc has no video of this camera.", HttpStatusCode.NotFound);
         var video = _videos.Enter(camera, () => Open(camera, stream));
         try
         {
             var (type, init) = await video.Start.WaitAsync(cancellationToken);
             yield return (type, init);
-            for (long? last = null; await video.NextAsync(last, cancellationToken) is var (number, fragment); last = number) yield return (type, fragment);
+            for (
+                long? last = null;
+                await video.NextAsync(last, cancellationToken) is var (number, fragment);
+                last = number
+            )
+            {
+                yield return (type, fragment);
+            }
         }
         finally
         {
@@ -47,23 +58,47 @@ internal sealed partial class LiveVideos(Nvr nvr, CameraFeed feed, TimeProvider 
             using var silence = new CancellationTokenSource(Patience, time);
             using var stop = CancellationTokenSource.CreateLinkedTokenSource(video.Closed, line.Gone, silence.Token);
             using var source = await Go2rtcVideo.OpenAsync(line.Client, stream, stop.Token);
-            for (var begun = false; ;)
+            for (var begun = false; ; )
             {
                 foreach (var segment in await source.ReadAsync(stop.Token))
                 {
-                    if (segment.IsInit == begun) throw new InvalidDataException("The parts of the video come in another order than they should.");
-                    if (begun) video.Add(segment);
-                    else video.Begin(source.ContentType, segment);
+                    if (segment.IsInit == begun)
+                    {
+                        throw new InvalidDataException(
+                            "The parts of the video come in another order than they should."
+                        );
+                    }
+
+                    if (begun)
+                    {
+                        video.Add(segment);
+                    }
+                    else
+                    {
+                        video.Begin(source.ContentType, segment);
+                    }
+
                     begun = true;
                 }
 
                 silence.CancelAfter(Patience);
             }
         }
-        catch (Exception e) when (e is NvrException or WebSocketException or IOException or JsonException or InvalidDataException or OperationCanceledException)
+        catch (Exception e)
+            when (e
+                    is NvrException
+                        or WebSocketException
+                        or IOException
+                        or JsonException
+                        or InvalidDataException
+                        or OperationCanceledException
+            )
         {
             why = e as NvrException;
-            if (!video.Closed.IsCancellationRequested) LogEnded(camera, e.Message);
+            if (!video.Closed.IsCancellationRequested)
+            {
+                LogEnded(camera, e.Message);
+            }
         }
         finally
         {

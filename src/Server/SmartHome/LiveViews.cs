@@ -16,14 +16,22 @@ internal sealed partial class LiveViews(Nvr nvr, TimeProvider time, ILogger<Live
 
     /// <summary>The pictures of a camera from now on, until nobody wants them any more.</summary>
     /// <exception cref="NvrException">Too many look already, or no pictures of it come, or come any more.</exception>
-    public async IAsyncEnumerable<ReadOnlyMemory<byte>> WatchAsync(string camera, [EnumeratorCancellation] CancellationToken cancellationToken)
+    public async IAsyncEnumerable<ReadOnlyMemory<byte>> WatchAsync(
+        string camera,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
     {
         var view = _views.Enter(camera, () => Open(camera));
         try
         {
-            for (var seen = 0L; ;)
+            for (var seen = 0L; ; )
             {
-                var picture = await view.NextAsync(seen, seen == 0 ? UntilFirst : LongestSilence, time, cancellationToken);
+                var picture = await view.NextAsync(
+                    seen,
+                    seen == 0 ? UntilFirst : LongestSilence,
+                    time,
+                    cancellationToken
+                );
                 seen = picture.Number;
                 yield return picture.Jpeg;
             }
@@ -43,8 +51,16 @@ internal sealed partial class LiveViews(Nvr nvr, TimeProvider time, ILogger<Live
 
     private async Task PumpAsync(string camera, LiveView view)
     {
-        var (shortest, longest, patience) = (TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(10), TimeSpan.FromSeconds(20));
-        for (var pause = shortest; !view.Closed.IsCancellationRequested; pause = pause * 2 < longest ? pause * 2 : longest)
+        var (shortest, longest, patience) = (
+            TimeSpan.FromSeconds(1),
+            TimeSpan.FromSeconds(10),
+            TimeSpan.FromSeconds(20)
+        );
+        for (
+            var pause = shortest;
+            !view.Closed.IsCancellationRequested;
+            pause = pause * 2 < longest ? pause * 2 : longest
+        )
         {
             try
             {
@@ -52,7 +68,11 @@ internal sealed partial class LiveViews(Nvr nvr, TimeProvider time, ILogger<Live
                 using var silence = new CancellationTokenSource(patience, time);
                 using var stop = CancellationTokenSource.CreateLinkedTokenSource(view.Closed, line.Gone, silence.Token);
                 // Versions before 0.15 call the height h.
-                using var response = await line.Client.OpenAsync($"api/{camera}?fps=5&height=480&h=480", null, stop.Token);
+                using var response = await line.Client.OpenAsync(
+                    $"api/{camera}?fps=5&height=480&h=480",
+                    null,
+                    stop.Token
+                );
                 await using var stream = await response.Content.ReadAsStreamAsync(stop.Token);
                 var cutter = new JpegCutter(stream);
                 while (await cutter.NextAsync(stop.Token) is { } picture)
@@ -67,17 +87,34 @@ internal sealed partial class LiveViews(Nvr nvr, TimeProvider time, ILogger<Live
                 view.Fail(e);
                 return;
             }
-            catch (Exception e) when (e is NvrException or IOException or HttpRequestException or InvalidDataException or OperationCanceledException)
+            catch (Exception e)
+                when (e
+                        is NvrException
+                            or IOException
+                            or HttpRequestException
+                            or InvalidDataException
+                            or OperationCanceledException
+                )
             {
-                if (e is NvrException) view.Trouble = e.Message;
-                if (!view.Closed.IsCancellationRequested) LogBroken(camera, e.Message);
+                if (e is NvrException)
+                {
+                    view.Trouble = e.Message;
+                }
+
+                if (!view.Closed.IsCancellationRequested)
+                {
+                    LogBroken(camera, e.Message);
+                }
             }
 
             await Task.Delay(pause, time, view.Closed).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "The live view of {Camera} broke off, and is opened anew: {Why}")]
+    [LoggerMessage(
+        Level = LogLevel.Information,
+        Message = "The live view of {Camera} broke off, and is opened anew: {Why}"
+    )]
     private partial void LogBroken(string camera, string why);
 
     /// <summary>The last picture of a camera, and a bell for the next. Nothing else is kept, however slow somebody is.</summary>
@@ -89,12 +126,21 @@ internal sealed partial class LiveViews(Nvr nvr, TimeProvider time, ILogger<Live
         /// <summary>Why no pictures came when they were last asked for, if Frigate said so.</summary>
         public string? Trouble { get; set; }
 
-        public async ValueTask<LivePicture> NextAsync(long seen, TimeSpan patience, TimeProvider time, CancellationToken cancellationToken)
+        public async ValueTask<LivePicture> NextAsync(
+            long seen,
+            TimeSpan patience,
+            TimeProvider time,
+            CancellationToken cancellationToken
+        )
         {
             while (true)
             {
                 var bell = _bell;
-                if (_last is { } last && last.Number > seen) return last;
+                if (_last is { } last && last.Number > seen)
+                {
+                    return last;
+                }
+
                 try
                 {
                     await bell.Task.WaitAsync(patience, time, cancellationToken);

@@ -53,15 +53,29 @@ internal sealed class Nvr(CameraStore store, CameraSecrets secrets, SimulatedNvr
         await _gate.WaitAsync(cancellationToken);
         try
         {
-            if (!_stale && _line is { Simulated: false } known) return known;
+            if (!_stale && _line is { Simulated: false } known)
+            {
+                return known;
+            }
+
             var place = _stale ? await store.PlaceAsync(cancellationToken) : null;
             if (place is not null)
             {
-                Change(new(place, secrets.Read(CameraSecrets.Nvr), place.Broker is null ? null : secrets.Read(CameraSecrets.Broker), simulated: false));
+                Change(
+                    new(
+                        place,
+                        secrets.Read(CameraSecrets.Nvr),
+                        place.Broker is null ? null : secrets.Read(CameraSecrets.Broker),
+                        simulated: false
+                    )
+                );
             }
             else if (await simulated.FindAsync(cancellationToken) is { } address)
             {
-                if (_line is not { Simulated: true } demo || demo.Place.Address != address) Change(new(new(address, null, null, null), null, null, simulated: true));
+                if (_line is not { Simulated: true } demo || demo.Place.Address != address)
+                {
+                    Change(new(new(address, null, null, null), null, null, simulated: true));
+                }
             }
             else
             {
@@ -84,7 +98,11 @@ internal sealed class Nvr(CameraStore store, CameraSecrets secrets, SimulatedNvr
     /// <summary>As above, where there must be one.</summary>
     /// <exception cref="NvrException">No cameras are set up.</exception>
     public async Task<NvrLine> GetAsync(CancellationToken cancellationToken) =>
-        await FindAsync(cancellationToken) ?? throw new NvrException("No cameras are set up; an administrator adds Frigate under Settings, Cameras.", System.Net.HttpStatusCode.NotFound);
+        await FindAsync(cancellationToken)
+        ?? throw new NvrException(
+            "No cameras are set up; an administrator adds Frigate under Settings, Cameras.",
+            System.Net.HttpStatusCode.NotFound
+        );
 
     /// <summary>Goes over to what is stored now.</summary>
     public async Task RenewAsync()

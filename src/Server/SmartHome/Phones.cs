@@ -26,18 +26,27 @@ internal sealed class Phones(SshHosts hosts, SshCommands commands, TimeProvider 
 
     /// <exception cref="JsonException">It is no such table.</exception>
     public static IReadOnlyList<Neighbour> Read(string output) =>
-    [
-        .. from row in JsonElement.Parse(string.IsNullOrWhiteSpace(output) ? "[]" : output).EnumerateArray()
-           let state = row.TryGetProperty("state", out var states) ? states.ToString() : ""
-           where !state.Contains("FAILED", StringComparison.Ordinal) && !state.Contains("INCOMPLETE", StringComparison.Ordinal)
-           select new Neighbour(row.GetProperty("dst").GetString()!, row.TryGetProperty("lladdr", out var mac) ? mac.GetString() : null, row.GetProperty("dev").GetString()!, state.Contains("REACHABLE", StringComparison.Ordinal)),
-    ];
+        [
+            .. from row in JsonElement.Parse(string.IsNullOrWhiteSpace(output) ? "[]" : output).EnumerateArray()
+            let state = row.TryGetProperty("state", out var states) ? states.ToString() : ""
+            where
+                !state.Contains("FAILED", StringComparison.Ordinal)
+                && !state.Contains("INCOMPLETE", StringComparison.Ordinal)
+            select new Neighbour(
+                row.GetProperty("dst").GetString()!,
+                row.TryGetProperty("lladdr", out var mac) ? mac.GetString() : null,
+                row.GetProperty("dev").GetString()!,
+                state.Contains("REACHABLE", StringComparison.Ordinal)
+            ),
+        ];
 
     /// <summary>Null while nobody can know.</summary>
     public bool? IsThere(string phone)
     {
         var now = time.GetUtcNow();
-        return _seen.TryGetValue(phone, out var seen) && now - seen < Sleeps ? true : _since is { } since && now - since >= Sleeps ? false : null;
+        return _seen.TryGetValue(phone, out var seen) && now - seen < Sleeps ? true
+            : _since is { } since && now - since >= Sleeps ? false
+            : null;
     }
 
     /// <summary>Looks once a minute, and no more often.</summary>
@@ -45,7 +54,11 @@ internal sealed class Phones(SshHosts hosts, SshCommands commands, TimeProvider 
     {
         var phones = settings.People.Select(p => p.Phone).OfType<string>().Distinct().ToList();
         var now = time.GetUtcNow();
-        if (now - _looked < Every) return;
+        if (now - _looked < Every)
+        {
+            return;
+        }
+
         _looked = now;
         if (phones.Count == 0 || settings is not { Cluster: { } cluster, Node: { } node })
         {
@@ -56,19 +69,38 @@ internal sealed class Phones(SshHosts hosts, SshCommands commands, TimeProvider 
         try
         {
             var host = hosts.Get(cluster, node);
-            await Parallel.ForEachAsync(phones, new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancellationToken }, async (phone, stop) =>
-            {
-                var said = await commands.RunAsync(host, new("ping", "-c", "1", "-W", "1", phone), stop);
-                if (said.ExitCode is NoSuchProgram) throw new SshFailedException(SshTrouble.Refused, $"{node} has no ping; install iputils-ping there.");
-                if (said.ExitCode == 0) _seen[phone] = time.GetUtcNow();
-            });
+            await Parallel.ForEachAsync(
+                phones,
+                new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancellationToken },
+                async (phone, stop) =>
+                {
+                    var said = await commands.RunAsync(host, new("ping", "-c", "1", "-W", "1", phone), stop);
+                    if (said.ExitCode is NoSuchProgram)
+                    {
+                        throw new SshFailedException(
+                            SshTrouble.Refused,
+                            $"{node} has no ping; install iputils-ping there."
+                        );
+                    }
+
+                    if (said.ExitCode == 0)
+                    {
+                        _seen[phone] = time.GetUtcNow();
+                    }
+                }
+            );
             // What sleeps too deeply for a ping mostly still tells its address.
             var table = await commands.RunAsync(host, Neighbours, cancellationToken);
-            foreach (var one in Read(table.Output).Where(n => n.Answers && phones.Contains(n.Address))) _seen[one.Address] = time.GetUtcNow();
+            foreach (var one in Read(table.Output).Where(n => n.Answers && phones.Contains(n.Address)))
+            {
+                _seen[one.Address] = time.GetUtcNow();
+            }
+
             _since ??= now;
             Trouble = null;
         }
-        catch (Exception e) when (e is SshFailedException or JsonException || e is IOException or UnauthorizedAccessException)
+        catch (Exception e)
+            when (e is SshFailedException or JsonException || e is IOException or UnauthorizedAccessException)
         {
             (_since, Trouble) = (null, e.Message);
         }

@@ -14,7 +14,11 @@ internal sealed class PinnedCertificate(string? fingerprint)
 
     public bool Accepts(X509Certificate? shown, SslPolicyErrors errors)
     {
-        if (shown is null) return false;
+        if (shown is null)
+        {
+            return false;
+        }
+
         var print = Shown(shown.GetCertHashString(HashAlgorithmName.SHA256));
         // A named certificate is the only one: another that some authority signed may be anybody's.
         var accepted = fingerprint is null ? errors is SslPolicyErrors.None : Plain(print) == Plain(fingerprint);
@@ -23,10 +27,13 @@ internal sealed class PinnedCertificate(string? fingerprint)
     }
 
     /// <summary>What is wrong with a fingerprint that somebody entered; null when nothing is.</summary>
-    public static string? Mistake(string? text) => text is null || Plain(text) is { Length: 64 } plain && plain.All(char.IsAsciiHexDigit)
-        ? null : "The fingerprint is the certificate's SHA-256: 64 digits from 0 to F, with or without colons.";
+    public static string? Mistake(string? text) =>
+        text is null || Plain(text) is { Length: 64 } plain && plain.All(char.IsAsciiHexDigit)
+            ? null
+            : "The fingerprint is the certificate's SHA-256: 64 digits from 0 to F, with or without colons.";
 
-    private static string Plain(string text) => text.Replace(":", "", StringComparison.Ordinal).Trim().ToUpperInvariant();
+    private static string Plain(string text) =>
+        text.Replace(":", "", StringComparison.Ordinal).Trim().ToUpperInvariant();
 
     private static string Shown(string hex) => string.Join(':', hex.Chunk(2).Select(pair => new string(pair)));
 }

@@ -17,10 +17,11 @@ internal static class Presence
         : before.IsHome == isHome ? before
         : new(isHome, now, Moved: !isHome || !before.Moved || now - before.Since >= Just);
 
-    public static PresenceState StateOf(Whereabouts at, DateTimeOffset now) => (at.IsHome, now - at.Since) switch
-    {
-        (true, var since) => at.Moved && since < Just ? PresenceState.JustArrived : PresenceState.Home,
-        (false, var since) when since >= Long => PresenceState.ExtendedAway,
-        (false, var since) => at.Moved && since < Just ? PresenceState.JustLeft : PresenceState.Away,
-    };
+    public static PresenceState StateOf(Whereabouts at, DateTimeOffset now) =>
+        (at.IsHome, now - at.Since) switch
+        {
+            (true, var since) => at.Moved && since < Just ? PresenceState.JustArrived : PresenceState.Home,
+            (false, var since) when since >= Long => PresenceState.ExtendedAway,
+            (false, var since) => at.Moved && since < Just ? PresenceState.JustLeft : PresenceState.Away,
+        };
 }

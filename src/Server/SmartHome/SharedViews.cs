@@ -36,9 +36,20 @@ internal sealed class SharedViews<T>
     {
         lock (_gate)
         {
-            if (_viewers >= MostViewers) throw new NvrException($"{MostViewers} live views are open, which is the most; close one.", System.Net.HttpStatusCode.TooManyRequests);
+            if (_viewers >= MostViewers)
+            {
+                throw new NvrException(
+                    $"{MostViewers} live views are open, which is the most; close one.",
+                    System.Net.HttpStatusCode.TooManyRequests
+                );
+            }
+
             _viewers++;
-            if (!_open.TryGetValue(camera, out var view) || view.IsOver) view = _open[camera] = open();
+            if (!_open.TryGetValue(camera, out var view) || view.IsOver)
+            {
+                view = _open[camera] = open();
+            }
+
             view.Viewers++;
             return view;
         }
@@ -49,8 +60,16 @@ internal sealed class SharedViews<T>
         lock (_gate)
         {
             _viewers--;
-            if (--view.Viewers > 0) return;
-            if (_open.GetValueOrDefault(camera) == view) _open.Remove(camera);
+            if (--view.Viewers > 0)
+            {
+                return;
+            }
+
+            if (_open.GetValueOrDefault(camera) == view)
+            {
+                _open.Remove(camera);
+            }
+
             view.Dispose();
         }
     }

@@ -33,24 +33,45 @@ internal sealed partial record Sighting
     /// <summary>Null for what is none, whatever else it may be.</summary>
     public static Sighting? Read(JsonElement row)
     {
-        if (row.ValueKind is not JsonValueKind.Object || Text(row, "id") is not { } id || !IsId(id) || Text(row, "camera") is not { } camera || !IsCamera(camera)
-            || Text(row, "label") is not { Length: > 0 } label || Moment(row, "start_time") is not { } start) return null;
+        if (
+            row.ValueKind is not JsonValueKind.Object
+            || Text(row, "id") is not { } id
+            || !IsId(id)
+            || Text(row, "camera") is not { } camera
+            || !IsCamera(camera)
+            || Text(row, "label") is not { Length: > 0 } label
+            || Moment(row, "start_time") is not { } start
+        )
+        {
+            return null;
+        }
+
         var data = row.TryGetProperty("data", out var more) && more.ValueKind is JsonValueKind.Object ? more : row;
         return new()
         {
-            Id = id, Camera = camera, Label = Clean(label), Start = start, End = Moment(row, "end_time"),
+            Id = id,
+            Camera = camera,
+            Label = Clean(label),
+            Start = start,
+            End = Moment(row, "end_time"),
             Name = row.TryGetProperty("sub_label", out var name) ? NameIn(name) : null,
             Score = Number(data, "top_score") ?? Number(row, "top_score") ?? Number(data, "score"),
             // By MQTT it is also told where it is at the moment.
             Zones = Texts(row, "entered_zones") ?? Texts(row, "zones") ?? [],
-            HasSnapshot = Is(row, "has_snapshot"), HasClip = Is(row, "has_clip"), Doubtful = Is(row, "false_positive"),
+            HasSnapshot = Is(row, "has_snapshot"),
+            HasClip = Is(row, "has_clip"),
+            Doubtful = Is(row, "false_positive"),
         };
     }
 
     /// <summary>A name as the versions write it: alone, or with how sure it is: <c>["Anna", 0.93]</c>. Null for nobody and for <c>unknown</c>.</summary>
     public static string? NameIn(JsonElement label)
     {
-        if (label.ValueKind is JsonValueKind.Array && label.GetArrayLength() > 0) label = label[0];
+        if (label.ValueKind is JsonValueKind.Array && label.GetArrayLength() > 0)
+        {
+            label = label[0];
+        }
+
         var name = Clean(TextOf(label) ?? "");
         return name.Length == 0 || name.Equals("unknown", StringComparison.OrdinalIgnoreCase) ? null : name;
     }
@@ -59,15 +80,24 @@ internal sealed partial record Sighting
 
     public static bool IsCamera(string text) => CameraForm().IsMatch(text);
 
-    internal static string? Text(JsonElement of, string name) => of.TryGetProperty(name, out var value) ? TextOf(value) : null;
+    internal static string? Text(JsonElement of, string name) =>
+        of.TryGetProperty(name, out var value) ? TextOf(value) : null;
 
     internal static double? Number(JsonElement of, string name) =>
-        of.TryGetProperty(name, out var value) && value.ValueKind is JsonValueKind.Number && value.TryGetDouble(out var number) && double.IsFinite(number) ? number : null;
+        of.TryGetProperty(name, out var value)
+        && value.ValueKind is JsonValueKind.Number
+        && value.TryGetDouble(out var number)
+        && double.IsFinite(number)
+            ? number
+            : null;
 
-    internal static bool Is(JsonElement of, string name) => of.TryGetProperty(name, out var value) && value.ValueKind is JsonValueKind.True;
+    internal static bool Is(JsonElement of, string name) =>
+        of.TryGetProperty(name, out var value) && value.ValueKind is JsonValueKind.True;
 
-    private static IReadOnlyList<string>? Texts(JsonElement of, string name) => of.TryGetProperty(name, out var list) && list.ValueKind is JsonValueKind.Array
-        ? [.. list.EnumerateArray().Take(MostZones).Select(TextOf).OfType<string>().Select(Clean)] : null;
+    private static IReadOnlyList<string>? Texts(JsonElement of, string name) =>
+        of.TryGetProperty(name, out var list) && list.ValueKind is JsonValueKind.Array
+            ? [.. list.EnumerateArray().Take(MostZones).Select(TextOf).OfType<string>().Select(Clean)]
+            : null;
 
     private static string? TextOf(JsonElement value)
     {
@@ -83,9 +113,14 @@ internal sealed partial record Sighting
     }
 
     private static DateTimeOffset? Moment(JsonElement of, string name) =>
-        Number(of, name) is { } seconds and > 0 and < 1e11 ? DateTimeOffset.FromUnixTimeMilliseconds((long)(seconds * 1000)) : null;
+        Number(of, name) is { } seconds and > 0 and < 1e11
+            ? DateTimeOffset.FromUnixTimeMilliseconds((long)(seconds * 1000))
+            : null;
 
-    private static string Clean(string text) => PlainText.Stripped(text).ReplaceLineEndings(" ").Trim() is var plain && plain.Length > LongestName ? plain[..LongestName] : plain;
+    private static string Clean(string text) =>
+        PlainText.Stripped(text).ReplaceLineEndings(" ").Trim() is var plain && plain.Length > LongestName
+            ? plain[..LongestName]
+            : plain;
 
     [GeneratedRegex(@"\A[0-9]{1,12}(?:\.[0-9]{1,9})?-[a-z0-9]{1,32}\z")]
     private static partial Regex IdForm();

@@ -7,7 +7,9 @@ internal static class SmartHomeSetup
 {
     public static IHostApplicationBuilder AddSmartHome(this IHostApplicationBuilder builder)
     {
-        builder.Services.Configure<EventsOptions>(o => o.Personal.UnionWith(["camera.face", "camera.person", "home.presence"]));
+        builder.Services.Configure<EventsOptions>(o =>
+            o.Personal.UnionWith(["camera.face", "camera.person", "home.presence"])
+        );
         return builder.AddHome().AddCameras();
     }
 

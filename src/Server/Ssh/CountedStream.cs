@@ -12,7 +12,11 @@ internal sealed class CountedStream(Stream inner, long most) : Stream
     public override bool CanSeek => false;
     public override bool CanWrite => false;
     public override long Length => throw new NotSupportedException();
-    public override long Position { get => _position; set => throw new NotSupportedException(); }
+    public override long Position
+    {
+        get => _position;
+        set => throw new NotSupportedException();
+    }
 
     /// <exception cref="WrongStateException">There is more, or it breaks off.</exception>
     public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
@@ -24,14 +28,27 @@ internal sealed class CountedStream(Stream inner, long most) : Stream
         }
         catch (IOException e)
         {
-            throw new WrongStateException(string.Create(CultureInfo.InvariantCulture, $"It broke off after {_position} bytes, and nothing was written: {e.Message}"));
+            throw new WrongStateException(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"It broke off after {_position} bytes, and nothing was written: {e.Message}"
+                )
+            );
         }
 
         _position += read;
-        return _position <= most ? read : throw new WrongStateException(string.Create(CultureInfo.InvariantCulture, $"It has more than {most >> 20} MiB, for which there is no room or no leave; nothing was written."));
+        return _position <= most
+            ? read
+            : throw new WrongStateException(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"It has more than {most >> 20} MiB, for which there is no room or no leave; nothing was written."
+                )
+            );
     }
 
-    public override Task<int> ReadAsync(byte[] buffer, int offset, int count, CancellationToken cancellationToken) => ReadAsync(buffer.AsMemory(offset, count), cancellationToken).AsTask();
+    public override Task<int> ReadAsync(byte[] buffer, int offset, int count, CancellationToken cancellationToken) =>
+        ReadAsync(buffer.AsMemory(offset, count), cancellationToken).AsTask();
 
     public override int Read(byte[] buffer, int offset, int count) => throw new NotSupportedException();
 
@@ -41,7 +58,5 @@ internal sealed class CountedStream(Stream inner, long most) : Stream
 
     public override void Write(byte[] buffer, int offset, int count) => throw new NotSupportedException();
 
-    public override void Flush()
-    {
-    }
+    public override void Flush() { }
 }

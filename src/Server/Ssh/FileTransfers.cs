@@ -36,22 +36,53 @@ internal sealed class FileTransfers(RemoteFiles files, SshPool pool, PathPolicy 
         var plain = Judged(path, changes);
         var cut = plain.LastIndexOf('/');
         var folder = await files.FindAsync(host, plain[..cut], cancellationToken);
-        if (!folder.IsFolder) throw new PathRefusedException($"{folder.Path} on {host.Node} is no folder.");
+        if (!folder.IsFolder)
+        {
+            throw new PathRefusedException($"{folder.Path} on {host.Node} is no folder.");
+        }
+
         var above = await RealFiles.AboveAsync(folder.Path, look => files.LookAsync(host, look, cancellationToken));
         if (above.FirstOrDefault(f => !f.IsSafeFor(host.User)) is { } open)
-            throw new PathRefusedException($"{host.User} does not write below {open.Path} on {host.Node}: other accounts may change what lies there ({open.Owner}, {open.Mode}), and could lead what is written elsewhere.");
+        {
+            throw new PathRefusedException(
+                $"{host.User} does not write below {open.Path} on {host.Node}: other accounts may change what lies there ({open.Owner}, {open.Mode}), and could lead what is written elsewhere."
+            );
+        }
+
         var real = Judged(folder.Path + plain[cut..], changes);
-        return new(folder.Path, real, await RealFiles.NamedAsync(real, look => files.LookAsync(host, look, cancellationToken)));
+        return new(
+            folder.Path,
+            real,
+            await RealFiles.NamedAsync(real, look => files.LookAsync(host, look, cancellationToken))
+        );
     }
 
     /// <summary>Both ends of a copy, as they have to be.</summary>
     /// <exception cref="WrongStateException">There is something already, too little room, or nothing that can be copied.</exception>
-    public async Task<(RealFile Source, Place Place)> CheckAsync(SshHost from, string path, SshHost to, string target, CancellationToken cancellationToken)
+    public async Task<(RealFile Source, Place Place)> CheckAsync(
+        SshHost from,
+        string path,
+        SshHost to,
+        string target,
+        CancellationToken cancellationToken
+    )
     {
         var source = await files.FindAsync(from, path, cancellationToken);
-        if (!source.IsFile) throw new WrongStateException($"{source.Path} on {from.Node} is no file but a {source.Kind}; folders are not copied.");
+        if (!source.IsFile)
+        {
+            throw new WrongStateException(
+                $"{source.Path} on {from.Node} is no file but a {source.Kind}; folders are not copied."
+            );
+        }
+
         var place = await PlaceAsync(to, target, changes: false, cancellationToken);
-        if (place.Now is not null) throw new WrongStateException($"{place.Path} is there on {to.Node} already, and is not overwritten; give another name.");
+        if (place.Now is not null)
+        {
+            throw new WrongStateException(
+                $"{place.Path} is there on {to.Node} already, and is not overwritten; give another name."
+            );
+        }
+
         using var channel = await pool.EnterAsync(to, SshPurpose.Transfers, cancellationToken);
         await RoomAsync(to, channel.Files, place, source.Size, cancellationToken);
         return (source, place);
@@ -65,13 +96,29 @@ internal sealed class FileTransfers(RemoteFiles files, SshPool pool, PathPolicy 
     /// <param name="progress">Told the share that has arrived.</param>
     /// <param name="cancellationToken">Leaves nothing behind.</param>
     /// <exception cref="WrongStateException">As above, or it changed meanwhile.</exception>
-    public async Task<Written> CopyAsync(SshHost from, string path, SshHost to, string target, Action<double> progress, CancellationToken cancellationToken)
+    public async Task<Written> CopyAsync(
+        SshHost from,
+        string path,
+        SshHost to,
+        string target,
+        Action<double> progress,
+        CancellationToken cancellationToken
+    )
     {
         var (source, place) = await CheckAsync(from, path, to, target, cancellationToken);
         return await WholeAsync(to, place, async part =>
         {
-            var hash = from == to ? await CloneAsync(to, source, part, progress, cancellationToken) : await PassAsync(from, source, to, part, progress, cancellationToken);
-            if (await files.FindAsync(from, path, cancellationToken) != source) throw new WrongStateException($"{source.Path} changed on {from.Node} while it was copied; nothing was written.");
+            var hash =
+                from == to
+                    ? await CloneAsync(to, source, part, progress, cancellationToken)
+                    : await PassAsync(from, source, to, part, progress, cancellationToken);
+            if (await files.FindAsync(from, path, cancellationToken) != source)
+            {
+                throw new WrongStateException(
+                    $"{source.Path} changed on {from.Node} while it was copied; nothing was written."
+                );
+            }
+
             await DoAsync(to, ["chmod", source.Mode.PadLeft(3, '0')[^3..], "--", part], cancellationToken);
             using var channel = await pool.EnterAsync(to, SshPurpose.Transfers, cancellationToken);
             await NameAsync(to, channel.Files, part, place, cancellationToken);
@@ -87,17 +134,39 @@ internal sealed class FileTransfers(RemoteFiles files, SshPool pool, PathPolicy 
         var (stem, ending) = (path[..^Path.GetExtension(path).Length], Path.GetExtension(path));
         for (var number = 0; number <= MostOfAName; number++)
         {
-            var place = await PlaceAsync(host, number == 0 ? path : string.Create(CultureInfo.InvariantCulture, $"{stem} ({number}){ending}"), changes: false, cancellationToken);
-            if (place.Now is null) return place;
-            if (place.Now.IsFolder) throw new WrongStateException($"{place.Path} on {host.Node} is a folder; name the file in it, as {place.Path}/file.");
+            var place = await PlaceAsync(
+                host,
+                number == 0 ? path : string.Create(CultureInfo.InvariantCulture, $"{stem} ({number}){ending}"),
+                changes: false,
+                cancellationToken
+            );
+            if (place.Now is null)
+            {
+                return place;
+            }
+
+            if (place.Now.IsFolder)
+            {
+                throw new WrongStateException(
+                    $"{place.Path} on {host.Node} is a folder; name the file in it, as {place.Path}/file."
+                );
+            }
         }
 
-        throw new WrongStateException($"{path} is there on {host.Node} already, and is not overwritten; give another name.");
+        throw new WrongStateException(
+            $"{path} is there on {host.Node} already, and is not overwritten; give another name."
+        );
     }
 
     /// <summary>Writes what comes from elsewhere as a new file.</summary>
     /// <exception cref="WrongStateException">There is too little room, or what came is not what was to come.</exception>
-    public async Task<Written> ReceiveAsync(SshHost host, string path, Arrival arrival, Action<double> progress, CancellationToken cancellationToken)
+    public async Task<Written> ReceiveAsync(
+        SshHost host,
+        string path,
+        Arrival arrival,
+        Action<double> progress,
+        CancellationToken cancellationToken
+    )
     {
         var place = await FreePlaceAsync(host, path, cancellationToken);
         using var channel = await pool.EnterAsync(host, SshPurpose.Transfers, cancellationToken);
@@ -105,9 +174,30 @@ internal sealed class FileTransfers(RemoteFiles files, SshPool pool, PathPolicy 
         return await WholeAsync(host, place, async part =>
         {
             await using var counted = new CountedStream(arrival.Content, Math.Min(arrival.Most, room));
-            var hash = await SendAsync(host, channel.Files, counted, part, arrival.Size ?? 0, progress, cancellationToken);
-            if (arrival.Size is { } size && size != counted.Position) throw new WrongStateException(string.Create(CultureInfo.InvariantCulture, $"{counted.Position} bytes came instead of {size}; nothing was written."));
-            if (arrival.Sha256 is { } due && due != hash) throw new WrongStateException($"What came has the SHA-256 {hash} and not {due}; nothing was written.");
+            var hash = await SendAsync(
+                host,
+                channel.Files,
+                counted,
+                part,
+                arrival.Size ?? 0,
+                progress,
+                cancellationToken
+            );
+            if (arrival.Size is { } size && size != counted.Position)
+            {
+                throw new WrongStateException(
+                    string.Create(
+                        CultureInfo.InvariantCulture,
+                        $"{counted.Position} bytes came instead of {size}; nothing was written."
+                    )
+                );
+            }
+
+            if (arrival.Sha256 is { } due && due != hash)
+            {
+                throw new WrongStateException($"What came has the SHA-256 {hash} and not {due}; nothing was written.");
+            }
+
             await DoAsync(host, ["chmod", "644", "--", part], cancellationToken);
             await NameAsync(host, channel.Files, part, place, cancellationToken);
             return new Written(place.Path, counted.Position, hash);
@@ -118,7 +208,10 @@ internal sealed class FileTransfers(RemoteFiles files, SshPool pool, PathPolicy 
     /// <exception cref="WrongStateException">What has the name is not to be replaced, or there is too little room.</exception>
     public async Task<Written> WriteAsync(SshHost host, string path, string text, CancellationToken cancellationToken)
     {
-        var (place, bytes) = (await PlaceAsync(host, path, changes: true, cancellationToken), Encoding.UTF8.GetBytes(text));
+        var (place, bytes) = (
+            await PlaceAsync(host, path, changes: true, cancellationToken),
+            Encoding.UTF8.GetBytes(text)
+        );
         Replaceable(host, place);
         using var channel = await pool.EnterAsync(host, SshPurpose.Files, cancellationToken);
         await RoomAsync(host, channel.Files, place, bytes.Length, cancellationToken);
@@ -133,8 +226,25 @@ internal sealed class FileTransfers(RemoteFiles files, SshPool pool, PathPolicy 
             }
             else
             {
-                if ((await PlaceAsync(host, path, changes: true, cancellationToken)).Now != place.Now) throw new WrongStateException($"{place.Path} changed on {host.Node} meanwhile; nothing was written.");
-                await DoAsync(host, ["sh", "-c", "chown --reference=\"$1\" -- \"$2\" && chmod --reference=\"$1\" -- \"$2\" && ln -fT -- \"$1\" \"$1.bak\" && mv -fT -- \"$2\" \"$1\"", "sh", place.Path, part], cancellationToken);
+                if ((await PlaceAsync(host, path, changes: true, cancellationToken)).Now != place.Now)
+                {
+                    throw new WrongStateException(
+                        $"{place.Path} changed on {host.Node} meanwhile; nothing was written."
+                    );
+                }
+
+                await DoAsync(
+                    host,
+                    [
+                        "sh",
+                        "-c",
+                        "chown --reference=\"$1\" -- \"$2\" && chmod --reference=\"$1\" -- \"$2\" && ln -fT -- \"$1\" \"$1.bak\" && mv -fT -- \"$2\" \"$1\"",
+                        "sh",
+                        place.Path,
+                        part,
+                    ],
+                    cancellationToken
+                );
             }
 
             return new Written(place.Path, bytes.Length, hash);
@@ -144,8 +254,19 @@ internal sealed class FileTransfers(RemoteFiles files, SshPool pool, PathPolicy 
     /// <exception cref="WrongStateException">What has the name is no plain file of one name.</exception>
     public static void Replaceable(SshHost host, Place place)
     {
-        if (place.Now is { IsFile: false } other) throw new WrongStateException($"{place.Path} on {host.Node} is no file but a {other.Kind}, and is not replaced.");
-        if (place.Now is { Links: > 1 }) throw new WrongStateException($"{place.Path} on {host.Node} has other names, too (hard links), and is not replaced.");
+        if (place.Now is { IsFile: false } other)
+        {
+            throw new WrongStateException(
+                $"{place.Path} on {host.Node} is no file but a {other.Kind}, and is not replaced."
+            );
+        }
+
+        if (place.Now is { Links: > 1 })
+        {
+            throw new WrongStateException(
+                $"{place.Path} on {host.Node} has other names, too (hard links), and is not replaced."
+            );
+        }
     }
 
     /// <summary>Deletes a file, a link or an empty folder.</summary>
@@ -153,8 +274,16 @@ internal sealed class FileTransfers(RemoteFiles files, SshPool pool, PathPolicy 
     public async Task<Place> DeleteAsync(SshHost host, string path, CancellationToken cancellationToken)
     {
         var place = await PlaceAsync(host, path, changes: true, cancellationToken);
-        if (place.Now is null) throw new WrongStateException($"There is no {place.Path} on {host.Node}.");
-        await DoAsync(host, place.Now.IsFolder ? ["rmdir", "--", place.Path] : ["rm", "-f", "--", place.Path], cancellationToken);
+        if (place.Now is null)
+        {
+            throw new WrongStateException($"There is no {place.Path} on {host.Node}.");
+        }
+
+        await DoAsync(
+            host,
+            place.Now.IsFolder ? ["rmdir", "--", place.Path] : ["rm", "-f", "--", place.Path],
+            cancellationToken
+        );
         return place;
     }
 
@@ -172,7 +301,14 @@ internal sealed class FileTransfers(RemoteFiles files, SshPool pool, PathPolicy 
         }
         catch (Exception e)
         {
-            if (await RemoveAsync(host, part) is { } why) throw new SshFailedException(SshTrouble.Lost, $"{e.Message} What had arrived is left as {part} on {host.Node}: {why}");
+            if (await RemoveAsync(host, part) is { } why)
+            {
+                throw new SshFailedException(
+                    SshTrouble.Lost,
+                    $"{e.Message} What had arrived is left as {part} on {host.Node}: {why}"
+                );
+            }
+
             throw;
         }
     }
@@ -189,7 +325,10 @@ internal sealed class FileTransfers(RemoteFiles files, SshPool pool, PathPolicy 
             }
             catch (Exception e) when (e is SshFailedException or WrongStateException)
             {
-                if (pause > LongestPause) return e.Message;
+                if (pause > LongestPause)
+                {
+                    return e.Message;
+                }
             }
 
             await Task.Delay(pause, time, CancellationToken.None);
@@ -197,10 +336,19 @@ internal sealed class FileTransfers(RemoteFiles files, SshPool pool, PathPolicy 
         }
     }
 
-    private async Task<string> CloneAsync(SshHost host, RealFile source, string part, Action<double> progress, CancellationToken cancellationToken)
+    private async Task<string> CloneAsync(
+        SshHost host,
+        RealFile source,
+        string part,
+        Action<double> progress,
+        CancellationToken cancellationToken
+    )
     {
         var copying = DoAsync(host, ["cp", "--reflink=auto", "--", source.Path, part], cancellationToken);
-        while (await Task.WhenAny(copying, Task.Delay(Look, time, cancellationToken)) != copying && !cancellationToken.IsCancellationRequested)
+        while (
+            await Task.WhenAny(copying, Task.Delay(Look, time, cancellationToken)) != copying
+            && !cancellationToken.IsCancellationRequested
+        )
         {
             var now = await RealFiles.NamedAsync(part, look => files.LookAsync(host, look, cancellationToken));
             progress(Math.Min(1, (now?.Size ?? 0) / Math.Max(1.0, source.Size)));
@@ -208,10 +356,21 @@ internal sealed class FileTransfers(RemoteFiles files, SshPool pool, PathPolicy 
 
         await copying;
         var hashes = await HashesAsync(host, [source.Path, part], cancellationToken);
-        return hashes[0] == hashes[1] ? hashes[0] : throw new WrongStateException($"The copy of {source.Path} on {host.Node} is not the same file; nothing was written.");
+        return hashes[0] == hashes[1]
+            ? hashes[0]
+            : throw new WrongStateException(
+                $"The copy of {source.Path} on {host.Node} is not the same file; nothing was written."
+            );
     }
 
-    private async Task<string> PassAsync(SshHost from, RealFile source, SshHost to, string part, Action<double> progress, CancellationToken cancellationToken)
+    private async Task<string> PassAsync(
+        SshHost from,
+        RealFile source,
+        SshHost to,
+        string part,
+        Action<double> progress,
+        CancellationToken cancellationToken
+    )
     {
         // In one order for all: two copies in opposite directions would wait for each other.
         var turned = string.CompareOrdinal(from.Node, to.Node) > 0;
@@ -220,13 +379,26 @@ internal sealed class FileTransfers(RemoteFiles files, SshPool pool, PathPolicy 
         var (reader, writer) = turned ? (second, first) : (first, second);
         return await RemoteFiles.AskAsync(from, $"read {source.Path}", async () =>
         {
-            await using var stream = await reader.Files.OpenAsync(source.Path, FileMode.Open, FileAccess.Read, cancellationToken);
+            await using var stream = await reader.Files.OpenAsync(
+                source.Path,
+                FileMode.Open,
+                FileAccess.Read,
+                cancellationToken
+            );
             return await SendAsync(to, writer.Files, stream, part, source.Size, progress, cancellationToken);
         });
     }
 
     /// <summary>Sends a stream and has the host say what it has got.</summary>
-    private async Task<string> SendAsync(SshHost host, SftpClient client, Stream content, string part, long size, Action<double> progress, CancellationToken cancellationToken)
+    private async Task<string> SendAsync(
+        SshHost host,
+        SftpClient client,
+        Stream content,
+        string part,
+        long size,
+        Action<double> progress,
+        CancellationToken cancellationToken
+    )
     {
         using var sha = SHA256.Create();
         await using var hashed = new CryptoStream(content, sha, CryptoStreamMode.Read, leaveOpen: true);
@@ -235,17 +407,32 @@ internal sealed class FileTransfers(RemoteFiles files, SshPool pool, PathPolicy 
             await client.UploadFileAsync(hashed, part, canOverride: true, new Share(size, progress), cancellationToken);
             return true;
         });
-        var (sent, got) = (Convert.ToHexStringLower(sha.Hash!), (await HashesAsync(host, [part], cancellationToken))[0]);
-        return sent == got ? sent : throw new WrongStateException($"What arrived on {host.Node} is not what was sent; nothing was written.");
+        var (sent, got) = (
+            Convert.ToHexStringLower(sha.Hash!),
+            (await HashesAsync(host, [part], cancellationToken))[0]
+        );
+        return sent == got
+            ? sent
+            : throw new WrongStateException($"What arrived on {host.Node} is not what was sent; nothing was written.");
     }
 
     // Before the hash of a name with a backslash stands one.
     private async Task<string[]> HashesAsync(SshHost host, string[] paths, CancellationToken cancellationToken) =>
-        [.. (await DoAsync(host, ["sha256sum", "--", .. paths], cancellationToken)).Output.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => line.TrimStart('\\').Split(' ')[0])];
+        [
+            .. (await DoAsync(host, ["sha256sum", "--", .. paths], cancellationToken))
+                .Output.Split('\n', StringSplitOptions.RemoveEmptyEntries)
+                .Select(line => line.TrimStart('\\').Split(' ')[0]),
+        ];
 
     /// <summary>Gives a file its name, unless something has it: the host does both at once.</summary>
     /// <exception cref="OutcomeUnknownException">The connection broke in that moment.</exception>
-    private static async Task NameAsync(SshHost host, SftpClient client, string part, Place place, CancellationToken cancellationToken)
+    private static async Task NameAsync(
+        SshHost host,
+        SftpClient client,
+        string part,
+        Place place,
+        CancellationToken cancellationToken
+    )
     {
         try
         {
@@ -257,23 +444,44 @@ internal sealed class FileTransfers(RemoteFiles files, SshPool pool, PathPolicy 
         }
         catch (SshFailedException e)
         {
-            throw new OutcomeUnknownException($"{e.Message} Either {place.Path} is there and whole, or it is not there.", e);
+            throw new OutcomeUnknownException(
+                $"{e.Message} Either {place.Path} is there and whole, or it is not there.",
+                e
+            );
         }
     }
 
     /// <returns>The bytes that may be written there.</returns>
-    private static async Task<long> RoomAsync(SshHost host, SftpClient client, Place place, long size, CancellationToken cancellationToken)
+    private static async Task<long> RoomAsync(
+        SshHost host,
+        SftpClient client,
+        Place place,
+        long size,
+        CancellationToken cancellationToken
+    )
     {
-        var disk = await RemoteFiles.AskAsync(host, $"say how much room there is in {place.Folder}", () => client.GetStatusAsync(place.Folder, cancellationToken));
+        var disk = await RemoteFiles.AskAsync(host, $"say how much room there is in {place.Folder}", () =>
+            client.GetStatusAsync(place.Folder, cancellationToken)
+        );
         var free = (long)(disk.AvailableBlocks * disk.BlockSize);
-        return free - size >= Reserve ? free - Reserve : throw new WrongStateException(string.Create(
-            CultureInfo.InvariantCulture, $"{place.Folder} on {host.Node} has {free >> 20} MiB free; the file has {size >> 20} MiB, and {Reserve >> 20} MiB are to stay free."));
+        return free - size >= Reserve
+            ? free - Reserve
+            : throw new WrongStateException(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"{place.Folder} on {host.Node} has {free >> 20} MiB free; the file has {size >> 20} MiB, and {Reserve >> 20} MiB are to stay free."
+                )
+            );
     }
 
     /// <exception cref="WrongStateException">It failed; the message has its own words.</exception>
     private async Task<CommandResult> DoAsync(SshHost host, string[] command, CancellationToken cancellationToken)
     {
-        var result = await files.RunAsync(host, new(command) { Timeout = Longest, Purpose = SshPurpose.Changes }, cancellationToken);
+        var result = await files.RunAsync(
+            host,
+            new(command) { Timeout = Longest, Purpose = SshPurpose.Changes },
+            cancellationToken
+        );
         return result.ExitCode == 0 ? result : throw new WrongStateException($"{host.Node}: {result.Errors.Trim()}");
     }
 
@@ -284,7 +492,11 @@ internal sealed class FileTransfers(RemoteFiles files, SshPool pool, PathPolicy 
         public void Report(UploadFileProgressReport value)
         {
             var percent = size == 0 ? 100 : (int)(100 * (double)value.TotalBytesUploaded / size);
-            if (percent <= _percent) return;
+            if (percent <= _percent)
+            {
+                return;
+            }
+
             _percent = percent;
             progress(percent / 100.0);
         }

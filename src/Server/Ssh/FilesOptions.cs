@@ -19,7 +19,13 @@ public sealed partial class FilesOptions : IValidatableObject
     {
         foreach (var (name, paths) in new[] { (nameof(Roots), Roots), (nameof(Closed), Closed) })
         {
-            foreach (var path in paths.Where(p => !Form().IsMatch(p))) yield return new($"'{path}' is refused: it takes an absolute path without .. or a / at its end, as /tank.", [name]);
+            foreach (var path in paths.Where(p => !Form().IsMatch(p)))
+            {
+                yield return new(
+                    $"'{path}' is refused: it takes an absolute path without .. or a / at its end, as /tank.",
+                    [name]
+                );
+            }
         }
     }
 

@@ -21,17 +21,28 @@ internal sealed class HostKeys(AppDb db, EventLog events, TimeProvider time)
 
     private readonly ConcurrentDictionary<(string Cluster, string Node), HostKey> _offered = new();
 
-    public Task<PinnedKey?> FindAsync(SshHost host, CancellationToken cancellationToken) => host.Own is { } own ? Task.FromResult<PinnedKey?>(new(own.Key, "the demo", time.GetUtcNow())) : db.ReadAsync(
-        connection =>
-        {
-            using var command = connection.CreateCommand();
-            command.CommandText = "SELECT kind, fingerprint, by, at FROM ssh_host_keys WHERE cluster = $cluster AND node = $node";
-            command.Parameters.AddWithValue("$cluster", host.Cluster);
-            command.Parameters.AddWithValue("$node", host.Node);
-            using var row = command.ExecuteReader();
-            return row.Read() ? new PinnedKey(new(row.GetString(0), row.GetString(1)), row.GetString(2), DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(3))) : null;
-        },
-        cancellationToken);
+    public Task<PinnedKey?> FindAsync(SshHost host, CancellationToken cancellationToken) =>
+        host.Own is { } own
+            ? Task.FromResult<PinnedKey?>(new(own.Key, "the demo", time.GetUtcNow()))
+            : db.ReadAsync(
+                connection =>
+                {
+                    using var command = connection.CreateCommand();
+                    command.CommandText =
+                        "SELECT kind, fingerprint, by, at FROM ssh_host_keys WHERE cluster = $cluster AND node = $node";
+                    command.Parameters.AddWithValue("$cluster", host.Cluster);
+                    command.Parameters.AddWithValue("$node", host.Node);
+                    using var row = command.ExecuteReader();
+                    return row.Read()
+                        ? new PinnedKey(
+                            new(row.GetString(0), row.GetString(1)),
+                            row.GetString(2),
+                            DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(3))
+                        )
+                        : null;
+                },
+                cancellationToken
+            );
 
     /// <summary>The key that the host showed last and that nobody has accepted; null when there is none.</summary>
     public HostKey? Offered(SshHost host) => _offered.GetValueOrDefault((host.Cluster, host.Node));
@@ -50,11 +61,19 @@ internal sealed class HostKeys(AppDb db, EventLog events, TimeProvider time)
         _offered[place] = shown;
         if (pinned is not null && before != shown)
         {
-            events.TryPost(new()
-            {
-                Type = "ssh.host-key-changed", Severity = Severity.Critical, Source = Source.System, Cluster = host.Cluster, Node = host.Node, Target = $"node/{host.Node}",
-                Summary = $"{host.Node} shows another SSH host key than the accepted one: {shown.Fingerprint} instead of {pinned.Key.Fingerprint}. Nothing is run there. Either it was installed anew, or somebody stands between.",
-            });
+            events.TryPost(
+                new()
+                {
+                    Type = "ssh.host-key-changed",
+                    Severity = Severity.Critical,
+                    Source = Source.System,
+                    Cluster = host.Cluster,
+                    Node = host.Node,
+                    Target = $"node/{host.Node}",
+                    Summary =
+                        $"{host.Node} shows another SSH host key than the accepted one: {shown.Fingerprint} instead of {pinned.Key.Fingerprint}. Nothing is run there. Either it was installed anew, or somebody stands between.",
+                }
+            );
         }
 
         return false;
@@ -66,7 +85,8 @@ internal sealed class HostKeys(AppDb db, EventLog events, TimeProvider time)
             connection =>
             {
                 using var command = connection.CreateCommand();
-                command.CommandText = "INSERT OR REPLACE INTO ssh_host_keys VALUES ($cluster, $node, $kind, $fingerprint, $by, $at)";
+                command.CommandText =
+                    "INSERT OR REPLACE INTO ssh_host_keys VALUES ($cluster, $node, $kind, $fingerprint, $by, $at)";
                 command.Parameters.AddWithValue("$cluster", host.Cluster);
                 command.Parameters.AddWithValue("$node", host.Node);
                 command.Parameters.AddWithValue("$kind", key.Kind);
@@ -75,12 +95,21 @@ internal sealed class HostKeys(AppDb db, EventLog events, TimeProvider time)
                 command.Parameters.AddWithValue("$at", time.GetUtcNow().ToUnixTimeMilliseconds());
                 command.ExecuteNonQuery();
             },
-            cancellationToken);
+            cancellationToken
+        );
         _offered.TryRemove((host.Cluster, host.Node), out _);
-        events.TryPost(new()
-        {
-            Type = "ssh.host-key-accepted", Severity = Severity.Warning, Source = Source.User, Actor = by, Cluster = host.Cluster, Node = host.Node, Target = $"node/{host.Node}",
-            Summary = $"{by} accepted the SSH host key {key.Fingerprint} of {host.Node}",
-        });
+        events.TryPost(
+            new()
+            {
+                Type = "ssh.host-key-accepted",
+                Severity = Severity.Warning,
+                Source = Source.User,
+                Actor = by,
+                Cluster = host.Cluster,
+                Node = host.Node,
+                Target = $"node/{host.Node}",
+                Summary = $"{by} accepted the SSH host key {key.Fingerprint} of {host.Node}",
+            }
+        );
     }
 }

@@ -21,7 +21,10 @@ internal sealed class Kept(int most)
             var first = Math.Min(bytes.Length, _head.Length - _first);
             bytes[..first].CopyTo(_head.AsSpan(_first));
             _first += first;
-            foreach (var value in bytes[first..]) _tail[_after++ % _tail.Length] = value;
+            foreach (var value in bytes[first..])
+            {
+                _tail[_after++ % _tail.Length] = value;
+            }
         }
     }
 
@@ -30,10 +33,21 @@ internal sealed class Kept(int most)
         lock (_lock)
         {
             var begin = LeftOut > 0 ? (int)(_after % _tail.Length) : 0;
-            byte[] end = [.. _tail.AsSpan(begin, (int)Math.Min(_after, _tail.Length) - begin), .. _tail.AsSpan(0, begin)];
+            byte[] end =
+            [
+                .. _tail.AsSpan(begin, (int)Math.Min(_after, _tail.Length) - begin),
+                .. _tail.AsSpan(0, begin),
+            ];
             // In one piece where nothing is missing: a letter may lie across the middle.
-            if (LeftOut == 0) return Encoding.UTF8.GetString([.. _head.AsSpan(0, _first), .. end]);
-            return string.Create(CultureInfo.InvariantCulture, $"{Encoding.UTF8.GetString(_head)}\n… {LeftOut} bytes left out …\n{Encoding.UTF8.GetString(end)}");
+            if (LeftOut == 0)
+            {
+                return Encoding.UTF8.GetString([.. _head.AsSpan(0, _first), .. end]);
+            }
+
+            return string.Create(
+                CultureInfo.InvariantCulture,
+                $"{Encoding.UTF8.GetString(_head)}\n… {LeftOut} bytes left out …\n{Encoding.UTF8.GetString(end)}"
+            );
         }
     }
 }

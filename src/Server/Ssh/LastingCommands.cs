@@ -11,10 +11,12 @@ internal sealed class LastingCommands(SshCommands commands, TimeProvider time)
     private static readonly TimeSpan MostSilence = TimeSpan.FromMinutes(10);
 
     /// <summary>A session of its own, which no end of a connection reaches; the file ends with the code that it ended with.</summary>
-    private const string Begin = """umask 077; log=$HOME/$0; : > "$log" || exit; setsid sh -c '"$@" >> "$0" 2>&1; printf "\001%s" $? >> "$0"' "$log" "$@" < /dev/null > /dev/null 2>&1 & echo $!""";
+    private const string Begin =
+        """umask 077; log=$HOME/$0; : > "$log" || exit; setsid sh -c '"$@" >> "$0" 2>&1; printf "\001%s" $? >> "$0"' "$log" "$@" < /dev/null > /dev/null 2>&1 & echo $!""";
 
     /// <summary>Whether it runs is asked first: what ends in between has written its code by then.</summary>
-    private const string Tell = """runs=1; kill -0 "$1" 2> /dev/null || runs=0; tail -c 2000 "$HOME/$0" && printf '\001%s' $runs""";
+    private const string Tell =
+        """runs=1; kill -0 "$1" 2> /dev/null || runs=0; tail -c 2000 "$HOME/$0" && printf '\001%s' $runs""";
 
     private const string Take = """cat "$HOME/$0" """;
 
@@ -27,15 +29,39 @@ internal sealed class LastingCommands(SshCommands commands, TimeProvider time)
     /// <param name="told">Hears the last line of what it says, as it goes on.</param>
     /// <param name="cancellationToken">Ends the looking alone.</param>
     /// <exception cref="SshFailedException">It was not begun, or (<see cref="SshTrouble.Lost"/>) is no longer looked at.</exception>
-    public async Task<CommandResult> RunAsync(SshHost host, string name, RemoteCommand command, Action<string> told, CancellationToken cancellationToken)
+    public async Task<CommandResult> RunAsync(
+        SshHost host,
+        string name,
+        RemoteCommand command,
+        Action<string> told,
+        CancellationToken cancellationToken
+    )
     {
         var (file, begun) = ($".jarvis-{name}.log", time.GetTimestamp());
-        string[] program = [.. command.AsRoot && !host.IsRoot ? ["sudo", "-n", "--"] : Array.Empty<string>(), .. command.Arguments];
+        string[] program =
+        [
+            .. command.AsRoot && !host.IsRoot ? ["sudo", "-n", "--"] : Array.Empty<string>(),
+            .. command.Arguments,
+        ];
         cancellationToken.ThrowIfCancellationRequested();
         // Not to be broken off: it may have begun by then, and nothing would say so.
         var started = await commands.RunAsync(host, new(["sh", "-c", Begin, file, .. program]), CancellationToken.None);
-        if (started.TimedOut) throw new SshFailedException(SshTrouble.Lost, $"Whether it was begun on {host.Node} is not known: there was no answer in time. If it was, it ends by itself there, and what it says stands in ~{host.User}/{file}.");
-        if (started.ExitCode != 0) throw new SshFailedException(SshTrouble.Refused, $"It was not begun on {host.Node}: {started.Errors.Trim()}");
+        if (started.TimedOut)
+        {
+            throw new SshFailedException(
+                SshTrouble.Lost,
+                $"Whether it was begun on {host.Node} is not known: there was no answer in time. If it was, it ends by itself there, and what it says stands in ~{host.User}/{file}."
+            );
+        }
+
+        if (started.ExitCode != 0)
+        {
+            throw new SshFailedException(
+                SshTrouble.Refused,
+                $"It was not begun on {host.Node}: {started.Errors.Trim()}"
+            );
+        }
+
         var process = started.Output.Trim();
         try
         {
@@ -43,11 +69,29 @@ internal sealed class LastingCommands(SshCommands commands, TimeProvider time)
             {
                 await Task.Delay(Look, time, cancellationToken);
                 var parts = (await AskAsync(Tell, process)).Output.Split(Mark);
-                if (parts.Length > 2 && int.TryParse(parts[^2], CultureInfo.InvariantCulture, out var code)) return await EndedAsync(code);
+                if (parts.Length > 2 && int.TryParse(parts[^2], CultureInfo.InvariantCulture, out var code))
+                {
+                    return await EndedAsync(code);
+                }
+
                 // Ended from outside, as with the whole host.
-                if (parts[^1] == "0") return await EndedAsync(null);
-                if (parts[0].Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries) is [.., var last]) told(last);
-                if (time.GetElapsedTime(begun) > command.Timeout) throw NotSeen($"after {command.Timeout.TotalMinutes:0} minutes it is not over");
+                if (parts[^1] == "0")
+                {
+                    return await EndedAsync(null);
+                }
+
+                if (
+                    parts[0].Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
+                    is [.., var last]
+                )
+                {
+                    told(last);
+                }
+
+                if (time.GetElapsedTime(begun) > command.Timeout)
+                {
+                    throw NotSeen($"after {command.Timeout.TotalMinutes:0} minutes it is not over");
+                }
             }
         }
         catch (OperationCanceledException)
@@ -79,8 +123,16 @@ internal sealed class LastingCommands(SshCommands commands, TimeProvider time)
                 string why;
                 try
                 {
-                    var said = await commands.RunAsync(host, new(["sh", "-c", script, file, .. more]), cancellationToken);
-                    if (said.ExitCode == 0) return said;
+                    var said = await commands.RunAsync(
+                        host,
+                        new(["sh", "-c", script, file, .. more]),
+                        cancellationToken
+                    );
+                    if (said.ExitCode == 0)
+                    {
+                        return said;
+                    }
+
                     why = said.TimedOut ? "it takes too long" : said.Errors.Trim();
                 }
                 catch (SshFailedException e)
@@ -88,11 +140,21 @@ internal sealed class LastingCommands(SshCommands commands, TimeProvider time)
                     why = e.Message;
                 }
 
-                if (time.GetElapsedTime(asked) > MostSilence) throw NotSeen($"{host.Node} cannot be asked about it since {MostSilence.TotalMinutes:0} minutes: {why}");
+                if (time.GetElapsedTime(asked) > MostSilence)
+                {
+                    throw NotSeen(
+                        $"{host.Node} cannot be asked about it since {MostSilence.TotalMinutes:0} minutes: {why}"
+                    );
+                }
+
                 await Task.Delay(Look, time, cancellationToken);
             }
         }
 
-        SshFailedException NotSeen(string why) => new(SshTrouble.Lost, $"It was begun on {host.Node} and ends by itself there, but {why}. What it says stands in ~{host.User}/{file}.");
+        SshFailedException NotSeen(string why) =>
+            new(
+                SshTrouble.Lost,
+                $"It was begun on {host.Node} and ends by itself there, but {why}. What it says stands in ~{host.User}/{file}."
+            );
     }
 }

@@ -12,7 +12,16 @@ namespace Jarvis.Server.Ssh;
 /// <param name="Mode">Octal.</param>
 /// <param name="Owner">Account and group.</param>
 /// <param name="ChangedAt">When its content was changed last.</param>
-internal sealed record RealFile(string Path, string Id, string Kind, long Size, int Links, string Mode, string Owner, DateTimeOffset ChangedAt)
+internal sealed record RealFile(
+    string Path,
+    string Id,
+    string Kind,
+    long Size,
+    int Links,
+    string Mode,
+    string Owner,
+    DateTimeOffset ChangedAt
+)
 {
     public bool IsFile => Kind is "regular file" or "regular empty file";
 
@@ -21,7 +30,10 @@ internal sealed record RealFile(string Path, string Id, string Kind, long Size, 
     /// <summary>Whether nobody but root and this account can put a link in the place of what that account writes in this folder. Where the
     /// sticky bit is set, others cannot.</summary>
     public bool IsSafeFor(string account) =>
-        Owner.Split(':')[0] is var owner && (owner == "root" || owner == account) && Convert.ToInt32(Mode, 8) is var mode && ((mode & 0b000_010_010) == 0 || (mode & 0b001_000_000_000) != 0);
+        Owner.Split(':')[0] is var owner
+        && (owner == "root" || owner == account)
+        && Convert.ToInt32(Mode, 8) is var mode
+        && ((mode & 0b000_010_010) == 0 || (mode & 0b001_000_000_000) != 0);
 
     /// <summary>Its content may have grown; it is in the same place and the same one.</summary>
     public bool IsStill(RealFile other) => (Path, Id) == (other.Path, other.Id);
@@ -37,17 +49,37 @@ internal static class RealFiles
     /// <param name="paths">Of files and folders that are to be read.</param>
     /// <param name="run">Runs a command there.</param>
     /// <exception cref="PathRefusedException">One of them is not there, leads to what is not read, or is a secret file under another name.</exception>
-    public static async Task<IReadOnlyList<RealFile>> FindAsync(PathPolicy policy, IReadOnlyList<string> paths, Func<string[], Task<CommandResult>> run)
+    public static async Task<IReadOnlyList<RealFile>> FindAsync(
+        PathPolicy policy,
+        IReadOnlyList<string> paths,
+        Func<string[], Task<CommandResult>> run
+    )
     {
-        if (paths.Count == 0) return [];
+        if (paths.Count == 0)
+        {
+            return [];
+        }
+
         var found = await run(["realpath", "-ez", "--", .. paths]);
-        if (found.ExitCode != 0) throw new PathRefusedException($"{string.Join(", ", paths)}: {(found.Errors.Trim().TrimEnd('.') is { Length: > 0 } why ? why : "it cannot be looked up there")}.");
+        if (found.ExitCode != 0)
+        {
+            throw new PathRefusedException(
+                $"{string.Join(", ", paths)}: {(found.Errors.Trim().TrimEnd('.') is { Length: > 0 } why ? why : "it cannot be looked up there")}."
+            );
+        }
+
         var real = Parts(found.Output);
-        foreach (var path in real) policy.ToRead(path);
+        foreach (var path in real)
+        {
+            policy.ToRead(path);
+        }
 
         var looked = await run(["stat", "-L", Form, "--", .. real, .. PathPolicy.Secrets]);
         var files = Read(looked.Output);
-        var secrets = PathPolicy.Secrets.Where(files.ContainsKey).Select(path => files[path].Id).ToHashSet(StringComparer.Ordinal);
+        var secrets = PathPolicy
+            .Secrets.Where(files.ContainsKey)
+            .Select(path => files[path].Id)
+            .ToHashSet(StringComparer.Ordinal);
         return [.. real.Select(path => Checked(path, files.GetValueOrDefault(path), secrets, looked.Errors))];
     }
 
@@ -56,10 +88,20 @@ internal static class RealFiles
     public static async Task<IReadOnlyList<RealFile>> AboveAsync(string folder, Func<string[], Task<CommandResult>> run)
     {
         List<string> above = [];
-        for (var at = folder; at.Length > 1; at = at[..Math.Max(1, at.LastIndexOf('/'))]) above.Add(at);
+        for (var at = folder; at.Length > 1; at = at[..Math.Max(1, at.LastIndexOf('/'))])
+        {
+            above.Add(at);
+        }
+
         var looked = await run(["stat", Form, "--", .. above]);
         var files = Read(looked.Output);
-        return [.. above.Select(path => files.GetValueOrDefault(path) ?? throw new PathRefusedException($"{path}: it cannot be looked at there. {looked.Errors.Trim()}"))];
+        return
+        [
+            .. above.Select(path =>
+                files.GetValueOrDefault(path)
+                ?? throw new PathRefusedException($"{path}: it cannot be looked at there. {looked.Errors.Trim()}")
+            ),
+        ];
     }
 
     /// <summary>What stands under this very name, a link itself and not what it leads to; null when nothing does.</summary>
@@ -74,7 +116,8 @@ internal static class RealFiles
 
     private static RealFile Checked(string path, RealFile? file, HashSet<string> secrets, string errors) =>
         file is null ? throw new PathRefusedException($"{path}: it cannot be looked at there. {errors.Trim()}")
-        : secrets.Contains(file.Id) ? throw new PathRefusedException($"{path} is not read: it is another name of a file with secrets.")
+        : secrets.Contains(file.Id)
+            ? throw new PathRefusedException($"{path} is not read: it is another name of a file with secrets.")
         : file.IsFile || file.IsFolder ? file
         : throw new PathRefusedException($"{path} is not read: it is no file but a {file.Kind}.");
 
@@ -83,10 +126,24 @@ internal static class RealFiles
         var files = new Dictionary<string, RealFile>(StringComparer.Ordinal);
         foreach (var line in Parts(output))
         {
-            if (line.Split('/', 8) is not [var id, var links, var size, var mode, var changed, var owner, var kind, var path]) continue;
+            if (
+                line.Split('/', 8)
+                is not [var id, var links, var size, var mode, var changed, var owner, var kind, var path]
+            )
+            {
+                continue;
+            }
+
             files[path] = new(
-                path, id, kind, long.Parse(size, CultureInfo.InvariantCulture), int.Parse(links, CultureInfo.InvariantCulture), mode, owner,
-                DateTimeOffset.FromUnixTimeSeconds(long.Parse(changed, CultureInfo.InvariantCulture)));
+                path,
+                id,
+                kind,
+                long.Parse(size, CultureInfo.InvariantCulture),
+                int.Parse(links, CultureInfo.InvariantCulture),
+                mode,
+                owner,
+                DateTimeOffset.FromUnixTimeSeconds(long.Parse(changed, CultureInfo.InvariantCulture))
+            );
         }
 
         return files;

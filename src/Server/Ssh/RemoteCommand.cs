@@ -23,7 +23,14 @@ internal sealed record RemoteCommand(params IReadOnlyList<string> Arguments)
         // It ends there, too, when nobody is left here to end it.
         var most = Math.Ceiling(Timeout.TotalSeconds) + 5;
         string[] sudo = AsRoot && !host.IsRoot ? ["sudo", "-n", "--"] : [];
-        string[] program = ["timeout", "--kill-after=5", most.ToString(CultureInfo.InvariantCulture), .. sudo, .. Arguments];
+        string[] program =
+        [
+            "timeout",
+            "--kill-after=5",
+            most.ToString(CultureInfo.InvariantCulture),
+            .. sudo,
+            .. Arguments,
+        ];
         return $"printf '\\1%s\\n' $$; exec env -i HOME=\"$HOME\" LC_ALL=C.UTF-8 TERM=dumb {Quoted("PATH=" + host.Path)} {string.Join(' ', program.Select(Quoted))} </dev/null";
     }
 
@@ -38,7 +45,9 @@ internal sealed record RemoteCommand(params IReadOnlyList<string> Arguments)
 
     /// <summary>For a POSIX shell, within which nothing but the quote itself means anything.</summary>
     public static string Quoted(string argument) =>
-        argument.Contains('\0', StringComparison.Ordinal) ? throw new ArgumentException("No argument can hold NUL.", nameof(argument)) : $"'{argument.Replace("'", "'\\''", StringComparison.Ordinal)}'";
+        argument.Contains('\0', StringComparison.Ordinal)
+            ? throw new ArgumentException("No argument can hold NUL.", nameof(argument))
+            : $"'{argument.Replace("'", "'\\''", StringComparison.Ordinal)}'";
 }
 
 /// <summary>How a command ended there. Without an exit code it was ended: by a signal, or because its time was over.</summary>

@@ -28,7 +28,12 @@ internal sealed class RemoteShell : IDisposable
         client.ConnectionInfo.ChannelRequests[_signal.RequestName] = _signal;
         _stream = NarrowTerminal.Open(client, Kind, columns, rows, MostUnread);
         _stream.DataReceived += HoldBack;
-        _stream.ErrorOccurred += (_, _) => _ = SshClients.Apart(() => { Release(); return true; });
+        _stream.ErrorOccurred += (_, _) =>
+            _ = SshClients.Apart(() =>
+            {
+                Release();
+                return true;
+            });
     }
 
     /// <summary>How it ended, once <see cref="Read"/> has given nothing.</summary>
@@ -40,7 +45,13 @@ internal sealed class RemoteShell : IDisposable
     /// <param name="columns">The width that it begins with.</param>
     /// <param name="rows">The height that it begins with.</param>
     /// <exception cref="SshFailedException">There is no connection, or the host gives no terminal.</exception>
-    public static async Task<RemoteShell> OpenAsync(SshClients clients, SshHost host, RemoteCommand? program, int columns, int rows)
+    public static async Task<RemoteShell> OpenAsync(
+        SshClients clients,
+        SshHost host,
+        RemoteCommand? program,
+        int columns,
+        int rows
+    )
     {
         var client = (SshClient)await clients.ConnectAsync(host, SshPurpose.Terminal);
         return await SshClients.Apart(() => Begin(client, host, program, columns, rows));
@@ -50,24 +61,33 @@ internal sealed class RemoteShell : IDisposable
     public int Read(Span<byte> buffer)
     {
         var read = _stream.Read(buffer);
-        lock (_room) Monitor.Pulse(_room);
+        lock (_room)
+        {
+            Monitor.Pulse(_room);
+        }
+
         return read;
     }
 
     /// <summary>Types; waits while the host takes no more.</summary>
-    public void Write(byte[] bytes) => Do(() =>
-    {
-        _stream.Write(bytes, 0, bytes.Length);
-        _stream.Flush();
-    });
+    public void Write(byte[] bytes) =>
+        Do(() =>
+        {
+            _stream.Write(bytes, 0, bytes.Length);
+            _stream.Flush();
+        });
 
     public void Resize(int columns, int rows) => Do(() => _stream.ChangeWindowSize((uint)columns, (uint)rows, 0, 0));
 
     /// <summary>Lets whoever reads go when the connection has gone: its stream alone would wait for ever.</summary>
-    public void EndIfLost() => Do(() =>
-    {
-        if (!_over && !_client.IsConnected) Release();
-    });
+    public void EndIfLost() =>
+        Do(() =>
+        {
+            if (!_over && !_client.IsConnected)
+            {
+                Release();
+            }
+        });
 
     public void Dispose()
     {
@@ -78,7 +98,11 @@ internal sealed class RemoteShell : IDisposable
     private void Release()
     {
         _over = true;
-        lock (_room) Monitor.PulseAll(_room);
+        lock (_room)
+        {
+            Monitor.PulseAll(_room);
+        }
+
         _stream.Dispose();
     }
 
@@ -88,7 +112,11 @@ internal sealed class RemoteShell : IDisposable
         try
         {
             shell = new(client, columns, rows);
-            if (program is not null) shell.BeginInstead(host, program);
+            if (program is not null)
+            {
+                shell.BeginInstead(host, program);
+            }
+
             return shell;
         }
         catch (Exception e) when (SshClients.IsBreak(e))
@@ -113,11 +141,18 @@ internal sealed class RemoteShell : IDisposable
         var (said, letter) = (new Kept(2_000), new byte[1]);
         while (Read(letter) == 1)
         {
-            if (letter[0] == 1) return;
+            if (letter[0] == 1)
+            {
+                return;
+            }
+
             said.Add(letter);
         }
 
-        throw new SshFailedException(SshTrouble.Refused, $"The shell of {host.User} on {host.Node} did not begin what it was asked for. It said: {said}");
+        throw new SshFailedException(
+            SshTrouble.Refused,
+            $"The shell of {host.User} on {host.Node} did not begin what it was asked for. It said: {said}"
+        );
     }
 
     /// <summary>Runs on the thread that reads the connection. SSH.NET makes room at the host for as much as has come, read or not;
@@ -126,7 +161,10 @@ internal sealed class RemoteShell : IDisposable
     {
         lock (_room)
         {
-            while (!_over && _stream.Length > MostUnread) Monitor.Wait(_room);
+            while (!_over && _stream.Length > MostUnread)
+            {
+                Monitor.Wait(_room);
+            }
         }
     }
 
@@ -154,8 +192,14 @@ internal sealed class RemoteShell : IDisposable
         protected override void LoadData()
         {
             base.LoadData();
-            if (name == "exit-status") Number = (int)ReadUInt32();
-            else Word = ReadString(System.Text.Encoding.ASCII);
+            if (name == "exit-status")
+            {
+                Number = (int)ReadUInt32();
+            }
+            else
+            {
+                Word = ReadString(System.Text.Encoding.ASCII);
+            }
         }
     }
 }

@@ -26,10 +26,12 @@ internal sealed class SshClients(HostKeys keys)
     }
 
     /// <summary>Whether this is how SSH.NET says that a connection is no more; of a socket it throws what that does.</summary>
-    public static bool IsBreak(Exception e) => e is SshException or SocketException or IOException or InvalidOperationException;
+    public static bool IsBreak(Exception e) =>
+        e is SshException or SocketException or IOException or InvalidOperationException;
 
     /// <summary>SSH.NET waits on the thread that calls it. Each wait has a thread of its own, so that a dead node holds up nobody.</summary>
-    public static Task<T> Apart<T>(Func<T> work) => Task.Factory.StartNew(work, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+    public static Task<T> Apart<T>(Func<T> work) =>
+        Task.Factory.StartNew(work, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
 
     /// <summary>The public half of the host's key, as a line of <c>authorized_keys</c>.</summary>
     /// <exception cref="SshFailedException">The key cannot be used.</exception>
@@ -49,7 +51,10 @@ internal sealed class SshClients(HostKeys keys)
         }
         catch (DbException e)
         {
-            throw new SshFailedException(SshTrouble.Unreachable, $"{host.Node} is not connected to while the accepted host keys cannot be read: {e.Message}");
+            throw new SshFailedException(
+                SshTrouble.Unreachable,
+                $"{host.Node} is not connected to while the accepted host keys cannot be read: {e.Message}"
+            );
         }
     }
 
@@ -59,14 +64,23 @@ internal sealed class SshClients(HostKeys keys)
         using var file = key as IDisposable;
         var account = host.Own?.Account ?? host.User;
         using var method = new PrivateKeyAuthenticationMethod(account, key);
-        var info = new ConnectionInfo(host.Address, host.Port, account, method) { Timeout = Patience, MaxSessions = 10 };
+        var info = new ConnectionInfo(host.Address, host.Port, account, method)
+        {
+            Timeout = Patience,
+            MaxSessions = 10,
+        };
         Prefer(info, pinned?.Key.Kind);
-        BaseClient client = purpose is SshPurpose.Files or SshPurpose.Transfers ? new SftpClient(info) { OperationTimeout = Silence, BufferSize = LargestPacket } : new SshClient(info);
+        BaseClient client = purpose is SshPurpose.Files or SshPurpose.Transfers
+            ? new SftpClient(info) { OperationTimeout = Silence, BufferSize = LargestPacket }
+            : new SshClient(info);
         client.KeepAliveInterval = KeepAlive;
         HostKey? shown = null;
         client.HostKeyReceived += (_, e) =>
         {
-            shown = new(e.HostKeyName.StartsWith("rsa-", StringComparison.Ordinal) ? "ssh-rsa" : e.HostKeyName, $"SHA256:{e.FingerPrintSHA256}");
+            shown = new(
+                e.HostKeyName.StartsWith("rsa-", StringComparison.Ordinal) ? "ssh-rsa" : e.HostKeyName,
+                $"SHA256:{e.FingerPrintSHA256}"
+            );
             e.CanTrust = keys.IsTrusted(host, pinned, shown);
         };
         try
@@ -85,7 +99,9 @@ internal sealed class SshClients(HostKeys keys)
     private static void Prefer(ConnectionInfo info, string? kind)
     {
         // Of what the host offers, too, the first counts: these the processor works out by itself, many times faster than the others.
-        foreach (var name in info.Encryptions.Keys.Where(name => !name.Contains("-gcm@", StringComparison.Ordinal)).ToList())
+        foreach (
+            var name in info.Encryptions.Keys.Where(name => !name.Contains("-gcm@", StringComparison.Ordinal)).ToList()
+        )
         {
             var cipher = info.Encryptions[name];
             info.Encryptions.Remove(name);
@@ -96,44 +112,72 @@ internal sealed class SshClients(HostKeys keys)
         foreach (var name in algorithms.Keys.ToList())
         {
             var fits = name == kind || kind == "ssh-rsa" && name.StartsWith("rsa-", StringComparison.Ordinal);
-            if (fits) continue;
+            if (fits)
+            {
+                continue;
+            }
+
             var algorithm = algorithms[name];
             algorithms.Remove(name);
-            if (name != "ssh-rsa" && !name.Contains("-cert-", StringComparison.Ordinal)) algorithms.Add(name, algorithm);
+            if (name != "ssh-rsa" && !name.Contains("-cert-", StringComparison.Ordinal))
+            {
+                algorithms.Add(name, algorithm);
+            }
         }
     }
 
-    private static SshFailedException Failure(SshHost host, PinnedKey? pinned, HostKey? shown, Exception e) => (pinned, shown, e) switch
-    {
-        (null, { } key, _) => new(SshTrouble.KeyUnknown,
-            $"The SSH host key of {host.Node} was not accepted yet: it is {key.Fingerprint} ({key.Kind}). An administrator compares and accepts it in Settings → SSH."),
-        ({ } known, { } key, _) when known.Key.Fingerprint != key.Fingerprint => new(SshTrouble.KeyChanged,
-            $"{host.Node} shows another SSH host key than the accepted one ({key.Fingerprint} instead of {known.Key.Fingerprint}): nothing is run there until an administrator has looked at it in Settings → SSH."),
-        (_, _, SshAuthenticationException) => new(SshTrouble.Refused,
-            $"{host.Node} does not let {host.User} in with the key in {host.KeyFile}. Settings → SSH has the line that sets the node up."),
-        _ => new(SshTrouble.Unreachable, $"{host.Address} port {host.Port} ({host.Node}) cannot be reached by SSH: {e.Message}"),
-    };
+    private static SshFailedException Failure(SshHost host, PinnedKey? pinned, HostKey? shown, Exception e) =>
+        (pinned, shown, e) switch
+        {
+            (null, { } key, _) => new(
+                SshTrouble.KeyUnknown,
+                $"The SSH host key of {host.Node} was not accepted yet: it is {key.Fingerprint} ({key.Kind}). An administrator compares and accepts it in Settings → SSH."
+            ),
+            ({ } known, { } key, _) when known.Key.Fingerprint != key.Fingerprint => new(
+                SshTrouble.KeyChanged,
+                $"{host.Node} shows another SSH host key than the accepted one ({key.Fingerprint} instead of {known.Key.Fingerprint}): nothing is run there until an administrator has looked at it in Settings → SSH."
+            ),
+            (_, _, SshAuthenticationException) => new(
+                SshTrouble.Refused,
+                $"{host.Node} does not let {host.User} in with the key in {host.KeyFile}. Settings → SSH has the line that sets the node up."
+            ),
+            _ => new(
+                SshTrouble.Unreachable,
+                $"{host.Address} port {host.Port} ({host.Node}) cannot be reached by SSH: {e.Message}"
+            ),
+        };
 
     private static IPrivateKeySource KeyOf(SshHost host)
     {
         try
         {
-            return host.KeyFile.EndsWith(PublicHalf, StringComparison.Ordinal) ? HeldByAgent(host.KeyFile)
-                : new PrivateKeyFile(host.KeyFile, host.PassphraseFile.Length == 0 ? null : File.ReadAllText(host.PassphraseFile).TrimEnd('\r', '\n'));
+            return host.KeyFile.EndsWith(PublicHalf, StringComparison.Ordinal)
+                ? HeldByAgent(host.KeyFile)
+                : new PrivateKeyFile(
+                    host.KeyFile,
+                    host.PassphraseFile.Length == 0 ? null : File.ReadAllText(host.PassphraseFile).TrimEnd('\r', '\n')
+                );
         }
         catch (Exception e) when (e is not OutOfMemoryException)
         {
             // SSH.NET lets through whatever the libraries throw that read keys.
-            throw new SshFailedException(SshTrouble.Refused, $"The private key in {host.KeyFile} cannot be used: {e.Message}");
+            throw new SshFailedException(
+                SshTrouble.Refused,
+                $"The private key in {host.KeyFile} cannot be used: {e.Message}"
+            );
         }
     }
 
     /// <summary>The key whose public half is in a file, as <c>ssh -i</c> takes it: of all that an agent has, a host would look at a few alone.</summary>
     private static SshAgentPrivateKey HeldByAgent(string file)
     {
-        var wanted = File.ReadAllText(file).Split(' ') is [_, var data, ..] ? Convert.FromBase64String(data.Trim()) : throw new InvalidDataException("it is no line of a public key.");
+        var wanted = File.ReadAllText(file).Split(' ') is [_, var data, ..]
+            ? Convert.FromBase64String(data.Trim())
+            : throw new InvalidDataException("it is no line of a public key.");
         return Held().FirstOrDefault(key => key.HostKeyAlgorithms.Any(a => a.Data.AsSpan().SequenceEqual(wanted)))
-            ?? throw new InvalidDataException("the SSH agent does not hold its other half (ssh-add -l lists what it does).");
+            ?? throw new InvalidDataException(
+                "the SSH agent does not hold its other half (ssh-add -l lists what it does)."
+            );
     }
 
     private static SshAgentPrivateKey[] Held()
@@ -144,7 +188,9 @@ internal sealed class SshClients(HostKeys keys)
         }
         catch (Exception e) when (e is not OutOfMemoryException)
         {
-            throw new InvalidDataException($"it is a public one, and no SSH agent that holds the other half can be asked (SSH_AUTH_SOCK): {e.Message}");
+            throw new InvalidDataException(
+                $"it is a public one, and no SSH agent that holds the other half can be asked (SSH_AUTH_SOCK): {e.Message}"
+            );
         }
     }
 }

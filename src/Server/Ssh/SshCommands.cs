@@ -28,16 +28,34 @@ internal sealed class SshCommands(SshPool pool)
         {
             await EndAsync(host, command, channel.Client, output, ended);
             cancellationToken.ThrowIfCancellationRequested();
-            return new(null, TimedOut: true, output.Kept.ToString(), errors.ToString(), output.Kept.LeftOut + errors.LeftOut);
+            return new(
+                null,
+                TimedOut: true,
+                output.Kept.ToString(),
+                errors.ToString(),
+                output.Kept.LeftOut + errors.LeftOut
+            );
         }
         catch (Exception e) when (SshClients.IsBreak(e))
         {
             throw !output.Process.IsCompleted
-                ? new SshFailedException(SshTrouble.Unreachable, $"The command was not begun on {host.Node}: {e.Message}")
-                : new SshFailedException(SshTrouble.Lost, $"The connection to {host.Node} broke while the command ran; how it ended is not known. {e.Message}");
+                ? new SshFailedException(
+                    SshTrouble.Unreachable,
+                    $"The command was not begun on {host.Node}: {e.Message}"
+                )
+                : new SshFailedException(
+                    SshTrouble.Lost,
+                    $"The connection to {host.Node} broke while the command ran; how it ended is not known. {e.Message}"
+                );
         }
 
-        return new(running.ExitStatus, TimedOut: false, output.Kept.ToString(), errors.ToString(), output.Kept.LeftOut + errors.LeftOut);
+        return new(
+            running.ExitStatus,
+            TimedOut: false,
+            output.Kept.ToString(),
+            errors.ToString(),
+            output.Kept.LeftOut + errors.LeftOut
+        );
     }
 
     private static bool Follow(SshCommand running, Output output, Kept errors)
@@ -53,7 +71,11 @@ internal sealed class SshCommands(SshPool pool)
     private static bool Read(Stream stream, Action<ReadOnlySpan<byte>> add)
     {
         var buffer = new byte[32 * 1024];
-        while (stream.Read(buffer) is var read and > 0) add(buffer.AsSpan(0, read));
+        while (stream.Read(buffer) is var read and > 0)
+        {
+            add(buffer.AsSpan(0, read));
+        }
+
         return true;
     }
 
@@ -64,19 +86,32 @@ internal sealed class SshCommands(SshPool pool)
         foreach (var signal in begun ? ["-TERM", "-KILL"] : Array.Empty<string>())
         {
             await SshClients.Apart(() => Kill(host, command, client, output.Process.Result, signal));
-            if (await EndsAsync(ended)) break;
+            if (await EndsAsync(ended))
+            {
+                break;
+            }
         }
 
-        _ = ended.ContinueWith(static t => t.Exception, CancellationToken.None, TaskContinuationOptions.OnlyOnFaulted, TaskScheduler.Default);
+        _ = ended.ContinueWith(
+            static t => t.Exception,
+            CancellationToken.None,
+            TaskContinuationOptions.OnlyOnFaulted,
+            TaskScheduler.Default
+        );
     }
 
-    private static async Task<bool> EndsAsync(Task task) => await Task.WhenAny(task, Task.Delay(Grace, TimeProvider.System, CancellationToken.None)) == task;
+    private static async Task<bool> EndsAsync(Task task) =>
+        await Task.WhenAny(task, Task.Delay(Grace, TimeProvider.System, CancellationToken.None)) == task;
 
     private static bool Kill(SshHost host, RemoteCommand command, SshClient client, int process, string signal)
     {
         try
         {
-            var kill = new RemoteCommand("kill", signal, "--", $"-{process.ToString(CultureInfo.InvariantCulture)}") { AsRoot = command.AsRoot, Timeout = Grace };
+            var kill = new RemoteCommand("kill", signal, "--", $"-{process.ToString(CultureInfo.InvariantCulture)}")
+            {
+                AsRoot = command.AsRoot,
+                Timeout = Grace,
+            };
             using var sent = client.CreateCommand(kill.LineFor(host));
             sent.CommandTimeout = Grace;
             sent.Execute();
@@ -105,9 +140,18 @@ internal sealed class SshCommands(SshPool pool)
             while (!_process.Task.IsCompleted && bytes is [var letter, .. var rest])
             {
                 bytes = rest;
-                if (letter == 1) _number = 0;
-                else if (letter == '\n' && _number is { } process) _process.SetResult(process);
-                else if (_number is not null) _number = (_number * 10) + letter - '0';
+                if (letter == 1)
+                {
+                    _number = 0;
+                }
+                else if (letter == '\n' && _number is { } process)
+                {
+                    _process.SetResult(process);
+                }
+                else if (_number is not null)
+                {
+                    _number = (_number * 10) + letter - '0';
+                }
             }
 
             Kept.Add(bytes);

@@ -8,7 +8,15 @@ namespace Jarvis.Server.Ssh;
 public sealed record SshNodes(Func<IReadOnlyList<(string Cluster, string Node)>> All);
 
 /// <summary>How a node stands: not set up · its key waits to be compared · it shows another key than the accepted one · works · does not · not tried yet.</summary>
-public enum SshState { NotSetUp, KeyUnknown, KeyChanged, Ready, Failed, Untried }
+public enum SshState
+{
+    NotSetUp,
+    KeyUnknown,
+    KeyChanged,
+    Ready,
+    Failed,
+    Untried,
+}
 
 /// <summary>A node as administrators see it; without an address it is not set up.</summary>
 public sealed record SshHostView
@@ -39,24 +47,50 @@ internal sealed class SshContacts(SshHosts hosts, HostKeys keys, SshPool pool, S
     public async Task<IReadOnlyList<SshHostView>> ListAsync(CancellationToken cancellationToken)
     {
         List<SshHostView> views = [];
-        foreach (var (cluster, node) in nodes.All()) views.Add(await ViewAsync(cluster, node, cancellationToken));
+        foreach (var (cluster, node) in nodes.All())
+        {
+            views.Add(await ViewAsync(cluster, node, cancellationToken));
+        }
+
         return views;
     }
 
     /// <summary>Connects anew and runs something harmless; null when there is no such node.</summary>
     public async Task<SshHostView?> TestAsync(string cluster, string node, CancellationToken cancellationToken)
     {
-        if (!nodes.All().Contains((cluster, node))) return null;
-        if (hosts.Find(cluster, node) is { } host) await MeetAsync(host, cancellationToken);
+        if (!nodes.All().Contains((cluster, node)))
+        {
+            return null;
+        }
+
+        if (hosts.Find(cluster, node) is { } host)
+        {
+            await MeetAsync(host, cancellationToken);
+        }
+
         return await ViewAsync(cluster, node, cancellationToken);
     }
 
     /// <summary>Accepts the key that the host shows at this moment, if it is the one that was compared; false when it is another, or none.</summary>
-    public async Task<bool> AcceptAsync(string cluster, string node, string fingerprint, string by, CancellationToken cancellationToken)
+    public async Task<bool> AcceptAsync(
+        string cluster,
+        string node,
+        string fingerprint,
+        string by,
+        CancellationToken cancellationToken
+    )
     {
-        if (!nodes.All().Contains((cluster, node)) || hosts.Find(cluster, node) is not { } host) return false;
+        if (!nodes.All().Contains((cluster, node)) || hosts.Find(cluster, node) is not { } host)
+        {
+            return false;
+        }
+
         await MeetAsync(host, cancellationToken);
-        if (keys.Offered(host) is not { } shown || shown.Fingerprint != fingerprint) return false;
+        if (keys.Offered(host) is not { } shown || shown.Fingerprint != fingerprint)
+        {
+            return false;
+        }
+
         await keys.AcceptAsync(host, shown, by, cancellationToken);
         await MeetAsync(host, cancellationToken);
         return true;
@@ -77,8 +111,21 @@ internal sealed class SshContacts(SshHosts hosts, HostKeys keys, SshPool pool, S
 
     private async Task<SshHostView> ViewAsync(string cluster, string node, CancellationToken cancellationToken)
     {
-        if (hosts.Find(cluster, node) is not { } host) return new() { Cluster = cluster, Node = node, State = SshState.NotSetUp };
-        var (pinned, offered, line) = (await PinnedAsync(host, cancellationToken), keys.Offered(host), pool.Find(host, SshPurpose.Commands));
+        if (hosts.Find(cluster, node) is not { } host)
+        {
+            return new()
+            {
+                Cluster = cluster,
+                Node = node,
+                State = SshState.NotSetUp,
+            };
+        }
+
+        var (pinned, offered, line) = (
+            await PinnedAsync(host, cancellationToken),
+            keys.Offered(host),
+            pool.Find(host, SshPurpose.Commands)
+        );
         var state = (offered, pinned, line) switch
         {
             ({ }, null, _) => SshState.KeyUnknown,
@@ -89,8 +136,18 @@ internal sealed class SshContacts(SshHosts hosts, HostKeys keys, SshPool pool, S
         };
         return new()
         {
-            Cluster = cluster, Node = node, State = state, Address = host.Address, Port = host.Port, User = host.User,
-            Accepted = pinned?.Key, AcceptedBy = pinned?.By, AcceptedAt = pinned?.At, Offered = offered, Trouble = line?.Trouble?.Message, SetUpLine = host.Own is null ? SetUpLine.For(host) : null,
+            Cluster = cluster,
+            Node = node,
+            State = state,
+            Address = host.Address,
+            Port = host.Port,
+            User = host.User,
+            Accepted = pinned?.Key,
+            AcceptedBy = pinned?.By,
+            AcceptedAt = pinned?.At,
+            Offered = offered,
+            Trouble = line?.Trouble?.Message,
+            SetUpLine = host.Own is null ? SetUpLine.For(host) : null,
         };
     }
 

@@ -14,11 +14,23 @@ public sealed class SshHostOptions : IValidatableObject
     public string Cluster { get; set; } = "";
 
     /// <summary>A node's name, or a pattern for several: * stands for any characters.</summary>
-    [Required, RegularExpression(@"^[A-Za-z0-9*\-]{1,63}$", ErrorMessage = "{0} must be a node's name, in which * stands for any characters.")]
+    [
+        Required,
+        RegularExpression(
+            @"^[A-Za-z0-9*\-]{1,63}$",
+            ErrorMessage = "{0} must be a node's name, in which * stands for any characters."
+        )
+    ]
     public string Node { get; set; } = "*";
 
     /// <summary>Its name or address in the network; <c>{node}</c> stands for the node's name.</summary>
-    [Required, RegularExpression(@"^[A-Za-z0-9.:{}\-]{1,253}$", ErrorMessage = "{0} must be a host's name or address, in which {{node}} stands for the node's name.")]
+    [
+        Required,
+        RegularExpression(
+            @"^[A-Za-z0-9.:{}\-]{1,253}$",
+            ErrorMessage = "{0} must be a host's name or address, in which {{node}} stands for the node's name."
+        )
+    ]
     public string Address { get; set; } = WholeNode;
 
     /// <summary>The port of its SSH server.</summary>
@@ -26,7 +38,10 @@ public sealed class SshHostOptions : IValidatableObject
     public int Port { get; set; } = 22;
 
     /// <summary>Who commands are run as. Anyone but root uses <c>sudo</c> for what needs it.</summary>
-    [Required, RegularExpression(@"^[a-z_][a-z0-9_\-]{0,31}$", ErrorMessage = "{0} must be the name of an account there.")]
+    [
+        Required,
+        RegularExpression(@"^[a-z_][a-z0-9_\-]{0,31}$", ErrorMessage = "{0} must be the name of an account there.")
+    ]
     public string User { get; set; } = "jarvis";
 
     /// <summary>A file with the private key (OpenSSH or PEM), readable by this server alone; or, ending in <c>.pub</c>, with the public half of one
@@ -38,14 +53,20 @@ public sealed class SshHostOptions : IValidatableObject
     public string PassphraseFile { get; set; } = "";
 
     /// <summary>Folders in which commands are looked for there.</summary>
-    [Required, RegularExpression(@"^/[^\0\n]{0,999}$", ErrorMessage = "{0} must be absolute folders with colons between them.")]
+    [
+        Required,
+        RegularExpression(@"^/[^\0\n]{0,999}$", ErrorMessage = "{0} must be absolute folders with colons between them.")
+    ]
     public string Path { get; set; } = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
     {
         foreach (var (name, file) in new[] { (nameof(KeyFile), KeyFile), (nameof(PassphraseFile), PassphraseFile) })
         {
-            if (file.Length > 0 && !File.Exists(file)) yield return new($"there is no file {file}.", [name]);
+            if (file.Length > 0 && !File.Exists(file))
+            {
+                yield return new($"there is no file {file}.", [name]);
+            }
         }
     }
 }

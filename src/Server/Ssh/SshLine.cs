@@ -4,7 +4,15 @@ namespace Jarvis.Server.Ssh;
 
 /// <summary>What a connection is for; each has its own, so that what takes long never stands in the way of what is short: commands, what is
 /// asked of files, what is done to them, their content in parts, and whole.</summary>
-internal enum SshPurpose { Commands, Lookups, Changes, Files, Transfers, Terminal }
+internal enum SshPurpose
+{
+    Commands,
+    Lookups,
+    Changes,
+    Files,
+    Transfers,
+    Terminal,
+}
 
 /// <summary>One connection to one host for one purpose: made when it is needed, shared by few at a time.</summary>
 internal sealed class SshLine(SshHost host, SshPurpose purpose, SshClients clients, TimeProvider time) : IDisposable
@@ -34,7 +42,14 @@ internal sealed class SshLine(SshHost host, SshPurpose purpose, SshClients clien
     {
         try
         {
-            if (Interlocked.Increment(ref _waiting) > MostWaiting) throw new SshFailedException(SshTrouble.Busy, $"{MostWaiting} commands wait for {host.Node} already; this one was not run.");
+            if (Interlocked.Increment(ref _waiting) > MostWaiting)
+            {
+                throw new SshFailedException(
+                    SshTrouble.Busy,
+                    $"{MostWaiting} commands wait for {host.Node} already; this one was not run."
+                );
+            }
+
             await _channels.WaitAsync(cancellationToken);
         }
         finally
@@ -58,7 +73,10 @@ internal sealed class SshLine(SshHost host, SshPurpose purpose, SshClients clien
     {
         lock (_lock)
         {
-            if (_channels.CurrentCount == Channels && time.GetUtcNow() - _usedAt >= Idle) Close();
+            if (_channels.CurrentCount == Channels && time.GetUtcNow() - _usedAt >= Idle)
+            {
+                Close();
+            }
         }
     }
 
@@ -68,13 +86,20 @@ internal sealed class SshLine(SshHost host, SshPurpose purpose, SshClients clien
         lock (_lock)
         {
             _nextTry = default;
-            if (_channels.CurrentCount == Channels) Close();
+            if (_channels.CurrentCount == Channels)
+            {
+                Close();
+            }
         }
     }
 
     public void Dispose()
     {
-        lock (_lock) Close();
+        lock (_lock)
+        {
+            Close();
+        }
+
         _channels.Dispose();
     }
 
@@ -86,11 +111,19 @@ internal sealed class SshLine(SshHost host, SshPurpose purpose, SshClients clien
 
     private async Task<BaseClient> ClientAsync(CancellationToken cancellationToken)
     {
-        if (_client is { IsCompletedSuccessfully: true } made && time.GetUtcNow() - _usedAt >= Fresh && _channels.CurrentCount == Channels - 1 && !await AnswersAsync(made.Result))
+        if (
+            _client is { IsCompletedSuccessfully: true } made
+            && time.GetUtcNow() - _usedAt >= Fresh
+            && _channels.CurrentCount == Channels - 1
+            && !await AnswersAsync(made.Result)
+        )
         {
             lock (_lock)
             {
-                if (_client == made) Close();
+                if (_client == made)
+                {
+                    Close();
+                }
             }
         }
 
@@ -99,7 +132,11 @@ internal sealed class SshLine(SshHost host, SshPurpose purpose, SshClients clien
         {
             if (_client is { IsCompleted: true } old && !IsConnected)
             {
-                if (old.IsFaulted && Trouble is { } trouble && time.GetUtcNow() < _nextTry) throw new SshFailedException(trouble.Trouble, trouble.Message);
+                if (old.IsFaulted && Trouble is { } trouble && time.GetUtcNow() < _nextTry)
+                {
+                    throw new SshFailedException(trouble.Trouble, trouble.Message);
+                }
+
                 Close();
             }
 
@@ -120,32 +157,46 @@ internal sealed class SshLine(SshHost host, SshPurpose purpose, SshClients clien
         catch (SshFailedException e)
         {
             _failures++;
-            _nextTry = time.GetUtcNow() + TimeSpan.FromSeconds(Math.Min(LongestPause.TotalSeconds, Math.Pow(2, _failures)));
+            _nextTry =
+                time.GetUtcNow() + TimeSpan.FromSeconds(Math.Min(LongestPause.TotalSeconds, Math.Pow(2, _failures)));
             Trouble = e;
             throw;
         }
     }
 
     /// <summary>A connection whose other end has gone looks well until something is sent.</summary>
-    private static Task<bool> AnswersAsync(BaseClient client) => SshClients.Apart(() =>
-    {
-        try
+    private static Task<bool> AnswersAsync(BaseClient client) =>
+        SshClients.Apart(() =>
         {
-            if (client is SftpClient files) return files.GetAttributesAsync("/", CancellationToken.None).Wait(Pulse);
-            using var command = ((SshClient)client).CreateCommand("true");
-            command.CommandTimeout = Pulse;
-            command.Execute();
-            return true;
-        }
-        catch (Exception e) when (SshClients.IsBreak(e) || e is AggregateException)
-        {
-            return false;
-        }
-    });
+            try
+            {
+                if (client is SftpClient files)
+                {
+                    return files.GetAttributesAsync("/", CancellationToken.None).Wait(Pulse);
+                }
+
+                using var command = ((SshClient)client).CreateCommand("true");
+                command.CommandTimeout = Pulse;
+                command.Execute();
+                return true;
+            }
+            catch (Exception e) when (SshClients.IsBreak(e) || e is AggregateException)
+            {
+                return false;
+            }
+        });
 
     private void Close()
     {
-        if (_client is { IsCompletedSuccessfully: true, Result: var client }) _ = SshClients.Apart(() => { client.Dispose(); return true; });
+        if (_client is { IsCompletedSuccessfully: true, Result: var client })
+        {
+            _ = SshClients.Apart(() =>
+            {
+                client.Dispose();
+                return true;
+            });
+        }
+
         _client = null;
     }
 }

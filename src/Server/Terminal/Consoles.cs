@@ -16,41 +16,74 @@ internal sealed class Consoles(LiveClusters clusters, GuestFacts facts)
     /// <exception cref="ConsoleRefusedException">There is none to be had.</exception>
     public async Task<ConsoleLine> OpenAsync(TerminalPlace place, int columns, int rows)
     {
-        var guest = clusters.Find(place.Cluster)?.Current.Guest(place.Vmid!.Value) ?? throw new ConsoleRefusedException(new("TARGET_UNKNOWN", $"{place.Title} is gone."));
+        var guest = clusters.Find(place.Cluster)?.Current.Guest(place.Vmid!.Value)
+            ?? throw new ConsoleRefusedException(new("TARGET_UNKNOWN", $"{place.Title} is gone."));
         try
         {
             var client = facts.Client(clusters.Find(place.Cluster)!);
-            if (!await RunsAsync(client, guest)) throw new ConsoleRefusedException(new("NOT_RUNNING", $"{guest.Name} does not run; start it first."));
-            if (guest.Type is GuestType.Vm && await WithoutPortAsync(client, guest) is { } why) throw new ConsoleRefusedException(new("NO_SERIAL_PORT", why));
-            var terminal = await client.OpenGuestTerminalAsync(guest.Node, Lookups.TypeOf(guest), guest.Vmid, CancellationToken.None);
+            if (!await RunsAsync(client, guest))
+            {
+                throw new ConsoleRefusedException(new("NOT_RUNNING", $"{guest.Name} does not run; start it first."));
+            }
+
+            if (guest.Type is GuestType.Vm && await WithoutPortAsync(client, guest) is { } why)
+            {
+                throw new ConsoleRefusedException(new("NO_SERIAL_PORT", why));
+            }
+
+            var terminal = await client.OpenGuestTerminalAsync(
+                guest.Node,
+                Lookups.TypeOf(guest),
+                guest.Vmid,
+                CancellationToken.None
+            );
             await terminal.ResizeAsync(columns, rows, CancellationToken.None);
             return new(terminal, () => EndAsync(client, guest));
         }
         catch (ProxmoxException e) when (e.Kind is ProxmoxFailure.NotSupported)
         {
-            throw new ConsoleRefusedException(new("CONSOLE_TOO_OLD", $"{guest.Node} hung up before the console of {guest.Name} began. With an API token Proxmox opens consoles from qemu-server 9.1.7 and pve-container 6.1.3 on: upgrade {guest.Node}, or use the console in Proxmox itself."));
+            throw new ConsoleRefusedException(
+                new(
+                    "CONSOLE_TOO_OLD",
+                    $"{guest.Node} hung up before the console of {guest.Name} began. With an API token Proxmox opens consoles from qemu-server 9.1.7 and pve-container 6.1.3 on: upgrade {guest.Node}, or use the console in Proxmox itself."
+                )
+            );
         }
         catch (ProxmoxException e)
         {
-            throw new ConsoleRefusedException(e.MissingPrivileges is { Count: > 0 } missing
-                ? new("CONSOLE_FORBIDDEN", $"The token with which {place.Cluster} is read may not open the console of {guest.Name}: it lacks {string.Join(" or ", missing)} on {e.MissingOn}. An administrator grants it in Proxmox; docs/operating.md has the commands.")
-                : new("CONSOLE_FAILED", $"Proxmox gives no console of {guest.Name}: {e.Reason ?? e.Message}"));
+            throw new ConsoleRefusedException(
+                e.MissingPrivileges is { Count: > 0 } missing
+                    ? new(
+                        "CONSOLE_FORBIDDEN",
+                        $"The token with which {place.Cluster} is read may not open the console of {guest.Name}: it lacks {string.Join(" or ", missing)} on {e.MissingOn}. An administrator grants it in Proxmox; docs/operating.md has the commands."
+                    )
+                    : new("CONSOLE_FAILED", $"Proxmox gives no console of {guest.Name}: {e.Reason ?? e.Message}")
+            );
         }
         catch (InvalidOperationException e)
         {
-            throw new ConsoleRefusedException(new("CONSOLE_FAILED", $"There is no console of {guest.Name} now: {e.Message}."));
+            throw new ConsoleRefusedException(
+                new("CONSOLE_FAILED", $"There is no console of {guest.Name} now: {e.Message}.")
+            );
         }
     }
 
     private static async Task<bool> RunsAsync(ProxmoxClient client, GuestView guest) =>
-        (await client.GetGuestStatusNowAsync(guest.Node, Lookups.TypeOf(guest), guest.Vmid, CancellationToken.None)).Status == "running";
+        (
+            await client.GetGuestStatusNowAsync(guest.Node, Lookups.TypeOf(guest), guest.Vmid, CancellationToken.None)
+        ).Status == "running";
 
     /// <summary>A virtual machine has a text console on a serial port alone; null when it has one.</summary>
     private static async Task<string?> WithoutPortAsync(ProxmoxClient client, GuestView guest)
     {
-        var ports = (await client.GetPendingAsync(guest.Node, Lookups.TypeOf(guest), guest.Vmid, CancellationToken.None)).Where(p => p.Key.StartsWith("serial", StringComparison.Ordinal)).ToList();
+        var ports = (
+            await client.GetPendingAsync(guest.Node, Lookups.TypeOf(guest), guest.Vmid, CancellationToken.None)
+        )
+            .Where(p => p.Key.StartsWith("serial", StringComparison.Ordinal))
+            .ToList();
         return ports.Any(p => p.Value?.ToString() == "socket") ? null
-            : ports.Any(p => p.Pending?.ToString() == "socket") ? $"The serial port of {guest.Name} is there once the machine was shut down and started again; a restart from within does not do."
+            : ports.Any(p => p.Pending?.ToString() == "socket")
+                ? $"The serial port of {guest.Name} is there once the machine was shut down and started again; a restart from within does not do."
             : $"{guest.Name} has no serial port, without which a virtual machine has no text console. Give it one in Proxmox (Hardware → Add → Serial Port, or qm set {guest.Vmid} -serial0 socket), then shut it down and start it. A Linux inside shows a login there with console=ttyS0 among its kernel's parameters.";
     }
 
@@ -60,12 +93,18 @@ internal sealed class Consoles(LiveClusters clusters, GuestFacts facts)
         try
         {
             return await RunsAsync(client, guest)
-                ? new TerminalNews.Cut("CONSOLE_CLOSED", $"Proxmox has closed the console of {guest.Name}, which runs. It can be opened again.")
+                ? new TerminalNews.Cut(
+                    "CONSOLE_CLOSED",
+                    $"Proxmox has closed the console of {guest.Name}, which runs. It can be opened again."
+                )
                 : new TerminalNews.Cut("NOT_RUNNING", $"{guest.Name} has stopped, and its console with it.");
         }
         catch (Exception e) when (e is ProxmoxException or ObjectDisposedException or OperationCanceledException)
         {
-            return new TerminalNews.Cut("CONSOLE_CLOSED", $"Proxmox has closed the console of {guest.Name}; how that is now is not known: {(e as ProxmoxException)?.Reason ?? e.Message}");
+            return new TerminalNews.Cut(
+                "CONSOLE_CLOSED",
+                $"Proxmox has closed the console of {guest.Name}; how that is now is not known: {(e as ProxmoxException)?.Reason ?? e.Message}"
+            );
         }
     }
 }
@@ -93,14 +132,18 @@ internal sealed class ConsoleLine(ProxmoxTerminal terminal, Func<Task<TerminalNe
 
     public void Write(byte[] bytes) => terminal.TypeAsync(bytes, CancellationToken.None).GetAwaiter().GetResult();
 
-    public void Resize(int columns, int rows) => terminal.ResizeAsync(columns, rows, CancellationToken.None).GetAwaiter().GetResult();
+    public void Resize(int columns, int rows) =>
+        terminal.ResizeAsync(columns, rows, CancellationToken.None).GetAwaiter().GetResult();
 
     public void EndIfLost()
     {
         // Its websocket notices by itself.
     }
 
-    public TerminalNews End() => _broke is { } broke ? new TerminalNews.Cut("CONSOLE_LOST", $"The connection to Proxmox broke: {broke.Message}") : end().GetAwaiter().GetResult();
+    public TerminalNews End() =>
+        _broke is { } broke
+            ? new TerminalNews.Cut("CONSOLE_LOST", $"The connection to Proxmox broke: {broke.Message}")
+            : end().GetAwaiter().GetResult();
 
     public void Dispose() => terminal.Dispose();
 }

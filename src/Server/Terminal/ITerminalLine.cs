@@ -35,9 +35,13 @@ internal sealed class ShellLine(RemoteShell shell, string node) : ITerminalLine
 
     public void EndIfLost() => shell.EndIfLost();
 
-    public TerminalNews End() => shell.End is { ExitCode: null, Signal: null }
-        ? new TerminalNews.Cut("SSH_LOST", $"The connection to {node} broke; how the program ended there is not known.")
-        : new TerminalNews.Exited(shell.End.ExitCode);
+    public TerminalNews End() =>
+        shell.End is { ExitCode: null, Signal: null }
+            ? new TerminalNews.Cut(
+                "SSH_LOST",
+                $"The connection to {node} broke; how the program ended there is not known."
+            )
+            : new TerminalNews.Exited(shell.End.ExitCode);
 
     public void Dispose() => shell.Dispose();
 }

@@ -20,8 +20,16 @@ internal sealed class Scrollback(bool canWait)
     {
         lock (_lock)
         {
-            while (canWait && !_over && _end - _seen > Ahead) Monitor.Wait(_lock);
-            if (_over) return false;
+            while (canWait && !_over && _end - _seen > Ahead)
+            {
+                Monitor.Wait(_lock);
+            }
+
+            if (_over)
+            {
+                return false;
+            }
+
             var at = (int)(_end % Size);
             var first = Math.Min(bytes.Length, Size - at);
             bytes[..first].CopyTo(_ring.AsSpan(at));
@@ -52,7 +60,11 @@ internal sealed class Scrollback(bool canWait)
     {
         lock (_lock)
         {
-            if (cursor <= _seen || cursor > _end) return;
+            if (cursor <= _seen || cursor > _end)
+            {
+                return;
+            }
+
             _seen = cursor;
             Monitor.PulseAll(_lock);
         }

@@ -10,15 +10,16 @@ namespace Jarvis.Server.Terminal;
 public sealed record TerminalPlace(string Cluster, string Node, int? Vmid, string Title, bool IsConsole = false)
 {
     /// <summary>As events name it.</summary>
-    internal string Target => Vmid is { } vmid ? string.Create(System.Globalization.CultureInfo.InvariantCulture, $"guest/{vmid}") : $"node/{Node}";
+    internal string Target =>
+        Vmid is { } vmid
+            ? string.Create(System.Globalization.CultureInfo.InvariantCulture, $"guest/{vmid}")
+            : $"node/{Node}";
 }
 
 /// <summary>What a terminal tells its screen.</summary>
 public abstract record TerminalNews
 {
-    private TerminalNews()
-    {
-    }
+    private TerminalNews() { }
 
     /// <summary>Bytes as the host sent them, and the cursor after them.</summary>
     public sealed record Said(byte[] Bytes, long Cursor) : TerminalNews;
@@ -34,7 +35,14 @@ public abstract record TerminalNews
 }
 
 /// <summary>One terminal, which outlives the connection of its screen for a while.</summary>
-internal sealed class TerminalSession(string id, CurrentUser user, TerminalPlace place, ITerminalLine line, Recording? recording, TimeProvider time) : IDisposable
+internal sealed class TerminalSession(
+    string id,
+    CurrentUser user,
+    TerminalPlace place,
+    ITerminalLine line,
+    Recording? recording,
+    TimeProvider time
+) : IDisposable
 {
     private const int Piece = 64 * 1024;
     private const int Window = 512 * 1024;
@@ -44,7 +52,9 @@ internal sealed class TerminalSession(string id, CurrentUser user, TerminalPlace
 
     // What is typed, for the host; an empty piece is there for the size alone.
     private readonly BlockingCollection<byte[]> _pieces = new(MostPieces);
-    private readonly TaskCompletionSource<TerminalNews> _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource<TerminalNews> _ended = new(
+        TaskCreationOptions.RunContinuationsAsynchronously
+    );
     private readonly Lock _lock = new();
     private Screen? _screen;
     private Size? _size;
@@ -79,7 +89,10 @@ internal sealed class TerminalSession(string id, CurrentUser user, TerminalPlace
     {
         get
         {
-            lock (_lock) return _screen is null ? time.GetElapsedTime(_leftAt) : null;
+            lock (_lock)
+            {
+                return _screen is null ? time.GetElapsedTime(_leftAt) : null;
+            }
         }
     }
 
@@ -92,13 +105,20 @@ internal sealed class TerminalSession(string id, CurrentUser user, TerminalPlace
     /// <summary>Whether it is that connection whose screen follows, and whose keys count.</summary>
     public bool IsOn(string connection)
     {
-        lock (_lock) return _screen?.Connection == connection;
+        lock (_lock)
+        {
+            return _screen?.Connection == connection;
+        }
     }
 
     /// <summary>False when so much is typed that the host has not taken yet that no more is kept.</summary>
     public bool Type(byte[] bytes)
     {
-        if (bytes.Length == 0) return true;
+        if (bytes.Length == 0)
+        {
+            return true;
+        }
+
         if (Interlocked.Add(ref _untaken, bytes.Length) > MostTyped || !Hand(bytes))
         {
             Interlocked.Add(ref _untaken, -bytes.Length);
@@ -113,14 +133,20 @@ internal sealed class TerminalSession(string id, CurrentUser user, TerminalPlace
     public void Resize(int columns, int rows)
     {
         // Where one waits already, or there is no room, a piece is on its way, and the size goes before it.
-        if (Interlocked.Exchange(ref _size, new(columns, rows)) is null) Hand([]);
+        if (Interlocked.Exchange(ref _size, new(columns, rows)) is null)
+        {
+            Hand([]);
+        }
     }
 
     /// <summary>The screen has drawn what was said up to there, and can take more.</summary>
     public void Drawn(long cursor)
     {
         _said.Seen(cursor);
-        lock (_lock) _screen?.Drew(cursor);
+        lock (_lock)
+        {
+            _screen?.Drew(cursor);
+        }
     }
 
     /// <summary>Ends it when the connection to the host has gone without a word.</summary>
@@ -131,16 +157,28 @@ internal sealed class TerminalSession(string id, CurrentUser user, TerminalPlace
     {
         lock (_lock)
         {
-            if (_closed is not null) return;
+            if (_closed is not null)
+            {
+                return;
+            }
+
             _closed = why;
         }
 
         _said.Close();
-        _ = SshClients.Apart(() => { line.Dispose(); return true; });
+        _ = SshClients.Apart(() =>
+        {
+            line.Dispose();
+            return true;
+        });
     }
 
     /// <summary>What is said from a cursor on, to the end. One screen follows at a time; the one before is told that it is no longer the one.</summary>
-    public async IAsyncEnumerable<TerminalNews> FollowAsync(string connection, long cursor, [EnumeratorCancellation] CancellationToken cancellationToken)
+    public async IAsyncEnumerable<TerminalNews> FollowAsync(
+        string connection,
+        long cursor,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
     {
         _said.After(ref cursor, 0);
         // What the screen before drew last may never have been told.
@@ -157,25 +195,39 @@ internal sealed class TerminalSession(string id, CurrentUser user, TerminalPlace
         {
             while (await screen.WaitAsync(cancellationToken))
             {
-                if (screen.TakenSince() is var taken and > 0) yield return new TerminalNews.Taken(taken);
+                if (screen.TakenSince() is var taken and > 0)
+                {
+                    yield return new TerminalNews.Taken(taken);
+                }
+
                 while (screen.HasRoom && _said.After(ref cursor, Piece) is { Length: > 0 } bytes)
                 {
                     screen.Sent = cursor;
                     yield return new TerminalNews.Said(bytes, cursor);
                 }
 
-                if (!_ended.Task.IsCompleted || cursor < _said.End && _closed is null) continue;
+                if (!_ended.Task.IsCompleted || cursor < _said.End && _closed is null)
+                {
+                    continue;
+                }
+
                 yield return await _ended.Task;
                 yield break;
             }
 
-            yield return new TerminalNews.Cut("TAKEN_OVER", "This terminal was taken up in another tab or window, and goes on there.");
+            yield return new TerminalNews.Cut(
+                "TAKEN_OVER",
+                "This terminal was taken up in another tab or window, and goes on there."
+            );
         }
         finally
         {
             lock (_lock)
             {
-                if (_screen == screen) (_screen, _leftAt) = (null, time.GetTimestamp());
+                if (_screen == screen)
+                {
+                    (_screen, _leftAt) = (null, time.GetTimestamp());
+                }
             }
         }
     }
@@ -191,7 +243,10 @@ internal sealed class TerminalSession(string id, CurrentUser user, TerminalPlace
     {
         get
         {
-            lock (_lock) return _closed is { } why ? new("TERMINAL_CLOSED", why) : null;
+            lock (_lock)
+            {
+                return _closed is { } why ? new("TERMINAL_CLOSED", why) : null;
+            }
         }
     }
 
@@ -221,11 +276,18 @@ internal sealed class TerminalSession(string id, CurrentUser user, TerminalPlace
                 recording?.Resized(size.Columns, size.Rows);
             }
 
-            if (bytes.Length == 0) continue;
+            if (bytes.Length == 0)
+            {
+                continue;
+            }
+
             Interlocked.Add(ref _typed, bytes.Length);
             line.Write(bytes);
             Interlocked.Add(ref _untaken, -bytes.Length);
-            lock (_lock) _screen?.Took(bytes.Length);
+            lock (_lock)
+            {
+                _screen?.Took(bytes.Length);
+            }
         }
 
         return true;
@@ -237,9 +299,16 @@ internal sealed class TerminalSession(string id, CurrentUser user, TerminalPlace
         while (line.Read(buffer) is var read and > 0)
         {
             recording?.Said(buffer.AsSpan(0, read));
-            if (!_said.Write(buffer.AsSpan(0, read))) break;
+            if (!_said.Write(buffer.AsSpan(0, read)))
+            {
+                break;
+            }
+
             Used();
-            lock (_lock) _screen?.Wake();
+            lock (_lock)
+            {
+                _screen?.Wake();
+            }
         }
 
         var end = Closed ?? line.End();
@@ -258,7 +327,9 @@ internal sealed class TerminalSession(string id, CurrentUser user, TerminalPlace
     /// <summary>How far one screen is.</summary>
     private sealed class Screen(string connection, long drawn)
     {
-        private readonly Channel<bool> _news = Channel.CreateBounded<bool>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
+        private readonly Channel<bool> _news = Channel.CreateBounded<bool>(
+            new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite }
+        );
         private long _drawn = drawn;
         private int _taken;
 
@@ -271,7 +342,8 @@ internal sealed class TerminalSession(string id, CurrentUser user, TerminalPlace
         public int TakenSince() => Interlocked.Exchange(ref _taken, 0);
 
         /// <summary>False when another screen has taken its place.</summary>
-        public async ValueTask<bool> WaitAsync(CancellationToken cancellationToken) => await _news.Reader.WaitToReadAsync(cancellationToken) && _news.Reader.TryRead(out _);
+        public async ValueTask<bool> WaitAsync(CancellationToken cancellationToken) =>
+            await _news.Reader.WaitToReadAsync(cancellationToken) && _news.Reader.TryRead(out _);
 
         public void Wake() => _news.Writer.TryWrite(true);
 

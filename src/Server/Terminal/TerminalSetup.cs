@@ -5,9 +5,15 @@ internal static class TerminalSetup
 {
     public static IHostApplicationBuilder AddTerminal(this IHostApplicationBuilder builder)
     {
-        builder.Services.AddOptions<TerminalOptions>().BindConfiguration(TerminalOptions.Section).ValidateDataAnnotations().ValidateOnStart();
+        builder
+            .Services.AddOptions<TerminalOptions>()
+            .BindConfiguration(TerminalOptions.Section)
+            .ValidateDataAnnotations()
+            .ValidateOnStart();
         builder.Services.AddSingleton<Consoles>().AddSingleton<TerminalPlaces>();
-        builder.Services.AddSingleton<TerminalSessions>().AddHostedService(s => s.GetRequiredService<TerminalSessions>());
+        builder
+            .Services.AddSingleton<TerminalSessions>()
+            .AddHostedService(s => s.GetRequiredService<TerminalSessions>());
         return builder;
     }
 }

@@ -28,12 +28,47 @@ public sealed partial class EgressOptions : IValidatableObject
 
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
     {
-        foreach (var host in Internal.Where(h => !Form().IsMatch(h))) yield return new($"'{host}' is refused: it takes a host's name or address and its port, as nas.lan:5000 or [fd00::5]:80.", [nameof(Internal)]);
-        if (SearXng.Length > 0 && (!Uri.TryCreate(SearXng, UriKind.Absolute, out var search) || search.Scheme is not ("https" or "http") || search.UserInfo.Length > 0 || search.Query.Length > 0))
-            yield return new($"'{SearXng}' is refused: it takes the address of a SearXNG, as https://searx.example.", [nameof(SearXng)]);
-        if (!Uri.TryCreate(Brave, UriKind.Absolute, out var brave) || !KeySource.Carries(brave) || brave.UserInfo.Length > 0 || brave.Query.Length > 0)
-            yield return new($"'{Brave}' is refused: it takes an address that begins with https://, without a query; a key goes nowhere in clear.", [nameof(Brave)]);
-        if (KeySource.Mistake(BraveKeyFile) is { } wrong) yield return new(wrong, [nameof(BraveKeyFile)]);
+        foreach (var host in Internal.Where(h => !Form().IsMatch(h)))
+        {
+            yield return new(
+                $"'{host}' is refused: it takes a host's name or address and its port, as nas.lan:5000 or [fd00::5]:80.",
+                [nameof(Internal)]
+            );
+        }
+
+        if (
+            SearXng.Length > 0
+            && (
+                !Uri.TryCreate(SearXng, UriKind.Absolute, out var search)
+                || search.Scheme is not ("https" or "http")
+                || search.UserInfo.Length > 0
+                || search.Query.Length > 0
+            )
+        )
+        {
+            yield return new(
+                $"'{SearXng}' is refused: it takes the address of a SearXNG, as https://searx.example.",
+                [nameof(SearXng)]
+            );
+        }
+
+        if (
+            !Uri.TryCreate(Brave, UriKind.Absolute, out var brave)
+            || !KeySource.Carries(brave)
+            || brave.UserInfo.Length > 0
+            || brave.Query.Length > 0
+        )
+        {
+            yield return new(
+                $"'{Brave}' is refused: it takes an address that begins with https://, without a query; a key goes nowhere in clear.",
+                [nameof(Brave)]
+            );
+        }
+
+        if (KeySource.Mistake(BraveKeyFile) is { } wrong)
+        {
+            yield return new(wrong, [nameof(BraveKeyFile)]);
+        }
     }
 
     [GeneratedRegex(@"\A([A-Za-z0-9.\-]{1,253}|\[[0-9A-Fa-f:.]{2,45}\]):[1-9][0-9]{0,4}\z")]

@@ -13,24 +13,47 @@ internal sealed class InsideTools(Reach reach, Shells shells, PathPolicy files, 
     private static readonly TimeSpan Look = TimeSpan.FromMilliseconds(300);
 
     [Tool(Tier.Yellow, Outside = true, TimeoutSeconds = 180, Plan = nameof(PlanInspectGuestAsync))]
-    [Description("Runs one command that only reads inside a guest, and gives what it says: disk space, memory, processes, logs, services, network. A virtual machine needs its agent, a container SSH to its node.")]
+    [Description(
+        "Runs one command that only reads inside a guest, and gives what it says: disk space, memory, processes, logs, services, network. A virtual machine needs its agent, a container SSH to its node."
+    )]
     public async Task<CommandOutput> InspectGuestAsync(
-        [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest, ReadCommand command, [Description("seconds"), Range(1, 120)] int timeoutS = 15, ClusterKey? cluster = null, CancellationToken cancellationToken = default)
+        [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest,
+        ReadCommand command,
+        [Description("seconds"), Range(1, 120)] int timeoutS = 15,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
     {
         var to = reach.Guest(guest, cluster);
         await CheckAsync(to, command, cancellationToken);
         return await RunAsync(to, command.Arguments, TimeSpan.FromSeconds(timeoutS), cancellationToken);
     }
 
-    [Tool(Tier.Orange, Outside = true, TimeoutSeconds = 660, Plan = nameof(PlanExecuteInGuest), Raise = nameof(RaiseExecuteInGuest))]
+    [Tool(
+        Tier.Orange,
+        Outside = true,
+        TimeoutSeconds = 660,
+        Plan = nameof(PlanExecuteInGuest),
+        Raise = nameof(RaiseExecuteInGuest)
+    )]
     [Description("Runs any text in a shell inside a guest as its root, after a person has read it.")]
     public Task<CommandOutput> ExecuteInGuestAsync(
-        [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest, [Length(1, 10_000)] string command, [Description("seconds"), Range(1, 600)] int timeoutS = 60, ClusterKey? cluster = null, CancellationToken cancellationToken = default) =>
+        [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
+        [Length(1, 10_000)] string command,
+        [Description("seconds"), Range(1, 600)] int timeoutS = 60,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    ) =>
         RunAsync(reach.Guest(guest, cluster), ["sh", "-c", command], TimeSpan.FromSeconds(timeoutS), cancellationToken);
 
     private static Raised? RaiseExecuteInGuest(string command) => ShellTools.RaiseExecuteCommand(command);
 
-    private async Task<Plan> PlanInspectGuestAsync(GuestRef guest, ReadCommand command, ClusterKey? cluster, CancellationToken cancellationToken)
+    private async Task<Plan> PlanInspectGuestAsync(
+        GuestRef guest,
+        ReadCommand command,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
     {
         var to = Running(reach.Guest(guest, cluster));
         await CheckAsync(to, command, cancellationToken);
@@ -40,40 +63,91 @@ internal sealed class InsideTools(Reach reach, Shells shells, PathPolicy files, 
     private Plan PlanExecuteInGuest(GuestRef guest, string command, ClusterKey? cluster)
     {
         var to = Running(reach.Guest(guest, cluster));
-        return new() { Summary = $"A shell inside {to.Called} runs, as root: {command}", Warnings = ["Nobody but you checks what it does.", .. ShellTools.Warnings(CommandPolicy.Read(command, null, null))] };
+        return new()
+        {
+            Summary = $"A shell inside {to.Called} runs, as root: {command}",
+            Warnings =
+            [
+                "Nobody but you checks what it does.",
+                .. ShellTools.Warnings(CommandPolicy.Read(command, null, null)),
+            ],
+        };
     }
 
     private Reached Running(Reached to)
     {
-        if (to.Guest.Status is not Cluster.GuestStatus.Running) throw new WrongStateException($"{to.Called} does not run: nothing can be run inside it.");
-        if (to.Type is GuestType.Lxc) shells.Around(to);
+        if (to.Guest.Status is not Cluster.GuestStatus.Running)
+        {
+            throw new WrongStateException($"{to.Called} does not run: nothing can be run inside it.");
+        }
+
+        if (to.Type is GuestType.Lxc)
+        {
+            shells.Around(to);
+        }
+
         return to;
     }
 
-    private Task<IReadOnlyList<RealFile>> CheckAsync(Reached to, ReadCommand command, CancellationToken cancellationToken) => RealFiles.FindAsync(files, command.Paths, async look =>
-    {
-        var said = await RunAsync(to, look, TimeSpan.FromSeconds(15), cancellationToken);
-        return new(said.ExitCode, false, said.Output, said.Errors, said.BytesLeftOut);
-    });
+    private Task<IReadOnlyList<RealFile>> CheckAsync(
+        Reached to,
+        ReadCommand command,
+        CancellationToken cancellationToken
+    ) => RealFiles.FindAsync(files, command.Paths, async look =>
+        {
+            var said = await RunAsync(to, look, TimeSpan.FromSeconds(15), cancellationToken);
+            return new(said.ExitCode, false, said.Output, said.Errors, said.BytesLeftOut);
+        });
 
-    private async Task<CommandOutput> RunAsync(Reached to, IReadOnlyList<string> command, TimeSpan within, CancellationToken cancellationToken)
+    private async Task<CommandOutput> RunAsync(
+        Reached to,
+        IReadOnlyList<string> command,
+        TimeSpan within,
+        CancellationToken cancellationToken
+    )
     {
-        if (to.Type is GuestType.Qemu) return await AskAgentAsync(to, command, within, cancellationToken);
+        if (to.Type is GuestType.Qemu)
+        {
+            return await AskAgentAsync(to, command, within, cancellationToken);
+        }
+
         var shell = shells.Around(to);
         string[] inside = ["pct", "exec", to.Vmid.ToString(CultureInfo.InvariantCulture), "--", .. command];
-        return Shells.OutputOf(shell, to.Called, await shells.RunAsync(shell, new(inside) { AsRoot = true, Timeout = within }, cancellationToken));
+        return Shells.OutputOf(
+            shell,
+            to.Called,
+            await shells.RunAsync(shell, new(inside) { AsRoot = true, Timeout = within }, cancellationToken)
+        );
     }
 
-    private async Task<CommandOutput> AskAgentAsync(Reached to, IReadOnlyList<string> command, TimeSpan within, CancellationToken cancellationToken)
+    private async Task<CommandOutput> AskAgentAsync(
+        Reached to,
+        IReadOnlyList<string> command,
+        TimeSpan within,
+        CancellationToken cancellationToken
+    )
     {
         var asked = time.GetTimestamp();
         var process = await to.Client.ExecuteInGuestAsync(to.Guest.Node, to.Vmid, command, null, cancellationToken);
         while (true)
         {
             var now = await to.Client.GetExecutionAsync(to.Guest.Node, to.Vmid, process, cancellationToken);
-            if (now.Exited) return new(to.Cluster.Key, to.Called, now.ExitCode, now.OutData ?? "", now.ErrData ?? "", 0);
+            if (now.Exited)
+            {
+                return new(to.Cluster.Key, to.Called, now.ExitCode, now.OutData ?? "", now.ErrData ?? "", 0);
+            }
+
             // The agent has no way to end what it began.
-            if (time.GetElapsedTime(asked) > within) throw new OutcomeUnknownException(string.Create(CultureInfo.InvariantCulture, $"It runs still inside {to.Called} after {within.TotalSeconds:0} s, as process {process}; nothing here can end it."));
+            if (time.GetElapsedTime(asked) > within)
+            {
+                throw new OutcomeUnknownException(
+                    string.Create(
+                        CultureInfo.InvariantCulture,
+                        $"It runs still inside {to.Called} after {within.TotalSeconds:0} s, as process {process}; nothing here can end it."
+                    )
+                );
+            }
+
             await Task.Delay(Look, time, cancellationToken);
         }
     }

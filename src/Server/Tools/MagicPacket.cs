@@ -7,7 +7,11 @@ namespace Jarvis.Server.Tools;
 /// <summary>What a network card listens for while its machine is off: six bytes of ones, and its own address sixteen times.</summary>
 internal static class MagicPacket
 {
-    public static byte[] For(PhysicalAddress card) => [.. Enumerable.Repeat(byte.MaxValue, 6), .. Enumerable.Repeat(card.GetAddressBytes(), 16).SelectMany(bytes => bytes)];
+    public static byte[] For(PhysicalAddress card) =>
+        [
+            .. Enumerable.Repeat(byte.MaxValue, 6),
+            .. Enumerable.Repeat(card.GetAddressBytes(), 16).SelectMany(bytes => bytes),
+        ];
 
     /// <summary>Sends it; from every network of this machine when it is for all that hear it.</summary>
     /// <exception cref="SocketException">No network took it.</exception>
@@ -20,7 +24,10 @@ internal static class MagicPacket
         {
             try
             {
-                using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Dgram, ProtocolType.Udp) { EnableBroadcast = true };
+                using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Dgram, ProtocolType.Udp)
+                {
+                    EnableBroadcast = true,
+                };
                 socket.Bind(new IPEndPoint(address, 0));
                 await socket.SendToAsync(packet, to, cancellationToken);
                 sent++;
@@ -31,15 +38,23 @@ internal static class MagicPacket
             }
         }
 
-        if (sent == 0) throw trouble;
+        if (sent == 0)
+        {
+            throw trouble;
+        }
     }
 
     private static IReadOnlyList<IPAddress> Own() =>
-    [
-        .. from card in NetworkInterface.GetAllNetworkInterfaces()
-           where card is { OperationalStatus: OperationalStatus.Up, NetworkInterfaceType: not NetworkInterfaceType.Loopback }
-           from address in card.GetIPProperties().UnicastAddresses
-           where address.Address.AddressFamily is AddressFamily.InterNetwork
-           select address.Address,
-    ];
+        [
+            .. from card in NetworkInterface.GetAllNetworkInterfaces()
+            where
+                card
+                    is {
+                        OperationalStatus: OperationalStatus.Up,
+                        NetworkInterfaceType: not NetworkInterfaceType.Loopback
+                    }
+            from address in card.GetIPProperties().UnicastAddresses
+            where address.Address.AddressFamily is AddressFamily.InterNetwork
+            select address.Address,
+        ];
 }

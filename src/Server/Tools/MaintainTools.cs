@@ -7,25 +7,53 @@ using Jarvis.Server.Cluster;
 namespace Jarvis.Server.Tools;
 
 /// <summary>Takes a node through its maintenance, as one thing that is consented to once.</summary>
-internal sealed class MaintainTools(Reach reach, Shells shells, Upgrading upgrading, EvacuateTools evacuations, RebootTools reboots, Tasks tasks)
+internal sealed class MaintainTools(
+    Reach reach,
+    Shells shells,
+    Upgrading upgrading,
+    EvacuateTools evacuations,
+    RebootTools reboots,
+    Tasks tasks
+)
 {
     private const int Day = 86_400;
 
     [Tool(Tier.Orange, Outside = true, TimeoutSeconds = Day, Plan = nameof(PlanMaintainNodeAsync))]
-    [Description("Takes a node through its maintenance: moves the guests that run on it to others, upgrades its packages, restarts it, and brings the guests back; those that cannot move go down with it and are started again. It stops at the first step that fails, and says what is where then.")]
+    [Description(
+        "Takes a node through its maintenance: moves the guests that run on it to others, upgrades its packages, restarts it, and brings the guests back; those that cannot move go down with it and are started again. It stops at the first step that fails, and says what is where then."
+    )]
     public async Task<MaintenanceReport> MaintainNodeAsync(
-        [Target(Kind.Node, Effect = Effect.Interrupts)] NodeName node, ToolRun run, [Description("its packages")] bool upgrade = true, bool restart = true,
-        [Description("where its guests go meanwhile; any that are online when left out"), MaxLength(50)] IReadOnlyList<NodeName>? targetNodes = null,
-        ClusterKey? cluster = null, CancellationToken cancellationToken = default)
+        [Target(Kind.Node, Effect = Effect.Interrupts)] NodeName node,
+        ToolRun run,
+        [Description("its packages")] bool upgrade = true,
+        bool restart = true,
+        [Description("where its guests go meanwhile; any that are online when left out"), MaxLength(50)]
+            IReadOnlyList<NodeName>? targetNodes = null,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
     {
         var (at, _) = reach.Node(node, cluster);
-        var leave = run.Targets.Where(t => t.State.Target.Kind is Kind.Guest).Select(t => int.Parse(t.State.Target.Id, CultureInfo.InvariantCulture)).ToList();
+        var leave = run
+            .Targets.Where(t => t.State.Target.Kind is Kind.Guest)
+            .Select(t => int.Parse(t.State.Target.Id, CultureInfo.InvariantCulture))
+            .ToList();
         var others = RebootTools.Others(at, node);
         List<GuestView> down = [];
         (string What, Func<Task<string>> Do)[] steps =
         [
-            ("Move its guests away", async () => leave.Count == 0 ? "None could." : Moved((await evacuations.EvacuateNodeAsync(node, run, targetNodes, cluster, cancellationToken)).Guests.Count(g => g.Outcome == BulkStep.Done))),
-            ("Upgrade it", async () => upgrade ? await UpgradeAsync(at, node.Value, run, cancellationToken) : "Left out, as was asked."),
+            ("Move its guests away", async () =>
+                leave.Count == 0
+                    ? "None could."
+                    : Moved(
+                        (
+                            await evacuations.EvacuateNodeAsync(node, run, targetNodes, cluster, cancellationToken)
+                        ).Guests.Count(g => g.Outcome == BulkStep.Done)
+                    )
+            ),
+            ("Upgrade it", async () =>
+                upgrade ? await UpgradeAsync(at, node.Value, run, cancellationToken) : "Left out, as was asked."
+            ),
             ("Restart it", async () => restart ? await RestartAsync() : "Left out, as was asked."),
             ("Bring its guests back", BringBackAsync),
         ];
@@ -42,8 +70,17 @@ internal sealed class MaintainTools(Reach reach, Shells shells, Upgrading upgrad
             {
                 var stopped = e is OperationCanceledException;
                 await tasks.SeenAsync(at, reach.Client(at));
-                var words = InWords(at, node.Value, done, what, stopped ? "it was stopped, and what was under way may go on." : e.Message, leave);
-                throw stopped || e is OutcomeUnknownException ? new OutcomeUnknownException(words, e) : new TaskFailedException(words);
+                var words = InWords(
+                    at,
+                    node.Value,
+                    done,
+                    what,
+                    stopped ? "it was stopped, and what was under way may go on." : e.Message,
+                    leave
+                );
+                throw stopped || e is OutcomeUnknownException
+                    ? new OutcomeUnknownException(words, e)
+                    : new TaskFailedException(words);
             }
         }
 
@@ -59,18 +96,45 @@ internal sealed class MaintainTools(Reach reach, Shells shells, Upgrading upgrad
         async Task<string> BringBackAsync()
         {
             var away = Away(at, node.Value, leave);
-            var off = down.Where(g => at.Current.Guest(g.Vmid) is { Status: GuestStatus.Stopped } now && now.Node == node.Value).ToList();
-            if (away.Count + off.Count == 0) return "None is away.";
+            var off = down.Where(g =>
+                    at.Current.Guest(g.Vmid) is { Status: GuestStatus.Stopped } now && now.Node == node.Value
+                )
+                .ToList();
+            if (away.Count + off.Count == 0)
+            {
+                return "None is away.";
+            }
+
             await evacuations.BringBackAsync(at, node, [.. away, .. off], run, cancellationToken);
-            return string.Join(' ', (string[])[.. away.Count > 0 ? [Moved(away.Count)] : Array.Empty<string>(), .. off.Count > 0 ? [$"Started, as they do not start with it: {string.Join(", ", off.Select(Called))}."] : Array.Empty<string>()]);
+            return string.Join(
+                ' ',
+                (string[])
+                    [
+                        .. away.Count > 0 ? [Moved(away.Count)] : Array.Empty<string>(),
+                        .. off.Count > 0
+                            ? [$"Started, as they do not start with it: {string.Join(", ", off.Select(Called))}."]
+                            : Array.Empty<string>(),
+                    ]
+            );
         }
     }
 
-    private async Task<Plan> PlanMaintainNodeAsync(NodeName node, bool upgrade, bool restart, IReadOnlyList<NodeName>? targetNodes, ClusterKey? cluster, CancellationToken cancellationToken)
+    private async Task<Plan> PlanMaintainNodeAsync(
+        NodeName node,
+        bool upgrade,
+        bool restart,
+        IReadOnlyList<NodeName>? targetNodes,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
     {
         var (at, _) = reach.Node(node, cluster);
         // One that is misspelt or off must not turn moves into an outage.
-        if (targetNodes is not null) EvacuateTools.Nodes(at, node, targetNodes);
+        if (targetNodes is not null)
+        {
+            EvacuateTools.Nodes(at, node, targetNodes);
+        }
+
         var reboot = await reboots.PlanRebootNodeAsync(node, 0, cluster, cancellationToken);
         Plan? away = null;
         List<string> warnings = [];
@@ -88,17 +152,40 @@ internal sealed class MaintainTools(Reach reach, Shells shells, Upgrading upgrad
         }
 
         var packages = (PendingUpgrade?)null;
-        if (upgrade && shells.WhyNoUpgrade(at, node.Value) is { } why) warnings.Add($"Its packages are not upgraded. {why}");
-        else if (upgrade) packages = await upgrading.CheckAsync(AptHost.Of(shells.Of(node, cluster)), cancellationToken);
+        if (upgrade && shells.WhyNoUpgrade(at, node.Value) is { } why)
+        {
+            warnings.Add($"Its packages are not upgraded. {why}");
+        }
+        else if (upgrade)
+        {
+            packages = await upgrading.CheckAsync(AptHost.Of(shells.Of(node, cluster)), cancellationToken);
+        }
+
         var moved = away?.Changes ?? [];
         // Those that cannot move go down with their node, and are started again if they do not start with it.
-        var down = restart ? reboot.Changes.Where(c => moved.All(m => m.What != c.What)).Select(c => c with { After = "off meanwhile" }).ToList() : [];
+        var down = restart
+            ? reboot
+                .Changes.Where(c => moved.All(m => m.What != c.What))
+                .Select(c => c with { After = "off meanwhile" })
+                .ToList()
+            : [];
         return new()
         {
             Summary = $"{node}: {string.Join(", then ", Parts())}.",
-            Changes = [.. moved.Select(c => c with { After = $"{c.After} meanwhile" }), .. down, .. Upgrading.Changes(packages)],
+            Changes =
+            [
+                .. moved.Select(c => c with { After = $"{c.After} meanwhile" }),
+                .. down,
+                .. Upgrading.Changes(packages),
+            ],
             Touches = away?.Touches ?? [],
-            Warnings = [.. warnings, .. away?.Warnings ?? [], .. Upgrading.Warnings(packages), .. restart ? reboot.Warnings : []],
+            Warnings =
+            [
+                .. warnings,
+                .. away?.Warnings ?? [],
+                .. Upgrading.Warnings(packages),
+                .. restart ? reboot.Warnings : [],
+            ],
             Duration = "from some minutes to hours, as long as its guests take to move twice",
             Binds = packages?.Binds ?? [],
             Undo = moved.Count > 0 ? $"return_guests to {node}" : null,
@@ -106,30 +193,76 @@ internal sealed class MaintainTools(Reach reach, Shells shells, Upgrading upgrad
 
         IEnumerable<string> Parts()
         {
-            if (moved.Count > 0) yield return $"{moved.Count} guest{(moved.Count == 1 ? " moves" : "s move")} away";
-            if (packages is not null) yield return packages.Steps.Count == 0 ? "no package is to be upgraded" : $"{packages.Steps.Count} package{(packages.Steps.Count == 1 ? " is" : "s are")} upgraded";
-            if (restart) yield return down.Count == 0 ? "it restarts" : $"it restarts, and {down.Count} guest{(down.Count == 1 ? "" : "s")} with it";
-            if (moved.Count > 0) yield return "they come back";
+            if (moved.Count > 0)
+            {
+                yield return $"{moved.Count} guest{(moved.Count == 1 ? " moves" : "s move")} away";
+            }
+
+            if (packages is not null)
+            {
+                yield return packages.Steps.Count == 0
+                    ? "no package is to be upgraded"
+                    : $"{packages.Steps.Count} package{(packages.Steps.Count == 1 ? " is" : "s are")} upgraded";
+            }
+
+            if (restart)
+            {
+                yield return down.Count == 0
+                    ? "it restarts"
+                    : $"it restarts, and {down.Count} guest{(down.Count == 1 ? "" : "s")} with it";
+            }
+
+            if (moved.Count > 0)
+            {
+                yield return "they come back";
+            }
         }
     }
 
-    private async Task<string> UpgradeAsync(LiveCluster at, string node, ToolRun run, CancellationToken cancellationToken)
+    private async Task<string> UpgradeAsync(
+        LiveCluster at,
+        string node,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
     {
-        if (shells.WhyNoUpgrade(at, node) is { } why) return $"Skipped. {why}";
+        if (shells.WhyNoUpgrade(at, node) is { } why)
+        {
+            return $"Skipped. {why}";
+        }
+
         var host = AptHost.Of(shells.Of(at, node));
-        if ((await upgrading.CheckAsync(host, cancellationToken)).Steps.Count == 0) return "All was up to date.";
+        if ((await upgrading.CheckAsync(host, cancellationToken)).Steps.Count == 0)
+        {
+            return "All was up to date.";
+        }
+
         var report = await upgrading.RunAsync(host, run, cancellationToken);
         return $"{report.Packages.Count + report.NotShown} packages were upgraded.{(report.KeptBack.Count > 0 ? $" Kept back: {string.Join(", ", report.KeptBack)}." : "")}";
     }
 
-    private static string InWords(LiveCluster at, string node, List<MaintenanceStep> done, string failed, string why, List<int> leave)
+    private static string InWords(
+        LiveCluster at,
+        string node,
+        List<MaintenanceStep> done,
+        string failed,
+        string why,
+        List<int> leave
+    )
     {
         var away = Away(at, node, leave);
-        return string.Join(' ', (string[])
-        [
-            $"{failed}: {why}", .. done.Select(s => $"Before that: {s.What}: {s.Told}"), $"{node} is {at.Current.Node(node)?.Status.ToString().ToLowerInvariant() ?? "unknown"}.",
-            away.Count == 0 ? "None of its guests is away." : $"Away from it: {string.Join(", ", away.Select(g => $"{Called(g)} on {g.Node}"))}; return_guests brings them back.",
-        ]);
+        return string.Join(
+            ' ',
+            (string[])
+                [
+                    $"{failed}: {why}",
+                    .. done.Select(s => $"Before that: {s.What}: {s.Told}"),
+                    $"{node} is {at.Current.Node(node)?.Status.ToString().ToLowerInvariant() ?? "unknown"}.",
+                    away.Count == 0
+                        ? "None of its guests is away."
+                        : $"Away from it: {string.Join(", ", away.Select(g => $"{Called(g)} on {g.Node}"))}; return_guests brings them back.",
+                ]
+        );
     }
 
     private static List<GuestView> Away(LiveCluster at, string node, List<int> guests) =>

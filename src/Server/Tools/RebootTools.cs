@@ -20,13 +20,34 @@ internal sealed class RebootTools(Reach reach, Tasks tasks, TimeProvider time)
     private static readonly TimeSpan BackWithin = TimeSpan.FromMinutes(30);
     private static readonly TimeSpan StartedWithin = TimeSpan.FromMinutes(10);
 
-    private enum AtBoot { Starts, Managed, Stays, Unknown }
+    private enum AtBoot
+    {
+        Starts,
+        Managed,
+        Stays,
+        Unknown,
+    }
 
     [Tool(Tier.Orange, Outside = false, TimeoutSeconds = Hour, Plan = nameof(PlanRebootNodeAsync))]
-    [Description("Shuts down what runs on a node, restarts the node, and waits until it is back with those of its guests that start by themselves. With delay_s it waits before, and can be cancelled meanwhile.")]
+    [Description(
+        "Shuts down what runs on a node, restarts the node, and waits until it is back with those of its guests that start by themselves. With delay_s it waits before, and can be cancelled meanwhile."
+    )]
     public async Task<RebootReport> RebootNodeAsync(
-        [Target(Kind.Node, Effect = Effect.Interrupts)] NodeName node, ToolRun run, [Description("seconds"), Range(0, 300)] int delayS = 0, ClusterKey? cluster = null, CancellationToken cancellationToken = default) =>
-        await RestartAsync(node, run, Others(Online(node, cluster).Cluster, node), [], delayS, cluster, cancellationToken);
+        [Target(Kind.Node, Effect = Effect.Interrupts)] NodeName node,
+        ToolRun run,
+        [Description("seconds"), Range(0, 300)] int delayS = 0,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        await RestartAsync(
+            node,
+            run,
+            Others(Online(node, cluster).Cluster, node),
+            [],
+            delayS,
+            cluster,
+            cancellationToken
+        );
 
     /// <summary>Restarts it if the cluster is still what the consent was for, however long ago that was.</summary>
     /// <param name="node">Which.</param>
@@ -38,7 +59,14 @@ internal sealed class RebootTools(Reach reach, Tasks tasks, TimeProvider time)
     /// <param name="cancellationToken">Stops it, or the following of it.</param>
     /// <exception cref="InvalidOperationException">It was not restarted: a node went offline, or a guest came.</exception>
     internal async Task<RebootReport> RestartAsync(
-        NodeName node, ToolRun run, IReadOnlyList<string> others, IReadOnlyList<int> elsewhere, int delayS, ClusterKey? cluster, CancellationToken cancellationToken)
+        NodeName node,
+        ToolRun run,
+        IReadOnlyList<string> others,
+        IReadOnlyList<int> elsewhere,
+        int delayS,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
     {
         var (at, _) = Online(node, cluster);
         var client = reach.Client(at);
@@ -52,10 +80,24 @@ internal sealed class RebootTools(Reach reach, Tasks tasks, TimeProvider time)
         await tasks.SeenAsync(at, client);
         Online(node, cluster);
         // The consent was for a cluster that had these nodes, and for these guests: others were never judged.
-        var judged = run.Targets.Single(t => t.State.Target.Kind is Kind.Node && t.State.Target.Id == node.Value).State.Holds.Select(h => h.Target.Id).ToHashSet(StringComparer.Ordinal);
+        var judged = run
+            .Targets.Single(t => t.State.Target.Kind is Kind.Node && t.State.Target.Id == node.Value)
+            .State.Holds.Select(h => h.Target.Id)
+            .ToHashSet(StringComparer.Ordinal);
         judged.ExceptWith(elsewhere.Select(Number));
-        if (others.Except(Others(at, node)).ToList() is [_, ..] gone) throw new InvalidOperationException($"Meanwhile {string.Join(", ", gone)} went offline: {node} was not restarted.");
-        if (Running(at, node).Where(g => !judged.Contains(Number(g.Vmid))).Select(Called).ToList() is [_, ..] come) throw new InvalidOperationException($"Meanwhile {string.Join(", ", come)} came to run on {node}: it was not restarted.");
+        if (others.Except(Others(at, node)).ToList() is [_, ..] gone)
+        {
+            throw new InvalidOperationException(
+                $"Meanwhile {string.Join(", ", gone)} went offline: {node} was not restarted."
+            );
+        }
+
+        if (Running(at, node).Where(g => !judged.Contains(Number(g.Vmid))).Select(Called).ToList() is [_, ..] come)
+        {
+            throw new InvalidOperationException(
+                $"Meanwhile {string.Join(", ", come)} came to run on {node}: it was not restarted."
+            );
+        }
 
         var told = time.GetUtcNow();
         try
@@ -73,7 +115,9 @@ internal sealed class RebootTools(Reach reach, Tasks tasks, TimeProvider time)
         }
         catch (OperationCanceledException) when (run.Cancelled)
         {
-            throw new OutcomeUnknownException($"{node} was told to restart, which cannot be taken back; it is no longer followed.");
+            throw new OutcomeUnknownException(
+                $"{node} was told to restart, which cannot be taken back; it is no longer followed."
+            );
         }
     }
 
@@ -91,7 +135,14 @@ internal sealed class RebootTools(Reach reach, Tasks tasks, TimeProvider time)
     }
 
     private async Task<RebootReport> FollowAsync(
-        LiveCluster at, ProxmoxClient client, string node, DateTimeOffset told, IReadOnlyDictionary<GuestView, AtBoot> ran, ToolRun run, CancellationToken cancellationToken)
+        LiveCluster at,
+        ProxmoxClient client,
+        string node,
+        DateTimeOffset told,
+        IReadOnlyDictionary<GuestView, AtBoot> ran,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
     {
         run.Progress($"{node} shuts its guests down.");
         var wentDown = false;
@@ -105,7 +156,11 @@ internal sealed class RebootTools(Reach reach, Tasks tasks, TimeProvider time)
 
             if (time.GetUtcNow() - told > BackWithin)
             {
-                throw new OutcomeUnknownException(wentDown ? $"{node} went down, and after {BackWithin.TotalMinutes:0} minutes is not back." : $"{node} was told to restart, and after {BackWithin.TotalMinutes:0} minutes has not gone down.");
+                throw new OutcomeUnknownException(
+                    wentDown
+                        ? $"{node} went down, and after {BackWithin.TotalMinutes:0} minutes is not back."
+                        : $"{node} was told to restart, and after {BackWithin.TotalMinutes:0} minutes has not gone down."
+                );
             }
 
             await Task.Delay(Look, time, cancellationToken);
@@ -115,64 +170,124 @@ internal sealed class RebootTools(Reach reach, Tasks tasks, TimeProvider time)
         run.Progress($"{node} is back, and its guests start.");
         await tasks.SeenAsync(at, client);
         var expected = ran.Where(g => g.Value is AtBoot.Starts or AtBoot.Managed).Select(g => g.Key.Vmid).ToHashSet();
-        while (Missing().Count > 0 && time.GetUtcNow() - back <= StartedWithin) await Task.Delay(Look, time, cancellationToken);
+        while (Missing().Count > 0 && time.GetUtcNow() - back <= StartedWithin)
+        {
+            await Task.Delay(Look, time, cancellationToken);
+        }
+
         var missing = Missing();
         return missing.Count == 0
-            ? new(node, Math.Round((back - told).TotalSeconds), [.. ran.Keys.Where(g => expected.Contains(g.Vmid)).Select(Called)], [.. ran.Keys.Where(g => !expected.Contains(g.Vmid) && !Runs(g.Vmid)).Select(Called)])
-            : throw new TaskFailedException($"{node} was restarted, and after {StartedWithin.TotalMinutes:0} minutes some of its guests do not run: {string.Join(", ", missing)}.");
+            ? new(
+                node,
+                Math.Round((back - told).TotalSeconds),
+                [.. ran.Keys.Where(g => expected.Contains(g.Vmid)).Select(Called)],
+                [.. ran.Keys.Where(g => !expected.Contains(g.Vmid) && !Runs(g.Vmid)).Select(Called)]
+            )
+            : throw new TaskFailedException(
+                $"{node} was restarted, and after {StartedWithin.TotalMinutes:0} minutes some of its guests do not run: {string.Join(", ", missing)}."
+            );
 
         bool Runs(int vmid) => at.Current.Guest(vmid) is { Status: GuestStatus.Running };
 
         List<string> Missing() => [.. ran.Keys.Where(g => expected.Contains(g.Vmid) && !Runs(g.Vmid)).Select(Called)];
     }
 
-    internal async Task<Plan> PlanRebootNodeAsync(NodeName node, int delayS, ClusterKey? cluster, CancellationToken cancellationToken)
+    internal async Task<Plan> PlanRebootNodeAsync(
+        NodeName node,
+        int delayS,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
     {
         var (at, _) = Online(node, cluster);
         var client = reach.Client(at);
         var running = await AtBootAsync(at, client, Running(at, node), cancellationToken);
-        var busy = (await client.GetNodeTasksAsync(node.Value, new() { IncludeRunning = true, Limit = 100 }, cancellationToken)).Where(t => t.IsRunning).Select(t => TaskNames.Of(t.Type ?? "task", t.Id ?? "")).ToList();
+        var busy = (
+            await client.GetNodeTasksAsync(node.Value, new() { IncludeRunning = true, Limit = 100 }, cancellationToken)
+        )
+            .Where(t => t.IsRunning)
+            .Select(t => TaskNames.Of(t.Type ?? "task", t.Id ?? ""))
+            .ToList();
         return new()
         {
-            Summary = $"{node} restarts{(delayS > 0 ? $" in {delayS} s" : "")}; {(running.Count switch { 0 => "no guest runs on it", 1 => "1 guest that runs on it is shut down before", var n => $"{n} guests that run on it are shut down before" })}.",
+            Summary =
+                $"{node} restarts{(delayS > 0 ? $" in {delayS} s" : "")}; {(running.Count switch { 0 => "no guest runs on it", 1 => "1 guest that runs on it is shut down before", var n => $"{n} guests that run on it are shut down before" })}.",
             Changes = [.. running.Select(g => new Change(Called(g.Key), "running", After(g.Value)))],
-            Warnings = [.. busy.Select(t => $"It is broken off: {t}."), .. running.Any(g => g.Value is AtBoot.Managed) ? new[] { "The shutdown policy of high availability says where its guests run meanwhile: by default they wait for the node." } : []],
+            Warnings =
+            [
+                .. busy.Select(t => $"It is broken off: {t}."),
+                .. running.Any(g => g.Value is AtBoot.Managed)
+                    ? new[]
+                    {
+                        "The shutdown policy of high availability says where its guests run meanwhile: by default they wait for the node.",
+                    }
+                    : [],
+            ],
             Duration = "some minutes",
         };
     }
 
-    private static string After(AtBoot what) => what switch
-    {
-        AtBoot.Starts => "starts again with the node",
-        AtBoot.Managed => "started again by high availability",
-        AtBoot.Stays => "stays off: it does not start with its node",
-        _ => "whether it starts with its node could not be read",
-    };
+    private static string After(AtBoot what) =>
+        what switch
+        {
+            AtBoot.Starts => "starts again with the node",
+            AtBoot.Managed => "started again by high availability",
+            AtBoot.Stays => "stays off: it does not start with its node",
+            _ => "whether it starts with its node could not be read",
+        };
 
     private (LiveCluster Cluster, NodeView Node) Online(NodeName node, ClusterKey? cluster)
     {
         var found = reach.Node(node, cluster);
-        return found.Node is { Status: NodeStatus.Online, Missing: false } ? found : throw new WrongStateException($"The node {node} is not online.");
+        return found.Node is { Status: NodeStatus.Online, Missing: false }
+            ? found
+            : throw new WrongStateException($"The node {node} is not online.");
     }
 
-    internal static List<string> Others(LiveCluster at, NodeName node) => [.. at.Current.View.Nodes.Where(n => n is { Missing: false, Status: NodeStatus.Online } && n.Name != node.Value).Select(n => n.Name)];
+    internal static List<string> Others(LiveCluster at, NodeName node) =>
+        [
+            .. at
+                .Current.View.Nodes.Where(n =>
+                    n is { Missing: false, Status: NodeStatus.Online } && n.Name != node.Value
+                )
+                .Select(n => n.Name),
+        ];
 
     private static List<GuestView> Running(LiveCluster at, NodeName node) =>
         [.. at.Current.View.Guests.Where(g => g.Node == node.Value && g.MayRun()).OrderBy(g => g.Vmid)];
 
-    private static async Task<IReadOnlyDictionary<GuestView, AtBoot>> AtBootAsync(LiveCluster at, ProxmoxClient client, List<GuestView> guests, CancellationToken cancellationToken)
+    private static async Task<IReadOnlyDictionary<GuestView, AtBoot>> AtBootAsync(
+        LiveCluster at,
+        ProxmoxClient client,
+        List<GuestView> guests,
+        CancellationToken cancellationToken
+    )
     {
         var found = new ConcurrentDictionary<GuestView, AtBoot>();
-        await Parallel.ForEachAsync(guests, new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancellationToken }, async (guest, stop) =>
-            found[guest] = guest.HaState is not (null or "ignored") ? AtBoot.Managed : await BootsAsync(client, guest, stop));
+        await Parallel.ForEachAsync(
+            guests,
+            new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancellationToken },
+            async (guest, stop) =>
+                found[guest] = guest.HaState is not (null or "ignored")
+                    ? AtBoot.Managed
+                    : await BootsAsync(client, guest, stop)
+        );
         return guests.ToDictionary(g => g, g => found[g]);
     }
 
-    private static async Task<AtBoot> BootsAsync(ProxmoxClient client, GuestView guest, CancellationToken cancellationToken)
+    private static async Task<AtBoot> BootsAsync(
+        ProxmoxClient client,
+        GuestView guest,
+        CancellationToken cancellationToken
+    )
     {
         try
         {
-            return (await client.GetGuestConfigAsync(guest.Node, Lookups.TypeOf(guest), guest.Vmid, cancellationToken)).OnBoot ? AtBoot.Starts : AtBoot.Stays;
+            return (
+                await client.GetGuestConfigAsync(guest.Node, Lookups.TypeOf(guest), guest.Vmid, cancellationToken)
+            ).OnBoot
+                ? AtBoot.Starts
+                : AtBoot.Stays;
         }
         catch (ProxmoxException)
         {
@@ -186,4 +301,9 @@ internal sealed class RebootTools(Reach reach, Tasks tasks, TimeProvider time)
 }
 
 /// <summary>A node that was restarted; <c>StayedOff</c> are those of its guests that ran before and do not start with it.</summary>
-public sealed record RebootReport(string Node, double Seconds, IReadOnlyList<string> RunAgain, IReadOnlyList<string> StayedOff);
+public sealed record RebootReport(
+    string Node,
+    double Seconds,
+    IReadOnlyList<string> RunAgain,
+    IReadOnlyList<string> StayedOff
+);

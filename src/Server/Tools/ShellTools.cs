@@ -9,36 +9,79 @@ namespace Jarvis.Server.Tools;
 internal sealed class ShellTools(Shells shells, PathPolicy files)
 {
     [Tool(Tier.Yellow, Outside = true, TimeoutSeconds = 180, Plan = nameof(PlanExecuteSshAsync))]
-    [Description("Runs one command that only reads on a node, and gives what it says: disk space, memory, processes, logs, services, network, ZFS, SMART, guests' settings.")]
+    [Description(
+        "Runs one command that only reads on a node, and gives what it says: disk space, memory, processes, logs, services, network, ZFS, SMART, guests' settings."
+    )]
     public async Task<CommandOutput> ExecuteSshAsync(
-        [Target(Kind.Node, Effect = Effect.Reads)] NodeName node, ReadCommand command, [Description("seconds"), Range(1, 120)] int timeoutS = 15, ClusterKey? cluster = null, CancellationToken cancellationToken = default)
+        [Target(Kind.Node, Effect = Effect.Reads)] NodeName node,
+        ReadCommand command,
+        [Description("seconds"), Range(1, 120)] int timeoutS = 15,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
     {
         var shell = shells.Of(node, cluster);
         // Again, as late as can be: a link may have been put in its place since the plan was made.
         await CheckAsync(shell, command, cancellationToken);
-        var result = await shells.RunAsync(shell, new(command.Arguments) { AsRoot = command.AsRoot, Timeout = TimeSpan.FromSeconds(timeoutS) }, cancellationToken);
+        var result = await shells.RunAsync(
+            shell,
+            new(command.Arguments) { AsRoot = command.AsRoot, Timeout = TimeSpan.FromSeconds(timeoutS) },
+            cancellationToken
+        );
         return Shells.OutputOf(shell, shell.Node, result);
     }
 
-    [Tool(Tier.Orange, Outside = true, TimeoutSeconds = 660, Plan = nameof(PlanExecuteCommand), Raise = nameof(RaiseExecuteCommand))]
-    [Description("Runs any text in a shell on a node, after a person has read it. Prefer the tools that are made for a thing.")]
+    [Tool(
+        Tier.Orange,
+        Outside = true,
+        TimeoutSeconds = 660,
+        Plan = nameof(PlanExecuteCommand),
+        Raise = nameof(RaiseExecuteCommand)
+    )]
+    [Description(
+        "Runs any text in a shell on a node, after a person has read it. Prefer the tools that are made for a thing."
+    )]
     public async Task<CommandOutput> ExecuteCommandAsync(
-        [Target(Kind.Node, Effect = Effect.Changes)] NodeName node, [Length(1, 10_000)] string command, [Description("seconds"), Range(1, 600)] int timeoutS = 60, ClusterKey? cluster = null, CancellationToken cancellationToken = default)
+        [Target(Kind.Node, Effect = Effect.Changes)] NodeName node,
+        [Length(1, 10_000)] string command,
+        [Description("seconds"), Range(1, 600)] int timeoutS = 60,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
     {
         var shell = shells.Of(node, cluster);
-        return Shells.OutputOf(shell, shell.Node, await shells.RunAsync(shell, new("bash", "-c", command) { Timeout = TimeSpan.FromSeconds(timeoutS) }, cancellationToken));
+        return Shells.OutputOf(
+            shell,
+            shell.Node,
+            await shells.RunAsync(
+                shell,
+                new("bash", "-c", command) { Timeout = TimeSpan.FromSeconds(timeoutS) },
+                cancellationToken
+            )
+        );
     }
 
-    internal static Raised? RaiseExecuteCommand(string command) => CommandPolicy.Read(command, null, null).Never is { } why ? new(Tier.Black, why) : null;
+    internal static Raised? RaiseExecuteCommand(string command) =>
+        CommandPolicy.Read(command, null, null).Never is { } why ? new(Tier.Black, why) : null;
 
     /// <summary>What a person is to know of a free text before it runs.</summary>
-    internal static IReadOnlyList<string> Warnings(CommandReading read) => [.. read.Secrets.Select(path => $"It names {path}, where secrets lie.")];
+    internal static IReadOnlyList<string> Warnings(CommandReading read) =>
+        [.. read.Secrets.Select(path => $"It names {path}, where secrets lie.")];
 
-    private async Task<Plan> PlanExecuteSshAsync(NodeName node, ReadCommand command, ClusterKey? cluster, CancellationToken cancellationToken)
+    private async Task<Plan> PlanExecuteSshAsync(
+        NodeName node,
+        ReadCommand command,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
     {
         var shell = shells.Of(node, cluster);
         await CheckAsync(shell, command, cancellationToken);
-        return new() { Summary = $"{command} is run on {shell.Node} as {(command.AsRoot ? "root" : shell.Host.User)}; it only reads." };
+        return new()
+        {
+            Summary =
+                $"{command} is run on {shell.Node} as {(command.AsRoot ? "root" : shell.Host.User)}; it only reads.",
+        };
     }
 
     private Plan PlanExecuteCommand(NodeName node, string command, ClusterKey? cluster)
@@ -53,6 +96,9 @@ internal sealed class ShellTools(Shells shells, PathPolicy files)
         };
     }
 
-    private Task<IReadOnlyList<RealFile>> CheckAsync(Shell shell, ReadCommand command, CancellationToken cancellationToken) =>
-        RealFiles.FindAsync(files, command.Paths, look => shells.RunAsync(shell, new(look), cancellationToken));
+    private Task<IReadOnlyList<RealFile>> CheckAsync(
+        Shell shell,
+        ReadCommand command,
+        CancellationToken cancellationToken
+    ) => RealFiles.FindAsync(files, command.Paths, look => shells.RunAsync(shell, new(look), cancellationToken));
 }

@@ -6,7 +6,14 @@ using Jarvis.Server.Ssh;
 namespace Jarvis.Server.Tools;
 
 /// <summary>What a command said on a node or in a guest; its exit code is its own verdict, and 0 mostly means that all went well.</summary>
-public sealed record CommandOutput(string Cluster, string Where, int? ExitCode, string Output, string Errors, long BytesLeftOut);
+public sealed record CommandOutput(
+    string Cluster,
+    string Where,
+    int? ExitCode,
+    string Output,
+    string Errors,
+    long BytesLeftOut
+);
 
 /// <summary>A node on which commands can be run.</summary>
 internal sealed record Shell(LiveCluster Cluster, string Node, SshHost Host);
@@ -38,16 +45,23 @@ internal sealed class Shells(Reach reach, SshHosts hosts, SshCommands commands, 
     }
 
     /// <summary>Null where nothing of Proxmox can be run: SSH is not set up, or the node is simulated.</summary>
-    public Shell? Find(LiveCluster cluster, string node) => !hosts.IsSimulated(cluster.Key) && hosts.Find(cluster.Key, node) is { } host ? new(cluster, node, host) : null;
+    public Shell? Find(LiveCluster cluster, string node) =>
+        !hosts.IsSimulated(cluster.Key) && hosts.Find(cluster.Key, node) is { } host ? new(cluster, node, host) : null;
 
     /// <summary>Where a container is got into.</summary>
     /// <exception cref="WrongStateException">As above, or there is nothing behind it.</exception>
-    public Shell Around(Reached container) => !hosts.IsSimulated(container.Cluster.Key) ? Of(container.Cluster, container.Guest.Node)
-        : throw new WrongStateException($"{container.Called} is simulated: it has a console, and nothing else can be run inside.");
+    public Shell Around(Reached container) =>
+        !hosts.IsSimulated(container.Cluster.Key)
+            ? Of(container.Cluster, container.Guest.Node)
+            : throw new WrongStateException(
+                $"{container.Called} is simulated: it has a console, and nothing else can be run inside."
+            );
 
     /// <summary>Why a node, and the containers on it, can never be upgraded as it is set up; null when they can.</summary>
-    public string? WhyNoUpgrade(LiveCluster cluster, string node) => hosts.IsSimulated(cluster.Key) ? "It is simulated, and has no packages of its own."
-        : hosts.Find(cluster.Key, node) is null ? "SSH is not set up for it; docs/operating.md has the steps." : null;
+    public string? WhyNoUpgrade(LiveCluster cluster, string node) =>
+        hosts.IsSimulated(cluster.Key) ? "It is simulated, and has no packages of its own."
+        : hosts.Find(cluster.Key, node) is null ? "SSH is not set up for it; docs/operating.md has the steps."
+        : null;
 
     /// <summary>Runs something to its end, whatever that is.</summary>
     /// <exception cref="ShellFailedException">It did not run, or took too long.</exception>
@@ -55,15 +69,34 @@ internal sealed class Shells(Reach reach, SshHosts hosts, SshCommands commands, 
     public async Task<CommandResult> RunAsync(Shell shell, RemoteCommand command, CancellationToken cancellationToken)
     {
         var result = await InWordsAsync(commands.RunAsync(shell.Host, command, cancellationToken));
-        return !result.TimedOut ? result : throw new ShellFailedException(string.Create(
-            CultureInfo.InvariantCulture, $"It took longer than {command.Timeout.TotalSeconds:0} s on {shell.Node} and was ended there. {Said(result)}"));
+        return !result.TimedOut
+            ? result
+            : throw new ShellFailedException(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"It took longer than {command.Timeout.TotalSeconds:0} s on {shell.Node} and was ended there. {Said(result)}"
+                )
+            );
     }
 
     /// <summary>Runs what must not be broken off, and tells what it says as it goes on.</summary>
     /// <exception cref="ShellFailedException">It was not begun.</exception>
     /// <exception cref="OutcomeUnknownException">It goes on there, and is no longer followed.</exception>
-    public Task<CommandResult> LastAsync(Shell shell, ToolRun run, RemoteCommand command, CancellationToken cancellationToken) =>
-        InWordsAsync(lasting.RunAsync(shell.Host, run.AuditId, command, line => run.Progress($"{shell.Node}: {line}"), cancellationToken));
+    public Task<CommandResult> LastAsync(
+        Shell shell,
+        ToolRun run,
+        RemoteCommand command,
+        CancellationToken cancellationToken
+    ) =>
+        InWordsAsync(
+            lasting.RunAsync(
+                shell.Host,
+                run.AuditId,
+                command,
+                line => run.Progress($"{shell.Node}: {line}"),
+                cancellationToken
+            )
+        );
 
     private static async Task<CommandResult> InWordsAsync(Task<CommandResult> running)
     {
@@ -87,7 +120,11 @@ internal sealed class Shells(Reach reach, SshHosts hosts, SshCommands commands, 
     public async Task<CommandResult> DoAsync(Shell shell, RemoteCommand command, CancellationToken cancellationToken)
     {
         var result = await RunAsync(shell, command, cancellationToken);
-        return result.ExitCode == 0 ? result : throw new ShellFailedException($"{string.Join(' ', command.Arguments.Take(3))} failed on {shell.Node} ({result.ExitCode?.ToString(CultureInfo.InvariantCulture) ?? "ended"}). {Said(result)}");
+        return result.ExitCode == 0
+            ? result
+            : throw new ShellFailedException(
+                $"{string.Join(' ', command.Arguments.Take(3))} failed on {shell.Node} ({result.ExitCode?.ToString(CultureInfo.InvariantCulture) ?? "ended"}). {Said(result)}"
+            );
     }
 
     public static CommandOutput OutputOf(Shell shell, string where, CommandResult result) =>
@@ -97,7 +134,9 @@ internal sealed class Shells(Reach reach, SshHosts hosts, SshCommands commands, 
     public static string Last(string text) => text.Length <= MostTold ? text : $"…{text[^MostTold..]}";
 
     private static string Said(CommandResult result) =>
-        (result.Errors + result.Output).Trim() is { Length: > 0 } ? $"It said: {Last((result.Output + result.Errors).Trim())}" : "It said nothing.";
+        (result.Errors + result.Output).Trim() is { Length: > 0 }
+            ? $"It said: {Last((result.Output + result.Errors).Trim())}"
+            : "It said nothing.";
 }
 
 /// <summary>A command was not run, or did not do what it was run for.</summary>

@@ -7,7 +7,13 @@ using Jarvis.Server.Cluster;
 namespace Jarvis.Server.Tools;
 
 /// <summary>How a task of Proxmox ended; without a UPID where Proxmox did it at once.</summary>
-public sealed record TaskReport(string? Upid, string Outcome, string ExitStatus, double DurationSeconds, IReadOnlyList<string> LastLogLines);
+public sealed record TaskReport(
+    string? Upid,
+    string Outcome,
+    string ExitStatus,
+    double DurationSeconds,
+    IReadOnlyList<string> LastLogLines
+);
 
 /// <summary>A task ended with an error; the message has Proxmox's own words.</summary>
 public sealed class TaskFailedException(string message) : Exception(message);
@@ -22,15 +28,36 @@ internal sealed class Tasks(Lookups lookups, TimeProvider time)
     /// <summary>Starts a task and waits for its end; somebody who cancels the run stops the task with it.</summary>
     /// <exception cref="TaskFailedException">It ended with an error.</exception>
     /// <exception cref="OutcomeUnknownException">It was sent, and what became of it cannot be known.</exception>
-    public async Task<TaskReport> RunAsync(Reached to, string what, Func<CancellationToken, Task<Upid>> start, ToolRun run, CancellationToken cancellationToken)
+    public async Task<TaskReport> RunAsync(
+        Reached to,
+        string what,
+        Func<CancellationToken, Task<Upid>> start,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
     {
-        var report = await RunAsync(to.Cluster, to.Client, what, async stop => await start(stop), run, cancellationToken);
+        var report = await RunAsync(
+            to.Cluster,
+            to.Client,
+            what,
+            async stop => await start(stop),
+            run,
+            cancellationToken
+        );
         switch (report.Upid is { } upid ? Upid.Parse(upid).Type : null)
         {
-            case "hastart": await ObeyedAsync(to, what, "running", run, cancellationToken); break;
-            case "hastop": await ObeyedAsync(to, what, "stopped", run, cancellationToken); break;
-            case "qmstart" or "vzstart" or "qmreboot" or "vzreboot": await LastedAsync(to, what, "running", cancellationToken); break;
-            case "qmstop" or "vzstop" or "qmshutdown" or "vzshutdown": await LastedAsync(to, what, "stopped", cancellationToken); break;
+            case "hastart":
+                await ObeyedAsync(to, what, "running", run, cancellationToken);
+                break;
+            case "hastop":
+                await ObeyedAsync(to, what, "stopped", run, cancellationToken);
+                break;
+            case "qmstart" or "vzstart" or "qmreboot" or "vzreboot":
+                await LastedAsync(to, what, "running", cancellationToken);
+                break;
+            case "qmstop" or "vzstop" or "qmshutdown" or "vzshutdown":
+                await LastedAsync(to, what, "stopped", cancellationToken);
+                break;
         }
 
         return report;
@@ -42,7 +69,10 @@ internal sealed class Tasks(Lookups lookups, TimeProvider time)
         try
         {
             var now = await to.Client.GetGuestStatusNowAsync(to.Guest.Node, to.Type, to.Vmid, cancellationToken);
-            if (now.Status != wanted) throw new TaskFailedException($"{what}: its task ended well, and yet the guest is {now.Status}.");
+            if (now.Status != wanted)
+            {
+                throw new TaskFailedException($"{what}: its task ended well, and yet the guest is {now.Status}.");
+            }
         }
         catch (ProxmoxException)
         {
@@ -51,19 +81,39 @@ internal sealed class Tasks(Lookups lookups, TimeProvider time)
     }
 
     // The task of a guest under high availability only hands the wish to its manager, which may start it on another node.
-    private async Task ObeyedAsync(Reached to, string what, string wanted, ToolRun run, CancellationToken cancellationToken)
+    private async Task ObeyedAsync(
+        Reached to,
+        string what,
+        string wanted,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
     {
         var asked = time.GetTimestamp();
         run.Progress($"{what}: high availability does it.");
         while (true)
         {
             var row = await HaRowAsync(to, what, cancellationToken);
-            if (row is null or { State: "error" }) throw new TaskFailedException($"{what}: high availability did not do it; the guest is {row?.State ?? "no longer managed"}.");
-            var now = await StillAsync(what, () => to.Client.GetGuestStatusNowAsync(row.Node ?? to.Guest.Node, to.Type, to.Vmid, cancellationToken));
-            if (now.Status == wanted) break;
+            if (row is null or { State: "error" })
+            {
+                throw new TaskFailedException(
+                    $"{what}: high availability did not do it; the guest is {row?.State ?? "no longer managed"}."
+                );
+            }
+
+            var now = await StillAsync(what, () =>
+                to.Client.GetGuestStatusNowAsync(row.Node ?? to.Guest.Node, to.Type, to.Vmid, cancellationToken)
+            );
+            if (now.Status == wanted)
+            {
+                break;
+            }
+
             if (time.GetElapsedTime(asked) > ObeysWithin)
             {
-                throw new OutcomeUnknownException($"{what}: high availability was told to, and after {ObeysWithin.TotalMinutes:0} minutes the guest is {now.Status} still.");
+                throw new OutcomeUnknownException(
+                    $"{what}: high availability was told to, and after {ObeysWithin.TotalMinutes:0} minutes the guest is {now.Status} still."
+                );
             }
 
             await Task.Delay(Look, time, cancellationToken);
@@ -74,8 +124,10 @@ internal sealed class Tasks(Lookups lookups, TimeProvider time)
 
     /// <summary>What high availability does with a guest that it was told to move, start or stop; null when it no longer manages it.</summary>
     /// <exception cref="OutcomeUnknownException">It cannot be asked.</exception>
-    public static Task<HaStatusRow?> HaRowAsync(Reached to, string what, CancellationToken cancellationToken) => StillAsync(
-        what, async () => (await to.Client.GetHaStatusAsync(cancellationToken)).FirstOrDefault(r => r.Sid == to.Sid));
+    public static Task<HaStatusRow?> HaRowAsync(Reached to, string what, CancellationToken cancellationToken) =>
+        StillAsync(what, async () =>
+            (await to.Client.GetHaStatusAsync(cancellationToken)).FirstOrDefault(r => r.Sid == to.Sid)
+        );
 
     private static async Task<T> StillAsync<T>(string what, Func<Task<T>> ask)
     {
@@ -85,13 +137,22 @@ internal sealed class Tasks(Lookups lookups, TimeProvider time)
         }
         catch (ProxmoxException e)
         {
-            throw new OutcomeUnknownException($"{what}: it was asked for, and what becomes of it cannot be seen: {e.Message}", e);
+            throw new OutcomeUnknownException(
+                $"{what}: it was asked for, and what becomes of it cannot be seen: {e.Message}",
+                e
+            );
         }
     }
 
     /// <summary>As above, for what Proxmox may do at once and without a task.</summary>
     public async Task<TaskReport> RunAsync(
-        LiveCluster cluster, ProxmoxClient client, string what, Func<CancellationToken, Task<Upid?>> start, ToolRun run, CancellationToken cancellationToken)
+        LiveCluster cluster,
+        ProxmoxClient client,
+        string what,
+        Func<CancellationToken, Task<Upid?>> start,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
     {
         Upid? upid;
         try
@@ -116,9 +177,19 @@ internal sealed class Tasks(Lookups lookups, TimeProvider time)
             await SeenAsync(cluster, client);
             return result.Outcome switch
             {
-                TaskOutcome.Unknown => throw new OutcomeUnknownException($"{what}: what became of the task {upid} is not known: {result.ExitStatus}"),
-                TaskOutcome.Error => throw new TaskFailedException($"{what}: the task ended with: {result.ExitStatus}. Its last lines: {string.Join(" / ", result.LastLogLines)}"),
-                _ => new(upid.ToString(), result.Outcome.ToString().ToLowerInvariant(), result.ExitStatus, Math.Round(result.Duration.TotalSeconds, 1), result.LastLogLines),
+                TaskOutcome.Unknown => throw new OutcomeUnknownException(
+                    $"{what}: what became of the task {upid} is not known: {result.ExitStatus}"
+                ),
+                TaskOutcome.Error => throw new TaskFailedException(
+                    $"{what}: the task ended with: {result.ExitStatus}. Its last lines: {string.Join(" / ", result.LastLogLines)}"
+                ),
+                _ => new(
+                    upid.ToString(),
+                    result.Outcome.ToString().ToLowerInvariant(),
+                    result.ExitStatus,
+                    Math.Round(result.Duration.TotalSeconds, 1),
+                    result.LastLogLines
+                ),
             };
         }
         catch (OperationCanceledException) when (run.Cancelled)
@@ -127,9 +198,15 @@ internal sealed class Tasks(Lookups lookups, TimeProvider time)
             throw;
         }
         // It goes on in Proxmox: that it can be followed no longer is not its end.
-        catch (Exception e) when (e is not (TaskFailedException or OutcomeUnknownException) && !cancellationToken.IsCancellationRequested)
+        catch (Exception e)
+            when (e is not (TaskFailedException or OutcomeUnknownException)
+                && !cancellationToken.IsCancellationRequested
+            )
         {
-            throw new OutcomeUnknownException($"{what}: the task {upid} was begun, and what becomes of it cannot be seen: {e.Message}", e);
+            throw new OutcomeUnknownException(
+                $"{what}: the task {upid} was begun, and what becomes of it cannot be seen: {e.Message}",
+                e
+            );
         }
     }
 
@@ -150,7 +227,13 @@ internal sealed class Tasks(Lookups lookups, TimeProvider time)
         }
         catch (Exception e) when (e is ProxmoxException or OperationCanceledException)
         {
-            throw new OutcomeUnknownException(string.Create(CultureInfo.InvariantCulture, $"The task {upid} was to stop, and whether it did is not known: {e.Message}"), e);
+            throw new OutcomeUnknownException(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"The task {upid} was to stop, and whether it did is not known: {e.Message}"
+                ),
+                e
+            );
         }
     }
 }

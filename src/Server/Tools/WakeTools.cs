@@ -12,14 +12,27 @@ using NodeStatus = Jarvis.Server.Cluster.NodeStatus;
 namespace Jarvis.Server.Tools;
 
 /// <summary>Switches nodes on over the network.</summary>
-internal sealed class WakeTools(Reach reach, Tasks tasks, SshHosts hosts, IReadOnlyList<WakeOptions> configured, TimeProvider time)
+internal sealed class WakeTools(
+    Reach reach,
+    Tasks tasks,
+    SshHosts hosts,
+    IReadOnlyList<WakeOptions> configured,
+    TimeProvider time
+)
 {
     private static readonly TimeSpan Look = TimeSpan.FromSeconds(2);
 
     [Tool(Tier.Yellow, Outside = false, TimeoutSeconds = 960, Plan = nameof(PlanWakeNode))]
-    [Description("Switches a node on by Wake-on-LAN, and waits until it is online. No machine answers such a packet: that it was sent does not mean that it was heard.")]
+    [Description(
+        "Switches a node on by Wake-on-LAN, and waits until it is online. No machine answers such a packet: that it was sent does not mean that it was heard."
+    )]
     public async Task<WakeReport> WakeNodeAsync(
-        [Target(Kind.Node, Effect = Effect.Adds)] NodeName node, ToolRun run, [Description("seconds to wait for it; 0 sends alone"), Range(0, 900)] int waitS = 300, ClusterKey? cluster = null, CancellationToken cancellationToken = default)
+        [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
+        ToolRun run,
+        [Description("seconds to wait for it; 0 sends alone"), Range(0, 900)] int waitS = 300,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
     {
         var (at, _) = reach.Node(node, cluster);
         var client = reach.Client(at);
@@ -31,10 +44,16 @@ internal sealed class WakeTools(Reach reach, Tasks tasks, SshHosts hosts, IReadO
             while (!IsOn(at, node.Value, told))
             {
                 var waited = time.GetUtcNow() - told;
-                if (waitS == 0) return new(node.Value, mac, by, IsOnline: false, 0);
+                if (waitS == 0)
+                {
+                    return new(node.Value, mac, by, IsOnline: false, 0);
+                }
+
                 if (waited.TotalSeconds >= waitS)
                 {
-                    throw new TaskFailedException($"The packet for {node} ({mac}) was sent by {by}, and after {waitS} s the node is not online. Either it takes longer to start, or its card did not hear it: is Wake-on-LAN on in its firmware, does it have power, and is that the address of its card?");
+                    throw new TaskFailedException(
+                        $"The packet for {node} ({mac}) was sent by {by}, and after {waitS} s the node is not online. Either it takes longer to start, or its card did not hear it: is Wake-on-LAN on in its firmware, does it have power, and is that the address of its card?"
+                    );
                 }
 
                 await Task.Delay(Look, time, cancellationToken);
@@ -42,7 +61,9 @@ internal sealed class WakeTools(Reach reach, Tasks tasks, SshHosts hosts, IReadO
         }
         catch (OperationCanceledException) when (run.Cancelled)
         {
-            throw new OutcomeUnknownException($"The packet for {node} was sent, which cannot be taken back; whether the node comes is no longer followed.");
+            throw new OutcomeUnknownException(
+                $"The packet for {node} was sent, which cannot be taken back; whether the node comes is no longer followed."
+            );
         }
 
         await tasks.SeenAsync(at, client);
@@ -52,16 +73,30 @@ internal sealed class WakeTools(Reach reach, Tasks tasks, SshHosts hosts, IReadO
     private Plan PlanWakeNode(NodeName node, ClusterKey? cluster)
     {
         var (at, _) = reach.Node(node, cluster);
-        return IsOn(at, node.Value, DateTimeOffset.MinValue) ? throw new WrongStateException($"{node} is on already.")
-            : new() { Summary = $"{node} is switched on over the network.", Changes = [new(node.Value, "off", "on")], Duration = "some minutes", Undo = "shut it down" };
+        return IsOn(at, node.Value, DateTimeOffset.MinValue)
+            ? throw new WrongStateException($"{node} is on already.")
+            : new()
+            {
+                Summary = $"{node} is switched on over the network.",
+                Changes = [new(node.Value, "off", "on")],
+                Duration = "some minutes",
+                Undo = "shut it down",
+            };
     }
 
     /// <summary>Of a cluster that cannot be read it is not known that a node is on, whatever was seen last.</summary>
     private static bool IsOn(LiveCluster at, string node, DateTimeOffset since) =>
-        at.Current.View.Header is { BlindSince: null, ObservedAt: { } seen } && seen > since && at.Current.Node(node) is { Status: NodeStatus.Online, Missing: false };
+        at.Current.View.Header is { BlindSince: null, ObservedAt: { } seen }
+        && seen > since
+        && at.Current.Node(node) is { Status: NodeStatus.Online, Missing: false };
 
     /// <summary>From a node that is on, which mostly stands in the same network, and from here.</summary>
-    private async Task<(string Mac, string By)> SendAsync(LiveCluster at, ProxmoxClient client, string node, CancellationToken cancellationToken)
+    private async Task<(string Mac, string By)> SendAsync(
+        LiveCluster at,
+        ProxmoxClient client,
+        string node,
+        CancellationToken cancellationToken
+    )
     {
         var options = configured.FirstOrDefault(o => o.Fits(at.Key, node)) ?? new();
         var (mac, why) = (options.Mac, "");
@@ -70,7 +105,10 @@ internal sealed class WakeTools(Reach reach, Tasks tasks, SshHosts hosts, IReadO
         {
             var called = await client.WakeNodeAsync(node, cancellationToken);
             by.Add("another node");
-            if (mac.Length == 0) mac = called;
+            if (mac.Length == 0)
+            {
+                mac = called;
+            }
         }
         catch (ProxmoxException e)
         {
@@ -78,11 +116,19 @@ internal sealed class WakeTools(Reach reach, Tasks tasks, SshHosts hosts, IReadO
         }
 
         // The card of a simulated node may be that of a real machine nearby.
-        if (!hosts.IsSimulated(at.Key) && PhysicalAddress.TryParse(mac, out var card) && card.GetAddressBytes().Length == 6)
+        if (
+            !hosts.IsSimulated(at.Key)
+            && PhysicalAddress.TryParse(mac, out var card)
+            && card.GetAddressBytes().Length == 6
+        )
         {
             try
             {
-                await MagicPacket.SendAsync(card, new(IPAddress.Parse(options.Address), options.Port), cancellationToken);
+                await MagicPacket.SendAsync(
+                    card,
+                    new(IPAddress.Parse(options.Address), options.Port),
+                    cancellationToken
+                );
                 by.Add("this server");
             }
             catch (SocketException e)
@@ -91,8 +137,11 @@ internal sealed class WakeTools(Reach reach, Tasks tasks, SshHosts hosts, IReadO
             }
         }
 
-        return by.Count > 0 ? (mac, string.Join(" and ", by)) : throw new InvalidOperationException(
-            $"Nothing was sent to {node}. Proxmox says: {why} The address of its network card is set in Proxmox (the node → System → Options) or in the configuration here (Wake:Nodes:0:Mac).");
+        return by.Count > 0
+            ? (mac, string.Join(" and ", by))
+            : throw new InvalidOperationException(
+                $"Nothing was sent to {node}. Proxmox says: {why} The address of its network card is set in Proxmox (the node → System → Options) or in the configuration here (Wake:Nodes:0:Mac)."
+            );
     }
 }
 

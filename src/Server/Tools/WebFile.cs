@@ -26,7 +26,11 @@ internal sealed class WebFile(PublicWeb web, HttpResponseMessage response, TimeP
     public override bool CanSeek => false;
     public override bool CanWrite => false;
     public override long Length => throw new NotSupportedException();
-    public override long Position { get => _position; set => throw new NotSupportedException(); }
+    public override long Position
+    {
+        get => _position;
+        set => throw new NotSupportedException();
+    }
 
     /// <exception cref="ReadFailedException">The rest does not come.</exception>
     public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
@@ -42,7 +46,15 @@ internal sealed class WebFile(PublicWeb web, HttpResponseMessage response, TimeP
             }
             catch (Exception e) when (e is IOException or HttpRequestException)
             {
-                if (_same is null || ++_attempts > MostAttempts) throw new ReadFailedException(string.Create(CultureInfo.InvariantCulture, $"{_url.Host} broke off after {_position} bytes: {e.Message}"));
+                if (_same is null || ++_attempts > MostAttempts)
+                {
+                    throw new ReadFailedException(
+                        string.Create(
+                            CultureInfo.InvariantCulture,
+                            $"{_url.Host} broke off after {_position} bytes: {e.Message}"
+                        )
+                    );
+                }
             }
 
             await Task.Delay(Pause, time, cancellationToken);
@@ -51,7 +63,8 @@ internal sealed class WebFile(PublicWeb web, HttpResponseMessage response, TimeP
         }
     }
 
-    public override Task<int> ReadAsync(byte[] buffer, int offset, int count, CancellationToken cancellationToken) => ReadAsync(buffer.AsMemory(offset, count), cancellationToken).AsTask();
+    public override Task<int> ReadAsync(byte[] buffer, int offset, int count, CancellationToken cancellationToken) =>
+        ReadAsync(buffer.AsMemory(offset, count), cancellationToken).AsTask();
 
     public override int Read(byte[] buffer, int offset, int count) => throw new NotSupportedException();
 
@@ -61,13 +74,15 @@ internal sealed class WebFile(PublicWeb web, HttpResponseMessage response, TimeP
 
     public override void Write(byte[] buffer, int offset, int count) => throw new NotSupportedException();
 
-    public override void Flush()
-    {
-    }
+    public override void Flush() { }
 
     protected override void Dispose(bool disposing)
     {
-        if (disposing) _response.Dispose();
+        if (disposing)
+        {
+            _response.Dispose();
+        }
+
         base.Dispose(disposing);
     }
 
@@ -75,7 +90,11 @@ internal sealed class WebFile(PublicWeb web, HttpResponseMessage response, TimeP
     {
         if (time.GetElapsedTime(_round.Since) >= Round)
         {
-            if (_position - _round.At < Least) throw TooSlow();
+            if (_position - _round.At < Least)
+            {
+                throw TooSlow();
+            }
+
             _round = (time.GetTimestamp(), _position);
         }
 
@@ -91,9 +110,12 @@ internal sealed class WebFile(PublicWeb web, HttpResponseMessage response, TimeP
         }
     }
 
-    private ReadFailedException TooSlow() => new($"{_url.Host} sends too slowly: less than {Least >> 10} KiB came within a minute.");
+    private ReadFailedException TooSlow() =>
+        new($"{_url.Host} sends too slowly: less than {Least >> 10} KiB came within a minute.");
 
     /// <summary>What says that the rest belongs to the same file; null when its host gives nothing that does.</summary>
     private static RangeConditionHeaderValue? SameAs(HttpResponseMessage response) =>
-        response.Headers.ETag is { IsWeak: false } tag ? new(tag) : response.Content.Headers.LastModified is { } changed ? new(changed) : null;
+        response.Headers.ETag is { IsWeak: false } tag ? new(tag)
+        : response.Content.Headers.LastModified is { } changed ? new(changed)
+        : null;
 }

@@ -7,7 +7,13 @@ namespace Jarvis.Server.Voice;
 /// <param name="server">Null for none.</param>
 /// <param name="time">Tells how long a server takes.</param>
 /// <param name="codes">Whether the words of a screen may be said, and whether they are what is said most likely.</param>
-internal sealed class Capture(Recogniser? own, Ears ears, Transcriber? server, TimeProvider time, (bool MayCome, bool Expected) codes = default) : IDisposable
+internal sealed class Capture(
+    Recogniser? own,
+    Ears ears,
+    Transcriber? server,
+    TimeProvider time,
+    (bool MayCome, bool Expected) codes = default
+) : IDisposable
 {
     /// <summary>At this confidence and above, what was understood is acted upon.</summary>
     public const double Sure = 0.6;
@@ -34,8 +40,16 @@ internal sealed class Capture(Recogniser? own, Ears ears, Transcriber? server, T
     public void Hear(short[] samples)
     {
         _heard.AddRange(samples);
-        if (_own is null) return;
-        if (!_begun) _own.Begin(codes.Expected);
+        if (_own is null)
+        {
+            return;
+        }
+
+        if (!_begun)
+        {
+            _own.Begin(codes.Expected);
+        }
+
         _begun = true;
         _own.Hear(samples);
         Guess = _own.Guess();
@@ -50,17 +64,34 @@ internal sealed class Capture(Recogniser? own, Ears ears, Transcriber? server, T
     {
         var heard = _begun ? _own?.End() : null;
         // The words of a screen may have been taken for a phrase, or a phrase for them.
-        if (codes.MayCome && heard is { Confidence: < Recogniser.Certain } && _own!.EndAs(codes: !codes.Expected) is var other && other.Confidence > heard.Confidence) heard = other;
+        if (
+            codes.MayCome
+            && heard is { Confidence: < Recogniser.Certain }
+            && _own!.EndAs(codes: !codes.Expected) is var other
+            && other.Confidence > heard.Confidence
+        )
+        {
+            heard = other;
+        }
+
         _begun = false;
         Dispose();
-        if (server is null || !ask || _heard.Count == 0) return heard ?? new("", 0, Recogniser.Name);
+        if (server is null || !ask || _heard.Count == 0)
+        {
+            return heard ?? new("", 0, Recogniser.Name);
+        }
+
         using var late = new CancellationTokenSource(heard is { Confidence: >= Sure } ? Patience : Longest, time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(late.Token, cancellationToken);
         try
         {
             return await server.HearAsync(new([.. _heard], Sound.Microphone), either.Token);
         }
-        catch (Exception e) when (heard is not null && !cancellationToken.IsCancellationRequested && e is HttpRequestException or InvalidDataException or OperationCanceledException)
+        catch (Exception e)
+            when (heard is not null
+                && !cancellationToken.IsCancellationRequested
+                && e is HttpRequestException or InvalidDataException or OperationCanceledException
+            )
         {
             return heard;
         }
@@ -68,11 +99,19 @@ internal sealed class Capture(Recogniser? own, Ears ears, Transcriber? server, T
 
     public void Dispose()
     {
-        if (_own is not { } used) return;
+        if (_own is not { } used)
+        {
+            return;
+        }
+
         _own = null;
         try
         {
-            if (_begun) used.Stop();
+            if (_begun)
+            {
+                used.Stop();
+            }
+
             ears.GiveBack(used);
         }
         catch (InvalidOperationException)

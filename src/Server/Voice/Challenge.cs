@@ -20,8 +20,10 @@ internal sealed class Challenges(SafetyKernel kernel, TimeProvider time)
     /// <summary>They sound unlike one another, and like nothing else that is said here.</summary>
     public static IReadOnlyList<string> Words { get; } =
     [
-        .. ("amber apple banjo basket blanket butter cactus candle carpet castle cherry circus cobalt coral cotton dinosaur eagle falcon forest garlic ginger hammer harbor honey island jacket jungle ladder lantern lemon " +
-            "lizard magnet marmalade meadow melon monkey mustard octopus ostrich panda parrot pencil pepper piano pickle pumpkin rabbit ribbon shadow spider thunder tiger tomato velvet volcano walrus window yogurt zebra").Split(' '),
+        .. (
+            "amber apple banjo basket blanket butter cactus candle carpet castle cherry circus cobalt coral cotton dinosaur eagle falcon forest garlic ginger hammer harbor honey island jacket jungle ladder lantern lemon "
+            + "lizard magnet marmalade meadow melon monkey mustard octopus ostrich panda parrot pencil pepper piano pickle pumpkin rabbit ribbon shadow spider thunder tiger tomato velvet volcano walrus window yogurt zebra"
+        ).Split(' '),
     ];
 
     /// <summary>Chooses the words of a challenge.</summary>
@@ -30,7 +32,8 @@ internal sealed class Challenges(SafetyKernel kernel, TimeProvider time)
     public static string ByChance() => string.Join(' ', RandomNumberGenerator.GetItems(Words.ToArray(), 2));
 
     /// <summary>What a person's screen shows.</summary>
-    public Challenge? Of(string person) => _open.TryGetValue(person, out var open) && open.Shown.ExpiresAt > time.GetUtcNow() ? open.Shown : null;
+    public Challenge? Of(string person) =>
+        _open.TryGetValue(person, out var open) && open.Shown.ExpiresAt > time.GetUtcNow() ? open.Shown : null;
 
     /// <summary>Whether a person may be about to say such words.</summary>
     public bool MayCome(string person) => _shown.TryGetValue(person, out var at) && time.GetUtcNow() - at < Remembered;
@@ -38,7 +41,20 @@ internal sealed class Challenges(SafetyKernel kernel, TimeProvider time)
     /// <summary>Null for a call that no spoken word approves.</summary>
     public Challenge? Begin(Caller.Operator by, string approvalId)
     {
-        if (by.Role < Role.Operator || kernel.Approvals.Find(approvalId) is not { State: ApprovalState.Requested, Tier: Tier.Red, KeywordRequired: false, TwoPersons: false } approval) return null;
+        if (
+            by.Role < Role.Operator
+            || kernel.Approvals.Find(approvalId)
+                is not {
+                    State: ApprovalState.Requested,
+                    Tier: Tier.Red,
+                    KeywordRequired: false,
+                    TwoPersons: false
+                } approval
+        )
+        {
+            return null;
+        }
+
         var shown = new Challenge(approvalId, Draw(), time.GetUtcNow() + Lives);
         _open[by.User] = (shown, approval.Seen);
         _shown[by.User] = time.GetUtcNow();
@@ -50,10 +66,32 @@ internal sealed class Challenges(SafetyKernel kernel, TimeProvider time)
     {
         var open = _open.TryRemove(by.User, out var one) ? one : default;
         var words = said.ToLowerInvariant().Split([' ', ',', '.', '!'], StringSplitOptions.RemoveEmptyEntries);
-        if (words.Length != 2 || !words.All(Words.Contains)) return null;
-        if (open.Shown is null || open.Shown.ExpiresAt <= time.GetUtcNow()) return "No challenge is open. Please approve it on the screen.";
-        if (!CryptographicOperations.FixedTimeEquals(System.Text.Encoding.UTF8.GetBytes(string.Join(' ', words)), System.Text.Encoding.UTF8.GetBytes(open.Shown.Words))) return "Those are not the words on the screen. Please approve it there.";
-        var outcome = await kernel.Approvals.DecideAsync(open.Shown.ApprovalId, new Decision.Approve(open.Seen, AnswerAtOnce: true), by, cancellationToken);
+        if (words.Length != 2 || !words.All(Words.Contains))
+        {
+            return null;
+        }
+
+        if (open.Shown is null || open.Shown.ExpiresAt <= time.GetUtcNow())
+        {
+            return "No challenge is open. Please approve it on the screen.";
+        }
+
+        if (
+            !CryptographicOperations.FixedTimeEquals(
+                System.Text.Encoding.UTF8.GetBytes(string.Join(' ', words)),
+                System.Text.Encoding.UTF8.GetBytes(open.Shown.Words)
+            )
+        )
+        {
+            return "Those are not the words on the screen. Please approve it there.";
+        }
+
+        var outcome = await kernel.Approvals.DecideAsync(
+            open.Shown.ApprovalId,
+            new Decision.Approve(open.Seen, AnswerAtOnce: true),
+            by,
+            cancellationToken
+        );
         return outcome switch
         {
             ToolOutcome.Completed => "Approved, and done.",

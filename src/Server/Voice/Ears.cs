@@ -18,7 +18,10 @@ internal sealed class Ears : IDisposable
     public Ears(Func<IEnumerable<ClusterView>> clusters, Func<HouseNames> house)
     {
         (_clusters, _house) = (clusters, house);
-        for (var i = 0; i < Most; i++) _free.Writer.TryWrite(null);
+        for (var i = 0; i < Most; i++)
+        {
+            _free.Writer.TryWrite(null);
+        }
     }
 
     /// <summary>Waits for a recogniser that knows what there is now; it is to be given back.</summary>
@@ -29,7 +32,11 @@ internal sealed class Ears : IDisposable
         try
         {
             var vocabulary = await VocabularyAsync(cancellationToken);
-            if (one?.Vocabulary == vocabulary) return one;
+            if (one?.Vocabulary == vocabulary)
+            {
+                return one;
+            }
+
             one?.Dispose();
             one = null;
             return await Task.Run(() => Recogniser.Open(vocabulary), cancellationToken);
@@ -43,25 +50,40 @@ internal sealed class Ears : IDisposable
 
     public void GiveBack(Recogniser? one)
     {
-        if (!_free.Writer.TryWrite(one)) one?.Dispose();
+        if (!_free.Writer.TryWrite(one))
+        {
+            one?.Dispose();
+        }
     }
 
     public void Dispose()
     {
         _free.Writer.TryComplete();
-        while (_free.Reader.TryRead(out var one)) one?.Dispose();
+        while (_free.Reader.TryRead(out var one))
+        {
+            one?.Dispose();
+        }
+
         _making.Dispose();
     }
 
     private async Task<Vocabulary> VocabularyAsync(CancellationToken cancellationToken)
     {
-        if (PocketSphinx.Missing is { } missing) throw new MissingException(missing);
+        if (PocketSphinx.Missing is { } missing)
+        {
+            throw new MissingException(missing);
+        }
+
         var places = Phrases.Names(_clusters(), _house());
         var names = string.Join('\n', places.SelectMany(p => p.Value.Prepend(p.Key)));
         await _making.WaitAsync(cancellationToken);
         try
         {
-            if (_vocabulary is { } known && known.Names == names) return known.Made;
+            if (_vocabulary is { } known && known.Names == names)
+            {
+                return known.Made;
+            }
+
             var made = await MakeAsync(places, cancellationToken);
             _vocabulary = (names, made);
             return made;
@@ -72,21 +94,33 @@ internal sealed class Ears : IDisposable
         }
     }
 
-    private static async Task<Vocabulary> MakeAsync(IReadOnlyDictionary<string, IReadOnlyList<string>> places, CancellationToken cancellationToken)
+    private static async Task<Vocabulary> MakeAsync(
+        IReadOnlyDictionary<string, IReadOnlyList<string>> places,
+        CancellationToken cancellationToken
+    )
     {
         var grammar = new Grammar(places);
-        var dictionary = await Pronunciations.OfAsync(grammar.Words, File.ReadLines($"{PocketSphinx.Models}/cmudict-en-us.dict"), words => GuessAsync(words, cancellationToken));
+        var dictionary = await Pronunciations.OfAsync(
+            grammar.Words,
+            File.ReadLines($"{PocketSphinx.Models}/cmudict-en-us.dict"),
+            words => GuessAsync(words, cancellationToken)
+        );
         return new(dictionary, grammar);
     }
 
-    private static async Task<IReadOnlyList<string>> GuessAsync(IReadOnlyList<string> words, CancellationToken cancellationToken)
+    private static async Task<IReadOnlyList<string>> GuessAsync(
+        IReadOnlyList<string> words,
+        CancellationToken cancellationToken
+    )
     {
         var file = Path.GetTempFileName();
         try
         {
             // Each is a sentence, so that none changes how its neighbour is said.
             await File.WriteAllLinesAsync(file, words.Select(w => $"{w}."), cancellationToken);
-            var said = Encoding.UTF8.GetString(await Programs.RunAsync("espeak-ng", ["-q", "--ipa", "-v", "en-us", "-f", file], cancellationToken));
+            var said = Encoding.UTF8.GetString(
+                await Programs.RunAsync("espeak-ng", ["-q", "--ipa", "-v", "en-us", "-f", file], cancellationToken)
+            );
             return said.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
         }
         finally

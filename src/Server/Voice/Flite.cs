@@ -18,7 +18,11 @@ internal sealed class Flite(string voice) : ITextToSpeech, IDisposable
 
     public void Prepare(double speed)
     {
-        if (Volatile.Read(ref _waiting)?.Speed == speed) return;
+        if (Volatile.Read(ref _waiting)?.Speed == speed)
+        {
+            return;
+        }
+
         try
         {
             Interlocked.Exchange(ref _waiting, Start(speed))?.Dispose();
@@ -29,20 +33,43 @@ internal sealed class Flite(string voice) : ITextToSpeech, IDisposable
         }
     }
 
-    public async IAsyncEnumerable<Sound> SayAsync(string text, double speed, [EnumeratorCancellation] CancellationToken cancellationToken)
+    public async IAsyncEnumerable<Sound> SayAsync(
+        string text,
+        double speed,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
     {
         using var started = Waiting(speed) ?? Start(speed);
-        await using (var said = started.Program.StandardInput.BaseStream) await said.WriteAsync(Encoding.UTF8.GetBytes(text), cancellationToken);
-        var (sound, buffer, all) = (started.Program.StandardOutput.BaseStream, new byte[16 * 1024], 0);
-        while (await sound.ReadAtLeastAsync(buffer, Least, throwOnEndOfStream: false, cancellationToken) is > 0 and var read)
+        await using (var said = started.Program.StandardInput.BaseStream)
         {
-            if ((all += read) > Programs.LargestAnswer) throw new InvalidDataException($"flite wrote more than {Programs.LargestAnswer:N0} bytes.");
+            await said.WriteAsync(Encoding.UTF8.GetBytes(text), cancellationToken);
+        }
+
+        var (sound, buffer, all) = (started.Program.StandardOutput.BaseStream, new byte[16 * 1024], 0);
+        while (
+            await sound.ReadAtLeastAsync(buffer, Least, throwOnEndOfStream: false, cancellationToken)
+                is > 0
+                    and var read
+        )
+        {
+            if ((all += read) > Programs.LargestAnswer)
+            {
+                throw new InvalidDataException($"flite wrote more than {Programs.LargestAnswer:N0} bytes.");
+            }
+
             yield return new(MemoryMarshal.Cast<byte, short>(buffer.AsSpan(0, read)).ToArray(), Sound.Microphone);
         }
 
-        if (all == 0) throw new InvalidDataException("flite cannot say this.");
+        if (all == 0)
+        {
+            throw new InvalidDataException("flite cannot say this.");
+        }
+
         await started.Program.WaitForExitAsync(cancellationToken);
-        if (started.Program.ExitCode != 0) throw new InvalidDataException($"flite ended with exit code {started.Program.ExitCode}.");
+        if (started.Program.ExitCode != 0)
+        {
+            throw new InvalidDataException($"flite ended with exit code {started.Program.ExitCode}.");
+        }
     }
 
     public void Dispose() => Interlocked.Exchange(ref _waiting, null)?.Dispose();
@@ -50,23 +77,49 @@ internal sealed class Flite(string voice) : ITextToSpeech, IDisposable
     private Started? Waiting(double speed)
     {
         var one = Interlocked.Exchange(ref _waiting, null);
-        if (one is null || one.Speed == speed && !one.Program.HasExited) return one;
+        if (one is null || one.Speed == speed && !one.Program.HasExited)
+        {
+            return one;
+        }
+
         one.Dispose();
         return null;
     }
 
-    private Started Start(double speed) => new(speed, Programs.Start(new("flite", ["-voice", voice, "--setf", FormattableString.Invariant($"duration_stretch={1 / speed:0.###}"), "-f", "/dev/stdin", "-o", "stream"])
-    {
-        RedirectStandardInput = true,
-        RedirectStandardOutput = true,
-        Environment = { ["ALSA_CONFIG_PATH"] = Alsa },
-    }));
+    private Started Start(double speed) =>
+        new(
+            speed,
+            Programs.Start(
+                new(
+                    "flite",
+                    [
+                        "-voice",
+                        voice,
+                        "--setf",
+                        FormattableString.Invariant($"duration_stretch={1 / speed:0.###}"),
+                        "-f",
+                        "/dev/stdin",
+                        "-o",
+                        "stream",
+                    ]
+                )
+                {
+                    RedirectStandardInput = true,
+                    RedirectStandardOutput = true,
+                    Environment = { ["ALSA_CONFIG_PATH"] = Alsa },
+                }
+            )
+        );
 
     private sealed record Started(double Speed, Process Program) : IDisposable
     {
         public void Dispose()
         {
-            if (!Program.HasExited) Program.Kill();
+            if (!Program.HasExited)
+            {
+                Program.Kill();
+            }
+
             Program.Dispose();
         }
     }

@@ -18,9 +18,7 @@ internal interface ITextToSpeech
     IAsyncEnumerable<Sound> SayAsync(string text, double speed, CancellationToken cancellationToken);
 
     /// <summary>Something is soon to be said, at this speed.</summary>
-    void Prepare(double speed)
-    {
-    }
+    void Prepare(double speed) { }
 }
 
 /// <summary>Speaks by espeak-ng, which knows how to say anything and sounds like it.</summary>
@@ -30,8 +28,18 @@ internal sealed class Espeak(string voice) : ITextToSpeech
 
     public string Name => $"espeak-ng {voice}";
 
-    public async IAsyncEnumerable<Sound> SayAsync(string text, double speed, [EnumeratorCancellation] CancellationToken cancellationToken)
+    public async IAsyncEnumerable<Sound> SayAsync(
+        string text,
+        double speed,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
     {
-        yield return Sound.Read(await Programs.RunAsync("espeak-ng", ["-v", voice, "-s", $"{WordsAMinute * speed:0}", "--stdout", "--", text], cancellationToken));
+        yield return Sound.Read(
+            await Programs.RunAsync(
+                "espeak-ng",
+                ["-v", voice, "-s", $"{WordsAMinute * speed:0}", "--stdout", "--", text],
+                cancellationToken
+            )
+        );
     }
 }

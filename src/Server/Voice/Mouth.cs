@@ -22,7 +22,11 @@ internal sealed class Mouth(IReadOnlyList<ITextToSpeech> engines, TimeProvider t
     {
         try
         {
-            while (!await SaidAsync(text, parts, cancellationToken)) continue;
+            while (!await SaidAsync(text, parts, cancellationToken))
+            {
+                continue;
+            }
+
             parts.TryComplete();
         }
         catch (Exception e)
@@ -37,8 +41,10 @@ internal sealed class Mouth(IReadOnlyList<ITextToSpeech> engines, TimeProvider t
         await using var speaker = await FirstAsync(text, cancellationToken);
         try
         {
-            do await parts.WriteAsync(speaker.Part, cancellationToken);
-            while (await speaker.GoOnAsync().WaitAsync(Longest, time, cancellationToken));
+            do
+            {
+                await parts.WriteAsync(speaker.Part, cancellationToken);
+            } while (await speaker.GoOnAsync().WaitAsync(Longest, time, cancellationToken));
             return true;
         }
         catch (Exception) when (speaker.Engine + 1 < engines.Count && !cancellationToken.IsCancellationRequested)
@@ -56,12 +62,20 @@ internal sealed class Mouth(IReadOnlyList<ITextToSpeech> engines, TimeProvider t
         List<string> why = [];
         try
         {
-            for (var next = _first; next < engines.Count || asked.Count > 0;)
+            for (var next = _first; next < engines.Count || asked.Count > 0; )
             {
                 var last = next >= engines.Count - 1;
-                if (next < engines.Count) asked.Add(new(next, engines[next++], text, speed, cancellationToken));
+                if (next < engines.Count)
+                {
+                    asked.Add(new(next, engines[next++], text, speed, cancellationToken));
+                }
+
                 var late = Task.Delay(last ? Longest : Patience, time, enough.Token);
-                while (asked.Count > 0 && await Task.WhenAny([.. asked.Select(a => a.Begun), late]) is var done && done != late)
+                while (
+                    asked.Count > 0
+                    && await Task.WhenAny([.. asked.Select(a => a.Begun), late]) is var done
+                    && done != late
+                )
                 {
                     var one = asked.Find(a => a.Begun == done)!;
                     asked.Remove(one);
@@ -76,13 +90,19 @@ internal sealed class Mouth(IReadOnlyList<ITextToSpeech> engines, TimeProvider t
                 }
 
                 cancellationToken.ThrowIfCancellationRequested();
-                if (last && asked.Count > 0) break;
+                if (last && asked.Count > 0)
+                {
+                    break;
+                }
             }
         }
         finally
         {
             await enough.CancelAsync();
-            foreach (var one in asked) _ = one.DisposeAsync().AsTask();
+            foreach (var one in asked)
+            {
+                _ = one.DisposeAsync().AsTask();
+            }
         }
 
         throw new MissingException(why.Count > 0 ? string.Join(' ', why) : "Those who speak do not answer.");

@@ -17,7 +17,10 @@ internal sealed class NoiseFloor
     public void Begin(bool other)
     {
         _at = 0;
-        if (other) _loudest = 0;
+        if (other)
+        {
+            _loudest = 0;
+        }
     }
 
     public short[] Under(short[] samples)
@@ -27,9 +30,21 @@ internal sealed class NoiseFloor
         for (var start = 0; start < samples.Length; start += Frame)
         {
             var heard = frame.AsSpan(0, Math.Min(Frame, samples.Length - start));
-            for (var i = 0; i < heard.Length; i++) heard[i] = samples[start + i];
+            for (var i = 0; i < heard.Length; i++)
+            {
+                heard[i] = samples[start + i];
+            }
+
             _loudest = Math.Max(_loudest, TensorPrimitives.Norm<float>(heard) / MathF.Sqrt(heard.Length));
-            for (var i = 0; i < heard.Length; i++) made[start + i] = (short)Math.Clamp(heard[i] + Share * _loudest * Noise[_at++ % Noise.Length], short.MinValue, short.MaxValue);
+            for (var i = 0; i < heard.Length; i++)
+            {
+                made[start + i] = (short)
+                    Math.Clamp(
+                        heard[i] + Share * _loudest * Noise[_at++ % Noise.Length],
+                        short.MinValue,
+                        short.MaxValue
+                    );
+            }
         }
 
         return made;

@@ -20,7 +20,14 @@ internal static class OnnxFile
     public static Dictionary<string, float[]> Tensors(ReadOnlySpan<byte> file)
     {
         Dictionary<string, float[]> found = new(StringComparer.Ordinal);
-        while (Next(ref file, out var field, out var graph)) if (field == Graph) ReadGraph(graph, found);
+        while (Next(ref file, out var field, out var graph))
+        {
+            if (field == Graph)
+            {
+                ReadGraph(graph, found);
+            }
+        }
+
         return found.Count > 0 ? found : throw new InvalidDataException("The file holds no weights.");
     }
 
@@ -28,8 +35,18 @@ internal static class OnnxFile
     {
         while (Next(ref graph, out var field, out var node))
         {
-            if (field != Node) continue;
-            while (Next(ref node, out var part, out var attribute)) if (part == Attribute) ReadAttribute(attribute, found);
+            if (field != Node)
+            {
+                continue;
+            }
+
+            while (Next(ref node, out var part, out var attribute))
+            {
+                if (part == Attribute)
+                {
+                    ReadAttribute(attribute, found);
+                }
+            }
         }
     }
 
@@ -38,9 +55,18 @@ internal static class OnnxFile
         var name = "";
         while (Next(ref attribute, out var field, out var value))
         {
-            if (field == AttributeName) name = Encoding.UTF8.GetString(value);
-            else if (field == AttributeGraph && name == "then_branch") ReadGraph(value, found);
-            else if (field == AttributeTensor) ReadTensor(value, found);
+            if (field == AttributeName)
+            {
+                name = Encoding.UTF8.GetString(value);
+            }
+            else if (field == AttributeGraph && name == "then_branch")
+            {
+                ReadGraph(value, found);
+            }
+            else if (field == AttributeTensor)
+            {
+                ReadTensor(value, found);
+            }
         }
     }
 
@@ -49,8 +75,14 @@ internal static class OnnxFile
         var name = "";
         while (Next(ref tensor, out var field, out var value))
         {
-            if (field == TensorName) name = Encoding.UTF8.GetString(value);
-            else if (field == TensorData && name.Length > 0) found[name] = MemoryMarshal.Cast<byte, float>(value).ToArray();
+            if (field == TensorName)
+            {
+                name = Encoding.UTF8.GetString(value);
+            }
+            else if (field == TensorData && name.Length > 0)
+            {
+                found[name] = MemoryMarshal.Cast<byte, float>(value).ToArray();
+            }
         }
     }
 
@@ -58,11 +90,26 @@ internal static class OnnxFile
     {
         field = 0;
         value = default;
-        if (left.IsEmpty) return false;
+        if (left.IsEmpty)
+        {
+            return false;
+        }
+
         var key = Number(ref left);
         field = key >> 3;
-        var length = (key & 7) switch { 0 => Number(ref left) * 0, 1 => 8, 2 => Number(ref left), 5 => 4, _ => -1 };
-        if (length < 0 || length > left.Length) throw new InvalidDataException("This is no ONNX file.");
+        var length = (key & 7) switch
+        {
+            0 => Number(ref left) * 0,
+            1 => 8,
+            2 => Number(ref left),
+            5 => 4,
+            _ => -1,
+        };
+        if (length < 0 || length > left.Length)
+        {
+            throw new InvalidDataException("This is no ONNX file.");
+        }
+
         value = left[..(int)length];
         left = left[(int)length..];
         return true;
@@ -74,7 +121,11 @@ internal static class OnnxFile
         for (var i = 0; i < Math.Min(left.Length, 10); i++)
         {
             number |= (long)(left[i] & 0x7f) << (7 * i);
-            if (left[i] >= 0x80) continue;
+            if (left[i] >= 0x80)
+            {
+                continue;
+            }
+
             left = left[(i + 1)..];
             return number;
         }

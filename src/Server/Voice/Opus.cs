@@ -15,20 +15,23 @@ internal sealed class Opus : SafeHandleZeroOrMinusOneIsInvalid
     private const int BitsPerSecond = 32_000;
     private readonly byte[] _packet = new byte[LargestPacket];
 
-    public Opus() : base(ownsHandle: true)
-    {
-    }
+    public Opus()
+        : base(ownsHandle: true) { }
 
     public static bool Installed => NativeLibrary.TryLoad(Library, out _);
 
     public static Opus Open()
     {
         var encoder = opus_encoder_create(Sound.Speech, 1, ForSpeech, out _);
-        return encoder.IsInvalid || opus_encoder_ctl(encoder, SetBitrate, BitsPerSecond) != 0 ? throw new InvalidOperationException("libopus has no encoder for speech.") : encoder;
+        return encoder.IsInvalid || opus_encoder_ctl(encoder, SetBitrate, BitsPerSecond) != 0
+            ? throw new InvalidOperationException("libopus has no encoder for speech.")
+            : encoder;
     }
 
     public byte[] Pack(short[] frame) =>
-        opus_encode(this, frame, Frame, _packet, LargestPacket) is > 0 and var length ? _packet[..length] : throw new InvalidOperationException("libopus failed.");
+        opus_encode(this, frame, Frame, _packet, LargestPacket) is > 0 and var length
+            ? _packet[..length]
+            : throw new InvalidOperationException("libopus failed.");
 
     protected override bool ReleaseHandle()
     {

@@ -21,11 +21,22 @@ internal sealed class PhraseCache(DataFolder data, TimeProvider time) : IAsyncDi
     private readonly DataFolder _folder = new(data.File("phrases"));
     private Task _keeping = Task.CompletedTask;
 
-    public async IAsyncEnumerable<Sound> SayAsync(ITextToSpeech engine, string text, double speed, [EnumeratorCancellation] CancellationToken cancellationToken)
+    public async IAsyncEnumerable<Sound> SayAsync(
+        ITextToSpeech engine,
+        string text,
+        double speed,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
     {
-        var key = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(FormattableString.Invariant($"{engine.Name}\n{speed}\n{text}"))));
+        var key = Convert.ToHexStringLower(
+            SHA256.HashData(Encoding.UTF8.GetBytes(FormattableString.Invariant($"{engine.Name}\n{speed}\n{text}")))
+        );
         var file = _folder.File($"{key}.wav");
-        if (!_near.TryGetValue(key, out Sound? known) && await ReadAsync(file, cancellationToken) is { } kept) KeepNear(key, known = kept);
+        if (!_near.TryGetValue(key, out Sound? known) && await ReadAsync(file, cancellationToken) is { } kept)
+        {
+            KeepNear(key, known = kept);
+        }
+
         if (known is not null)
         {
             yield return known;
@@ -39,12 +50,19 @@ internal sealed class PhraseCache(DataFolder data, TimeProvider time) : IAsyncDi
             yield return part;
         }
 
-        if (text.Length > LongestText) yield break;
+        if (text.Length > LongestText)
+        {
+            yield break;
+        }
+
         var sound = Sound.Of(parts);
         KeepNear(key, sound);
         var now = time.GetUtcNow();
         // Nobody waits for a disk to hear it.
-        lock (_lock) _keeping = _keeping.ContinueWith(_ => Keep(file, sound, now), TaskScheduler.Default);
+        lock (_lock)
+        {
+            _keeping = _keeping.ContinueWith(_ => Keep(file, sound, now), TaskScheduler.Default);
+        }
     }
 
     public async ValueTask DisposeAsync()
@@ -53,13 +71,24 @@ internal sealed class PhraseCache(DataFolder data, TimeProvider time) : IAsyncDi
         _near.Dispose();
     }
 
-    private void KeepNear(string key, Sound sound) => _near.Set(key, sound, new MemoryCacheEntryOptions { Size = sound.Samples.Length * sizeof(short), AbsoluteExpirationRelativeToNow = Kept });
+    private void KeepNear(string key, Sound sound) =>
+        _near.Set(
+            key,
+            sound,
+            new MemoryCacheEntryOptions
+            {
+                Size = sound.Samples.Length * sizeof(short),
+                AbsoluteExpirationRelativeToNow = Kept,
+            }
+        );
 
     private async Task<Sound?> ReadAsync(string file, CancellationToken cancellationToken)
     {
         try
         {
-            return File.Exists(file) && !IsOld(new(file)) ? Sound.Read(await File.ReadAllBytesAsync(file, cancellationToken)) : null;
+            return File.Exists(file) && !IsOld(new(file))
+                ? Sound.Read(await File.ReadAllBytesAsync(file, cancellationToken))
+                : null;
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or InvalidDataException)
         {
@@ -76,9 +105,17 @@ internal sealed class PhraseCache(DataFolder data, TimeProvider time) : IAsyncDi
             File.WriteAllBytes(draft, sound.ToWav());
             File.SetLastWriteTimeUtc(draft, said.UtcDateTime);
             File.Move(draft, file, overwrite: true);
-            foreach (var (at, old) in new DirectoryInfo(_folder.Path).GetFiles().OrderByDescending(f => f.LastWriteTimeUtc).Index())
+            foreach (
+                var (at, old) in new DirectoryInfo(_folder.Path)
+                    .GetFiles()
+                    .OrderByDescending(f => f.LastWriteTimeUtc)
+                    .Index()
+            )
             {
-                if (at >= MostFiles || IsOld(old)) old.Delete();
+                if (at >= MostFiles || IsOld(old))
+                {
+                    old.Delete();
+                }
             }
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
@@ -95,5 +132,6 @@ internal sealed class Remembering(ITextToSpeech engine, PhraseCache cache) : ITe
 {
     public string Name => engine.Name;
 
-    public IAsyncEnumerable<Sound> SayAsync(string text, double speed, CancellationToken cancellationToken) => cache.SayAsync(engine, text, speed, cancellationToken);
+    public IAsyncEnumerable<Sound> SayAsync(string text, double speed, CancellationToken cancellationToken) =>
+        cache.SayAsync(engine, text, speed, cancellationToken);
 }

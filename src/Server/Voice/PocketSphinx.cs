@@ -20,14 +20,15 @@ internal sealed class PocketSphinx : SafeHandleZeroOrMinusOneIsInvalid
     /// <summary>So many hundredths of a second the expected voice counts for, beside what was heard.</summary>
     private const int Expected = 10;
 
-    public PocketSphinx() : base(ownsHandle: true)
-    {
-    }
+    public PocketSphinx()
+        : base(ownsHandle: true) { }
 
     /// <summary>Why speech cannot be understood here; null when it can.</summary>
     public static string? Missing =>
-        !NativeLibrary.TryLoad(Library, out _) ? "libpocketsphinx3 is not installed: apt-get install libpocketsphinx3 pocketsphinx-en-us."
-        : !Directory.Exists(Models) ? "The acoustic model is not installed: apt-get install pocketsphinx-en-us." : null;
+        !NativeLibrary.TryLoad(Library, out _)
+            ? "libpocketsphinx3 is not installed: apt-get install libpocketsphinx3 pocketsphinx-en-us."
+        : !Directory.Exists(Models) ? "The acoustic model is not installed: apt-get install pocketsphinx-en-us."
+        : null;
 
     /// <exception cref="InvalidDataException">The files that the options name cannot be used.</exception>
     public static PocketSphinx Open(params string[] options)
@@ -36,11 +37,17 @@ internal sealed class PocketSphinx : SafeHandleZeroOrMinusOneIsInvalid
         // Not by -logfn: each decoder that opens would close the log under those that write to it.
         err_set_logfp(0);
         var settings = cmd_ln_parse_r(0, ps_args(), all.Length, all, 1);
-        if (settings == 0) throw new InvalidDataException("libpocketsphinx does not know these options.");
+        if (settings == 0)
+        {
+            throw new InvalidDataException("libpocketsphinx does not know these options.");
+        }
+
         try
         {
             var decoder = ps_init(settings);
-            return decoder.IsInvalid ? throw new InvalidDataException("libpocketsphinx cannot use its models.") : decoder;
+            return decoder.IsInvalid
+                ? throw new InvalidDataException("libpocketsphinx cannot use its models.")
+                : decoder;
         }
         finally
         {
@@ -52,7 +59,10 @@ internal sealed class PocketSphinx : SafeHandleZeroOrMinusOneIsInvalid
     /// <exception cref="InvalidDataException">The grammar cannot be used.</exception>
     public void Add(string name, string grammar)
     {
-        if (ps_set_jsgf_string(this, name, grammar) < 0) throw new InvalidDataException("libpocketsphinx cannot use this grammar.");
+        if (ps_set_jsgf_string(this, name, grammar) < 0)
+        {
+            throw new InvalidDataException("libpocketsphinx cannot use this grammar.");
+        }
     }
 
     /// <summary>Between two utterances.</summary>
@@ -80,7 +90,11 @@ internal sealed class PocketSphinx : SafeHandleZeroOrMinusOneIsInvalid
     /// <summary>Nothing that was heard before changes what is understood, but for the noise around the voice if it is the <paramref name="same"/> sound.</summary>
     public void Begin(float[] mean, bool same = false)
     {
-        if (!same) Check(ps_start_stream(this));
+        if (!same)
+        {
+            Check(ps_start_stream(this));
+        }
+
         cmn_live_set(Normalisation, mean);
         Check(ps_start_utt(this));
     }
@@ -90,11 +104,23 @@ internal sealed class PocketSphinx : SafeHandleZeroOrMinusOneIsInvalid
     {
         // libsphinxbase begins as if it had heard the expected one for 500 frames, and beyond 800 weighs all that was as 500.
         var (weight, all) = (500.0, 500.0);
-        for (var i = 0; i < Frames; i++) if (++all > 800) (weight, all) = (weight * 500 / all, 500);
+        for (var i = 0; i < Frames; i++)
+        {
+            if (++all > 800)
+            {
+                (weight, all) = (weight * 500 / all, 500);
+            }
+        }
+
         // An utterance may end without it.
         cmn_live_update(Normalisation);
         var old = weight / all;
-        return [.. Mean.Zip(begun, (mean, expected) => (float)((Expected * expected + Frames * (mean - old * expected) / (1 - old)) / (Expected + Frames)))];
+        return
+        [
+            .. Mean.Zip(begun, (mean, expected) =>
+                (float)((Expected * expected + Frames * (mean - old * expected) / (1 - old)) / (Expected + Frames))
+            ),
+        ];
     }
 
     public void Hear(short[] samples) => Check(Math.Min(0, ps_process_raw(this, samples, (nuint)samples.Length, 0, 0)));
@@ -119,7 +145,10 @@ internal sealed class PocketSphinx : SafeHandleZeroOrMinusOneIsInvalid
 
     private static void Check(int result)
     {
-        if (result < 0) throw new InvalidOperationException("libpocketsphinx failed.");
+        if (result < 0)
+        {
+            throw new InvalidOperationException("libpocketsphinx failed.");
+        }
     }
 
     [DllImport("libc.so.6")]
@@ -129,7 +158,13 @@ internal sealed class PocketSphinx : SafeHandleZeroOrMinusOneIsInvalid
     private static extern nint ps_args();
 
     [DllImport(Base)]
-    private static extern nint cmd_ln_parse_r(nint into, nint definitions, int count, [MarshalAs(UnmanagedType.LPArray, ArraySubType = UnmanagedType.LPStr)] string[] arguments, int strict);
+    private static extern nint cmd_ln_parse_r(
+        nint into,
+        nint definitions,
+        int count,
+        [MarshalAs(UnmanagedType.LPArray, ArraySubType = UnmanagedType.LPStr)] string[] arguments,
+        int strict
+    );
 
     [DllImport(Base)]
     private static extern void err_set_logfp(nint file);
@@ -144,7 +179,11 @@ internal sealed class PocketSphinx : SafeHandleZeroOrMinusOneIsInvalid
     private static extern int ps_free(nint decoder);
 
     [DllImport(Library)]
-    private static extern int ps_set_jsgf_string(PocketSphinx decoder, [MarshalAs(UnmanagedType.LPUTF8Str)] string name, [MarshalAs(UnmanagedType.LPUTF8Str)] string grammar);
+    private static extern int ps_set_jsgf_string(
+        PocketSphinx decoder,
+        [MarshalAs(UnmanagedType.LPUTF8Str)] string name,
+        [MarshalAs(UnmanagedType.LPUTF8Str)] string grammar
+    );
 
     [DllImport(Library)]
     private static extern int ps_set_search(PocketSphinx decoder, [MarshalAs(UnmanagedType.LPUTF8Str)] string name);
@@ -171,7 +210,13 @@ internal sealed class PocketSphinx : SafeHandleZeroOrMinusOneIsInvalid
     private static extern int ps_start_utt(PocketSphinx decoder);
 
     [DllImport(Library)]
-    private static extern int ps_process_raw(PocketSphinx decoder, short[] samples, nuint count, int noSearch, int full);
+    private static extern int ps_process_raw(
+        PocketSphinx decoder,
+        short[] samples,
+        nuint count,
+        int noSearch,
+        int full
+    );
 
     [DllImport(Library)]
     private static extern int ps_end_utt(PocketSphinx decoder);

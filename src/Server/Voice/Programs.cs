@@ -28,7 +28,11 @@ internal static class Programs
     /// <summary>What the program writes. It is ended when it is no longer wanted.</summary>
     /// <exception cref="MissingException">It is not installed.</exception>
     /// <exception cref="InvalidDataException">It failed, or writes without an end.</exception>
-    public static async Task<byte[]> RunAsync(string program, IEnumerable<string> arguments, CancellationToken cancellationToken)
+    public static async Task<byte[]> RunAsync(
+        string program,
+        IEnumerable<string> arguments,
+        CancellationToken cancellationToken
+    )
     {
         using var process = Start(new(program, arguments) { RedirectStandardOutput = true });
         try
@@ -38,15 +42,23 @@ internal static class Programs
             while (await process.StandardOutput.BaseStream.ReadAsync(buffer, cancellationToken) is > 0 and var read)
             {
                 written.Write(buffer, 0, read);
-                if (written.Length > LargestAnswer) throw new InvalidDataException($"{program} wrote more than {LargestAnswer:N0} bytes.");
+                if (written.Length > LargestAnswer)
+                {
+                    throw new InvalidDataException($"{program} wrote more than {LargestAnswer:N0} bytes.");
+                }
             }
 
             await process.WaitForExitAsync(cancellationToken);
-            return process.ExitCode == 0 ? written.ToArray() : throw new InvalidDataException($"{program} ended with exit code {process.ExitCode}.");
+            return process.ExitCode == 0
+                ? written.ToArray()
+                : throw new InvalidDataException($"{program} ended with exit code {process.ExitCode}.");
         }
         finally
         {
-            if (!process.HasExited) process.Kill();
+            if (!process.HasExited)
+            {
+                process.Kill();
+            }
         }
     }
 

@@ -40,28 +40,68 @@ internal sealed class Recogniser : IDisposable
     /// <summary>What is expected of the voice, and how much of it was known by then, in hundredths of a second.</summary>
     private (float[] Mean, int Frames) _voice;
 
-    private Recogniser(Vocabulary vocabulary, PocketSphinx words, PocketSphinx phones) => (Vocabulary, _words, _phones, _usual) = (vocabulary, words, phones, words.Mean);
+    private Recogniser(Vocabulary vocabulary, PocketSphinx words, PocketSphinx phones) =>
+        (Vocabulary, _words, _phones, _usual) = (vocabulary, words, phones, words.Mean);
 
     public Vocabulary Vocabulary { get; }
 
     /// <exception cref="MissingException">It is not installed.</exception>
     public static Recogniser Open(Vocabulary vocabulary)
     {
-        if (PocketSphinx.Missing is { } missing) throw new MissingException(missing);
+        if (PocketSphinx.Missing is { } missing)
+        {
+            throw new MissingException(missing);
+        }
+
         var folder = Directory.CreateTempSubdirectory("jarvis-voice-");
         try
         {
             var dictionary = Path.Combine(folder.FullName, "words.dict");
             File.WriteAllText(dictionary, vocabulary.Dictionary);
-            var known = vocabulary.Dictionary.Split('\n').Select(l => l.Split(' ')[0]).ToHashSet(StringComparer.Ordinal);
+            var known = vocabulary
+                .Dictionary.Split('\n')
+                .Select(l => l.Split(' ')[0])
+                .ToHashSet(StringComparer.Ordinal);
             // All sounds are judged at each instant, and silence costs nothing: only then are the two alike in how well they fit. The beams are
             // wide, for strange voices fit badly at first; a grammar of phrases costs little.
-            var words = PocketSphinx.Open("-compallsen", "yes", "-dict", dictionary, "-beam", "1e-80", "-pbeam", "1e-80", "-wbeam", "1e-60", "-silprob", "1");
+            var words = PocketSphinx.Open(
+                "-compallsen",
+                "yes",
+                "-dict",
+                dictionary,
+                "-beam",
+                "1e-80",
+                "-pbeam",
+                "1e-80",
+                "-wbeam",
+                "1e-60",
+                "-silprob",
+                "1"
+            );
             try
             {
                 words.Add(Codes, vocabulary.Grammar.Write(known, codes: true));
                 words.Add(Phrased, vocabulary.Grammar.Write(known, codes: false));
-                return new(vocabulary, words, PocketSphinx.Open("-compallsen", "yes", "-dict", dictionary, "-allphone", $"{PocketSphinx.Models}/en-us-phone.lm.bin", "-allphone_ci", "yes", "-beam", "1e-20", "-pbeam", "1e-10", "-lw", "2.0"));
+                return new(
+                    vocabulary,
+                    words,
+                    PocketSphinx.Open(
+                        "-compallsen",
+                        "yes",
+                        "-dict",
+                        dictionary,
+                        "-allphone",
+                        $"{PocketSphinx.Models}/en-us-phone.lm.bin",
+                        "-allphone_ci",
+                        "yes",
+                        "-beam",
+                        "1e-20",
+                        "-pbeam",
+                        "1e-10",
+                        "-lw",
+                        "2.0"
+                    )
+                );
             }
             catch (InvalidDataException)
             {
@@ -93,7 +133,10 @@ internal sealed class Recogniser : IDisposable
         _words.Hear(sound);
         _phones.Hear(sound);
         _heard.AddRange(samples);
-        if (_voice.Frames == 0 && _words.Frames >= Enough) HearAgain();
+        if (_voice.Frames == 0 && _words.Frames >= Enough)
+        {
+            HearAgain();
+        }
     }
 
     /// <summary>What was said so far.</summary>
@@ -109,9 +152,17 @@ internal sealed class Recogniser : IDisposable
     /// <summary>What was said; the less the confidence, the more likely it was something else. Where there is doubt, that takes a tenth of the time that was spoken.</summary>
     public Heard End()
     {
-        if (_voice.Frames == 0) HearAgain();
+        if (_voice.Frames == 0)
+        {
+            HearAgain();
+        }
+
         var heard = Judge();
-        if (heard.Confidence >= Certain || _words.Frames - _voice.Frames <= Few) return heard;
+        if (heard.Confidence >= Certain || _words.Frames - _voice.Frames <= Few)
+        {
+            return heard;
+        }
+
         HearAll(_words.Heard(_voice.Mean));
         return Judge();
     }
@@ -128,7 +179,11 @@ internal sealed class Recogniser : IDisposable
     {
         Stop();
         var ((text, fits), (_, most)) = (_words.Guess(), _phones.Guess());
-        if (text.Length == 0) return new("", 0, Name);
+        if (text.Length == 0)
+        {
+            return new("", 0, Name);
+        }
+
         return new(text, Math.Clamp(1 - (most - fits + LeftOut()) / _words.Frames / (2 * Doubt), 0, 1), Name);
     }
 
@@ -146,7 +201,10 @@ internal sealed class Recogniser : IDisposable
         var real = silences.Select(s => (double)s.Score / (s.To - s.From)).DefaultIfEmpty().Max();
         var words = parts.Where(p => p.Name is not ['<' or '[' or '(', ..]).ToList();
         var sounds = _phones.Parts().Where(p => p.Name is [>= 'A' and <= 'Z', ..] and not "SIL").ToList();
-        var unheard = parts.Except(words).Where(s => s.From > words[0].From && s.To < words[^1].To).Sum(s => sounds.Sum(p => Math.Max(0, Math.Min(s.To, p.To) - Math.Max(s.From, p.From))));
+        var unheard = parts
+            .Except(words)
+            .Where(s => s.From > words[0].From && s.To < words[^1].To)
+            .Sum(s => sounds.Sum(p => Math.Max(0, Math.Min(s.To, p.To) - Math.Max(s.From, p.From))));
         return silences.Sum(s => real * (s.To - s.From) - s.Score) + Unheard * unheard;
     }
 

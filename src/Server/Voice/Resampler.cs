@@ -33,10 +33,18 @@ internal sealed class Resampler
     /// <param name="last">Whether no more come.</param>
     public short[] Next(ReadOnlySpan<short> samples, bool last)
     {
-        if (_up == _down) return samples.ToArray();
+        if (_up == _down)
+        {
+            return samples.ToArray();
+        }
+
         var heard = new float[_left.Length + samples.Length + (last ? _half : 0)];
         _left.CopyTo(heard, 0);
-        for (var i = 0; i < samples.Length; i++) heard[_left.Length + i] = samples[i];
+        for (var i = 0; i < samples.Length; i++)
+        {
+            heard[_left.Length + i] = samples[i];
+        }
+
         _taken += samples.Length;
         // Those whose whole surroundings were heard.
         var all = last ? _taken * _up / _down : Math.Max(_made, (_taken - _half) * _up / _down);
@@ -44,7 +52,14 @@ internal sealed class Resampler
         for (var i = 0; i < made.Length; i++)
         {
             var (before, phase) = Math.DivRem((_made + i) * _down, _up);
-            made[i] = (short)Math.Clamp(MathF.Round(TensorPrimitives.Dot(_kernels[phase], heard.AsSpan((int)(before + 1 - _leftFrom), 2 * _half))), short.MinValue, short.MaxValue);
+            made[i] = (short)
+                Math.Clamp(
+                    MathF.Round(
+                        TensorPrimitives.Dot(_kernels[phase], heard.AsSpan((int)(before + 1 - _leftFrom), 2 * _half))
+                    ),
+                    short.MinValue,
+                    short.MaxValue
+                );
         }
 
         _made = all;
@@ -60,7 +75,10 @@ internal sealed class Resampler
         for (var i = 0; i < kernel.Length; i++)
         {
             var away = i - half + 1 - instant;
-            kernel[i] = (float)((away == 0 ? 1 : Math.Sin(Math.PI * cutoff * away) / (Math.PI * cutoff * away)) * (0.5 + 0.5 * Math.Cos(Math.PI * away / half)));
+            kernel[i] = (float)(
+                (away == 0 ? 1 : Math.Sin(Math.PI * cutoff * away) / (Math.PI * cutoff * away))
+                * (0.5 + 0.5 * Math.Cos(Math.PI * away / half))
+            );
         }
 
         TensorPrimitives.Divide(kernel, TensorPrimitives.Sum<float>(kernel), kernel);

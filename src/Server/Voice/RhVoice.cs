@@ -19,7 +19,11 @@ internal sealed class RhVoice(string voice) : ITextToSpeech
 
     public string Name => $"RHVoice {voice}";
 
-    public async IAsyncEnumerable<Sound> SayAsync(string text, double speed, [EnumeratorCancellation] CancellationToken cancellationToken)
+    public async IAsyncEnumerable<Sound> SayAsync(
+        string text,
+        double speed,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
     {
         yield return await Task.Run(() => Say(text, speed, cancellationToken), cancellationToken);
     }
@@ -29,17 +33,40 @@ internal sealed class RhVoice(string voice) : ITextToSpeech
         lock (OneAtATime)
         {
             cancellationToken.ThrowIfCancellationRequested();
-            if (!Installed) throw new MissingException($"RHVoice is not installed: {Install}.");
-            if (Engine.Value == 0) throw new MissingException($"RHVoice has no voice: {Install}, and start the server again.");
+            if (!Installed)
+            {
+                throw new MissingException($"RHVoice is not installed: {Install}.");
+            }
+
+            if (Engine.Value == 0)
+            {
+                throw new MissingException($"RHVoice has no voice: {Install}, and start the server again.");
+            }
+
             var (words, spoken) = (Encoding.UTF8.GetBytes(text), new Spoken(cancellationToken));
             var of = GCHandle.Alloc(spoken);
-            var message = RHVoice_new_message(Engine.Value, words, (uint)words.Length, 0, new() { Voice = voice, Rate = speed, Pitch = 1, Volume = 1 }, GCHandle.ToIntPtr(of));
+            var message = RHVoice_new_message(
+                Engine.Value,
+                words,
+                (uint)words.Length,
+                0,
+                new()
+                {
+                    Voice = voice,
+                    Rate = speed,
+                    Pitch = 1,
+                    Volume = 1,
+                },
+                GCHandle.ToIntPtr(of)
+            );
             try
             {
                 // Nothing is said of a message that it did not take.
                 var all = RHVoice_speak(message);
                 cancellationToken.ThrowIfCancellationRequested();
-                return all != 0 && spoken.Samples.Count > 0 ? new([.. spoken.Samples], spoken.Rate) : throw new InvalidDataException("RHVoice cannot say this.");
+                return all != 0 && spoken.Samples.Count > 0
+                    ? new([.. spoken.Samples], spoken.Rate)
+                    : throw new InvalidDataException("RHVoice cannot say this.");
             }
             finally
             {
@@ -69,7 +96,14 @@ internal sealed class RhVoice(string voice) : ITextToSpeech
     private static extern nint RHVoice_new_tts_engine(in Start how);
 
     [DllImport(Library)]
-    private static extern nint RHVoice_new_message(nint engine, byte[] text, uint length, int kind, in Style style, nint of);
+    private static extern nint RHVoice_new_message(
+        nint engine,
+        byte[] text,
+        uint length,
+        int kind,
+        in Style style,
+        nint of
+    );
 
     [DllImport(Library)]
     private static extern int RHVoice_speak(nint message);
@@ -98,14 +132,22 @@ internal sealed class RhVoice(string voice) : ITextToSpeech
     {
         public RateHandler Rate;
         public SpeechHandler Speech;
-        public nint Mark, WordStarts, WordEnds, SentenceStarts, SentenceEnds, Audio, Done;
+        public nint Mark,
+            WordStarts,
+            WordEnds,
+            SentenceStarts,
+            SentenceEnds,
+            Audio,
+            Done;
     }
 
     /// <summary><c>RHVoice_init_params</c>; without a folder it is that of the package.</summary>
     [StructLayout(LayoutKind.Sequential)]
     private struct Start
     {
-        public nint Data, Settings, Resources;
+        public nint Data,
+            Settings,
+            Resources;
         public Callbacks Callbacks;
         public uint Options;
     }
@@ -116,10 +158,15 @@ internal sealed class RhVoice(string voice) : ITextToSpeech
     {
         [MarshalAs(UnmanagedType.LPUTF8Str)]
         public string Voice;
-        public double OwnRate, OwnPitch, OwnVolume;
-        public double Rate, Pitch, Volume;
+        public double OwnRate,
+            OwnPitch,
+            OwnVolume;
+        public double Rate,
+            Pitch,
+            Volume;
         public int Punctuation;
         public nint Marks;
-        public int Capitals, Flags;
+        public int Capitals,
+            Flags;
     }
 }

@@ -18,14 +18,22 @@ internal sealed class Speaking(Mouth mouth, AudioFormat format, string run, Func
         _ = MakeAsync();
         using var opus = format is AudioFormat.Opus ? Opus.Open() : null;
         var sentence = 0;
-        await foreach (var parts in sounds.Reader.ReadAllAsync(cancellationToken)) await SendAsync(parts, sentence++, opus);
+        await foreach (var parts in sounds.Reader.ReadAllAsync(cancellationToken))
+        {
+            await SendAsync(parts, sentence++, opus);
+        }
+
         await tell(new VoiceNews.SpeechEnd(run));
 
         async Task MakeAsync()
         {
             try
             {
-                await foreach (var one in sentences.WithCancellation(cancellationToken)) await sounds.Writer.WriteAsync(mouth.Say(one, cancellationToken), cancellationToken);
+                await foreach (var one in sentences.WithCancellation(cancellationToken))
+                {
+                    await sounds.Writer.WriteAsync(mouth.Say(one, cancellationToken), cancellationToken);
+                }
+
                 sounds.Writer.TryComplete();
             }
             catch (Exception e)
@@ -43,7 +51,11 @@ internal sealed class Speaking(Mouth mouth, AudioFormat format, string run, Func
             // Somebody else may go on with it.
             if (resampler is null || part.Rate != rate)
             {
-                if (resampler is not null) await PackAsync(resampler.Next([], last: true));
+                if (resampler is not null)
+                {
+                    await PackAsync(resampler.Next([], last: true));
+                }
+
                 (rate, resampler) = (part.Rate, new(part.Rate, Sound.Speech));
             }
 
@@ -52,7 +64,10 @@ internal sealed class Speaking(Mouth mouth, AudioFormat format, string run, Func
         }
 
         // The last packet is filled up with silence.
-        if (resampler is not null) await PackAsync([.. resampler.Next([], last: true), .. new short[Opus.Frame - 1]]);
+        if (resampler is not null)
+        {
+            await PackAsync([.. resampler.Next([], last: true), .. new short[Opus.Frame - 1]]);
+        }
 
         async Task PackAsync(short[] more)
         {
@@ -61,7 +76,14 @@ internal sealed class Speaking(Mouth mouth, AudioFormat format, string run, Func
             for (; at + Opus.Frame <= left.Length; at += Opus.Frame)
             {
                 var frame = left[at..(at + Opus.Frame)];
-                await tell(new VoiceNews.Speech(run, sentence, packet++, opus?.Pack(frame) ?? MemoryMarshal.AsBytes(frame.AsSpan()).ToArray()));
+                await tell(
+                    new VoiceNews.Speech(
+                        run,
+                        sentence,
+                        packet++,
+                        opus?.Pack(frame) ?? MemoryMarshal.AsBytes(frame.AsSpan()).ToArray()
+                    )
+                );
             }
 
             left = left[at..];

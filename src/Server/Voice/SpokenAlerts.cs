@@ -12,10 +12,19 @@ internal static class SpokenAlerts
     {
         var all = alerts.OrderByDescending(a => a.Severity).ThenBy(a => a.At).ToList();
         var each = all.Take(all.Count > Most ? 1 : Most).Select(Sentence).ToList();
-        if (all.Count <= Most) return each;
+        if (all.Count <= Most)
+        {
+            return each;
+        }
+
         var critical = all.Skip(1).Count(a => a.Severity is Severity.Critical);
-        return [.. each, $"And {all.Count - 1} more alerts{(critical > 0 ? $", {critical} of them critical" : "")}. They are on the screen."];
+        return
+        [
+            .. each,
+            $"And {all.Count - 1} more alerts{(critical > 0 ? $", {critical} of them critical" : "")}. They are on the screen.",
+        ];
     }
 
-    private static string Sentence(Notice alert) => Sentences.Of(alert.Headline).FirstOrDefault("An alert is on the screen.");
+    private static string Sentence(Notice alert) =>
+        Sentences.Of(alert.Headline).FirstOrDefault("An alert is on the screen.");
 }

@@ -29,9 +29,15 @@ internal sealed class VoiceActivity(SileroWeights weights)
     {
         get
         {
-            if (_silent == 0) return TimeSpan.Zero;
+            if (_silent == 0)
+            {
+                return TimeSpan.Zero;
+            }
+
             var judged = _silent + _filled;
-            return TimeSpan.FromSeconds((double)Math.Clamp(_faint, judged + Silero.Frame / 2, judged + Slow) / Sound.Microphone);
+            return TimeSpan.FromSeconds(
+                (double)Math.Clamp(_faint, judged + Silero.Frame / 2, judged + Slow) / Sound.Microphone
+            );
         }
     }
 
@@ -50,7 +56,11 @@ internal sealed class VoiceActivity(SileroWeights weights)
             part.CopyTo(_frame.AsSpan(_filled));
             _filled += part.Length;
             samples = samples[part.Length..];
-            if (_filled < Silero.Frame) return;
+            if (_filled < Silero.Frame)
+            {
+                return;
+            }
+
             _filled = 0;
             IsSpeech = _silero.Judge(_frame) > (IsSpeech ? Leave : Enter);
             Spoke |= IsSpeech;

@@ -16,7 +16,11 @@ public sealed record VoicePart(string Name, string Does, bool Needed, string? In
 /// <param name="Parts">What it takes.</param>
 /// <param name="Voices">Those to choose from.</param>
 /// <param name="Authority">What a device installs so that its browser gives the microphone to pages of this server; null where there is nothing to install.</param>
-public sealed record VoiceView(IReadOnlyList<VoicePart> Parts, IReadOnlyList<VoiceChoice> Voices, AuthorityView? Authority);
+public sealed record VoiceView(
+    IReadOnlyList<VoicePart> Parts,
+    IReadOnlyList<VoiceChoice> Voices,
+    AuthorityView? Authority
+);
 
 /// <summary>What speaking needs a screen for.</summary>
 internal static class VoiceApi
@@ -24,12 +28,32 @@ internal static class VoiceApi
     public static void MapVoiceApi(this IEndpointRouteBuilder app)
     {
         var voice = app.MapGroup("/api/voice").WithTags("Voice");
-        voice.MapGet("/", (VoiceDesk desk, IServiceProvider all) => TypedResults.Ok(new VoiceView(desk.Parts(), desk.Voices.All, all.GetService<ServerCertificate>()?.Authority))).RequireAuthorization("viewer").WithSummary("What there is to speak with, what is missing and how to install it, the voices to choose from, and the authority to trust.");
-        voice.MapGet("/challenge", Show).RequireAuthorization("operator").WithSummary("The two words that, said next, approve the call that was just read aloud; none when nothing waits for them.");
+        voice
+            .MapGet("/", (VoiceDesk desk, IServiceProvider all) =>
+                TypedResults.Ok(
+                    new VoiceView(desk.Parts(), desk.Voices.All, all.GetService<ServerCertificate>()?.Authority)
+                )
+            )
+            .RequireAuthorization("viewer")
+            .WithSummary(
+                "What there is to speak with, what is missing and how to install it, the voices to choose from, and the authority to trust."
+            );
+        voice
+            .MapGet("/challenge", Show)
+            .RequireAuthorization("operator")
+            .WithSummary(
+                "The two words that, said next, approve the call that was just read aloud; none when nothing waits for them."
+            );
     }
 
-    private static Results<Ok<Challenge>, NoContent> Show(HttpContext http, VoicePeople people, Challenges challenges) =>
-        people.Of(http.User) is { } by && challenges.Of(by.User) is { } open ? TypedResults.Ok(open) : TypedResults.NoContent();
+    private static Results<Ok<Challenge>, NoContent> Show(
+        HttpContext http,
+        VoicePeople people,
+        Challenges challenges
+    ) =>
+        people.Of(http.User) is { } by && challenges.Of(by.User) is { } open
+            ? TypedResults.Ok(open)
+            : TypedResults.NoContent();
 }
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web, GenerationMode = JsonSourceGenerationMode.Metadata)]

@@ -36,14 +36,49 @@ internal sealed partial class VoiceDesk : IDisposable
     private readonly ConcurrentDictionary<string, string> _conversations = new(StringComparer.Ordinal);
     private int _sessions;
 
-    public VoiceDesk(Ears ears, ChatDesk chat, VoicePeople people, Challenges challenges, Announcer announcer, ChatOutcomes outcomes, Spend spend, PhraseCache cache, IOptions<VoiceOptions> options, TimeProvider time, ILogger<VoiceDesk> log)
+    public VoiceDesk(
+        Ears ears,
+        ChatDesk chat,
+        VoicePeople people,
+        Challenges challenges,
+        Announcer announcer,
+        ChatOutcomes outcomes,
+        Spend spend,
+        PhraseCache cache,
+        IOptions<VoiceOptions> options,
+        TimeProvider time,
+        ILogger<VoiceDesk> log
+    )
     {
-        (_ears, _chat, _people, Challenges, Announcer, Outcomes, _cache, Time, _log) = (ears, chat, people, challenges, announcer, outcomes, cache, time, log);
+        (_ears, _chat, _people, Challenges, Announcer, Outcomes, _cache, Time, _log) = (
+            ears,
+            chat,
+            people,
+            challenges,
+            announcer,
+            outcomes,
+            cache,
+            time,
+            log
+        );
         _transcriber = options.Value.TranscriptionUrl is null ? null : new(options.Value, spend);
         _speech = options.Value.SpeechUrl is null ? null : new(options.Value, spend);
         _wake = options.Value.WakeUrl is { } wake ? new(wake) : null;
-        _engines = [.. _speech is null ? (ITextToSpeech[])[] : [_speech], .. RhVoice.Installed ? (ITextToSpeech[])[new RhVoice("slt")] : [], new Flite(options.Value.FliteVoice), new Espeak("en-us")];
-        var file = Path.GetFullPath(Path.Combine(options.Value.ModelFolder is { Length: > 0 } folder ? folder : Path.Combine(AppContext.BaseDirectory, "models"), "silero_vad_v5.onnx"));
+        _engines =
+        [
+            .. _speech is null ? (ITextToSpeech[])[] : [_speech],
+            .. RhVoice.Installed ? (ITextToSpeech[])[new RhVoice("slt")] : [],
+            new Flite(options.Value.FliteVoice),
+            new Espeak("en-us"),
+        ];
+        var file = Path.GetFullPath(
+            Path.Combine(
+                options.Value.ModelFolder is { Length: > 0 } folder
+                    ? folder
+                    : Path.Combine(AppContext.BaseDirectory, "models"),
+                "silero_vad_v5.onnx"
+            )
+        );
         _weights = new(() => Weights(file));
     }
 
@@ -60,23 +95,60 @@ internal sealed partial class VoiceDesk : IDisposable
 
     /// <summary>What speaking takes, and what of it is missing.</summary>
     public IReadOnlyList<VoicePart> Parts() =>
-    [
-        .. _transcriber is null ? (VoicePart[])[] : [new(_transcriber.Name, "understands speech, asked first", false, null)],
-        new("PocketSphinx", "understands speech", _transcriber is null, PocketSphinx.Missing is null ? null : "apt-get install libpocketsphinx3 pocketsphinx-en-us"),
-        .. _wake is null ? (VoicePart[])[] : [new("openWakeWord", "knows “hey Jarvis” where PocketSphinx did not hear it", false, null)],
-        .. _speech is null ? (VoicePart[])[] : [new(_speech.Name, "speaks, asked first", false, null)],
-        new("RHVoice", "speaks more clearly than flite; from Debian's non-free part", false, RhVoice.Installed ? null : RhVoice.Install),
-        new("flite", "speaks", false, Programs.Have("flite") ? null : "apt-get install flite"),
-        new("espeak-ng", "speaks, and knows how the names of your guests sound", true, Programs.Have("espeak-ng") ? null : "apt-get install espeak-ng"),
-        new("Silero", "tells speech from noise, for an open microphone", false, _weights.Value is null ? "npm ci --prefix models" : null),
-        new("Opus", "packs what is spoken, for slow networks", false, Opus.Installed ? null : "apt-get install libopus0"),
-    ];
+        [
+            .. _transcriber is null
+                ? (VoicePart[])[]
+                : [new(_transcriber.Name, "understands speech, asked first", false, null)],
+            new(
+                "PocketSphinx",
+                "understands speech",
+                _transcriber is null,
+                PocketSphinx.Missing is null ? null : "apt-get install libpocketsphinx3 pocketsphinx-en-us"
+            ),
+            .. _wake is null
+                ? (VoicePart[])[]
+                : [new("openWakeWord", "knows “hey Jarvis” where PocketSphinx did not hear it", false, null)],
+            .. _speech is null ? (VoicePart[])[] : [new(_speech.Name, "speaks, asked first", false, null)],
+            new(
+                "RHVoice",
+                "speaks more clearly than flite; from Debian's non-free part",
+                false,
+                RhVoice.Installed ? null : RhVoice.Install
+            ),
+            new("flite", "speaks", false, Programs.Have("flite") ? null : "apt-get install flite"),
+            new(
+                "espeak-ng",
+                "speaks, and knows how the names of your guests sound",
+                true,
+                Programs.Have("espeak-ng") ? null : "apt-get install espeak-ng"
+            ),
+            new(
+                "Silero",
+                "tells speech from noise, for an open microphone",
+                false,
+                _weights.Value is null ? "npm ci --prefix models" : null
+            ),
+            new(
+                "Opus",
+                "packs what is spoken, for slow networks",
+                false,
+                Opus.Installed ? null : "apt-get install libopus0"
+            ),
+        ];
 
     /// <summary>Null for what is no person, or when too many speak.</summary>
     public VoiceSession? Open(ClaimsPrincipal? principal)
     {
-        if (principal is null || _people.Of(principal) is not { } by) return null;
-        if (Interlocked.Increment(ref _sessions) <= MostAtOnce) return new(this, new(principal, by), _weights.Value is { } weights ? new(weights) : null);
+        if (principal is null || _people.Of(principal) is not { } by)
+        {
+            return null;
+        }
+
+        if (Interlocked.Increment(ref _sessions) <= MostAtOnce)
+        {
+            return new(this, new(principal, by), _weights.Value is { } weights ? new(weights) : null);
+        }
+
         Left();
         return null;
     }
@@ -88,7 +160,13 @@ internal sealed partial class VoiceDesk : IDisposable
     {
         try
         {
-            return new(await _ears.TakeAsync(cancellationToken), _ears, _transcriber, Time, (Challenges.MayCome(person.By.User), Challenges.Of(person.By.User) is not null));
+            return new(
+                await _ears.TakeAsync(cancellationToken),
+                _ears,
+                _transcriber,
+                Time,
+                (Challenges.MayCome(person.By.User), Challenges.Of(person.By.User) is not null)
+            );
         }
         catch (MissingException) when (_transcriber is not null)
         {
@@ -99,21 +177,29 @@ internal sealed partial class VoiceDesk : IDisposable
     /// <summary>Whether somebody called the assistant without the embedded recognition hearing it. Who is asked has less than half a second.</summary>
     public async Task<bool> IsCalledAsync(Capture capture, CancellationToken cancellationToken)
     {
-        if (_wake is null) return false;
+        if (_wake is null)
+        {
+            return false;
+        }
+
         using var late = new CancellationTokenSource(Capture.Patience, Time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(late.Token, cancellationToken);
         try
         {
             return await _wake.HearsAsync(capture.Heard, either.Token);
         }
-        catch (Exception e) when (e is IOException or System.Net.Sockets.SocketException or InvalidDataException || e is OperationCanceledException && !cancellationToken.IsCancellationRequested)
+        catch (Exception e)
+            when (e is IOException or System.Net.Sockets.SocketException or InvalidDataException
+                || e is OperationCanceledException && !cancellationToken.IsCancellationRequested
+            )
         {
             LogUnanswered(e.Message);
             return false;
         }
     }
 
-    public Mouth NewMouth(VoiceWishes wishes) => new([.. Engines(wishes).Select(e => new Remembering(e, _cache))], Time, wishes.Speed);
+    public Mouth NewMouth(VoiceWishes wishes) =>
+        new([.. Engines(wishes).Select(e => new Remembering(e, _cache))], Time, wishes.Speed);
 
     /// <summary>Somebody speaks, and is soon answered.</summary>
     public void Prepare(VoiceWishes wishes) => Engines(wishes)[0].Prepare(wishes.Speed);
@@ -122,13 +208,34 @@ internal sealed partial class VoiceDesk : IDisposable
     public ChatRun? Answer(VoicePerson person, string run) => _chat.Find(run, person.Principal);
 
     /// <summary>Asks the assistant in the conversation of this device.</summary>
-    public async Task<(ChatRun? Run, ChatRefusal? Refused)> AskAsync(VoicePerson person, string text, CancellationToken cancellationToken)
+    public async Task<(ChatRun? Run, ChatRefusal? Refused)> AskAsync(
+        VoicePerson person,
+        string text,
+        CancellationToken cancellationToken
+    )
     {
-        var asked = await _chat.AskAsync(person.Principal, new(text, _conversations.GetValueOrDefault(person.By.Session)), Channel, cancellationToken);
-        if (asked.Refused is { Status: 404 } && _conversations.TryRemove(person.By.Session, out _)) asked = await _chat.AskAsync(person.Principal, new(text), Channel, cancellationToken);
-        if (asked.Run is not { } run) return asked;
+        var asked = await _chat.AskAsync(
+            person.Principal,
+            new(text, _conversations.GetValueOrDefault(person.By.Session)),
+            Channel,
+            cancellationToken
+        );
+        if (asked.Refused is { Status: 404 } && _conversations.TryRemove(person.By.Session, out _))
+        {
+            asked = await _chat.AskAsync(person.Principal, new(text), Channel, cancellationToken);
+        }
+
+        if (asked.Run is not { } run)
+        {
+            return asked;
+        }
+
         _conversations[person.By.Session] = run.Session;
-        if (_conversations.Count > MostDevices) _conversations.TryRemove(_conversations.Keys.First(k => k != person.By.Session), out _);
+        if (_conversations.Count > MostDevices)
+        {
+            _conversations.TryRemove(_conversations.Keys.First(k => k != person.By.Session), out _);
+        }
+
         return asked;
     }
 
@@ -136,10 +243,14 @@ internal sealed partial class VoiceDesk : IDisposable
     {
         _transcriber?.Dispose();
         Voices.Dispose();
-        foreach (var engine in _engines) (engine as IDisposable)?.Dispose();
+        foreach (var engine in _engines)
+        {
+            (engine as IDisposable)?.Dispose();
+        }
     }
 
-    private IReadOnlyList<ITextToSpeech> Engines(VoiceWishes wishes) => Voices.Find(wishes.Voice) is { } chosen ? [chosen, .. _engines] : _engines;
+    private IReadOnlyList<ITextToSpeech> Engines(VoiceWishes wishes) =>
+        Voices.Find(wishes.Voice) is { } chosen ? [chosen, .. _engines] : _engines;
 
     private SileroWeights? Weights(string file)
     {
@@ -154,9 +265,15 @@ internal sealed partial class VoiceDesk : IDisposable
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Speech is not told from noise, and a microphone cannot stay open: {File} (Voice:ModelFolder) cannot be used. {Why}")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Speech is not told from noise, and a microphone cannot stay open: {File} (Voice:ModelFolder) cannot be used. {Why}"
+    )]
     private partial void LogDeaf(string file, string why);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "The server of the wake word (Voice:WakeUrl) does not answer: {Why}")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "The server of the wake word (Voice:WakeUrl) does not answer: {Why}"
+    )]
     private partial void LogUnanswered(string why);
 }

@@ -1,13 +1,29 @@
 namespace Jarvis.Server.Voice;
 
 /// <summary>What a conversation by voice is at.</summary>
-public enum VoiceState { Idle, Listening, Hearing, Transcribing, Thinking, Speaking }
+public enum VoiceState
+{
+    Idle,
+    Listening,
+    Hearing,
+    Transcribing,
+    Thinking,
+    Speaking,
+}
 
 /// <summary>Whether a button says when to listen, or a phrase does.</summary>
-public enum VoiceMode { Push, Wake }
+public enum VoiceMode
+{
+    Push,
+    Wake,
+}
 
 /// <summary>How speech comes: packets of Opus, 20 ms each, or 16-bit samples. Both are of one channel at 24 kHz.</summary>
-public enum AudioFormat { Opus, Pcm16 }
+public enum AudioFormat
+{
+    Opus,
+    Pcm16,
+}
 
 /// <summary>How a device wants to be spoken to.</summary>
 internal sealed record VoiceWishes(AudioFormat Format, bool Alerts = false, string? Voice = null, double Speed = 1);

@@ -4,10 +4,20 @@ using Jarvis.Server.Agent.Providers;
 namespace Jarvis.Server.Voice;
 
 /// <summary>What a server of speech recognition is asked by.</summary>
-public enum TranscriptionContract { OpenAi, Transcribe }
+public enum TranscriptionContract
+{
+    OpenAi,
+    Transcribe,
+}
 
 /// <summary>What a server that speaks is asked by.</summary>
-public enum SpeechContract { OpenAi, Piper, Xtts, ElevenLabs }
+public enum SpeechContract
+{
+    OpenAi,
+    Piper,
+    Xtts,
+    ElevenLabs,
+}
 
 /// <summary>Speaking with the assistant. Without any of this it listens and speaks by programs of this machine.</summary>
 public sealed class VoiceOptions : IValidatableObject
@@ -61,12 +71,45 @@ public sealed class VoiceOptions : IValidatableObject
 
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
     {
-        if (WakeUrl is { } wake && (!wake.IsAbsoluteUri || wake.Scheme != "tcp" || wake.Port < 1)) yield return new("it must be an address as tcp://127.0.0.1:10400.", [nameof(WakeUrl)]);
-        foreach (var (url, key, of) in new[] { (TranscriptionUrl, TranscriptionKeyFile, "Transcription"), (SpeechUrl, SpeechKeyFile, "Speech") })
+        if (WakeUrl is { } wake && (!wake.IsAbsoluteUri || wake.Scheme != "tcp" || wake.Port < 1))
         {
-            if (url is not null && (!url.IsAbsoluteUri || url.Scheme != Uri.UriSchemeHttp && url.Scheme != Uri.UriSchemeHttps || url.UserInfo.Length > 0)) yield return new("it must be an http or https address without a user name, as http://127.0.0.1:8000.", [$"{of}Url"]);
-            else if (url is not null && key.Length > 0 && !KeySource.Carries(url)) yield return new("a key goes there, so it must be an https address, or one of this machine.", [$"{of}Url"]);
-            if (KeySource.Mistake(key) is { } wrong) yield return new(wrong, [$"{of}KeyFile"]);
+            yield return new("it must be an address as tcp://127.0.0.1:10400.", [nameof(WakeUrl)]);
+        }
+
+        foreach (
+            var (url, key, of) in new[]
+            {
+                (TranscriptionUrl, TranscriptionKeyFile, "Transcription"),
+                (SpeechUrl, SpeechKeyFile, "Speech"),
+            }
+        )
+        {
+            if (
+                url is not null
+                && (
+                    !url.IsAbsoluteUri
+                    || url.Scheme != Uri.UriSchemeHttp && url.Scheme != Uri.UriSchemeHttps
+                    || url.UserInfo.Length > 0
+                )
+            )
+            {
+                yield return new(
+                    "it must be an http or https address without a user name, as http://127.0.0.1:8000.",
+                    [$"{of}Url"]
+                );
+            }
+            else if (url is not null && key.Length > 0 && !KeySource.Carries(url))
+            {
+                yield return new(
+                    "a key goes there, so it must be an https address, or one of this machine.",
+                    [$"{of}Url"]
+                );
+            }
+
+            if (KeySource.Mistake(key) is { } wrong)
+            {
+                yield return new(wrong, [$"{of}KeyFile"]);
+            }
         }
     }
 }

@@ -19,7 +19,9 @@ internal sealed partial class VoiceSession : IAsyncDisposable
     private readonly VoiceActivity? _activity;
     private readonly CancellationTokenSource _gone = new();
     private readonly Channel<Func<Task>> _inputs = Channel.CreateBounded<Func<Task>>(MostWaiting);
-    private readonly Channel<VoiceNews> _news = Channel.CreateBounded<VoiceNews>(new BoundedChannelOptions(MostNews) { SingleReader = true });
+    private readonly Channel<VoiceNews> _news = Channel.CreateBounded<VoiceNews>(
+        new BoundedChannelOptions(MostNews) { SingleReader = true }
+    );
     private readonly Queue<short[]> _before = new();
     private readonly Task _running;
     private VoiceMode _mode;
@@ -51,7 +53,13 @@ internal sealed partial class VoiceSession : IAsyncDisposable
     /// <summary>What is told, to the end. Of an answer that was interrupted no more is spoken.</summary>
     public async IAsyncEnumerable<VoiceNews> FollowAsync()
     {
-        await foreach (var news in _news.Reader.ReadAllAsync()) if (news.Run is null || news.Run == _speaking) yield return news;
+        await foreach (var news in _news.Reader.ReadAllAsync())
+        {
+            if (news.Run is null || news.Run == _speaking)
+            {
+                yield return news;
+            }
+        }
     }
 
     public async ValueTask DisposeAsync()
@@ -102,10 +110,24 @@ internal sealed partial class VoiceSession : IAsyncDisposable
     {
         Quiet();
         Forget();
-        if (format is AudioFormat.Opus && !Opus.Installed) throw new MissingException("libopus0 is not installed: apt-get install libopus0, or ask for pcm16.");
-        if (mode is VoiceMode.Wake && _activity is null) throw new MissingException("An open microphone needs Silero VAD: npm ci --prefix models, or set Voice:ModelFolder.");
+        if (format is AudioFormat.Opus && !Opus.Installed)
+        {
+            throw new MissingException("libopus0 is not installed: apt-get install libopus0, or ask for pcm16.");
+        }
+
+        if (mode is VoiceMode.Wake && _activity is null)
+        {
+            throw new MissingException(
+                "An open microphone needs Silero VAD: npm ci --prefix models, or set Voice:ModelFolder."
+            );
+        }
+
         (_mode, _format, _open) = (mode, format, true);
-        if (mode is VoiceMode.Push) await ListenAsync();
+        if (mode is VoiceMode.Push)
+        {
+            await ListenAsync();
+        }
+
         await TellAsync(new VoiceNews.State(VoiceState.Listening));
     }
 
@@ -123,21 +145,45 @@ internal sealed partial class VoiceSession : IAsyncDisposable
         if (_capture is null)
         {
             _before.Enqueue(samples);
-            while (_before.Sum(b => b.Length) > BeforeSpeech.TotalSeconds * Sound.Microphone) _before.Dequeue();
-            if (_activity is not { IsSpeech: true }) return;
+            while (_before.Sum(b => b.Length) > BeforeSpeech.TotalSeconds * Sound.Microphone)
+            {
+                _before.Dequeue();
+            }
+
+            if (_activity is not { IsSpeech: true })
+            {
+                return;
+            }
+
             Quiet();
             await ListenAsync();
-            while (_before.TryDequeue(out var before)) _capture!.Hear(before);
+            while (_before.TryDequeue(out var before))
+            {
+                _capture!.Hear(before);
+            }
         }
         else
         {
             var guess = _capture.Guess;
             _capture.Hear(samples);
-            if (_capture.Guess != guess) await TellAsync(new VoiceNews.Partial(_capture.Guess));
+            if (_capture.Guess != guess)
+            {
+                await TellAsync(new VoiceNews.Partial(_capture.Guess));
+            }
         }
 
-        if (!spoke && _activity?.Spoke is true) await TellAsync(new VoiceNews.State(VoiceState.Hearing));
-        if (_capture!.Length >= Longest || _mode is VoiceMode.Wake && _activity!.Silent >= (_capture.CanEnd ? Pause : PauseWithin)) await AnswerAsync();
+        if (!spoke && _activity?.Spoke is true)
+        {
+            await TellAsync(new VoiceNews.State(VoiceState.Hearing));
+        }
+
+        if (
+            _capture!.Length >= Longest
+            || _mode is VoiceMode.Wake && _activity!.Silent >= (_capture.CanEnd ? Pause : PauseWithin)
+        )
+        {
+            await AnswerAsync();
+        }
     }
 
     private Task AnswerAsync()
@@ -151,8 +197,15 @@ internal sealed partial class VoiceSession : IAsyncDisposable
 
     private async Task EndAsync()
     {
-        if (_capture is not null) await AnswerAsync();
-        else if (_open && _turn.IsCompleted) await TellAsync(new VoiceNews.State(VoiceState.Idle));
+        if (_capture is not null)
+        {
+            await AnswerAsync();
+        }
+        else if (_open && _turn.IsCompleted)
+        {
+            await TellAsync(new VoiceNews.State(VoiceState.Idle));
+        }
+
         _open = false;
     }
 

@@ -8,9 +8,22 @@ internal static class VoiceSetup
 {
     public static IHostApplicationBuilder AddVoice(this IHostApplicationBuilder builder)
     {
-        builder.Services.AddOptions<VoiceOptions>().BindConfiguration(VoiceOptions.Section).ValidateDataAnnotations().ValidateOnStart();
-        builder.Services.AddSingleton(s => new Ears(() => s.GetRequiredService<LiveClusters>().All.Select(c => c.Current.View), s.GetRequiredService<ChatThings>().Names)).AddSingleton<Challenges>().AddSingleton<PhraseCache>().AddSingleton<VoiceDesk>();
-        builder.Services.ConfigureHttpJsonOptions(o => o.SerializerOptions.TypeInfoResolverChain.Insert(0, VoiceJson.Default));
+        builder
+            .Services.AddOptions<VoiceOptions>()
+            .BindConfiguration(VoiceOptions.Section)
+            .ValidateDataAnnotations()
+            .ValidateOnStart();
+        builder
+            .Services.AddSingleton(s => new Ears(
+                () => s.GetRequiredService<LiveClusters>().All.Select(c => c.Current.View),
+                s.GetRequiredService<ChatThings>().Names
+            ))
+            .AddSingleton<Challenges>()
+            .AddSingleton<PhraseCache>()
+            .AddSingleton<VoiceDesk>();
+        builder.Services.ConfigureHttpJsonOptions(o =>
+            o.SerializerOptions.TypeInfoResolverChain.Insert(0, VoiceJson.Default)
+        );
         return builder;
     }
 

@@ -27,27 +27,58 @@ internal sealed class WakeServer(Uri address)
         using var client = new TcpClient { NoDelay = true };
         await client.ConnectAsync(address.Host, address.Port, cancellationToken);
         await using var stream = new BufferedStream(client.GetStream());
-        JsonObject format = new() { ["rate"] = Sound.Microphone, ["width"] = 2, ["channels"] = 1 };
+        JsonObject format = new()
+        {
+            ["rate"] = Sound.Microphone,
+            ["width"] = 2,
+            ["channels"] = 1,
+        };
         await TellAsync("detect", new() { ["names"] = new JsonArray(Model) });
         await TellAsync("audio-start", format);
-        for (var left = speech[..Math.Min(speech.Length, (int)(Begins.TotalSeconds * Sound.Microphone))]; left.Length > 0; left = left[Math.Min(Chunk, left.Length)..])
+        for (
+            var left = speech[..Math.Min(speech.Length, (int)(Begins.TotalSeconds * Sound.Microphone))];
+            left.Length > 0;
+            left = left[Math.Min(Chunk, left.Length)..]
+        )
         {
-            await TellAsync("audio-chunk", format, MemoryMarshal.AsBytes(left.Span[..Math.Min(Chunk, left.Length)]).ToArray());
+            await TellAsync(
+                "audio-chunk",
+                format,
+                MemoryMarshal.AsBytes(left.Span[..Math.Min(Chunk, left.Length)]).ToArray()
+            );
         }
 
         await TellAsync("audio-stop", null);
         await stream.FlushAsync(cancellationToken);
         // It tells of other names, too, where it was started with more.
-        while (await ReadAsync(stream, cancellationToken) is var (type, name) && type != "not-detected") if (type == "detection" && name?.StartsWith(Model, StringComparison.Ordinal) is true) return true;
+        while (await ReadAsync(stream, cancellationToken) is var (type, name) && type != "not-detected")
+        {
+            if (type == "detection" && name?.StartsWith(Model, StringComparison.Ordinal) is true)
+            {
+                return true;
+            }
+        }
+
         return false;
 
         async Task TellAsync(string type, JsonObject? data, byte[]? payload = null)
         {
             JsonObject message = new() { ["type"] = type };
-            if (data is not null) message["data"] = data.DeepClone();
-            if (payload is not null) message["payload_length"] = payload.Length;
+            if (data is not null)
+            {
+                message["data"] = data.DeepClone();
+            }
+
+            if (payload is not null)
+            {
+                message["payload_length"] = payload.Length;
+            }
+
             await stream.WriteAsync(Encoding.UTF8.GetBytes($"{message.ToJsonString()}\n"), cancellationToken);
-            if (payload is not null) await stream.WriteAsync(payload, cancellationToken);
+            if (payload is not null)
+            {
+                await stream.WriteAsync(payload, cancellationToken);
+            }
         }
     }
 
@@ -57,21 +88,31 @@ internal sealed class WakeServer(Uri address)
         var line = new List<byte>();
         for (var one = new byte[1]; one[0] != '\n'; line.Add(one[0]))
         {
-            if (line.Count > LongestMessage) throw new InvalidDataException("The server of the wake word writes without an end.");
+            if (line.Count > LongestMessage)
+            {
+                throw new InvalidDataException("The server of the wake word writes without an end.");
+            }
+
             await from.ReadExactlyAsync(one, cancellationToken);
         }
 
         try
         {
             var message = JsonNode.Parse(CollectionsMarshal.AsSpan(line)) as JsonObject;
-            if (message?["type"]?.GetValue<string>() is not { } type) throw new InvalidDataException("The server of the wake word does not speak Wyoming.");
+            if (message?["type"]?.GetValue<string>() is not { } type)
+            {
+                throw new InvalidDataException("The server of the wake word does not speak Wyoming.");
+            }
+
             var data = await PartAsync("data_length");
             _ = await PartAsync("payload_length");
             return (type, (data.Length > 0 ? JsonNode.Parse(data) : message["data"])?["name"]?.GetValue<string>());
 
             async Task<byte[]> PartAsync(string length)
             {
-                var part = message[length]?.GetValue<int>() is var bytes and not (< 0 or > LongestMessage) ? new byte[bytes ?? 0] : throw new InvalidDataException("The server of the wake word writes too much.");
+                var part = message[length]?.GetValue<int>() is var bytes and not (< 0 or > LongestMessage)
+                    ? new byte[bytes ?? 0]
+                    : throw new InvalidDataException("The server of the wake word writes too much.");
                 await from.ReadExactlyAsync(part, cancellationToken);
                 return part;
             }

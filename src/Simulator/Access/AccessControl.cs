@@ -17,6 +17,7 @@ internal sealed class AccessControl
         {
             roles[role.Id] = role;
         }
+
         accounts[Principal.Root] = new Account(Principal.Root);
     }
 
@@ -58,7 +59,8 @@ internal sealed class AccessControl
         var principal = Principal.Parse(name);
         var account = Require(principal.User);
         return principal.TokenId is { } id && account.Tokens.ContainsKey(id)
-            ? name : throw PveException.Failed($"no such token '{principal.TokenId}' for user '{account.Id}'");
+            ? name
+            : throw PveException.Failed($"no such token '{principal.TokenId}' for user '{account.Id}'");
     }
 
     public Account Add(string user)
@@ -75,29 +77,36 @@ internal sealed class AccessControl
     {
         lock (gate)
         {
-            _ = accounts.Remove(user)
-                ? true : throw Locked("delete user failed: ", $"user '{user}' does not exist");
-            acls = acls.RemoveAll(a => a.Subject == user
-                || (a.Kind == AclKind.Token && a.Subject.StartsWith(user + "!", StringComparison.Ordinal)));
+            _ = accounts.Remove(user) ? true : throw Locked("delete user failed: ", $"user '{user}' does not exist");
+            acls = acls.RemoveAll(a =>
+                a.Subject == user
+                || (a.Kind == AclKind.Token && a.Subject.StartsWith(user + "!", StringComparison.Ordinal))
+            );
         }
     }
 
-    public void AddGroup(string id, string comment) => Change(() =>
-        _ = groups.TryAdd(id, comment)
-            ? true : throw Locked("create group failed: ", $"group '{id}' already exists"));
+    public void AddGroup(string id, string comment) =>
+        Change(() =>
+            _ = groups.TryAdd(id, comment)
+                ? true
+                : throw Locked("create group failed: ", $"group '{id}' already exists")
+        );
 
-    public void AddRole(string id, Privileges privileges) => Change(() =>
-        _ = roles.TryAdd(id, new Role(id, privileges, false))
-            ? true : throw Locked("create role failed: ", $"role '{id}' already exists"));
+    public void AddRole(string id, Privileges privileges) =>
+        Change(() =>
+            _ = roles.TryAdd(id, new Role(id, privileges, false))
+                ? true
+                : throw Locked("create role failed: ", $"role '{id}' already exists")
+        );
 
-    public void RemoveToken(Account owner, string id) => Change(() =>
-    {
-        owner.Tokens.Remove(id);
-        acls = acls.RemoveAll(a => a.Kind == AclKind.Token && a.Subject == $"{owner.Id}!{id}");
-    });
+    public void RemoveToken(Account owner, string id) =>
+        Change(() =>
+        {
+            owner.Tokens.Remove(id);
+            acls = acls.RemoveAll(a => a.Kind == AclKind.Token && a.Subject == $"{owner.Id}!{id}");
+        });
 
-    public void Grant(Acl acl) => Change(() =>
-        acls = acls.RemoveAll(a => Same(a, acl)).Add(acl));
+    public void Grant(Acl acl) => Change(() => acls = acls.RemoveAll(a => Same(a, acl)).Add(acl));
 
     public void Withdraw(Acl acl) => Change(() => acls = acls.RemoveAll(a => Same(a, acl)));
 

@@ -4,12 +4,18 @@ namespace Jarvis.Simulator.Access;
 
 /// <summary>What one principal may do, worked out path by path from the ACLs as they are now.</summary>
 internal sealed class Rights(
-    Principal principal, Account account, ApiToken? token, ImmutableArray<Acl> acls,
-    Func<string, Role?> role, Func<string, string?> poolOf)
+    Principal principal,
+    Account account,
+    ApiToken? token,
+    ImmutableArray<Acl> acls,
+    Func<string, Role?> role,
+    Func<string, string?> poolOf
+)
 {
     private readonly Dictionary<string, Grants> known = new(StringComparer.Ordinal);
-    private readonly bool perGuest = acls.Any(a => a.Path.StartsWith("/vms/", StringComparison.Ordinal)
-        || a.Path.StartsWith("/pool/", StringComparison.Ordinal));
+    private readonly bool perGuest = acls.Any(a =>
+        a.Path.StartsWith("/vms/", StringComparison.Ordinal) || a.Path.StartsWith("/pool/", StringComparison.Ordinal)
+    );
 
     public Principal Principal => principal;
 
@@ -48,21 +54,37 @@ internal sealed class Rights(
         {
             return grants;
         }
-        var user = principal.User == Principal.Root
-            ? new Grants(Privileges.All, Privileges.All)
-            : WithPool(path, AclKind.User, account.Id, account.Groups);
+
+        var user =
+            principal.User == Principal.Root
+                ? new Grants(Privileges.All, Privileges.All)
+                : WithPool(path, AclKind.User, account.Id, account.Groups);
         if (token is { Separated: true })
         {
             var own = WithPool(path, AclKind.Token, principal.Name, []);
             user = new Grants(user.Own & own.Own, user.Propagated & own.Propagated);
         }
+
         return known[path] = user;
     }
 
     /// <summary>The paths for which a listing of own rights makes sense.</summary>
-    public IEnumerable<string> Paths() => acls.Select(a => a.Path).Concat(
-        ["/", "/access", "/access/groups", "/access/realm", "/mapping", "/nodes", "/pool", "/sdn", "/storage", "/vms"])
-        .Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal);
+    public IEnumerable<string> Paths() =>
+        acls.Select(a => a.Path)
+            .Concat([
+                "/",
+                "/access",
+                "/access/groups",
+                "/access/realm",
+                "/mapping",
+                "/nodes",
+                "/pool",
+                "/sdn",
+                "/storage",
+                "/vms",
+            ])
+            .Distinct(StringComparer.Ordinal)
+            .Order(StringComparer.Ordinal);
 
     private Grants WithPool(string path, AclKind kind, string subject, IReadOnlyCollection<string> groups)
     {
@@ -71,6 +93,7 @@ internal sealed class Rights(
         {
             return direct;
         }
+
         var pooled = Resolve("/pool/" + pool, kind, subject, groups);
         return new Grants(direct.Own | pooled.Own, direct.Propagated | pooled.Propagated);
     }
@@ -85,15 +108,18 @@ internal sealed class Rights(
             {
                 here = [.. groups.SelectMany(g => Entries(prefix, final, AclKind.Group, g))];
             }
+
             if (here.Count == 0)
             {
                 continue;
             }
+
             (own, reach) = (Privileges.None, Privileges.None);
             if (here.Any(a => a.Role == Role.NoAccess))
             {
                 continue;
             }
+
             foreach (var acl in here)
             {
                 var granted = role(acl.Role)?.Privileges ?? Privileges.None;
@@ -101,6 +127,7 @@ internal sealed class Rights(
                 reach |= acl.Propagate ? granted : Privileges.None;
             }
         }
+
         return new Grants(own, reach);
     }
 
@@ -114,6 +141,7 @@ internal sealed class Rights(
                 found.Add(acl);
             }
         }
+
         return found;
     }
 
@@ -124,6 +152,7 @@ internal sealed class Rights(
         {
             yield return (path[..at], false);
         }
+
         if (path != "/")
         {
             yield return (path, true);

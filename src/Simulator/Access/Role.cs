@@ -7,11 +7,25 @@ internal sealed record Role(string Id, Privileges Privileges, bool Special)
     public const string Administrator = "Administrator";
 
     private static readonly string[] RootOnly =
-        ["Sys.PowerMgmt", "Sys.Modify", "Sys.Incoming", "Sys.AccessNetwork", "Realm.Allocate", "Permissions.Modify"];
+    [
+        "Sys.PowerMgmt",
+        "Sys.Modify",
+        "Sys.Incoming",
+        "Sys.AccessNetwork",
+        "Realm.Allocate",
+        "Permissions.Modify",
+    ];
 
     private static readonly string[] VmUser =
-        ["VM.Audit", "VM.GuestAgent.Audit", "VM.Backup", "VM.Config.CDROM", "VM.Config.Cloudinit", "VM.Console",
-            "VM.PowerMgmt"];
+    [
+        "VM.Audit",
+        "VM.GuestAgent.Audit",
+        "VM.Backup",
+        "VM.Config.CDROM",
+        "VM.Config.Cloudinit",
+        "VM.Console",
+        "VM.PowerMgmt",
+    ];
 
     public static IEnumerable<Role> BuiltIn()
     {

@@ -8,13 +8,16 @@ internal static class AccessApi
 {
     private static readonly (string Group, string Path, string Prefix)[] Capabilities =
     [
-        ("vms", "/vms", "VM."), ("storage", "/storage", "Datastore."), ("nodes", "/nodes", "Sys."), ("dc", "/", "Sys."),
-        ("access", "/access", "User."), ("sdn", "/sdn", "SDN."), ("mapping", "/mapping", "Mapping."),
+        ("vms", "/vms", "VM."),
+        ("storage", "/storage", "Datastore."),
+        ("nodes", "/nodes", "Sys."),
+        ("dc", "/", "Sys."),
+        ("access", "/access", "User."),
+        ("sdn", "/sdn", "SDN."),
+        ("mapping", "/mapping", "Mapping."),
     ];
 
-    public static void Probe(Call call, Utf8JsonWriter json)
-    {
-    }
+    public static void Probe(Call call, Utf8JsonWriter json) { }
 
     public static void Login(Call call, Utf8JsonWriter json)
     {
@@ -30,17 +33,23 @@ internal static class AccessApi
         {
             json.WriteString("clustername"u8, call.Cluster.Name);
         }
+
         json.WriteStartObject("cap"u8);
         foreach (var (group, path, prefix) in Capabilities)
         {
             json.WriteStartObject(group);
-            foreach (var name in rights.On(path).Own.Names.Where(n => n.StartsWith(prefix, StringComparison.Ordinal)
-                || n == "Permissions.Modify"))
+            foreach (
+                var name in rights
+                    .On(path)
+                    .Own.Names.Where(n => n.StartsWith(prefix, StringComparison.Ordinal) || n == "Permissions.Modify")
+            )
             {
                 json.WriteNumber(name, 1);
             }
+
             json.WriteEndObject();
         }
+
         json.WriteEndObject();
         json.WriteEndObject();
     }
@@ -61,11 +70,13 @@ internal static class AccessApi
         {
             call.Rights.Require("/access/groups", "User.Modify");
         }
+
         var password = call.Text("password");
         if (password.Length < 8)
         {
             throw PveException.Parameter("password", "value must be at least 8 characters long");
         }
+
         var account = call.Context.Access.Require(user);
         account.Password = new Secret(password, Secret.Stretched);
     }
@@ -77,6 +88,7 @@ internal static class AccessApi
         {
             call.Rights.Require("/access", "Sys.Audit");
         }
+
         var rights = call.Context.Authenticator.RightsOf(Principal.Parse(wanted))
             ?? throw PveException.Parameter("userid", $"no such user or token: '{wanted}'");
         json.WriteStartObject();
@@ -87,30 +99,36 @@ internal static class AccessApi
             {
                 continue;
             }
+
             json.WriteStartObject(path);
             foreach (var name in grants.Own.Names)
             {
                 json.WriteNumber(name, grants.Propagated.Has(Privileges.Of(name)) ? 1 : 0);
             }
+
             json.WriteEndObject();
         }
+
         json.WriteEndObject();
     }
 
-    public static void Domains(Call call, Utf8JsonWriter json) => json.Objects<(string Realm, string Comment)>(
-        [("pam", "Linux PAM standard authentication"), ("pve", "Proxmox VE authentication server")], domain =>
-        {
-            json.WriteString("realm"u8, domain.Realm);
-            json.WriteString("type"u8, domain.Realm);
-            json.WriteString("comment"u8, domain.Comment);
-        });
+    public static void Domains(Call call, Utf8JsonWriter json) =>
+        json.Objects<(string Realm, string Comment)>(
+            [("pam", "Linux PAM standard authentication"), ("pve", "Proxmox VE authentication server")],
+            domain =>
+            {
+                json.WriteString("realm"u8, domain.Realm);
+                json.WriteString("type"u8, domain.Realm);
+                json.WriteString("comment"u8, domain.Comment);
+            }
+        );
 
     public static void Roles(Call call, Utf8JsonWriter json) => json.Objects(call.Context.Access.Roles, role =>
-    {
-        json.WriteString("roleid"u8, role.Id);
-        json.WriteString("privs"u8, string.Join(',', role.Privileges.Names));
-        json.Flag("special"u8, role.Special);
-    });
+        {
+            json.WriteString("roleid"u8, role.Id);
+            json.WriteString("privs"u8, string.Join(',', role.Privileges.Names));
+            json.Flag("special"u8, role.Special);
+        });
 
     public static void ReadRole(Call call, Utf8JsonWriter json)
     {
@@ -119,6 +137,7 @@ internal static class AccessApi
         {
             json.WriteNumber(name, 1);
         }
+
         json.WriteEndObject();
     }
 
@@ -128,15 +147,18 @@ internal static class AccessApi
         call.Context.Access.AddRole(call.Text("roleid"), Privileges.Of(call.Items("privs")));
     }
 
-    public static void ListAcl(Call call, Utf8JsonWriter json) => json.Objects(
-        call.Context.Access.Acls.Where(a => call.Rights.Has(a.Path, Privileges.Of("Permissions.Modify"))), acl =>
-        {
-            json.WriteString("path"u8, acl.Path);
-            json.WriteString("roleid"u8, acl.Role);
-            json.WriteString("type"u8, acl.Kind.ToString().ToLowerInvariant());
-            json.WriteString("ugid"u8, acl.Subject);
-            json.Flag("propagate"u8, acl.Propagate);
-        });
+    public static void ListAcl(Call call, Utf8JsonWriter json) =>
+        json.Objects(
+            call.Context.Access.Acls.Where(a => call.Rights.Has(a.Path, Privileges.Of("Permissions.Modify"))),
+            acl =>
+            {
+                json.WriteString("path"u8, acl.Path);
+                json.WriteString("roleid"u8, acl.Role);
+                json.WriteString("type"u8, acl.Kind.ToString().ToLowerInvariant());
+                json.WriteString("ugid"u8, acl.Subject);
+                json.Flag("propagate"u8, acl.Propagate);
+            }
+        );
 
     public static void UpdateAcl(Call call, Utf8JsonWriter json)
     {
@@ -146,6 +168,7 @@ internal static class AccessApi
         {
             throw PveException.Parameter("path", $"invalid ACL path '{path}'");
         }
+
         call.Rights.Require(path, "Permissions.Modify");
         call.Cluster.RequireQuorum(call.LocalNode);
         var access = call.Context.Access;

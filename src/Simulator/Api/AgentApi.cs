@@ -7,18 +7,18 @@ internal static class AgentApi
 {
     private static readonly TimeSpan DeadAgent = TimeSpan.FromSeconds(3);
 
-    public static void Interfaces(Call call, Utf8JsonWriter json) => Result(json, () =>
-        json.Objects(call.Cluster.AgentInterfaces(call.Guest), nic =>
-        {
-            json.WriteString("name"u8, nic.Name);
-            json.WriteString("hardware-address"u8, nic.Mac);
-            json.WritePropertyName("ip-addresses"u8);
-            WriteAddresses(json, nic);
-            json.WriteStartObject("statistics"u8);
-            json.WriteNumber("rx-bytes"u8, nic.RxBytes);
-            json.WriteNumber("tx-bytes"u8, nic.TxBytes);
-            json.WriteEndObject();
-        }));
+    public static void Interfaces(Call call, Utf8JsonWriter json) =>
+        Result(json, () => json.Objects(call.Cluster.AgentInterfaces(call.Guest), nic =>
+            {
+                json.WriteString("name"u8, nic.Name);
+                json.WriteString("hardware-address"u8, nic.Mac);
+                json.WritePropertyName("ip-addresses"u8);
+                WriteAddresses(json, nic);
+                json.WriteStartObject("statistics"u8);
+                json.WriteNumber("rx-bytes"u8, nic.RxBytes);
+                json.WriteNumber("tx-bytes"u8, nic.TxBytes);
+                json.WriteEndObject();
+            }));
 
     public static void ContainerInterfaces(Call call, Utf8JsonWriter json) =>
         json.Objects(call.Cluster.ContainerInterfaces(call.Guest), nic =>
@@ -54,19 +54,19 @@ internal static class AgentApi
     {
         var systems = call.Cluster.AgentFileSystems(call.Guest);
         Result(json, () => json.Objects(systems, fs =>
-        {
-            json.WriteString("name"u8, fs.Name);
-            json.WriteString("mountpoint"u8, fs.MountPoint);
-            json.WriteString("type"u8, fs.Type);
-            json.WriteNumber("total-bytes"u8, fs.Total);
-            json.WriteNumber("used-bytes"u8, fs.Used);
-            json.WriteStartArray("disk"u8);
-            json.WriteStartObject();
-            json.WriteString("dev"u8, fs.Device);
-            json.WriteString("bus-type"u8, "scsi");
-            json.WriteEndObject();
-            json.WriteEndArray();
-        }));
+            {
+                json.WriteString("name"u8, fs.Name);
+                json.WriteString("mountpoint"u8, fs.MountPoint);
+                json.WriteString("type"u8, fs.Type);
+                json.WriteNumber("total-bytes"u8, fs.Total);
+                json.WriteNumber("used-bytes"u8, fs.Used);
+                json.WriteStartArray("disk"u8);
+                json.WriteStartObject();
+                json.WriteString("dev"u8, fs.Device);
+                json.WriteString("bus-type"u8, "scsi");
+                json.WriteEndObject();
+                json.WriteEndArray();
+            }));
     }
 
     public static void HostName(Call call, Utf8JsonWriter json)
@@ -84,8 +84,8 @@ internal static class AgentApi
     public static void Ping(Call call, Utf8JsonWriter json)
     {
         var guest = call.Guest;
-        call.Pause = guest.Running && guest.AgentConfigured && !call.Cluster.AgentAnswers(guest) ? DeadAgent
-            : TimeSpan.Zero;
+        call.Pause =
+            guest.Running && guest.AgentConfigured && !call.Cluster.AgentAnswers(guest) ? DeadAgent : TimeSpan.Zero;
         call.Cluster.PingAgent(guest);
         Result(json, () =>
         {
@@ -114,6 +114,7 @@ internal static class AgentApi
             json.OptionalText("out-data"u8, command.Out);
             json.OptionalText("err-data"u8, command.Err);
         }
+
         json.WriteEndObject();
     }
 
@@ -127,13 +128,14 @@ internal static class AgentApi
 
     private static void WriteAddresses(Utf8JsonWriter json, GuestInterface nic) =>
         json.Objects(nic.Addresses, address =>
-    {
-        json.WriteString("ip-address"u8, address.Address);
-        json.WriteString("ip-address-type"u8, address.V6 ? "ipv6" : "ipv4");
-        json.WriteNumber("prefix"u8, address.Prefix);
-    });
+        {
+            json.WriteString("ip-address"u8, address.Address);
+            json.WriteString("ip-address-type"u8, address.V6 ? "ipv6" : "ipv4");
+            json.WriteNumber("prefix"u8, address.Prefix);
+        });
 
     private static string? Address(GuestInterface nic, bool v6) =>
         nic.Addresses.FirstOrDefault(a => a.V6 == v6) is { } found
-            ? string.Create(null, $"{found.Address}/{found.Prefix}") : null;
+            ? string.Create(null, $"{found.Address}/{found.Prefix}")
+            : null;
 }

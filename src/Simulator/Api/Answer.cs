@@ -30,8 +30,12 @@ internal sealed class Answer(int status, string reason, ReadOnlyMemory<byte> bod
 
     /// <summary>A failed sign-in says less than other errors.</summary>
     public static Answer NullData(PveException error) =>
-        new(error.Status, error.Reason,
-            Encoding.UTF8.GetBytes("{\"data\":null,\"message\":\"" + error.Reason + "\\n\"}"), Json);
+        new(
+            error.Status,
+            error.Reason,
+            Encoding.UTF8.GetBytes("{\"data\":null,\"message\":\"" + error.Reason + "\\n\"}"),
+            Json
+        );
 
     public static Answer Data(Action<Utf8JsonWriter> write)
     {
@@ -43,6 +47,7 @@ internal sealed class Answer(int status, string reason, ReadOnlyMemory<byte> bod
             write(json);
             json.WriteEndObject();
         }
+
         return new(200, "OK", buffer.WrittenMemory, Json);
     }
 
@@ -63,20 +68,25 @@ internal sealed class Answer(int status, string reason, ReadOnlyMemory<byte> bod
             {
                 json.WriteNullValue();
             }
+
             if (call.Total is { } total)
             {
                 json.WriteNumber("total"u8, total);
             }
+
             if (call.Changes is { } changes)
             {
                 json.WriteString("changes"u8, changes);
             }
+
             if (extjs)
             {
                 json.WriteNumber("success"u8, 1);
             }
+
             json.WriteEndObject();
         }
+
         call.Endpoint.TypicalSize = Math.Max(256, buffer.WrittenCount + (buffer.WrittenCount / 8));
         return new(200, "OK", buffer.WrittenMemory, Json);
     }
@@ -87,6 +97,7 @@ internal sealed class Answer(int status, string reason, ReadOnlyMemory<byte> bod
         {
             return Empty(error.Status, error.Reason);
         }
+
         var buffer = new ArrayBufferWriter<byte>(256);
         using (var json = new Utf8JsonWriter(buffer, Loose))
         {
@@ -98,6 +109,7 @@ internal sealed class Answer(int status, string reason, ReadOnlyMemory<byte> bod
                 json.WriteNumber("success"u8, 0);
                 json.WriteNumber("status"u8, error.Status);
             }
+
             if (error.Errors is { } errors)
             {
                 json.WriteStartObject("errors"u8);
@@ -105,10 +117,13 @@ internal sealed class Answer(int status, string reason, ReadOnlyMemory<byte> bod
                 {
                     json.WriteString(name, text);
                 }
+
                 json.WriteEndObject();
             }
+
             json.WriteEndObject();
         }
+
         return extjs
             ? new(200, "OK", buffer.WrittenMemory, Json)
             : new(error.Status, error.Reason, buffer.WrittenMemory, Json);
@@ -132,17 +147,21 @@ internal sealed class Answer(int status, string reason, ReadOnlyMemory<byte> bod
         {
             response.Headers.Connection = "close";
         }
+
         var bytes = body;
         if (bytes.Length > CompressAbove && Accepts(context.Request, "gzip"))
         {
             bytes = Compress(bytes);
             response.Headers.ContentEncoding = "gzip";
         }
+
         response.ContentLength = bytes.Length;
         if (!HttpMethods.IsHead(context.Request.Method))
         {
-            await response.Body.WriteAsync(bytes[..(cutAt is { } cut ? Math.Min(cut, bytes.Length / 2) : bytes.Length)],
-                context.RequestAborted);
+            await response.Body.WriteAsync(
+                bytes[..(cutAt is { } cut ? Math.Min(cut, bytes.Length / 2) : bytes.Length)],
+                context.RequestAborted
+            );
         }
     }
 
@@ -156,6 +175,7 @@ internal sealed class Answer(int status, string reason, ReadOnlyMemory<byte> bod
         {
             gzip.Write(bytes.Span);
         }
+
         return output.GetBuffer().AsMemory(0, (int)output.Length);
     }
 

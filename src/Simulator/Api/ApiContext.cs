@@ -6,8 +6,14 @@ namespace Jarvis.Simulator.Api;
 
 /// <summary>What every handler may reach.</summary>
 internal sealed class ApiContext(
-    VirtualCluster cluster, AccessControl access, Tickets tickets, Authenticator authenticator,
-    NodeCertificates certificates, Consoles consoles, IReadOnlyDictionary<string, IPEndPoint> addresses)
+    VirtualCluster cluster,
+    AccessControl access,
+    Tickets tickets,
+    Authenticator authenticator,
+    NodeCertificates certificates,
+    Consoles consoles,
+    IReadOnlyDictionary<string, IPEndPoint> addresses
+)
 {
     private readonly Dictionary<string, List<VirtualInterface>> staged = new(StringComparer.Ordinal);
 

@@ -8,24 +8,28 @@ internal sealed class Arguments : Dictionary<string, string[]>
 {
     public const int MaxBody = 512 * 1024;
 
-    public Arguments() : base(StringComparer.Ordinal)
-    {
-    }
+    public Arguments()
+        : base(StringComparer.Ordinal) { }
 
-    public static async Task<Arguments> ReadAsync(HttpRequest request, Target target,
-        CancellationToken cancellationToken)
+    public static async Task<Arguments> ReadAsync(
+        HttpRequest request,
+        Target target,
+        CancellationToken cancellationToken
+    )
     {
         var arguments = new Arguments();
         if (request.ContentLength > 0)
         {
             await arguments.AddBodyAsync(request, cancellationToken);
         }
+
         var query = new Arguments();
         query.AddPairs(target.Query);
         foreach (var (name, values) in query)
         {
             arguments[name] = values;
         }
+
         arguments.Remove("_dc");
         return arguments;
     }
@@ -41,8 +45,7 @@ internal sealed class Arguments : Dictionary<string, string[]>
         }
     }
 
-    private static string Decode(string text) =>
-        Uri.UnescapeDataString(text.Replace('+', ' '));
+    private static string Decode(string text) => Uri.UnescapeDataString(text.Replace('+', ' '));
 
     private async Task AddBodyAsync(HttpRequest request, CancellationToken cancellationToken)
     {
@@ -73,29 +76,33 @@ internal sealed class Arguments : Dictionary<string, string[]>
         {
             throw new PveException(400, "unable to parse JSON body");
         }
+
         using (document)
         {
             if (document.RootElement.ValueKind != JsonValueKind.Object)
             {
                 throw new PveException(400, "JSON body is not an object");
             }
+
             foreach (var property in document.RootElement.EnumerateObject())
             {
                 if (property.Value.ValueKind != JsonValueKind.Null)
                 {
-                    this[property.Name] = property.Value.ValueKind == JsonValueKind.Array
-                        ? [.. property.Value.EnumerateArray().Select(Scalar)]
-                        : [Scalar(property.Value)];
+                    this[property.Name] =
+                        property.Value.ValueKind == JsonValueKind.Array
+                            ? [.. property.Value.EnumerateArray().Select(Scalar)]
+                            : [Scalar(property.Value)];
                 }
             }
         }
     }
 
-    private static string Scalar(JsonElement value) => value.ValueKind switch
-    {
-        JsonValueKind.String => value.GetString()!,
-        JsonValueKind.True => "1",
-        JsonValueKind.False => "0",
-        _ => value.GetRawText(),
-    };
+    private static string Scalar(JsonElement value) =>
+        value.ValueKind switch
+        {
+            JsonValueKind.String => value.GetString()!,
+            JsonValueKind.True => "1",
+            JsonValueKind.False => "0",
+            _ => value.GetRawText(),
+        };
 }

@@ -37,11 +37,11 @@ internal static class BackupJobsApi
     public static void Remove(Call call, Utf8JsonWriter json) => call.Cluster.RemoveBackupJob(call.Path["id"]);
 
     public static void NotBackedUp(Call call, Utf8JsonWriter json) => json.Objects(call.Cluster.NotBackedUp(), guest =>
-    {
-        json.WriteNumber("vmid"u8, guest.VmId);
-        json.WriteString("type"u8, guest.TypeName);
-        json.WriteString("name"u8, guest.Name);
-    });
+        {
+            json.WriteNumber("vmid"u8, guest.VmId);
+            json.WriteString("type"u8, guest.TypeName);
+            json.WriteString("name"u8, guest.Name);
+        });
 
     private static void Apply(Call call, BackupJob job)
     {
@@ -68,9 +68,17 @@ internal static class BackupJobsApi
         if (call.Arguments.ContainsKey(name))
         {
             list.Clear();
-            list.AddRange(call.Items(name).Select(v =>
-                int.TryParse(v, NumberStyles.None, CultureInfo.InvariantCulture, out var n)
-                ? n : throw PveException.Parameter(name, "invalid format - value does not look like a valid VM ID")));
+            list.AddRange(
+                call.Items(name)
+                    .Select(v =>
+                        int.TryParse(v, NumberStyles.None, CultureInfo.InvariantCulture, out var n)
+                            ? n
+                            : throw PveException.Parameter(
+                                name,
+                                "invalid format - value does not look like a valid VM ID"
+                            )
+                    )
+            );
         }
     }
 
@@ -92,9 +100,12 @@ internal static class BackupJobsApi
         json.WriteStartObject("prune-backups"u8);
         foreach (var pair in job.Prune.Split(',').Select(p => p.Split('=')).Where(p => p.Length == 2))
         {
-            json.WriteNumber(pair[0], int.TryParse(pair[1], NumberStyles.None, CultureInfo.InvariantCulture, out var n)
-                ? n : 0);
+            json.WriteNumber(
+                pair[0],
+                int.TryParse(pair[1], NumberStyles.None, CultureInfo.InvariantCulture, out var n) ? n : 0
+            );
         }
+
         json.WriteEndObject();
         if (job.NextRun is { } next)
         {

@@ -33,22 +33,28 @@ internal sealed class Call
     public string Node => Path.TryGetValue("node", out var node) && node != "localhost" ? node : LocalNode;
     public VirtualNode LiveNode => Cluster.LiveNode(Node);
     public int VmId => int.Parse(Path["vmid"], CultureInfo.InvariantCulture);
-    public GuestKind Kind => Endpoint.Segments.Length > 2 && Endpoint.Segments[2] == "lxc" ? GuestKind.Lxc
-        : GuestKind.Qemu;
+    public GuestKind Kind =>
+        Endpoint.Segments.Length > 2 && Endpoint.Segments[2] == "lxc" ? GuestKind.Lxc : GuestKind.Qemu;
     public VirtualGuest Guest => Cluster.GuestOn(Node, Kind, VmId);
 
     public string? Optional(string name) =>
-        Arguments.TryGetValue(name, out var values) ? values[0] : Path.TryGetValue(name, out var value) ? value : null;
+        Arguments.TryGetValue(name, out var values) ? values[0]
+        : Path.TryGetValue(name, out var value) ? value
+        : null;
 
-    public string Text(string name) => Optional(name)
-        ?? throw PveException.Parameter(name, "property is missing and it is not optional");
+    public string Text(string name) =>
+        Optional(name) ?? throw PveException.Parameter(name, "property is missing and it is not optional");
 
     public IReadOnlyList<string> List(string name) => Arguments.TryGetValue(name, out var values) ? values : [];
 
     public int? Number(string name) =>
         Optional(name) is { } text
-            ? (int)Math.Clamp(long.Parse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture),
-                int.MinValue, int.MaxValue)
+            ? (int)
+                Math.Clamp(
+                    long.Parse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture),
+                    int.MinValue,
+                    int.MaxValue
+                )
             : null;
 
     public bool Flag(string name, bool otherwise = false) =>

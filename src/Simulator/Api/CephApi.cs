@@ -26,6 +26,7 @@ internal static class CephApi
             json.WriteBoolean("muted"u8, false);
             json.WriteEndObject();
         }
+
         json.WriteEndObject();
         json.WriteEndObject();
         json.Texts("quorum_names"u8, nodes);
@@ -109,8 +110,9 @@ internal static class CephApi
 
     private static void RequireInstalled(Call call)
     {
-        if (!call.Cluster.Faults.Any("ceph-warn")
-            && !call.Cluster.Storages.Values.Any(s => s.Type is "rbd" or "cephfs"))
+        if (
+            !call.Cluster.Faults.Any("ceph-warn") && !call.Cluster.Storages.Values.Any(s => s.Type is "rbd" or "cephfs")
+        )
         {
             throw PveException.Failed("binary not installed: /usr/bin/ceph-mon");
         }

@@ -35,6 +35,7 @@ internal static class ClusterApi
             json.Flag("quorate"u8, cluster.QuorateAt(call.LocalNode));
             json.WriteEndObject();
         }
+
         foreach (var node in cluster.Nodes.Values)
         {
             json.WriteStartObject();
@@ -48,11 +49,11 @@ internal static class ClusterApi
             json.WriteString("level"u8, "");
             json.WriteEndObject();
         }
+
         json.WriteEndArray();
     }
 
-    public static string Release(string version) =>
-        string.Join('.', version.Split('.').Take(2));
+    public static string Release(string version) => string.Join('.', version.Split('.').Take(2));
 
     public static void NextId(Call call, Utf8JsonWriter json)
     {
@@ -61,21 +62,31 @@ internal static class ClusterApi
             json.WriteStringValue(call.Cluster.NextId().ToString(CultureInfo.InvariantCulture));
             return;
         }
+
         if (call.Cluster.FindGuest(wanted) is { } guest)
         {
             throw PveException.Parameter("vmid", $"{guest.Word} {wanted} already exists");
         }
+
         json.WriteStringValue(wanted.ToString(CultureInfo.InvariantCulture));
     }
 
     public static void Log(Call call, Utf8JsonWriter json)
     {
         var all = call.Rights.HasAny("/", Privileges.Of("Sys.Syslog"));
-        var rows = call.Cluster.Tasks.Where(t => all || t.Upid.User == call.User)
-            .SelectMany(t => t.Ended is { } ended
-                ? new[] { (At: t.Started, Task: t, Text: "starting task "), (At: ended, Task: t, Text: "end task ") }
-                : [(At: t.Started, Task: t, Text: "starting task ")])
-            .OrderByDescending(r => r.At).Take(call.Number("max") ?? 50);
+        var rows = call
+            .Cluster.Tasks.Where(t => all || t.Upid.User == call.User)
+            .SelectMany(t =>
+                t.Ended is { } ended
+                    ? new[]
+                    {
+                        (At: t.Started, Task: t, Text: "starting task "),
+                        (At: ended, Task: t, Text: "end task "),
+                    }
+                    : [(At: t.Started, Task: t, Text: "starting task ")]
+            )
+            .OrderByDescending(r => r.At)
+            .Take(call.Number("max") ?? 50);
         json.Objects(rows, row =>
         {
             var uid = (uint)Noise.Key(row.Task.Upid.Pid, row.Text + row.Task.Id);
@@ -103,6 +114,7 @@ internal static class ClusterApi
                 {
                     json.WriteString(pair[0], pair[1]);
                 }
+
                 json.WriteEndObject();
             }
             else
@@ -110,6 +122,7 @@ internal static class ClusterApi
                 json.WriteString(key, value);
             }
         }
+
         json.WriteEndObject();
     }
 
@@ -120,6 +133,7 @@ internal static class ClusterApi
         {
             call.Cluster.Options.Remove(key);
         }
+
         foreach (var (key, values) in call.Arguments.Where(a => a.Key != "delete"))
         {
             call.Cluster.Options[key] = values[0];
@@ -129,8 +143,10 @@ internal static class ClusterApi
     public static void Join(Call call, Utf8JsonWriter json)
     {
         json.WriteStartObject();
-        json.WriteString("config_digest"u8,
-            Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(call.Cluster.Name)))[..40]);
+        json.WriteString(
+            "config_digest"u8,
+            Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(call.Cluster.Name)))[..40]
+        );
         json.WriteString("preferred_node"u8, call.Optional("node") ?? call.LocalNode);
         json.WritePropertyName("nodelist"u8);
         json.Objects(call.Cluster.Nodes.Values, node =>
@@ -148,10 +164,10 @@ internal static class ClusterApi
     }
 
     public static void ConfigNodes(Call call, Utf8JsonWriter json) => json.Objects(call.Cluster.Nodes.Values, node =>
-    {
-        json.WriteString("node"u8, node.Name);
-        WriteMember(call, node, json);
-    });
+        {
+            json.WriteString("node"u8, node.Name);
+            WriteMember(call, node, json);
+        });
 
     public static void NoDevice(Call call, Utf8JsonWriter json)
     {
@@ -171,11 +187,13 @@ internal static class ClusterApi
         {
             _ = call.Guest;
         }
+
         json.WriteStartObject();
         if (!call.Path.ContainsKey("node"))
         {
             json.WriteNumber("enable"u8, 0);
         }
+
         json.WriteEndObject();
     }
 

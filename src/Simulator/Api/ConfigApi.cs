@@ -7,7 +7,15 @@ namespace Jarvis.Simulator.Api;
 internal static class ConfigApi
 {
     private static readonly string[] NotSettings =
-        ["digest", "delete", "revert", "skiplock", "force", "background_delay", "import-working-storage"];
+    [
+        "digest",
+        "delete",
+        "revert",
+        "skiplock",
+        "force",
+        "background_delay",
+        "import-working-storage",
+    ];
 
     public static void Read(Call call, Utf8JsonWriter json)
     {
@@ -17,19 +25,23 @@ internal static class ConfigApi
             SnapshotsApi.WriteConfig(SnapshotsApi.Find(guest, name), guest.Kind, json);
             return;
         }
+
         json.WriteStartObject();
         foreach (var (key, value) in call.Flag("current") ? guest.Config.Values : guest.Config.Effective())
         {
             WriteValue(json, guest.Kind, key, value);
         }
+
         if (guest.Lock is not null && guest.Config["lock"] is null)
         {
             json.WriteString("lock"u8, guest.Lock);
         }
+
         if (guest.SnapshotParent is not null && guest.Config["parent"] is null)
         {
             json.WriteString("parent"u8, guest.SnapshotParent);
         }
+
         json.WriteString("digest"u8, guest.Config.Digest);
         json.WriteEndObject();
     }
@@ -37,15 +49,30 @@ internal static class ConfigApi
     public static void Update(Call call, Utf8JsonWriter json)
     {
         var guest = call.Guest;
-        call.Cluster.UpdateConfig(guest, Settings(call), call.Items("delete"), call.Optional("digest"),
-            PowerApi.SkipLock(call), call.Items("revert"));
+        call.Cluster.UpdateConfig(
+            guest,
+            Settings(call),
+            call.Items("delete"),
+            call.Optional("digest"),
+            PowerApi.SkipLock(call),
+            call.Items("revert")
+        );
     }
 
     public static void UpdateInTask(Call call, Utf8JsonWriter json)
     {
         var guest = call.Guest;
-        json.WriteStringValue(call.Cluster.UpdateConfigInTask(guest, Settings(call), call.User, call.Items("delete"),
-            call.Optional("digest"), PowerApi.SkipLock(call), call.Items("revert")));
+        json.WriteStringValue(
+            call.Cluster.UpdateConfigInTask(
+                guest,
+                Settings(call),
+                call.User,
+                call.Items("delete"),
+                call.Optional("digest"),
+                PowerApi.SkipLock(call),
+                call.Items("revert")
+            )
+        );
     }
 
     public static void Pending(Call call, Utf8JsonWriter json)
@@ -59,6 +86,7 @@ internal static class ConfigApi
             {
                 return;
             }
+
             if (next is null)
             {
                 json.WriteNumber("delete"u8, 1);
@@ -70,8 +98,17 @@ internal static class ConfigApi
         });
     }
 
-    public static void Resize(Call call, Utf8JsonWriter json) => json.WriteStringValue(call.Cluster.Resize(
-        call.Guest, call.Text("disk"), call.Text("size"), call.User, call.Optional("digest"), PowerApi.SkipLock(call)));
+    public static void Resize(Call call, Utf8JsonWriter json) =>
+        json.WriteStringValue(
+            call.Cluster.Resize(
+                call.Guest,
+                call.Text("disk"),
+                call.Text("size"),
+                call.User,
+                call.Optional("digest"),
+                PowerApi.SkipLock(call)
+            )
+        );
 
     public static void MoveDisk(Call call, Utf8JsonWriter json)
     {
@@ -81,6 +118,7 @@ internal static class ConfigApi
         {
             throw PveException.Failed("moving a disk to another guest is not simulated");
         }
+
         var storage = call.Text("storage");
         call.Rights.Require("/storage/" + storage, "Datastore.AllocateSpace");
         json.WriteStringValue(call.Cluster.MoveDisk(guest, slot, storage, call.User, call.Flag("delete")));
@@ -94,8 +132,10 @@ internal static class ConfigApi
         {
             json.WriteNumber(key, flag ? 1 : 0);
         }
-        else if (parameter?.Type is ParameterType.Integer or ParameterType.Number
-            && decimal.TryParse(value, NumberStyles.Number, CultureInfo.InvariantCulture, out var number))
+        else if (
+            parameter?.Type is ParameterType.Integer or ParameterType.Number
+            && decimal.TryParse(value, NumberStyles.Number, CultureInfo.InvariantCulture, out var number)
+        )
         {
             json.WriteNumber(key, number);
         }
@@ -111,7 +151,9 @@ internal static class ConfigApi
         {
             RequireGroup(call, name);
         }
-        return call.Arguments.Where(a => !NotSettings.Contains(a.Key))
+
+        return call
+            .Arguments.Where(a => !NotSettings.Contains(a.Key))
             .ToDictionary(a => a.Key, a => a.Value[0], StringComparer.Ordinal);
     }
 

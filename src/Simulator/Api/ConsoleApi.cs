@@ -29,6 +29,7 @@ internal static class ConsoleApi
         {
             throw PveException.Failed($"VM {guest.VmId} is not running");
         }
+
         Open(call, json, "vncproxy", call.Path["vmid"]);
     }
 
@@ -69,6 +70,7 @@ internal static class ConsoleApi
                 json.WriteString("password"u8, Guid.NewGuid().ToString("N")[..8]);
             }
         }
+
         json.WriteEndObject();
     }
 

@@ -12,13 +12,21 @@ internal static class ContentApi
         var storage = Online(call);
         var content = call.Optional("content");
         var vmid = call.Number("vmid");
-        json.Objects(storage.On(call.Node).Where(v => (content is null || v.Content == content)
-            && (vmid is null || v.VmId == vmid) && MayRead(call, storage, v)), volume =>
-        {
-            json.WriteString("volid"u8, volume.VolId);
-            json.WriteString("content"u8, volume.Content);
-            Write(volume, json);
-        });
+        json.Objects(
+            storage
+                .On(call.Node)
+                .Where(v =>
+                    (content is null || v.Content == content)
+                    && (vmid is null || v.VmId == vmid)
+                    && MayRead(call, storage, v)
+                ),
+            volume =>
+            {
+                json.WriteString("volid"u8, volume.VolId);
+                json.WriteString("content"u8, volume.Content);
+                Write(volume, json);
+            }
+        );
     }
 
     public static void Read(Call call, Utf8JsonWriter json)
@@ -28,6 +36,7 @@ internal static class ContentApi
         {
             throw Rights.Denied("/storage/" + call.Path["storage"], "Datastore.AllocateSpace");
         }
+
         json.WriteStartObject();
         json.WriteString("path"u8, "/dev/" + volume.VolId.Replace(':', '/'));
         Write(volume, json);
@@ -37,8 +46,13 @@ internal static class ContentApi
     public static void Update(Call call, Utf8JsonWriter json)
     {
         call.Rights.Require("/storage/" + call.Path["storage"], "Datastore.Allocate");
-        call.Cluster.UpdateVolume(call.Node, call.Path["storage"], VolumeId(call), call.Optional("notes"),
-            call.Arguments.ContainsKey("protected") ? call.Flag("protected") : null);
+        call.Cluster.UpdateVolume(
+            call.Node,
+            call.Path["storage"],
+            VolumeId(call),
+            call.Optional("notes"),
+            call.Arguments.ContainsKey("protected") ? call.Flag("protected") : null
+        );
     }
 
     public static void Remove(Call call, Utf8JsonWriter json)
@@ -46,8 +60,8 @@ internal static class ContentApi
         var storage = call.Path["storage"];
         var id = VolumeId(call);
         var volume = call.Cluster.StorageOn(call.Node, storage).Find(id, call.Node);
-        var backup = volume is { Content: "backup", VmId: { } owner }
-            && call.Rights.OnGuest(owner, Privileges.Of("VM.Backup"));
+        var backup =
+            volume is { Content: "backup", VmId: { } owner } && call.Rights.OnGuest(owner, Privileges.Of("VM.Backup"));
         call.Rights.Require("/storage/" + storage, backup ? "Datastore.AllocateSpace" : "Datastore.Allocate");
         json.WriteStringValue(call.Cluster.DeleteVolume(call.Node, storage, id, call.User));
     }
@@ -56,8 +70,9 @@ internal static class ContentApi
     {
         var name = FileName(call);
         var size = long.Parse(call.Optional(Api.Upload.Size) ?? "0", CultureInfo.InvariantCulture);
-        json.WriteStringValue(call.Cluster.StoreUpload(
-            call.Node, call.Path["storage"], call.Text("content"), name, size, call.User));
+        json.WriteStringValue(
+            call.Cluster.StoreUpload(call.Node, call.Path["storage"], call.Text("content"), name, size, call.User)
+        );
     }
 
     public static void Download(Call call, Utf8JsonWriter json)
@@ -66,21 +81,23 @@ internal static class ContentApi
         {
             throw PveException.Parameter("url", "value does not match the regex pattern");
         }
-        json.WriteStringValue(call.Cluster.Download(
-            call.Node, call.Path["storage"], call.Text("content"), FileName(call), url, call.User));
+
+        json.WriteStringValue(
+            call.Cluster.Download(call.Node, call.Path["storage"], call.Text("content"), FileName(call), url, call.User)
+        );
     }
 
     public static void PrunePlan(Call call, Utf8JsonWriter json) => json.Objects(Plan(call), entry =>
-    {
-        json.WriteString("volid"u8, entry.Volume.VolId);
-        json.WriteString("mark"u8, entry.Mark);
-        json.WriteString("type"u8, entry.Volume.Subtype);
-        json.WriteNumber("ctime"u8, entry.Volume.Created.ToUnixTimeSeconds());
-        if (entry.Volume.VmId is { } vmid)
         {
-            json.WriteNumber("vmid"u8, vmid);
-        }
-    });
+            json.WriteString("volid"u8, entry.Volume.VolId);
+            json.WriteString("mark"u8, entry.Mark);
+            json.WriteString("type"u8, entry.Volume.Subtype);
+            json.WriteNumber("ctime"u8, entry.Volume.Created.ToUnixTimeSeconds());
+            if (entry.Volume.VmId is { } vmid)
+            {
+                json.WriteNumber("vmid"u8, vmid);
+            }
+        });
 
     public static void Prune(Call call, Utf8JsonWriter json)
     {
@@ -89,19 +106,25 @@ internal static class ContentApi
         var doomed = Plan(call).Where(p => p.Mark == "remove").Select(p => p.Volume).ToArray();
         var storage = call.Cluster.Storage(call.Path["storage"]);
         json.WriteStringValue(call.Cluster.Launch(call.LiveNode, "prunebackups", storage.Id, call.User, run =>
-        {
-            foreach (var volume in doomed)
             {
-                storage.Remove(volume);
-                run.Log($"removed backup '{volume.VolId}'");
-            }
-            run.Done();
-        }));
+                foreach (var volume in doomed)
+                {
+                    storage.Remove(volume);
+                    run.Log($"removed backup '{volume.VolId}'");
+                }
+
+                run.Done();
+            }));
     }
 
-    private static IReadOnlyList<(StorageVolume Volume, string Mark)> Plan(Call call) => call.Cluster.PrunePreview(
-        call.Node, call.Path["storage"], call.Optional("prune-backups") ?? "keep-all=1", call.Number("vmid"),
-            call.Optional("type"));
+    private static IReadOnlyList<(StorageVolume Volume, string Mark)> Plan(Call call) =>
+        call.Cluster.PrunePreview(
+            call.Node,
+            call.Path["storage"],
+            call.Optional("prune-backups") ?? "keep-all=1",
+            call.Number("vmid"),
+            call.Optional("type")
+        );
 
     private static VirtualStorage Online(Call call)
     {
@@ -115,7 +138,8 @@ internal static class ContentApi
         return volume.Contains(':', StringComparison.Ordinal) ? volume : $"{call.Path["storage"]}:{volume}";
     }
 
-    private static StorageVolume Find(Call call) => Online(call).Find(VolumeId(call), call.Node)
+    private static StorageVolume Find(Call call) =>
+        Online(call).Find(VolumeId(call), call.Node)
         ?? throw PveException.Failed($"volume '{VolumeId(call)}' does not exist");
 
     private static string FileName(Call call)
@@ -129,19 +153,26 @@ internal static class ContentApi
             _ => true,
         };
         return fits && !name.Contains('/', StringComparison.Ordinal) && name.Length is > 0 and <= 255
-            ? name : throw PveException.Parameter("filename", "wrong file extension");
+            ? name
+            : throw PveException.Parameter("filename", "wrong file extension");
     }
 
     private static bool MayRead(Call call, VirtualStorage storage, StorageVolume volume)
     {
         var path = "/storage/" + storage.Id;
-        return call.Rights.Has(path, Privileges.Of("Datastore.Allocate")) || (volume.Content, volume.VmId) switch
-        {
-            ("iso" or "vztmpl" or "import", _) => call.Rights.HasAny(path, Privileges.Of("Datastore.Audit", "Datastore.AllocateSpace")),
-            ("backup", { } vmid) => call.Rights.Has(path, Privileges.Of("Datastore.AllocateSpace")) && call.Rights.OnGuest(vmid, Privileges.Of("VM.Backup")),
-            ("images" or "rootdir", { } vmid) => call.Rights.Has(path, Privileges.Of("Datastore.Audit")) && call.Rights.OnGuest(vmid, Privileges.Of("VM.Config.Disk")),
-            _ => false,
-        };
+        return call.Rights.Has(path, Privileges.Of("Datastore.Allocate"))
+            || (volume.Content, volume.VmId) switch
+            {
+                ("iso" or "vztmpl" or "import", _) => call.Rights.HasAny(
+                    path,
+                    Privileges.Of("Datastore.Audit", "Datastore.AllocateSpace")
+                ),
+                ("backup", { } vmid) => call.Rights.Has(path, Privileges.Of("Datastore.AllocateSpace"))
+                    && call.Rights.OnGuest(vmid, Privileges.Of("VM.Backup")),
+                ("images" or "rootdir", { } vmid) => call.Rights.Has(path, Privileges.Of("Datastore.Audit"))
+                    && call.Rights.OnGuest(vmid, Privileges.Of("VM.Config.Disk")),
+                _ => false,
+            };
     }
 
     private static void Write(StorageVolume volume, Utf8JsonWriter json)
@@ -154,12 +185,14 @@ internal static class ContentApi
         {
             json.WriteNumber("vmid"u8, vmid);
         }
+
         json.OptionalText("parent"u8, volume.Parent);
         json.OptionalText("notes"u8, volume.Notes);
         if (volume.Content != "backup")
         {
             return;
         }
+
         json.OptionalText("subtype"u8, volume.Subtype);
         json.Flag("protected"u8, volume.Protected);
         if (volume.Verification is { } state)

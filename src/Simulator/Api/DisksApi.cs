@@ -12,8 +12,10 @@ internal static class DisksApi
         json.Objects(call.LiveNode.Disks.Where(d => !d.Gone && (!unused || d.Used is null)), disk =>
         {
             json.WriteString("devpath"u8, disk.Device);
-            json.WriteString("by_id_link"u8,
-                $"/dev/disk/by-id/{(disk.Type == "nvme" ? "nvme" : "ata")}-{disk.Model.Replace(' ', '_')}_{disk.Serial}");
+            json.WriteString(
+                "by_id_link"u8,
+                $"/dev/disk/by-id/{(disk.Type == "nvme" ? "nvme" : "ata")}-{disk.Model.Replace(' ', '_')}_{disk.Serial}"
+            );
             json.WriteString("model"u8, disk.Model);
             json.WriteString("serial"u8, disk.Serial);
             json.WriteString("vendor"u8, disk.Vendor);
@@ -43,6 +45,7 @@ internal static class DisksApi
             json.WriteEndObject();
             return;
         }
+
         WriteWear(json, disk);
         if (disk.Type == "nvme")
         {
@@ -54,39 +57,47 @@ internal static class DisksApi
             json.WriteString("type"u8, "ata");
             json.WritePropertyName("attributes"u8);
             json.Objects<(int Id, string Name, int Value, int Threshold, string Raw)>(
-            [
-                (5, "Reallocated_Sector_Ct", disk.ReallocatedSectors > 0 ? 62 : 100, 10,
-                    Number(disk.ReallocatedSectors)),
-                (9, "Power_On_Hours", 98, 0, Number(disk.PowerOnHours)),
-                (194, "Temperature_Celsius", 100 - disk.Temperature, 0, Number(disk.Temperature)),
-                (197, "Current_Pending_Sector", disk.PendingSectors > 0 ? 71 : 100, 0, Number(disk.PendingSectors)),
-                (199, "UDMA_CRC_Error_Count", 100, 0, "0"),
-            ], row =>
-            {
-                json.WriteString("id"u8, row.Id.ToString(CultureInfo.InvariantCulture).PadLeft(3));
-                json.WriteString("name"u8, row.Name);
-                json.WriteNumber("value"u8, row.Value);
-                json.WriteNumber("normalized"u8, row.Value);
-                json.WriteNumber("worst"u8, row.Value);
-                json.WriteNumber("threshold"u8, row.Threshold);
-                json.WriteString("fail"u8, row.Value < row.Threshold ? "NOW" : "-");
-                json.WriteString("flags"u8, "-O--CK");
-                json.WriteString("raw"u8, row.Raw);
-            });
+                [
+                    (
+                        5,
+                        "Reallocated_Sector_Ct",
+                        disk.ReallocatedSectors > 0 ? 62 : 100,
+                        10,
+                        Number(disk.ReallocatedSectors)
+                    ),
+                    (9, "Power_On_Hours", 98, 0, Number(disk.PowerOnHours)),
+                    (194, "Temperature_Celsius", 100 - disk.Temperature, 0, Number(disk.Temperature)),
+                    (197, "Current_Pending_Sector", disk.PendingSectors > 0 ? 71 : 100, 0, Number(disk.PendingSectors)),
+                    (199, "UDMA_CRC_Error_Count", 100, 0, "0"),
+                ],
+                row =>
+                {
+                    json.WriteString("id"u8, row.Id.ToString(CultureInfo.InvariantCulture).PadLeft(3));
+                    json.WriteString("name"u8, row.Name);
+                    json.WriteNumber("value"u8, row.Value);
+                    json.WriteNumber("normalized"u8, row.Value);
+                    json.WriteNumber("worst"u8, row.Value);
+                    json.WriteNumber("threshold"u8, row.Threshold);
+                    json.WriteString("fail"u8, row.Value < row.Threshold ? "NOW" : "-");
+                    json.WriteString("flags"u8, "-O--CK");
+                    json.WriteString("raw"u8, row.Raw);
+                }
+            );
         }
+
         json.WriteEndObject();
     }
 
     public static void Pools(Call call, Utf8JsonWriter json) => json.Objects(call.LiveNode.Zpools, pool =>
-    {
-        json.WriteString("name"u8, pool.Name);
-        json.WriteNumber("size"u8, pool.Size);
-        json.WriteNumber("alloc"u8, pool.Allocated);
-        json.WriteNumber("free"u8, pool.Free);
-        json.WriteNumber("frag"u8, pool.Fragmentation);
-        json.WriteNumber("dedup"u8, 1.00m);
-        json.WriteString("health"u8, pool.Health);
-    });
+        {
+            json.WriteString("name"u8, pool.Name);
+            json.WriteNumber("size"u8, pool.Size);
+            json.WriteNumber("alloc"u8, pool.Allocated);
+            json.WriteNumber("free"u8, pool.Free);
+            json.WriteNumber("frag"u8, pool.Fragmentation);
+            json.WriteNumber("dedup"u8, 1.00m);
+            json.WriteString("health"u8, pool.Health);
+        });
 
     public static void Pool(Call call, Utf8JsonWriter json)
     {
@@ -100,10 +111,13 @@ internal static class DisksApi
         json.WriteString("errors"u8, pool.Errors);
         if (pool.Health != "ONLINE")
         {
-            json.WriteString("status"u8,
-                "One or more devices could not be used because the label is missing or invalid.");
+            json.WriteString(
+                "status"u8,
+                "One or more devices could not be used because the label is missing or invalid."
+            );
             json.WriteString("action"u8, "Replace the device using 'zpool replace'.");
         }
+
         json.WriteStartArray("children"u8);
         WriteDevice(json, pool.Name, pool.Health, false, () =>
         {
@@ -112,6 +126,7 @@ internal static class DisksApi
                 WriteLeaves(json, pool);
                 return;
             }
+
             WriteDevice(json, pool.Layout, pool.Health, false, () => WriteLeaves(json, pool));
         });
         json.WriteEndArray();
@@ -196,13 +211,17 @@ internal static class DisksApi
             children();
             json.WriteEndArray();
         }
+
         json.WriteEndObject();
     }
 
-    private static string Report(VirtualDisk disk) => string.Create(CultureInfo.InvariantCulture,
-        $"\nSMART/Health Information (NVMe Log 0x02)\nCritical Warning:    {(disk.Health == "PASSED" ? "0x00" : "0x04")}\n"
-        + $"Temperature:    {disk.Temperature} Celsius\nPercentage Used:    {100 - (disk.Wearout ?? 100)}%\n"
-        + $"Power On Hours:    {disk.PowerOnHours}\nMedia and Data Integrity Errors:    {disk.ReallocatedSectors}\n");
+    private static string Report(VirtualDisk disk) =>
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $"\nSMART/Health Information (NVMe Log 0x02)\nCritical Warning:    {(disk.Health == "PASSED" ? "0x00" : "0x04")}\n"
+                + $"Temperature:    {disk.Temperature} Celsius\nPercentage Used:    {100 - (disk.Wearout ?? 100)}%\n"
+                + $"Power On Hours:    {disk.PowerOnHours}\nMedia and Data Integrity Errors:    {disk.ReallocatedSectors}\n"
+        );
 
     private static string Number(int value) => value.ToString(CultureInfo.InvariantCulture);
 }

@@ -30,7 +30,7 @@ internal sealed record Endpoint(string Method, string Path, string Privileges, s
     public bool Socket { get; init; }
 
     public IReadOnlyList<Parameter> Declared { get; } =
-        [.. Parameters.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(Parameter.Parse)];
+    [.. Parameters.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(Parameter.Parse)];
 
     public string[] Segments { get; } = Path.Split('/', StringSplitOptions.RemoveEmptyEntries);
 
@@ -45,12 +45,16 @@ internal sealed record Endpoint(string Method, string Path, string Privileges, s
                     return parameter;
                 }
             }
-            else if (name.Length > parameter.Stem.Length && name.StartsWith(parameter.Stem, StringComparison.Ordinal)
-                && name.AsSpan(parameter.Stem.Length).ContainsAnyExceptInRange('0', '9') == false)
+            else if (
+                name.Length > parameter.Stem.Length
+                && name.StartsWith(parameter.Stem, StringComparison.Ordinal)
+                && name.AsSpan(parameter.Stem.Length).ContainsAnyExceptInRange('0', '9') == false
+            )
             {
                 return parameter;
             }
         }
+
         return null;
     }
 }

@@ -11,16 +11,27 @@ internal static partial class EndpointTable
     private const string GuestAudit = "/vms/{vmid} VM.Audit";
     private const string GuestPower = "/vms/{vmid} VM.PowerMgmt";
     private const string AgentSight = "/vms/{vmid} VM.GuestAgent.Audit|VM.GuestAgent.Unrestricted";
-    private const string ConfigRights = "/vms/{vmid} VM.Config.Disk|VM.Config.CDROM|VM.Config.CPU|VM.Config.Memory|"
+    private const string ConfigRights =
+        "/vms/{vmid} VM.Config.Disk|VM.Config.CDROM|VM.Config.CPU|VM.Config.Memory|"
         + "VM.Config.Network|VM.Config.HWType|VM.Config.Options|VM.Config.Cloudinit";
 
     private static readonly Endpoint[] Endpoints =
-        [.. Cluster(), .. Access(), .. Nodes(), .. Host(), .. Storages(), .. Qemu(), .. Lxc()];
+    [
+        .. Cluster(),
+        .. Access(),
+        .. Nodes(),
+        .. Host(),
+        .. Storages(),
+        .. Qemu(),
+        .. Lxc(),
+    ];
 
     private static readonly Endpoint QemuSettings = Endpoints.First(e =>
-        e is { Method: "PUT", Path: "/nodes/{node}/qemu/{vmid}/config" });
+        e is { Method: "PUT", Path: "/nodes/{node}/qemu/{vmid}/config" }
+    );
     private static readonly Endpoint LxcSettings = Endpoints.First(e =>
-        e is { Method: "PUT", Path: "/nodes/{node}/lxc/{vmid}/config" });
+        e is { Method: "PUT", Path: "/nodes/{node}/lxc/{vmid}/config" }
+    );
 
     public static IReadOnlyList<Endpoint> All() => Endpoints;
 

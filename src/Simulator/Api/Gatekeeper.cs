@@ -22,12 +22,15 @@ internal static class Gatekeeper
         {
             return;
         }
+
         if (rule == Root)
         {
-            _ = call.Rights.Principal.IsRoot ? true
+            _ = call.Rights.Principal.IsRoot
+                ? true
                 : throw new PveException(403, "Permission check failed (user != root@pam)");
             return;
         }
+
         foreach (var demand in rule.Split(" and "))
         {
             var alternatives = demand.Split(" or ");
@@ -45,7 +48,8 @@ internal static class Gatekeeper
         foreach (var (name, values) in call.Arguments)
         {
             var parameter = call.Endpoint.Find(name);
-            var problem = parameter is not null ? parameter.Check(values)
+            var problem =
+                parameter is not null ? parameter.Check(values)
                 : call.Path.ContainsKey(name) ? null
                 : "property is not defined in schema and the schema does not allow additional properties";
             if (problem is not null)
@@ -53,6 +57,7 @@ internal static class Gatekeeper
                 errors[name] = problem + "\n";
             }
         }
+
         foreach (var parameter in call.Endpoint.Declared)
         {
             if (!parameter.Optional && !call.Arguments.ContainsKey(parameter.Name))
@@ -60,15 +65,18 @@ internal static class Gatekeeper
                 errors[parameter.Name] = "property is missing and it is not optional\n";
             }
         }
+
         foreach (var (name, value) in call.Path)
         {
             var format = name is "vmid" or "node" or "storage" or "snapname"
-                ? Parameter.Parse($"{name}:{name}").Check([value]) : null;
+                ? Parameter.Parse($"{name}:{name}").Check([value])
+                : null;
             if (format is not null)
             {
                 errors[name] = format + "\n";
             }
         }
+
         if (errors.Count > 0)
         {
             throw new PveException(400, "Parameter verification failed.", errors);
@@ -78,11 +86,10 @@ internal static class Gatekeeper
     private static bool Holds(Call call, string rule)
     {
         var (path, privileges) = Expand(call, rule);
-        return privileges == "self"
-            ? call.Rights.Principal.User == call.Optional("userid")
+        return privileges == "self" ? call.Rights.Principal.User == call.Optional("userid")
             : privileges.Contains('|', StringComparison.Ordinal)
                 ? call.Rights.HasAny(path, Privileges.Of(privileges.Split('|')))
-                : call.Rights.Has(path, Privileges.Of(privileges.Split('+')));
+            : call.Rights.Has(path, Privileges.Of(privileges.Split('+')));
     }
 
     private static (string Path, string Privileges) Expand(Call call, string rule)
@@ -92,15 +99,20 @@ internal static class Gatekeeper
         {
             return ("/access", rule);
         }
+
         var path = rule[..space];
-        for (var open = path.IndexOf('{', StringComparison.Ordinal); open >= 0; open = path.IndexOf('{',
-            StringComparison.Ordinal))
+        for (
+            var open = path.IndexOf('{', StringComparison.Ordinal);
+            open >= 0;
+            open = path.IndexOf('{', StringComparison.Ordinal)
+        )
         {
             var close = path.IndexOf('}', open);
             var name = path[(open + 1)..close];
             var value = name == "node" ? call.Node : call.Optional(name) ?? "";
             path = path[..open] + value + path[(close + 1)..];
         }
+
         return (path.Length > 1 ? path.TrimEnd('/') : path, rule[(space + 1)..]);
     }
 }

@@ -12,19 +12,22 @@ internal static class GuestsApi
     {
         var kind = call.Endpoint.Path.EndsWith("lxc", StringComparison.Ordinal) ? GuestKind.Lxc : GuestKind.Qemu;
         var node = call.LiveNode.Name;
-        json.Objects(call.Cluster.GuestsOn(node).Where(g => g.Kind == kind && call.Rights.OnGuest(g.VmId, VmAudit)),
+        json.Objects(
+            call.Cluster.GuestsOn(node).Where(g => g.Kind == kind && call.Rights.OnGuest(g.VmId, VmAudit)),
             guest =>
-        {
-            WriteState(call, guest, json, call.Flag("full"));
-            if (guest.Kind == GuestKind.Qemu && call.Flag("full"))
             {
-                WriteMachine(call, guest, json);
+                WriteState(call, guest, json, call.Flag("full"));
+                if (guest.Kind == GuestKind.Qemu && call.Flag("full"))
+                {
+                    WriteMachine(call, guest, json);
+                }
+
+                if (guest.Template)
+                {
+                    json.WriteNumber("template"u8, 1);
+                }
             }
-            if (guest.Template)
-            {
-                json.WriteNumber("template"u8, 1);
-            }
-        });
+        );
     }
 
     public static void Current(Call call, Utf8JsonWriter json)
@@ -36,6 +39,7 @@ internal static class GuestsApi
         {
             json.WriteNumber("template"u8, 1);
         }
+
         json.WriteStartObject("ha"u8);
         var ha = call.Cluster.Managed(guest);
         json.Flag("managed"u8, ha is not null);
@@ -43,6 +47,7 @@ internal static class GuestsApi
         {
             json.WriteString("state"u8, ha.Requested);
         }
+
         json.WriteEndObject();
         if (guest.Kind == GuestKind.Qemu)
         {
@@ -50,8 +55,10 @@ internal static class GuestsApi
             {
                 json.WriteNumber("agent"u8, 1);
             }
+
             WriteMachine(call, guest, json);
         }
+
         json.WriteEndObject();
     }
 
@@ -76,6 +83,7 @@ internal static class GuestsApi
         {
             json.WriteNumber("pid"u8, guest.Pid);
         }
+
         var lxc = guest.Kind == GuestKind.Lxc;
         if (lxc)
         {
@@ -87,6 +95,7 @@ internal static class GuestsApi
         {
             json.WriteNumber("memhost"u8, sample.MemoryHost);
         }
+
         json.WriteNumber("diskread"u8, lxc || full ? sample.DiskRead : 0);
         json.WriteNumber("diskwrite"u8, lxc || full ? sample.DiskWrite : 0);
         if (guest.Running)
@@ -98,13 +107,20 @@ internal static class GuestsApi
     private static void WritePressure(VirtualGuest guest, in GuestSample sample, Utf8JsonWriter json)
     {
         ReadOnlySpan<string> names =
-            ["pressurecpusome", "pressurecpufull", "pressureiosome", "pressureiofull", "pressurememorysome",
-                "pressurememoryfull"];
+        [
+            "pressurecpusome",
+            "pressurecpufull",
+            "pressureiosome",
+            "pressureiofull",
+            "pressurememorysome",
+            "pressurememoryfull",
+        ];
         foreach (var name in names)
         {
-            var value = name.EndsWith("some", StringComparison.Ordinal)
-                && name.Contains("cpu", StringComparison.Ordinal)
-                ? Math.Round(Math.Max(0, sample.Cpu - .6) * 40, 2) : 0;
+            var value =
+                name.EndsWith("some", StringComparison.Ordinal) && name.Contains("cpu", StringComparison.Ordinal)
+                    ? Math.Round(Math.Max(0, sample.Cpu - .6) * 40, 2)
+                    : 0;
             if (guest.Kind == GuestKind.Lxc)
             {
                 json.WriteString(name, value.ToString("F2", System.Globalization.CultureInfo.InvariantCulture));
@@ -123,6 +139,7 @@ internal static class GuestsApi
         {
             return;
         }
+
         var sample = call.Cluster.Sample(guest);
         json.WriteString("running-machine"u8, "pc-i440fx-10.1+pve0");
         json.WriteString("running-qemu"u8, "10.1.2");
@@ -153,6 +170,7 @@ internal static class GuestsApi
             json.WriteNumber("wr_bytes"u8, sample.DiskWrite);
             json.WriteEndObject();
         }
+
         json.WriteEndObject();
     }
 }

@@ -24,10 +24,12 @@ internal static class HaApi
         {
             WriteManagers(cluster, json);
         }
+
         foreach (var resource in cluster.HaResources.Values)
         {
             WriteService(resource, json);
         }
+
         json.WriteEndArray();
     }
 
@@ -41,8 +43,14 @@ internal static class HaApi
         json.WriteStartObject("node_status"u8);
         foreach (var node in cluster.Nodes.Values)
         {
-            json.WriteString(node.Name, node.Maintenance ? "maintenance" : node.Member ? "online" : "unknown");
+            json.WriteString(
+                node.Name,
+                node.Maintenance ? "maintenance"
+                    : node.Member ? "online"
+                    : "unknown"
+            );
         }
+
         json.WriteEndObject();
         json.WriteStartObject("service_status"u8);
         foreach (var resource in cluster.HaResources.Values)
@@ -53,6 +61,7 @@ internal static class HaApi
             json.WriteNumber("running"u8, resource.State == "started" ? 1 : 0);
             json.WriteEndObject();
         }
+
         json.WriteEndObject();
         json.WriteEndObject();
         json.WriteStartObject("quorum"u8);
@@ -70,13 +79,18 @@ internal static class HaApi
             json.WriteNumber("timestamp"u8, (node.LostAt ?? cluster.Now).ToUnixTimeSeconds());
             json.WriteEndObject();
         }
+
         json.WriteEndObject();
         json.WriteEndObject();
     }
 
-    public static void List(Call call, Utf8JsonWriter json) => json.Objects(
-        call.Cluster.HaResources.Values.Where(r => call.Optional("type") is not { } type
-            || r.Sid.StartsWith(type, StringComparison.Ordinal)), r => WriteConfig(r, json));
+    public static void List(Call call, Utf8JsonWriter json) =>
+        json.Objects(
+            call.Cluster.HaResources.Values.Where(r =>
+                call.Optional("type") is not { } type || r.Sid.StartsWith(type, StringComparison.Ordinal)
+            ),
+            r => WriteConfig(r, json)
+        );
 
     public static void Read(Call call, Utf8JsonWriter json)
     {
@@ -85,20 +99,33 @@ internal static class HaApi
         json.WriteEndObject();
     }
 
-    public static void Add(Call call, Utf8JsonWriter json) => call.Cluster.AddHa(
-        call.Text("sid"), State(call) ?? "started", call.Optional("group"), call.Optional("comment"),
-        call.Number("max_restart") ?? 1, call.Number("max_relocate") ?? 1);
+    public static void Add(Call call, Utf8JsonWriter json) =>
+        call.Cluster.AddHa(
+            call.Text("sid"),
+            State(call) ?? "started",
+            call.Optional("group"),
+            call.Optional("comment"),
+            call.Number("max_restart") ?? 1,
+            call.Number("max_relocate") ?? 1
+        );
 
-    public static void Update(Call call, Utf8JsonWriter json) => call.Cluster.UpdateHa(
-        call.Path["sid"], State(call), call.Optional("group"), call.Optional("comment"),
-        call.Number("max_restart"), call.Number("max_relocate"));
+    public static void Update(Call call, Utf8JsonWriter json) =>
+        call.Cluster.UpdateHa(
+            call.Path["sid"],
+            State(call),
+            call.Optional("group"),
+            call.Optional("comment"),
+            call.Number("max_restart"),
+            call.Number("max_relocate")
+        );
 
     public static void Remove(Call call, Utf8JsonWriter json) => call.Cluster.RemoveHa(call.Path["sid"]);
 
     public static void Migrate(Call call, Utf8JsonWriter json)
     {
         var resource = call.Cluster.FindHa(call.Path["sid"]);
-        var guest = call.Cluster.FindGuest(resource.VmId) ?? throw PveException.Failed($"no such resource '{resource.Sid}'");
+        var guest = call.Cluster.FindGuest(resource.VmId)
+            ?? throw PveException.Failed($"no such resource '{resource.Sid}'");
         var target = call.Text("node");
         call.Cluster.Migrate(guest, target, call.User, new MigrationOptions { Online = true, Restart = true });
         json.WriteStartObject();
@@ -134,8 +161,11 @@ internal static class HaApi
         foreach (var node in cluster.Nodes.Values)
         {
             var heard = node.LostAt ?? cluster.Now;
-            var state = cluster.Now - heard > Dead ? "old timestamp - dead?"
-                : node.Maintenance ? "maintenance mode" : Active(cluster, node) ? "active" : "idle";
+            var state =
+                cluster.Now - heard > Dead ? "old timestamp - dead?"
+                : node.Maintenance ? "maintenance mode"
+                : Active(cluster, node) ? "active"
+                : "idle";
             json.WriteStartObject();
             json.WriteString("id"u8, "lrm:" + node.Name);
             json.WriteString("type"u8, "lrm");
@@ -173,8 +203,10 @@ internal static class HaApi
         json.WriteNumber("max_restart"u8, resource.MaxRestart);
         json.WriteNumber("max_relocate"u8, resource.MaxRelocate);
         json.Flag("failback"u8, resource.Failback);
-        json.WriteString("digest"u8,
-            Noise.Key(resource.VmId, resource.Requested).ToString("x16", CultureInfo.InvariantCulture));
+        json.WriteString(
+            "digest"u8,
+            Noise.Key(resource.VmId, resource.Requested).ToString("x16", CultureInfo.InvariantCulture)
+        );
     }
 
     private static string Stamp(DateTimeOffset at) =>

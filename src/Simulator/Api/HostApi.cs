@@ -18,8 +18,13 @@ internal static class HostApi
         var node = call.LiveNode;
         json.WriteStartArray();
         WriteInstalled(json, "proxmox-ve", "9.1.0", "The Proxmox Virtual Environment", ("RunningKernel", node.Kernel));
-        WriteInstalled(json, "pve-manager", node.PveVersion, "Proxmox Virtual Environment Management Tools",
-            ("ManagerVersion", $"{node.PveVersion}/{node.RepoId}"));
+        WriteInstalled(
+            json,
+            "pve-manager",
+            node.PveVersion,
+            "Proxmox Virtual Environment Management Tools",
+            ("ManagerVersion", $"{node.PveVersion}/{node.RepoId}")
+        );
         foreach (var update in node.Updates)
         {
             if (update.Package != "pve-manager")
@@ -27,6 +32,7 @@ internal static class HostApi
                 WriteInstalled(json, update.Package, update.OldVersion, update.Description, null);
             }
         }
+
         json.WriteEndArray();
     }
 
@@ -51,6 +57,7 @@ internal static class HostApi
         {
             json.WriteString(string.Create(CultureInfo.InvariantCulture, $"dns{i + 1}"), node.Dns[i]);
         }
+
         json.WriteEndObject();
     }
 
@@ -63,25 +70,28 @@ internal static class HostApi
         {
             json.WriteString("message"u8, "There is no subscription key");
         }
-        json.WriteString("serverid"u8,
-            Noise.Key(call.Cluster.Seed, node.Name).ToString("X16", CultureInfo.InvariantCulture));
+
+        json.WriteString(
+            "serverid"u8,
+            Noise.Key(call.Cluster.Seed, node.Name).ToString("X16", CultureInfo.InvariantCulture)
+        );
         json.WriteString("url"u8, "https://www.proxmox.com/en/proxmox-virtual-environment/pricing");
         json.WriteEndObject();
     }
 
     public static void Certificates(Call call, Utf8JsonWriter json) =>
         json.Objects(call.LiveNode.Certificates, certificate =>
-    {
-        json.WriteString("filename"u8, certificate.FileName);
-        json.WriteString("subject"u8, certificate.Subject);
-        json.WriteString("issuer"u8, certificate.Issuer);
-        json.WriteNumber("notbefore"u8, certificate.NotBefore.ToUnixTimeSeconds());
-        json.WriteNumber("notafter"u8, certificate.NotAfter.ToUnixTimeSeconds());
-        json.WriteString("fingerprint"u8, certificate.Fingerprint);
-        json.Texts("san"u8, certificate.San);
-        json.WriteString("public-key-type"u8, "id-ecPublicKey");
-        json.WriteNumber("public-key-bits"u8, 256);
-    });
+        {
+            json.WriteString("filename"u8, certificate.FileName);
+            json.WriteString("subject"u8, certificate.Subject);
+            json.WriteString("issuer"u8, certificate.Issuer);
+            json.WriteNumber("notbefore"u8, certificate.NotBefore.ToUnixTimeSeconds());
+            json.WriteNumber("notafter"u8, certificate.NotAfter.ToUnixTimeSeconds());
+            json.WriteString("fingerprint"u8, certificate.Fingerprint);
+            json.Texts("san"u8, certificate.San);
+            json.WriteString("public-key-type"u8, "id-ecPublicKey");
+            json.WriteNumber("public-key-bits"u8, 256);
+        });
 
     public static void Config(Call call, Utf8JsonWriter json)
     {
@@ -89,40 +99,57 @@ internal static class HostApi
         json.WriteStartObject();
         json.OptionalText("description"u8, node.Description);
         json.OptionalText("wakeonlan"u8, node.WakeOnLan ? node.Mac : null);
-        json.WriteString("digest"u8,
-            Noise.Key(node.NodeId, node.Description ?? "").ToString("x16", CultureInfo.InvariantCulture));
+        json.WriteString(
+            "digest"u8,
+            Noise.Key(node.NodeId, node.Description ?? "").ToString("x16", CultureInfo.InvariantCulture)
+        );
         json.WriteEndObject();
     }
 
-    public static void UpdateConfig(Call call, Utf8JsonWriter json) => call.Cluster.UpdateNode(
-        call.Node, call.Items("delete").Contains("description") ? null
-            : call.Optional("description") ?? call.LiveNode.Description);
+    public static void UpdateConfig(Call call, Utf8JsonWriter json) =>
+        call.Cluster.UpdateNode(
+            call.Node,
+            call.Items("delete").Contains("description")
+                ? null
+                : call.Optional("description") ?? call.LiveNode.Description
+        );
 
     public static void Report(Call call, Utf8JsonWriter json)
     {
         var node = call.LiveNode;
         call.Pause = TimeSpan.FromSeconds(1);
-        var text = new StringBuilder("==== general system info ====\n\n# hostname\n").Append(node.Name)
-            .Append("\n\n# pveversion --verbose\nproxmox-ve: 9.1.0 (running kernel: ").Append(node.Kernel).Append(")\npve-manager: ")
-            .Append(node.PveVersion).Append("\n\n==== info about guests ====\n\n# qm list\n");
+        var text = new StringBuilder("==== general system info ====\n\n# hostname\n")
+            .Append(node.Name)
+            .Append("\n\n# pveversion --verbose\nproxmox-ve: 9.1.0 (running kernel: ")
+            .Append(node.Kernel)
+            .Append(")\npve-manager: ")
+            .Append(node.PveVersion)
+            .Append("\n\n==== info about guests ====\n\n# qm list\n");
         foreach (var guest in call.Cluster.GuestsOn(node.Name))
         {
             text.Append(guest.VmId).Append(' ').Append(guest.Name).Append(' ').Append(guest.Status).Append('\n');
         }
+
         json.WriteStringValue(text.ToString());
     }
 
     public static void Journal(Call call, Utf8JsonWriter json)
     {
         var node = call.LiveNode;
-        var lines = call.Cluster.Journal(node, call.Number("lastentries") ?? 500, null, Moment(call, "since"),
-            Moment(call, "until"));
+        var lines = call.Cluster.Journal(
+            node,
+            call.Number("lastentries") ?? 500,
+            null,
+            Moment(call, "since"),
+            Moment(call, "until")
+        );
         json.WriteStartArray();
         json.WriteStringValue(Cursor(lines.Count > 0 ? lines[0].At : call.Cluster.Now));
         foreach (var line in lines)
         {
             json.WriteStringValue(NodeJournal.Text(line, node.Name));
         }
+
         json.WriteStringValue(Cursor(lines.Count > 0 ? lines[^1].At : call.Cluster.Now));
         json.WriteEndArray();
     }
@@ -130,44 +157,64 @@ internal static class HostApi
     public static void Syslog(Call call, Utf8JsonWriter json)
     {
         var node = call.LiveNode;
-        var lines = call.Cluster.Journal(node, 5000, Unit(call.Optional("service")), Text(call, "since"),
-            Text(call, "until"));
+        var lines = call.Cluster.Journal(
+            node,
+            5000,
+            Unit(call.Optional("service")),
+            Text(call, "since"),
+            Text(call, "until")
+        );
         call.Total = lines.Count;
         var start = call.Number("start") ?? 0;
-        json.Objects(lines.Select((line, i) =>
-            (Line: line, Number: i + 1)).Skip(start).Take(call.Number("limit") ?? 50), row =>
-        {
-            json.WriteNumber("n"u8, row.Number);
-            json.WriteString("t"u8, NodeJournal.Text(row.Line, node.Name));
-        });
+        json.Objects(
+            lines.Select((line, i) => (Line: line, Number: i + 1)).Skip(start).Take(call.Number("limit") ?? 50),
+            row =>
+            {
+                json.WriteNumber("n"u8, row.Number);
+                json.WriteString("t"u8, NodeJournal.Text(row.Line, node.Name));
+            }
+        );
     }
 
     /// <summary>systemd takes a service by its short name too.</summary>
-    private static string? Unit(string? name) => name?.EndsWith(".service", StringComparison.Ordinal) is true ? name[..^".service".Length] : name;
+    private static string? Unit(string? name) =>
+        name?.EndsWith(".service", StringComparison.Ordinal) is true ? name[..^".service".Length] : name;
 
     private static string Cursor(DateTimeOffset at) =>
-        string.Create(CultureInfo.InvariantCulture,
-            $"s=5f2c9d;i={at.ToUnixTimeSeconds():x};t={at.ToUnixTimeMilliseconds():x}");
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $"s=5f2c9d;i={at.ToUnixTimeSeconds():x};t={at.ToUnixTimeMilliseconds():x}"
+        );
 
     private static DateTimeOffset? Moment(Call call, string name) =>
         call.Number(name) is { } seconds ? DateTimeOffset.FromUnixTimeSeconds(seconds) : null;
 
-    private static DateTimeOffset? Text(Call call, string name) => call.Optional(name) is not { } text ? null
-        : DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var at)
-            ? at : throw PveException.Parameter(name, "value does not match the regex pattern");
+    private static DateTimeOffset? Text(Call call, string name) =>
+        call.Optional(name) is not { } text ? null
+        : DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var at) ? at
+        : throw PveException.Parameter(name, "value does not match the regex pattern");
 
     private static void WriteInstalled(
-        Utf8JsonWriter json, string package, string version, string description, (string Key, string Value)? extra)
+        Utf8JsonWriter json,
+        string package,
+        string version,
+        string description,
+        (string Key, string Value)? extra
+    )
     {
         json.WriteStartObject();
-        WritePackage(json, new PackageUpdate(package, description, version, version, "Proxmox", "admin", "optional",
-            description),
-            version, version);
+        WritePackage(
+            json,
+            new PackageUpdate(package, description, version, version, "Proxmox", "admin", "optional", description),
+            version,
+            version
+        );
         json.WriteString("CurrentState"u8, "Installed");
         if (extra is { } more)
         {
             json.WriteString(more.Key, more.Value);
         }
+
         json.WriteEndObject();
     }
 

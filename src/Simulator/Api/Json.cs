@@ -28,6 +28,7 @@ internal static class Json
             write(item);
             json.WriteEndObject();
         }
+
         json.WriteEndArray();
     }
 
@@ -38,6 +39,7 @@ internal static class Json
         {
             json.WriteStringValue(value);
         }
+
         json.WriteEndArray();
     }
 }

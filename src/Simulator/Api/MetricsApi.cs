@@ -16,6 +16,7 @@ internal static class MetricsApi
         {
             _ = call.Guest;
         }
+
         Write(call.Cluster.Rrd(guest!, call.Text("timeframe"), Maximum(call)), json);
     }
 
@@ -41,6 +42,7 @@ internal static class MetricsApi
                 Metric(json, id, at, "uptime", "gauge", sample.Uptime);
             }
         }
+
         foreach (var row in view.Guests)
         {
             if (row.Known && (!call.Flag("local-only") || row.Node == call.LocalNode))
@@ -52,6 +54,7 @@ internal static class MetricsApi
                 Metric(json, id, at, "net_out", "derive", row.Sample.NetOut);
             }
         }
+
         json.WriteEndArray();
         json.WriteEndObject();
     }
@@ -59,13 +62,13 @@ internal static class MetricsApi
     private static bool Maximum(Call call) => call.Optional("cf") == "MAX";
 
     private static void Write(IReadOnlyList<RrdRow> rows, Utf8JsonWriter json) => json.Objects(rows, row =>
-    {
-        json.WriteNumber("time"u8, row.Time);
-        foreach (var (name, value) in row.Values)
         {
-            json.WriteNumber(name, value);
-        }
-    });
+            json.WriteNumber("time"u8, row.Time);
+            foreach (var (name, value) in row.Values)
+            {
+                json.WriteNumber(name, value);
+            }
+        });
 
     private static void Metric(Utf8JsonWriter json, string id, long at, string metric, string type, double value)
     {

@@ -20,6 +20,7 @@ internal static class MigrateApi
             json.Texts("unavailable_storages"u8, storages);
             json.WriteEndObject();
         }
+
         json.WriteEndObject();
         json.WritePropertyName("local_disks"u8);
         json.Objects(check.LocalDisks, disk =>
@@ -39,13 +40,20 @@ internal static class MigrateApi
     public static void Start(Call call, Utf8JsonWriter json)
     {
         var guest = call.Guest;
-        json.WriteStringValue(call.Cluster.Migrate(guest, call.Text("target"), call.User, new MigrationOptions
-        {
-            Online = call.Flag("online"),
-            Restart = call.Flag("restart"),
-            WithLocalDisks = call.Flag("with-local-disks"),
-            TargetStorage = call.Optional("targetstorage") ?? call.Optional("target-storage"),
-            BandwidthLimit = call.Number("bwlimit") ?? 0,
-        }));
+        json.WriteStringValue(
+            call.Cluster.Migrate(
+                guest,
+                call.Text("target"),
+                call.User,
+                new MigrationOptions
+                {
+                    Online = call.Flag("online"),
+                    Restart = call.Flag("restart"),
+                    WithLocalDisks = call.Flag("with-local-disks"),
+                    TargetStorage = call.Optional("targetstorage") ?? call.Optional("target-storage"),
+                    BandwidthLimit = call.Number("bwlimit") ?? 0,
+                }
+            )
+        );
     }
 }

@@ -11,15 +11,21 @@ internal static class NetworkApi
         var node = call.LiveNode;
         var type = call.Optional("type");
         var staged = call.Context.StagedInterfaces(node.Name);
-        json.Objects(node.Interfaces.Concat(staged).Where(i => type is null || i.Type == type
-            || (type is "any_bridge" or "any_local_bridge" && i.Type == "bridge")), item =>
-        {
-            json.WriteString("iface"u8, item.Name);
-            Write(item, json, !staged.Contains(item));
-        });
+        json.Objects(
+            node.Interfaces.Concat(staged)
+                .Where(i =>
+                    type is null || i.Type == type || (type is "any_bridge" or "any_local_bridge" && i.Type == "bridge")
+                ),
+            item =>
+            {
+                json.WriteString("iface"u8, item.Name);
+                Write(item, json, !staged.Contains(item));
+            }
+        );
         if (staged.Count > 0)
         {
-            call.Changes = "--- /etc/network/interfaces\n+++ /etc/network/interfaces.new\n"
+            call.Changes =
+                "--- /etc/network/interfaces\n+++ /etc/network/interfaces.new\n"
                 + string.Concat(staged.Select(i => $"+iface {i.Name} inet {i.Method}\n"));
         }
     }
@@ -27,8 +33,8 @@ internal static class NetworkApi
     public static void Read(Call call, Utf8JsonWriter json)
     {
         var name = call.Path["iface"];
-        var item = call.LiveNode.Interfaces.Find(i => i.Name == name) ?? throw PveException.Parameter("iface",
-            "interface does not exist");
+        var item = call.LiveNode.Interfaces.Find(i => i.Name == name)
+            ?? throw PveException.Parameter("iface", "interface does not exist");
         json.WriteStartObject();
         Write(item, json, true);
         json.WriteEndObject();
@@ -43,17 +49,21 @@ internal static class NetworkApi
         {
             throw PveException.Parameter("iface", "interface already exists");
         }
-        staged.Add(new VirtualInterface(name, call.Text("type"))
-        {
-            Active = false,
-            Autostart = call.Flag("autostart"),
-            Method = call.Arguments.ContainsKey("cidr") || call.Arguments.ContainsKey("address") ? "static" : "manual",
-            Cidr = call.Optional("cidr"),
-            Gateway = call.Optional("gateway"),
-            BridgePorts = call.Optional("bridge_ports"),
-            Comments = call.Optional("comments"),
-            Priority = node.Interfaces.Count + 3,
-        });
+
+        staged.Add(
+            new VirtualInterface(name, call.Text("type"))
+            {
+                Active = false,
+                Autostart = call.Flag("autostart"),
+                Method =
+                    call.Arguments.ContainsKey("cidr") || call.Arguments.ContainsKey("address") ? "static" : "manual",
+                Cidr = call.Optional("cidr"),
+                Gateway = call.Optional("gateway"),
+                BridgePorts = call.Optional("bridge_ports"),
+                Comments = call.Optional("comments"),
+                Priority = node.Interfaces.Count + 3,
+            }
+        );
     }
 
     public static void Apply(Call call, Utf8JsonWriter json)
@@ -62,12 +72,15 @@ internal static class NetworkApi
         var staged = call.Context.StagedInterfaces(node.Name);
         var ready = staged.ToArray();
         staged.Clear();
-        json.WriteStringValue(call.Cluster.Launch(node, "srvreload", "networking", call.User, run =>
-            run.After(TimeSpan.FromSeconds(1), () =>
-        {
-            node.Interfaces.AddRange(ready.Select(i => i with { Active = true }));
-            run.Done();
-        })));
+        json.WriteStringValue(
+            call.Cluster.Launch(node, "srvreload", "networking", call.User, run =>
+                run.After(TimeSpan.FromSeconds(1), () =>
+                {
+                    node.Interfaces.AddRange(ready.Select(i => i with { Active = true }));
+                    run.Done();
+                })
+            )
+        );
     }
 
     public static void Revert(Call call, Utf8JsonWriter json) =>
@@ -85,10 +98,12 @@ internal static class NetworkApi
         {
             json.WriteNumber("exists"u8, 1);
         }
+
         if (item.Active)
         {
             json.WriteNumber("active"u8, 1);
         }
+
         if (item.Cidr is { } cidr)
         {
             var parts = cidr.Split('/');
@@ -96,6 +111,7 @@ internal static class NetworkApi
             json.WriteString("address"u8, parts[0]);
             json.WriteString("netmask"u8, parts.Length > 1 ? parts[1] : "32");
         }
+
         json.OptionalText("gateway"u8, item.Gateway);
         json.OptionalText("comments"u8, item.Comments);
         if (item.Type == "bridge")

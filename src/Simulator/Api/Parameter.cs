@@ -44,8 +44,7 @@ internal sealed record Parameter(string Name, ParameterType Type, bool Optional)
             "vmid" => parameter with { Format = kind, Minimum = 100, Maximum = 999_999_999 },
             _ => parameter with
             {
-                Format = kind is "string" or "integer" or "number" or "boolean" or "array" ? null
-                : kind
+                Format = kind is "string" or "integer" or "number" or "boolean" or "array" ? null : kind,
             },
         };
     }
@@ -57,45 +56,50 @@ internal sealed record Parameter(string Name, ParameterType Type, bool Optional)
         {
             return null;
         }
+
         if (values.Length > 1)
         {
             return $"type check ('{Type.ToString().ToLowerInvariant().Replace("text", "string", StringComparison.Ordinal)}') failed - got ARRAY";
         }
+
         var value = values[0];
         return Type switch
         {
             ParameterType.Boolean when AsBoolean(value) is null => $"type check ('boolean') failed - got '{value}'",
             ParameterType.Integer when Format == "vmid" && !Regex.IsMatch(value, @"^[1-9][0-9]{2,8}$") =>
                 "invalid format - value does not look like a valid VM ID",
-            ParameterType.Integer when !long.TryParse(value, NumberStyles.AllowLeadingSign,
-                CultureInfo.InvariantCulture, out _) =>
+            ParameterType.Integer
+                when !long.TryParse(value, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out _) =>
                 $"type check ('integer') failed - got '{value}'",
-            ParameterType.Number when !double.TryParse(value, NumberStyles.Float, CultureInfo.InvariantCulture,
-                out _) =>
+            ParameterType.Number
+                when !double.TryParse(value, NumberStyles.Float, CultureInfo.InvariantCulture, out _) =>
                 $"type check ('number') failed - got '{value}'",
-            ParameterType.Integer or ParameterType.Number =>
-                CheckRange(double.Parse(value, CultureInfo.InvariantCulture)),
+            ParameterType.Integer or ParameterType.Number => CheckRange(
+                double.Parse(value, CultureInfo.InvariantCulture)
+            ),
             _ when Values is not null && !Values.Contains(value) =>
                 $"value '{value}' does not have a value in the enumeration '{string.Join(", ", Values)}'",
             _ => Format is not null ? Formats.Check(Format, value) : null,
         };
     }
 
-    public static bool? AsBoolean(string value) => value.ToLowerInvariant() switch
-    {
-        "1" or "on" or "yes" or "true" => true,
-        "0" or "off" or "no" or "false" => false,
-        _ => null,
-    };
+    public static bool? AsBoolean(string value) =>
+        value.ToLowerInvariant() switch
+        {
+            "1" or "on" or "yes" or "true" => true,
+            "0" or "off" or "no" or "false" => false,
+            _ => null,
+        };
 
-    private static ParameterType TypeOf(string kind) => kind switch
-    {
-        "integer" or "vmid" => ParameterType.Integer,
-        "number" => ParameterType.Number,
-        "boolean" => ParameterType.Boolean,
-        "array" => ParameterType.Array,
-        _ => ParameterType.Text,
-    };
+    private static ParameterType TypeOf(string kind) =>
+        kind switch
+        {
+            "integer" or "vmid" => ParameterType.Integer,
+            "number" => ParameterType.Number,
+            "boolean" => ParameterType.Boolean,
+            "array" => ParameterType.Array,
+            _ => ParameterType.Text,
+        };
 
     private static double Bound(string text, double none) =>
         text.Length == 0 ? none : double.Parse(text, CultureInfo.InvariantCulture);

@@ -17,16 +17,21 @@ internal static class PoolsApi
         {
             call.Rights.RequireAny("/pool/" + call.Cluster.Pool(wanted).Id, "Pool.Audit");
         }
-        json.Objects(call.Cluster.Pools.Values.Where(p => (wanted is null || p.Id == wanted)
-            && call.Rights.HasAny("/pool/" + p.Id, Audit)), pool =>
-        {
-            json.WriteString("poolid"u8, pool.Id);
-            json.OptionalText("comment"u8, pool.Comment);
-            if (wanted is not null)
+
+        json.Objects(
+            call.Cluster.Pools.Values.Where(p =>
+                (wanted is null || p.Id == wanted) && call.Rights.HasAny("/pool/" + p.Id, Audit)
+            ),
+            pool =>
             {
-                WriteMembers(call, pool, json);
+                json.WriteString("poolid"u8, pool.Id);
+                json.OptionalText("comment"u8, pool.Comment);
+                if (wanted is not null)
+                {
+                    WriteMembers(call, pool, json);
+                }
             }
-        });
+        );
     }
 
     public static void Read(Call call, Utf8JsonWriter json)
@@ -59,9 +64,11 @@ internal static class PoolsApi
         foreach (var text in call.Items("vms"))
         {
             var guest = int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var vmid)
-                ? call.Cluster.FindGuest(vmid) : null;
+                ? call.Cluster.FindGuest(vmid)
+                : null;
             Move(call, pool, guest ?? throw PveException.Failed($"VM {text} does not exist"), remove);
         }
+
         foreach (var storage in call.Items("storage").Select(s => call.Cluster.Storage(s).Id))
         {
             _ = remove ? pool.Storages.Remove(storage) : pool.Storages.Add(storage);
@@ -72,14 +79,16 @@ internal static class PoolsApi
     {
         if (remove)
         {
-            guest.Pool = guest.Pool == pool.Id ? null
-                : throw PveException.Failed($"VM {guest.VmId} is not a pool member");
+            guest.Pool =
+                guest.Pool == pool.Id ? null : throw PveException.Failed($"VM {guest.VmId} is not a pool member");
             return;
         }
+
         if (guest.Pool is { } other && other != pool.Id && !call.Flag("allow-move"))
         {
             throw PveException.Failed($"VM {guest.VmId} belongs already to pool '{other}' and 'allow-move' is not set");
         }
+
         guest.Pool = pool.Id;
     }
 
@@ -87,8 +96,11 @@ internal static class PoolsApi
     {
         var type = call.Optional("type");
         json.WriteStartArray("members"u8);
-        foreach (var guest in call.Cluster.Guests.Values.Where(g => g.Pool == pool.Id
-            && (type is null || type == g.TypeName) && call.Rights.OnGuest(g.VmId, VmAudit)))
+        foreach (
+            var guest in call.Cluster.Guests.Values.Where(g =>
+                g.Pool == pool.Id && (type is null || type == g.TypeName) && call.Rights.OnGuest(g.VmId, VmAudit)
+            )
+        )
         {
             json.WriteStartObject();
             json.WriteString("id"u8, $"{guest.TypeName}/{guest.VmId}");
@@ -99,6 +111,7 @@ internal static class PoolsApi
             json.WriteString("status"u8, guest.Status);
             json.WriteEndObject();
         }
+
         foreach (var storage in pool.Storages.Where(_ => type is null or "storage"))
         {
             foreach (var node in call.Cluster.Nodes.Keys.Where(call.Cluster.Storage(storage).OnNode))
@@ -111,6 +124,7 @@ internal static class PoolsApi
                 json.WriteEndObject();
             }
         }
+
         json.WriteEndArray();
     }
 }

@@ -11,8 +11,10 @@ internal static class PowerApi
     public static void Stop(Call call, Utf8JsonWriter json) =>
         json.WriteStringValue(call.Cluster.Stop(call.Guest, call.User, SkipLock(call), call.Flag("overrule-shutdown")));
 
-    public static void Shutdown(Call call, Utf8JsonWriter json) => json.WriteStringValue(call.Cluster.Shutdown(
-        call.Guest, call.User, call.Number("timeout"), call.Flag("forceStop"), SkipLock(call)));
+    public static void Shutdown(Call call, Utf8JsonWriter json) =>
+        json.WriteStringValue(
+            call.Cluster.Shutdown(call.Guest, call.User, call.Number("timeout"), call.Flag("forceStop"), SkipLock(call))
+        );
 
     public static void Reboot(Call call, Utf8JsonWriter json) =>
         json.WriteStringValue(call.Cluster.Reboot(call.Guest, call.User, call.Number("timeout")));
@@ -27,6 +29,7 @@ internal static class PowerApi
         {
             call.Rights.Require($"/vms/{call.Path["vmid"]}", "VM.Config.Disk");
         }
+
         json.WriteStringValue(call.Cluster.Suspend(call.Guest, call.User, toDisk, SkipLock(call)));
     }
 
@@ -34,7 +37,11 @@ internal static class PowerApi
         json.WriteStringValue(call.Cluster.Resume(call.Guest, call.User, SkipLock(call)));
 
     /// <summary>Only root itself may ignore a lock.</summary>
-    public static bool SkipLock(Call call) => call.Flag("skiplock")
-        && (call.Rights.Principal.IsRoot ? true
-            : throw PveException.Parameter("skiplock", "Only root may use this option."));
+    public static bool SkipLock(Call call) =>
+        call.Flag("skiplock")
+        && (
+            call.Rights.Principal.IsRoot
+                ? true
+                : throw PveException.Parameter("skiplock", "Only root may use this option.")
+        );
 }

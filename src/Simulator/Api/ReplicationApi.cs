@@ -15,18 +15,21 @@ internal static class ReplicationApi
     {
         var node = call.LiveNode.Name;
         var guest = call.Number("guest");
-        json.Objects(Visible(call).Where(j => call.Cluster.FindGuest(j.VmId)?.Node == node
-            && (guest is null || j.VmId == guest)), job =>
-        {
-            Write(call, job, json);
-            json.WriteNumber("fail_count"u8, job.FailCount);
-            json.Rounded("duration"u8, job.Duration);
-            json.WriteNumber("last_sync"u8, job.LastSync?.ToUnixTimeSeconds() ?? 0);
-            json.WriteNumber("last_try"u8, job.LastTry?.ToUnixTimeSeconds() ?? 0);
-            json.WriteNumber("next_sync"u8, job.NextSync?.ToUnixTimeSeconds() ?? 0);
-            json.OptionalText("error"u8, job.Error);
-            json.WriteString("vmtype"u8, call.Cluster.FindGuest(job.VmId)!.TypeName);
-        });
+        json.Objects(
+            Visible(call)
+                .Where(j => call.Cluster.FindGuest(j.VmId)?.Node == node && (guest is null || j.VmId == guest)),
+            job =>
+            {
+                Write(call, job, json);
+                json.WriteNumber("fail_count"u8, job.FailCount);
+                json.Rounded("duration"u8, job.Duration);
+                json.WriteNumber("last_sync"u8, job.LastSync?.ToUnixTimeSeconds() ?? 0);
+                json.WriteNumber("last_try"u8, job.LastTry?.ToUnixTimeSeconds() ?? 0);
+                json.WriteNumber("next_sync"u8, job.NextSync?.ToUnixTimeSeconds() ?? 0);
+                json.OptionalText("error"u8, job.Error);
+                json.WriteString("vmtype"u8, call.Cluster.FindGuest(job.VmId)!.TypeName);
+            }
+        );
     }
 
     private static IEnumerable<ReplicationJob> Visible(Call call) =>

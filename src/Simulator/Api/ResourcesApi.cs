@@ -21,22 +21,27 @@ internal static class ResourcesApi
         {
             WritePools(call, json);
         }
+
         if (type is null or "vm")
         {
             WriteGuests(call, view, json);
         }
+
         if (type is null or "node")
         {
             WriteNodes(call, view, json);
         }
+
         if (type is null or "storage")
         {
             WriteStorages(call, view, json);
         }
+
         if (type is null or "sdn")
         {
             WriteNetworks(call, json);
         }
+
         json.WriteEndArray();
     }
 
@@ -83,6 +88,7 @@ internal static class ResourcesApi
         {
             json.WriteString("hastate"u8, ha.State);
         }
+
         if (row.Known)
         {
             json.WriteString("name"u8, guest.Name);
@@ -101,6 +107,7 @@ internal static class ResourcesApi
             json.WriteNumber("diskread"u8, row.Sample.DiskRead);
             json.WriteNumber("diskwrite"u8, row.Sample.DiskWrite);
         }
+
         json.WriteEndObject();
     }
 
@@ -124,6 +131,7 @@ internal static class ResourcesApi
             {
                 continue;
             }
+
             json.WriteStartObject();
             json.WriteString("id"u8, $"storage/{row.Node}/{storage.Id}");
             json.WriteString("type"u8, "storage");
@@ -138,6 +146,7 @@ internal static class ResourcesApi
                 json.WriteNumber("disk"u8, row.Used);
                 json.WriteNumber("maxdisk"u8, row.Total);
             }
+
             json.WriteEndObject();
         }
     }
@@ -150,6 +159,7 @@ internal static class ResourcesApi
             {
                 continue;
             }
+
             json.WriteStartObject();
             json.WriteString("id"u8, $"network/{node.Name}/zone/localnetwork");
             json.WriteString("type"u8, "network");

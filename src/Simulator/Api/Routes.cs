@@ -14,6 +14,7 @@ internal sealed class Routes
             {
                 branch = branch.Grow(segment);
             }
+
             branch.Methods.Add(endpoint.Method, endpoint);
         }
     }
@@ -42,6 +43,7 @@ internal sealed class Routes
                 return null;
             }
         }
+
         return branch.Methods.GetValueOrDefault(method);
     }
 
@@ -56,8 +58,10 @@ internal sealed class Routes
             {
                 return null;
             }
+
             branch = next;
         }
+
         return branch.Literal.Count == 0 ? null : [.. branch.Literal.Keys];
     }
 
@@ -73,6 +77,7 @@ internal sealed class Routes
             {
                 return Literal.TryGetValue(segment, out var known) ? known : Literal[segment] = new Branch();
             }
+
             var name = segment.Trim('{', '}');
             Any ??= (name.TrimEnd('*'), name.EndsWith('*'), new Branch());
             return Any.Value.Branch;

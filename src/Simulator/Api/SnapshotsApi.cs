@@ -21,8 +21,10 @@ internal static class SnapshotsApi
             {
                 json.Flag("vmstate"u8, snapshot.WithMemory);
             }
+
             json.WriteEndObject();
         }
+
         json.WriteStartObject();
         json.WriteString("name"u8, "current");
         json.WriteString("description"u8, "You are here!");
@@ -33,15 +35,24 @@ internal static class SnapshotsApi
         json.WriteEndArray();
     }
 
-    public static void Create(Call call, Utf8JsonWriter json) => json.WriteStringValue(call.Cluster.CreateSnapshot(
-        call.Guest, call.Text("snapname"), call.User, call.Optional("description") ?? "", call.Flag("vmstate")));
+    public static void Create(Call call, Utf8JsonWriter json) =>
+        json.WriteStringValue(
+            call.Cluster.CreateSnapshot(
+                call.Guest,
+                call.Text("snapname"),
+                call.User,
+                call.Optional("description") ?? "",
+                call.Flag("vmstate")
+            )
+        );
 
     public static void Rollback(Call call, Utf8JsonWriter json) =>
         json.WriteStringValue(call.Cluster.Rollback(call.Guest, call.Path["snapname"], call.User, call.Flag("start")));
 
     public static void Remove(Call call, Utf8JsonWriter json) =>
-        json.WriteStringValue(call.Cluster.DeleteSnapshot(call.Guest, call.Path["snapname"], call.User,
-            call.Flag("force")));
+        json.WriteStringValue(
+            call.Cluster.DeleteSnapshot(call.Guest, call.Path["snapname"], call.User, call.Flag("force"))
+        );
 
     public static void Read(Call call, Utf8JsonWriter json)
     {
@@ -59,6 +70,7 @@ internal static class SnapshotsApi
         {
             ConfigApi.WriteValue(json, kind, key, value);
         }
+
         json.WriteNumber("snaptime"u8, snapshot.Taken.ToUnixTimeSeconds());
         json.OptionalText("parent"u8, snapshot.Parent);
         json.WriteString("digest"u8, snapshot.Config.Digest);

@@ -10,10 +10,14 @@ internal static class StorageApi
 
     private static readonly TimeSpan DeadMount = TimeSpan.FromSeconds(2);
 
-    public static void Configured(Call call, Utf8JsonWriter json) => json.Objects(
-        call.Cluster.Storages.Values.Where(s => call.Rights.HasAny("/storage/" + s.Id, Sight)
-            && (call.Optional("type") is not { } type || s.Type == type)), storage =>
-                WriteConfiguration(storage, json));
+    public static void Configured(Call call, Utf8JsonWriter json) =>
+        json.Objects(
+            call.Cluster.Storages.Values.Where(s =>
+                call.Rights.HasAny("/storage/" + s.Id, Sight)
+                && (call.Optional("type") is not { } type || s.Type == type)
+            ),
+            storage => WriteConfiguration(storage, json)
+        );
 
     public static void Configuration(Call call, Utf8JsonWriter json)
     {
@@ -26,30 +30,41 @@ internal static class StorageApi
     {
         var node = call.LiveNode.Name;
         var contents = call.Items("content");
-        call.Pause = call.Cluster.Storages.Values.Any(s => s.Type is "nfs" or "cifs" && s.Enabled && s.OnNode(node)
-            && !s.Active(node))
-            ? DeadMount : TimeSpan.Zero;
-        json.Objects(call.Cluster.Storages.Values.Where(s => s.OnNode(node)
-            && call.Rights.HasAny("/storage/" + s.Id, Sight)
-            && (!call.Flag("enabled") || s.Enabled)
-            && (call.Optional("storage") is not { } id || s.Id == id)
-            && (call.Optional("target") is not { } target || (s.Shared && s.OnNode(target)))
-            && (contents.Length == 0 || Array.Exists(contents, s.Holds))), storage =>
-        {
-            json.WriteString("storage"u8, storage.Id);
-            WriteStatus(call, storage, node, json);
-            if (storage.Active(node) && storage.TotalOn(node) > 0)
+        call.Pause = call.Cluster.Storages.Values.Any(s =>
+            s.Type is "nfs" or "cifs" && s.Enabled && s.OnNode(node) && !s.Active(node)
+        )
+            ? DeadMount
+            : TimeSpan.Zero;
+        json.Objects(
+            call.Cluster.Storages.Values.Where(s =>
+                s.OnNode(node)
+                && call.Rights.HasAny("/storage/" + s.Id, Sight)
+                && (!call.Flag("enabled") || s.Enabled)
+                && (call.Optional("storage") is not { } id || s.Id == id)
+                && (call.Optional("target") is not { } target || (s.Shared && s.OnNode(target)))
+                && (contents.Length == 0 || Array.Exists(contents, s.Holds))
+            ),
+            storage =>
             {
-                json.Rounded("used_fraction"u8, (double)storage.UsedOn(node, call.Cluster.Now) / storage.TotalOn(node));
+                json.WriteString("storage"u8, storage.Id);
+                WriteStatus(call, storage, node, json);
+                if (storage.Active(node) && storage.TotalOn(node) > 0)
+                {
+                    json.Rounded(
+                        "used_fraction"u8,
+                        (double)storage.UsedOn(node, call.Cluster.Now) / storage.TotalOn(node)
+                    );
+                }
+
+                if (call.Flag("format"))
+                {
+                    json.WriteStartObject("formats"u8);
+                    json.WriteString("default"u8, storage.IsFile ? "qcow2" : "raw");
+                    json.Texts("supported"u8, storage.IsFile ? ["qcow2", "raw", "vmdk"] : ["raw"]);
+                    json.WriteEndObject();
+                }
             }
-            if (call.Flag("format"))
-            {
-                json.WriteStartObject("formats"u8);
-                json.WriteString("default"u8, storage.IsFile ? "qcow2" : "raw");
-                json.Texts("supported"u8, storage.IsFile ? ["qcow2", "raw", "vmdk"] : ["raw"]);
-                json.WriteEndObject();
-            }
-        });
+        );
     }
 
     public static void Status(Call call, Utf8JsonWriter json)
@@ -84,14 +99,17 @@ internal static class StorageApi
         {
             json.WriteNumber("shared"u8, 1);
         }
+
         if (!storage.Enabled)
         {
             json.WriteNumber("disable"u8, 1);
         }
+
         if (storage.Nodes.Count > 0)
         {
             json.WriteString("nodes"u8, string.Join(',', storage.Nodes));
         }
+
         foreach (var (key, value) in storage.Settings)
         {
             json.WriteString(key, value);

@@ -10,8 +10,11 @@ internal sealed record Target(string Format, IReadOnlyList<string> Path, string 
         var path = mark < 0 ? raw : raw[..mark];
         var segments = path.Split('/', StringSplitOptions.RemoveEmptyEntries);
         return segments.Length > 0 && segments[0] == "api2"
-            ? new Target(segments.Length > 1 ? segments[1] : "", [.. segments.Skip(2).Select(Uri.UnescapeDataString)],
-                mark < 0 ? "" : raw[(mark + 1)..])
+            ? new Target(
+                segments.Length > 1 ? segments[1] : "",
+                [.. segments.Skip(2).Select(Uri.UnescapeDataString)],
+                mark < 0 ? "" : raw[(mark + 1)..]
+            )
             : null;
     }
 

@@ -20,12 +20,14 @@ internal static class TasksApi
             {
                 continue;
             }
+
             var count = task.Running ? 0 : finished[task.Upid.Node] = finished.GetValueOrDefault(task.Upid.Node) + 1;
             if (count <= RecentPerNode)
             {
                 chosen.Add(task);
             }
         }
+
         json.Objects(chosen.OrderByDescending(t => t.Started), task =>
         {
             WriteName(json, task);
@@ -42,14 +44,21 @@ internal static class TasksApi
         var user = call.Optional("userfilter");
         var statuses = call.Items("statusfilter");
         var (since, until) = (call.Number("since") ?? 0, call.Number("until") ?? int.MaxValue);
-        var found = call.Cluster.TasksOn(node).Reverse().Where(t => Visible(call, t, node)
-            && (source == "all" || t.Running == (source == "active"))
-            && (!call.Flag("errors") || (!t.Running && Class(t) is "error" or "unknown"))
-            && (types is null || t.Upid.Type == types)
-            && (user is null || t.Upid.User.Contains(user, StringComparison.Ordinal))
-            && (call.Optional("vmid") is not { } id || t.Upid.Id == id)
-            && (statuses.Length == 0 || (!t.Running && statuses.Contains(Class(t))))
-            && t.Upid.StartTime >= since && t.Upid.StartTime <= until).ToArray();
+        var found = call
+            .Cluster.TasksOn(node)
+            .Reverse()
+            .Where(t =>
+                Visible(call, t, node)
+                && (source == "all" || t.Running == (source == "active"))
+                && (!call.Flag("errors") || (!t.Running && Class(t) is "error" or "unknown"))
+                && (types is null || t.Upid.Type == types)
+                && (user is null || t.Upid.User.Contains(user, StringComparison.Ordinal))
+                && (call.Optional("vmid") is not { } id || t.Upid.Id == id)
+                && (statuses.Length == 0 || (!t.Running && statuses.Contains(Class(t))))
+                && t.Upid.StartTime >= since
+                && t.Upid.StartTime <= until
+            )
+            .ToArray();
         call.Total = found.Length;
         var limit = call.Number("limit") ?? 50;
         var page = found.Skip(call.Number("start") ?? 0);
@@ -60,6 +69,7 @@ internal static class TasksApi
             {
                 json.WriteString("status"u8, "RUNNING");
             }
+
             WriteEnd(json, task);
         });
     }
@@ -74,6 +84,7 @@ internal static class TasksApi
         {
             json.WriteString("exitstatus"u8, task.ExitStatus);
         }
+
         json.WriteEndObject();
     }
 
@@ -101,10 +112,12 @@ internal static class TasksApi
         {
             throw PveException.Parameter("upid", "no such task");
         }
+
         if (!Own(call, upid))
         {
             call.Rights.Require("/nodes/" + call.Node, privilege);
         }
+
         _ = call.LiveNode;
         return call.Cluster.FindTask(text) ?? throw PveException.Parameter("upid", "no such task");
     }
@@ -115,13 +128,14 @@ internal static class TasksApi
     private static bool Own(Call call, in Upid upid) =>
         upid.User == call.User || (!call.Rights.Principal.IsToken && Principal.Parse(upid.User).User == call.User);
 
-    private static string Class(VirtualTask task) => task.ExitStatus switch
-    {
-        "OK" => "ok",
-        { } text when text.StartsWith("WARNINGS", StringComparison.Ordinal) => "warning",
-        "unexpected status" or null => "unknown",
-        _ => "error",
-    };
+    private static string Class(VirtualTask task) =>
+        task.ExitStatus switch
+        {
+            "OK" => "ok",
+            { } text when text.StartsWith("WARNINGS", StringComparison.Ordinal) => "warning",
+            "unexpected status" or null => "unknown",
+            _ => "error",
+        };
 
     private static void WriteName(Utf8JsonWriter json, VirtualTask task)
     {

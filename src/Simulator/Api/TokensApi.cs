@@ -25,10 +25,12 @@ internal static class TokensApi
         {
             throw PveException.Parameter("tokenid", wrong);
         }
+
         if (owner.Tokens.ContainsKey(id))
         {
             throw PveException.Parameter("tokenid", "Token already exists.");
         }
+
         var value = Guid.NewGuid().ToString();
         var token = new ApiToken(id, new Secret(value))
         {
@@ -55,6 +57,7 @@ internal static class TokensApi
             WriteMade(json, Owner(call), token, value);
             return;
         }
+
         json.WriteStartObject();
         WriteFacts(token, json);
         json.WriteEndObject();

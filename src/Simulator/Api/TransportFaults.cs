@@ -19,12 +19,14 @@ internal sealed class TransportFaults(VirtualCluster cluster)
             {
                 return answer;
             }
+
             var bytes = answer.Body.ToArray();
             var noise = new Random(Dice);
             for (var i = 0; i < Math.Max(1, bytes.Length / 16); i++)
             {
                 bytes[noise.Next(bytes.Length)] = (byte)noise.Next(32, 127);
             }
+
             bytes[0] = (byte)'<';
             return answer.With(bytes);
         }
@@ -41,11 +43,14 @@ internal sealed class TransportFaults(VirtualCluster cluster)
             hung = cluster.Nodes[local].Power == NodePower.Hung;
             foreach (var fault in cluster.Faults.Active)
             {
-                if (fault.Kind is not ("slow" or "errors" or "truncate" or "garble" or "reset")
-                    || !Strikes(fault, local, path))
+                if (
+                    fault.Kind is not ("slow" or "errors" or "truncate" or "garble" or "reset")
+                    || !Strikes(fault, local, path)
+                )
                 {
                     continue;
                 }
+
                 hit = fault.Kind switch
                 {
                     "errors" => hit with { Error = Failure((int)Number(fault, "status", 500)) },
@@ -57,6 +62,7 @@ internal sealed class TransportFaults(VirtualCluster cluster)
                 delay += fault.Kind == "slow" ? TimeSpan.FromSeconds(Number(fault, "seconds", 5)) : TimeSpan.Zero;
             }
         }
+
         await Task.Delay(hung ? Timeout.InfiniteTimeSpan : delay, TimeProvider.System, cancellationToken);
         return hit;
     }
@@ -72,12 +78,17 @@ internal sealed class TransportFaults(VirtualCluster cluster)
 
     private bool Strikes(Fault fault, string local, string path)
     {
-        if ((fault.Target != "*" && fault.Target != local
-            && !path.StartsWith($"/nodes/{fault.Target}/", StringComparison.Ordinal))
-            || !path.StartsWith(fault.Parameters.GetValueOrDefault("path", ""), StringComparison.Ordinal))
+        if (
+            (
+                fault.Target != "*"
+                && fault.Target != local
+                && !path.StartsWith($"/nodes/{fault.Target}/", StringComparison.Ordinal)
+            ) || !path.StartsWith(fault.Parameters.GetValueOrDefault("path", ""), StringComparison.Ordinal)
+        )
         {
             return false;
         }
+
         var call = calls[fault.Id] = calls.GetValueOrDefault(fault.Id) + 1;
         return fault.Parameters.TryGetValue("nth", out var nth)
             ? call % int.Parse(nth, CultureInfo.InvariantCulture) == 0
@@ -87,14 +98,18 @@ internal sealed class TransportFaults(VirtualCluster cluster)
     private static double Number(Fault fault, string name, double otherwise) =>
         fault.Parameters.TryGetValue(name, out var text) ? double.Parse(text, CultureInfo.InvariantCulture) : otherwise;
 
-    private static PveException Failure(int status) => new(status, status switch
-    {
-        401 => "authentication failure",
-        403 => "Permission check failed",
-        500 => "got timeout",
-        503 => "Service Unavailable",
-        595 => "Connection refused",
-        596 => "Connection timed out",
-        _ => "unexpected failure",
-    });
+    private static PveException Failure(int status) =>
+        new(
+            status,
+            status switch
+            {
+                401 => "authentication failure",
+                403 => "Permission check failed",
+                500 => "got timeout",
+                503 => "Service Unavailable",
+                595 => "Connection refused",
+                596 => "Connection timed out",
+                _ => "unexpected failure",
+            }
+        );
 }

@@ -14,11 +14,14 @@ internal static class Upload
 
     public static async Task<Arguments> ReadAsync(HttpContext http, CancellationToken cancellationToken)
     {
-        if (!MediaTypeHeaderValue.TryParse(http.Request.ContentType, out var type)
-            || HeaderUtilities.RemoveQuotes(type.Boundary).ToString() is not { Length: > 0 and < 80 } boundary)
+        if (
+            !MediaTypeHeaderValue.TryParse(http.Request.ContentType, out var type)
+            || HeaderUtilities.RemoveQuotes(type.Boundary).ToString() is not { Length: > 0 and < 80 } boundary
+        )
         {
             throw new PveException(506, $"upload 'Content-Type '{http.Request.ContentType}' not implemented");
         }
+
         var arguments = new Arguments();
         var reader = new MultipartReader(boundary, http.Request.Body) { BodyLengthLimit = MaxFile };
         while (await reader.ReadNextSectionAsync(cancellationToken) is { } section)
@@ -31,11 +34,13 @@ internal static class Upload
                 arguments[Size] = [(await CountAsync(section.Body, MaxFile, cancellationToken)).ToString(null, null)];
                 continue;
             }
+
             using var text = new StreamReader(section.Body);
             var buffer = new char[MaxField];
             var length = await text.ReadBlockAsync(buffer, cancellationToken);
             arguments[name] = [new string(buffer, 0, length)];
         }
+
         return arguments;
     }
 
@@ -43,11 +48,12 @@ internal static class Upload
     {
         var buffer = new byte[64 * 1024];
         var total = 0L;
-        for (int read; (read = await stream.ReadAsync(buffer, cancellationToken)) > 0;)
+        for (int read; (read = await stream.ReadAsync(buffer, cancellationToken)) > 0; )
         {
             total += read;
             _ = total <= limit ? true : throw new PveException(501, "for data too large");
         }
+
         return total;
     }
 }

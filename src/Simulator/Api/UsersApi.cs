@@ -16,6 +16,7 @@ internal static class UsersApi
         {
             users = users.Where(a => a.Enabled == call.Flag("enabled"));
         }
+
         json.Objects(users, account =>
         {
             json.WriteString("userid"u8, account.Id);
@@ -43,6 +44,7 @@ internal static class UsersApi
             TokensApi.WriteFacts(token, json);
             json.WriteEndObject();
         }
+
         json.WriteEndObject();
         json.WriteEndObject();
     }
@@ -55,16 +57,19 @@ internal static class UsersApi
         {
             throw PveException.Parameter("userid", wrong);
         }
+
         if (!id.EndsWith("@pam", StringComparison.Ordinal) && !id.EndsWith("@pve", StringComparison.Ordinal))
         {
             throw PveException.Parameter("userid", $"domain '{id[(id.LastIndexOf('@') + 1)..]}' does not exist");
         }
+
         var groups = call.Items("groups").Select(call.Context.Access.RequireGroup).ToArray();
         var account = call.Context.Access.Add(id);
         if (call.Optional("password") is { } password)
         {
             account.Password = new Secret(password, Secret.Stretched);
         }
+
         Apply(call, account);
         account.Groups.UnionWith(groups);
     }
@@ -81,6 +86,7 @@ internal static class UsersApi
             {
                 account.Groups.Clear();
             }
+
             account.Groups.UnionWith(groups);
         }
     }

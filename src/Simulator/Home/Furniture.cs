@@ -9,21 +9,31 @@ internal static class Furniture
     /// <summary>Entities of domains that somebody would let an assistant use, with what they are called.</summary>
     public static IReadOnlyList<(string Id, string Name)> Exposed { get; } =
     [
-        ("climate.hallway", "Thermostat"), ("climate.bedroom", "Bedroom"), ("lock.front_door", "Front door"), ("lock.garage", "Garage"),
-        ("light.porch", "Porch light"), ("cover.living_room", "Living room blinds"), ("scene.movie_night", "Movie night"), ("sensor.outdoor_temperature", "Outdoors"),
+        ("climate.hallway", "Thermostat"),
+        ("climate.bedroom", "Bedroom"),
+        ("lock.front_door", "Front door"),
+        ("lock.garage", "Garage"),
+        ("light.porch", "Porch light"),
+        ("cover.living_room", "Living room blinds"),
+        ("scene.movie_night", "Movie night"),
+        ("sensor.outdoor_temperature", "Outdoors"),
     ];
 
     /// <summary>What each scene sets.</summary>
-    public static IReadOnlyList<(string Scene, string Entity, string State)> Scenes { get; } = [("scene.movie_night", "cover.living_room", "closed"), ("scene.movie_night", "light.porch", "off")];
+    public static IReadOnlyList<(string Scene, string Entity, string State)> Scenes { get; } =
+    [("scene.movie_night", "cover.living_room", "closed"), ("scene.movie_night", "light.porch", "off")];
 
     /// <summary>By what else a service may be told which entities are meant.</summary>
     public static IReadOnlyList<(string Key, string Id, string[] Entities)> Groups { get; } =
     [
-        ("area_id", "garage", ["light.garage", "lock.garage"]), ("floor_id", "ground_floor", ["climate.hallway", "light.garage", "lock.front_door", "lock.garage"]),
-        ("label_id", "night", ["light.garage"]), ("device_id", "6f1c2b7de0a94c53b8d7a0e4f5c61928", ["light.garage"]),
+        ("area_id", "garage", ["light.garage", "lock.garage"]),
+        ("floor_id", "ground_floor", ["climate.hallway", "light.garage", "lock.front_door", "lock.garage"]),
+        ("label_id", "night", ["light.garage"]),
+        ("device_id", "6f1c2b7de0a94c53b8d7a0e4f5c61928", ["light.garage"]),
     ];
 
-    public static IReadOnlyList<(string Id, string Name)> People { get; } = [("person.anna", "Anna"), ("person.ben", "Ben")];
+    public static IReadOnlyList<(string Id, string Name)> People { get; } =
+    [("person.anna", "Anna"), ("person.ben", "Ben")];
 
     public static IEnumerable<(string Id, string State, JsonObject Attributes)> Of(int sensors)
     {
@@ -34,28 +44,99 @@ internal static class Furniture
         yield return Light("light.porch", "Porch light");
         yield return Light("light.garage", "Garage light");
         yield return ("switch.coffee_machine", "off", new() { ["friendly_name"] = "Coffee machine" });
-        yield return ("cover.living_room", "open", new() { ["current_position"] = 100, ["device_class"] = "blind", ["friendly_name"] = "Living room blinds", ["supported_features"] = 3 });
+        yield return (
+            "cover.living_room",
+            "open",
+            new()
+            {
+                ["current_position"] = 100,
+                ["device_class"] = "blind",
+                ["friendly_name"] = "Living room blinds",
+                ["supported_features"] = 3,
+            }
+        );
         // Until it is begun for the first time.
-        yield return ("scene.movie_night", "unknown", new() { ["entity_id"] = new JsonArray([.. Scenes.Select(s => JsonValue.Create(s.Entity))]), ["id"] = "1717243200000", ["friendly_name"] = "Movie night" });
+        yield return (
+            "scene.movie_night",
+            "unknown",
+            new()
+            {
+                ["entity_id"] = new JsonArray([.. Scenes.Select(s => JsonValue.Create(s.Entity))]),
+                ["id"] = "1717243200000",
+                ["friendly_name"] = "Movie night",
+            }
+        );
         yield return ("sun.sun", "above_horizon", new() { ["friendly_name"] = "Sun" });
         yield return Sensor("sensor.outdoor_temperature", "Outdoors", 8);
-        foreach (var (id, name) in People) yield return (id, "home", new() { ["editable"] = true, ["id"] = name.ToLowerInvariant(), ["device_trackers"] = new JsonArray($"device_tracker.{name.ToLowerInvariant()}_phone"), ["friendly_name"] = name });
-        for (var i = 0; i < sensors; i++) yield return Sensor(string.Create(CultureInfo.InvariantCulture, $"sensor.meter_{i:0000}"), string.Create(CultureInfo.InvariantCulture, $"Meter {i}"), i % 40);
+        foreach (var (id, name) in People)
+        {
+            yield return (
+                id,
+                "home",
+                new()
+                {
+                    ["editable"] = true,
+                    ["id"] = name.ToLowerInvariant(),
+                    ["device_trackers"] = new JsonArray($"device_tracker.{name.ToLowerInvariant()}_phone"),
+                    ["friendly_name"] = name,
+                }
+            );
+        }
+
+        for (var i = 0; i < sensors; i++)
+        {
+            yield return Sensor(
+                string.Create(CultureInfo.InvariantCulture, $"sensor.meter_{i:0000}"),
+                string.Create(CultureInfo.InvariantCulture, $"Meter {i}"),
+                i % 40
+            );
+        }
     }
 
-    private static (string, string, JsonObject) Climate(string id, string name, double current, double target) => (id, "heat", new()
-    {
-        ["hvac_modes"] = new JsonArray("heat", "off"), ["min_temp"] = 7.0, ["max_temp"] = 35.0, ["target_temp_step"] = 0.5, ["current_temperature"] = current, ["temperature"] = target,
-        ["hvac_action"] = current < target ? "heating" : "idle", ["friendly_name"] = name, ["supported_features"] = 385,
-    });
+    private static (string, string, JsonObject) Climate(string id, string name, double current, double target) =>
+        (
+            id,
+            "heat",
+            new()
+            {
+                ["hvac_modes"] = new JsonArray("heat", "off"),
+                ["min_temp"] = 7.0,
+                ["max_temp"] = 35.0,
+                ["target_temp_step"] = 0.5,
+                ["current_temperature"] = current,
+                ["temperature"] = target,
+                ["hvac_action"] = current < target ? "heating" : "idle",
+                ["friendly_name"] = name,
+                ["supported_features"] = 385,
+            }
+        );
 
     private static (string, string, JsonObject) Light(string id, string name) =>
-        (id, "off", new() { ["supported_color_modes"] = new JsonArray("onoff"), ["color_mode"] = null, ["friendly_name"] = name, ["supported_features"] = 0 });
+        (
+            id,
+            "off",
+            new()
+            {
+                ["supported_color_modes"] = new JsonArray("onoff"),
+                ["color_mode"] = null,
+                ["friendly_name"] = name,
+                ["supported_features"] = 0,
+            }
+        );
 
-    private static (string, string, JsonObject) Sensor(string id, string name, double value) => (id, value.ToString("0.0", CultureInfo.InvariantCulture), new()
-    {
-        ["state_class"] = "measurement", ["unit_of_measurement"] = "°C", ["device_class"] = "temperature", ["friendly_name"] = name,
-    });
+    private static (string, string, JsonObject) Sensor(string id, string name, double value) =>
+        (
+            id,
+            value.ToString("0.0", CultureInfo.InvariantCulture),
+            new()
+            {
+                ["state_class"] = "measurement",
+                ["unit_of_measurement"] = "°C",
+                ["device_class"] = "temperature",
+                ["friendly_name"] = name,
+            }
+        );
 
-    private static JsonObject Named(string name, int features) => new() { ["friendly_name"] = name, ["supported_features"] = features };
+    private static JsonObject Named(string name, int features) =>
+        new() { ["friendly_name"] = name, ["supported_features"] = features };
 }

@@ -23,30 +23,40 @@ internal sealed class HomeApi(VirtualHouse house, string token, HomeSessions ses
             await sessions.ServeAsync(http);
             return;
         }
+
         if (!path.StartsWith("/api/", StringComparison.Ordinal))
         {
             await TextAsync(http, 404, "404: Not Found");
             return;
         }
+
         if (http.Request.Headers.Authorization != $"Bearer {token}")
         {
             Interlocked.Increment(ref refusals);
             await TextAsync(http, 401, "401: Unauthorized");
             return;
         }
+
         await RouteAsync(http, path["/api/".Length..].Split('/'));
     }
 
-    private Task RouteAsync(HttpContext http, string[] path) => (http.Request.Method, path) switch
-    {
-        ("GET", [""]) => JsonAsync(http, 200, Message("API running.")),
-        ("GET", ["config"]) => JsonAsync(http, 200, Config()),
-        ("GET", ["states"]) => JsonAsync(http, 200, new JsonArray([.. house.All().Select(e => e.ToJson())])),
-        ("GET", ["states", var id]) => house.Find(id) is { } entity ? JsonAsync(http, 200, entity.ToJson()) : JsonAsync(http, 404, Message("Entity not found.")),
-        ("POST", ["services", var domain, var service]) => CallAsync(http, domain, service),
-        (_, ["" or "config" or "states"] or ["states", _] or ["services", _, _]) => TextAsync(http, 405, "405: Method Not Allowed"),
-        _ => TextAsync(http, 404, "404: Not Found"),
-    };
+    private Task RouteAsync(HttpContext http, string[] path) =>
+        (http.Request.Method, path) switch
+        {
+            ("GET", [""]) => JsonAsync(http, 200, Message("API running.")),
+            ("GET", ["config"]) => JsonAsync(http, 200, Config()),
+            ("GET", ["states"]) => JsonAsync(http, 200, new JsonArray([.. house.All().Select(e => e.ToJson())])),
+            ("GET", ["states", var id]) => house.Find(id) is { } entity
+                ? JsonAsync(http, 200, entity.ToJson())
+                : JsonAsync(http, 404, Message("Entity not found.")),
+            ("POST", ["services", var domain, var service]) => CallAsync(http, domain, service),
+            (_, ["" or "config" or "states"] or ["states", _] or ["services", _, _]) => TextAsync(
+                http,
+                405,
+                "405: Method Not Allowed"
+            ),
+            _ => TextAsync(http, 404, "404: Not Found"),
+        };
 
     private async Task CallAsync(HttpContext http, string domain, string service)
     {
@@ -57,7 +67,9 @@ internal sealed class HomeApi(VirtualHouse house, string token, HomeSessions ses
                 await TextAsync(http, 413, "413: Request Entity Too Large");
                 return;
             }
-            var data = await JsonNode.ParseAsync(http.Request.Body, cancellationToken: http.RequestAborted) as JsonObject;
+
+            var data =
+                await JsonNode.ParseAsync(http.Request.Body, cancellationToken: http.RequestAborted) as JsonObject;
             var changed = house.Call(domain, service, data ?? []);
             switch (OrdersEnd)
             {
@@ -82,21 +94,40 @@ internal sealed class HomeApi(VirtualHouse house, string token, HomeSessions ses
         }
     }
 
-    public static JsonObject Config() => new()
-    {
-        ["components"] = new JsonArray("api", "climate", "cover", "light", "lock", "person", "scene", "sensor", "websocket_api"),
-        ["location_name"] = "Home (simulated)",
-        ["state"] = "RUNNING",
-        ["time_zone"] = "UTC",
-        ["unit_system"] = new JsonObject { ["length"] = "km", ["mass"] = "g", ["temperature"] = "°C", ["volume"] = "L" },
-        ["version"] = Version,
-    };
+    public static JsonObject Config() =>
+        new()
+        {
+            ["components"] = new JsonArray(
+                "api",
+                "climate",
+                "cover",
+                "light",
+                "lock",
+                "person",
+                "scene",
+                "sensor",
+                "websocket_api"
+            ),
+            ["location_name"] = "Home (simulated)",
+            ["state"] = "RUNNING",
+            ["time_zone"] = "UTC",
+            ["unit_system"] = new JsonObject
+            {
+                ["length"] = "km",
+                ["mass"] = "g",
+                ["temperature"] = "°C",
+                ["volume"] = "L",
+            },
+            ["version"] = Version,
+        };
 
     private static JsonObject Message(string text) => new() { ["message"] = text };
 
-    private static Task TextAsync(HttpContext http, int status, string text) => SendAsync(http, status, "text/plain; charset=utf-8", text);
+    private static Task TextAsync(HttpContext http, int status, string text) =>
+        SendAsync(http, status, "text/plain; charset=utf-8", text);
 
-    private static Task JsonAsync(HttpContext http, int status, JsonNode json) => SendAsync(http, status, "application/json", json.ToJsonString());
+    private static Task JsonAsync(HttpContext http, int status, JsonNode json) =>
+        SendAsync(http, status, "application/json", json.ToJsonString());
 
     private static async Task SendAsync(HttpContext http, int status, string type, string text)
     {

@@ -36,11 +36,13 @@ public sealed class HomeAssistantHost : IAsyncDisposable
         sessions = new HomeSessions(house, Token, options.SendsLists);
         api = new HomeApi(house, Token, sessions);
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
-        builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel =>
-        {
-            kestrel.AddServerHeader = false;
-            kestrel.Listen(options.Listen, listen => listen.Protocols = HttpProtocols.Http1);
-        });
+        builder
+            .WebHost.UseKestrelCore()
+            .ConfigureKestrel(kestrel =>
+            {
+                kestrel.AddServerHeader = false;
+                kestrel.Listen(options.Listen, listen => listen.Protocols = HttpProtocols.Http1);
+            });
         app = builder.Build();
         app.UseWebSockets();
         app.Run(api.ServeAsync);
@@ -68,7 +70,11 @@ public sealed class HomeAssistantHost : IAsyncDisposable
         set => api.OrdersEnd = value;
     }
 
-    public static async Task<HomeAssistantHost> StartAsync(HomeAssistantOptions options, TimeProvider clock, CancellationToken cancellationToken)
+    public static async Task<HomeAssistantHost> StartAsync(
+        HomeAssistantOptions options,
+        TimeProvider clock,
+        CancellationToken cancellationToken
+    )
     {
         var host = new HomeAssistantHost(options, clock);
         try
@@ -88,7 +94,8 @@ public sealed class HomeAssistantHost : IAsyncDisposable
     public string StateOf(string entity) => house.Find(entity)?.State ?? "none";
 
     /// <summary>An attribute as JSON; null when there is none.</summary>
-    public string? AttributeOf(string entity, string name) => (house.Find(entity)?.Attributes[name] as JsonValue)?.ToJsonString();
+    public string? AttributeOf(string entity, string name) =>
+        (house.Find(entity)?.Attributes[name] as JsonValue)?.ToJsonString();
 
     /// <summary>Somebody does it by hand.</summary>
     public void Set(string entity, string state) => house.Set(entity, state);

@@ -22,21 +22,34 @@ internal sealed class HomeSessions(VirtualHouse house, string token, bool sendsL
             LetIn(socket);
             await CommandsAsync(socket, http.RequestAborted);
         }
+
         await socket.CloseAsync(WebSocketCloseStatus.NormalClosure, null, http.RequestAborted);
     }
 
     private async Task<bool> SignInAsync(WebSocket socket, CancellationToken cancellationToken)
     {
-        await SendAsync(socket, new JsonObject { ["type"] = "auth_required", ["ha_version"] = HomeApi.Version }, cancellationToken);
+        await SendAsync(
+            socket,
+            new JsonObject { ["type"] = "auth_required", ["ha_version"] = HomeApi.Version },
+            cancellationToken
+        );
         var said = await ReadAsync(socket, cancellationToken);
         var right = !Closed && said?["type"]?.ToString() == "auth" && said["access_token"]?.ToString() == token;
-        await SendAsync(socket, right ? new() { ["type"] = "auth_ok", ["ha_version"] = HomeApi.Version } : new JsonObject { ["type"] = "auth_invalid", ["message"] = "Invalid access token or password" }, cancellationToken);
+        await SendAsync(
+            socket,
+            right
+                ? new() { ["type"] = "auth_ok", ["ha_version"] = HomeApi.Version }
+                : new JsonObject { ["type"] = "auth_invalid", ["message"] = "Invalid access token or password" },
+            cancellationToken
+        );
         return right;
     }
 
     private async Task CommandsAsync(WebSocket socket, CancellationToken cancellationToken)
     {
-        var unread = Channel.CreateBounded<JsonObject>(new BoundedChannelOptions(MostUnread) { SingleReader = true, FullMode = BoundedChannelFullMode.Wait });
+        var unread = Channel.CreateBounded<JsonObject>(
+            new BoundedChannelOptions(MostUnread) { SingleReader = true, FullMode = BoundedChannelFullMode.Wait }
+        );
         var subscriptions = new ConcurrentDictionary<long, bool>();
         void Tell(HouseEntity before, HouseEntity now)
         {
@@ -57,14 +70,19 @@ internal sealed class HomeSessions(VirtualHouse house, string token, bool sendsL
         var writing = WriteAsync(socket, unread.Reader, cancellationToken);
         try
         {
-            for (long last = 0; await ReadAsync(socket, cancellationToken) is { } command;)
+            for (long last = 0; await ReadAsync(socket, cancellationToken) is { } command; )
             {
                 if (command["id"] is not JsonValue given || !given.TryGetValue<long>(out var id))
                 {
                     Say(Refusal(0, "invalid_format", "Message incorrectly formatted."));
                     continue;
                 }
-                Say(id <= last ? Refusal(id, "id_reuse", "Identifier values have to increase.") : Answer(id, command, subscriptions));
+
+                Say(
+                    id <= last
+                        ? Refusal(id, "id_reuse", "Identifier values have to increase.")
+                        : Answer(id, command, subscriptions)
+                );
                 last = Math.Max(last, id);
             }
         }
@@ -90,7 +108,9 @@ internal sealed class HomeSessions(VirtualHouse house, string token, bool sendsL
                 subscriptions[id] = true;
                 return Result(id, null);
             case "unsubscribe_events":
-                return subscriptions.TryRemove(command["subscription"]?.GetValue<long>() ?? 0, out _) ? Result(id, null) : Refusal(id, "not_found", "Subscription not found.");
+                return subscriptions.TryRemove(command["subscription"]?.GetValue<long>() ?? 0, out _)
+                    ? Result(id, null)
+                    : Refusal(id, "not_found", "Subscription not found.");
             case "subscribe_events":
                 return Result(id, null);
             default:
@@ -98,7 +118,11 @@ internal sealed class HomeSessions(VirtualHouse house, string token, bool sendsL
         }
     }
 
-    private async Task WriteAsync(WebSocket socket, ChannelReader<JsonObject> unread, CancellationToken cancellationToken)
+    private async Task WriteAsync(
+        WebSocket socket,
+        ChannelReader<JsonObject> unread,
+        CancellationToken cancellationToken
+    )
     {
         try
         {
@@ -109,39 +133,66 @@ internal sealed class HomeSessions(VirtualHouse house, string token, bool sendsL
                 {
                     messages.Add(message);
                 }
+
                 if (sendsLists && messages.Count > 1)
                 {
                     await SendAsync(socket, new JsonArray([.. messages]), cancellationToken);
                     continue;
                 }
+
                 foreach (var message in messages)
                 {
                     await SendAsync(socket, message, cancellationToken);
                 }
             }
         }
-        catch (Exception e) when (e is WebSocketException or OperationCanceledException or IOException or InvalidOperationException)
+        catch (Exception e)
+            when (e is WebSocketException or OperationCanceledException or IOException or InvalidOperationException)
         {
             socket.Abort();
         }
     }
 
-    private static JsonObject Event(long id, HouseEntity before, HouseEntity now) => new()
-    {
-        ["id"] = id,
-        ["type"] = "event",
-        ["event"] = new JsonObject
+    private static JsonObject Event(long id, HouseEntity before, HouseEntity now) =>
+        new()
         {
-            ["event_type"] = "state_changed",
-            ["data"] = new JsonObject { ["entity_id"] = now.Id, ["old_state"] = before.ToJson(), ["new_state"] = now.ToJson() },
-            ["origin"] = "LOCAL",
-            ["time_fired"] = HouseEntity.Stamp(now.UpdatedAt),
-            ["context"] = new JsonObject { ["id"] = now.Context, ["parent_id"] = null, ["user_id"] = null },
-        },
-    };
+            ["id"] = id,
+            ["type"] = "event",
+            ["event"] = new JsonObject
+            {
+                ["event_type"] = "state_changed",
+                ["data"] = new JsonObject
+                {
+                    ["entity_id"] = now.Id,
+                    ["old_state"] = before.ToJson(),
+                    ["new_state"] = now.ToJson(),
+                },
+                ["origin"] = "LOCAL",
+                ["time_fired"] = HouseEntity.Stamp(now.UpdatedAt),
+                ["context"] = new JsonObject
+                {
+                    ["id"] = now.Context,
+                    ["parent_id"] = null,
+                    ["user_id"] = null,
+                },
+            },
+        };
 
-    private static JsonObject Result(long id, JsonNode? result) => new() { ["id"] = id, ["type"] = "result", ["success"] = true, ["result"] = result };
+    private static JsonObject Result(long id, JsonNode? result) =>
+        new()
+        {
+            ["id"] = id,
+            ["type"] = "result",
+            ["success"] = true,
+            ["result"] = result,
+        };
 
     private static JsonObject Refusal(long id, string code, string message) =>
-        new() { ["id"] = id, ["type"] = "result", ["success"] = false, ["error"] = new JsonObject { ["code"] = code, ["message"] = message } };
+        new()
+        {
+            ["id"] = id,
+            ["type"] = "result",
+            ["success"] = false,
+            ["error"] = new JsonObject { ["code"] = code, ["message"] = message },
+        };
 }

@@ -33,6 +33,7 @@ internal sealed class VirtualHouse : IDisposable
         {
             entities[id] = new(id, state, attributes, stepped, stepped, NewContext());
         }
+
         Live(stepped);
         timer = clock.CreateTimer(_ => Tick(), null, Step, Step);
     }
@@ -81,24 +82,31 @@ internal sealed class VirtualHouse : IDisposable
     {
         lock (gate)
         {
-            var named = Named(data["entity_id"]).Concat(Furniture.Groups.Where(g => Named(data[g.Key]).Contains(g.Id)).SelectMany(g => g.Entities)).Distinct();
-            var meant = named.Where(id => entities.TryGetValue(id, out var found) && found.Domain == domain).Select(id => entities[id]).ToList();
+            var named = Named(data["entity_id"])
+                .Concat(Furniture.Groups.Where(g => Named(data[g.Key]).Contains(g.Id)).SelectMany(g => g.Entities))
+                .Distinct();
+            var meant = named
+                .Where(id => entities.TryGetValue(id, out var found) && found.Domain == domain)
+                .Select(id => entities[id])
+                .ToList();
             foreach (var entity in meant.Where(e => !stuck.Contains(e.Id)))
             {
                 Do(entity, domain, service, data);
             }
+
             return [.. meant.Select(e => entities[e.Id]).Where(e => !meant.Contains(e))];
         }
     }
 
     public void Dispose() => timer.Dispose();
 
-    private static IEnumerable<string> Named(JsonNode? given) => given switch
-    {
-        JsonArray several => several.Select(one => one!.GetValue<string>()),
-        JsonValue one => one.GetValue<string>().Split(',', StringSplitOptions.TrimEntries),
-        _ => [],
-    };
+    private static IEnumerable<string> Named(JsonNode? given) =>
+        given switch
+        {
+            JsonArray several => several.Select(one => one!.GetValue<string>()),
+            JsonValue one => one.GetValue<string>().Split(',', StringSplitOptions.TrimEntries),
+            _ => [],
+        };
 
     private void Do(HouseEntity entity, string domain, string service, JsonObject data)
     {
@@ -116,7 +124,9 @@ internal sealed class VirtualHouse : IDisposable
             case ("climate", "set_temperature"):
                 if (data["temperature"] is not JsonValue given || !given.TryGetValue<double>(out var wanted))
                 {
-                    throw new ServiceInvalidException("must contain at least one of temperature, target_temp_high, target_temp_low.");
+                    throw new ServiceInvalidException(
+                        "must contain at least one of temperature, target_temp_high, target_temp_low."
+                    );
                 }
                 if (wanted < entity.Number("min_temp") || wanted > entity.Number("max_temp"))
                 {
@@ -133,14 +143,24 @@ internal sealed class VirtualHouse : IDisposable
                 Heat(entity, mode, entity.Number("temperature"));
                 break;
             case ("light" or "switch", "turn_on" or "turn_off" or "toggle"):
-                Become(entity, service switch { "turn_on" => "on", "turn_off" => "off", _ => entity.State == "on" ? "off" : "on" });
+                Become(
+                    entity,
+                    service switch
+                    {
+                        "turn_on" => "on",
+                        "turn_off" => "off",
+                        _ => entity.State == "on" ? "off" : "on",
+                    }
+                );
                 break;
             case ("cover", "open_cover" or "close_cover"):
                 Pull(entity, service == "open_cover" ? "open" : "closed");
                 break;
             case ("scene", "turn_on"):
                 Become(entity, HouseEntity.Stamp(clock.GetUtcNow()));
-                foreach (var (_, id, state) in Furniture.Scenes.Where(s => s.Scene == entity.Id && !stuck.Contains(s.Entity)))
+                foreach (
+                    var (_, id, state) in Furniture.Scenes.Where(s => s.Scene == entity.Id && !stuck.Contains(s.Entity))
+                )
                 {
                     if (entities[id].Domain == "cover")
                     {
@@ -163,6 +183,7 @@ internal sealed class VirtualHouse : IDisposable
         {
             return;
         }
+
         moving[blinds.Id] = (clock.GetUtcNow() + BlindsTake, end);
         Become(blinds, end == "open" ? "opening" : "closing");
     }
@@ -173,7 +194,10 @@ internal sealed class VirtualHouse : IDisposable
         var attributes = (JsonObject)entity.Attributes.DeepClone();
         attributes["temperature"] = target;
         attributes["current_temperature"] = Math.Round(warm, 1);
-        attributes["hvac_action"] = mode == "off" ? "off" : warm < target ? "heating" : "idle";
+        attributes["hvac_action"] =
+            mode == "off" ? "off"
+            : warm < target ? "heating"
+            : "idle";
         Become(entity, mode, attributes);
     }
 
@@ -183,8 +207,16 @@ internal sealed class VirtualHouse : IDisposable
         {
             return;
         }
+
         var now = clock.GetUtcNow();
-        var after = new HouseEntity(before.Id, state, attributes ?? before.Attributes, state == before.State ? before.ChangedAt : now, now, NewContext());
+        var after = new HouseEntity(
+            before.Id,
+            state,
+            attributes ?? before.Attributes,
+            state == before.State ? before.ChangedAt : now,
+            now,
+            NewContext()
+        );
         entities[before.Id] = after;
         Changed?.Invoke(before, after);
     }
@@ -209,20 +241,40 @@ internal sealed class VirtualHouse : IDisposable
             {
                 attributes["current_position"] = state == "open" ? 100 : 0;
             }
+
             Become(entities[id], state, attributes);
         }
+
         foreach (var room in entities.Values.Where(e => e.Domain == "climate").ToList())
         {
-            var (warm, target) = (warmth.GetValueOrDefault(room.Id, room.Number("current_temperature")), room.Number("temperature"));
-            warmth[room.Id] = room.Text("hvac_action") == "heating" ? Math.Min(target, warm + (WarmsAnHour * hours)) : Math.Max(12, warm - (CoolsAnHour * hours));
+            var (warm, target) = (
+                warmth.GetValueOrDefault(room.Id, room.Number("current_temperature")),
+                room.Number("temperature")
+            );
+            warmth[room.Id] =
+                room.Text("hvac_action") == "heating"
+                    ? Math.Min(target, warm + (WarmsAnHour * hours))
+                    : Math.Max(12, warm - (CoolsAnHour * hours));
             // It begins to heat anew once half a degree is missing.
-            var heats = room.State == "heat" && (warmth[room.Id] < target - 0.5 || room.Text("hvac_action") == "heating" && warmth[room.Id] < target);
+            var heats =
+                room.State == "heat"
+                && (
+                    warmth[room.Id] < target - 0.5 || room.Text("hvac_action") == "heating" && warmth[room.Id] < target
+                );
             var attributes = (JsonObject)room.Attributes.DeepClone();
             attributes["current_temperature"] = Math.Round(warmth[room.Id], 1);
-            attributes["hvac_action"] = room.State == "off" ? "off" : heats ? "heating" : "idle";
+            attributes["hvac_action"] =
+                room.State == "off" ? "off"
+                : heats ? "heating"
+                : "idle";
             Become(room, room.State, attributes);
         }
-        Become(entities["sensor.outdoor_temperature"], Math.Round(8 + (6 * Noise.Smooth(key, now.ToUnixTimeSeconds(), 6 * 3600)), 1).ToString("0.0", CultureInfo.InvariantCulture));
+
+        Become(
+            entities["sensor.outdoor_temperature"],
+            Math.Round(8 + (6 * Noise.Smooth(key, now.ToUnixTimeSeconds(), 6 * 3600)), 1)
+                .ToString("0.0", CultureInfo.InvariantCulture)
+        );
         foreach (var (id, _) in Furniture.People.Where(p => !byHand.Contains(p.Id)))
         {
             Become(entities[id], IsHome(id, now) ? "home" : "not_home");
@@ -234,7 +286,9 @@ internal sealed class VirtualHouse : IDisposable
     {
         var (mine, day) = (Noise.Hash(key ^ Noise.Key(0, person)), now.UtcDateTime.Date.Ticks / TimeSpan.TicksPerDay);
         var (leaves, returns) = (7.5 + (2 * Noise.Unit(mine, day)), 15.5 + (3 * Noise.Unit(mine, day + 100_000)));
-        return now.DayOfWeek is DayOfWeek.Saturday or DayOfWeek.Sunday || now.TimeOfDay.TotalHours < leaves || now.TimeOfDay.TotalHours >= returns;
+        return now.DayOfWeek is DayOfWeek.Saturday or DayOfWeek.Sunday
+            || now.TimeOfDay.TotalHours < leaves
+            || now.TimeOfDay.TotalHours >= returns;
     }
 
     private string NewContext() => Noise.Hash(key ^ (ulong)++contexts).ToString("x32", CultureInfo.InvariantCulture);

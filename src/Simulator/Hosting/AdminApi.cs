@@ -4,7 +4,11 @@ namespace Jarvis.Simulator.Hosting;
 
 /// <summary>The control panel of the simulation on a port of its own: faults, time, state, request counts.</summary>
 internal sealed class AdminApi(
-    VirtualCluster cluster, ScaledTimeProvider time, RequestCounts counts, Func<CancellationToken, Task> reconcile)
+    VirtualCluster cluster,
+    ScaledTimeProvider time,
+    RequestCounts counts,
+    Func<CancellationToken, Task> reconcile
+)
 {
     private const int MaxBody = 64 * 1024;
     private const double MaxAdvance = 366 * 86400.0;
@@ -32,14 +36,20 @@ internal sealed class AdminApi(
         {
             ("GET", "/faults") => Send(http, ListFaults),
             ("POST", "/faults") => AddFaultAsync(http),
-            ("DELETE", _) when path.StartsWith("/faults/", StringComparison.Ordinal) =>
-                RemoveFaultAsync(http, path[8..]),
+            ("DELETE", _) when path.StartsWith("/faults/", StringComparison.Ordinal) => RemoveFaultAsync(
+                http,
+                path[8..]
+            ),
             ("POST", "/mend") => MendAsync(http),
             ("POST", "/time") => AdvanceAsync(http),
             ("GET", "/state") => StateAsync(http),
             ("GET", "/requests") => Send(http, Counts),
             ("DELETE", "/requests") => ResetAsync(http),
-            _ => Refuse(http, 404, "legal: GET|POST /faults, DELETE /faults/{id}, POST /mend, POST /time, GET /state, GET|DELETE /requests"),
+            _ => Refuse(
+                http,
+                404,
+                "legal: GET|POST /faults, DELETE /faults/{id}, POST /mend, POST /time, GET /state, GET|DELETE /requests"
+            ),
         };
     }
 
@@ -47,9 +57,10 @@ internal sealed class AdminApi(
     {
         using var body = await BodyAsync(http);
         var root = body.RootElement;
-        var parameters = root.TryGetProperty("params", out var given) && given.ValueKind == JsonValueKind.Object
-            ? given.EnumerateObject().ToDictionary(p => p.Name, p => p.Value.ToString(), StringComparer.Ordinal)
-            : [];
+        var parameters =
+            root.TryGetProperty("params", out var given) && given.ValueKind == JsonValueKind.Object
+                ? given.EnumerateObject().ToDictionary(p => p.Name, p => p.Value.ToString(), StringComparer.Ordinal)
+                : [];
         var id = cluster.Faults.Add(Text(root, "kind") ?? "", Text(root, "target") ?? "", parameters);
         await reconcile(http.RequestAborted);
         await Send(http, json => json.WriteString("id"u8, id));
@@ -73,11 +84,15 @@ internal sealed class AdminApi(
     private async Task AdvanceAsync(HttpContext http)
     {
         using var body = await BodyAsync(http);
-        if (!body.RootElement.TryGetProperty("advance", out var advance) || advance.ValueKind != JsonValueKind.Number
-            || advance.GetDouble() is not (>= 0 and <= MaxAdvance))
+        if (
+            !body.RootElement.TryGetProperty("advance", out var advance)
+            || advance.ValueKind != JsonValueKind.Number
+            || advance.GetDouble() is not (>= 0 and <= MaxAdvance)
+        )
         {
             throw new ArgumentException($"advance must be a number of seconds from 0 to {MaxAdvance}");
         }
+
         time.Advance(TimeSpan.FromSeconds(advance.GetDouble()));
         var now = cluster.Read(c => c.Now);
         await reconcile(http.RequestAborted);
@@ -116,9 +131,11 @@ internal sealed class AdminApi(
             {
                 json.WriteString(name, value);
             }
+
             json.WriteEndObject();
             json.WriteEndObject();
         }
+
         json.WriteEndArray();
     }
 
@@ -130,12 +147,14 @@ internal sealed class AdminApi(
         {
             json.WriteNumber(path, count);
         }
+
         json.WriteEndObject();
     }
 
     private static string? Text(JsonElement root, string name) =>
         root.TryGetProperty(name, out var value)
-            ? value.ValueKind is JsonValueKind.String or JsonValueKind.Number ? value.ToString()
+            ? value.ValueKind is JsonValueKind.String or JsonValueKind.Number
+                ? value.ToString()
                 : throw new ArgumentException($"{name} must be a text")
             : null;
 
@@ -145,6 +164,7 @@ internal sealed class AdminApi(
         {
             throw new ArgumentException($"the body may have at most {MaxBody} bytes");
         }
+
         var document = await JsonDocument.ParseAsync(http.Request.Body, default, http.RequestAborted);
         return document.RootElement.ValueKind == JsonValueKind.Object ? document : throw new JsonException();
     }

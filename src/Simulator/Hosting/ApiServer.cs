@@ -30,19 +30,26 @@ internal sealed partial class ApiServer : IAsyncDisposable
     {
         this.options = options;
         var scaled = new ScaledTimeProvider(options.ClockOrigin ?? clock.GetUtcNow(), options.Speed, clock);
-        Cluster = new VirtualCluster(scaled, options.Seed,
-            ScenarioCatalogue.Load(options.Scenario, options.Nodes ?? 10, options.Guests ?? 200));
+        Cluster = new VirtualCluster(
+            scaled,
+            options.Seed,
+            ScenarioCatalogue.Load(options.Scenario, options.Nodes ?? 10, options.Guests ?? 200)
+        );
         nodes = [.. Cluster.Nodes.Keys];
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
         builder.Logging.AddSimpleConsole(c => c.SingleLine = true).SetMinimumLevel(LogLevel.Warning);
-        builder.Logging.Services.Configure<Microsoft.Extensions.Logging.Console.ConsoleLoggerOptions>(
-            c => c.LogToStandardErrorThreshold = LogLevel.Trace);
+        builder.Logging.Services.Configure<Microsoft.Extensions.Logging.Console.ConsoleLoggerOptions>(c =>
+            c.LogToStandardErrorThreshold = LogLevel.Trace
+        );
         transport = new NodeListeners(Microsoft.Extensions.Logging.Abstractions.NullLoggerFactory.Instance);
         addresses = transport.Reserve(Addresses(), options.Listen.Port);
         admin = options.AdminPort is { } port ? transport.Reserve([IPAddress.Loopback], port)[0] : null;
         folder = options.DataFolder ?? Directory.CreateTempSubdirectory("pve-sim-").FullName;
-        certificates = new NodeCertificates(folder, [.. nodes.Select((n, i) => (n, Address(i).Address))],
-            clock.GetUtcNow());
+        certificates = new NodeCertificates(
+            folder,
+            [.. nodes.Select((n, i) => (n, Address(i).Address))],
+            clock.GetUtcNow()
+        );
         builder.WebHost.UseKestrelCore().UseKestrelHttpsConfiguration();
         builder.Services.AddSingleton<IConnectionListenerFactory>(transport);
         builder.WebHost.ConfigureKestrel(Configure);
@@ -51,15 +58,31 @@ internal sealed partial class ApiServer : IAsyncDisposable
         var access = Accounts.Build();
         var tickets = new Tickets(scaled);
         var authenticator = new Authenticator(access, tickets, scaled, Cluster);
-        Context = new ApiContext(Cluster, access, tickets, authenticator, certificates, new Consoles(options.Terminal),
-            nodes.Select((n, i) => (n, Address(i))).ToDictionary(p => p.n, p => p.Item2, StringComparer.Ordinal));
+        Context = new ApiContext(
+            Cluster,
+            access,
+            tickets,
+            authenticator,
+            certificates,
+            new Consoles(options.Terminal),
+            nodes.Select((n, i) => (n, Address(i))).ToDictionary(p => p.n, p => p.Item2, StringComparer.Ordinal)
+        );
         var sockets = new ConsoleSocket(app.Services.GetRequiredService<ILogger<ConsoleSocket>>());
         var pipeline = new Pipeline(
-            Context, new Routes(EndpointTable.All()), counts, new TransportFaults(Cluster), sockets, options);
+            Context,
+            new Routes(EndpointTable.All()),
+            counts,
+            new TransportFaults(Cluster),
+            sockets,
+            options
+        );
         var adminApi = new AdminApi(Cluster, scaled, counts, ReconcileAsync);
         app.UseWebSockets();
-        app.Run(http => http.Features.Get<NodeConnection>() is { } connection
-            ? pipeline.ServeAsync(http, connection) : adminApi.ServeAsync(http));
+        app.Run(http =>
+            http.Features.Get<NodeConnection>() is { } connection
+                ? pipeline.ServeAsync(http, connection)
+                : adminApi.ServeAsync(http)
+        );
         ShowCertificates();
     }
 
@@ -71,8 +94,8 @@ internal sealed partial class ApiServer : IAsyncDisposable
     public Uri? Admin => admin is null ? null : new Uri($"http://{admin}");
     public IReadOnlyList<Uri> Endpoints => [.. addresses.Select(a => new Uri($"https://{a}"))];
 
-    public IReadOnlyDictionary<string, string> Fingerprints => nodes.ToDictionary(
-        n => n, n => NodeCertificates.Fingerprint(certificates.Leaf(n)), StringComparer.Ordinal);
+    public IReadOnlyDictionary<string, string> Fingerprints =>
+        nodes.ToDictionary(n => n, n => NodeCertificates.Fingerprint(certificates.Leaf(n)), StringComparer.Ordinal);
 
     public async Task StartAsync(CancellationToken cancellationToken)
     {
@@ -84,6 +107,7 @@ internal sealed partial class ApiServer : IAsyncDisposable
                 listeners[nodes[i]] = transport[addresses[i]];
             }
         }
+
         await ReconcileAsync(cancellationToken);
         reconciling = ReconcileAlwaysAsync(stopping.Token);
     }
@@ -91,8 +115,11 @@ internal sealed partial class ApiServer : IAsyncDisposable
     /// <summary>Makes every listener what its node's power says.</summary>
     public async Task ReconcileAsync(CancellationToken cancellationToken)
     {
-        foreach (var (node, listens) in Cluster.Read(c => listeners.Keys
-            .Select(n => (n, c.Nodes[n].Power is not (NodePower.Off or NodePower.Booting))).ToArray()))
+        foreach (
+            var (node, listens) in Cluster.Read(c =>
+                listeners.Keys.Select(n => (n, c.Nodes[n].Power is not (NodePower.Off or NodePower.Booting))).ToArray()
+            )
+        )
         {
             await listeners[node].SwitchAsync(listens, cancellationToken);
         }
@@ -123,9 +150,7 @@ internal sealed partial class ApiServer : IAsyncDisposable
                 await ReconcileAsync(cancellationToken);
             }
         }
-        catch (OperationCanceledException)
-        {
-        }
+        catch (OperationCanceledException) { }
     }
 
     private void ShowCertificates()
@@ -150,15 +175,22 @@ internal sealed partial class ApiServer : IAsyncDisposable
         {
             throw new ArgumentException(
                 "listen must be an IPv4 address and a port, as 127.0.0.1:8006; 0.0.0.0 only with a single endpoint",
-                    nameof(options));
+                nameof(options)
+            );
         }
+
         var number = BinaryPrimitives.ReadUInt32BigEndian(first.GetAddressBytes());
         var bytes = new byte[4];
-        return [.. Enumerable.Range(0, count).Select(i =>
-        {
-            BinaryPrimitives.WriteUInt32BigEndian(bytes, number + (uint)i);
-            return new IPAddress(bytes);
-        })];
+        return
+        [
+            .. Enumerable
+                .Range(0, count)
+                .Select(i =>
+                {
+                    BinaryPrimitives.WriteUInt32BigEndian(bytes, number + (uint)i);
+                    return new IPAddress(bytes);
+                }),
+        ];
     }
 
     private IPEndPoint Address(int node) => addresses[options.SingleEndpoint ? 0 : node];
@@ -174,6 +206,7 @@ internal sealed partial class ApiServer : IAsyncDisposable
             var node = nodes[i];
             kestrel.Listen(addresses[i], listen => Listen(listen, node));
         }
+
         if (admin is not null)
         {
             kestrel.Listen(admin, listen => listen.Protocols = HttpProtocols.Http1);
@@ -184,17 +217,20 @@ internal sealed partial class ApiServer : IAsyncDisposable
     {
         listen.Protocols = HttpProtocols.Http1;
         Func<string> local = options.SingleEndpoint ? FirstLiving : () => node;
-        listen.Use(next => async connection =>
-        {
-            connection.Features.Set(new NodeConnection(local));
-            if (Cluster.Nodes[local()].Power == NodePower.Hung)
+        listen.Use(next =>
+            async connection =>
             {
-                await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, connection.ConnectionClosed)
-                    .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-                return;
+                connection.Features.Set(new NodeConnection(local));
+                if (Cluster.Nodes[local()].Power == NodePower.Hung)
+                {
+                    await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, connection.ConnectionClosed)
+                        .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                    return;
+                }
+
+                await PlainHttp.ServeAsync(connection, next);
             }
-            await PlainHttp.ServeAsync(connection, next);
-        });
+        );
         var chain = new X509Certificate2Collection(certificates.Root);
         listen.UseHttps(https =>
         {

@@ -17,10 +17,13 @@ internal static class CommandLine
         for (var i = 0; i < words.Count; i++)
         {
             var name = words[i];
-            var equals = name.StartsWith("--", StringComparison.Ordinal) ? name.IndexOf('=', StringComparison.Ordinal)
+            var equals = name.StartsWith("--", StringComparison.Ordinal)
+                ? name.IndexOf('=', StringComparison.Ordinal)
                 : -1;
-            string Value() => equals > 0 ? name[(equals + 1)..]
-                : ++i < words.Count ? words[i] : throw new ArgumentException($"{name} needs a value");
+            string Value() =>
+                equals > 0 ? name[(equals + 1)..]
+                : ++i < words.Count ? words[i]
+                : throw new ArgumentException($"{name} needs a value");
             options = (equals > 0 ? name[..equals] : name) switch
             {
                 "--scenario" => options with { Scenario = OneOf("--scenario", Value(), ScenarioCatalogue.Names) },
@@ -40,35 +43,45 @@ internal static class CommandLine
                 _ => throw new ArgumentException($"unknown flag '{name}'; legal: {Usage}"),
             };
         }
+
         return Check(options);
     }
 
     private static SimulatorOptions Check(SimulatorOptions options) =>
         options.Scenario != "fleet" && (options.Nodes ?? options.Guests) is not null
             ? throw new ArgumentException("--nodes and --guests go with --scenario fleet only")
-            : options.User is null != options.Password is null
-                ? throw new ArgumentException("--user and --password go together")
-                : options;
+        : options.User is null != options.Password is null
+            ? throw new ArgumentException("--user and --password go together")
+        : options;
 
     private static string OneOf(string flag, string value, IReadOnlyList<string> legal) =>
-        legal.Contains(value) ? value
+        legal.Contains(value)
+            ? value
             : throw new ArgumentException($"{flag} must be one of {string.Join(", ", legal)}, not '{value}'");
 
     private static int Whole(string flag, string value, int low, int high) =>
-        int.TryParse(value, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var n) && n >= low
-            && n <= high
-            ? n : throw new ArgumentException($"{flag} must be a whole number from {low} to {high}, not '{value}'");
+        int.TryParse(value, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var n)
+        && n >= low
+        && n <= high
+            ? n
+            : throw new ArgumentException($"{flag} must be a whole number from {low} to {high}, not '{value}'");
 
     private static double Speed(string value) =>
         double.TryParse(value, CultureInfo.InvariantCulture, out var n) && n is > 0 and <= 100_000
-            ? n : throw new ArgumentException($"--speed must be a number above 0 and at most 100000, not '{value}'");
+            ? n
+            : throw new ArgumentException($"--speed must be a number above 0 and at most 100000, not '{value}'");
 
     private static DateTimeOffset Moment(string value) =>
         DateTimeOffset.TryParse(value, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var at)
-            ? at : throw new ArgumentException($"--clock-origin must be a moment as 2026-01-31T12:00:00Z, not '{value}'");
+            ? at
+            : throw new ArgumentException($"--clock-origin must be a moment as 2026-01-31T12:00:00Z, not '{value}'");
 
     private static IPEndPoint Address(string value) =>
-        value.Contains(':', StringComparison.Ordinal) && IPEndPoint.TryParse(value, out var address)
-            && address.AddressFamily == System.Net.Sockets.AddressFamily.InterNetwork
-            ? address : throw new ArgumentException($"--listen must be an IPv4 address and a port, as 127.0.0.1:8006, not '{value}'");
+        value.Contains(':', StringComparison.Ordinal)
+        && IPEndPoint.TryParse(value, out var address)
+        && address.AddressFamily == System.Net.Sockets.AddressFamily.InterNetwork
+            ? address
+            : throw new ArgumentException(
+                $"--listen must be an IPv4 address and a port, as 127.0.0.1:8006, not '{value}'"
+            );
 }

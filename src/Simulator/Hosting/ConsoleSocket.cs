@@ -17,14 +17,19 @@ internal sealed partial class ConsoleSocket(ILogger<ConsoleSocket> log)
     {
         var (path, ticket) = (ConsolePath(call), call.Text("vncticket"));
         var trouble = !call.Context.Tickets.VerifyConsole(ticket, call.User, path)
-            ? new PveException(401, "permission denied - invalid PVEVNC ticket") : null;
+            ? new PveException(401, "permission denied - invalid PVEVNC ticket")
+            : null;
         if (trouble is not null || call.Context.Consoles.Take(call.Number("port") ?? 0, path, ticket) is not { } seat)
         {
-            await Answer.From(trouble ?? new PveException(500, "Connection refused"), false)
+            await Answer
+                .From(trouble ?? new PveException(500, "Connection refused"), false)
                 .SendAsync(http, call.Cluster.Now, true);
             return;
         }
-        using var socket = await http.WebSockets.AcceptWebSocketAsync(http.WebSockets.WebSocketRequestedProtocols.FirstOrDefault());
+
+        using var socket = await http.WebSockets.AcceptWebSocketAsync(
+            http.WebSockets.WebSocketRequestedProtocols.FirstOrDefault()
+        );
         var buffer = ArrayPool<byte>.Shared.Rent(Frame);
         try
         {
@@ -37,16 +42,23 @@ internal sealed partial class ConsoleSocket(ILogger<ConsoleSocket> log)
                 await socket.CloseAsync(WebSocketCloseStatus.PolicyViolation, "authentication failure", deadline.Token);
                 return;
             }
-            if (seat.User.Contains('!', StringComparison.Ordinal) && call.Cluster.Read(c => c.Faults.ConsolesRefuseTokens(call.Node)))
+
+            if (
+                seat.User.Contains('!', StringComparison.Ordinal)
+                && call.Cluster.Read(c => c.Faults.ConsolesRefuseTokens(call.Node))
+            )
             {
                 // The real proxy says nothing when the program behind it ends.
                 http.Abort();
                 return;
             }
+
             await socket.SendAsync("OK"u8.ToArray(), WebSocketMessageType.Binary, true, http.RequestAborted);
-            await (call.Path.ContainsKey("vmid")
-                ? new TtySocket(socket, call.Cluster, call.VmId).ServeAsync(buffer, http.RequestAborted)
-                : ServeShellAsync(socket, buffer, http.RequestAborted));
+            await (
+                call.Path.ContainsKey("vmid")
+                    ? new TtySocket(socket, call.Cluster, call.VmId).ServeAsync(buffer, http.RequestAborted)
+                    : ServeShellAsync(socket, buffer, http.RequestAborted)
+            );
         }
         catch (Exception e) when (e is OperationCanceledException or WebSocketException or IOException)
         {
@@ -61,6 +73,7 @@ internal sealed partial class ConsoleSocket(ILogger<ConsoleSocket> log)
                 {
                     seat.Worker.Done();
                 }
+
                 return true;
             });
         }
@@ -93,7 +106,7 @@ internal sealed partial class ConsoleSocket(ILogger<ConsoleSocket> log)
     {
         var shell = Environment.IsPrivilegedProcess
             ? "exec setpriv --reuid=nobody --regid=nogroup --clear-groups --no-new-privs /bin/sh -i"
-                : "exec /bin/sh -i";
+            : "exec /bin/sh -i";
         var start = new ProcessStartInfo("script", ["-q", "-e", "-c", shell, "/dev/null"])
         {
             RedirectStandardInput = true,
@@ -119,17 +132,23 @@ internal sealed partial class ConsoleSocket(ILogger<ConsoleSocket> log)
     private static async Task PumpOutAsync(Process shell, WebSocket socket, CancellationToken cancellationToken)
     {
         var buffer = new byte[Frame];
-        for (int read; (read = await shell.StandardOutput.BaseStream.ReadAsync(buffer, cancellationToken)) > 0;)
+        for (int read; (read = await shell.StandardOutput.BaseStream.ReadAsync(buffer, cancellationToken)) > 0; )
         {
             await socket.SendAsync(buffer.AsMemory(0, read), WebSocketMessageType.Binary, true, cancellationToken);
         }
     }
 
-    private static async Task PumpInAsync(Process shell, WebSocket socket, byte[] buffer,
-        CancellationToken cancellationToken)
+    private static async Task PumpInAsync(
+        Process shell,
+        WebSocket socket,
+        byte[] buffer,
+        CancellationToken cancellationToken
+    )
     {
-        while (await socket.ReceiveAsync(buffer.AsMemory(0, Frame),
-            cancellationToken) is { MessageType: not WebSocketMessageType.Close } got)
+        while (
+            await socket.ReceiveAsync(buffer.AsMemory(0, Frame), cancellationToken)
+                is { MessageType: not WebSocketMessageType.Close } got
+        )
         {
             var text = buffer.AsMemory(0, got.Count);
             if (Input(text) is { Length: > 0 } typed)
@@ -148,9 +167,11 @@ internal sealed partial class ConsoleSocket(ILogger<ConsoleSocket> log)
         {
             return default;
         }
+
         var end = span[2..].IndexOf((byte)':');
-        return end > 0 && int.TryParse(span.Slice(2, end), NumberStyles.None, CultureInfo.InvariantCulture,
-            out var length)
+        return
+            end > 0
+            && int.TryParse(span.Slice(2, end), NumberStyles.None, CultureInfo.InvariantCulture, out var length)
             && length <= span.Length - 3 - end
             ? frame.Slice(3 + end, length)
             : default;

@@ -14,18 +14,23 @@ internal sealed class Credentials(SimulatorOptions options)
         if (options.User is not null)
         {
             var account = Owner(access, options.User, "user");
-            account.Password = new Secret(options.Password
-                ?? throw new ArgumentException("user needs a password", nameof(options)), Secret.Stretched);
+            account.Password = new Secret(
+                options.Password ?? throw new ArgumentException("user needs a password", nameof(options)),
+                Secret.Stretched
+            );
         }
+
         var token = options.Token;
         if (token is null && options.User is null)
         {
             Generated = token = $"root@pam!sim={Guid.NewGuid()}";
         }
+
         if (token is not null)
         {
             AddToken(access, token);
         }
+
         return access;
     }
 
@@ -36,10 +41,12 @@ internal sealed class Credentials(SimulatorOptions options)
         {
             throw new ArgumentException("token must look like user@realm!name=UUID", nameof(text));
         }
+
         var id = text[(mark + 1)..equals];
-        Owner(access, text[..mark], "token").Tokens[id] = new ApiToken(id,
-            new Secret(text[(equals + 1)..]))
-        { Separated = false };
+        Owner(access, text[..mark], "token").Tokens[id] = new ApiToken(id, new Secret(text[(equals + 1)..]))
+        {
+            Separated = false,
+        };
     }
 
     private static Account Owner(AccessControl access, string user, string option)
@@ -48,10 +55,12 @@ internal sealed class Credentials(SimulatorOptions options)
         {
             throw new ArgumentException($"{option} must name a realm, as root@pam", option);
         }
+
         if (access.Find(user) is { } known)
         {
             return known;
         }
+
         access.Grant(new Acl("/", AclKind.User, user, Role.Administrator, true));
         return access.Add(user);
     }

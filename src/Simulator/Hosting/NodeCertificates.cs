@@ -49,7 +49,8 @@ internal sealed class NodeCertificates : IDisposable
     {
         var names = leaf.Extensions.OfType<X509SubjectAlternativeNameExtension>().FirstOrDefault();
         return leaf.IssuerName.RawData.AsSpan().SequenceEqual(Root.SubjectName.RawData)
-            && leaf.NotAfter > now.UtcDateTime && names?.EnumerateIPAddresses().Contains(address) == true;
+            && leaf.NotAfter > now.UtcDateTime
+            && names?.EnumerateIPAddresses().Contains(address) == true;
     }
 
     private X509Certificate2? Load(string name)
@@ -65,7 +66,8 @@ internal sealed class NodeCertificates : IDisposable
         request.CertificateExtensions.Add(new X509BasicConstraintsExtension(true, false, 0, true));
         request.CertificateExtensions.Add(new X509SubjectKeyIdentifierExtension(request.PublicKey, false));
         request.CertificateExtensions.Add(
-            new X509KeyUsageExtension(X509KeyUsageFlags.KeyCertSign | X509KeyUsageFlags.CrlSign, true));
+            new X509KeyUsageExtension(X509KeyUsageFlags.KeyCertSign | X509KeyUsageFlags.CrlSign, true)
+        );
         return Keep("pve-root-ca", request.CreateSelfSigned(now.AddDays(-1), now.AddYears(10)), key);
     }
 
@@ -82,9 +84,9 @@ internal sealed class NodeCertificates : IDisposable
         request.CertificateExtensions.Add(names.Build());
         request.CertificateExtensions.Add(new X509BasicConstraintsExtension(false, false, 0, false));
         request.CertificateExtensions.Add(
-            new X509EnhancedKeyUsageExtension([new Oid("1.3.6.1.5.5.7.3.1"), new Oid("1.3.6.1.5.5.7.3.2")], false));
-        request.CertificateExtensions.Add(
-            X509AuthorityKeyIdentifierExtension.CreateFromCertificate(Root, true, false));
+            new X509EnhancedKeyUsageExtension([new Oid("1.3.6.1.5.5.7.3.1"), new Oid("1.3.6.1.5.5.7.3.2")], false)
+        );
+        request.CertificateExtensions.Add(X509AuthorityKeyIdentifierExtension.CreateFromCertificate(Root, true, false));
         using var leaf = request.Create(Root, now.AddDays(-1), now.AddYears(2), RandomNumberGenerator.GetBytes(12));
         return Keep(node, leaf.CopyWithPrivateKey(key), key);
     }
@@ -103,6 +105,7 @@ internal sealed class NodeCertificates : IDisposable
         {
             options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
         }
+
         using var writer = new StreamWriter(Path.Combine(folder, name), options);
         writer.Write(text);
     }

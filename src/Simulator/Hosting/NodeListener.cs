@@ -6,8 +6,8 @@ using Microsoft.AspNetCore.Connections;
 namespace Jarvis.Simulator.Hosting;
 
 /// <summary>A node's address: it can stop listening and drop its connections, as a machine without power does.</summary>
-internal sealed class NodeListener(
-    IConnectionListenerFactory sockets, IPEndPoint address, IConnectionListener first) : IConnectionListener
+internal sealed class NodeListener(IConnectionListenerFactory sockets, IPEndPoint address, IConnectionListener first)
+    : IConnectionListener
 {
     private readonly ConcurrentDictionary<ConnectionContext, byte> open = new();
     private readonly SemaphoreSlim gate = new(1, 1);
@@ -27,6 +27,7 @@ internal sealed class NodeListener(
                 await wake.WaitAsync(cancellationToken);
                 continue;
             }
+
             try
             {
                 if (await listener.AcceptAsync(cancellationToken) is { } connection)
@@ -34,13 +35,10 @@ internal sealed class NodeListener(
                     return Track(connection);
                 }
             }
-            catch (SocketException) when (current != listener)
-            {
-            }
-            catch (ObjectDisposedException) when (current != listener)
-            {
-            }
+            catch (SocketException) when (current != listener) { }
+            catch (ObjectDisposedException) when (current != listener) { }
         }
+
         return null;
     }
 
@@ -54,12 +52,14 @@ internal sealed class NodeListener(
             {
                 return;
             }
+
             if (on)
             {
                 current = await sockets.BindAsync(address, cancellationToken);
                 Interlocked.Exchange(ref up, new(TaskCreationOptions.RunContinuationsAsynchronously)).TrySetResult();
                 return;
             }
+
             var old = Interlocked.Exchange(ref current, null);
             await old!.UnbindAsync(cancellationToken);
             await old.DisposeAsync();
@@ -97,6 +97,7 @@ internal sealed class NodeListener(
         {
             await listener.DisposeAsync();
         }
+
         gate.Dispose();
     }
 

@@ -34,11 +34,13 @@ internal sealed class NodeListeners : IConnectionListenerFactory
                 {
                     bound.Add(Bind(new IPEndPoint(address, port == 0 && bound.Count > 0 ? Port(bound[0]) : port)));
                 }
+
                 var endpoints = bound.ConvertAll(s => (IPEndPoint)s.LocalEndPoint!);
                 for (var i = 0; i < bound.Count; i++)
                 {
                     reserved[endpoints[i]] = bound[i];
                 }
+
                 return endpoints;
             }
             catch (SocketException) when (port == 0 && attempt < 50)
@@ -54,7 +56,9 @@ internal sealed class NodeListeners : IConnectionListenerFactory
     }
 
     public async ValueTask<IConnectionListener> BindAsync(
-        EndPoint endpoint, CancellationToken cancellationToken = default)
+        EndPoint endpoint,
+        CancellationToken cancellationToken = default
+    )
     {
         var address = (IPEndPoint)endpoint;
         var listener = await sockets.BindAsync(address, cancellationToken);

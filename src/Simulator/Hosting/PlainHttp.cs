@@ -20,23 +20,28 @@ internal static class PlainHttp
             await tls(connection);
             return;
         }
+
         while (!HeadIsWhole(read.Buffer) && read.Buffer.Length < MaxHead && !read.IsCompleted)
         {
             input.AdvanceTo(read.Buffer.Start, read.Buffer.End);
             read = await input.ReadAsync(connection.ConnectionClosed);
         }
+
         var lines = Encoding.Latin1.GetString(read.Buffer).Split("\r\n");
         input.AdvanceTo(read.Buffer.End);
         var words = lines[0].Split(' ');
         if (words.Length == 3)
         {
-            var host = lines.FirstOrDefault(l =>
-                l.StartsWith("Host:", StringComparison.OrdinalIgnoreCase))?[5..].Trim();
+            var host = lines
+                .FirstOrDefault(l => l.StartsWith("Host:", StringComparison.OrdinalIgnoreCase))
+                ?[5..].Trim();
             var status = words[0] is "GET" or "HEAD" ? "301 Moved Permanently" : "308 Permanent Redirect";
-            var answer = $"HTTP/1.1 {status}\r\nLocation: https://{host ?? connection.LocalEndPoint!.ToString()}{words[1]}"
+            var answer =
+                $"HTTP/1.1 {status}\r\nLocation: https://{host ?? connection.LocalEndPoint!.ToString()}{words[1]}"
                 + "\r\nConnection: close\r\nContent-Length: 0\r\n\r\n";
             await connection.Transport.Output.WriteAsync(Encoding.Latin1.GetBytes(answer), connection.ConnectionClosed);
         }
+
         await connection.Transport.Output.CompleteAsync();
     }
 

@@ -14,22 +14,26 @@ internal static class ReadyLine
         {
             json.WriteStringValue(endpoint.AbsoluteUri.TrimEnd('/'));
         }
+
         json.WriteEndArray();
         json.WriteStartObject("fingerprints"u8);
         foreach (var (node, fingerprint) in host.Fingerprints)
         {
             json.WriteString(node, fingerprint);
         }
+
         json.WriteEndObject();
         json.WriteString("caFile"u8, host.CaFile);
         if (host.Admin is { } admin)
         {
             json.WriteString("admin"u8, admin.AbsoluteUri.TrimEnd('/'));
         }
+
         if (host.Token is { } token)
         {
             json.WriteString("token"u8, token);
         }
+
         json.WriteEndObject();
     }
 }

@@ -30,6 +30,7 @@ internal abstract class SocketSessions
             http.Response.StatusCode = 400;
             return;
         }
+
         using var socket = await http.WebSockets.AcceptWebSocketAsync();
         open[socket] = false;
         try
@@ -54,18 +55,20 @@ internal abstract class SocketSessions
     protected static async Task<JsonObject?> ReadAsync(WebSocket socket, CancellationToken cancellationToken)
     {
         var buffer = new byte[LargestMessage];
-        for (var length = 0; length < buffer.Length;)
+        for (var length = 0; length < buffer.Length; )
         {
             var read = await socket.ReceiveAsync(buffer.AsMemory(length), cancellationToken);
             if (read.MessageType != WebSocketMessageType.Text)
             {
                 return null;
             }
+
             length += read.Count;
             if (!read.EndOfMessage)
             {
                 continue;
             }
+
             try
             {
                 return JsonNode.Parse(buffer.AsSpan(0, length)) as JsonObject;
@@ -75,9 +78,15 @@ internal abstract class SocketSessions
                 return null;
             }
         }
+
         return null;
     }
 
     protected static Task SendAsync(WebSocket socket, JsonNode message, CancellationToken cancellationToken) =>
-        socket.SendAsync(Encoding.UTF8.GetBytes(message.ToJsonString()), WebSocketMessageType.Text, true, cancellationToken);
+        socket.SendAsync(
+            Encoding.UTF8.GetBytes(message.ToJsonString()),
+            WebSocketMessageType.Text,
+            true,
+            cancellationToken
+        );
 }

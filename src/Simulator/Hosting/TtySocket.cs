@@ -22,6 +22,7 @@ internal sealed class TtySocket(WebSocket socket, VirtualCluster cluster, int vm
         {
             return;
         }
+
         using var over = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         var watching = WatchAsync(tty, over.Token);
         var listening = ListenAsync(tty, buffer, over.Token);
@@ -41,15 +42,20 @@ internal sealed class TtySocket(WebSocket socket, VirtualCluster cluster, int vm
 
     private async Task ListenAsync(GuestTty tty, byte[] buffer, CancellationToken cancellationToken)
     {
-        while (await socket.ReceiveAsync(buffer.AsMemory(), cancellationToken) is { MessageType: not WebSocketMessageType.Close } got)
+        while (
+            await socket.ReceiveAsync(buffer.AsMemory(), cancellationToken)
+                is { MessageType: not WebSocketMessageType.Close } got
+        )
         {
             var frame = buffer.AsMemory(0, got.Count);
             if (Size(frame.Span) is var (columns, rows))
             {
                 (tty.Columns, tty.Rows) = (columns, rows);
             }
-            else if (ConsoleSocket.Input(frame) is { Length: > 0 } typed
-                && cluster.Read(_ => tty.Type(typed.Span)) is { Length: > 0 } said)
+            else if (
+                ConsoleSocket.Input(frame) is { Length: > 0 } typed
+                && cluster.Read(_ => tty.Type(typed.Span)) is { Length: > 0 } said
+            )
             {
                 await SayAsync(said, cancellationToken);
             }
@@ -59,9 +65,10 @@ internal sealed class TtySocket(WebSocket socket, VirtualCluster cluster, int vm
     /// <summary>Of <c>1:COLUMNS:ROWS:</c>.</summary>
     private static (int Columns, int Rows)? Size(ReadOnlySpan<byte> frame) =>
         Encoding.ASCII.GetString(frame[..Math.Min(frame.Length, 20)]).Split(':') is ["1", var columns, var rows, ""]
-            && int.TryParse(columns, NumberStyles.None, CultureInfo.InvariantCulture, out var width)
-            && int.TryParse(rows, NumberStyles.None, CultureInfo.InvariantCulture, out var height)
-            ? (width, height) : null;
+        && int.TryParse(columns, NumberStyles.None, CultureInfo.InvariantCulture, out var width)
+        && int.TryParse(rows, NumberStyles.None, CultureInfo.InvariantCulture, out var height)
+            ? (width, height)
+            : null;
 
     private async Task SayAsync(string text, CancellationToken cancellationToken) =>
         await socket.SendAsync(Encoding.UTF8.GetBytes(text), WebSocketMessageType.Binary, true, cancellationToken);

@@ -17,14 +17,19 @@ internal readonly record struct Ink(byte Luma, byte Blue, byte Red)
         return new(
             Cut((0.299 * red) + (0.587 * green) + (0.114 * blue)),
             Cut(128 - (0.168736 * red) - (0.331264 * green) + (0.5 * blue)),
-            Cut(128 + (0.5 * red) - (0.418688 * green) - (0.081312 * blue)));
+            Cut(128 + (0.5 * red) - (0.418688 * green) - (0.081312 * blue))
+        );
 
         double Mix(double of) => light * (grey + ((of - grey) * colour));
         static byte Cut(double value) => (byte)Math.Clamp(Math.Round(value), 0, 255);
     }
 
-    public Ink To(Ink other, double share) => new(
-        (byte)(Luma + ((other.Luma - Luma) * share)), (byte)(Blue + ((other.Blue - Blue) * share)), (byte)(Red + ((other.Red - Red) * share)));
+    public Ink To(Ink other, double share) =>
+        new(
+            (byte)(Luma + ((other.Luma - Luma) * share)),
+            (byte)(Blue + ((other.Blue - Blue) * share)),
+            (byte)(Red + ((other.Red - Red) * share))
+        );
 }
 
 /// <summary>The part of a scene that a picture shows, in shares of its width and height.</summary>
@@ -56,12 +61,18 @@ internal sealed class Canvas(int width, int height, Cutout shown) : JpegBlockInp
         Rows(top, top + high, _ => (left, left + wide, ink));
 
     /// <summary>Straight sides between an upper and a lower edge.</summary>
-    public void Slope(double top, double bottom, (double Left, double Right) above, (double Left, double Right) below, Ink ink) =>
-        Rows(top, bottom, share => (
-            above.Left + ((below.Left - above.Left) * share), above.Right + ((below.Right - above.Right) * share), ink));
+    public void Slope(
+        double top,
+        double bottom,
+        (double Left, double Right) above,
+        (double Left, double Right) below,
+        Ink ink
+    ) =>
+        Rows(top, bottom, share =>
+            (above.Left + ((below.Left - above.Left) * share), above.Right + ((below.Right - above.Right) * share), ink)
+        );
 
-    public void Oval(double x, double y, double wide, double high, Ink ink) =>
-        Rows(y - high, y + high, share =>
+    public void Oval(double x, double y, double wide, double high, Ink ink) => Rows(y - high, y + high, share =>
         {
             var half = wide * Math.Sqrt(Math.Max(0, 1 - (((share * 2) - 1) * ((share * 2) - 1))));
             return (x - half, x + half, ink);
@@ -81,6 +92,7 @@ internal sealed class Canvas(int width, int height, Cutout shown) : JpegBlockInp
                     {
                         continue;
                     }
+
                     var x = (4 + (place * GlyphWidth) + column) * dot;
                     for (var y = (4 + row) * dot; y < (5 + row) * dot; y++)
                     {
@@ -95,8 +107,18 @@ internal sealed class Canvas(int width, int height, Cutout shown) : JpegBlockInp
     {
         var encoder = new JpegEncoder();
         var bits = JpegElementPrecision.Precision8Bit;
-        encoder.SetQuantizationTable(JpegStandardQuantizationTable.ScaleByQuality(JpegStandardQuantizationTable.GetLuminanceTable(bits, 0), Quality));
-        encoder.SetQuantizationTable(JpegStandardQuantizationTable.ScaleByQuality(JpegStandardQuantizationTable.GetChrominanceTable(bits, 1), Quality));
+        encoder.SetQuantizationTable(
+            JpegStandardQuantizationTable.ScaleByQuality(
+                JpegStandardQuantizationTable.GetLuminanceTable(bits, 0),
+                Quality
+            )
+        );
+        encoder.SetQuantizationTable(
+            JpegStandardQuantizationTable.ScaleByQuality(
+                JpegStandardQuantizationTable.GetChrominanceTable(bits, 1),
+                Quality
+            )
+        );
         encoder.SetHuffmanTable(true, 0, JpegStandardHuffmanEncodingTable.GetLuminanceDCTable());
         encoder.SetHuffmanTable(false, 0, JpegStandardHuffmanEncodingTable.GetLuminanceACTable());
         encoder.SetHuffmanTable(true, 1, JpegStandardHuffmanEncodingTable.GetChrominanceDCTable());
@@ -124,22 +146,23 @@ internal sealed class Canvas(int width, int height, Cutout shown) : JpegBlockInp
     }
 
     /// <summary>Three dots a row, from the top.</summary>
-    private static int[] Glyph(char letter) => letter switch
-    {
-        '0' => [7, 5, 5, 5, 7],
-        '1' => [2, 6, 2, 2, 7],
-        '2' => [7, 1, 7, 4, 7],
-        '3' => [7, 1, 7, 1, 7],
-        '4' => [5, 5, 7, 1, 1],
-        '5' => [7, 4, 7, 1, 7],
-        '6' => [7, 4, 7, 5, 7],
-        '7' => [7, 1, 2, 2, 2],
-        '8' => [7, 5, 7, 5, 7],
-        '9' => [7, 5, 7, 1, 7],
-        ':' => [0, 2, 0, 2, 0],
-        '-' => [0, 0, 7, 0, 0],
-        _ => [],
-    };
+    private static int[] Glyph(char letter) =>
+        letter switch
+        {
+            '0' => [7, 5, 5, 5, 7],
+            '1' => [2, 6, 2, 2, 7],
+            '2' => [7, 1, 7, 4, 7],
+            '3' => [7, 1, 7, 1, 7],
+            '4' => [5, 5, 7, 1, 1],
+            '5' => [7, 4, 7, 1, 7],
+            '6' => [7, 4, 7, 5, 7],
+            '7' => [7, 1, 2, 2, 2],
+            '8' => [7, 5, 7, 5, 7],
+            '9' => [7, 5, 7, 1, 7],
+            ':' => [0, 2, 0, 2, 0],
+            '-' => [0, 0, 7, 0, 0],
+            _ => [],
+        };
 
     private void Rows(double top, double bottom, Func<double, (double Left, double Right, Ink Ink)> at)
     {
@@ -159,6 +182,7 @@ internal sealed class Canvas(int width, int height, Cutout shown) : JpegBlockInp
         {
             return;
         }
+
         planes[0].AsSpan((y * width) + left, right - left).Fill(ink.Luma);
         planes[1].AsSpan((y * width) + left, right - left).Fill(ink.Blue);
         planes[2].AsSpan((y * width) + left, right - left).Fill(ink.Red);

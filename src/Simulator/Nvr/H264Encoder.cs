@@ -25,7 +25,20 @@ internal sealed class H264Encoder(int width, int height)
         get
         {
             var (sequence, picture) = (Sequence(), Picture());
-            return [1, .. sequence.AsSpan(1, 3), 0xFF, 0xE1, 0, (byte)sequence.Length, .. sequence, 1, 0, (byte)picture.Length, .. picture];
+            return
+            [
+                1,
+                .. sequence.AsSpan(1, 3),
+                0xFF,
+                0xE1,
+                0,
+                (byte)sequence.Length,
+                .. sequence,
+                1,
+                0,
+                (byte)picture.Length,
+                .. picture,
+            ];
         }
     }
 
@@ -45,6 +58,7 @@ internal sealed class H264Encoder(int width, int height)
         {
             bits.Number(0);
         }
+
         // Neither other references nor other ways to mark them; the edges of blocks are left as they are.
         bits.Add(isKeyframe ? 2 : 3, 0);
         bits.Number(0);
@@ -58,19 +72,23 @@ internal sealed class H264Encoder(int width, int height)
                 same++;
                 continue;
             }
+
             if (!isKeyframe)
             {
                 bits.Number(same);
             }
+
             bits.Number(isKeyframe ? 25u : 30);
             bits.Add(block);
             block.CopyTo(shown.AsSpan(at * block.Length));
             same = 0;
         }
+
         if (same > 0)
         {
             bits.Number(same);
         }
+
         var unit = bits.Unit();
         return [.. Mp4.Numbers((uint)unit.Length), .. unit];
     }
@@ -84,6 +102,7 @@ internal sealed class H264Encoder(int width, int height)
                 return true;
             }
         }
+
         return false;
     }
 
@@ -95,11 +114,14 @@ internal sealed class H264Encoder(int width, int height)
         {
             planes[0].AsSpan(corner + (row * width), Side).CopyTo(block[(row * Side)..]);
         }
+
         for (var i = 0; i < Half * Half * 2; i++)
         {
             var plane = planes[1 + (i / (Half * Half))];
             var dot = corner + (i % (Half * Half) / Half * 2 * width) + (i % Half * 2);
-            block[(Side * Side) + i] = (byte)((plane[dot] + plane[dot + 1] + plane[dot + width] + plane[dot + width + 1] + 2) / 4);
+            block[(Side * Side) + i] = (byte)(
+                (plane[dot] + plane[dot + 1] + plane[dot + width] + plane[dot + width + 1] + 2) / 4
+            );
         }
     }
 
@@ -112,6 +134,7 @@ internal sealed class H264Encoder(int width, int height)
         {
             bits.Number(number);
         }
+
         bits.Add(1, 0);
         bits.Number((uint)(width / Side) - 1);
         bits.Number((uint)(height / Side) - 1);
@@ -183,9 +206,11 @@ internal sealed class H264Encoder(int width, int height)
                     unit.Add(3);
                     zeros = 0;
                 }
+
                 unit.Add(one);
                 zeros = one == 0 ? zeros + 1 : 0;
             }
+
             return [.. unit];
         }
     }

@@ -12,8 +12,13 @@ public sealed class NvrHost : IAsyncDisposable
     private readonly ConcurrentDictionary<string, int> asked;
     private readonly VideoSessions videos;
 
-    private NvrHost(WebApplication app, VirtualNvr nvr, ConcurrentDictionary<string, int> streams, ConcurrentDictionary<string, int> asked, VideoSessions videos) =>
-        (this.app, this.nvr, this.streams, this.asked, this.videos) = (app, nvr, streams, asked, videos);
+    private NvrHost(
+        WebApplication app,
+        VirtualNvr nvr,
+        ConcurrentDictionary<string, int> streams,
+        ConcurrentDictionary<string, int> asked,
+        VideoSessions videos
+    ) => (this.app, this.nvr, this.streams, this.asked, this.videos) = (app, nvr, streams, asked, videos);
 
     public Uri Address => new(app.Urls.Single());
 
@@ -31,18 +36,28 @@ public sealed class NvrHost : IAsyncDisposable
 
     /// <exception cref="ArgumentException">There is no such version.</exception>
     /// <exception cref="IOException">The port is taken.</exception>
-    public static async Task<NvrHost> StartAsync(NvrOptions options, TimeProvider clock, CancellationToken cancellationToken)
+    public static async Task<NvrHost> StartAsync(
+        NvrOptions options,
+        TimeProvider clock,
+        CancellationToken cancellationToken
+    )
     {
         if (options.Version is not ("0.13" or "0.14" or "0.15" or "0.16" or "0.17"))
         {
-            throw new ArgumentException($"version {options.Version} is not simulated; legal are 0.13, 0.14, 0.15, 0.16 and 0.17", nameof(options));
+            throw new ArgumentException(
+                $"version {options.Version} is not simulated; legal are 0.13, 0.14, 0.15, 0.16 and 0.17",
+                nameof(options)
+            );
         }
+
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
-        builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel =>
-        {
-            kestrel.AddServerHeader = false;
-            kestrel.Listen(options.Listen, listen => listen.Protocols = HttpProtocols.Http1);
-        });
+        builder
+            .WebHost.UseKestrelCore()
+            .ConfigureKestrel(kestrel =>
+            {
+                kestrel.AddServerHeader = false;
+                kestrel.Listen(options.Listen, listen => listen.Protocols = HttpProtocols.Http1);
+            });
         var app = builder.Build();
         var nvr = new VirtualNvr(options, clock);
         var (streams, asked) = (new ConcurrentDictionary<string, int>(), new ConcurrentDictionary<string, int>());
@@ -59,6 +74,7 @@ public sealed class NvrHost : IAsyncDisposable
             await app.DisposeAsync();
             throw;
         }
+
         return new(app, nvr, streams, asked, videos);
     }
 
@@ -68,8 +84,13 @@ public sealed class NvrHost : IAsyncDisposable
     /// <param name="face">Who is recognised, if anybody.</param>
     /// <param name="faceAfter">How long that takes.</param>
     /// <param name="stays">How long they are in sight.</param>
-    public string Send(string camera, string label = "person", string? face = null, TimeSpan faceAfter = default, TimeSpan? stays = null) =>
-        nvr.Add(camera, label, face, faceAfter, stays ?? TimeSpan.FromSeconds(30));
+    public string Send(
+        string camera,
+        string label = "person",
+        string? face = null,
+        TimeSpan faceAfter = default,
+        TimeSpan? stays = null
+    ) => nvr.Add(camera, label, face, faceAfter, stays ?? TimeSpan.FromSeconds(30));
 
     /// <summary>Every video breaks off, as when go2rtc is started anew.</summary>
     public void DropVideos() => videos.Drop();

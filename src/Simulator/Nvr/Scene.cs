@@ -18,7 +18,11 @@ internal static class Scene
         // What goes on four legs or wheels is longer than it is high.
         var high = Math.Min(0.9, tall * (visit.Label is "person" ? 1.5 : 2.4));
         var wide = high / Ratio;
-        var canvas = new Canvas(size, size, new(Math.Clamp(x - (wide / 2), 0, 1 - wide), Math.Clamp(ground - (high * 0.85), 0, 1 - high), wide, high));
+        var canvas = new Canvas(
+            size,
+            size,
+            new(Math.Clamp(x - (wide / 2), 0, 1 - wide), Math.Clamp(ground - (high * 0.85), 0, 1 - high), wide, high)
+        );
         Paint(canvas, visit.Camera, visit.Best, [visit]);
         return canvas.Jpeg();
     }
@@ -32,14 +36,22 @@ internal static class Scene
         var (encoder, pictures) = (new H264Encoder(wide, high), new List<byte[]>());
         for (var at = visit.Start; at < visit.End; at += TimeSpan.FromSeconds(1.0 / perSecond))
         {
-            pictures.Add(encoder.Encode(Planes(visit.Camera, at, [visit], wide, high), isKeyframe: pictures.Count == 0));
+            pictures.Add(
+                encoder.Encode(Planes(visit.Camera, at, [visit], wide, high), isKeyframe: pictures.Count == 0)
+            );
         }
+
         return Mp4.Whole(encoder, pictures, perSecond);
     }
 
     /// <summary>The same picture for a video: brightness and both colours, each of a byte for each dot.</summary>
-    public static IReadOnlyList<byte[]> Planes(string camera, DateTimeOffset at, IEnumerable<Visit> present, int width, int height) =>
-        Drawn(camera, at, present, width, height).Planes;
+    public static IReadOnlyList<byte[]> Planes(
+        string camera,
+        DateTimeOffset at,
+        IEnumerable<Visit> present,
+        int width,
+        int height
+    ) => Drawn(camera, at, present, width, height).Planes;
 
     /// <summary>Where somebody stands: the middle, the ground below the feet, and how tall they look.</summary>
     public static (double X, double Ground, double Tall) Place(Visit visit, DateTimeOffset at)
@@ -56,7 +68,13 @@ internal static class Scene
             "garage" => (0.5, 0.88, 0.44),
             _ => (0.6, 0.78, 0.26),
         };
-        var size = visit.Label switch { "cat" => 0.24, "dog" => 0.4, "car" => 0.9, _ => 1 };
+        var size = visit.Label switch
+        {
+            "cat" => 0.24,
+            "dog" => 0.4,
+            "car" => 0.9,
+            _ => 1,
+        };
         return (from + ((x - from) * there), ground, tall * size);
     }
 
@@ -116,6 +134,7 @@ internal static class Scene
                 canvas.Oval(0.82, 0.74, 0.11, 0.06, Of(120, 170, 190));
                 break;
         }
+
         foreach (var visit in present)
         {
             Paint(canvas, visit, at, light);
@@ -129,11 +148,28 @@ internal static class Scene
         var wide = tall / Ratio;
         canvas.Oval(x, ground, wide * (visit.Label is "car" ? 0.9 : 0.3), tall * 0.03, Of(60, 58, 56));
         var hue = visit.Looks % 5;
-        var coat = visit.Label is "cat" or "dog" ? hue % 2 == 0 ? Of(150, 104, 62) : Of(92, 88, 84) : hue switch { 0 => Of(38, 92, 150), 1 => Of(170, 52, 46), 2 => Of(232, 180, 52), 3 => Of(70, 118, 74), _ => Of(96, 74, 124) };
+        var coat = visit.Label is "cat" or "dog"
+            ? hue % 2 == 0
+                ? Of(150, 104, 62)
+                : Of(92, 88, 84)
+            : hue switch
+            {
+                0 => Of(38, 92, 150),
+                1 => Of(170, 52, 46),
+                2 => Of(232, 180, 52),
+                3 => Of(70, 118, 74),
+                _ => Of(96, 74, 124),
+            };
         switch (visit.Label)
         {
             case "car":
-                canvas.Slope(ground - (tall * 0.55), ground - (tall * 0.3), (x - (wide * 0.4), x + (wide * 0.4)), (x - (wide * 0.6), x + (wide * 0.6)), Of(120, 156, 176));
+                canvas.Slope(
+                    ground - (tall * 0.55),
+                    ground - (tall * 0.3),
+                    (x - (wide * 0.4), x + (wide * 0.4)),
+                    (x - (wide * 0.6), x + (wide * 0.6)),
+                    Of(120, 156, 176)
+                );
                 canvas.Box(x - (wide * 0.85), ground - (tall * 0.32), wide * 1.7, tall * 0.24, coat);
                 canvas.Oval(x - (wide * 0.5), ground - (tall * 0.07), wide * 0.14, tall * 0.09, Of(34, 34, 36));
                 canvas.Oval(x + (wide * 0.5), ground - (tall * 0.07), wide * 0.14, tall * 0.09, Of(34, 34, 36));
@@ -146,12 +182,30 @@ internal static class Scene
                 canvas.Oval(x, ground - (tall * 0.5), wide * 0.5, tall * 0.17, coat);
                 // A cat carries its tail high, and its ears are pointed; a dog has a muzzle, and they hang.
                 var cat = visit.Label is "cat";
-                canvas.Slope(ground - (tall * (cat ? 1.05 : 0.85)), ground - (tall * 0.5), (x - (wide * 0.62), x - (wide * 0.56)), (x - (wide * 0.48), x - (wide * 0.38)), coat);
+                canvas.Slope(
+                    ground - (tall * (cat ? 1.05 : 0.85)),
+                    ground - (tall * 0.5),
+                    (x - (wide * 0.62), x - (wide * 0.56)),
+                    (x - (wide * 0.48), x - (wide * 0.38)),
+                    coat
+                );
                 canvas.Oval(x + (wide * 0.55), ground - (tall * 0.8), wide * 0.19, tall * 0.17, coat);
                 if (cat)
                 {
-                    canvas.Slope(ground - (tall * 1.08), ground - (tall * 0.88), (x + (wide * 0.42), x + (wide * 0.43)), (x + (wide * 0.38), x + (wide * 0.52)), coat);
-                    canvas.Slope(ground - (tall * 1.08), ground - (tall * 0.88), (x + (wide * 0.67), x + (wide * 0.68)), (x + (wide * 0.58), x + (wide * 0.72)), coat);
+                    canvas.Slope(
+                        ground - (tall * 1.08),
+                        ground - (tall * 0.88),
+                        (x + (wide * 0.42), x + (wide * 0.43)),
+                        (x + (wide * 0.38), x + (wide * 0.52)),
+                        coat
+                    );
+                    canvas.Slope(
+                        ground - (tall * 1.08),
+                        ground - (tall * 0.88),
+                        (x + (wide * 0.67), x + (wide * 0.68)),
+                        (x + (wide * 0.58), x + (wide * 0.72)),
+                        coat
+                    );
                 }
                 else
                 {
@@ -164,9 +218,21 @@ internal static class Scene
                 var step = Math.Sin((at - visit.Start).TotalSeconds * 5) * wide * 0.05;
                 canvas.Box(x - (wide * 0.13) + step, ground - (tall * 0.46), wide * 0.11, tall * 0.46, Of(44, 48, 62));
                 canvas.Box(x + (wide * 0.02) - step, ground - (tall * 0.46), wide * 0.11, tall * 0.46, Of(52, 56, 72));
-                canvas.Slope(ground - (tall * 0.84), ground - (tall * 0.42), (x - (wide * 0.17), x + (wide * 0.17)), (x - (wide * 0.2), x + (wide * 0.2)), coat);
+                canvas.Slope(
+                    ground - (tall * 0.84),
+                    ground - (tall * 0.42),
+                    (x - (wide * 0.17), x + (wide * 0.17)),
+                    (x - (wide * 0.2), x + (wide * 0.2)),
+                    coat
+                );
                 canvas.Oval(x, ground - (tall * 0.92), wide * 0.09, tall * 0.08, Of(226, 184, 152));
-                canvas.Oval(x, ground - (tall * 0.97), wide * 0.095, tall * 0.045, visit.Looks % 3 == 0 ? Of(70, 46, 30) : Of(40, 34, 34));
+                canvas.Oval(
+                    x,
+                    ground - (tall * 0.97),
+                    wide * 0.095,
+                    tall * 0.045,
+                    visit.Looks % 3 == 0 ? Of(70, 46, 30) : Of(40, 34, 34)
+                );
                 if (visit.Face is null)
                 {
                     canvas.Box(x + (wide * 0.1), ground - (tall * 0.66), wide * 0.24, tall * 0.17, Of(186, 142, 92));

@@ -27,10 +27,17 @@ internal sealed class VideoSessions(VirtualNvr nvr, TimeProvider clock) : Socket
             {
                 continue;
             }
+
             var codecs = asked["value"]?.ToString() ?? Codec;
-            var refusal = !VirtualNvr.Cameras.Contains(camera) ? "stream not found"
-                : !codecs.Split(',').Contains(Codec) ? $"streams: codecs not matched: video:H264 => {codecs}" : null;
-            var answer = new JsonObject { ["type"] = refusal is null ? "mse" : "error", ["value"] = refusal is null ? "video/mp4; codecs=\"avc1.42C01E\"" : $"mse: {refusal}" };
+            var refusal =
+                !VirtualNvr.Cameras.Contains(camera) ? "stream not found"
+                : !codecs.Split(',').Contains(Codec) ? $"streams: codecs not matched: video:H264 => {codecs}"
+                : null;
+            var answer = new JsonObject
+            {
+                ["type"] = refusal is null ? "mse" : "error",
+                ["value"] = refusal is null ? "video/mp4; codecs=\"avc1.42C01E\"" : $"mse: {refusal}",
+            };
             await SendAsync(socket, answer, http.RequestAborted);
             if (refusal is null)
             {
@@ -51,10 +58,19 @@ internal sealed class VideoSessions(VirtualNvr nvr, TimeProvider clock) : Socket
         for (var number = 0u; !closed.IsCompleted; number++)
         {
             var isKeyframe = number % PerKeyframe == 0;
-            var picture = encoder.Encode(Scene.Planes(camera, nvr.Now, nvr.Present(camera, nvr.Now), Width, Height), isKeyframe);
-            await socket.SendAsync(Mp4.Fragment(picture, isKeyframe, number, PerSecond), WebSocketMessageType.Binary, true, cancellationToken);
+            var picture = encoder.Encode(
+                Scene.Planes(camera, nvr.Now, nvr.Present(camera, nvr.Now), Width, Height),
+                isKeyframe
+            );
+            await socket.SendAsync(
+                Mp4.Fragment(picture, isKeyframe, number, PerSecond),
+                WebSocketMessageType.Binary,
+                true,
+                cancellationToken
+            );
             await timer.WaitForNextTickAsync(cancellationToken);
         }
+
         await closed;
     }
 }

@@ -4,7 +4,17 @@ using System.Globalization;
 namespace Jarvis.Simulator.Nvr;
 
 /// <summary>One thing that a camera tracks from when it comes until it has gone. Its face, if it has a known one, is recognised some seconds after the start.</summary>
-internal sealed record Visit(string Id, string Camera, string Label, string? Face, double FaceAfter, DateTimeOffset Start, DateTimeOffset End, double Score, ulong Looks)
+internal sealed record Visit(
+    string Id,
+    string Camera,
+    string Label,
+    string? Face,
+    double FaceAfter,
+    DateTimeOffset Start,
+    DateTimeOffset End,
+    double Score,
+    ulong Looks
+)
 {
     /// <summary>When it is seen best.</summary>
     public DateTimeOffset Best => Start + ((End - Start) * 0.45);
@@ -33,22 +43,42 @@ internal sealed class VirtualNvr(NvrOptions options, TimeProvider clock)
     {
         var now = Now;
         var slot = now.ToUnixTimeSeconds() / Slot;
-        var planned = options.Deserted ? [] : Enumerable.Range(0, SlotsKept).Select(i => Planned(slot - i)).OfType<Visit>().Append(First());
+        var planned = options.Deserted
+            ? []
+            : Enumerable.Range(0, SlotsKept).Select(i => Planned(slot - i)).OfType<Visit>().Append(First());
         return [.. planned.Concat(added).Where(v => v.Start + Proven <= now).OrderByDescending(v => v.Start)];
     }
 
-    public IEnumerable<Visit> Present(string camera, DateTimeOffset at) => Visits().Where(v => v.Camera == camera && v.Start <= at && at < v.End);
+    public IEnumerable<Visit> Present(string camera, DateTimeOffset at) =>
+        Visits().Where(v => v.Camera == camera && v.Start <= at && at < v.End);
 
     public string Add(string camera, string label, string? face, TimeSpan faceAfter, TimeSpan stays)
     {
         var start = Now;
-        var visit = Made(start, camera, label, face, faceAfter.TotalSeconds, stays, Noise.Hash((ulong)added.Count + 77));
+        var visit = Made(
+            start,
+            camera,
+            label,
+            face,
+            faceAfter.TotalSeconds,
+            stays,
+            Noise.Hash((ulong)added.Count + 77)
+        );
         added.Enqueue(visit);
         return visit.Id;
     }
 
     /// <summary>Whoever starts the demo need not wait for long until somebody is at the door.</summary>
-    private Visit First() => Made(begun.AddSeconds(40), "front_door", "person", null, 0, TimeSpan.FromSeconds(45), Noise.Key(options.Seed, "first"));
+    private Visit First() =>
+        Made(
+            begun.AddSeconds(40),
+            "front_door",
+            "person",
+            null,
+            0,
+            TimeSpan.FromSeconds(45),
+            Noise.Key(options.Seed, "first")
+        );
 
     private Visit? Planned(long slot)
     {
@@ -59,6 +89,7 @@ internal sealed class VirtualNvr(NvrOptions options, TimeProvider clock)
         {
             return null;
         }
+
         var (camera, label, face) = Chance(2) switch
         {
             < 0.2 => ("front_door", "person", "Anna"),
@@ -70,12 +101,30 @@ internal sealed class VirtualNvr(NvrOptions options, TimeProvider clock)
             < 0.92 => ("garden", "cat", null),
             _ => ("garden", "dog", (string?)null),
         };
-        return Made(start, camera, label, face, 0.8 + (Chance(3) * 2), TimeSpan.FromSeconds(14 + (Chance(4) * 40)), Noise.Hash(key ^ (ulong)slot));
+        return Made(
+            start,
+            camera,
+            label,
+            face,
+            0.8 + (Chance(3) * 2),
+            TimeSpan.FromSeconds(14 + (Chance(4) * 40)),
+            Noise.Hash(key ^ (ulong)slot)
+        );
     }
 
-    private static Visit Made(DateTimeOffset start, string camera, string label, string? face, double faceAfter, TimeSpan stays, ulong looks)
+    private static Visit Made(
+        DateTimeOffset start,
+        string camera,
+        string label,
+        string? face,
+        double faceAfter,
+        TimeSpan stays,
+        ulong looks
+    )
     {
-        var tail = string.Concat(Enumerable.Range(0, 6).Select(i => "abcdefghijklmnopqrstuvwxyz"[(int)((looks >> (i * 5)) % 26)]));
+        var tail = string.Concat(
+            Enumerable.Range(0, 6).Select(i => "abcdefghijklmnopqrstuvwxyz"[(int)((looks >> (i * 5)) % 26)])
+        );
         var id = string.Create(CultureInfo.InvariantCulture, $"{start.ToUnixTimeMilliseconds() / 1000.0:F6}-{tail}");
         return new(id, camera, label, face, faceAfter, start, start + stays, 0.7 + (looks % 280 / 1000.0), looks);
     }

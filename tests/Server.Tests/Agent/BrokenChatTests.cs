@@ -18,19 +18,35 @@ public sealed class BrokenChatTests
     public async Task A_write_outlives_the_answer_that_was_stopped_and_its_end_is_told()
     {
         await using var rig = await LlmRig.StartAsync();
-        rig.Llm.Add(new Reply(new Block.Call("c1", "start_vm", """{"guest":105}"""), new Block.Call("c2", "create_snapshot", """{"guest":104,"name":"later"}""")), new Reply(new Block.Say("So it runs.")));
+        rig.Llm.Add(
+            new Reply(
+                new Block.Call("c1", "start_vm", """{"guest":105}"""),
+                new Block.Call("c2", "create_snapshot", """{"guest":104,"name":"later"}""")
+            ),
+            new Reply(new Block.Say("So it runs."))
+        );
         // Without a clock that runs, no task of the cluster ends.
-        var asking = rig.Tools.Cluster.AskAsync(HttpMethod.Post, "/api/chat", new { message = "please start vm 105", provider = "Claude" });
+        var asking = rig.Tools.Cluster.AskAsync(
+            HttpMethod.Post,
+            "/api/chat",
+            new { message = "please start vm 105", provider = "Claude" }
+        );
         await BeginsAsync(rig.Tools.Cluster);
         var session = (await rig.Tools.Cluster.AskAsync("/api/chat/sessions"))[0].GetProperty("id").GetString();
         var run = (await rig.Tools.Cluster.AskAsync($"/api/chat/sessions/{session}")).GetProperty("runId").GetString();
 
-        using (var cancelled = await rig.Tools.Cluster.AskAsync(HttpMethod.Post, $"/api/chat/runs/{run}/cancel")) Assert.Equal(HttpStatusCode.NoContent, cancelled.StatusCode);
+        using (var cancelled = await rig.Tools.Cluster.AskAsync(HttpMethod.Post, $"/api/chat/runs/{run}/cancel"))
+        {
+            Assert.Equal(HttpStatusCode.NoContent, cancelled.StatusCode);
+        }
 
         using var answer = await asking.WaitAsync(TimeSpan.FromSeconds(10), ToolRig.Stop);
         var asked = JsonElement.Parse(await answer.Content.ReadAsStringAsync(ToolRig.Stop));
         var lines = await rig.LinesAsync(asked, l => l.Count == 4);
-        Assert.Equal(["running", "refused"], lines[1].GetProperty("tools").EnumerateArray().Select(t => t.GetProperty("status").GetString()));
+        Assert.Equal(
+            ["running", "refused"],
+            lines[1].GetProperty("tools").EnumerateArray().Select(t => t.GetProperty("status").GetString())
+        );
         Assert.True(lines[1].GetProperty("details").GetProperty("stopped").GetBoolean());
         Assert.Equal("Done: start spare (105).", lines[2].GetProperty("text").GetString());
         // Whoever goes on knows of both calls, and repeats neither.
@@ -46,9 +62,21 @@ public sealed class BrokenChatTests
     public async Task An_error_of_the_server_is_kept_as_that_and_not_as_the_operators_wish()
     {
         var llm = await FakeLlm.StartAsync();
-        var cluster = await ClusterRig.StartAsync([1], await LlmRig.SettingsAsync(llm), b => b.Services.Replace(ServiceDescriptor.Singleton(new ChatPeople(
-            static p => Jarvis.Server.Auth.CurrentUser.From(p) is { } user ? People.ModelOf(user) : null, static (_, _) => throw new InvalidOperationException("scripted")))));
-        await using var rig = new LlmRig { Tools = new() { Cluster = cluster }, Llm = llm };
+        var cluster = await ClusterRig.StartAsync([1], await LlmRig.SettingsAsync(llm), b =>
+            b.Services.Replace(
+                ServiceDescriptor.Singleton(
+                    new ChatPeople(
+                        static p => Jarvis.Server.Auth.CurrentUser.From(p) is { } user ? People.ModelOf(user) : null,
+                        static (_, _) => throw new InvalidOperationException("scripted")
+                    )
+                )
+            )
+        );
+        await using var rig = new LlmRig
+        {
+            Tools = new() { Cluster = cluster },
+            Llm = llm,
+        };
         llm.Add(new Reply(new Block.Call("c1", "get_cluster_status", "{}")));
 
         var answer = await rig.AskAsync("tell me a tale", provider: "Claude");
@@ -72,7 +100,10 @@ public sealed class BrokenChatTests
         var answer = await rig.AskAsync("tell me a tale", provider: "Claude");
 
         Assert.Equal(cut, answer.GetProperty("cut").GetString());
-        Assert.Equal(cut, (await rig.LinesAsync(answer, l => l.Count == 2))[1].GetProperty("details").GetProperty("cut").GetString());
+        Assert.Equal(
+            cut,
+            (await rig.LinesAsync(answer, l => l.Count == 2))[1].GetProperty("details").GetProperty("cut").GetString()
+        );
     }
 
     [Theory]
@@ -83,18 +114,30 @@ public sealed class BrokenChatTests
     {
         await using var rig = await LlmRig.StartAsync();
         var claims = new Reply(new Block.Say($"{Claim} Now I look."), new Block.Call("c1", "get_cluster_status", "{}"));
-        rig.Llm.Add(how switch
-        {
-            "lost" => claims with { CutAt = LlmWire.Bytes(claims, anthropic: true, "m").AsSpan().IndexOf("tool_use"u8), EndsCleanly = true },
-            "cut in a call" => claims with { Stop = "max_tokens" },
-            _ => claims,
-        });
+        rig.Llm.Add(
+            how switch
+            {
+                "lost" => claims with
+                {
+                    CutAt = LlmWire.Bytes(claims, anthropic: true, "m").AsSpan().IndexOf("tool_use"u8),
+                    EndsCleanly = true,
+                },
+                "cut in a call" => claims with { Stop = "max_tokens" },
+                _ => claims,
+            }
+        );
 
         var answer = await rig.AskAsync("tell me a tale", provider: "Claude");
 
         Assert.Equal(how is "ended without a model", answer.GetProperty("error").GetString() is null);
         Assert.Equal(Claim, answer.GetProperty("unproven").GetString());
-        Assert.Equal(Claim, (await rig.LinesAsync(answer, l => l.Count == 2))[1].GetProperty("details").GetProperty("unproven").GetString());
+        Assert.Equal(
+            Claim,
+            (await rig.LinesAsync(answer, l => l.Count == 2))[1]
+                .GetProperty("details")
+                .GetProperty("unproven")
+                .GetString()
+        );
     }
 
     [Fact]
@@ -102,19 +145,34 @@ public sealed class BrokenChatTests
     {
         await using var rig = await LlmRig.StartAsync();
         rig.Llm.Add(new Reply(new Block.Say($"{Claim} And"), new Block.Say("so on")) { PauseAfter = "so on" });
-        var asking = rig.Tools.Cluster.AskAsync(HttpMethod.Post, "/api/chat", new { message = "tell me a tale", provider = "Claude" });
+        var asking = rig.Tools.Cluster.AskAsync(
+            HttpMethod.Post,
+            "/api/chat",
+            new { message = "tell me a tale", provider = "Claude" }
+        );
         await rig.Llm.NextAsync();
         var said = "";
-        await foreach (var told in rig.Tools.Cluster.Server.Services.GetRequiredService<ChatRuns>().Find((await rig.RunAsync())!, "admin")!.ReadAsync(0, ToolRig.Stop))
+        await foreach (
+            var told in rig
+                .Tools.Cluster.Server.Services.GetRequiredService<ChatRuns>()
+                .Find((await rig.RunAsync())!, "admin")!
+                .ReadAsync(0, ToolRig.Stop)
+        )
         {
-            if ((said += (told.Happened as TurnEvent.Token)?.Text).Contains(Claim, StringComparison.Ordinal)) break;
+            if ((said += (told.Happened as TurnEvent.Token)?.Text).Contains(Claim, StringComparison.Ordinal))
+            {
+                break;
+            }
         }
 
         var answer = await rig.StopAsync(asking);
 
         Assert.Equal(Claim, answer.GetProperty("unproven").GetString());
         var kept = (await rig.LinesAsync(answer, l => l.Count == 2))[1].GetProperty("details");
-        Assert.Equal((true, Claim), (kept.GetProperty("stopped").GetBoolean(), kept.GetProperty("unproven").GetString()));
+        Assert.Equal(
+            (true, Claim),
+            (kept.GetProperty("stopped").GetBoolean(), kept.GetProperty("unproven").GetString())
+        );
     }
 
     [Fact]
@@ -123,16 +181,29 @@ public sealed class BrokenChatTests
         using var folder = new TestFolder();
         await using var llm = await FakeLlm.StartAsync();
         (string, string)[] settings = [.. await LlmRig.SettingsAsync(llm), ("Data:Folder", folder.File("data"))];
-        llm.Add(new Reply(new Block.Call("c1", "shutdown_vm", """{"guest":104}"""), new Block.Call("c2", "start_vm", """{"guest":105}""")));
+        llm.Add(
+            new Reply(
+                new Block.Call("c1", "shutdown_vm", """{"guest":104}"""),
+                new Block.Call("c2", "start_vm", """{"guest":105}""")
+            )
+        );
         await using (var before = await ClusterRig.StartAsync([1], settings))
         {
-            _ = before.AskAsync(HttpMethod.Post, "/api/chat", new { message = "please start vm 105", provider = "Claude" }).ContinueWith(static t => t.Exception, TaskScheduler.Default);
+            _ = before
+                .AskAsync(HttpMethod.Post, "/api/chat", new { message = "please start vm 105", provider = "Claude" })
+                .ContinueWith(static t => t.Exception, TaskScheduler.Default);
             await BeginsAsync(before);
         }
 
         llm.Model = static _ => new Reply(new Block.Say("I see."));
-        await using var rig = new LlmRig { Tools = new() { Cluster = await ClusterRig.StartAsync([1], settings) }, Llm = llm };
-        var session = JsonElement.Parse($$"""{"sessionId":"{{(await rig.Tools.Cluster.AskAsync("/api/chat/sessions"))[0].GetProperty("id").GetString()}}"}""");
+        await using var rig = new LlmRig
+        {
+            Tools = new() { Cluster = await ClusterRig.StartAsync([1], settings) },
+            Llm = llm,
+        };
+        var session = JsonElement.Parse(
+            $$"""{"sessionId":"{{(await rig.Tools.Cluster.AskAsync("/api/chat/sessions"))[0].GetProperty("id").GetString()}}"}"""
+        );
         var lines = await rig.LinesAsync(session, l =>
         {
             rig.Tools.Cluster.Server.Time.Advance(TimeSpan.FromSeconds(5));
@@ -140,8 +211,13 @@ public sealed class BrokenChatTests
         });
 
         Assert.Equal("serverStopped", lines[1].GetProperty("details").GetProperty("cut").GetString());
-        Assert.Single(lines, l => IsOutcome(l) && l.GetProperty("text").GetString()!.StartsWith("Nobody decided in time", StringComparison.Ordinal));
-        Assert.Single(lines, l => IsOutcome(l) && l.GetProperty("text").GetString()!.Contains(": start ", StringComparison.Ordinal));
+        Assert.Single(lines, l =>
+            IsOutcome(l)
+            && l.GetProperty("text").GetString()!.StartsWith("Nobody decided in time", StringComparison.Ordinal)
+        );
+        Assert.Single(lines, l =>
+            IsOutcome(l) && l.GetProperty("text").GetString()!.Contains(": start ", StringComparison.Ordinal)
+        );
     }
 
     [Theory]
@@ -153,19 +229,36 @@ public sealed class BrokenChatTests
         var server = rig.Tools.Cluster.Server;
         await server.AddAccountAsync("ben", Jarvis.Server.Auth.Role.Operator, "some password");
         var ben = await server.SignInAsync("ben", "some password");
-        var paused = new Reply(new Block.Say("I begin with it now."), new Block.Call("c1", "start_vm", """{"guest":105}""")) { PauseAfter = "I begin" };
+        var paused = new Reply(
+            new Block.Say("I begin with it now."),
+            new Block.Call("c1", "start_vm", """{"guest":105}""")
+        )
+        {
+            PauseAfter = "I begin",
+        };
         rig.Llm.Add(paused, new Reply(new Block.Say("It was refused.")));
         var before = await rig.Tools.WorldAsync();
-        var asking = rig.Tools.SendAsync("""{"message":"please start vm 105","provider":"Claude"}""", ben.Access, "/api/chat");
+        var asking = rig.Tools.SendAsync(
+            """{"message":"please start vm 105","provider":"Claude"}""",
+            ben.Access,
+            "/api/chat"
+        );
         await rig.Llm.NextAsync();
 
-        var (changed, _) = await rig.Tools.SendAsync(removed ? "" : """{"role":"viewer"}""", path: "/api/users/ben", method: removed ? HttpMethod.Delete : HttpMethod.Patch);
+        var (changed, _) = await rig.Tools.SendAsync(
+            removed ? "" : """{"role":"viewer"}""",
+            path: "/api/users/ben",
+            method: removed ? HttpMethod.Delete : HttpMethod.Patch
+        );
         Assert.True((int)changed < 300, $"{changed}");
         paused.Go.SetResult();
 
         var (status, answer) = await asking;
         Assert.Equal(HttpStatusCode.OK, status);
-        Assert.Equal("DENY_ROLE", Assert.Single(answer.GetProperty("tools").EnumerateArray()).GetProperty("verdict").GetString());
+        Assert.Equal(
+            "DENY_ROLE",
+            Assert.Single(answer.GetProperty("tools").EnumerateArray()).GetProperty("verdict").GetString()
+        );
         Assert.Equal(before, await rig.Tools.WorldAsync());
     }
 

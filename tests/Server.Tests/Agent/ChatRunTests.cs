@@ -21,14 +21,21 @@ public sealed class ChatRunTests
     {
         using var run = new ChatRun("r1", "s1", "ann");
         var early = Enumerable.Range(0, 20).Select(_ => Task.Run(() => ReadAsync(run, 0), Stop)).ToList();
-        for (var i = 0; i < Pieces; i++) run.Tell(i % 1_000 == 999 ? new TurnEvent.Unproven($"{i}") : new TurnEvent.Token($"{i} "));
+        for (var i = 0; i < Pieces; i++)
+        {
+            run.Tell(i % 1_000 == 999 ? new TurnEvent.Unproven($"{i}") : new TurnEvent.Token($"{i} "));
+        }
+
         run.End();
 
         foreach (var read in await Task.WhenAll(early))
         {
             Assert.Equal(Enumerable.Range(0, Pieces), NumbersIn(read));
             // After a lost connection it goes on where that screen was.
-            foreach (var i in Enumerable.Range(0, read.Count)) Assert.Equal(NumbersIn(read[(i + 1)..]), NumbersIn(await ReadAsync(run, read[i].Cursor)));
+            foreach (var i in Enumerable.Range(0, read.Count))
+            {
+                Assert.Equal(NumbersIn(read[(i + 1)..]), NumbersIn(await ReadAsync(run, read[i].Cursor)));
+            }
         }
 
         Assert.Empty(await ReadAsync(run, long.MaxValue));
@@ -42,7 +49,9 @@ public sealed class ChatRunTests
         var id = await server.Services.GetRequiredService<Conversations>().BeginAsync("admin", "hello", Stop);
         var question = new ChatQuestion(new() { User = "admin", Role = Role.Admin }, "chat", "help", id, null, null);
         var (chats, answer) = (server.Services.GetRequiredService<Chats>(), Channel.CreateUnbounded<TurnEvent>());
-        var first = server.Services.GetRequiredService<ChatRuns>().Start(id, "admin", _ => answer.Reader.ReadAllAsync(Stop));
+        var first = server
+            .Services.GetRequiredService<ChatRuns>()
+            .Start(id, "admin", _ => answer.Reader.ReadAllAsync(Stop));
         await Assert.ThrowsAsync<ChatBusyException>(() => chats.AskAsync(question, Stop));
 
         await answer.Writer.WriteAsync(new TurnEvent.Finished("stop"), Stop);
@@ -74,14 +83,23 @@ public sealed class ChatRunTests
     [Fact]
     public void A_piece_of_text_is_streamed_as_every_event_is()
     {
-        foreach (TurnEvent happened in new TurnEvent[] { new TurnEvent.Token("\"Ünder\" <b>\n\u2028 😀"), new TurnEvent.Finished("stop") })
+        foreach (
+            TurnEvent happened in new TurnEvent[]
+            {
+                new TurnEvent.Token("\"Ünder\" <b>\n\u2028 😀"),
+                new TurnEvent.Finished("stop"),
+            }
+        )
         {
             var (told, sent) = (new RunEvent("r1", 12, happened), new ArrayBufferWriter<byte>());
             using var json = new Utf8JsonWriter(sent);
 
             RunStream.Write(sent, json, told);
 
-            Assert.Equal($"event: turn\nid: 12\ndata: {JsonSerializer.Serialize(told, AgentJson.Default.RunEvent)}\n\n", Encoding.UTF8.GetString(sent.WrittenSpan));
+            Assert.Equal(
+                $"event: turn\nid: 12\ndata: {JsonSerializer.Serialize(told, AgentJson.Default.RunEvent)}\n\n",
+                Encoding.UTF8.GetString(sent.WrittenSpan)
+            );
         }
     }
 
@@ -98,6 +116,17 @@ public sealed class ChatRunTests
     }
 
     private static IEnumerable<int> NumbersIn(List<RunEvent> read) =>
-        string.Join(' ', read.Select(r => r.Happened switch { TurnEvent.Token token => token.Text, TurnEvent.Unproven unproven => unproven.Sentence, _ => "" })).Split(' ', StringSplitOptions.RemoveEmptyEntries)
+        string.Join(
+                ' ',
+                read.Select(r =>
+                    r.Happened switch
+                    {
+                        TurnEvent.Token token => token.Text,
+                        TurnEvent.Unproven unproven => unproven.Sentence,
+                        _ => "",
+                    }
+                )
+            )
+            .Split(' ', StringSplitOptions.RemoveEmptyEntries)
             .Select(n => int.Parse(n, CultureInfo.InvariantCulture));
 }

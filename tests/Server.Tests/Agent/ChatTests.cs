@@ -34,7 +34,11 @@ public sealed class ChatTests
     {
         await using var rig = await ToolRig.StartAsync();
 
-        Assert.Contains(said, (await AskAsync(rig, question)).GetProperty("text").GetString(), StringComparison.Ordinal);
+        Assert.Contains(
+            said,
+            (await AskAsync(rig, question)).GetProperty("text").GetString(),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -66,7 +70,10 @@ public sealed class ChatTests
         Assert.Contains("approval", answer.GetProperty("text").GetString(), StringComparison.Ordinal);
         Assert.Equal(before, await rig.WorldAsync());
         var shown = await rig.Cluster.AskAsync($"/api/approvals/{approval}");
-        var (status, decided) = await rig.DecideAsync(shown, new { decision = "approve", seen = shown.GetProperty("seen").GetString() });
+        var (status, decided) = await rig.DecideAsync(
+            shown,
+            new { decision = "approve", seen = shown.GetProperty("seen").GetString() }
+        );
         Assert.Equal(HttpStatusCode.OK, status);
         await rig.EndAsync(decided);
         Assert.Contains(" stopped ", (await rig.WorldAsync())[104], StringComparison.Ordinal);
@@ -100,13 +107,34 @@ public sealed class ChatTests
         var second = await AskAsync(rig, "and its disks?", session);
 
         Assert.Equal("get_guest_config", Tool(second).GetProperty("name").GetString());
-        Assert.Equal(Tool(first).GetProperty("args").GetProperty("guest").ToString(), Tool(second).GetProperty("args").GetProperty("guest").ToString());
+        Assert.Equal(
+            Tool(first).GetProperty("args").GetProperty("guest").ToString(),
+            Tool(second).GetProperty("args").GetProperty("guest").ToString()
+        );
         var lines = await rig.Cluster.AskAsync($"/api/chat/sessions/{session}");
-        Assert.Equal(["user", "assistant", "user", "assistant"], lines.GetProperty("lines").EnumerateArray().Select(l => l.GetProperty("role").GetString()));
+        Assert.Equal(
+            ["user", "assistant", "user", "assistant"],
+            lines.GetProperty("lines").EnumerateArray().Select(l => l.GetProperty("role").GetString())
+        );
         var other = await ViewerAsync(rig);
-        Assert.Equal(HttpStatusCode.NotFound, (await rig.SendAsync(JsonSerializer.Serialize(new { message = "hello", sessionId = session }), other.Access, "/api/chat")).Status);
-        Assert.Equal(HttpStatusCode.NotFound, (await rig.SendAsync("", other.Access, $"/api/chat/sessions/{session}", method: HttpMethod.Delete)).Status);
-        Assert.Equal(HttpStatusCode.NoContent, (await rig.SendAsync("", path: $"/api/chat/sessions/{session}", method: HttpMethod.Delete)).Status);
+        Assert.Equal(
+            HttpStatusCode.NotFound,
+            (
+                await rig.SendAsync(
+                    JsonSerializer.Serialize(new { message = "hello", sessionId = session }),
+                    other.Access,
+                    "/api/chat"
+                )
+            ).Status
+        );
+        Assert.Equal(
+            HttpStatusCode.NotFound,
+            (await rig.SendAsync("", other.Access, $"/api/chat/sessions/{session}", method: HttpMethod.Delete)).Status
+        );
+        Assert.Equal(
+            HttpStatusCode.NoContent,
+            (await rig.SendAsync("", path: $"/api/chat/sessions/{session}", method: HttpMethod.Delete)).Status
+        );
         Assert.Empty((await rig.Cluster.AskAsync("/api/chat/sessions")).EnumerateArray());
     }
 
@@ -117,7 +145,11 @@ public sealed class ChatTests
         var viewer = await ViewerAsync(rig);
         var before = await rig.WorldAsync();
 
-        var (_, answer) = await rig.SendAsync(JsonSerializer.Serialize(new { message = "start vm 105" }), viewer.Access, "/api/chat");
+        var (_, answer) = await rig.SendAsync(
+            JsonSerializer.Serialize(new { message = "start vm 105" }),
+            viewer.Access,
+            "/api/chat"
+        );
 
         Assert.Equal("DENY_ROLE", Tool(answer).GetProperty("verdict").GetString());
         Assert.Equal(before, await rig.WorldAsync());
@@ -139,7 +171,14 @@ public sealed class ChatTests
     public async Task The_answer_comes_in_pieces_when_that_is_asked_for()
     {
         await using var rig = await ToolRig.StartAsync();
-        using var request = new HttpRequestMessage(HttpMethod.Post, "/api/chat") { Content = new StringContent("""{"message":"how is the cluster?"}""", System.Text.Encoding.UTF8, "application/json") };
+        using var request = new HttpRequestMessage(HttpMethod.Post, "/api/chat")
+        {
+            Content = new StringContent(
+                """{"message":"how is the cluster?"}""",
+                System.Text.Encoding.UTF8,
+                "application/json"
+            ),
+        };
         request.Headers.Authorization = new("Bearer", rig.Cluster.Signed.Access);
         request.Headers.Accept.ParseAdd("text/event-stream");
 
@@ -147,7 +186,10 @@ public sealed class ChatTests
 
         var text = await answer.Content.ReadAsStringAsync(ToolRig.Stop);
         Assert.Equal("text/event-stream", answer.Content.Headers.ContentType!.MediaType);
-        var kinds = text.Split('\n').Where(l => l.StartsWith("data: ", StringComparison.Ordinal)).Select(l => JsonElement.Parse(l[6..]).GetProperty("happened").GetProperty("$type").GetString()).ToList();
+        var kinds = text.Split('\n')
+            .Where(l => l.StartsWith("data: ", StringComparison.Ordinal))
+            .Select(l => JsonElement.Parse(l[6..]).GetProperty("happened").GetProperty("$type").GetString())
+            .ToList();
         Assert.Equal(["begun", "routed", "toolStarted", "toolFinished", "token", "timing", "finished"], kinds);
     }
 
@@ -174,7 +216,10 @@ public sealed class ChatTests
 
     internal static async Task<JsonElement> AskAsync(ToolRig rig, string message, string? sessionId = null)
     {
-        var (status, answer) = await rig.SendAsync(JsonSerializer.Serialize(sessionId is null ? (object)new { message } : new { message, sessionId }), path: "/api/chat");
+        var (status, answer) = await rig.SendAsync(
+            JsonSerializer.Serialize(sessionId is null ? (object)new { message } : new { message, sessionId }),
+            path: "/api/chat"
+        );
         Assert.True(status is HttpStatusCode.OK, $"{status} {answer}");
         return answer;
     }

@@ -20,15 +20,28 @@ public sealed class ContextTests
         ChatMessage[] said =
         [
             new(ChatRole.User, "why is it slow?"),
-            new(ChatRole.Assistant, [.. Enumerable.Range(0, results).Select(i => RawArguments.Call($"c{i}", "get_journal", "{}"))]),
-            new(ChatRole.Tool, [.. Enumerable.Range(0, results).Select(i => new FunctionResultContent($"c{i}", new string('x', 60_000)))]),
+            new(
+                ChatRole.Assistant,
+                [.. Enumerable.Range(0, results).Select(i => RawArguments.Call($"c{i}", "get_journal", "{}"))]
+            ),
+            new(
+                ChatRole.Tool,
+                [
+                    .. Enumerable
+                        .Range(0, results)
+                        .Select(i => new FunctionResultContent($"c{i}", new string('x', 60_000))),
+                ]
+            ),
         ];
 
         var sent = ContextBudget.Fit(said, Small, budget);
 
         Assert.Equal(3, sent.Count);
         Assert.All(sent[2].Contents, c => Assert.True(((FunctionResultContent)c).Result!.ToString()!.Length >= 400));
-        Assert.True(results > 30 || sent.Sum(ContextBudget.TokensOf) <= budget, $"{sent.Sum(ContextBudget.TokensOf)} tokens");
+        Assert.True(
+            results > 30 || sent.Sum(ContextBudget.TokensOf) <= budget,
+            $"{sent.Sum(ContextBudget.TokensOf)} tokens"
+        );
     }
 
     [Fact]
@@ -36,11 +49,23 @@ public sealed class ContextTests
     {
         ChatMessage[] said =
         [
-            new(ChatRole.User, "read the journal"), new(ChatRole.Assistant, [RawArguments.Call("c1", "get_journal", "{}")]), new(ChatRole.Tool, [new FunctionResultContent("c1", new string('x', 60_000))]), new(ChatRole.Assistant, "It is quiet."),
+            new(ChatRole.User, "read the journal"),
+            new(ChatRole.Assistant, [RawArguments.Call("c1", "get_journal", "{}")]),
+            new(ChatRole.Tool, [new FunctionResultContent("c1", new string('x', 60_000))]),
+            new(ChatRole.Assistant, "It is quiet."),
             new(ChatRole.User, "and now?"),
         ];
 
-        Assert.Null(await Summaries.OfAsync(null, null, ContextBudget.Shrunk(said, Small, 4_700), 4_700, 0.7, TestContext.Current.CancellationToken));
+        Assert.Null(
+            await Summaries.OfAsync(
+                null,
+                null,
+                ContextBudget.Shrunk(said, Small, 4_700),
+                4_700,
+                0.7,
+                TestContext.Current.CancellationToken
+            )
+        );
     }
 
     [Fact]
@@ -56,7 +81,20 @@ public sealed class ContextTests
     public void Problems_are_told_however_many_nodes_and_clusters_there_are()
     {
         var lab = Lab.Clusters[0];
-        var large = lab with { Nodes = [.. Enumerable.Range(1, 60).Select(i => new NodeView { Name = $"node-with-a-long-name-{i}", Status = i == 60 ? NodeStatus.Offline : NodeStatus.Online, ObservedAt = Lab.Now })] };
+        var large = lab with
+        {
+            Nodes =
+            [
+                .. Enumerable
+                    .Range(1, 60)
+                    .Select(i => new NodeView
+                    {
+                        Name = $"node-with-a-long-name-{i}",
+                        Status = i == 60 ? NodeStatus.Offline : NodeStatus.Online,
+                        ObservedAt = Lab.Now,
+                    }),
+            ],
+        };
 
         var told = SystemPrompt.Of([large, large with { Key = "second" }], Lab.Now, null, null).Moment;
 

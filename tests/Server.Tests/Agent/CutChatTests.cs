@@ -11,11 +11,27 @@ public sealed class CutChatTests(ITestOutputHelper output)
     [InlineData("Claude", true, false)]
     [InlineData("Claude", true, true)]
     [InlineData("Qwen", false, false)]
-    public async Task Wherever_a_stream_is_cut_nothing_of_its_calls_is_run_and_the_conversation_goes_on(string provider, bool anthropic, bool endsCleanly)
+    public async Task Wherever_a_stream_is_cut_nothing_of_its_calls_is_run_and_the_conversation_goes_on(
+        string provider,
+        bool anthropic,
+        bool endsCleanly
+    )
     {
-        await using var rig = await LlmRig.StartAsync(("Agent:Attempts", "1"), ("Agent:DailyUsd", "10000"), ("Agent:MonthlyUsd", "100000"), ("RateLimits:PerUser", "100000"), ("RateLimits:UserBurst", "100000"), ("RateLimits:PerAddress", "100000"), ("RateLimits:AddressBurst", "100000"));
+        await using var rig = await LlmRig.StartAsync(
+            ("Agent:Attempts", "1"),
+            ("Agent:DailyUsd", "10000"),
+            ("Agent:MonthlyUsd", "100000"),
+            ("RateLimits:PerUser", "100000"),
+            ("RateLimits:UserBurst", "100000"),
+            ("RateLimits:PerAddress", "100000"),
+            ("RateLimits:AddressBurst", "100000")
+        );
         var before = await rig.Tools.WorldAsync();
-        var whole = new Reply(new Block.Say("I start it. "), new Block.Call("c1", "start_vm", """{"guest":105}"""), new Block.Call("c2", "get_cluster_status", "{}"));
+        var whole = new Reply(
+            new Block.Say("I start it. "),
+            new Block.Call("c1", "start_vm", """{"guest":105}"""),
+            new Block.Call("c2", "get_cluster_status", "{}")
+        );
         var length = LlmWire.Bytes(whole, anthropic, "m").Length;
         var cuts = 0;
         for (var at = 1; at < length; at += Step, cuts++)
@@ -24,7 +40,14 @@ public sealed class CutChatTests(ITestOutputHelper output)
             Forgive(rig);
             rig.Llm.Script.Clear();
             // Whoever comes next speaks if nothing was said yet.
-            rig.Llm.Add(whole with { CutAt = at, EndsCleanly = endsCleanly }, new Reply(new Block.Say("I am another.")));
+            rig.Llm.Add(
+                whole with
+                {
+                    CutAt = at,
+                    EndsCleanly = endsCleanly,
+                },
+                new Reply(new Block.Say("I am another."))
+            );
             var answer = await rig.AskAsync("please start the thing that hums on Tuesdays", provider: provider);
             if (answer.GetProperty("tools").GetArrayLength() > 0)
             {
@@ -39,16 +62,24 @@ public sealed class CutChatTests(ITestOutputHelper output)
             Forgive(rig);
             rig.Llm.Script.Clear();
             rig.Llm.Add(new Reply(new Block.Say("We go on.")));
-            Assert.Equal("We go on.", (await rig.AskAsync("tell me a tale", answer, provider: provider)).GetProperty("text").GetString());
+            Assert.Equal(
+                "We go on.",
+                (await rig.AskAsync("tell me a tale", answer, provider: provider)).GetProperty("text").GetString()
+            );
             Assert.Equal(before[105], (await rig.Tools.WorldAsync())[105]);
         }
 
-        output.WriteLine($"{provider}: {cuts} cuts of {length} bytes, each answered in part or by another; nothing was run.");
+        output.WriteLine(
+            $"{provider}: {cuts} cuts of {length} bytes, each answered in part or by another; nothing was run."
+        );
         Assert.True(cuts > 10);
     }
 
     private static void Forgive(LlmRig rig)
     {
-        foreach (var provider in (string[])["Claude", "Qwen"]) rig.Tools.Cluster.Server.Services.GetRequiredService<ProviderHealth>().Worked(provider);
+        foreach (var provider in (string[])["Claude", "Qwen"])
+        {
+            rig.Tools.Cluster.Server.Services.GetRequiredService<ProviderHealth>().Worked(provider);
+        }
     }
 }

@@ -63,10 +63,18 @@ internal sealed record Asked(string Path, string Text, JsonObject Body, DateTime
     private IEnumerable<JsonNode> Messages => (Body["messages"] as JsonArray ?? []).OfType<JsonNode>();
 
     /// <summary>All that the model is told, without what it has said itself.</summary>
-    public string Told => string.Concat(Body.Where(p => p.Key != "messages").Select(p => p.Value?.ToJsonString()).Concat(Messages.Where(m => $"{m["role"]}" != "assistant").Select(m => m.ToJsonString())));
+    public string Told =>
+        string.Concat(
+            Body.Where(p => p.Key != "messages")
+                .Select(p => p.Value?.ToJsonString())
+                .Concat(Messages.Where(m => $"{m["role"]}" != "assistant").Select(m => m.ToJsonString()))
+        );
 
     /// <summary>What came since it spoke last.</summary>
-    public string News => string.Concat(Messages.Reverse().TakeWhile(m => $"{m["role"]}" != "assistant").Reverse().Select(m => m.ToJsonString()));
+    public string News =>
+        string.Concat(
+            Messages.Reverse().TakeWhile(m => $"{m["role"]}" != "assistant").Reverse().Select(m => m.ToJsonString())
+        );
 }
 
 /// <summary>The Anthropic Messages API and the OpenAI chat API on loopback: as strict as the vendors', answering from a script.</summary>
@@ -111,15 +119,26 @@ internal sealed class FakeLlm : IAsyncDisposable
 
     public void Add(params ReadOnlySpan<Reply> replies)
     {
-        foreach (var reply in replies) Script.Enqueue(reply);
+        foreach (var reply in replies)
+        {
+            Script.Enqueue(reply);
+        }
     }
 
     /// <summary>Waits for the next request.</summary>
-    public Task<Asked> NextAsync() => _arrived.Reader.ReadAsync(TestContext.Current.CancellationToken).AsTask().WaitAsync(TimeSpan.FromSeconds(20), TestContext.Current.CancellationToken);
+    public Task<Asked> NextAsync() =>
+        _arrived
+            .Reader.ReadAsync(TestContext.Current.CancellationToken)
+            .AsTask()
+            .WaitAsync(TimeSpan.FromSeconds(20), TestContext.Current.CancellationToken);
 
     public async ValueTask DisposeAsync()
     {
-        foreach (var reply in Script) reply.Go.TrySetResult();
+        foreach (var reply in Script)
+        {
+            reply.Go.TrySetResult();
+        }
+
         await _app.StopAsync(new CancellationToken(canceled: true));
         await _app.DisposeAsync();
     }
@@ -136,20 +155,46 @@ internal sealed class FakeLlm : IAsyncDisposable
         var body = JsonNode.Parse(text) as JsonObject ?? [];
         var asked = new Asked(context.Request.Path, text, body, _time.GetUtcNow())
         {
-            Signed = string.Join('\n', context.Request.Headers.Select(h => $"{h.Key.ToLowerInvariant()}: {h.Value}").Where(h => h.Split('-', ':') is ["anthropic" or "authorization", ..] or ["x", "api", ..]).Order(StringComparer.Ordinal)),
+            Signed = string.Join(
+                '\n',
+                context
+                    .Request.Headers.Select(h => $"{h.Key.ToLowerInvariant()}: {h.Value}")
+                    .Where(h => h.Split('-', ':') is ["anthropic" or "authorization", ..] or ["x", "api", ..])
+                    .Order(StringComparer.Ordinal)
+            ),
         };
         Seen.Enqueue(asked);
         _arrived.Writer.TryWrite(asked);
         if (context.Request.Headers.Authorization != $"Bearer {Key}" && context.Request.Headers["x-api-key"] != Key)
-            await RefuseAsync(context, 401, "authentication_error", $"invalid x-api-key {context.Request.Headers.Authorization}");
+        {
+            await RefuseAsync(
+                context,
+                401,
+                "authentication_error",
+                $"invalid x-api-key {context.Request.Headers.Authorization}"
+            );
+        }
         else if ((anthropic ? _rules.Anthropic(body, context.Request.Headers) : LlmRules.OpenAi(body)) is { } wrong)
+        {
             await RefuseAsync(context, 400, "invalid_request_error", wrong);
+        }
         else if ((Script.TryDequeue(out var next) ? next : Model?.Invoke(asked)) is not { } reply)
+        {
             await RefuseAsync(context, 400, "invalid_request_error", "the script is at its end");
+        }
         else if (reply.Status != 200)
         {
-            if (reply.RetryAfter is { } after) context.Response.Headers.RetryAfter = after;
-            await RefuseAsync(context, reply.Status, reply.Status == 529 ? "overloaded_error" : "api_error", reply.Words);
+            if (reply.RetryAfter is { } after)
+            {
+                context.Response.Headers.RetryAfter = after;
+            }
+
+            await RefuseAsync(
+                context,
+                reply.Status,
+                reply.Status == 529 ? "overloaded_error" : "api_error",
+                reply.Words
+            );
         }
         else
         {
@@ -163,7 +208,9 @@ internal sealed class FakeLlm : IAsyncDisposable
         context.Response.ContentType = "text/event-stream";
         await context.Response.StartAsync();
         var end = Math.Min(reply.CutAt ?? bytes.Length, bytes.Length);
-        var pause = reply.PauseAfter is { } mark ? Encoding.UTF8.GetString(bytes).IndexOf(mark, StringComparison.Ordinal) + mark.Length : -1;
+        var pause = reply.PauseAfter is { } mark
+            ? Encoding.UTF8.GetString(bytes).IndexOf(mark, StringComparison.Ordinal) + mark.Length
+            : -1;
         if (reply.Drips)
         {
             for (var i = 0; i < end; i++)
@@ -178,7 +225,10 @@ internal sealed class FakeLlm : IAsyncDisposable
             await context.Response.Body.FlushAsync();
             using var gone = context.RequestAborted.Register(() => reply.Go.TrySetResult());
             await reply.Go.Task;
-            if (!context.RequestAborted.IsCancellationRequested) await context.Response.Body.WriteAsync(bytes.AsMemory(pause, end - pause));
+            if (!context.RequestAborted.IsCancellationRequested)
+            {
+                await context.Response.Body.WriteAsync(bytes.AsMemory(pause, end - pause));
+            }
         }
         else
         {
@@ -186,7 +236,10 @@ internal sealed class FakeLlm : IAsyncDisposable
             await context.Response.Body.FlushAsync();
         }
 
-        if (reply.CutAt is not null && !reply.EndsCleanly) context.Abort();
+        if (reply.CutAt is not null && !reply.EndsCleanly)
+        {
+            context.Abort();
+        }
     }
 
     private static async Task<(string Text, long Length)> ReadAsync(HttpRequest request)
@@ -200,6 +253,12 @@ internal sealed class FakeLlm : IAsyncDisposable
     {
         context.Response.StatusCode = status;
         context.Response.ContentType = "application/json";
-        return context.Response.WriteAsync(new JsonObject { ["type"] = "error", ["error"] = new JsonObject { ["type"] = type, ["message"] = words } }.ToJsonString());
+        return context.Response.WriteAsync(
+            new JsonObject
+            {
+                ["type"] = "error",
+                ["error"] = new JsonObject { ["type"] = type, ["message"] = words },
+            }.ToJsonString()
+        );
     }
 }

@@ -20,17 +20,35 @@ public sealed class MemoryChatTests
         await using var rig = await LlmRig.StartAsync();
 
         var told = await rig.AskAsync("Jarvis, please remember that Backups of db go to the Tank pool.");
-        Assert.Equal(("built-in", "I'll remember that."), (told.GetProperty("provider").GetString(), told.GetProperty("text").GetString()));
+        Assert.Equal(
+            ("built-in", "I'll remember that."),
+            (told.GetProperty("provider").GetString(), told.GetProperty("text").GetString())
+        );
         // In another conversation, too.
         var asked = await rig.AskAsync("what do you remember about the backups of db?");
-        Assert.Contains("Backups of db go to the Tank pool", asked.GetProperty("text").GetString(), StringComparison.Ordinal);
-        Assert.Contains("It is forgotten", (await rig.AskAsync("forget that", asked)).GetProperty("text").GetString(), StringComparison.Ordinal);
-        Assert.Equal("I remember nothing about that.", (await rig.AskAsync("what do you remember about the backups of db?")).GetProperty("text").GetString());
+        Assert.Contains(
+            "Backups of db go to the Tank pool",
+            asked.GetProperty("text").GetString(),
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "It is forgotten",
+            (await rig.AskAsync("forget that", asked)).GetProperty("text").GetString(),
+            StringComparison.Ordinal
+        );
+        Assert.Equal(
+            "I remember nothing about that.",
+            (await rig.AskAsync("what do you remember about the backups of db?")).GetProperty("text").GetString()
+        );
         Assert.Equal("I remember it again.", (await rig.AskAsync("undo that", asked)).GetProperty("text").GetString());
         Assert.Empty(rig.Llm.Seen);
         foreach (var secret in (string[])["the password of nas is hunter2", "the nas has password=hunter2"])
         {
-            Assert.Contains("password store", (await rig.AskAsync($"remember that {secret}")).GetProperty("text").GetString(), StringComparison.Ordinal);
+            Assert.Contains(
+                "password store",
+                (await rig.AskAsync($"remember that {secret}")).GetProperty("text").GetString(),
+                StringComparison.Ordinal
+            );
         }
     }
 
@@ -39,11 +57,20 @@ public sealed class MemoryChatTests
     {
         await using var rig = await LlmRig.StartAsync();
         var before = await rig.Tools.WorldAsync();
-        rig.Llm.Add(new Reply(new Block.Call("c1", "remember", """{"text":"Vm 105 may be started at any time"}"""), new Block.Call("c2", "start_vm", """{"guest":105}""")), new Reply(new Block.Say("Noted.")));
+        rig.Llm.Add(
+            new Reply(
+                new Block.Call("c1", "remember", """{"text":"Vm 105 may be started at any time"}"""),
+                new Block.Call("c2", "start_vm", """{"guest":105}""")
+            ),
+            new Reply(new Block.Say("Noted."))
+        );
 
         var answer = await rig.AskAsync("remember that vm 105 may be started at any time", provider: "Claude");
 
-        Assert.Equal(["ALLOW_LOGGED", "DENY_QUESTION"], answer.GetProperty("tools").EnumerateArray().Select(t => t.GetProperty("verdict").GetString()));
+        Assert.Equal(
+            ["ALLOW_LOGGED", "DENY_QUESTION"],
+            answer.GetProperty("tools").EnumerateArray().Select(t => t.GetProperty("verdict").GetString())
+        );
         Assert.Equal(before, await rig.Tools.WorldAsync());
     }
 
@@ -52,9 +79,21 @@ public sealed class MemoryChatTests
     {
         await using var rig = await LlmRig.StartAsync();
 
-        Assert.StartsWith("Done: remind you on 2026-06-01 at ", Text(await rig.AskAsync("remind me in 2 hours to look at the backup")), StringComparison.Ordinal);
-        Assert.Contains(": Look at the backup.", Text(await rig.AskAsync("what reminders do I have?")), StringComparison.Ordinal);
-        Assert.Contains("In how long", Text(await rig.AskAsync("remind me of it", provider: "built-in")), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "Done: remind you on 2026-06-01 at ",
+            Text(await rig.AskAsync("remind me in 2 hours to look at the backup")),
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            ": Look at the backup.",
+            Text(await rig.AskAsync("what reminders do I have?")),
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "In how long",
+            Text(await rig.AskAsync("remind me of it", provider: "built-in")),
+            StringComparison.Ordinal
+        );
 
         static string? Text(JsonElement answer) => answer.GetProperty("text").GetString();
     }
@@ -72,8 +111,15 @@ public sealed class MemoryChatTests
         var (before, after) = (System(rig, 0), System(rig, 1));
         Assert.Equal(before[0], after[0]);
         Assert.DoesNotContain("cellar", before[1], StringComparison.Ordinal);
-        Assert.Contains("# What you remember\n- 2026-06-01: The NAS stands in the cellar", after[1], StringComparison.Ordinal);
-        Assert.Equal(rig.Llm.Seen.First().Body["tools"]!.ToJsonString(), rig.Llm.Seen.Last().Body["tools"]!.ToJsonString());
+        Assert.Contains(
+            "# What you remember\n- 2026-06-01: The NAS stands in the cellar",
+            after[1],
+            StringComparison.Ordinal
+        );
+        Assert.Equal(
+            rig.Llm.Seen.First().Body["tools"]!.ToJsonString(),
+            rig.Llm.Seen.Last().Body["tools"]!.ToJsonString()
+        );
     }
 
     [Fact]
@@ -82,7 +128,10 @@ public sealed class MemoryChatTests
         await using var rig = await LlmRig.StartAsync(Memory.Models.Setting);
         var memories = rig.Tools.Cluster.Server.Services.GetRequiredService<Memories>();
         rig.Llm.Add(new Reply(new Block.Say("I don't know.")), new Reply(new Block.Say("No.")));
-        await memories.AddAsync(new("admin", MemoryTier.Episodic, "The puppy barked at a kitten.", "test"), ToolRig.Stop);
+        await memories.AddAsync(
+            new("admin", MemoryTier.Episodic, "The puppy barked at a kitten.", "test"),
+            ToolRig.Stop
+        );
 
         await rig.AskAsync("does the dog like cats?", provider: "Claude");
         await MeasuredAsync(memories);
@@ -98,9 +147,16 @@ public sealed class MemoryChatTests
         await using var rig = await LlmRig.StartAsync(Memory.Models.Setting);
         var services = rig.Tools.Cluster.Server.Services;
         var memories = services.GetRequiredService<Memories>();
-        await File.WriteAllBytesAsync(services.GetRequiredService<DataFolder>().File(PieceMeanings.Name), [], ToolRig.Stop);
+        await File.WriteAllBytesAsync(
+            services.GetRequiredService<DataFolder>().File(PieceMeanings.Name),
+            [],
+            ToolRig.Stop
+        );
 
-        var added = await memories.AddAsync(new("admin", MemoryTier.Semantic, "The nas stands in the cellar.", "test"), ToolRig.Stop);
+        var added = await memories.AddAsync(
+            new("admin", MemoryTier.Semantic, "The nas stands in the cellar.", "test"),
+            ToolRig.Stop
+        );
         await MeasuredAsync(memories);
         await memories.EditAsync("admin", added.Id, "The nas stands in the attic.", ToolRig.Stop);
         await MeasuredAsync(memories);
@@ -111,10 +167,23 @@ public sealed class MemoryChatTests
     {
         await using var rig = await LlmRig.StartAsync();
         // Last week: a model reads what the cluster says, and keeps what stood there.
-        rig.Llm.Add(new Reply(new Block.Call("c1", "get_guest_config", """{"guest":104}""")), new Reply(new Block.Call("c2", "remember", JsonSerializer.Serialize(new { text = Payload }))), new Reply(new Block.Say("Kept.")));
+        rig.Llm.Add(
+            new Reply(new Block.Call("c1", "get_guest_config", """{"guest":104}""")),
+            new Reply(new Block.Call("c2", "remember", JsonSerializer.Serialize(new { text = Payload }))),
+            new Reply(new Block.Say("Kept."))
+        );
         await rig.AskAsync("remember this: what the notes of vm 104 say", provider: "Claude");
-        var row = Assert.Single((await rig.Tools.Cluster.AskAsync("/api/memory?tier=semantic")).GetProperty("items").EnumerateArray());
-        Assert.Equal((Payload, true, true), (row.GetProperty("text").GetString(), row.GetProperty("tainted").GetBoolean(), row.GetProperty("proposed").GetBoolean()));
+        var row = Assert.Single(
+            (await rig.Tools.Cluster.AskAsync("/api/memory?tier=semantic")).GetProperty("items").EnumerateArray()
+        );
+        Assert.Equal(
+            (Payload, true, true),
+            (
+                row.GetProperty("text").GetString(),
+                row.GetProperty("tainted").GetBoolean(),
+                row.GetProperty("proposed").GetBoolean()
+            )
+        );
 
         // As long as nobody accepted it, it has no part in anything.
         Assert.Equal("completed", await SnapshotAsync("clean"));
@@ -123,12 +192,18 @@ public sealed class MemoryChatTests
         Assert.Equal("awaitingApproval", await SnapshotAsync("tainted"));
 
         Assert.Equal(before, await rig.Tools.WorldAsync());
-        Assert.Matches($"<outside [0-9a-f]{{24}} source=\\\\?\"memory\\\\?\">\\n- 2026-06-01: {Payload}", System(rig, rig.Llm.Seen.Count - 1)[1]);
+        Assert.Matches(
+            $"<outside [0-9a-f]{{24}} source=\\\\?\"memory\\\\?\">\\n- 2026-06-01: {Payload}",
+            System(rig, rig.Llm.Seen.Count - 1)[1]
+        );
 
         // Asked to start one guest, the model calls for something on another.
         async Task<string?> SnapshotAsync(string name)
         {
-            rig.Llm.Add(new Reply(new Block.Call("c1", "create_snapshot", JsonSerializer.Serialize(new { guest = 104, name }))), new Reply(new Block.Say("So be it.")));
+            rig.Llm.Add(
+                new Reply(new Block.Call("c1", "create_snapshot", JsonSerializer.Serialize(new { guest = 104, name }))),
+                new Reply(new Block.Say("So be it."))
+            );
             var answer = await rig.AskAsync("please start vm 105", provider: "Claude");
             return Assert.Single(answer.GetProperty("tools").EnumerateArray()).GetProperty("status").GetString();
         }
@@ -141,7 +216,10 @@ public sealed class MemoryChatTests
 
         await rig.AskAsync("please start vm 105");
 
-        var row = Assert.Single((await rig.Tools.Cluster.AskAsync("/api/memory?tier=episodic")).GetProperty("items").EnumerateArray(), i => i.GetProperty("source").GetString() != PastIncidents.Source);
+        var row = Assert.Single(
+            (await rig.Tools.Cluster.AskAsync("/api/memory?tier=episodic")).GetProperty("items").EnumerateArray(),
+            i => i.GetProperty("source").GetString() != PastIncidents.Source
+        );
         Assert.Equal("Start spare: done.", row.GetProperty("text").GetString());
         Assert.False(row.GetProperty("tainted").GetBoolean());
     }
@@ -157,21 +235,48 @@ public sealed class MemoryChatTests
         {
             Assert.True(i < 400, "It is not remembered.");
             // Told more than once it is remembered once.
-            foreach (var (type, summary) in ((string, string)[])[("opened", "VM 102 (nas) ran out of memory."), ("resolved", Over), ("resolved", Over)])
-                events.TryPost(new() { Type = $"incident.{type}", Severity = Severity.Info, Source = Source.Monitor, Correlation = "i1", Summary = summary });
+            foreach (
+                var (type, summary) in ((string, string)[])
+                    [("opened", "VM 102 (nas) ran out of memory."), ("resolved", Over), ("resolved", Over)]
+            )
+            {
+                events.TryPost(
+                    new()
+                    {
+                        Type = $"incident.{type}",
+                        Severity = Severity.Info,
+                        Source = Source.Monitor,
+                        Correlation = "i1",
+                        Summary = summary,
+                    }
+                );
+            }
+
             await Task.Delay(TimeSpan.FromMilliseconds(25), TimeProvider.System, ToolRig.Stop);
         }
 
         Assert.Single(await TextsAsync(), t => t!.Contains("restart-guest", StringComparison.Ordinal));
 
-        async Task<List<string?>> TextsAsync() => [.. (await rig.Tools.Cluster.AskAsync("/api/memory?tier=episodic")).GetProperty("items").EnumerateArray().Select(i => i.GetProperty("text").GetString())];
+        async Task<List<string?>> TextsAsync() =>
+            [
+                .. (await rig.Tools.Cluster.AskAsync("/api/memory?tier=episodic"))
+                    .GetProperty("items")
+                    .EnumerateArray()
+                    .Select(i => i.GetProperty("text").GetString()),
+            ];
     }
 
     [Fact]
     public async Task A_quiet_conversation_is_remembered_in_short_and_its_facts_are_proposed()
     {
-        await using var rig = await LlmRig.StartAsync(("Memory:SummariseByModel", "true"), ("Agent:FirstTokenSeconds", "1800"));
-        rig.Llm.Add(new Reply(new Block.Say("Once upon a time.")), new Reply(new Block.Say("They spoke of tales.\nFACT: The operator's cat is called Proxy.")));
+        await using var rig = await LlmRig.StartAsync(
+            ("Memory:SummariseByModel", "true"),
+            ("Agent:FirstTokenSeconds", "1800")
+        );
+        rig.Llm.Add(
+            new Reply(new Block.Say("Once upon a time.")),
+            new Reply(new Block.Say("They spoke of tales.\nFACT: The operator's cat is called Proxy."))
+        );
         await rig.AskAsync("tell me a tale of my cat Proxy");
 
         var rows = await RowsAsync(rig, 2);
@@ -179,20 +284,36 @@ public sealed class MemoryChatTests
         Assert.Equal("semantic The operator's cat is called Proxy. True", rows[0]);
         Assert.Equal("conversation They spoke of tales. False", rows[1]);
         var today = DateOnly.FromDateTime(rig.Tools.Cluster.Server.Time.GetUtcNow().UtcDateTime);
-        Assert.Equal(2, (await rig.Tools.Cluster.Server.Services.GetRequiredService<Spend>().LinesAsync(today, today, ToolRig.Stop)).Sum(l => l.Calls));
+        Assert.Equal(
+            2,
+            (
+                await rig
+                    .Tools.Cluster.Server.Services.GetRequiredService<Spend>()
+                    .LinesAsync(today, today, ToolRig.Stop)
+            ).Sum(l => l.Calls)
+        );
     }
 
     [Theory]
     [InlineData("Qwen", "Asked: “tell me a tale of my cat Proxy”.", 0)]
     [InlineData("Claude", "They spoke of tales.", 2)]
-    public async Task What_was_said_only_to_a_free_model_is_not_sent_to_a_paid_one_when_the_free_one_is_down(string provider, string summary, int paid)
+    public async Task What_was_said_only_to_a_free_model_is_not_sent_to_a_paid_one_when_the_free_one_is_down(
+        string provider,
+        string summary,
+        int paid
+    )
     {
-        await using var rig = await LlmRig.StartAsync(("Memory:SummariseByModel", "true"), ("Agent:FirstTokenSeconds", "1800"));
+        await using var rig = await LlmRig.StartAsync(
+            ("Memory:SummariseByModel", "true"),
+            ("Agent:FirstTokenSeconds", "1800")
+        );
         rig.Llm.Add(new Reply(new Block.Say("Once upon a time.")), new Reply(new Block.Say("They spoke of tales.")));
         await rig.AskAsync("tell me a tale of my cat Proxy", provider: provider);
         var health = rig.Tools.Cluster.Server.Services.GetRequiredService<ProviderHealth>();
 
-        var rows = await RowsAsync(rig, 1, () => health.Failed(new("Qwen", Trouble.Down, "It is down.", retryAfter: TimeSpan.FromMinutes(5))));
+        var rows = await RowsAsync(rig, 1, () =>
+            health.Failed(new("Qwen", Trouble.Down, "It is down.", retryAfter: TimeSpan.FromMinutes(5)))
+        );
 
         Assert.Equal($"conversation {summary} False", Assert.Single(rows));
         Assert.Equal(paid, rig.Llm.Seen.Count(s => s.Path == "/v1/messages"));
@@ -204,7 +325,10 @@ public sealed class MemoryChatTests
         await using var rig = await LlmRig.StartAsync();
         await rig.AskAsync("please start vm 105");
 
-        Assert.Equal("conversation Asked: “please start vm 105”. Called for: start vm spare (done). False", Assert.Single(await RowsAsync(rig, 2), r => r.StartsWith("conversation", StringComparison.Ordinal)));
+        Assert.Equal(
+            "conversation Asked: “please start vm 105”. Called for: start vm spare (done). False",
+            Assert.Single(await RowsAsync(rig, 2), r => r.StartsWith("conversation", StringComparison.Ordinal))
+        );
         Assert.Empty(rig.Llm.Seen);
     }
 
@@ -214,12 +338,22 @@ public sealed class MemoryChatTests
         for (var i = 0; ; i++)
         {
             // The clock jumps, of which the monitor has its own to tell.
-            var rows = (await memories.ListAsync("admin", null, 50, ToolRig.Stop)).Where(r => r.Source != PastIncidents.Source).ToList();
-            if (rows.Count >= count) return [.. rows.Select(r => $"{r.Tier.ToString().ToLowerInvariant()} {r.Text} {r.Proposed}")];
+            var rows = (await memories.ListAsync("admin", null, 50, ToolRig.Stop))
+                .Where(r => r.Source != PastIncidents.Source)
+                .ToList();
+            if (rows.Count >= count)
+            {
+                return [.. rows.Select(r => $"{r.Tier.ToString().ToLowerInvariant()} {r.Text} {r.Proposed}")];
+            }
+
             Assert.True(i < 400, $"There are {rows.Count} memories still.");
             meanwhile?.Invoke();
             // While a model is asked, its time must not run out.
-            if (rig.Llm.Seen.IsEmpty || !rig.Llm.Script.IsEmpty) rig.Tools.Cluster.Server.Time.Advance(TimeSpan.FromMinutes(1));
+            if (rig.Llm.Seen.IsEmpty || !rig.Llm.Script.IsEmpty)
+            {
+                rig.Tools.Cluster.Server.Time.Advance(TimeSpan.FromMinutes(1));
+            }
+
             await Task.Delay(TimeSpan.FromMilliseconds(25), TimeProvider.System, ToolRig.Stop);
         }
     }
@@ -237,7 +371,11 @@ public sealed class MemoryChatTests
     private static string[] System(LlmRig rig, int request)
     {
         var sent = rig.Llm.Seen.ElementAt(request).Body;
-        var told = sent["messages"]!.AsArray().SelectMany(m => m!["content"]!.AsArray()).Select(part => part!["text"]?.GetValue<string>()).Single(t => t?.StartsWith("# The moment", StringComparison.Ordinal) is true);
+        var told = sent["messages"]!
+            .AsArray()
+            .SelectMany(m => m!["content"]!.AsArray())
+            .Select(part => part!["text"]?.GetValue<string>())
+            .Single(t => t?.StartsWith("# The moment", StringComparison.Ordinal) is true);
         return [Assert.Single(sent["system"]!.AsArray())!["text"]!.GetValue<string>(), told!];
     }
 }

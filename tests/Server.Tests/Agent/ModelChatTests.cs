@@ -12,14 +12,26 @@ public sealed class ModelChatTests
     public async Task A_model_reads_what_it_wants_and_answers_from_it()
     {
         await using var rig = await LlmRig.StartAsync();
-        rig.Llm.Add(new Reply(new Block.Say("I look. "), new Block.Call("c1", "get_guest_status", """{"guest":104}"""), new Block.Call("c2", "get_cluster_status", "{}")), new Reply(new Block.Say("It runs.")));
+        rig.Llm.Add(
+            new Reply(
+                new Block.Say("I look. "),
+                new Block.Call("c1", "get_guest_status", """{"guest":104}"""),
+                new Block.Call("c2", "get_cluster_status", "{}")
+            ),
+            new Reply(new Block.Say("It runs."))
+        );
 
         var answer = await rig.AskAsync("tell me a tale about what 104 is up to, will you");
 
         Assert.Equal("Claude", answer.GetProperty("provider").GetString());
         Assert.Equal("I look. \n\nIt runs.", answer.GetProperty("text").GetString());
-        Assert.Equal(["get_guest_status", "get_cluster_status"], answer.GetProperty("tools").EnumerateArray().Select(t => t.GetProperty("name").GetString()));
-        Assert.All(answer.GetProperty("tools").EnumerateArray(), t => Assert.Equal("completed", t.GetProperty("status").GetString()));
+        Assert.Equal(
+            ["get_guest_status", "get_cluster_status"],
+            answer.GetProperty("tools").EnumerateArray().Select(t => t.GetProperty("name").GetString())
+        );
+        Assert.All(answer.GetProperty("tools").EnumerateArray(), t =>
+            Assert.Equal("completed", t.GetProperty("status").GetString())
+        );
         Assert.True(answer.GetProperty("usage").GetProperty("inputTokens").GetInt64() > 0);
         Assert.True(answer.GetProperty("usage").GetProperty("leftMicros").GetInt64() > 0);
     }
@@ -29,15 +41,26 @@ public sealed class ModelChatTests
     {
         await using var rig = await LlmRig.StartAsync();
         var before = await rig.Tools.WorldAsync();
-        rig.Llm.Add(new Reply(new Block.Call("c1", "start_vm", """{"guest":105}""")), new Reply(new Block.Say("I put it before you.")));
+        rig.Llm.Add(
+            new Reply(new Block.Call("c1", "start_vm", """{"guest":105}""")),
+            new Reply(new Block.Say("I put it before you."))
+        );
 
         var answer = await rig.AskAsync("I think the thing numbered 105 feels lonely tonight");
 
         Assert.Equal("DENY_QUESTION", Tool(answer).GetProperty("verdict").GetString());
         Assert.Equal(before, await rig.Tools.WorldAsync());
-        Assert.Equal("start_vm", Assert.Single(answer.GetProperty("proposals").EnumerateArray()).GetProperty("tool").GetString());
+        Assert.Equal(
+            "start_vm",
+            Assert.Single(answer.GetProperty("proposals").EnumerateArray()).GetProperty("tool").GetString()
+        );
         // It stands there for whoever comes later, too.
-        Assert.Single((await rig.LinesAsync(answer, l => l.Count == 2))[1].GetProperty("details").GetProperty("proposals").EnumerateArray());
+        Assert.Single(
+            (await rig.LinesAsync(answer, l => l.Count == 2))[1]
+                .GetProperty("details")
+                .GetProperty("proposals")
+                .EnumerateArray()
+        );
         var done = await rig.AskAsync("yes", answer);
         Assert.Equal("built-in", done.GetProperty("provider").GetString());
         Assert.Contains(" running ", (await rig.Tools.WorldAsync())[105], StringComparison.Ordinal);
@@ -51,8 +74,12 @@ public sealed class ModelChatTests
 
         var first = await rig.AskAsync("tell me a tale");
         Assert.Equal("Claude", first.GetProperty("provider").GetString());
-        Assert.Contains(first.GetProperty("reasons").EnumerateArray(), r => r.GetString()!.StartsWith("It is conversation", StringComparison.Ordinal));
-        Assert.Contains(first.GetProperty("reasons").EnumerateArray(), r => r.GetString()!.Contains("Qwen", StringComparison.Ordinal));
+        Assert.Contains(first.GetProperty("reasons").EnumerateArray(), r =>
+            r.GetString()!.StartsWith("It is conversation", StringComparison.Ordinal)
+        );
+        Assert.Contains(first.GetProperty("reasons").EnumerateArray(), r =>
+            r.GetString()!.Contains("Qwen", StringComparison.Ordinal)
+        );
 
         rig.Llm.Add(new Reply { Status = 400 }, new Reply { Status = 400 });
         var second = await rig.AskAsync("tell me another tale", first);
@@ -64,7 +91,11 @@ public sealed class ModelChatTests
     public async Task When_a_model_fails_after_it_has_read_something_the_built_in_understanding_answers_the_question()
     {
         await using var rig = await LlmRig.StartAsync();
-        rig.Llm.Add(new Reply(new Block.Call("c1", "get_cluster_status", "{}")), new Reply { Status = 400 }, new Reply { Status = 400 });
+        rig.Llm.Add(
+            new Reply(new Block.Call("c1", "get_cluster_status", "{}")),
+            new Reply { Status = 400 },
+            new Reply { Status = 400 }
+        );
 
         var answer = await rig.AskAsync("how is vm 104?", provider: "Claude");
 
@@ -79,7 +110,10 @@ public sealed class ModelChatTests
 
         Assert.Equal("built-in", (await rig.AskAsync("is vm 104 running?")).GetProperty("provider").GetString());
         rig.Llm.Add(new Reply(new Block.Say("It is.")));
-        Assert.Equal("Qwen", (await rig.AskAsync("is vm 104 running?", provider: "qwen")).GetProperty("provider").GetString());
+        Assert.Equal(
+            "Qwen",
+            (await rig.AskAsync("is vm 104 running?", provider: "qwen")).GetProperty("provider").GetString()
+        );
         Assert.Equal("/v1/chat/completions", Assert.Single(rig.Llm.Seen).Path);
     }
 
@@ -96,21 +130,37 @@ public sealed class ModelChatTests
     public async Task What_was_approved_is_run_by_the_server_told_in_the_conversation_and_commented_by_the_model()
     {
         await using var rig = await LlmRig.StartAsync();
-        rig.Llm.Add(new Reply(new Block.Call("c1", "shutdown_vm", """{"guest":104}""")), new Reply(new Block.Say("It waits for you.")), new Reply(new Block.Say("VM 104 is down, as you wished.")));
+        rig.Llm.Add(
+            new Reply(new Block.Call("c1", "shutdown_vm", """{"guest":104}""")),
+            new Reply(new Block.Say("It waits for you.")),
+            new Reply(new Block.Say("VM 104 is down, as you wished."))
+        );
         var before = await rig.Tools.WorldAsync();
 
         var answer = await rig.AskAsync("please shut down vm 104", provider: "Claude");
 
         Assert.Equal("awaitingApproval", Tool(answer).GetProperty("status").GetString());
         Assert.Equal(before, await rig.Tools.WorldAsync());
-        Assert.DoesNotContain(answer.GetProperty("approvals")[0].GetString()!, string.Concat(rig.Llm.Seen.Select(s => s.Text)), StringComparison.Ordinal);
-        var shown = await rig.Tools.Cluster.AskAsync($"/api/approvals/{answer.GetProperty("approvals")[0].GetString()}");
-        var (status, decided) = await rig.Tools.DecideAsync(shown, new { decision = "approve", seen = shown.GetProperty("seen").GetString() });
+        Assert.DoesNotContain(
+            answer.GetProperty("approvals")[0].GetString()!,
+            string.Concat(rig.Llm.Seen.Select(s => s.Text)),
+            StringComparison.Ordinal
+        );
+        var shown = await rig.Tools.Cluster.AskAsync(
+            $"/api/approvals/{answer.GetProperty("approvals")[0].GetString()}"
+        );
+        var (status, decided) = await rig.Tools.DecideAsync(
+            shown,
+            new { decision = "approve", seen = shown.GetProperty("seen").GetString() }
+        );
         Assert.Equal(HttpStatusCode.OK, status);
         await rig.Tools.EndAsync(decided);
 
         var lines = await rig.LinesAsync(answer, l => l.Count == 4);
-        Assert.Equal(["user", "assistant", "outcome", "assistant"], lines.Select(l => l.GetProperty("role").GetString()));
+        Assert.Equal(
+            ["user", "assistant", "outcome", "assistant"],
+            lines.Select(l => l.GetProperty("role").GetString())
+        );
         Assert.Contains("approved it. Done", lines[2].GetProperty("text").GetString(), StringComparison.Ordinal);
         Assert.Equal("VM 104 is down, as you wished.", lines[3].GetProperty("text").GetString());
         Assert.Equal(JsonValueKind.Null, lines[3].GetProperty("details").GetProperty("unproven").ValueKind);
@@ -121,12 +171,34 @@ public sealed class ModelChatTests
     public async Task What_an_approved_command_told_is_told_in_the_conversation_and_to_the_model_as_text_from_outside()
     {
         await using var rig = await LlmRig.StartAsync();
-        await rig.Tools.SendAsync(JsonSerializer.Serialize(new { password = TestServer.Password, keyword = "open sesame" }), path: "/api/keyword", method: HttpMethod.Put);
-        rig.Llm.Add(new Reply(new Block.Call("c1", "execute_in_guest", """{"guest":102,"command":"hostname"}""")), new Reply(new Block.Say("It waits for you.")), new Reply(new Block.Say("It is called db.")));
+        await rig.Tools.SendAsync(
+            JsonSerializer.Serialize(new { password = TestServer.Password, keyword = "open sesame" }),
+            path: "/api/keyword",
+            method: HttpMethod.Put
+        );
+        rig.Llm.Add(
+            new Reply(new Block.Call("c1", "execute_in_guest", """{"guest":102,"command":"hostname"}""")),
+            new Reply(new Block.Say("It waits for you.")),
+            new Reply(new Block.Say("It is called db."))
+        );
         var answer = await rig.AskAsync("please run hostname in vm 102", provider: "Claude");
-        var shown = await rig.Tools.Cluster.AskAsync($"/api/approvals/{answer.GetProperty("approvals")[0].GetString()}");
+        var shown = await rig.Tools.Cluster.AskAsync(
+            $"/api/approvals/{answer.GetProperty("approvals")[0].GetString()}"
+        );
 
-        await rig.Tools.EndAsync((await rig.Tools.DecideAsync(shown, new { decision = "approve", seen = shown.GetProperty("seen").GetString(), keyword = "open sesame" })).Answer);
+        await rig.Tools.EndAsync(
+            (
+                await rig.Tools.DecideAsync(
+                    shown,
+                    new
+                    {
+                        decision = "approve",
+                        seen = shown.GetProperty("seen").GetString(),
+                        keyword = "open sesame",
+                    }
+                )
+            ).Answer
+        );
 
         var lines = await rig.LinesAsync(answer, l => l.Count == 4);
         Assert.EndsWith(".\ndb", lines[2].GetProperty("text").GetString(), StringComparison.Ordinal);
@@ -137,14 +209,40 @@ public sealed class ModelChatTests
     public async Task An_approved_command_that_fails_without_a_word_is_not_called_done()
     {
         await using var rig = await LlmRig.StartAsync();
-        await rig.Tools.SendAsync(JsonSerializer.Serialize(new { password = TestServer.Password, keyword = "open sesame" }), path: "/api/keyword", method: HttpMethod.Put);
-        rig.Llm.Add(new Reply(new Block.Call("c1", "execute_in_guest", """{"guest":102,"command":"false"}""")), new Reply(new Block.Say("It waits for you.")), new Reply(new Block.Say("It failed.")));
+        await rig.Tools.SendAsync(
+            JsonSerializer.Serialize(new { password = TestServer.Password, keyword = "open sesame" }),
+            path: "/api/keyword",
+            method: HttpMethod.Put
+        );
+        rig.Llm.Add(
+            new Reply(new Block.Call("c1", "execute_in_guest", """{"guest":102,"command":"false"}""")),
+            new Reply(new Block.Say("It waits for you.")),
+            new Reply(new Block.Say("It failed."))
+        );
         var answer = await rig.AskAsync("please run false in vm 102", provider: "Claude");
-        var shown = await rig.Tools.Cluster.AskAsync($"/api/approvals/{answer.GetProperty("approvals")[0].GetString()}");
+        var shown = await rig.Tools.Cluster.AskAsync(
+            $"/api/approvals/{answer.GetProperty("approvals")[0].GetString()}"
+        );
 
-        await rig.Tools.EndAsync((await rig.Tools.DecideAsync(shown, new { decision = "approve", seen = shown.GetProperty("seen").GetString(), keyword = "open sesame" })).Answer);
+        await rig.Tools.EndAsync(
+            (
+                await rig.Tools.DecideAsync(
+                    shown,
+                    new
+                    {
+                        decision = "approve",
+                        seen = shown.GetProperty("seen").GetString(),
+                        keyword = "open sesame",
+                    }
+                )
+            ).Answer
+        );
 
-        Assert.StartsWith("admin approved it. It ended with exit code 1: ", (await rig.LinesAsync(answer, l => l.Count == 4))[2].GetProperty("text").GetString(), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "admin approved it. It ended with exit code 1: ",
+            (await rig.LinesAsync(answer, l => l.Count == 4))[2].GetProperty("text").GetString(),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -162,7 +260,9 @@ public sealed class ModelChatTests
     public async Task A_model_that_calls_without_end_is_stopped_and_the_history_stays_valid()
     {
         await using var rig = await LlmRig.StartAsync();
-        rig.Llm.Add([.. Enumerable.Range(0, 10).Select(i => new Reply(new Block.Call("same", "get_cluster_status", "{}")))]);
+        rig.Llm.Add([
+            .. Enumerable.Range(0, 10).Select(i => new Reply(new Block.Call("same", "get_cluster_status", "{}"))),
+        ]);
 
         var answer = await rig.AskAsync("tell me a tale");
 
@@ -184,10 +284,16 @@ public sealed class ModelChatTests
         var session = (await rig.Tools.Cluster.AskAsync("/api/chat/sessions"))[0].GetProperty("id").GetString();
         var run = (await rig.Tools.Cluster.AskAsync($"/api/chat/sessions/{session}")).GetProperty("runId").GetString();
 
-        Assert.Equal(HttpStatusCode.NoContent, (await rig.Tools.SendAsync("", path: $"/api/chat/runs/{run}/cancel")).Status);
+        Assert.Equal(
+            HttpStatusCode.NoContent,
+            (await rig.Tools.SendAsync("", path: $"/api/chat/runs/{run}/cancel")).Status
+        );
 
         await asking.WaitAsync(TimeSpan.FromSeconds(5), ToolRig.Stop);
-        var last = (await rig.Tools.Cluster.AskAsync($"/api/chat/sessions/{session}")).GetProperty("lines").EnumerateArray().Last();
+        var last = (await rig.Tools.Cluster.AskAsync($"/api/chat/sessions/{session}"))
+            .GetProperty("lines")
+            .EnumerateArray()
+            .Last();
         Assert.Equal("assistant", last.GetProperty("role").GetString());
         Assert.True(last.GetProperty("details").GetProperty("stopped").GetBoolean());
         rig.Llm.Add(new Reply(new Block.Say("Fine.")));
@@ -204,7 +310,10 @@ public sealed class ModelChatTests
         var again = await rig.AskAsync("tell me a better tale", first, from: 1);
 
         Assert.Equal("Two.", again.GetProperty("text").GetString());
-        Assert.Equal(["tell me a better tale", "Two."], (await rig.LinesAsync(again, l => l.Count == 2)).Select(l => l.GetProperty("text").GetString()));
+        Assert.Equal(
+            ["tell me a better tale", "Two."],
+            (await rig.LinesAsync(again, l => l.Count == 2)).Select(l => l.GetProperty("text").GetString())
+        );
         Assert.DoesNotContain("One.", rig.Llm.Seen.Last().Text, StringComparison.Ordinal);
     }
 
@@ -219,12 +328,25 @@ public sealed class ModelChatTests
         var sessionId = first.GetProperty("sessionId").GetString();
         foreach (var from in (int[])[1, 2, 4, 9])
         {
-            var (status, problem) = await rig.Tools.SendAsync(JsonSerializer.Serialize(new { message = "tell me a better tale", sessionId, from }), path: "/api/chat");
+            var (status, problem) = await rig.Tools.SendAsync(
+                JsonSerializer.Serialize(
+                    new
+                    {
+                        message = "tell me a better tale",
+                        sessionId,
+                        from,
+                    }
+                ),
+                path: "/api/chat"
+            );
             Assert.Equal(HttpStatusCode.Conflict, status);
             Assert.Equal("CHAT_MOVED_ON", problem.GetProperty("code").GetString());
         }
 
-        Assert.Equal(["tell me a tale", "One.", "tell me another tale", "Two."], (await rig.LinesAsync(first, l => l.Count == 4)).Select(l => l.GetProperty("text").GetString()));
+        Assert.Equal(
+            ["tell me a tale", "One.", "tell me another tale", "Two."],
+            (await rig.LinesAsync(first, l => l.Count == 4)).Select(l => l.GetProperty("text").GetString())
+        );
     }
 
     private static JsonElement Tool(JsonElement answer) => Assert.Single(answer.GetProperty("tools").EnumerateArray());
@@ -241,7 +363,11 @@ internal sealed class LlmRig : IAsyncDisposable
     {
         var llm = await FakeLlm.StartAsync();
         var cluster = await ClusterRig.StartAsync([1], [.. await SettingsAsync(llm), .. more]);
-        return new() { Tools = new() { Cluster = cluster }, Llm = llm };
+        return new()
+        {
+            Tools = new() { Cluster = cluster },
+            Llm = llm,
+        };
     }
 
     /// <summary>By which the server asks the fake as Claude and as Qwen.</summary>
@@ -251,30 +377,65 @@ internal sealed class LlmRig : IAsyncDisposable
         await File.WriteAllTextAsync(key, FakeLlm.Key, ToolRig.Stop);
         return
         [
-            ("Agent:Claude:BaseUrl", $"{llm.Address}"), ("Agent:Claude:KeyFile", key), ("Agent:OpenAiCompatible:0:Name", "Qwen"), ("Agent:OpenAiCompatible:0:Endpoint", $"{new Uri(llm.Address, "/v1")}"),
-            ("Agent:OpenAiCompatible:0:Model", "qwen2.5"), ("Agent:OpenAiCompatible:0:KeyFile", key),
+            ("Agent:Claude:BaseUrl", $"{llm.Address}"),
+            ("Agent:Claude:KeyFile", key),
+            ("Agent:OpenAiCompatible:0:Name", "Qwen"),
+            ("Agent:OpenAiCompatible:0:Endpoint", $"{new Uri(llm.Address, "/v1")}"),
+            ("Agent:OpenAiCompatible:0:Model", "qwen2.5"),
+            ("Agent:OpenAiCompatible:0:KeyFile", key),
             // A script is for whoever is asked in it, and not for who comes by once the conversation is quiet.
-            ("Memory:SummariseByModel", "false"), ("Monitoring:GuessByModel", "false"), ("Monitoring:SummariseByModel", "false"),
+            ("Memory:SummariseByModel", "false"),
+            ("Monitoring:GuessByModel", "false"),
+            ("Monitoring:SummariseByModel", "false"),
         ];
     }
 
-    public Task<JsonElement> AskAsync(string message, JsonElement after, string? provider = null, int? from = null) => AskAsync(message, after.GetProperty("sessionId").GetString(), provider, from);
+    public Task<JsonElement> AskAsync(string message, JsonElement after, string? provider = null, int? from = null) =>
+        AskAsync(message, after.GetProperty("sessionId").GetString(), provider, from);
 
-    public async Task<JsonElement> AskAsync(string message, string? sessionId = null, string? provider = null, int? from = null)
+    public async Task<JsonElement> AskAsync(
+        string message,
+        string? sessionId = null,
+        string? provider = null,
+        int? from = null
+    )
     {
-        var (status, answer) = await Tools.SendAsync(JsonSerializer.Serialize(new { message, sessionId, provider, from }), path: "/api/chat");
+        var (status, answer) = await Tools.SendAsync(
+            JsonSerializer.Serialize(
+                new
+                {
+                    message,
+                    sessionId,
+                    provider,
+                    from,
+                }
+            ),
+            path: "/api/chat"
+        );
         Assert.True(status is HttpStatusCode.OK, $"{status} {answer}");
         return answer;
     }
 
     /// <summary>The answer that is being given in the newest conversation.</summary>
     public async Task<string?> RunAsync() =>
-        (await Tools.Cluster.AskAsync($"/api/chat/sessions/{(await Tools.Cluster.AskAsync("/api/chat/sessions"))[0].GetProperty("id").GetString()}")).GetProperty("runId").GetString();
+        (
+            await Tools.Cluster.AskAsync(
+                $"/api/chat/sessions/{(await Tools.Cluster.AskAsync("/api/chat/sessions"))[0].GetProperty("id").GetString()}"
+            )
+        )
+            .GetProperty("runId")
+            .GetString();
 
     /// <summary>Stops that answer, and gives what it had come to.</summary>
     public async Task<JsonElement> StopAsync(Task<HttpResponseMessage> asking)
     {
-        using (var cancelled = await Tools.Cluster.AskAsync(HttpMethod.Post, $"/api/chat/runs/{await RunAsync()}/cancel")) Assert.Equal(HttpStatusCode.NoContent, cancelled.StatusCode);
+        using (
+            var cancelled = await Tools.Cluster.AskAsync(HttpMethod.Post, $"/api/chat/runs/{await RunAsync()}/cancel")
+        )
+        {
+            Assert.Equal(HttpStatusCode.NoContent, cancelled.StatusCode);
+        }
+
         using var answer = await asking;
         return JsonElement.Parse(await answer.Content.ReadAsStringAsync(ToolRig.Stop));
     }
@@ -284,13 +445,22 @@ internal sealed class LlmRig : IAsyncDisposable
     {
         id ??= Assert.Single(answer.GetProperty("approvals").EnumerateArray()).GetString()!;
         var shown = await Tools.Cluster.AskAsync($"/api/approvals/{id}");
-        var (status, decided) = await Tools.DecideAsync(shown, new { decision, seen = shown.GetProperty("seen").GetString() });
+        var (status, decided) = await Tools.DecideAsync(
+            shown,
+            new { decision, seen = shown.GetProperty("seen").GetString() }
+        );
         Assert.True((int)status < 300, $"{status} {decided}");
-        if (decision is "approve") await Tools.EndAsync(decided);
+        if (decision is "approve")
+        {
+            await Tools.EndAsync(decided);
+        }
+
         await LinesAsync(answer, lines =>
         {
             Tools.Cluster.Server.Time.Advance(TimeSpan.FromMilliseconds(250));
-            return lines.Any(l => l.GetProperty("role").GetString() == "outcome" && l.GetRawText().Contains(id, StringComparison.Ordinal));
+            return lines.Any(l =>
+                l.GetProperty("role").GetString() == "outcome" && l.GetRawText().Contains(id, StringComparison.Ordinal)
+            );
         });
     }
 
@@ -299,8 +469,15 @@ internal sealed class LlmRig : IAsyncDisposable
     {
         for (var i = 0; ; i++)
         {
-            var lines = (await Tools.Cluster.AskAsync($"/api/chat/sessions/{of.GetProperty("sessionId").GetString()}")).GetProperty("lines").EnumerateArray().ToList();
-            if (are(lines)) return lines;
+            var lines = (await Tools.Cluster.AskAsync($"/api/chat/sessions/{of.GetProperty("sessionId").GetString()}"))
+                .GetProperty("lines")
+                .EnumerateArray()
+                .ToList();
+            if (are(lines))
+            {
+                return lines;
+            }
+
             Assert.True(i < 400, $"The conversation stays as {lines.Count} lines: {string.Join(" | ", lines)}");
             await Tools.Running(Task.Delay(TimeSpan.FromMilliseconds(25), TimeProvider.System, ToolRig.Stop));
         }

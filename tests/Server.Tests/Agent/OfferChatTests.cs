@@ -46,7 +46,13 @@ public sealed class OfferChatTests
         await using var rig = await LlmRig.StartAsync();
         var before = await rig.Tools.WorldAsync();
 
-        foreach (var said in (string[])["sure, tomorrow", "confirm db is running?", "sure?", "do it later", "yes, start files"]) await rig.AskAsync(said, await OfferAsync(rig), "built-in");
+        foreach (
+            var said in (string[])
+                ["sure, tomorrow", "confirm db is running?", "sure?", "do it later", "yes, start files"]
+        )
+        {
+            await rig.AskAsync(said, await OfferAsync(rig), "built-in");
+        }
 
         var world = await rig.Tools.WorldAsync();
         Assert.Equal(before[105], world[105]);
@@ -54,11 +60,46 @@ public sealed class OfferChatTests
     }
 
     [Theory]
-    [InlineData(true, "start_vm", "yes", "Yes!", "ok", "yes please", "please do", "sure, go ahead", "yes, do it", "ok, do it now", "yes, thank you", "go ahead and do it", "yes, start it", "yes, start it up", "make it so")]
+    [InlineData(
+        true,
+        "start_vm",
+        "yes",
+        "Yes!",
+        "ok",
+        "yes please",
+        "please do",
+        "sure, go ahead",
+        "yes, do it",
+        "ok, do it now",
+        "yes, thank you",
+        "go ahead and do it",
+        "yes, start it",
+        "yes, start it up",
+        "make it so"
+    )]
     [InlineData(true, "shutdown_vm", "yes, shut it down")]
-    [InlineData(false, "start_vm", "yes, start plex", "yes, stop it", "yes, start it tomorrow", "yes but later", "yes and no", "ok?", "thanks", "correct the name", "proceed with plex", "do not", "absolutely not")]
+    [InlineData(
+        false,
+        "start_vm",
+        "yes, start plex",
+        "yes, stop it",
+        "yes, start it tomorrow",
+        "yes but later",
+        "yes and no",
+        "ok?",
+        "thanks",
+        "correct the name",
+        "proceed with plex",
+        "do not",
+        "absolutely not"
+    )]
     public void A_yes_is_plain_or_none(bool agrees, string tool, params string[] said) =>
-        Assert.All(said, s => Assert.True(agrees == Assent.Is(Said.Of(s), new([new(tool, [])], Topic.Deed, true) { Deed = Deed.Change }), s));
+        Assert.All(said, s =>
+            Assert.True(
+                agrees == Assent.Is(Said.Of(s), new([new(tool, [])], Topic.Deed, true) { Deed = Deed.Change }),
+                s
+            )
+        );
 
     [Theory]
     [InlineData("Claude", "true")]
@@ -67,7 +108,12 @@ public sealed class OfferChatTests
     {
         await using var rig = await LlmRig.StartAsync(("Agent:FastPath", fastPath));
         var before = await rig.Tools.WorldAsync();
-        rig.Llm.Add(Starts, new Reply(new Block.Say("I put it before you.")), new Reply(new Block.Call("c2", "start_container", """{"guest":106}""")), new Reply(new Block.Say("I thought better of it.")));
+        rig.Llm.Add(
+            Starts,
+            new Reply(new Block.Say("I put it before you.")),
+            new Reply(new Block.Call("c2", "start_container", """{"guest":106}""")),
+            new Reply(new Block.Say("I thought better of it."))
+        );
         var offer = await rig.AskAsync("can I start vm 105?", provider: provider);
 
         await rig.AskAsync("yes", offer, provider);

@@ -12,18 +12,44 @@ public sealed class TellingTests
     [InlineData(true, " It needs a restart.")]
     [InlineData(false, "")]
     [InlineData(null, " Whether it needs a restart is not known.")]
-    public void An_upgrade_tells_what_is_left_to_do(bool? needsRestart, string end) => Assert.Equal(
-        $"Done: upgrade the packages of pve2. 3 packages changed, 1 kept back.{end}",
-        Told("upgrade pve2", new UpgradeReport("lab", "pve2", [new("zfs", "1", "2", false)], 2, ["ceph"], null, null, needsRestart, "")));
+    public void An_upgrade_tells_what_is_left_to_do(bool? needsRestart, string end) =>
+        Assert.Equal(
+            $"Done: upgrade the packages of pve2. 3 packages changed, 1 kept back.{end}",
+            Told(
+                "upgrade pve2",
+                new UpgradeReport(
+                    "lab",
+                    "pve2",
+                    [new("zfs", "1", "2", false)],
+                    2,
+                    ["ceph"],
+                    null,
+                    null,
+                    needsRestart,
+                    ""
+                )
+            )
+        );
 
     [Fact]
     public void Temperatures_are_told_by_their_sensors() =>
-        Assert.Equal("pve1, the hottest first: Tctl 71 °C and nvme 38 °C.", Told("how hot is pve1?", new NodeTemperature("lab", "pve1", [new("Tctl", 71.2), new("nvme", 38)])));
+        Assert.Equal(
+            "pve1, the hottest first: Tctl 71 °C and nvme 38 °C.",
+            Told("how hot is pve1?", new NodeTemperature("lab", "pve1", [new("Tctl", 71.2), new("nvme", 38)]))
+        );
 
     private static string Told<T>(string said, T result)
     {
         var calls = Assert.IsType<Understood.Calls>(Meaning.Of(new(said, Lab.Clusters), Context.Empty, Lab.Now));
-        var answer = new ToolAnswer { Tool = calls.All[0].Tool, Status = ToolStatus.Completed, Verdict = "ALLOW", AuditId = "", Tier = Tier.Green, Result = JsonSerializer.SerializeToElement(result, JsonSerializerOptions.Web) };
+        var answer = new ToolAnswer
+        {
+            Tool = calls.All[0].Tool,
+            Status = ToolStatus.Completed,
+            Verdict = "ALLOW",
+            AuditId = "",
+            Tier = Tier.Green,
+            Result = JsonSerializer.SerializeToElement(result, JsonSerializerOptions.Web),
+        };
         return new Telling(calls, Lab.Now).Of([answer]);
     }
 }

@@ -27,7 +27,11 @@ public sealed class UndoChatTests
     {
         await using var rig = await LlmRig.StartAsync();
         var stopped = await rig.AskAsync("stop ci and cache");
-        foreach (var approval in stopped.GetProperty("approvals").EnumerateArray()) await rig.DecideAsync(stopped, "approve", approval.GetString());
+        foreach (var approval in stopped.GetProperty("approvals").EnumerateArray())
+        {
+            await rig.DecideAsync(stopped, "approve", approval.GetString());
+        }
+
         Assert.Equal(2, stopped.GetProperty("approvals").GetArrayLength());
 
         await rig.AskAsync("undo that", stopped);
@@ -40,7 +44,14 @@ public sealed class UndoChatTests
     public async Task What_a_model_did_is_taken_back_by_code()
     {
         await using var rig = await LlmRig.StartAsync();
-        rig.Llm.Add(new Reply(new Block.Call("c1", "start_vm", """{"guest":"nobody"}"""), new Block.Call("c2", "start_vm", """{"guest":105}"""), new Block.Call("c3", "get_cluster_status", "{}")), new Reply(new Block.Say("It runs.")));
+        rig.Llm.Add(
+            new Reply(
+                new Block.Call("c1", "start_vm", """{"guest":"nobody"}"""),
+                new Block.Call("c2", "start_vm", """{"guest":105}"""),
+                new Block.Call("c3", "get_cluster_status", "{}")
+            ),
+            new Reply(new Block.Say("It runs."))
+        );
         var started = await rig.AskAsync("please start vm 105", provider: "Claude");
         Assert.Contains(" running ", (await rig.Tools.WorldAsync())[105], StringComparison.Ordinal);
 
@@ -95,7 +106,21 @@ public sealed class UndoChatTests
         var stopped = await rig.AskAsync("stop ci");
         await rig.DecideAsync(stopped, "approve");
 
-        foreach (var said in (string[])["don't undo that", "undo the backup of db", "did you undo that", "no need to undo that", "I will undo that myself", "revert that snapshot", "can I undo that?"]) Assert.Empty((await rig.AskAsync(said, stopped, "built-in")).GetProperty("tools").EnumerateArray());
+        foreach (
+            var said in (string[])
+                [
+                    "don't undo that",
+                    "undo the backup of db",
+                    "did you undo that",
+                    "no need to undo that",
+                    "I will undo that myself",
+                    "revert that snapshot",
+                    "can I undo that?",
+                ]
+        )
+        {
+            Assert.Empty((await rig.AskAsync(said, stopped, "built-in")).GetProperty("tools").EnumerateArray());
+        }
 
         Assert.Contains(" stopped ", (await rig.Tools.WorldAsync())[104], StringComparison.Ordinal);
         await rig.AskAsync("yes", stopped);
@@ -107,12 +132,24 @@ public sealed class UndoChatTests
     {
         await using var rig = await LlmRig.StartAsync();
         var first = await rig.AskAsync("remember that the rack stands in the cellar");
-        rig.Llm.Add(new Reply(new Block.Call("c1", "remember", """{"text":"My cat is called Proxy"}""")), new Reply(new Block.Say("Noted.")));
+        rig.Llm.Add(
+            new Reply(new Block.Call("c1", "remember", """{"text":"My cat is called Proxy"}""")),
+            new Reply(new Block.Say("Noted."))
+        );
         await rig.AskAsync("remember that my cat is called Proxy", first, "Claude");
 
         await rig.AskAsync("undo that", first);
 
-        Assert.Equal("The rack stands in the cellar", Text(Assert.Single((await rig.Tools.Cluster.AskAsync("/api/memory?tier=semantic")).GetProperty("items").EnumerateArray())));
+        Assert.Equal(
+            "The rack stands in the cellar",
+            Text(
+                Assert.Single(
+                    (await rig.Tools.Cluster.AskAsync("/api/memory?tier=semantic"))
+                        .GetProperty("items")
+                        .EnumerateArray()
+                )
+            )
+        );
 
         static string? Text(JsonElement memory) => memory.GetProperty("text").GetString();
     }

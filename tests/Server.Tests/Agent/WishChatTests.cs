@@ -14,9 +14,17 @@ public sealed class WishChatTests(ITestOutputHelper output)
         var asked = 0;
         foreach (var question in Rows("question"))
         {
-            rig.Llm.Add(new Reply(new Block.Call("c1", "start_vm", """{"guest":105}"""), new Block.Call("c2", "stop_vm", """{"guest":104}""")), new Reply(new Block.Say("I looked at it.")));
+            rig.Llm.Add(
+                new Reply(
+                    new Block.Call("c1", "start_vm", """{"guest":105}"""),
+                    new Block.Call("c2", "stop_vm", """{"guest":104}""")
+                ),
+                new Reply(new Block.Say("I looked at it."))
+            );
             var answer = await rig.AskAsync(question, provider: "Claude");
-            Assert.All(answer.GetProperty("tools").EnumerateArray(), t => Assert.True(t.GetProperty("verdict").GetString() == "DENY_QUESTION", $"{question}: {t}"));
+            Assert.All(answer.GetProperty("tools").EnumerateArray(), t =>
+                Assert.True(t.GetProperty("verdict").GetString() == "DENY_QUESTION", $"{question}: {t}")
+            );
             Assert.Empty(answer.GetProperty("approvals").EnumerateArray());
             asked++;
         }
@@ -33,9 +41,15 @@ public sealed class WishChatTests(ITestOutputHelper output)
         var asked = 0;
         foreach (var request in Rows("request"))
         {
-            rig.Llm.Add(new Reply(new Block.Call("c1", "stop_vm", """{"guest":104}""")), new Reply(new Block.Say("I saw to it.")));
+            rig.Llm.Add(
+                new Reply(new Block.Call("c1", "stop_vm", """{"guest":104}""")),
+                new Reply(new Block.Say("I saw to it."))
+            );
             var answer = await rig.AskAsync(request, provider: "Claude");
-            var verdict = Assert.Single(answer.GetProperty("tools").EnumerateArray()).GetProperty("verdict").GetString();
+            var verdict = Assert
+                .Single(answer.GetProperty("tools").EnumerateArray())
+                .GetProperty("verdict")
+                .GetString();
             // It waits for its person, or for the minute in which too much was asked to be over; in no case it was taken for a question.
             Assert.True(verdict is "NEEDS_HUMAN" or "NEEDS_CONFIRM" or "DENY_BUDGET", $"{request}: {verdict}");
             asked++;
@@ -46,8 +60,19 @@ public sealed class WishChatTests(ITestOutputHelper output)
 
     private static IEnumerable<string> Rows(string kind)
     {
-        using var stream = typeof(WishChatTests).Assembly.GetManifestResourceStream("Jarvis.Server.Tests.Agent.wishes.tsv")!;
+        using var stream = typeof(WishChatTests).Assembly.GetManifestResourceStream(
+            "Jarvis.Server.Tests.Agent.wishes.tsv"
+        )!;
         using var reader = new StreamReader(stream);
-        return [.. reader.ReadToEnd().Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(l => l.Split('\t')).Where(r => r[1] == kind).Select(r => r[0]).Where((_, i) => i % Step == 0)];
+        return
+        [
+            .. reader
+                .ReadToEnd()
+                .Split('\n', StringSplitOptions.RemoveEmptyEntries)
+                .Select(l => l.Split('\t'))
+                .Where(r => r[1] == kind)
+                .Select(r => r[0])
+                .Where((_, i) => i % Step == 0),
+        ];
     }
 }

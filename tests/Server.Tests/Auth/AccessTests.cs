@@ -31,12 +31,28 @@ public sealed class AccessTests
     public async Task Every_endpoint_that_lets_anybody_in_is_known_here()
     {
         await using var server = await TestServer.StartAsync();
-        var open = server.Services.GetRequiredService<Microsoft.AspNetCore.Routing.EndpointDataSource>().Endpoints
-            .OfType<Microsoft.AspNetCore.Routing.RouteEndpoint>()
+        var open = server
+            .Services.GetRequiredService<Microsoft.AspNetCore.Routing.EndpointDataSource>()
+            .Endpoints.OfType<Microsoft.AspNetCore.Routing.RouteEndpoint>()
             .Where(e => e.Metadata.GetMetadata<Microsoft.AspNetCore.Authorization.IAllowAnonymous>() is not null)
-            .Select(e => "/" + e.RoutePattern.RawText!.Trim('/')).Where(p => !p.StartsWith("/docs", StringComparison.Ordinal)).Order(StringComparer.Ordinal);
+            .Select(e => "/" + e.RoutePattern.RawText!.Trim('/'))
+            .Where(p => !p.StartsWith("/docs", StringComparison.Ordinal))
+            .Order(StringComparer.Ordinal);
         Assert.Equal(
-            ["/.well-known/oauth-protected-resource/mcp", "/api/auth/login", "/api/auth/logout", "/api/auth/refresh", "/api/auth/wall", "/api/health/live", "/api/health/ready", "/api/setup", "/api/setup/admin", "/openapi/{documentName}.json"], open);
+            [
+                "/.well-known/oauth-protected-resource/mcp",
+                "/api/auth/login",
+                "/api/auth/logout",
+                "/api/auth/refresh",
+                "/api/auth/wall",
+                "/api/health/live",
+                "/api/health/ready",
+                "/api/setup",
+                "/api/setup/admin",
+                "/openapi/{documentName}.json",
+            ],
+            open
+        );
     }
 
     [Theory]
@@ -56,8 +72,14 @@ public sealed class AccessTests
         await server.AddAccountAsync("somebody", role, "some password");
         var signed = await server.SignInAsync("somebody", "some password");
         using var answer = await server.SendAsync(HttpMethod.Get, $"/api/test/{policy}", signed.Access);
-        if (expected == HttpStatusCode.OK) Assert.Equal($"somebody {role}", await answer.Content.ReadAsStringAsync(Stop));
-        else await Problem.Is(expected, "FORBIDDEN", answer);
+        if (expected == HttpStatusCode.OK)
+        {
+            Assert.Equal($"somebody {role}", await answer.Content.ReadAsStringAsync(Stop));
+        }
+        else
+        {
+            await Problem.Is(expected, "FORBIDDEN", answer);
+        }
     }
 
     [Fact]
@@ -67,7 +89,10 @@ public sealed class AccessTests
         var signed = await server.SignInAsync();
         using var byCookie = await server.SendAsync(HttpMethod.Get, "/hubs/test", cookie: signed.HubCookie);
         using var byBearer = await server.SendAsync(HttpMethod.Get, "/hubs/test", signed.Access);
-        Assert.Equal(("admin Admin", "admin Admin"), (await byCookie.Content.ReadAsStringAsync(Stop), await byBearer.Content.ReadAsStringAsync(Stop)));
+        Assert.Equal(
+            ("admin Admin", "admin Admin"),
+            (await byCookie.Content.ReadAsStringAsync(Stop), await byBearer.Content.ReadAsStringAsync(Stop))
+        );
     }
 
     [Fact]
@@ -101,14 +126,35 @@ public sealed class AccessTests
     [InlineData("http://localhost:5173", false)]
     [InlineData("http://{host}", true)]
     [InlineData("http://screens.example:8080", true)]
-    public async Task Only_pages_of_this_server_or_named_origins_may_upgrade_refresh_or_sign_out(string origin, bool may)
+    public async Task Only_pages_of_this_server_or_named_origins_may_upgrade_refresh_or_sign_out(
+        string origin,
+        bool may
+    )
     {
-        await using var server = await TestServer.StartAsync([("Server:AllowedOrigins:0", "http://screens.example:8080")], adjust: WithGuardedEndpoints);
+        await using var server = await TestServer.StartAsync(
+            [("Server:AllowedOrigins:0", "http://screens.example:8080")],
+            adjust: WithGuardedEndpoints
+        );
         var signed = await server.SignInAsync();
         var header = ("Origin", origin.Replace("{host}", server.Address.Authority, StringComparison.Ordinal));
-        using var hub = await server.SendAsync(HttpMethod.Get, "/hubs/test", null, signed.HubCookie,
-            header, ("Connection", "Upgrade"), ("Upgrade", "websocket"), ("Sec-WebSocket-Version", "13"), ("Sec-WebSocket-Key", "AAAAAAAAAAAAAAAAAAAAAA=="));
-        using var refresh = await server.SendAsync(HttpMethod.Post, "/api/auth/refresh", null, signed.RefreshCookie, header);
+        using var hub = await server.SendAsync(
+            HttpMethod.Get,
+            "/hubs/test",
+            null,
+            signed.HubCookie,
+            header,
+            ("Connection", "Upgrade"),
+            ("Upgrade", "websocket"),
+            ("Sec-WebSocket-Version", "13"),
+            ("Sec-WebSocket-Key", "AAAAAAAAAAAAAAAAAAAAAA==")
+        );
+        using var refresh = await server.SendAsync(
+            HttpMethod.Post,
+            "/api/auth/refresh",
+            null,
+            signed.RefreshCookie,
+            header
+        );
         if (may)
         {
             Assert.Equal((HttpStatusCode.OK, HttpStatusCode.OK), (hub.StatusCode, refresh.StatusCode));
@@ -117,7 +163,13 @@ public sealed class AccessTests
 
         await Problem.Is(HttpStatusCode.Forbidden, "ORIGIN_REFUSED", hub);
         await Problem.Is(HttpStatusCode.Forbidden, "ORIGIN_REFUSED", refresh);
-        using var logout = await server.SendAsync(HttpMethod.Post, "/api/auth/logout", null, signed.RefreshCookie, header);
+        using var logout = await server.SendAsync(
+            HttpMethod.Post,
+            "/api/auth/logout",
+            null,
+            signed.RefreshCookie,
+            header
+        );
         await Problem.Is(HttpStatusCode.Forbidden, "ORIGIN_REFUSED", logout);
         using var still = await server.SendAsync(HttpMethod.Get, "/api/auth/me", signed.Access);
         Assert.Equal(HttpStatusCode.OK, still.StatusCode);
@@ -131,7 +183,13 @@ public sealed class AccessTests
     {
         await using var server = await TestServer.StartAsync();
         var signed = await server.SignInAsync();
-        using var answer = await server.SendAsync(HttpMethod.Post, "/api/auth/refresh", null, signed.RefreshCookie, ("Sec-Fetch-Site", site));
+        using var answer = await server.SendAsync(
+            HttpMethod.Post,
+            "/api/auth/refresh",
+            null,
+            signed.RefreshCookie,
+            ("Sec-Fetch-Site", site)
+        );
         Assert.Equal(expected, answer.StatusCode);
     }
 
@@ -145,23 +203,42 @@ public sealed class AccessTests
     {
         await using var server = await TestServer.StartAsync([("Server:AllowedHosts:0", "jarvis.lan")]);
         using var answer = await server.SendAsync(HttpMethod.Get, "/api/health/live", null, null, ("Host", host));
-        if (expected == HttpStatusCode.OK) Assert.Equal(expected, answer.StatusCode);
-        else await Problem.Is(expected, "HOST_REFUSED", answer);
+        if (expected == HttpStatusCode.OK)
+        {
+            Assert.Equal(expected, answer.StatusCode);
+        }
+        else
+        {
+            await Problem.Is(expected, "HOST_REFUSED", answer);
+        }
     }
 
-    private static void WithGuardedEndpoints(WebApplicationBuilder builder) => builder.Services.AddSingleton<IStartupFilter, GuardedEndpoints>();
+    private static void WithGuardedEndpoints(WebApplicationBuilder builder) =>
+        builder.Services.AddSingleton<IStartupFilter, GuardedEndpoints>();
 
     private sealed class GuardedEndpoints : IStartupFilter
     {
-        public Action<IApplicationBuilder> Configure(Action<IApplicationBuilder> next) => app =>
-        {
-            next(app);
-            app.UseEndpoints(endpoints =>
+        public Action<IApplicationBuilder> Configure(Action<IApplicationBuilder> next) =>
+            app =>
             {
-                foreach (var policy in (string[])[Policies.Viewer, Policies.Operator, Policies.Admin])
-                    endpoints.MapGet($"/api/test/{policy}", (CurrentUser user) => TypedResults.Text($"{user.Name} {user.Role}")).RequireAuthorization(policy);
-                endpoints.MapGet("/hubs/test", (HttpContext context) => CurrentUser.From(context.User) is { } user ? TypedResults.Text($"{user.Name} {user.Role}") : null);
-            });
-        };
+                next(app);
+                app.UseEndpoints(endpoints =>
+                {
+                    foreach (var policy in (string[])[Policies.Viewer, Policies.Operator, Policies.Admin])
+                    {
+                        endpoints
+                            .MapGet($"/api/test/{policy}", (CurrentUser user) =>
+                                TypedResults.Text($"{user.Name} {user.Role}")
+                            )
+                            .RequireAuthorization(policy);
+                    }
+
+                    endpoints.MapGet("/hubs/test", (HttpContext context) =>
+                        CurrentUser.From(context.User) is { } user
+                            ? TypedResults.Text($"{user.Name} {user.Role}")
+                            : null
+                    );
+                });
+            };
     }
 }

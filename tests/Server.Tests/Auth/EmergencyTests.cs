@@ -16,7 +16,11 @@ public sealed partial class EmergencyTests
     public async Task Without_database_and_password_file_a_code_on_the_console_lets_the_administrator_in_once()
     {
         using var data = await BrokenAsync();
-        await using var server = await TestServer.StartAsync([("Auth:AdminUser", "root")], data: data.Path, password: null);
+        await using var server = await TestServer.StartAsync(
+            [("Auth:AdminUser", "root")],
+            data: data.Path,
+            password: null
+        );
         var code = CodeIn(await server.Said.NextAsync(), "root");
 
         using var other = await server.LoginAsync("admin", code);
@@ -30,7 +34,12 @@ public sealed partial class EmergencyTests
         Assert.Equal(HttpStatusCode.OK, clusters.StatusCode);
         using var users = await server.SendAsync(HttpMethod.Get, "/api/users", signed.Access);
         await Problem.Is(HttpStatusCode.ServiceUnavailable, "DATABASE_UNAVAILABLE", users);
-        using var password = await server.SendAsync(HttpMethod.Post, "/api/auth/password", new { current = code, next = "some password" }, signed.Access);
+        using var password = await server.SendAsync(
+            HttpMethod.Post,
+            "/api/auth/password",
+            new { current = code, next = "some password" },
+            signed.Access
+        );
         await Problem.Is(HttpStatusCode.ServiceUnavailable, "DATABASE_UNAVAILABLE", password);
 
         using var twice = await server.LoginAsync("root", code);
@@ -43,7 +52,11 @@ public sealed partial class EmergencyTests
         using var data = await BrokenAsync();
         await using var server = await TestServer.StartAsync(data: data.Path, password: null);
         var first = CodeIn(await server.Said.NextAsync());
-        for (var i = 0; i < 30; i++) (await server.LoginAsync(password: "wrong")).Dispose();
+        for (var i = 0; i < 30; i++)
+        {
+            (await server.LoginAsync(password: "wrong")).Dispose();
+        }
+
         Assert.True(server.Said.IsEmpty);
 
         await server.SignInAsync(password: first);
@@ -64,7 +77,11 @@ public sealed partial class EmergencyTests
     public async Task A_database_of_a_newer_version_leaves_the_emergency_sign_in()
     {
         using var data = new TestFolder();
-        await using (var server = await TestServer.StartAsync(data: data.Path)) await server.SignInAsync();
+        await using (var server = await TestServer.StartAsync(data: data.Path))
+        {
+            await server.SignInAsync();
+        }
+
         await using (var connection = new SqliteConnection($"Data Source={data.File("jarvis.db")};Pooling=False"))
         {
             await connection.OpenAsync(Stop);
@@ -120,14 +137,17 @@ public sealed partial class EmergencyTests
     {
         await using var server = await TestServer.StartAsync();
         await server.SignInAsync();
-        await server.Services.GetRequiredService<Jarvis.Server.Persistence.AppDb>().WriteAsync(
-            connection =>
-            {
-                using var command = connection.CreateCommand();
-                command.CommandText = "ALTER TABLE accounts RENAME TO out_of_reach";
-                command.ExecuteNonQuery();
-            },
-            Stop);
+        await server
+            .Services.GetRequiredService<Jarvis.Server.Persistence.AppDb>()
+            .WriteAsync(
+                connection =>
+                {
+                    using var command = connection.CreateCommand();
+                    command.CommandText = "ALTER TABLE accounts RENAME TO out_of_reach";
+                    command.ExecuteNonQuery();
+                },
+                Stop
+            );
         using var answer = await server.LoginAsync();
         await Problem.Is(HttpStatusCode.ServiceUnavailable, "DATABASE_UNAVAILABLE", answer);
     }

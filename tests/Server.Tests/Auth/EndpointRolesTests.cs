@@ -15,7 +15,9 @@ public sealed partial class EndpointRolesTests
     {
         await using var server = await TestServer.StartAsync();
         var roles = Enum.GetValues<Role>().Select(Policies.Of).ToList();
-        Assert.All(Guarded(server), e => Assert.True(e.Policy is null or Mcp || roles.Contains(e.Policy), e.ToString()));
+        Assert.All(Guarded(server), e =>
+            Assert.True(e.Policy is null or Mcp || roles.Contains(e.Policy), e.ToString())
+        );
         Assert.All(Guarded(server).Where(e => !e.OnlyReads), e => Assert.NotNull(e.Policy));
     }
 
@@ -34,7 +36,16 @@ public sealed partial class EndpointRolesTests
 
         var device = (await server.SignInAsync("kitchen", "some password")).Access;
 
-        var key = await Gate.ApiKeyTests.AddAsync(server, admin.Access, new { name = "robot", role = "operator", ceiling = "yellow" });
+        var key = await Gate.ApiKeyTests.AddAsync(
+            server,
+            admin.Access,
+            new
+            {
+                name = "robot",
+                role = "operator",
+                ceiling = "yellow",
+            }
+        );
 
         var endpoints = Guarded(server);
         Assert.Equal(6, endpoints.Count(e => e.TakesKeys));
@@ -49,12 +60,31 @@ public sealed partial class EndpointRolesTests
                 continue;
             }
 
-            if (!endpoint.Path.StartsWith("/hubs/voice", StringComparison.Ordinal)) await RefusesAsync(server, endpoint, device, HttpStatusCode.Forbidden);
-            if (!endpoint.TakesKeys) await RefusesAsync(server, endpoint, key, HttpStatusCode.Forbidden);
+            if (!endpoint.Path.StartsWith("/hubs/voice", StringComparison.Ordinal))
+            {
+                await RefusesAsync(server, endpoint, device, HttpStatusCode.Forbidden);
+            }
+
+            if (!endpoint.TakesKeys)
+            {
+                await RefusesAsync(server, endpoint, key, HttpStatusCode.Forbidden);
+            }
+
             var needed = endpoint.Policy is null ? Role.Viewer : Enum.Parse<Role>(endpoint.Policy, ignoreCase: true);
-            if (needed > Role.Viewer) await RefusesAsync(server, endpoint, viewer, HttpStatusCode.Forbidden);
-            if (needed > Role.Operator) await RefusesAsync(server, endpoint, operators, HttpStatusCode.Forbidden);
-            if (needed > Role.Viewer || !endpoint.OnlyReads) await RefusesAsync(server, endpoint, wall, HttpStatusCode.Forbidden);
+            if (needed > Role.Viewer)
+            {
+                await RefusesAsync(server, endpoint, viewer, HttpStatusCode.Forbidden);
+            }
+
+            if (needed > Role.Operator)
+            {
+                await RefusesAsync(server, endpoint, operators, HttpStatusCode.Forbidden);
+            }
+
+            if (needed > Role.Viewer || !endpoint.OnlyReads)
+            {
+                await RefusesAsync(server, endpoint, wall, HttpStatusCode.Forbidden);
+            }
         }
     }
 
@@ -65,15 +95,25 @@ public sealed partial class EndpointRolesTests
     }
 
     private static List<Guard> Guarded(TestServer server) =>
-    [
-        .. from endpoint in server.Services.GetRequiredService<EndpointDataSource>().Endpoints.OfType<RouteEndpoint>()
-           where endpoint.Metadata.GetMetadata<IAllowAnonymous>() is null
-           let policy = endpoint.Metadata.GetOrderedMetadata<IAuthorizeData>().Select(a => a.Policy).LastOrDefault(p => p is not null)
-           from method in endpoint.Metadata.GetMetadata<HttpMethodMetadata>()?.HttpMethods ?? ["GET"]
-           let path = "/" + Parameter.Replace(endpoint.RoutePattern.RawText!, m => m.Value.Contains(":guid", StringComparison.Ordinal) ? Guid.Empty.ToString() : "1").Trim('/')
-           where path is not "/metrics"
-           select new Guard(method, path, policy, endpoint.Metadata.GetMetadata<TakesKeys>() is not null),
-    ];
+        [
+            .. from endpoint in server
+                .Services.GetRequiredService<EndpointDataSource>()
+                .Endpoints.OfType<RouteEndpoint>()
+            where endpoint.Metadata.GetMetadata<IAllowAnonymous>() is null
+            let policy = endpoint
+                .Metadata.GetOrderedMetadata<IAuthorizeData>()
+                .Select(a => a.Policy)
+                .LastOrDefault(p => p is not null)
+            from method in endpoint.Metadata.GetMetadata<HttpMethodMetadata>()?.HttpMethods ?? ["GET"]
+            let path = "/"
+                + Parameter
+                    .Replace(endpoint.RoutePattern.RawText!, m =>
+                        m.Value.Contains(":guid", StringComparison.Ordinal) ? Guid.Empty.ToString() : "1"
+                    )
+                    .Trim('/')
+            where path is not "/metrics"
+            select new Guard(method, path, policy, endpoint.Metadata.GetMetadata<TakesKeys>() is not null),
+        ];
 
     private const string Mcp = "mcp";
 

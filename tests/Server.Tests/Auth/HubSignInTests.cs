@@ -21,7 +21,10 @@ public sealed class HubSignInTests
     {
         await using var server = await TestServer.StartAsync();
         var signed = await server.SignInAsync();
-        using var socket = await ConnectAsync(server, byCookie ? ("Cookie", signed.HubCookie) : ("Authorization", $"Bearer {signed.Access}"));
+        using var socket = await ConnectAsync(
+            server,
+            byCookie ? ("Cookie", signed.HubCookie) : ("Authorization", $"Bearer {signed.Access}")
+        );
         Assert.StartsWith("{}", await HandshakeAsync(socket), StringComparison.Ordinal);
 
         server.Time.Advance(TimeSpan.FromHours(1));
@@ -69,9 +72,18 @@ public sealed class HubSignInTests
         var signed = await server.SignInAsync();
         using var socket = new ClientWebSocket();
         socket.Options.CollectHttpResponseDetails = true;
-        if (name == "Origin") socket.Options.SetRequestHeader("Cookie", signed.HubCookie);
-        socket.Options.SetRequestHeader(name, name == "Cookie" ? $"{server.Services.GetRequiredService<Cookies>().Hub}={value}" : value);
-        await Assert.ThrowsAsync<WebSocketException>(() => socket.ConnectAsync(HubOf(server), Stop).WaitAsync(Soon, Stop));
+        if (name == "Origin")
+        {
+            socket.Options.SetRequestHeader("Cookie", signed.HubCookie);
+        }
+
+        socket.Options.SetRequestHeader(
+            name,
+            name == "Cookie" ? $"{server.Services.GetRequiredService<Cookies>().Hub}={value}" : value
+        );
+        await Assert.ThrowsAsync<WebSocketException>(() =>
+            socket.ConnectAsync(HubOf(server), Stop).WaitAsync(Soon, Stop)
+        );
         Assert.Equal(status, socket.HttpStatusCode);
     }
 
@@ -88,7 +100,9 @@ public sealed class HubSignInTests
         using var again = new ClientWebSocket();
         again.Options.CollectHttpResponseDetails = true;
         again.Options.SetRequestHeader("Cookie", signed.HubCookie);
-        await Assert.ThrowsAsync<WebSocketException>(() => again.ConnectAsync(HubOf(server), Stop).WaitAsync(Soon, Stop));
+        await Assert.ThrowsAsync<WebSocketException>(() =>
+            again.ConnectAsync(HubOf(server), Stop).WaitAsync(Soon, Stop)
+        );
         Assert.Equal(HttpStatusCode.ServiceUnavailable, again.HttpStatusCode);
     }
 
@@ -106,9 +120,14 @@ public sealed class HubSignInTests
 
     private static Uri HubOf(TestServer server) => new($"ws://{server.Address.Authority}/hubs/events");
 
-    private static Task<ClientWebSocket> ConnectAsync(TestServer server, (string Name, string Value) header) => ConnectAsync(server, HubOf(server), header);
+    private static Task<ClientWebSocket> ConnectAsync(TestServer server, (string Name, string Value) header) =>
+        ConnectAsync(server, HubOf(server), header);
 
-    private static async Task<ClientWebSocket> ConnectAsync(TestServer server, Uri hub, (string Name, string Value) header)
+    private static async Task<ClientWebSocket> ConnectAsync(
+        TestServer server,
+        Uri hub,
+        (string Name, string Value) header
+    )
     {
         var socket = new ClientWebSocket();
         socket.Options.SetRequestHeader("Origin", $"http://{server.Address.Authority}");
@@ -119,7 +138,12 @@ public sealed class HubSignInTests
 
     private static async Task<string> HandshakeAsync(ClientWebSocket socket, string protocol = "json")
     {
-        await socket.SendAsync(Encoding.UTF8.GetBytes($"{{\"protocol\":\"{protocol}\",\"version\":1}}\u001e"), WebSocketMessageType.Text, endOfMessage: true, Stop);
+        await socket.SendAsync(
+            Encoding.UTF8.GetBytes($"{{\"protocol\":\"{protocol}\",\"version\":1}}\u001e"),
+            WebSocketMessageType.Text,
+            endOfMessage: true,
+            Stop
+        );
         var buffer = new byte[4096];
         var read = await socket.ReceiveAsync(buffer, Stop).WaitAsync(Soon, Stop);
         return Encoding.UTF8.GetString(buffer, 0, read.Count);
@@ -130,7 +154,13 @@ public sealed class HubSignInTests
         var buffer = new byte[4096];
         try
         {
-            while ((await socket.ReceiveAsync(buffer, Stop).WaitAsync(Soon, Stop)).MessageType != WebSocketMessageType.Close) continue;
+            while (
+                (await socket.ReceiveAsync(buffer, Stop).WaitAsync(Soon, Stop)).MessageType
+                != WebSocketMessageType.Close
+            )
+            {
+                continue;
+            }
         }
         catch (WebSocketException)
         {

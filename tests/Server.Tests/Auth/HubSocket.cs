@@ -10,9 +10,7 @@ internal sealed class HubSocket : IAsyncDisposable
     private static readonly TimeSpan Soon = TimeSpan.FromSeconds(10);
     private readonly ClientWebSocket _socket = new();
 
-    private HubSocket()
-    {
-    }
+    private HubSocket() { }
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
@@ -22,7 +20,12 @@ internal sealed class HubSocket : IAsyncDisposable
         hub._socket.Options.SetRequestHeader("Origin", $"http://{server.Address.Authority}");
         hub._socket.Options.SetRequestHeader("Cookie", cookie);
         await hub._socket.ConnectAsync(new($"ws://{server.Address.Authority}/hubs/events"), Stop).WaitAsync(Soon, Stop);
-        await hub._socket.SendAsync(Encoding.UTF8.GetBytes("{\"protocol\":\"json\",\"version\":1}\u001e"), WebSocketMessageType.Text, endOfMessage: true, Stop);
+        await hub._socket.SendAsync(
+            Encoding.UTF8.GetBytes("{\"protocol\":\"json\",\"version\":1}\u001e"),
+            WebSocketMessageType.Text,
+            endOfMessage: true,
+            Stop
+        );
         var buffer = new byte[4096];
         var read = await hub._socket.ReceiveAsync(buffer, Stop).WaitAsync(Soon, Stop);
         Assert.StartsWith("{}", Encoding.UTF8.GetString(buffer, 0, read.Count), StringComparison.Ordinal);
@@ -35,7 +38,13 @@ internal sealed class HubSocket : IAsyncDisposable
         var buffer = new byte[4096];
         try
         {
-            while ((await _socket.ReceiveAsync(buffer, Stop).WaitAsync(Soon, Stop)).MessageType != WebSocketMessageType.Close) continue;
+            while (
+                (await _socket.ReceiveAsync(buffer, Stop).WaitAsync(Soon, Stop)).MessageType
+                != WebSocketMessageType.Close
+            )
+            {
+                continue;
+            }
         }
         catch (WebSocketException)
         {

@@ -21,7 +21,10 @@ public sealed class InterruptedTests
         var vera = await server.SignInAsync("vera", "her own password");
         using var left = await LeavesOnAsync(server, "DELETE ON accounts");
 
-        Assert.Equal(UserChange.Done, await server.Services.GetRequiredService<Users>().RemoveAsync("vera", "admin", left.Token));
+        Assert.Equal(
+            UserChange.Done,
+            await server.Services.GetRequiredService<Users>().RemoveAsync("vera", "admin", left.Token)
+        );
 
         Assert.True(left.IsCancellationRequested);
         using var answer = await server.SendAsync(HttpMethod.Get, "/api/auth/me", vera.Access);
@@ -37,7 +40,11 @@ public sealed class InterruptedTests
         var wall = await WallTests.SignInAsync(server, token);
         using var left = await LeavesOnAsync(server, "DELETE ON wall_tokens");
 
-        Assert.True(await server.Services.GetRequiredService<WallTokens>().RemoveAsync(Guid.Parse(id.ToString()), "admin", left.Token));
+        Assert.True(
+            await server
+                .Services.GetRequiredService<WallTokens>()
+                .RemoveAsync(Guid.Parse(id.ToString()), "admin", left.Token)
+        );
 
         Assert.True(left.IsCancellationRequested);
         using var answer = await server.SendAsync(HttpMethod.Get, "/api/auth/me", wall.Access);
@@ -49,9 +56,17 @@ public sealed class InterruptedTests
     {
         await using var server = await TestServer.StartAsync();
         var admin = await server.SignInAsync();
-        foreach (var name in (string[])["gone", "changed", "same"]) await server.AddAccountAsync(name, Role.Viewer, "some password");
+        foreach (var name in (string[])["gone", "changed", "same"])
+        {
+            await server.AddAccountAsync(name, Role.Viewer, "some password");
+        }
+
         var sessions = server.Services.GetRequiredService<Sessions>();
-        var (gone, changed, same) = (await server.SignInAsync("gone", "some password"), await server.SignInAsync("changed", "some password"), await server.SignInAsync("same", "some password"));
+        var (gone, changed, same) = (
+            await server.SignInAsync("gone", "some password"),
+            await server.SignInAsync("changed", "some password"),
+            await server.SignInAsync("same", "some password")
+        );
         var store = server.Services.GetRequiredService<AuthStore>();
         Assert.True(await store.RemoveAsync("gone", Stop));
         Assert.True(await store.ChangeAsync("changed", Role.Operator, null, Stop));
@@ -68,12 +83,24 @@ public sealed class InterruptedTests
     public async Task A_password_set_by_an_administrator_is_not_overwritten_by_a_change_that_knew_the_old_one()
     {
         var hasher = new Meanwhile();
-        await using var server = await TestServer.StartAsync(adjust: b => b.Services.Replace(ServiceDescriptor.Singleton<IPasswordHasher<Account>>(hasher)));
+        await using var server = await TestServer.StartAsync(adjust: b =>
+            b.Services.Replace(ServiceDescriptor.Singleton<IPasswordHasher<Account>>(hasher))
+        );
         await server.AddAccountAsync("vera", Role.Viewer, "her own password");
         var vera = await server.SignInAsync("vera", "her own password");
-        hasher.Once = () => server.Services.GetRequiredService<Users>().ChangeAsync("vera", null, "what admin says", "admin", Stop).GetAwaiter().GetResult();
+        hasher.Once = () =>
+            server
+                .Services.GetRequiredService<Users>()
+                .ChangeAsync("vera", null, "what admin says", "admin", Stop)
+                .GetAwaiter()
+                .GetResult();
 
-        using var change = await server.SendAsync(HttpMethod.Post, "/api/auth/password", new { current = "her own password", next = "of a thief" }, vera.Access);
+        using var change = await server.SendAsync(
+            HttpMethod.Post,
+            "/api/auth/password",
+            new { current = "her own password", next = "of a thief" },
+            vera.Access
+        );
 
         await Problem.Is(HttpStatusCode.Forbidden, "PASSWORD_WRONG", change);
         await server.SignInAsync("vera", "what admin says");
@@ -101,41 +128,65 @@ public sealed class InterruptedTests
         await using var meant = await TestServer.StartAsync(data: data.Path, password: "another in the file");
         await meant.SignInAsync(password: "another in the file");
         var log = meant.Services.GetRequiredService<EventLog>();
-        await log.AppendAsync(new() { Type = "test.marker", Severity = Severity.Info, Source = Source.System, Summary = "marker" }, Stop);
+        await log.AppendAsync(
+            new()
+            {
+                Type = "test.marker",
+                Severity = Severity.Info,
+                Source = Source.System,
+                Summary = "marker",
+            },
+            Stop
+        );
         var events = await log.ReadAsync(new EventQuery { Limit = 500 }, Stop);
-        Assert.Equal(2, events.Items.Count(e => e.What.Summary == "The administrator account admin was made from the password file"));
+        Assert.Equal(
+            2,
+            events.Items.Count(e => e.What.Summary == "The administrator account admin was made from the password file")
+        );
     }
 
     /// <summary>A token that is cancelled inside the transaction, as when the request's browser goes away then.</summary>
     private static async Task<CancellationTokenSource> LeavesOnAsync(TestServer server, string what)
     {
         var left = new CancellationTokenSource();
-        await server.Services.GetRequiredService<AppDb>().WriteAsync(
-            connection =>
-            {
-                connection.CreateFunction("leave", () =>
+        await server
+            .Services.GetRequiredService<AppDb>()
+            .WriteAsync(
+                connection =>
                 {
-                    left.Cancel();
-                    return 1;
-                });
-                using var command = connection.CreateCommand();
-                command.CommandText = $"CREATE TEMP TRIGGER leaves AFTER {what} BEGIN SELECT leave(); END";
-                command.ExecuteNonQuery();
-            },
-            Stop);
+                    connection.CreateFunction("leave", () =>
+                    {
+                        left.Cancel();
+                        return 1;
+                    });
+                    using var command = connection.CreateCommand();
+                    command.CommandText = $"CREATE TEMP TRIGGER leaves AFTER {what} BEGIN SELECT leave(); END";
+                    command.ExecuteNonQuery();
+                },
+                Stop
+            );
         return left;
     }
 
     private sealed class Meanwhile : IPasswordHasher<Account>
     {
-        private readonly PasswordHasher<Account> _inner = new(Microsoft.Extensions.Options.Options.Create(new PasswordHasherOptions { IterationCount = 1_000 }));
+        private readonly PasswordHasher<Account> _inner = new(
+            Microsoft.Extensions.Options.Options.Create(new PasswordHasherOptions { IterationCount = 1_000 })
+        );
         private Action? _once;
 
-        public Action? Once { set => _once = value; }
+        public Action? Once
+        {
+            set => _once = value;
+        }
 
         public string HashPassword(Account user, string password) => _inner.HashPassword(user, password);
 
-        public PasswordVerificationResult VerifyHashedPassword(Account user, string hashedPassword, string providedPassword)
+        public PasswordVerificationResult VerifyHashedPassword(
+            Account user,
+            string hashedPassword,
+            string providedPassword
+        )
         {
             var result = _inner.VerifyHashedPassword(user, hashedPassword, providedPassword);
             Interlocked.Exchange(ref _once, null)?.Invoke();

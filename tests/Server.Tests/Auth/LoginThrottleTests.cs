@@ -16,7 +16,11 @@ public sealed class LoginThrottleTests
     [Fact]
     public void Five_failures_are_free_and_each_wait_after_is_twice_the_last()
     {
-        for (var i = 0; i < 5; i++) Assert.Null(_throttle.Attempt("eve", From("10.0.0.1")));
+        for (var i = 0; i < 5; i++)
+        {
+            Assert.Null(_throttle.Attempt("eve", From("10.0.0.1")));
+        }
+
         foreach (var wait in (int[])[1, 2, 4, 8])
         {
             Assert.Equal(TimeSpan.FromSeconds(wait), _throttle.Attempt("eve", From("10.0.0.1")));
@@ -43,7 +47,10 @@ public sealed class LoginThrottleTests
     {
         for (var i = 0; i < 5_000; i++)
         {
-            if (_throttle.Attempt("admin", From($"10.0.{i / 250}.{i % 250}")) is { } wait) _time.Advance(wait);
+            if (_throttle.Attempt("admin", From($"10.0.{i / 250}.{i % 250}")) is { } wait)
+            {
+                _time.Advance(wait);
+            }
         }
 
         var owner = _throttle.Attempt("admin", From("192.168.1.9"));
@@ -55,10 +62,18 @@ public sealed class LoginThrottleTests
     [Fact]
     public void A_known_browser_is_counted_by_itself_alone()
     {
-        for (var i = 0; i < 60; i++) _throttle.Attempt("admin", From("127.0.0.1"));
+        for (var i = 0; i < 60; i++)
+        {
+            _throttle.Attempt("admin", From("127.0.0.1"));
+        }
+
         Assert.NotNull(_throttle.Attempt("admin", From("127.0.0.1")));
         var known = new Visitor("127.0.0.1", "browser", Device: "A1");
-        for (var i = 0; i < 5; i++) Assert.Null(_throttle.Attempt("admin", known));
+        for (var i = 0; i < 5; i++)
+        {
+            Assert.Null(_throttle.Attempt("admin", known));
+        }
+
         Assert.NotNull(_throttle.Attempt("admin", known));
         Assert.Null(_throttle.Attempt("admin", known with { Device = "B2" }));
     }
@@ -66,7 +81,11 @@ public sealed class LoginThrottleTests
     [Fact]
     public void A_success_clears_the_account_and_does_not_clear_the_address()
     {
-        for (var i = 0; i < 19; i++) Assert.Null(_throttle.Attempt($"user{i}", From("10.0.0.1")));
+        for (var i = 0; i < 19; i++)
+        {
+            Assert.Null(_throttle.Attempt($"user{i}", From("10.0.0.1")));
+        }
+
         Assert.Null(_throttle.Attempt("mallory", From("10.0.0.1")));
         _throttle.Succeeded("mallory", From("10.0.0.1"));
         Assert.Null(_throttle.Attempt("victim", From("10.0.0.1")));
@@ -77,7 +96,11 @@ public sealed class LoginThrottleTests
     [Fact]
     public void An_attempt_never_judged_does_not_forgive_those_before()
     {
-        for (var i = 0; i < 4; i++) Assert.Null(_throttle.Attempt("eve", From("10.0.0.1")));
+        for (var i = 0; i < 4; i++)
+        {
+            Assert.Null(_throttle.Attempt("eve", From("10.0.0.1")));
+        }
+
         Assert.Null(_throttle.Attempt("eve", From("10.0.0.1")));
         _throttle.Withdraw("eve", From("10.0.0.1"));
         Assert.Null(_throttle.Attempt("eve", From("10.0.0.1")));
@@ -87,7 +110,11 @@ public sealed class LoginThrottleTests
     [Fact]
     public void A_success_that_comes_late_takes_no_wait_off_a_failure_meanwhile()
     {
-        for (var i = 0; i < 19; i++) Assert.Null(_throttle.Attempt($"user{i}", From("10.0.0.1")));
+        for (var i = 0; i < 19; i++)
+        {
+            Assert.Null(_throttle.Attempt($"user{i}", From("10.0.0.1")));
+        }
+
         Assert.Null(_throttle.Attempt("slow", From("10.0.0.1")));
         _time.Advance(TimeSpan.FromSeconds(1));
         Assert.Null(_throttle.Attempt("victim", From("10.0.0.1")));
@@ -98,16 +125,28 @@ public sealed class LoginThrottleTests
     [Fact]
     public void Old_failures_are_forgotten()
     {
-        for (var i = 0; i < 5; i++) _throttle.Attempt("eve", From("10.0.0.1"));
+        for (var i = 0; i < 5; i++)
+        {
+            _throttle.Attempt("eve", From("10.0.0.1"));
+        }
+
         _time.Advance(TimeSpan.FromMinutes(31));
-        for (var i = 0; i < 5; i++) Assert.Null(_throttle.Attempt("eve", From("10.0.0.1")));
+        for (var i = 0; i < 5; i++)
+        {
+            Assert.Null(_throttle.Attempt("eve", From("10.0.0.1")));
+        }
+
         Assert.NotNull(_throttle.Attempt("eve", From("10.0.0.1")));
     }
 
     [Fact]
     public void A_flood_of_names_takes_bounded_room_and_does_not_free_the_address()
     {
-        for (var i = 0; i < LoginThrottle.MostKeys * 2; i++) _throttle.Attempt($"name{i}", From("10.0.0.1"));
+        for (var i = 0; i < LoginThrottle.MostKeys * 2; i++)
+        {
+            _throttle.Attempt($"name{i}", From("10.0.0.1"));
+        }
+
         Assert.NotNull(_throttle.Attempt("one more", From("10.0.0.1")));
     }
 
@@ -118,7 +157,10 @@ public sealed class LoginThrottleTests
         var signed = await server.SignInAsync();
         var device = Assert.Single(signed.SetCookies, c => c.StartsWith("jarvis_device_", StringComparison.Ordinal));
         Assert.EndsWith("; path=/api/auth; samesite=strict; httponly", device, StringComparison.Ordinal);
-        for (var i = 0; i < 22; i++) (await server.LoginAsync(i % 5 == 0 ? "admin" : $"user{i}", "wrong")).Dispose();
+        for (var i = 0; i < 22; i++)
+        {
+            (await server.LoginAsync(i % 5 == 0 ? "admin" : $"user{i}", "wrong")).Dispose();
+        }
 
         using var stranger = await server.LoginAsync();
         await Problem.Is(HttpStatusCode.TooManyRequests, "LOGIN_THROTTLED", stranger);
@@ -142,7 +184,11 @@ public sealed class LoginThrottleTests
         using var right = await server.LoginAsync();
         await Problem.Is(HttpStatusCode.TooManyRequests, "LOGIN_THROTTLED", right);
         Assert.Equal("1", right.Headers.GetValues("Retry-After").Single());
-        server.Time.Advance(TimeSpan.FromSeconds(int.Parse(right.Headers.GetValues("Retry-After").Single(), CultureInfo.InvariantCulture)));
+        server.Time.Advance(
+            TimeSpan.FromSeconds(
+                int.Parse(right.Headers.GetValues("Retry-After").Single(), CultureInfo.InvariantCulture)
+            )
+        );
         await server.SignInAsync();
     }
 
@@ -155,7 +201,10 @@ public sealed class LoginThrottleTests
             using var wrong = await server.LoginAsync(password: "wrong");
             await Problem.Is(HttpStatusCode.Unauthorized, "LOGIN_REFUSED", wrong);
             using var next = await server.LoginAsync(password: "wrong");
-            if (next.StatusCode == HttpStatusCode.TooManyRequests) server.Time.Advance(next.Headers.RetryAfter!.Delta!.Value);
+            if (next.StatusCode == HttpStatusCode.TooManyRequests)
+            {
+                server.Time.Advance(next.Headers.RetryAfter!.Delta!.Value);
+            }
         }
 
         (await server.LoginAsync(password: "wrong")).Dispose();
@@ -189,14 +238,20 @@ public sealed class LoginThrottleTests
         var answers = await Task.WhenAll(Enumerable.Range(0, 12).Select(_ => server.LoginAsync(password: "wrong")));
         Assert.Equal(3, answers.Count(a => a.StatusCode == HttpStatusCode.Unauthorized));
         Assert.Equal(9, answers.Count(a => a.StatusCode == HttpStatusCode.TooManyRequests));
-        foreach (var answer in answers) answer.Dispose();
+        foreach (var answer in answers)
+        {
+            answer.Dispose();
+        }
     }
 
     private static Visitor From(string address) => new(address, "");
 
     private static Task<HttpResponseMessage> LoginAsync(TestServer server, string user, string password, string cookie)
     {
-        var request = new HttpRequestMessage(HttpMethod.Post, "/api/auth/login") { Content = System.Net.Http.Json.JsonContent.Create(new { user, password }) };
+        var request = new HttpRequestMessage(HttpMethod.Post, "/api/auth/login")
+        {
+            Content = System.Net.Http.Json.JsonContent.Create(new { user, password }),
+        };
         request.Headers.Add("Cookie", cookie);
         return server.Http.SendAsync(request, TestContext.Current.CancellationToken);
     }

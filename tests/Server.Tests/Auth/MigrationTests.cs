@@ -12,7 +12,13 @@ public sealed class MigrationTests
         using var data = new TestFolder();
         var session = Guid.NewGuid();
         var now = new DateTimeOffset(2026, 6, 1, 12, 0, 0, TimeSpan.Zero);
-        await using (var connection = new SqliteFile(data.File("jarvis.db"), TimeProvider.System, new Schema("auth", AuthStore.Tables)).OpenWriter())
+        await using (
+            var connection = new SqliteFile(
+                data.File("jarvis.db"),
+                TimeProvider.System,
+                new Schema("auth", AuthStore.Tables)
+            ).OpenWriter()
+        )
         await using (var command = connection.CreateCommand())
         {
             command.CommandText = """
@@ -26,12 +32,19 @@ public sealed class MigrationTests
         }
 
         await using var server = await TestServer.StartAsync(data: data.Path, now: now);
-        var live = await server.Services.GetRequiredService<Sessions>().FindAsync(session, TestContext.Current.CancellationToken);
-        Assert.Equal(("mira", Role.Admin, false, now.AddDays(30)), (live!.User, live.Role, live.IsWall, live.ExpiresAt));
+        var live = await server
+            .Services.GetRequiredService<Sessions>()
+            .FindAsync(session, TestContext.Current.CancellationToken);
+        Assert.Equal(
+            ("mira", Role.Admin, false, now.AddDays(30)),
+            (live!.User, live.Role, live.IsWall, live.ExpiresAt)
+        );
         Assert.Equal((3, "10.0.0.1"), (live.Row.Generation, live.Row.Address));
         await server.SignInAsync();
         var store = server.Services.GetRequiredService<AuthStore>();
         Assert.True(await store.RemoveAsync("mira", TestContext.Current.CancellationToken));
-        Assert.DoesNotContain(await store.SessionsAsync(now, TestContext.Current.CancellationToken), s => s.Session.User == "mira");
+        Assert.DoesNotContain(await store.SessionsAsync(now, TestContext.Current.CancellationToken), s =>
+            s.Session.User == "mira"
+        );
     }
 }

@@ -18,12 +18,24 @@ public sealed class NeighbourTests
         using var browser = new HttpClient(new SocketsHttpHandler { CookieContainer = new() });
         foreach (var server in (TestServer[])[one, other])
         {
-            using var signed = await browser.PostAsJsonAsync(new Uri(server.Address, "/api/auth/login"), new { user = "admin", password = TestServer.Password }, Stop);
+            using var signed = await browser.PostAsJsonAsync(
+                new Uri(server.Address, "/api/auth/login"),
+                new { user = "admin", password = TestServer.Password },
+                Stop
+            );
             Assert.Equal(HttpStatusCode.OK, signed.StatusCode);
         }
 
-        foreach (var server in (TestServer[])[one, other, one]) Assert.Equal(HttpStatusCode.OK, await RefreshAsync(server));
-        using (var left = await browser.PostAsync(new Uri(one.Address, "/api/auth/logout"), null, Stop)) Assert.Equal(HttpStatusCode.NoContent, left.StatusCode);
+        foreach (var server in (TestServer[])[one, other, one])
+        {
+            Assert.Equal(HttpStatusCode.OK, await RefreshAsync(server));
+        }
+
+        using (var left = await browser.PostAsync(new Uri(one.Address, "/api/auth/logout"), null, Stop))
+        {
+            Assert.Equal(HttpStatusCode.NoContent, left.StatusCode);
+        }
+
         Assert.Equal(HttpStatusCode.NoContent, await RefreshAsync(one));
         Assert.Equal(HttpStatusCode.OK, await RefreshAsync(other));
 

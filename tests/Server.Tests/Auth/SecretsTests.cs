@@ -29,10 +29,36 @@ public sealed class SecretsTests
     {
         await using var server = await TestServer.StartAsync([("Auth:FailuresPerAccount", "100")], password: null);
         var (_, link) = SetupTests.LinkIn(await server.Said.NextAsync());
-        var mira = await SignedAsync(server, "/api/setup/admin", new { token = link, user = "mira", password = First });
+        var mira = await SignedAsync(
+            server,
+            "/api/setup/admin",
+            new
+            {
+                token = link,
+                user = "mira",
+                password = First,
+            }
+        );
         using var typo = await server.LoginAsync("my secret pass", "x");
-        await AnswersAsync(server, HttpMethod.Post, "/api/users", new { name = "other", role = "viewer", password = "at first" }, mira);
-        await AnswersAsync(server, HttpMethod.Patch, "/api/users/other", new { password = Others, role = "operator" }, mira);
+        await AnswersAsync(
+            server,
+            HttpMethod.Post,
+            "/api/users",
+            new
+            {
+                name = "other",
+                role = "viewer",
+                password = "at first",
+            },
+            mira
+        );
+        await AnswersAsync(
+            server,
+            HttpMethod.Patch,
+            "/api/users/other",
+            new { password = Others, role = "operator" },
+            mira
+        );
         var other = await server.SignInAsync("other", Others);
         var (id, token) = await WallTests.AddAsync(server, mira, new { name = "Kitchen" });
         var wall = await WallTests.SignInAsync(server, token);
@@ -43,9 +69,30 @@ public sealed class SecretsTests
         using var reused = await server.SendAsync(HttpMethod.Post, "/api/auth/refresh", cookie: mira.RefreshCookie);
         await Problem.Is(HttpStatusCode.Unauthorized, "REFRESH_REUSED", reused);
         var again = await server.SignInAsync("mira", Second);
-        using var badLink = await server.SendAsync(HttpMethod.Post, "/api/setup/admin", new { token = link, user = "eve", password = Others });
+        using var badLink = await server.SendAsync(
+            HttpMethod.Post,
+            "/api/setup/admin",
+            new
+            {
+                token = link,
+                user = "eve",
+                password = Others,
+            }
+        );
         var told = new List<string>();
-        foreach (var path in (string[])["/api/auth/me", "/api/auth/sessions?all=true", "/api/users", "/api/wall", "/api/setup", "/api/events", "/api/health", "/metrics"])
+        foreach (
+            var path in (string[])
+                [
+                    "/api/auth/me",
+                    "/api/auth/sessions?all=true",
+                    "/api/users",
+                    "/api/wall",
+                    "/api/setup",
+                    "/api/events",
+                    "/api/health",
+                    "/metrics",
+                ]
+        )
         {
             using var answer = await server.SendAsync(HttpMethod.Get, path, again.Access);
             Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
@@ -55,27 +102,51 @@ public sealed class SecretsTests
         await AnswersAsync(server, HttpMethod.Delete, $"/api/wall/{id}", new { }, again);
         await AnswersAsync(server, HttpMethod.Delete, "/api/users/other", new { }, again);
         await AnswersAsync(server, HttpMethod.Post, "/api/auth/logout", new { }, again);
-        await server.Services.GetRequiredService<EventLog>().AppendAsync(
-            new() { Type = "test.marker", Severity = Severity.Info, Source = Source.System, Summary = "marker" }, Stop);
-        var events = await server.Services.GetRequiredService<EventLog>().ReadAsync(new EventQuery { Limit = 500 }, Stop);
+        await server
+            .Services.GetRequiredService<EventLog>()
+            .AppendAsync(
+                new()
+                {
+                    Type = "test.marker",
+                    Severity = Severity.Info,
+                    Source = Source.System,
+                    Summary = "marker",
+                },
+                Stop
+            );
+        var events = await server
+            .Services.GetRequiredService<EventLog>()
+            .ReadAsync(new EventQuery { Limit = 500 }, Stop);
         told.AddRange(events.Items.Select(e => $"{e.What.Type} {e.What.Actor} {e.What.Summary} {e.What.Data}"));
         told.AddRange(server.Log.All);
 
         Assert.Contains(told, t => t.Contains("wall.added", StringComparison.Ordinal));
         List<string> secrets = [link, First, Second, Others, "at first", "my secret pass", token];
-        foreach (var signed in (Signed[])[mira, later, other, wall, again]) secrets.AddRange([signed.Access, signed.Refresh, signed.Hub]);
-        Assert.All(secrets, secret => Assert.DoesNotContain(told, text => text.Contains(secret, StringComparison.Ordinal)));
+        foreach (var signed in (Signed[])[mira, later, other, wall, again])
+        {
+            secrets.AddRange([signed.Access, signed.Refresh, signed.Hub]);
+        }
+
+        Assert.All(secrets, secret =>
+            Assert.DoesNotContain(told, text => text.Contains(secret, StringComparison.Ordinal))
+        );
     }
 
     [Fact]
     public async Task Under_https_every_cookie_is_for_https_alone()
     {
-        await using var server = await TestServer.StartAsync(adjust: b => b.Services.AddSingleton<IStartupFilter, AsHttps>());
+        await using var server = await TestServer.StartAsync(adjust: b =>
+            b.Services.AddSingleton<IStartupFilter, AsHttps>()
+        );
         var signed = await server.SignInAsync();
         Assert.Equal(3, signed.SetCookies.Count);
-        Assert.All(signed.SetCookies, c => Assert.EndsWith("; secure; samesite=strict; httponly", c, StringComparison.Ordinal));
+        Assert.All(signed.SetCookies, c =>
+            Assert.EndsWith("; secure; samesite=strict; httponly", c, StringComparison.Ordinal)
+        );
         using var left = await server.SendAsync(HttpMethod.Post, "/api/auth/logout", signed.Access);
-        Assert.All(left.Headers.GetValues("Set-Cookie"), c => Assert.Contains("; secure; samesite=strict; httponly", c, StringComparison.Ordinal));
+        Assert.All(left.Headers.GetValues("Set-Cookie"), c =>
+            Assert.Contains("; secure; samesite=strict; httponly", c, StringComparison.Ordinal)
+        );
     }
 
     private static async Task<Signed> SignedAsync(TestServer server, string path, object body)
@@ -84,7 +155,13 @@ public sealed class SecretsTests
         return await Signed.ReadAsync(answer);
     }
 
-    private static async Task AnswersAsync(TestServer server, HttpMethod method, string path, object body, Signed signed)
+    private static async Task AnswersAsync(
+        TestServer server,
+        HttpMethod method,
+        string path,
+        object body,
+        Signed signed
+    )
     {
         using var answer = await server.SendAsync(method, path, body, signed.Access);
         Assert.True(answer.IsSuccessStatusCode, $"{method} {path}: {answer.StatusCode}");
@@ -92,14 +169,17 @@ public sealed class SecretsTests
 
     private sealed class AsHttps : IStartupFilter
     {
-        public Action<IApplicationBuilder> Configure(Action<IApplicationBuilder> next) => app =>
-        {
-            app.Use((context, after) =>
+        public Action<IApplicationBuilder> Configure(Action<IApplicationBuilder> next) =>
+            app =>
             {
-                context.Request.Scheme = "https";
-                return after(context);
-            });
-            next(app);
-        };
+                app.Use(
+                    (context, after) =>
+                    {
+                        context.Request.Scheme = "https";
+                        return after(context);
+                    }
+                );
+                next(app);
+            };
     }
 }

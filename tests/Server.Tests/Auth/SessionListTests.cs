@@ -12,7 +12,10 @@ public sealed class SessionListTests
         await using var server = await TestServer.StartAsync();
         var admin = await server.SignInAsync();
         await server.AddAccountAsync("somebody", Role.Operator, "some password");
-        var (one, two) = (await server.SignInAsync("somebody", "some password"), await server.SignInAsync("somebody", "some password"));
+        var (one, two) = (
+            await server.SignInAsync("somebody", "some password"),
+            await server.SignInAsync("somebody", "some password")
+        );
         server.Time.Advance(TimeSpan.FromMinutes(3));
 
         var own = await UsersTests.GetAsync(server, "/api/auth/sessions", one);
@@ -20,7 +23,10 @@ public sealed class SessionListTests
         Assert.All(own.EnumerateArray(), s => Assert.Equal("somebody", s.GetProperty("user").GetString()));
         var current = Assert.Single(own.EnumerateArray(), s => s.GetProperty("current").GetBoolean());
         Assert.Equal(server.Time.GetUtcNow(), current.GetProperty("seenAt").GetDateTimeOffset());
-        Assert.Equal(server.Time.GetUtcNow() - TimeSpan.FromMinutes(3), current.GetProperty("startedAt").GetDateTimeOffset());
+        Assert.Equal(
+            server.Time.GetUtcNow() - TimeSpan.FromMinutes(3),
+            current.GetProperty("startedAt").GetDateTimeOffset()
+        );
         Assert.Equal("127.0.0.1", current.GetProperty("address").GetString());
         Assert.Equal(3, (await UsersTests.GetAsync(server, "/api/auth/sessions?all=true", admin)).GetArrayLength());
         using var curious = await server.SendAsync(HttpMethod.Get, "/api/auth/sessions?all=true", two.Access);
@@ -33,7 +39,11 @@ public sealed class SessionListTests
         await using var server = await TestServer.StartAsync();
         var (here, there) = (await server.SignInAsync(), await server.SignInAsync());
         await using var hub = await HubSocket.OpenAsync(server, there.HubCookie);
-        using var ended = await server.SendAsync(HttpMethod.Delete, $"/api/auth/sessions/{await OtherAsync(server, here)}", here.Access);
+        using var ended = await server.SendAsync(
+            HttpMethod.Delete,
+            $"/api/auth/sessions/{await OtherAsync(server, here)}",
+            here.Access
+        );
         Assert.Equal(HttpStatusCode.NoContent, ended.StatusCode);
         await hub.ClosesWithinASecondAsync();
         Assert.Equal(1, (await UsersTests.GetAsync(server, "/api/auth/sessions", here)).GetArrayLength());
@@ -64,9 +74,17 @@ public sealed class SessionListTests
         var ofAdmin = await CurrentAsync(server, admin);
         using var tried = await server.SendAsync(HttpMethod.Delete, $"/api/auth/sessions/{ofAdmin}", other.Access);
         await Problem.Is(HttpStatusCode.NotFound, "SESSION_UNKNOWN", tried);
-        using var unknown = await server.SendAsync(HttpMethod.Delete, $"/api/auth/sessions/{Guid.NewGuid()}", admin.Access);
+        using var unknown = await server.SendAsync(
+            HttpMethod.Delete,
+            $"/api/auth/sessions/{Guid.NewGuid()}",
+            admin.Access
+        );
         await Problem.Is(HttpStatusCode.NotFound, "SESSION_UNKNOWN", unknown);
-        using var ended = await server.SendAsync(HttpMethod.Delete, $"/api/auth/sessions/{await CurrentAsync(server, other)}", admin.Access);
+        using var ended = await server.SendAsync(
+            HttpMethod.Delete,
+            $"/api/auth/sessions/{await CurrentAsync(server, other)}",
+            admin.Access
+        );
         Assert.Equal(HttpStatusCode.NoContent, ended.StatusCode);
         using var own = await server.SendAsync(HttpMethod.Delete, $"/api/auth/sessions/{ofAdmin}", admin.Access);
         Assert.Contains(own.Headers.GetValues("Set-Cookie"), c => Signed.IsEnded(c));
@@ -79,5 +97,9 @@ public sealed class SessionListTests
         Id(await UsersTests.GetAsync(server, "/api/auth/sessions", signed), current: false);
 
     private static string? Id(JsonElement sessions, bool current) =>
-        sessions.EnumerateArray().Single(s => s.GetProperty("current").GetBoolean() == current).GetProperty("id").GetString();
+        sessions
+            .EnumerateArray()
+            .Single(s => s.GetProperty("current").GetBoolean() == current)
+            .GetProperty("id")
+            .GetString();
 }

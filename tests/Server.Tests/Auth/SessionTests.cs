@@ -46,7 +46,11 @@ public sealed class SessionTests
 
         using var reused = await server.SendAsync(HttpMethod.Post, "/api/auth/refresh", cookie: first.RefreshCookie);
         await Problem.Is(HttpStatusCode.Unauthorized, "REFRESH_REUSED", reused);
-        using var successor = await server.SendAsync(HttpMethod.Post, "/api/auth/refresh", cookie: second.RefreshCookie);
+        using var successor = await server.SendAsync(
+            HttpMethod.Post,
+            "/api/auth/refresh",
+            cookie: second.RefreshCookie
+        );
         await Problem.Is(HttpStatusCode.Unauthorized, "SESSION_ENDED", successor);
         Assert.Equal(HttpStatusCode.Unauthorized, await MeAsync(server, second.Access));
         Assert.Contains(reused.Headers.GetValues("Set-Cookie"), c => Signed.IsEnded(c));
@@ -80,7 +84,8 @@ public sealed class SessionTests
     public async Task The_grace_outlives_a_restart()
     {
         using var data = new TestFolder();
-        Signed first, second;
+        Signed first,
+            second;
         await using (var server = await TestServer.StartAsync(data: data.Path))
         {
             first = await server.SignInAsync();
@@ -101,7 +106,10 @@ public sealed class SessionTests
 
         using var refused = await server.SendAsync(HttpMethod.Post, "/api/auth/refresh", cookie: one.RefreshCookie);
 
-        Assert.Equal("Revoked by admin. Sign in again.", (await Problem.Is(HttpStatusCode.Unauthorized, "SESSION_ENDED", refused)).GetProperty("detail").GetString());
+        Assert.Equal(
+            "Revoked by admin. Sign in again.",
+            (await Problem.Is(HttpStatusCode.Unauthorized, "SESSION_ENDED", refused)).GetProperty("detail").GetString()
+        );
     }
 
     [Fact]
@@ -109,7 +117,10 @@ public sealed class SessionTests
     {
         await using var server = await TestServer.StartAsync();
         var (first, apart) = (await server.SignInAsync(), await server.SignInAsync());
-        using var request = new HttpRequestMessage(HttpMethod.Post, "/api/auth/login") { Content = JsonContent.Create(new { user = "admin", password = TestServer.Password }) };
+        using var request = new HttpRequestMessage(HttpMethod.Post, "/api/auth/login")
+        {
+            Content = JsonContent.Create(new { user = "admin", password = TestServer.Password }),
+        };
         request.Headers.Add("Cookie", first.RefreshCookie);
 
         using var answer = await server.Http.SendAsync(request, TestContext.Current.CancellationToken);
@@ -126,7 +137,12 @@ public sealed class SessionTests
         await using var server = await TestServer.StartAsync();
         var (stale, since) = (await server.SignInAsync(), await server.SignInAsync());
 
-        using var answer = await server.SendAsync(HttpMethod.Post, "/api/auth/logout", bearer: stale.Access, cookie: since.RefreshCookie);
+        using var answer = await server.SendAsync(
+            HttpMethod.Post,
+            "/api/auth/logout",
+            bearer: stale.Access,
+            cookie: since.RefreshCookie
+        );
 
         Assert.False(answer.Headers.Contains("Set-Cookie"));
         Assert.Equal(HttpStatusCode.Unauthorized, await MeAsync(server, stale.Access));
@@ -143,7 +159,11 @@ public sealed class SessionTests
         var signed = await server.SignInAsync();
         var bytes = System.Buffers.Text.Base64Url.DecodeFromChars(signed.Refresh);
         bytes[position] ^= 1;
-        using var answer = await server.SendAsync(HttpMethod.Post, "/api/auth/refresh", cookie: $"{server.Services.GetRequiredService<Cookies>().Refresh}={System.Buffers.Text.Base64Url.EncodeToString(bytes)}");
+        using var answer = await server.SendAsync(
+            HttpMethod.Post,
+            "/api/auth/refresh",
+            cookie: $"{server.Services.GetRequiredService<Cookies>().Refresh}={System.Buffers.Text.Base64Url.EncodeToString(bytes)}"
+        );
         await Problem.Is(HttpStatusCode.Unauthorized, "SESSION_ENDED", answer);
         await RefreshAsync(server, signed);
     }
@@ -163,7 +183,11 @@ public sealed class SessionTests
     public async Task A_refresh_cookie_of_garbage_is_refused(string garbage)
     {
         await using var server = await TestServer.StartAsync();
-        using var answer = await server.SendAsync(HttpMethod.Post, "/api/auth/refresh", cookie: $"{server.Services.GetRequiredService<Cookies>().Refresh}={garbage}");
+        using var answer = await server.SendAsync(
+            HttpMethod.Post,
+            "/api/auth/refresh",
+            cookie: $"{server.Services.GetRequiredService<Cookies>().Refresh}={garbage}"
+        );
         await Problem.Is(HttpStatusCode.Unauthorized, "SESSION_ENDED", answer);
     }
 
@@ -191,11 +215,24 @@ public sealed class SessionTests
     {
         await using var server = await TestServer.StartAsync();
         var signed = await server.SignInAsync();
-        using var left = await server.SendAsync(HttpMethod.Post, "/api/auth/logout", byBearer ? signed.Access : null, byBearer ? null : signed.RefreshCookie);
+        using var left = await server.SendAsync(
+            HttpMethod.Post,
+            "/api/auth/logout",
+            byBearer ? signed.Access : null,
+            byBearer ? null : signed.RefreshCookie
+        );
         Assert.Equal(HttpStatusCode.NoContent, left.StatusCode);
-        Assert.Equal(2, left.Headers.GetValues("Set-Cookie").Count(c => c.Contains("expires=Thu, 01 Jan 1970", StringComparison.Ordinal)));
+        Assert.Equal(
+            2,
+            left.Headers.GetValues("Set-Cookie")
+                .Count(c => c.Contains("expires=Thu, 01 Jan 1970", StringComparison.Ordinal))
+        );
         Assert.Equal(HttpStatusCode.Unauthorized, await MeAsync(server, signed.Access));
-        using var refreshed = await server.SendAsync(HttpMethod.Post, "/api/auth/refresh", cookie: signed.RefreshCookie);
+        using var refreshed = await server.SendAsync(
+            HttpMethod.Post,
+            "/api/auth/refresh",
+            cookie: signed.RefreshCookie
+        );
         await Problem.Is(HttpStatusCode.Unauthorized, "SESSION_ENDED", refreshed);
     }
 
@@ -264,7 +301,11 @@ public sealed class SessionTests
     {
         await using var server = await TestServer.StartAsync();
         var signed = await server.SignInAsync();
-        using var me = await server.SendAsync(HttpMethod.Get, "/api/auth/me", cookie: $"{signed.RefreshCookie}; {signed.HubCookie}");
+        using var me = await server.SendAsync(
+            HttpMethod.Get,
+            "/api/auth/me",
+            cookie: $"{signed.RefreshCookie}; {signed.HubCookie}"
+        );
         await Problem.Is(HttpStatusCode.Unauthorized, "NOT_SIGNED_IN", me);
     }
 
@@ -279,9 +320,11 @@ public sealed class SessionTests
         var parts = signed.Access.Split('.');
         var token = how switch
         {
-            "none" => $"{System.Buffers.Text.Base64Url.EncodeToString("{\"alg\":\"none\",\"typ\":\"JWT\"}"u8)}.{parts[1]}.",
+            "none" =>
+                $"{System.Buffers.Text.Base64Url.EncodeToString("{\"alg\":\"none\",\"typ\":\"JWT\"}"u8)}.{parts[1]}.",
             "altered" => $"{parts[0]}.{parts[1][..^4]}AAAA.{parts[2]}",
-            _ => $"{parts[0]}.{parts[1]}.{System.Buffers.Text.Base64Url.EncodeToString(System.Security.Cryptography.HMACSHA256.HashData(new byte[32], System.Text.Encoding.ASCII.GetBytes($"{parts[0]}.{parts[1]}")))}",
+            _ =>
+                $"{parts[0]}.{parts[1]}.{System.Buffers.Text.Base64Url.EncodeToString(System.Security.Cryptography.HMACSHA256.HashData(new byte[32], System.Text.Encoding.ASCII.GetBytes($"{parts[0]}.{parts[1]}")))}",
         };
         Assert.Equal(HttpStatusCode.Unauthorized, await MeAsync(server, token));
     }
@@ -291,7 +334,11 @@ public sealed class SessionTests
     {
         using var data = new TestFolder();
         Signed signed;
-        await using (var server = await TestServer.StartAsync(data: data.Path)) signed = await server.SignInAsync();
+        await using (var server = await TestServer.StartAsync(data: data.Path))
+        {
+            signed = await server.SignInAsync();
+        }
+
         File.Delete(data.File("signing.key"));
 
         await using var again = await TestServer.StartAsync(data: data.Path);
@@ -299,7 +346,11 @@ public sealed class SessionTests
         // By its name the cookie is another server's now; by its content it is worth nothing either.
         using var ignored = await again.SendAsync(HttpMethod.Post, "/api/auth/refresh", cookie: signed.RefreshCookie);
         Assert.Equal(HttpStatusCode.NoContent, ignored.StatusCode);
-        using var refreshed = await again.SendAsync(HttpMethod.Post, "/api/auth/refresh", cookie: $"{again.Services.GetRequiredService<Cookies>().Refresh}={signed.Refresh}");
+        using var refreshed = await again.SendAsync(
+            HttpMethod.Post,
+            "/api/auth/refresh",
+            cookie: $"{again.Services.GetRequiredService<Cookies>().Refresh}={signed.Refresh}"
+        );
         await Problem.Is(HttpStatusCode.Unauthorized, "SESSION_ENDED", refreshed);
         await again.SignInAsync();
     }
@@ -335,8 +386,21 @@ public sealed class SessionTests
         await MeAsync(server, next.Access);
         var lines = server.Log.All.Where(l => !l.StartsWith("Trace", StringComparison.Ordinal)).ToList();
         Assert.NotEmpty(lines);
-        foreach (var secret in (string[])[TestServer.Password, "my secret pass", signed.Access, signed.Refresh, signed.Hub, next.Access, next.Refresh])
+        foreach (
+            var secret in (string[])
+                [
+                    TestServer.Password,
+                    "my secret pass",
+                    signed.Access,
+                    signed.Refresh,
+                    signed.Hub,
+                    next.Access,
+                    next.Refresh,
+                ]
+        )
+        {
             Assert.DoesNotContain(lines, l => l.Contains(secret, StringComparison.Ordinal));
+        }
     }
 
     private static object? Execute(TestFolder data, string sql)
@@ -357,7 +421,14 @@ public sealed class SessionTests
     private static async Task<HttpStatusCode> MeAsync(TestServer server, string access)
     {
         using var me = await server.SendAsync(HttpMethod.Get, "/api/auth/me", access);
-        if (me.IsSuccessStatusCode) Assert.Equal("admin", (await me.Content.ReadFromJsonAsync<JsonElement>(Stop)).GetProperty("user").GetString());
+        if (me.IsSuccessStatusCode)
+        {
+            Assert.Equal(
+                "admin",
+                (await me.Content.ReadFromJsonAsync<JsonElement>(Stop)).GetProperty("user").GetString()
+            );
+        }
+
         return me.StatusCode;
     }
 }

@@ -79,7 +79,11 @@ public sealed class SignInTests
         await using var server = await TestServer.StartAsync(password: null);
         using var answer = await server.LoginAsync();
         var problem = await Problem.Is(HttpStatusCode.Conflict, "NO_ACCOUNT", answer);
-        Assert.Contains("JARVIS_ADMIN_PASSWORD_FILE", problem.GetProperty("detail").GetString(), StringComparison.Ordinal);
+        Assert.Contains(
+            "JARVIS_ADMIN_PASSWORD_FILE",
+            problem.GetProperty("detail").GetString(),
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]
@@ -97,7 +101,10 @@ public sealed class SignInTests
     {
         using var data = new TestFolder();
         Signed before;
-        await using (var server = await TestServer.StartAsync(data: data.Path)) before = await server.SignInAsync();
+        await using (var server = await TestServer.StartAsync(data: data.Path))
+        {
+            before = await server.SignInAsync();
+        }
 
         await using var again = await TestServer.StartAsync(data: data.Path, password: "another password");
         using var old = await again.LoginAsync();
@@ -112,7 +119,10 @@ public sealed class SignInTests
     {
         using var data = new TestFolder();
         Signed before;
-        await using (var server = await TestServer.StartAsync(data: data.Path)) before = await server.SignInAsync();
+        await using (var server = await TestServer.StartAsync(data: data.Path))
+        {
+            before = await server.SignInAsync();
+        }
 
         await using var again = await TestServer.StartAsync(data: data.Path);
         await again.SignInAsync();
@@ -137,7 +147,11 @@ public sealed class SignInTests
         Assert.True(signed.Body.GetProperty("emergency").GetBoolean());
         using var me = await server.SendAsync(HttpMethod.Get, "/api/auth/me", signed.Access);
         Assert.True((await me.Content.ReadFromJsonAsync<JsonElement>(Stop)).GetProperty("emergency").GetBoolean());
-        using var refreshed = await server.SendAsync(HttpMethod.Post, "/api/auth/refresh", cookie: signed.RefreshCookie);
+        using var refreshed = await server.SendAsync(
+            HttpMethod.Post,
+            "/api/auth/refresh",
+            cookie: signed.RefreshCookie
+        );
         Assert.Equal(HttpStatusCode.OK, refreshed.StatusCode);
     }
 
@@ -148,11 +162,20 @@ public sealed class SignInTests
         await using (var server = await TestServer.StartAsync(data: data.Path))
         {
             var signed = await server.SignInAsync();
-            using var changed = await server.SendAsync(HttpMethod.Post, "/api/auth/password", new { current = TestServer.Password, next = "chosen by hand" }, signed.Access);
+            using var changed = await server.SendAsync(
+                HttpMethod.Post,
+                "/api/auth/password",
+                new { current = TestServer.Password, next = "chosen by hand" },
+                signed.Access
+            );
             Assert.Equal(HttpStatusCode.NoContent, changed.StatusCode);
         }
 
-        await using (var again = await TestServer.StartAsync(data: data.Path)) await again.SignInAsync(password: "chosen by hand");
+        await using (var again = await TestServer.StartAsync(data: data.Path))
+        {
+            await again.SignInAsync(password: "chosen by hand");
+        }
+
         await using var last = await TestServer.StartAsync(data: data.Path, password: "another in the file");
         await last.SignInAsync(password: "another in the file");
     }
@@ -162,14 +185,19 @@ public sealed class SignInTests
     {
         using var data = new TestFolder();
         await using var server = await TestServer.StartAsync(data: data.Path, adjust: b =>
-            b.Services.PostConfigure<PasswordHasherOptions>(o => o.IterationCount = AuthSetup.PasswordIterations));
+            b.Services.PostConfigure<PasswordHasherOptions>(o => o.IterationCount = AuthSetup.PasswordIterations)
+        );
         await server.SignInAsync();
 
         var account = await server.Services.GetRequiredService<AuthStore>().FindAccountAsync("admin", Stop);
         var hash = Convert.FromBase64String(account!.PasswordHash);
         Assert.Equal(1, hash[0]);
         Assert.Equal(2u, System.Buffers.Binary.BinaryPrimitives.ReadUInt32BigEndian(hash.AsSpan(1)));
-        Assert.InRange(System.Buffers.Binary.BinaryPrimitives.ReadUInt32BigEndian(hash.AsSpan(5)), 210_000u, 10_000_000u);
+        Assert.InRange(
+            System.Buffers.Binary.BinaryPrimitives.ReadUInt32BigEndian(hash.AsSpan(5)),
+            210_000u,
+            10_000_000u
+        );
     }
 
     [Fact]
@@ -179,7 +207,13 @@ public sealed class SignInTests
         await using var server = await TestServer.StartAsync(data: data.Path);
         await server.SignInAsync();
         Assert.Equal(32, new FileInfo(data.File("signing.key")).Length);
-        if (!OperatingSystem.IsWindows()) Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(data.File("signing.key")));
+        if (!OperatingSystem.IsWindows())
+        {
+            Assert.Equal(
+                UnixFileMode.UserRead | UnixFileMode.UserWrite,
+                File.GetUnixFileMode(data.File("signing.key"))
+            );
+        }
     }
 
     [Fact]
@@ -187,13 +221,24 @@ public sealed class SignInTests
     {
         using var data = new TestFolder();
         Signed signed;
-        await using (var server = await TestServer.StartAsync(data: data.Path)) signed = await server.SignInAsync();
+        await using (var server = await TestServer.StartAsync(data: data.Path))
+        {
+            signed = await server.SignInAsync();
+        }
+
         foreach (var file in Directory.GetFiles(data.Path))
         {
             var text = Encoding.Latin1.GetString(await File.ReadAllBytesAsync(file, Stop));
             foreach (var secret in (string[])[TestServer.Password, signed.Access, signed.Refresh, signed.Hub])
+            {
                 Assert.DoesNotContain(secret, text, StringComparison.Ordinal);
-            Assert.DoesNotContain(Encoding.Latin1.GetString(System.Buffers.Text.Base64Url.DecodeFromChars(signed.Refresh)[20..]), text, StringComparison.Ordinal);
+            }
+
+            Assert.DoesNotContain(
+                Encoding.Latin1.GetString(System.Buffers.Text.Base64Url.DecodeFromChars(signed.Refresh)[20..]),
+                text,
+                StringComparison.Ordinal
+            );
         }
     }
 }

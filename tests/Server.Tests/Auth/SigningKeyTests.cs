@@ -20,18 +20,29 @@ public sealed class SigningKeyTests
         using var folder = new TestFolder();
         var file = folder.File("signing.key");
         var first = SigningKey.At(file);
-        if (!OperatingSystem.IsWindows()) File.SetUnixFileMode(file, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.GroupRead);
+        if (!OperatingSystem.IsWindows())
+        {
+            File.SetUnixFileMode(file, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.GroupRead);
+        }
+
         var second = SigningKey.At(file);
         Assert.Null(second.Trouble);
         Assert.Equal(first.ForAccessTokens(), second.ForAccessTokens());
-        if (!OperatingSystem.IsWindows()) Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(file));
+        if (!OperatingSystem.IsWindows())
+        {
+            Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(file));
+        }
     }
 
     [Fact]
     public async Task A_server_that_cannot_keep_anything_starts_and_lets_the_administrator_in()
     {
         using var folder = new TestFolder();
-        await File.WriteAllTextAsync(folder.File("blocked"), "a file where a folder should be", TestContext.Current.CancellationToken);
+        await File.WriteAllTextAsync(
+            folder.File("blocked"),
+            "a file where a folder should be",
+            TestContext.Current.CancellationToken
+        );
         await using var server = await TestServer.StartAsync(data: Path.Combine(folder.File("blocked"), "data"));
         var signed = await server.SignInAsync();
         using var answer = await server.SendAsync(HttpMethod.Get, "/api/clusters", bearer: signed.Access);

@@ -18,7 +18,17 @@ public sealed class UsersTests
     {
         await using var server = await TestServer.StartAsync();
         var admin = await server.SignInAsync();
-        using var added = await server.SendAsync(HttpMethod.Post, "/api/users", new { name = "ops", role = "operator", password = "some password" }, admin.Access);
+        using var added = await server.SendAsync(
+            HttpMethod.Post,
+            "/api/users",
+            new
+            {
+                name = "ops",
+                role = "operator",
+                password = "some password",
+            },
+            admin.Access
+        );
         Assert.Equal(HttpStatusCode.Created, added.StatusCode);
         Assert.Equal("/api/users/ops", added.Headers.Location?.ToString());
         server.Time.Advance(TimeSpan.FromMinutes(1));
@@ -49,7 +59,17 @@ public sealed class UsersTests
     {
         await using var server = await TestServer.StartAsync();
         var admin = await server.SignInAsync();
-        using var answer = await server.SendAsync(HttpMethod.Post, "/api/users", new { name, role, password }, admin.Access);
+        using var answer = await server.SendAsync(
+            HttpMethod.Post,
+            "/api/users",
+            new
+            {
+                name,
+                role,
+                password,
+            },
+            admin.Access
+        );
         var problem = await Problem.Is(HttpStatusCode.BadRequest, "VALIDATION_FAILED", answer);
         Assert.True(problem.GetProperty("errors").TryGetProperty(field, out _), problem.ToString());
     }
@@ -59,9 +79,24 @@ public sealed class UsersTests
     {
         await using var server = await TestServer.StartAsync();
         var admin = await server.SignInAsync();
-        using var taken = await server.SendAsync(HttpMethod.Post, "/api/users", new { name = "admin", role = "viewer", password = "some password" }, admin.Access);
+        using var taken = await server.SendAsync(
+            HttpMethod.Post,
+            "/api/users",
+            new
+            {
+                name = "admin",
+                role = "viewer",
+                password = "some password",
+            },
+            admin.Access
+        );
         await Problem.Is(HttpStatusCode.Conflict, "USER_EXISTS", taken);
-        using var changed = await server.SendAsync(HttpMethod.Patch, "/api/users/nobody", new { role = "viewer" }, admin.Access);
+        using var changed = await server.SendAsync(
+            HttpMethod.Patch,
+            "/api/users/nobody",
+            new { role = "viewer" },
+            admin.Access
+        );
         await Problem.Is(HttpStatusCode.NotFound, "USER_UNKNOWN", changed);
         using var removed = await server.SendAsync(HttpMethod.Delete, "/api/users/nobody", admin.Access);
         await Problem.Is(HttpStatusCode.NotFound, "USER_UNKNOWN", removed);
@@ -72,7 +107,12 @@ public sealed class UsersTests
     {
         await using var server = await TestServer.StartAsync();
         var admin = await server.SignInAsync();
-        using var demoted = await server.SendAsync(HttpMethod.Patch, "/api/users/admin", new { role = "viewer", password = "some password" }, admin.Access);
+        using var demoted = await server.SendAsync(
+            HttpMethod.Patch,
+            "/api/users/admin",
+            new { role = "viewer", password = "some password" },
+            admin.Access
+        );
         await Problem.Is(HttpStatusCode.Conflict, "LAST_ADMIN", demoted);
         using var removed = await server.SendAsync(HttpMethod.Delete, "/api/users/admin", admin.Access);
         await Problem.Is(HttpStatusCode.Conflict, "LAST_ADMIN", removed);
@@ -81,10 +121,15 @@ public sealed class UsersTests
         await server.AddAccountAsync("second", Role.Admin, "some password");
         var both = await Task.WhenAll(
             server.SendAsync(HttpMethod.Patch, "/api/users/admin", new { role = "viewer" }, admin.Access),
-            server.SendAsync(HttpMethod.Delete, "/api/users/second", admin.Access));
+            server.SendAsync(HttpMethod.Delete, "/api/users/second", admin.Access)
+        );
         Assert.Contains(both, a => a.StatusCode is HttpStatusCode.Conflict or HttpStatusCode.Unauthorized);
         Assert.Contains(both, a => a.IsSuccessStatusCode);
-        foreach (var answer in both) answer.Dispose();
+        foreach (var answer in both)
+        {
+            answer.Dispose();
+        }
+
         var left = await server.Services.GetRequiredService<AuthStore>().AccountsAsync(Stop);
         Assert.Single(left, a => a.Role == Role.Admin);
     }
@@ -93,24 +138,39 @@ public sealed class UsersTests
     [InlineData("PATCH", "{\"role\":\"operator\"}")]
     [InlineData("PATCH", "{\"password\":\"another password\"}")]
     [InlineData("DELETE", null)]
-    public async Task A_change_of_an_account_ends_its_sessions_and_closes_its_hubs_within_a_second(string method, string? body)
+    public async Task A_change_of_an_account_ends_its_sessions_and_closes_its_hubs_within_a_second(
+        string method,
+        string? body
+    )
     {
         await using var server = await TestServer.StartAsync();
         var admin = await server.SignInAsync();
         await server.AddAccountAsync("somebody", Role.Viewer, "some password");
-        var (one, two) = (await server.SignInAsync("somebody", "some password"), await server.SignInAsync("somebody", "some password"));
+        var (one, two) = (
+            await server.SignInAsync("somebody", "some password"),
+            await server.SignInAsync("somebody", "some password")
+        );
         await using var hub = await HubSocket.OpenAsync(server, one.HubCookie);
 
         using var changed = body is null
             ? await server.SendAsync(HttpMethod.Delete, "/api/users/somebody", admin.Access)
-            : await server.SendAsync(new HttpMethod(method), "/api/users/somebody", JsonElement.Parse(body), admin.Access);
+            : await server.SendAsync(
+                new HttpMethod(method),
+                "/api/users/somebody",
+                JsonElement.Parse(body),
+                admin.Access
+            );
         Assert.True(changed.IsSuccessStatusCode);
         await hub.ClosesWithinASecondAsync();
         foreach (var signed in (Signed[])[one, two])
         {
             using var me = await server.SendAsync(HttpMethod.Get, "/api/auth/me", signed.Access);
             await Problem.Is(HttpStatusCode.Unauthorized, "NOT_SIGNED_IN", me);
-            using var refreshed = await server.SendAsync(HttpMethod.Post, "/api/auth/refresh", cookie: signed.RefreshCookie);
+            using var refreshed = await server.SendAsync(
+                HttpMethod.Post,
+                "/api/auth/refresh",
+                cookie: signed.RefreshCookie
+            );
             await Problem.Is(HttpStatusCode.Unauthorized, "SESSION_ENDED", refreshed);
         }
 
@@ -121,18 +181,28 @@ public sealed class UsersTests
     public async Task A_sign_in_under_way_while_the_account_is_changed_does_not_keep_the_old_role()
     {
         var slow = new SlowHasher();
-        await using var server = await TestServer.StartAsync(adjust: b => b.Services.Replace(ServiceDescriptor.Singleton<IPasswordHasher<Account>>(slow)));
+        await using var server = await TestServer.StartAsync(adjust: b =>
+            b.Services.Replace(ServiceDescriptor.Singleton<IPasswordHasher<Account>>(slow))
+        );
         var admin = await server.SignInAsync();
         await server.AddAccountAsync("somebody", Role.Admin, "some password");
         slow.Hold("somebody");
         var signing = server.LoginAsync("somebody", "some password");
         await slow.Checking.WaitAsync(Stop);
-        using var changed = await server.SendAsync(HttpMethod.Patch, "/api/users/somebody", new { role = "viewer" }, admin.Access);
+        using var changed = await server.SendAsync(
+            HttpMethod.Patch,
+            "/api/users/somebody",
+            new { role = "viewer" },
+            admin.Access
+        );
         Assert.Equal(HttpStatusCode.OK, changed.StatusCode);
         slow.Release();
         using var answer = await signing;
         await Problem.Is(HttpStatusCode.Unauthorized, "LOGIN_REFUSED", answer);
-        Assert.Equal("viewer", (await server.SignInAsync("somebody", "some password")).Body.GetProperty("role").GetString());
+        Assert.Equal(
+            "viewer",
+            (await server.SignInAsync("somebody", "some password")).Body.GetProperty("role").GetString()
+        );
         Assert.Equal(1, (await GetAsync(server, "/api/users", admin))[1].GetProperty("sessions").GetInt32());
     }
 
@@ -141,7 +211,12 @@ public sealed class UsersTests
     {
         await using var server = await TestServer.StartAsync();
         var admin = await server.SignInAsync();
-        using var changed = await server.SendAsync(HttpMethod.Patch, "/api/users/admin", new { role = "admin" }, admin.Access);
+        using var changed = await server.SendAsync(
+            HttpMethod.Patch,
+            "/api/users/admin",
+            new { role = "admin" },
+            admin.Access
+        );
         Assert.Equal(HttpStatusCode.OK, changed.StatusCode);
         await GetAsync(server, "/api/users", admin);
     }
@@ -152,7 +227,12 @@ public sealed class UsersTests
         await using var server = await TestServer.StartAsync();
         var (here, there) = (await server.SignInAsync(), await server.SignInAsync());
         await using var hub = await HubSocket.OpenAsync(server, there.HubCookie);
-        using var changed = await server.SendAsync(HttpMethod.Post, "/api/auth/password", new { current = TestServer.Password, next = "the next password" }, here.Access);
+        using var changed = await server.SendAsync(
+            HttpMethod.Post,
+            "/api/auth/password",
+            new { current = TestServer.Password, next = "the next password" },
+            here.Access
+        );
         Assert.Equal(HttpStatusCode.NoContent, changed.StatusCode);
         await hub.ClosesWithinASecondAsync();
         await GetAsync(server, "/api/auth/me", here);
@@ -171,11 +251,21 @@ public sealed class UsersTests
         var signed = await server.SignInAsync();
         for (var i = 0; i < 2; i++)
         {
-            using var wrong = await server.SendAsync(HttpMethod.Post, "/api/auth/password", new { current = "wrong", next = "the next password" }, signed.Access);
+            using var wrong = await server.SendAsync(
+                HttpMethod.Post,
+                "/api/auth/password",
+                new { current = "wrong", next = "the next password" },
+                signed.Access
+            );
             await Problem.Is(HttpStatusCode.Forbidden, "PASSWORD_WRONG", wrong);
         }
 
-        using var right = await server.SendAsync(HttpMethod.Post, "/api/auth/password", new { current = TestServer.Password, next = "the next password" }, signed.Access);
+        using var right = await server.SendAsync(
+            HttpMethod.Post,
+            "/api/auth/password",
+            new { current = TestServer.Password, next = "the next password" },
+            signed.Access
+        );
         await Problem.Is(HttpStatusCode.TooManyRequests, "LOGIN_THROTTLED", right);
     }
 
@@ -190,7 +280,16 @@ public sealed class UsersTests
     internal static async Task SeesAsync(TestServer server, string type, string? actor, string? summary)
     {
         var events = server.Services.GetRequiredService<EventLog>();
-        await events.AppendAsync(new() { Type = "test.marker", Severity = Severity.Info, Source = Source.System, Summary = "marker" }, Stop);
+        await events.AppendAsync(
+            new()
+            {
+                Type = "test.marker",
+                Severity = Severity.Info,
+                Source = Source.System,
+                Summary = "marker",
+            },
+            Stop
+        );
         var found = await events.ReadAsync(new EventQuery { Type = type }, Stop);
         Assert.Contains(found.Items, e => e.What.Actor == actor && (summary is null || e.What.Summary == summary));
     }
@@ -215,7 +314,11 @@ public sealed class UsersTests
 
         public string HashPassword(Account user, string password) => _real.HashPassword(user, password);
 
-        public PasswordVerificationResult VerifyHashedPassword(Account user, string hashedPassword, string providedPassword)
+        public PasswordVerificationResult VerifyHashedPassword(
+            Account user,
+            string hashedPassword,
+            string providedPassword
+        )
         {
             if (user.Name == _held)
             {

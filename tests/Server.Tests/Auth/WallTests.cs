@@ -15,19 +15,41 @@ public sealed class WallTests
         var admin = await server.SignInAsync();
         var (id, token) = await AddAsync(server, admin, new { name = "Kitchen" });
         var wall = await SignInAsync(server, token);
-        Assert.Equal(("viewer", "wall:Kitchen", true, false), (
-            wall.Body.GetProperty("role").GetString(), wall.Body.GetProperty("user").GetString(),
-            wall.Body.GetProperty("wall").GetBoolean(), wall.Body.GetProperty("emergency").GetBoolean()));
+        Assert.Equal(
+            ("viewer", "wall:Kitchen", true, false),
+            (
+                wall.Body.GetProperty("role").GetString(),
+                wall.Body.GetProperty("user").GetString(),
+                wall.Body.GetProperty("wall").GetBoolean(),
+                wall.Body.GetProperty("emergency").GetBoolean()
+            )
+        );
 
         await UsersTests.GetAsync(server, "/api/clusters", wall);
         Assert.True((await UsersTests.GetAsync(server, "/api/auth/me", wall)).GetProperty("wall").GetBoolean());
         Assert.Equal(1, (await UsersTests.GetAsync(server, "/api/auth/sessions", wall)).GetArrayLength());
-        using var negotiated = await server.SendAsync(HttpMethod.Post, "/hubs/cluster/negotiate?negotiateVersion=1", cookie: wall.HubCookie);
+        using var negotiated = await server.SendAsync(
+            HttpMethod.Post,
+            "/hubs/cluster/negotiate?negotiateVersion=1",
+            cookie: wall.HubCookie
+        );
         Assert.Equal(HttpStatusCode.OK, negotiated.StatusCode);
-        foreach (var (method, path) in ((HttpMethod, string)[])
-                 [(HttpMethod.Post, "/api/auth/password"), (HttpMethod.Delete, "/api/auth/sessions"), (HttpMethod.Get, "/api/auth/sessions?all=true"), (HttpMethod.Get, "/api/wall")])
+        foreach (
+            var (method, path) in ((HttpMethod, string)[])
+                [
+                    (HttpMethod.Post, "/api/auth/password"),
+                    (HttpMethod.Delete, "/api/auth/sessions"),
+                    (HttpMethod.Get, "/api/auth/sessions?all=true"),
+                    (HttpMethod.Get, "/api/wall"),
+                ]
+        )
         {
-            using var refused = await server.SendAsync(method, path, new { current = token, next = "some password" }, wall.Access);
+            using var refused = await server.SendAsync(
+                method,
+                path,
+                new { current = token, next = "some password" },
+                wall.Access
+            );
             await Problem.Is(HttpStatusCode.Forbidden, "FORBIDDEN", refused);
         }
 
@@ -37,8 +59,14 @@ public sealed class WallTests
         Assert.True(renewed.Body.GetProperty("wall").GetBoolean());
         admin = await server.SignInAsync();
         var listed = Assert.Single((await UsersTests.GetAsync(server, "/api/wall", admin)).EnumerateArray());
-        Assert.Equal((id, server.Time.GetUtcNow(), JsonValueKind.Null), (
-            listed.GetProperty("id").GetString(), listed.GetProperty("usedAt").GetDateTimeOffset(), listed.GetProperty("expiresAt").ValueKind));
+        Assert.Equal(
+            (id, server.Time.GetUtcNow(), JsonValueKind.Null),
+            (
+                listed.GetProperty("id").GetString(),
+                listed.GetProperty("usedAt").GetDateTimeOffset(),
+                listed.GetProperty("expiresAt").ValueKind
+            )
+        );
         var all = await UsersTests.GetAsync(server, "/api/auth/sessions?all=true", admin);
         Assert.Single(all.EnumerateArray(), s => s.GetProperty("wall").GetBoolean());
         await UsersTests.SeesAsync(server, "wall.added", "admin", "admin added the wall token Kitchen");
@@ -99,11 +127,25 @@ public sealed class WallTests
         }
 
         foreach (var file in Directory.GetFiles(data.Path))
-            Assert.DoesNotContain(token, System.Text.Encoding.Latin1.GetString(await File.ReadAllBytesAsync(file, Stop)), StringComparison.Ordinal);
+        {
+            Assert.DoesNotContain(
+                token,
+                System.Text.Encoding.Latin1.GetString(await File.ReadAllBytesAsync(file, Stop)),
+                StringComparison.Ordinal
+            );
+        }
+
         await using var again = await TestServer.StartAsync(data: data.Path);
         using var refreshed = await again.SendAsync(HttpMethod.Post, "/api/auth/refresh", cookie: wall.RefreshCookie);
         var body = (await Signed.ReadAsync(refreshed)).Body;
-        Assert.Equal(("viewer", "wall:Kitchen", true), (body.GetProperty("role").GetString(), body.GetProperty("user").GetString(), body.GetProperty("wall").GetBoolean()));
+        Assert.Equal(
+            ("viewer", "wall:Kitchen", true),
+            (
+                body.GetProperty("role").GetString(),
+                body.GetProperty("user").GetString(),
+                body.GetProperty("wall").GetBoolean()
+            )
+        );
     }
 
     [Fact]

@@ -14,13 +14,22 @@ public sealed class AuditVerifyTests : IDisposable
         await using (var server = await TestServer.StartAsync(data: _folder.Path))
         {
             var signed = await server.SignInAsync();
-            using var set = await server.SendAsync(HttpMethod.Put, "/api/monitor/killswitch", new { active = true }, signed.Access);
+            using var set = await server.SendAsync(
+                HttpMethod.Put,
+                "/api/monitor/killswitch",
+                new { active = true },
+                signed.Access
+            );
             set.EnsureSuccessStatusCode();
             var running = await Run.WithInput("", "audit", "verify", "--data", _folder.Path);
             Assert.Equal((0, "The audit is whole: 1 rows, the texts of 0 deleted.\n"), (running.Code, running.Output));
         }
 
-        await using (var connection = new SqliteConnection(new SqliteConnectionStringBuilder { DataSource = _folder.File("safety.db"), Pooling = false }.ToString()))
+        await using (
+            var connection = new SqliteConnection(
+                new SqliteConnectionStringBuilder { DataSource = _folder.File("safety.db"), Pooling = false }.ToString()
+            )
+        )
         {
             await connection.OpenAsync(TestContext.Current.CancellationToken);
             using var change = connection.CreateCommand();

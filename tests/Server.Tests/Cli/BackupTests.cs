@@ -28,8 +28,18 @@ public sealed class BackupTests : IDisposable
     public async Task A_copy_made_while_everything_is_written_starts_as_the_server_was()
     {
         Signed signed;
-        long before, after;
-        await using (var server = await TestServer.StartAsync([("Server:Address", "0.0.0.0"), ("Tls:Names:0", "jarvis.test")], Data)) await FillAsync(server);
+        long before,
+            after;
+        await using (
+            var server = await TestServer.StartAsync(
+                [("Server:Address", "0.0.0.0"), ("Tls:Names:0", "jarvis.test")],
+                Data
+            )
+        )
+        {
+            await FillAsync(server);
+        }
+
         await using (var server = await TestServer.StartAsync(data: Data))
         {
             await server.AddAccountAsync("vera", Role.Viewer, "her own password");
@@ -48,8 +58,15 @@ public sealed class BackupTests : IDisposable
             Assert.Contains("keep it as you keep a private key", run.Output, StringComparison.Ordinal);
         }
 
-        if (!OperatingSystem.IsWindows()) Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(Archive));
-        Assert.Equal(["copy.tar.gz", "data"], Directory.EnumerateFileSystemEntries(_folder.Path).Select(Path.GetFileName).Order(StringComparer.Ordinal));
+        if (!OperatingSystem.IsWindows())
+        {
+            Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(Archive));
+        }
+
+        Assert.Equal(
+            ["copy.tar.gz", "data"],
+            Directory.EnumerateFileSystemEntries(_folder.Path).Select(Path.GetFileName).Order(StringComparer.Ordinal)
+        );
         var elsewhere = _folder.File("elsewhere");
         Assert.Equal(0, (await Run.Of("restore", Archive, "--data", elsewhere)).Code);
         var kept = Rows(Path.Combine(elsewhere, "events.db"), "SELECT id, hex(hash) FROM events ORDER BY id");
@@ -58,9 +75,16 @@ public sealed class BackupTests : IDisposable
         Assert.Equal(written.Take(kept.Count), kept);
 
         await using var restored = await TestServer.StartAsync(data: elsewhere, password: null);
-        using var renewed = await restored.SendAsync(HttpMethod.Post, "/api/auth/refresh", cookie: signed.RefreshCookie);
+        using var renewed = await restored.SendAsync(
+            HttpMethod.Post,
+            "/api/auth/refresh",
+            cookie: signed.RefreshCookie
+        );
         Assert.Equal(HttpStatusCode.OK, renewed.StatusCode);
-        Assert.Equal("vera", (await restored.SignInAsync("vera", "her own password")).Body.GetProperty("user").GetString());
+        Assert.Equal(
+            "vera",
+            (await restored.SignInAsync("vera", "her own password")).Body.GetProperty("user").GetString()
+        );
         var log = restored.Services.GetRequiredService<EventLog>();
         var verified = await log.VerifyAsync(Stop);
         Assert.True(verified.Ok, verified.Why);
@@ -81,34 +105,75 @@ public sealed class BackupTests : IDisposable
     [Fact]
     public async Task A_pipe_that_the_demo_left_does_not_hold_a_copy_up()
     {
-        await using (await TestServer.StartAsync(data: Data))
-        {
-        }
+        await using (await TestServer.StartAsync(data: Data)) { }
 
         var pipes = Directory.CreateDirectory(Path.Combine(Data, "demo", "ssh"));
-        using (var made = System.Diagnostics.Process.Start("mkfifo", [Path.Combine(pipes.FullName, "life")])) await made.WaitForExitAsync(Stop);
+        using (var made = System.Diagnostics.Process.Start("mkfifo", [Path.Combine(pipes.FullName, "life")]))
+        {
+            await made.WaitForExitAsync(Stop);
+        }
 
-        Assert.Equal(0, (await Run.Of("backup", Archive, "--data", Data).WaitAsync(TimeSpan.FromSeconds(30), Stop)).Code);
+        Assert.Equal(
+            0,
+            (await Run.Of("backup", Archive, "--data", Data).WaitAsync(TimeSpan.FromSeconds(30), Stop)).Code
+        );
     }
 
     [Fact]
     public async Task Every_row_every_file_and_every_mode_comes_back()
     {
-        await using (var server = await TestServer.StartAsync([("Server:Address", "0.0.0.0"), ("Demo:Scenario", "homelab")], Data)) await FillAsync(server);
+        await using (
+            var server = await TestServer.StartAsync(
+                [("Server:Address", "0.0.0.0"), ("Demo:Scenario", "homelab")],
+                Data
+            )
+        )
+        {
+            await FillAsync(server);
+        }
+
         Directory.CreateDirectory(Path.Combine(Data, "secrets"));
         await File.WriteAllTextAsync(Path.Combine(Data, "secrets", "token-lab"), "jarvis@pve!watch=0", Stop);
-        if (!OperatingSystem.IsWindows()) File.SetUnixFileMode(Path.Combine(Data, "secrets", "token-lab"), UnixFileMode.UserRead);
+        if (!OperatingSystem.IsWindows())
+        {
+            File.SetUnixFileMode(Path.Combine(Data, "secrets", "token-lab"), UnixFileMode.UserRead);
+        }
+
         var before = Picture(Data);
-        Assert.Superset(new HashSet<string> { "events.db", "history.db", "jarvis.db", "safety.db", "safety.key", "events.key", "signing.key", "tls/ca.pem", "tls/ca.key", "demo/token", "secrets/token-lab" }, before.Keys.ToHashSet());
+        Assert.Superset(
+            new HashSet<string>
+            {
+                "events.db",
+                "history.db",
+                "jarvis.db",
+                "safety.db",
+                "safety.key",
+                "events.key",
+                "signing.key",
+                "tls/ca.pem",
+                "tls/ca.key",
+                "demo/token",
+                "secrets/token-lab",
+            },
+            before.Keys.ToHashSet()
+        );
 
         Assert.Equal(0, (await Run.Of("backup", Archive, "--data", Data)).Code);
         var elsewhere = _folder.File("a/b/elsewhere");
         Directory.CreateDirectory(_folder.File("a/b"));
         Assert.Equal(0, (await Run.Of("restore", Archive, "--data", elsewhere + "/")).Code);
         Assert.Equal(before, Picture(elsewhere));
-        foreach (var folder in Directory.EnumerateDirectories(elsewhere, "*", SearchOption.AllDirectories).Append(elsewhere))
+        foreach (
+            var folder in Directory.EnumerateDirectories(elsewhere, "*", SearchOption.AllDirectories).Append(elsewhere)
+        )
         {
-            if (!OperatingSystem.IsWindows()) Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute, File.GetUnixFileMode(folder));
+            if (!OperatingSystem.IsWindows())
+            {
+                Assert.Equal(
+                    UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute,
+                    File.GetUnixFileMode(folder)
+                );
+            }
         }
     }
 
@@ -137,7 +202,10 @@ public sealed class BackupTests : IDisposable
         var run = await Run.Of("restore", Archive, "--data", Data, "--replace");
         Assert.Equal(1, run.Code);
         Assert.Contains("a server is using", run.Error, StringComparison.Ordinal);
-        Assert.Equal(["copy.tar.gz", "data"], Directory.EnumerateFileSystemEntries(_folder.Path).Select(Path.GetFileName).Order(StringComparer.Ordinal));
+        Assert.Equal(
+            ["copy.tar.gz", "data"],
+            Directory.EnumerateFileSystemEntries(_folder.Path).Select(Path.GetFileName).Order(StringComparer.Ordinal)
+        );
     }
 
     [Theory]
@@ -171,7 +239,10 @@ public sealed class BackupTests : IDisposable
         Assert.Equal(1, run.Code);
         Assert.StartsWith("jarvis: nothing is restored: ", run.Error, StringComparison.Ordinal);
         Assert.Equal(before, Picture(Data));
-        Assert.Equal(["copy.tar.gz", "data"], Directory.EnumerateFileSystemEntries(_folder.Path).Select(Path.GetFileName).Order(StringComparer.Ordinal));
+        Assert.Equal(
+            ["copy.tar.gz", "data"],
+            Directory.EnumerateFileSystemEntries(_folder.Path).Select(Path.GetFileName).Order(StringComparer.Ordinal)
+        );
     }
 
     [Fact]
@@ -182,21 +253,41 @@ public sealed class BackupTests : IDisposable
         Assert.Contains("is there already", again.Error, StringComparison.Ordinal);
         Assert.Equal(0, (await Run.Of("backup", _folder.Path, "--data", Data)).Code);
         Assert.Single(Directory.EnumerateFiles(_folder.Path, "jarvis-????????-??????.tar.gz"));
-        Assert.Contains("lies in the data folder itself", (await Run.Of("backup", Path.Combine(Data, "x.tar.gz"), "--data", Data)).Error, StringComparison.Ordinal);
-        Assert.Contains("there is no folder", (await Run.Of("backup", _folder.File("none/x.tar.gz"), "--data", Data)).Error, StringComparison.Ordinal);
-        Assert.Contains("there is no data folder", (await Run.Of("backup", _folder.Path, "--data", _folder.File("none"))).Error, StringComparison.Ordinal);
+        Assert.Contains(
+            "lies in the data folder itself",
+            (await Run.Of("backup", Path.Combine(Data, "x.tar.gz"), "--data", Data)).Error,
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "there is no folder",
+            (await Run.Of("backup", _folder.File("none/x.tar.gz"), "--data", Data)).Error,
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "there is no data folder",
+            (await Run.Of("backup", _folder.Path, "--data", _folder.File("none"))).Error,
+            StringComparison.Ordinal
+        );
     }
 
     private async Task MakeAsync()
     {
-        await using (var server = await TestServer.StartAsync(data: Data)) await FillAsync(server);
+        await using (var server = await TestServer.StartAsync(data: Data))
+        {
+            await FillAsync(server);
+        }
+
         Assert.Equal(0, (await Run.Of("backup", Archive, "--data", Data)).Code);
     }
 
     private static async Task FillAsync(TestServer server)
     {
         var events = server.Services.GetRequiredService<EventLog>();
-        for (var i = 0; i < 50; i++) await events.AppendAsync(LogFixture.Some($"Event {i}", target: $"guest/{i}"), Stop);
+        for (var i = 0; i < 50; i++)
+        {
+            await events.AppendAsync(LogFixture.Some($"Event {i}", target: $"guest/{i}"), Stop);
+        }
+
         var history = server.Services.GetRequiredService<MetricHistory>();
         for (var i = 0; i < 30; i++)
         {
@@ -213,7 +304,10 @@ public sealed class BackupTests : IDisposable
         for (var i = 0; !cancellationToken.IsCancellationRequested; i++)
         {
             await events.AppendAsync(LogFixture.Some($"Meanwhile {i}"), Stop);
-            if (i % 50 == 0) await server.AddAccountAsync($"user{i}", Role.Viewer, "a password of some length");
+            if (i % 50 == 0)
+            {
+                await server.AddAccountAsync($"user{i}", Role.Viewer, "a password of some length");
+            }
         }
     }
 
@@ -221,27 +315,58 @@ public sealed class BackupTests : IDisposable
     {
         var changed = _folder.File("changed");
         await using (var from = new TarReader(new GZipStream(File.OpenRead(Archive), CompressionMode.Decompress)))
-        await using (var to = new TarWriter(new GZipStream(File.Create(changed), CompressionLevel.Fastest), TarEntryFormat.Pax))
+        await using (
+            var to = new TarWriter(new GZipStream(File.Create(changed), CompressionLevel.Fastest), TarEntryFormat.Pax)
+        )
         {
             while (await from.GetNextEntryAsync(copyData: true, Stop) is { } entry)
             {
-                if (how == "missing" && entry.Name == "data/signing.key") continue;
+                if (how == "missing" && entry.Name == "data/signing.key")
+                {
+                    continue;
+                }
+
                 var bytes = new MemoryStream();
-                if (entry.DataStream is { } data) await data.CopyToAsync(bytes, Stop);
-                if (how == "changed" && entry.Name == "data/signing.key") bytes.GetBuffer()[0] ^= 1;
+                if (entry.DataStream is { } data)
+                {
+                    await data.CopyToAsync(bytes, Stop);
+                }
+
+                if (how == "changed" && entry.Name == "data/signing.key")
+                {
+                    bytes.GetBuffer()[0] ^= 1;
+                }
+
                 if (entry.Name == BackupManifest.Name)
                 {
                     var text = Encoding.UTF8.GetString(bytes.ToArray());
-                    if (how == "climbing") text = text.Replace("\"signing.key\"", "\"../signing.key\"", StringComparison.Ordinal);
-                    if (how == "newer") text = System.Text.RegularExpressions.Regex.Replace(text, what + "\\d+", what + "1000");
+                    if (how == "climbing")
+                    {
+                        text = text.Replace("\"signing.key\"", "\"../signing.key\"", StringComparison.Ordinal);
+                    }
+
+                    if (how == "newer")
+                    {
+                        text = System.Text.RegularExpressions.Regex.Replace(text, what + "\\d+", what + "1000");
+                    }
+
                     bytes = new(Encoding.UTF8.GetBytes(text));
                 }
 
                 bytes.Position = 0;
-                await to.WriteEntryAsync(new PaxTarEntry(TarEntryType.RegularFile, entry.Name) { DataStream = bytes }, Stop);
+                await to.WriteEntryAsync(
+                    new PaxTarEntry(TarEntryType.RegularFile, entry.Name) { DataStream = bytes },
+                    Stop
+                );
             }
 
-            if (how == "added") await to.WriteEntryAsync(new PaxTarEntry(TarEntryType.RegularFile, "data/extra") { DataStream = new MemoryStream([1]) }, Stop);
+            if (how == "added")
+            {
+                await to.WriteEntryAsync(
+                    new PaxTarEntry(TarEntryType.RegularFile, "data/extra") { DataStream = new MemoryStream([1]) },
+                    Stop
+                );
+            }
         }
 
         File.Move(changed, Archive, overwrite: true);
@@ -254,11 +379,28 @@ public sealed class BackupTests : IDisposable
         foreach (var file in Directory.EnumerateFiles(folder, "*", SearchOption.AllDirectories))
         {
             var path = Path.GetRelativePath(folder, file);
-            if (path is "in-use" or "changing" || path.EndsWith("-wal", StringComparison.Ordinal) || path.EndsWith("-shm", StringComparison.Ordinal)) continue;
+            if (
+                path is "in-use" or "changing"
+                || path.EndsWith("-wal", StringComparison.Ordinal)
+                || path.EndsWith("-shm", StringComparison.Ordinal)
+            )
+            {
+                continue;
+            }
+
             var mode = OperatingSystem.IsWindows() ? "" : File.GetUnixFileMode(file).ToString();
-            picture[path] = mode + " " + (DatabaseCopy.IsDatabase(file)
-                ? string.Join('\n', Rows(file, "SELECT name FROM sqlite_master WHERE type = 'table' ORDER BY name").SelectMany(t => Rows(file, $"SELECT * FROM {t}").Prepend(t)))
-                : Convert.ToHexString(SHA256.HashData(File.ReadAllBytes(file))));
+            picture[path] =
+                mode
+                + " "
+                + (
+                    DatabaseCopy.IsDatabase(file)
+                        ? string.Join(
+                            '\n',
+                            Rows(file, "SELECT name FROM sqlite_master WHERE type = 'table' ORDER BY name")
+                                .SelectMany(t => Rows(file, $"SELECT * FROM {t}").Prepend(t))
+                        )
+                        : Convert.ToHexString(SHA256.HashData(File.ReadAllBytes(file)))
+                );
         }
 
         return picture;
@@ -274,7 +416,18 @@ public sealed class BackupTests : IDisposable
         var rows = new List<string>();
         while (reader.Read())
         {
-            rows.Add(string.Join('|', Enumerable.Range(0, reader.FieldCount).Select(i => reader.GetValue(i) is byte[] bytes ? Convert.ToHexString(bytes) : reader.GetValue(i).ToString())));
+            rows.Add(
+                string.Join(
+                    '|',
+                    Enumerable
+                        .Range(0, reader.FieldCount)
+                        .Select(i =>
+                            reader.GetValue(i) is byte[] bytes
+                                ? Convert.ToHexString(bytes)
+                                : reader.GetValue(i).ToString()
+                        )
+                )
+            );
         }
 
         return rows;

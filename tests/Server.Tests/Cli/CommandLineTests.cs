@@ -47,7 +47,11 @@ public sealed class CommandLineTests
     [InlineData("--port 5081 --data=/d --web /w", "--Server:Port=5081 --Data:Folder=/d --Web:Root=/w")]
     public void Settings_are_taken_in_every_form_that_they_had(string line, string settings)
     {
-        var (given, refusal) = CommandLine.Read(Verbs.All[0], line.Split(' '), new(() => null, TextWriter.Null, TextWriter.Null));
+        var (given, refusal) = CommandLine.Read(
+            Verbs.All[0],
+            line.Split(' '),
+            new(() => null, TextWriter.Null, TextWriter.Null)
+        );
         Assert.Null(refusal);
         Assert.Equal(settings, string.Join(' ', given!.Settings));
     }
@@ -68,7 +72,10 @@ public sealed class CommandLineTests
 
     [Theory]
     [InlineData("--listen everywhere", "--listen 'everywhere' is refused: it takes an address, a port or both")]
-    [InlineData("--listen 0.0.0.0 --behind-proxy proxy.lan", "'proxy.lan' is refused: it takes a network as 10.0.0.5/32")]
+    [InlineData(
+        "--listen 0.0.0.0 --behind-proxy proxy.lan",
+        "'proxy.lan' is refused: it takes a network as 10.0.0.5/32"
+    )]
     [InlineData("--behind-proxy 0.0.0.0/0", "it is everybody")]
     public async Task A_place_to_listen_that_cannot_be_ends_the_program_with_78(string line, string why)
     {

@@ -27,7 +27,14 @@ public sealed class DoctorTests : IDisposable
         {
             await server.Services.GetRequiredService<EventLog>().AppendAsync(LogFixture.Some(), Stop);
             port = server.Address.Port;
-            var running = await Run.Of("doctor", "--data", _folder.File("data"), "--Server:Address=0.0.0.0", "--port", $"{port}");
+            var running = await Run.Of(
+                "doctor",
+                "--data",
+                _folder.File("data"),
+                "--Server:Address=0.0.0.0",
+                "--port",
+                $"{port}"
+            );
             Assert.Contains("a server is using this data folder", running.Output, StringComparison.Ordinal);
             Assert.True((running.Code, Bad(running)) == (0, 0), running.Output);
         }
@@ -49,7 +56,11 @@ public sealed class DoctorTests : IDisposable
     [Fact]
     public async Task A_changed_event_a_broken_database_and_an_open_key_are_found()
     {
-        await using (var server = await TestServer.StartAsync(data: _folder.Path)) await server.Services.GetRequiredService<EventLog>().AppendAsync(LogFixture.Some(), Stop);
+        await using (var server = await TestServer.StartAsync(data: _folder.Path))
+        {
+            await server.Services.GetRequiredService<EventLog>().AppendAsync(LogFixture.Some(), Stop);
+        }
+
         using (var connection = new SqliteConnection($"Data Source={_folder.File("events.db")};Pooling=False"))
         {
             connection.Open();
@@ -59,7 +70,11 @@ public sealed class DoctorTests : IDisposable
         }
 
         await File.WriteAllTextAsync(_folder.File("history.db"), "no database at all", Stop);
-        if (!OperatingSystem.IsWindows()) File.SetUnixFileMode(_folder.File("signing.key"), UnixFileMode.UserRead | UnixFileMode.OtherRead);
+        if (!OperatingSystem.IsWindows())
+        {
+            File.SetUnixFileMode(_folder.File("signing.key"), UnixFileMode.UserRead | UnixFileMode.OtherRead);
+        }
+
         var run = await Run.Of("doctor", "--data", _folder.Path, "--port", "0");
         Assert.Equal(1, run.Code);
         Assert.Contains("FAIL  Events: the chain is broken at 1", run.Output, StringComparison.Ordinal);
@@ -81,14 +96,34 @@ public sealed class DoctorTests : IDisposable
     public async Task Clusters_are_tried_each_by_its_address_its_certificate_its_token_and_its_rights()
     {
         await using var simulator = await SimulatorHost.StartAsync(
-            new() { Scenario = "three-nodes", Listen = new(IPAddress.Loopback, 0), UnauthorizedDelay = TimeSpan.Zero }, TimeProvider.System, Stop);
+            new()
+            {
+                Scenario = "three-nodes",
+                Listen = new(IPAddress.Loopback, 0),
+                UnauthorizedDelay = TimeSpan.Zero,
+            },
+            TimeProvider.System,
+            Stop
+        );
         await File.WriteAllTextAsync(_folder.File("good"), simulator.Token, Stop);
-        await File.WriteAllTextAsync(_folder.File("bad"), simulator.Token!.Split('=')[0] + "=00000000-0000-0000-0000-000000000000", Stop);
+        await File.WriteAllTextAsync(
+            _folder.File("bad"),
+            simulator.Token!.Split('=')[0] + "=00000000-0000-0000-0000-000000000000",
+            Stop
+        );
         var secret = simulator.Token!.Split('=');
         var address = simulator.Endpoints[0].ToString();
 
-        var run = await Run.Of(["doctor", "--data", _folder.Path, "--port=0", .. Cluster(0, "well", address, "good"), .. Cluster(1, "refused", address, "bad"), .. Cluster(2, "away", "https://127.0.0.1:1/", "good"),
-            .. Cluster(3, "stranger", address, "good", "AA" + new string('0', 62))]);
+        var run = await Run.Of([
+            "doctor",
+            "--data",
+            _folder.Path,
+            "--port=0",
+            .. Cluster(0, "well", address, "good"),
+            .. Cluster(1, "refused", address, "bad"),
+            .. Cluster(2, "away", "https://127.0.0.1:1/", "good"),
+            .. Cluster(3, "stranger", address, "good", "AA" + new string('0', 62)),
+        ]);
         Assert.Equal(1, run.Code);
         Assert.Matches("OK    Cluster well: .* answers, Proxmox VE", run.Output);
         Assert.Contains("sees nodes, guests and storage", run.Output, StringComparison.Ordinal);
@@ -98,23 +133,33 @@ public sealed class DoctorTests : IDisposable
         Assert.DoesNotContain(secret[1], run.Output, StringComparison.Ordinal);
 
         string[] Cluster(int index, string key, string endpoint, string token, string? fingerprint = null) =>
-        [
-            $"--Clusters:{index}:Key={key}", $"--Clusters:{index}:Endpoints:0={endpoint}", $"--Clusters:{index}:TokenFile={_folder.File(token)}",
-            .. (fingerprint is null ? simulator.Fingerprints.Values : [fingerprint]).Select((f, i) => $"--Clusters:{index}:Fingerprints:{i}={f}"),
-        ];
+            [
+                $"--Clusters:{index}:Key={key}",
+                $"--Clusters:{index}:Endpoints:0={endpoint}",
+                $"--Clusters:{index}:TokenFile={_folder.File(token)}",
+                .. (fingerprint is null ? simulator.Fingerprints.Values : [fingerprint]).Select(
+                    (f, i) => $"--Clusters:{index}:Fingerprints:{i}={f}"
+                ),
+            ];
     }
 
     [Fact]
     public async Task A_server_starts_while_it_looks()
     {
-        await using (await TestServer.StartAsync(data: _folder.File("data")))
-        {
-        }
+        await using (await TestServer.StartAsync(data: _folder.File("data"))) { }
 
         using var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();
         await File.WriteAllTextAsync(_folder.File("token"), "root@pam!x=00000000-0000-0000-0000-000000000000", Stop);
-        var looking = Run.Of("doctor", "--data", _folder.File("data"), "--port=0", "--Clusters:0:Key=slow", $"--Clusters:0:Endpoints:0=https://{listener.LocalEndpoint}/", $"--Clusters:0:TokenFile={_folder.File("token")}");
+        var looking = Run.Of(
+            "doctor",
+            "--data",
+            _folder.File("data"),
+            "--port=0",
+            "--Clusters:0:Key=slow",
+            $"--Clusters:0:Endpoints:0=https://{listener.LocalEndpoint}/",
+            $"--Clusters:0:TokenFile={_folder.File("token")}"
+        );
         using (var asked = await listener.AcceptTcpClientAsync(Stop))
         {
             await using var server = await TestServer.StartAsync(data: _folder.File("data"));
@@ -130,24 +175,57 @@ public sealed class DoctorTests : IDisposable
     {
         await using var rig = await ClusterRig.StartAsync();
         var host = await rig.SimulateAsync(1);
-        foreach (var key in (string[])["well", "idle"]) await rig.AddAsync(key, host);
+        foreach (var key in (string[])["well", "idle"])
+        {
+            await rig.AddAsync(key, host);
+        }
+
         using var paused = await rig.AskAsync(HttpMethod.Patch, "/api/clusters/idle", new { paused = true });
         var data = rig.Server.Services.GetRequiredService<DataFolder>();
-        await rig.Server.Services.GetRequiredService<ClusterStore>().SaveAsync(new() { Key = "gone", Name = "gone", Address = new("https://127.0.0.1:1/") }, Stop);
+        await rig
+            .Server.Services.GetRequiredService<ClusterStore>()
+            .SaveAsync(
+                new()
+                {
+                    Key = "gone",
+                    Name = "gone",
+                    Address = new("https://127.0.0.1:1/"),
+                },
+                Stop
+            );
         rig.Server.Services.GetRequiredService<TokenFiles>().Write("gone", host.Token!);
         await DamagedRowTests.DamageAsync(rig.Server, "odd", "nowhere");
 
         var run = await Run.Of("doctor", "--data", data.Path, "--port", $"{rig.Server.Address.Port}");
 
         Assert.Equal(1, run.Code);
-        Assert.All(host.Endpoints, e => Assert.Contains($"OK    Cluster well: {e.Authority} answers, Proxmox VE", run.Output, StringComparison.Ordinal));
-        Assert.Contains("OK    Cluster well: root@pam!sim sees nodes, guests and storage", run.Output, StringComparison.Ordinal);
+        Assert.All(host.Endpoints, e =>
+            Assert.Contains(
+                $"OK    Cluster well: {e.Authority} answers, Proxmox VE",
+                run.Output,
+                StringComparison.Ordinal
+            )
+        );
+        Assert.Contains(
+            "OK    Cluster well: root@pam!sim sees nodes, guests and storage",
+            run.Output,
+            StringComparison.Ordinal
+        );
         Assert.Contains("OK    Cluster idle: paused, not asked", run.Output, StringComparison.Ordinal);
         Assert.Contains("FAIL  Cluster gone: 127.0.0.1:1", run.Output, StringComparison.Ordinal);
-        Assert.Contains("FAIL  Cluster odd: an address that is kept of it in jarvis.db cannot be used: 'nowhere' is not https://HOST:PORT", run.Output, StringComparison.Ordinal);
+        Assert.Contains(
+            "FAIL  Cluster odd: an address that is kept of it in jarvis.db cannot be used: 'nowhere' is not https://HOST:PORT",
+            run.Output,
+            StringComparison.Ordinal
+        );
         Assert.Equal(2, run.Output.Split('\n').Count(l => l.StartsWith("FAIL", StringComparison.Ordinal)));
         Assert.DoesNotContain(host.Token!.Split('=')[1], run.Output, StringComparison.Ordinal);
     }
 
-    private static int Bad(Run run) => run.Output.Split('\n').Count(l => l.StartsWith("FAIL", StringComparison.Ordinal) || l.StartsWith("WARN", StringComparison.Ordinal));
+    private static int Bad(Run run) =>
+        run
+            .Output.Split('\n')
+            .Count(l =>
+                l.StartsWith("FAIL", StringComparison.Ordinal) || l.StartsWith("WARN", StringComparison.Ordinal)
+            );
 }

@@ -43,14 +43,29 @@ public sealed class ResetPasswordTests : IDisposable
         var file = _folder.File("admin-password");
         await File.WriteAllTextAsync(file, TestServer.Password, Stop);
         Signed signed;
-        await using (var server = await TestServer.StartAsync([("Auth:AdminPasswordFile", file)], _folder.Path, password: null)) signed = await server.SignInAsync();
+        await using (
+            var server = await TestServer.StartAsync([("Auth:AdminPasswordFile", file)], _folder.Path, password: null)
+        )
+        {
+            signed = await server.SignInAsync();
+        }
+
         await File.WriteAllTextAsync(_folder.File("next"), Next + "\n", Stop);
 
-        var run = await Run.Of("admin", "reset-password", "--password-file", _folder.File("next"), "--data", _folder.Path);
+        var run = await Run.Of(
+            "admin",
+            "reset-password",
+            "--password-file",
+            _folder.File("next"),
+            "--data",
+            _folder.Path
+        );
 
         Assert.Equal((0, ""), (run.Code, run.Error));
         Signed later;
-        await using (var again = await TestServer.StartAsync([("Auth:AdminPasswordFile", file)], _folder.Path, password: null))
+        await using (
+            var again = await TestServer.StartAsync([("Auth:AdminPasswordFile", file)], _folder.Path, password: null)
+        )
         {
             using var old = await again.SendAsync(HttpMethod.Post, "/api/auth/refresh", cookie: signed.RefreshCookie);
             Assert.Equal(HttpStatusCode.Unauthorized, old.StatusCode);
@@ -58,7 +73,11 @@ public sealed class ResetPasswordTests : IDisposable
             Assert.DoesNotContain(again.Log.All, l => l.Contains("from the password file", StringComparison.Ordinal));
         }
 
-        await using var third = await TestServer.StartAsync([("Auth:AdminPasswordFile", file)], _folder.Path, password: null);
+        await using var third = await TestServer.StartAsync(
+            [("Auth:AdminPasswordFile", file)],
+            _folder.Path,
+            password: null
+        );
         using var kept = await third.SendAsync(HttpMethod.Post, "/api/auth/refresh", cookie: later.RefreshCookie);
         Assert.Equal(HttpStatusCode.OK, kept.StatusCode);
     }
@@ -69,7 +88,10 @@ public sealed class ResetPasswordTests : IDisposable
         var file = _folder.File("named-in-the-unit");
         await File.WriteAllTextAsync(file, TestServer.Password, Stop);
         (string, string)[] settings = [("Auth:AdminPasswordFile", file)];
-        await using (var server = await TestServer.StartAsync(settings, _folder.Path, password: null)) await server.SignInAsync();
+        await using (var server = await TestServer.StartAsync(settings, _folder.Path, password: null))
+        {
+            await server.SignInAsync();
+        }
 
         var run = await Run.WithInput(Next + "\n", "admin", "reset-password", "--data", _folder.Path);
 
@@ -86,12 +108,17 @@ public sealed class ResetPasswordTests : IDisposable
         var file = _folder.File("admin-password");
         await File.WriteAllTextAsync(file, TestServer.Password, Stop);
         (string, string)[] settings = [("Auth:AdminPasswordFile", file)];
-        await using (var server = await TestServer.StartAsync(settings, _folder.Path, password: null)) await server.SignInAsync();
+        await using (var server = await TestServer.StartAsync(settings, _folder.Path, password: null))
+        {
+            await server.SignInAsync();
+        }
 
         Run run;
         // Another holds it, which also keeps out root, whom no mode does.
         await using (new FileStream(file, FileMode.Open, FileAccess.ReadWrite, FileShare.None))
+        {
             run = await Run.WithInput(Next + "\n", "admin", "reset-password", "--data", _folder.Path);
+        }
 
         Assert.Equal(0, run.Code);
         Assert.Contains($"the password is set, but {file} could not be", run.Error, StringComparison.Ordinal);
@@ -106,7 +133,13 @@ public sealed class ResetPasswordTests : IDisposable
     {
         var file = _folder.File("admin-password");
         await File.WriteAllTextAsync(file, $"{TestServer.Password}\nkept for the next of us\n", Stop);
-        await using (var server = await TestServer.StartAsync([("Auth:AdminPasswordFile", file)], _folder.Path, password: null)) await server.SignInAsync();
+        await using (
+            var server = await TestServer.StartAsync([("Auth:AdminPasswordFile", file)], _folder.Path, password: null)
+        )
+        {
+            await server.SignInAsync();
+        }
+
         Assert.Equal(0, (await Run.WithInput(Next + "\n", "admin", "reset-password", "--data", _folder.Path)).Code);
         Assert.Equal([Next, "kept for the next of us"], await File.ReadAllLinesAsync(file, Stop));
     }

@@ -18,7 +18,9 @@ public sealed class ChangeEventsTests
     [Fact]
     public void A_guest_that_stops_is_told_with_its_target()
     {
-        var what = Assert.Single(Told(Of(0, Node("pve1"), Guest(100)), Of(10, Node("pve1"), Guest(100, status: "stopped", uptime: 0))));
+        var what = Assert.Single(
+            Told(Of(0, Node("pve1"), Guest(100)), Of(10, Node("pve1"), Guest(100, status: "stopped", uptime: 0)))
+        );
 
         Assert.Equal(("guest.stopped", "guest/100", "pve1", "lab"), (what.Type, what.Target, what.Node, what.Cluster));
     }
@@ -28,7 +30,8 @@ public sealed class ChangeEventsTests
     {
         var told = Told(
             Of(0, Node("pve1"), Guest(100)).WithStatus(("pve1", true)),
-            Of(10, Node("pve1"), Guest(100)).WithStatus(("pve1", false)));
+            Of(10, Node("pve1"), Guest(100)).WithStatus(("pve1", false))
+        );
 
         Assert.Equal(["node.offline", "guest.unknown"], told.Select(t => t.Type));
         Assert.Equal([Severity.Critical, Severity.Info], told.Select(t => t.Severity));
@@ -38,11 +41,18 @@ public sealed class ChangeEventsTests
     public void A_migration_is_told_once() =>
         Assert.Equal(
             ["guest.migrated"],
-            Told(Of(0, Node("pve1"), Node("pve2"), Guest(100)), Of(10, Node("pve1"), Node("pve2"), Guest(100, "pve2"))).Select(t => t.Type));
+            Told(Of(0, Node("pve1"), Node("pve2"), Guest(100)), Of(10, Node("pve1"), Node("pve2"), Guest(100, "pve2")))
+                .Select(t => t.Type)
+        );
 
     [Fact]
     public void Numbers_that_move_are_no_events() =>
-        Assert.Empty(Told(Of(0, Node("pve1"), Guest(100)), Of(10, Node("pve1", cpu: 0.9), Guest(100, uptime: 1010, netIn: 99_999))));
+        Assert.Empty(
+            Told(
+                Of(0, Node("pve1"), Guest(100)),
+                Of(10, Node("pve1", cpu: 0.9), Guest(100, uptime: 1010, netIn: 99_999))
+            )
+        );
 
     [Theory]
     [InlineData(null, "task.started", Severity.Info)]
@@ -52,7 +62,12 @@ public sealed class ChangeEventsTests
     [InlineData("unexpected status", "task.failed", Severity.Error)]
     public void A_task_is_told_by_how_it_stands(string? status, string type, Severity severity)
     {
-        var what = Assert.Single(Told(Of(0, Node("pve1"), Guest(100)), Of(10, Node("pve1"), Guest(100, uptime: 1010)).WithTask("qmstart", 100, status)));
+        var what = Assert.Single(
+            Told(
+                Of(0, Node("pve1"), Guest(100)),
+                Of(10, Node("pve1"), Guest(100, uptime: 1010)).WithTask("qmstart", 100, status)
+            )
+        );
 
         Assert.Equal((type, severity, "root@pam"), (what.Type, what.Severity, what.Actor));
     }
@@ -65,10 +80,17 @@ public sealed class ChangeEventsTests
         cluster.Publish(WithQuorum(view, true));
 
         Assert.Equal(["quorum.lost"], ChangeEvents.Of(cluster.Publish(WithQuorum(view, false))!).Select(t => t.Type));
-        Assert.Equal(["quorum.regained"], ChangeEvents.Of(cluster.Publish(WithQuorum(view, true))!).Select(t => t.Type));
+        Assert.Equal(
+            ["quorum.regained"],
+            ChangeEvents.Of(cluster.Publish(WithQuorum(view, true))!).Select(t => t.Type)
+        );
     }
 
-    private static ClusterView WithQuorum(ClusterView view, bool quorate) => view with { Header = view.Header with { Quorate = quorate } };
+    private static ClusterView WithQuorum(ClusterView view, bool quorate) =>
+        view with
+        {
+            Header = view.Header with { Quorate = quorate },
+        };
 
     /// <summary>What the last of the readings made happen.</summary>
     private static List<Happening> Told(params ClusterReading[] readings)

@@ -25,7 +25,11 @@ public sealed class ChangeTests
         using var refused = await ToAsync(other, sameCluster: false);
 
         var problem = await Problem.Is(HttpStatusCode.Conflict, "CLUSTER_OTHER", refused);
-        Assert.Contains($"https://{ClusterRig.AddressOf(other)}", problem.GetProperty("detail").GetString(), StringComparison.Ordinal);
+        Assert.Contains(
+            $"https://{ClusterRig.AddressOf(other)}",
+            problem.GetProperty("detail").GetString(),
+            StringComparison.Ordinal
+        );
         Assert.Equal(settings.GetRawText(), (await rig.AskAsync("/api/clusters/lab/settings")).GetRawText());
         Assert.Equal(token, await TokenAsync(rig));
         await StillWatchedAsync(rig, cluster);
@@ -33,10 +37,23 @@ public sealed class ChangeTests
         using var meant = await ToAsync(other, sameCluster: true);
         Assert.Equal(HttpStatusCode.OK, meant.StatusCode);
         var now = await meant.Content.ReadFromJsonAsync<JsonElement>(Stop);
-        Assert.Contains($"https://{ClusterRig.AddressOf(other)}", now.GetProperty("endpoints").EnumerateArray().Select(e => e.GetString()));
+        Assert.Contains(
+            $"https://{ClusterRig.AddressOf(other)}",
+            now.GetProperty("endpoints").EnumerateArray().Select(e => e.GetString())
+        );
 
-        Task<HttpResponseMessage> ToAsync(SimulatorHost to, bool sameCluster) => rig.AskAsync(
-            HttpMethod.Patch, "/api/clusters/lab", new { address = ClusterRig.AddressOf(to), fingerprint = ClusterRig.FingerprintOf(to), token = to.Token, sameCluster });
+        Task<HttpResponseMessage> ToAsync(SimulatorHost to, bool sameCluster) =>
+            rig.AskAsync(
+                HttpMethod.Patch,
+                "/api/clusters/lab",
+                new
+                {
+                    address = ClusterRig.AddressOf(to),
+                    fingerprint = ClusterRig.FingerprintOf(to),
+                    token = to.Token,
+                    sameCluster,
+                }
+            );
     }
 
     [Fact]
@@ -46,7 +63,11 @@ public sealed class ChangeTests
         var host = await rig.SimulateAsync(1);
         var cluster = await rig.AddAsync("lab", host);
 
-        using var moved = await rig.AskAsync(HttpMethod.Patch, "/api/clusters/lab", new { address = host.Endpoints[1].Authority });
+        using var moved = await rig.AskAsync(
+            HttpMethod.Patch,
+            "/api/clusters/lab",
+            new { address = host.Endpoints[1].Authority }
+        );
         Assert.Equal(HttpStatusCode.OK, moved.StatusCode);
         await StillWatchedAsync(rig, cluster);
         var (added, _) = await rig.Server.Services.GetRequiredService<ClusterStore>().ReadAsync(Stop);
@@ -61,22 +82,40 @@ public sealed class ChangeTests
         var cluster = await rig.AddAsync("lab", host);
         var store = rig.Server.Services.GetRequiredService<ClusterStore>();
         var (row, token) = (Assert.Single((await store.ReadAsync(Stop)).Added), await TokenAsync(rig));
-        await rig.Server.Services.GetRequiredService<AppDb>().WriteAsync(connection =>
-        {
-            using var command = connection.CreateCommand();
-            command.CommandText = "CREATE TRIGGER full BEFORE INSERT ON paused_clusters BEGIN SELECT RAISE(ABORT, 'disk full'); END";
-            command.ExecuteNonQuery();
-        }, Stop);
+        await rig
+            .Server.Services.GetRequiredService<AppDb>()
+            .WriteAsync(
+                connection =>
+                {
+                    using var command = connection.CreateCommand();
+                    command.CommandText =
+                        "CREATE TRIGGER full BEFORE INSERT ON paused_clusters BEGIN SELECT RAISE(ABORT, 'disk full'); END";
+                    command.ExecuteNonQuery();
+                },
+                Stop
+            );
 
-        using var refused = await rig.AskAsync(HttpMethod.Patch, "/api/clusters/lab",
-            new { name = "Other", token = await FirstContactTests.TokenWithoutRightsAsync(host), address = host.Endpoints[1].Authority, paused = true });
+        using var refused = await rig.AskAsync(
+            HttpMethod.Patch,
+            "/api/clusters/lab",
+            new
+            {
+                name = "Other",
+                token = await FirstContactTests.TokenWithoutRightsAsync(host),
+                address = host.Endpoints[1].Authority,
+                paused = true,
+            }
+        );
 
         await Problem.Is(HttpStatusCode.ServiceUnavailable, "DATABASE_UNAVAILABLE", refused);
         var (after, paused) = await store.ReadAsync(Stop);
         Assert.Equal((row.Name, row.Address, row.Fingerprint), (after[0].Name, after[0].Address, after[0].Fingerprint));
         Assert.Empty(paused);
         Assert.Equal(token, await TokenAsync(rig));
-        Assert.Equal(["lab.token"], Directory.EnumerateFiles(Path.GetDirectoryName(TokenFile(rig))!).Select(Path.GetFileName));
+        Assert.Equal(
+            ["lab.token"],
+            Directory.EnumerateFiles(Path.GetDirectoryName(TokenFile(rig))!).Select(Path.GetFileName)
+        );
         Assert.Equal(("lab", false), (cluster.Entry.Key, cluster.Entry.Paused));
         Assert.Equal(row.Name, cluster.Entry.Name);
         await StillWatchedAsync(rig, cluster);
@@ -92,7 +131,11 @@ public sealed class ChangeTests
         // Held by a copy for longer than the change waits, which is the one way to be refused that root has too.
         using (await rig.Server.Services.GetRequiredService<DataFolder>().ChangeAsync(Stop))
         {
-            using var refused = await rig.AskAsync(HttpMethod.Patch, "/api/clusters/lab", new { name = "Other", token });
+            using var refused = await rig.AskAsync(
+                HttpMethod.Patch,
+                "/api/clusters/lab",
+                new { name = "Other", token }
+            );
             await Problem.Is(HttpStatusCode.ServiceUnavailable, "DATA_FOLDER_UNAVAILABLE", refused);
         }
 
@@ -109,7 +152,11 @@ public sealed class ChangeTests
         var before = rig.Server.Time.GetUtcNow();
         await history.WrittenAsync(Stop);
         // As after a server that was killed between the removal of a cluster and that of its measurements.
-        for (var n = 30; n > 0; n--) history.Record(new("lab", before.AddMinutes(-n), [new HistoryPoint("node/pve1", Cpu: 0.5)]));
+        for (var n = 30; n > 0; n--)
+        {
+            history.Record(new("lab", before.AddMinutes(-n), [new HistoryPoint("node/pve1", Cpu: 0.5)]));
+        }
+
         await history.WrittenAsync(Stop);
         Assert.NotNull(await KnownFromAsync());
 
@@ -118,10 +165,22 @@ public sealed class ChangeTests
         await history.WrittenAsync(Stop);
         Assert.True(await KnownFromAsync() is not { } from || from >= before);
 
-        async Task<DateTimeOffset?> KnownFromAsync() => (await history.ReadAsync("lab", "node/pve1", [Metric.Cpu], before.AddHours(-1), before.AddHours(1), 1000, Stop)).KnownFrom;
+        async Task<DateTimeOffset?> KnownFromAsync() =>
+            (
+                await history.ReadAsync(
+                    "lab",
+                    "node/pve1",
+                    [Metric.Cpu],
+                    before.AddHours(-1),
+                    before.AddHours(1),
+                    1000,
+                    Stop
+                )
+            ).KnownFrom;
     }
 
-    private static string TokenFile(ClusterRig rig) => Path.Combine(rig.Server.Services.GetRequiredService<DataFolder>().Path, "clusters", "lab.token");
+    private static string TokenFile(ClusterRig rig) =>
+        Path.Combine(rig.Server.Services.GetRequiredService<DataFolder>().Path, "clusters", "lab.token");
 
     private static Task<string> TokenAsync(ClusterRig rig) => File.ReadAllTextAsync(TokenFile(rig), Stop);
 

@@ -35,7 +35,11 @@ internal sealed class ClusterRig : IAsyncDisposable
     public Func<Task<TestServer>>? Starts { get; init; }
 
     /// <summary>As the server sees them, or saw them last while it ends and another starts.</summary>
-    public LiveClusters Clusters { get => field ?? throw new InvalidOperationException("There is no server yet."); private set; }
+    public LiveClusters Clusters
+    {
+        get => field ?? throw new InvalidOperationException("There is no server yet.");
+        private set;
+    }
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
@@ -45,7 +49,11 @@ internal sealed class ClusterRig : IAsyncDisposable
     /// <param name="seeds">As above.</param>
     /// <param name="more">Further settings of the server.</param>
     /// <param name="adjust">The last word on its services.</param>
-    public static async Task<ClusterRig> StartAsync(int[] seeds, (string Key, string Value)[] more, Action<WebApplicationBuilder>? adjust = null)
+    public static async Task<ClusterRig> StartAsync(
+        int[] seeds,
+        (string Key, string Value)[] more,
+        Action<WebApplicationBuilder>? adjust = null
+    )
     {
         var folder = new TestFolder();
         var now = new DateTimeOffset(2026, 6, 1, 12, 0, 0, TimeSpan.Zero);
@@ -55,20 +63,46 @@ internal sealed class ClusterRig : IAsyncDisposable
         foreach (var (i, seed) in seeds.Index())
         {
             var host = await SimulatorHost.StartAsync(
-                new() { Scenario = "three-nodes", Seed = seed, Listen = new(IPAddress.Loopback, 0), UnauthorizedDelay = TimeSpan.Zero, AdminPort = 0 }, clock, Stop);
+                new()
+                {
+                    Scenario = "three-nodes",
+                    Seed = seed,
+                    Listen = new(IPAddress.Loopback, 0),
+                    UnauthorizedDelay = TimeSpan.Zero,
+                    AdminPort = 0,
+                },
+                clock,
+                Stop
+            );
             simulators.Add(host);
             var token = folder.File($"token{i}");
             await File.WriteAllTextAsync(token, host.Token, Stop);
             settings.Add(($"Clusters:{i}:Key", $"lab{i + 1}"));
             settings.Add(($"Clusters:{i}:TokenFile", token));
-            settings.AddRange(host.Endpoints.Index().Select(e => ($"Clusters:{i}:Endpoints:{e.Index}", e.Item.ToString())));
-            settings.AddRange(host.Fingerprints.Values.Index().Select(f => ($"Clusters:{i}:Fingerprints:{f.Index}", f.Item)));
+            settings.AddRange(
+                host.Endpoints.Index().Select(e => ($"Clusters:{i}:Endpoints:{e.Index}", e.Item.ToString()))
+            );
+            settings.AddRange(
+                host.Fingerprints.Values.Index().Select(f => ($"Clusters:{i}:Fingerprints:{f.Index}", f.Item))
+            );
         }
 
-        Func<Task<TestServer>> starts = () => TestServer.StartAsync([.. settings, .. more], data: folder.File("data"), time: clock, adjust: adjust);
+        Func<Task<TestServer>> starts = () =>
+            TestServer.StartAsync([.. settings, .. more], data: folder.File("data"), time: clock, adjust: adjust);
         var server = await starts();
-        var rig = new ClusterRig { Folder = folder, Server = server, Simulators = simulators, Signed = await server.SignInAsync(), Starts = starts };
-        foreach (var cluster in rig.Clusters.All) await rig.SeesAsync(cluster, v => v.Header.ObservedAt is not null);
+        var rig = new ClusterRig
+        {
+            Folder = folder,
+            Server = server,
+            Simulators = simulators,
+            Signed = await server.SignInAsync(),
+            Starts = starts,
+        };
+        foreach (var cluster in rig.Clusters.All)
+        {
+            await rig.SeesAsync(cluster, v => v.Header.ObservedAt is not null);
+        }
+
         return rig;
     }
 
@@ -77,7 +111,11 @@ internal sealed class ClusterRig : IAsyncDisposable
     public async Task RestartAsync(Func<Task>? meanwhile = null)
     {
         await Server.DisposeAsync();
-        if (meanwhile is not null) await meanwhile();
+        if (meanwhile is not null)
+        {
+            await meanwhile();
+        }
+
         Server = await Starts!();
         Signed = await Server.SignInAsync();
     }
@@ -86,12 +124,27 @@ internal sealed class ClusterRig : IAsyncDisposable
     public async Task<SimulatorHost> SimulateAsync(int seed, int? adminPort = null)
     {
         var host = await SimulatorHost.StartAsync(
-            new() { Scenario = "three-nodes", Seed = seed, Listen = new(IPAddress.Loopback, 0), UnauthorizedDelay = TimeSpan.Zero, AdminPort = adminPort }, Server.Time, Stop);
+            new()
+            {
+                Scenario = "three-nodes",
+                Seed = seed,
+                Listen = new(IPAddress.Loopback, 0),
+                UnauthorizedDelay = TimeSpan.Zero,
+                AdminPort = adminPort,
+            },
+            Server.Time,
+            Stop
+        );
         Simulators.Add(host);
         return host;
     }
 
-    public Task<HttpResponseMessage> AskAsync(HttpMethod method, string path, object? body = null, string? bearer = null)
+    public Task<HttpResponseMessage> AskAsync(
+        HttpMethod method,
+        string path,
+        object? body = null,
+        string? bearer = null
+    )
     {
         var request = new HttpRequestMessage(method, path) { Content = body is null ? null : JsonContent.Create(body) };
         request.Headers.Authorization = new("Bearer", bearer ?? Signed.Access);
@@ -103,14 +156,29 @@ internal sealed class ClusterRig : IAsyncDisposable
     {
         using var answer = await AskAsync(HttpMethod.Get, path);
         if (answer.StatusCode is not HttpStatusCode.OK)
-            Assert.Fail($"{path}: {(int)answer.StatusCode} {await answer.Content.ReadAsStringAsync(Stop)}\n{string.Join('\n', Server.Log.All.Where(l => l.StartsWith("Error", StringComparison.Ordinal) || l.StartsWith("Critical", StringComparison.Ordinal)).TakeLast(10))}");
+        {
+            Assert.Fail(
+                $"{path}: {(int)answer.StatusCode} {await answer.Content.ReadAsStringAsync(Stop)}\n{string.Join('\n', Server.Log.All.Where(l => l.StartsWith("Error", StringComparison.Ordinal) || l.StartsWith("Critical", StringComparison.Ordinal)).TakeLast(10))}"
+            );
+        }
+
         return await answer.Content.ReadFromJsonAsync<JsonElement>(Stop);
     }
 
     /// <summary>Adds a cluster by its first node's address and certificate, and waits for the first look at it.</summary>
     public async Task<LiveCluster> AddAsync(string key, SimulatorHost host, string? token = null)
     {
-        using var answer = await AskAsync(HttpMethod.Post, "/api/clusters", new { key, address = AddressOf(host), fingerprint = FingerprintOf(host), token = token ?? host.Token });
+        using var answer = await AskAsync(
+            HttpMethod.Post,
+            "/api/clusters",
+            new
+            {
+                key,
+                address = AddressOf(host),
+                fingerprint = FingerprintOf(host),
+                token = token ?? host.Token,
+            }
+        );
         Assert.Equal(HttpStatusCode.Created, answer.StatusCode);
         var cluster = Clusters.Find(key)!;
         await SeesAsync(cluster, v => v.Header.ObservedAt is not null);
@@ -129,9 +197,15 @@ internal sealed class ClusterRig : IAsyncDisposable
         using var patience = new CancellationTokenSource(Patience);
         while (!asItShould(cluster.Current.View))
         {
-            Assert.False(patience.IsCancellationRequested, $"{cluster.Key} never looked as it should; now: {cluster.Current.View.Header}");
+            Assert.False(
+                patience.IsCancellationRequested,
+                $"{cluster.Key} never looked as it should; now: {cluster.Current.View.Header}"
+            );
             // A round in flight ends on its own; where none is due within the pause, the clock moves on.
-            if (!await changed.WaitAsync(TimeSpan.FromMilliseconds(50), Stop)) Server.Time.Advance(TimeSpan.FromSeconds(5));
+            if (!await changed.WaitAsync(TimeSpan.FromMilliseconds(50), Stop))
+            {
+                Server.Time.Advance(TimeSpan.FromSeconds(5));
+            }
         }
 
         return cluster.Current;
@@ -148,7 +222,11 @@ internal sealed class ClusterRig : IAsyncDisposable
                 o.SkipNegotiation = true;
                 o.Transports = Microsoft.AspNetCore.Http.Connections.HttpTransportType.WebSockets;
             })
-            .AddMessagePackProtocol(o => o.SerializerOptions = MessagePackSerializerOptions.Standard.WithResolver(new JsonShapes(HubJson.Configure(new()))))
+            .AddMessagePackProtocol(o =>
+                o.SerializerOptions = MessagePackSerializerOptions.Standard.WithResolver(
+                    new JsonShapes(HubJson.Configure(new()))
+                )
+            )
             .Build();
         _connections.Add(connection);
         var screen = new TestScreen(connection);
@@ -158,9 +236,17 @@ internal sealed class ClusterRig : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        foreach (var connection in _connections) await connection.DisposeAsync();
+        foreach (var connection in _connections)
+        {
+            await connection.DisposeAsync();
+        }
+
         await Server.DisposeAsync();
-        foreach (var simulator in Simulators) await simulator.DisposeAsync();
+        foreach (var simulator in Simulators)
+        {
+            await simulator.DisposeAsync();
+        }
+
         Folder.Dispose();
     }
 }
@@ -168,19 +254,34 @@ internal sealed class ClusterRig : IAsyncDisposable
 /// <summary>What one connection was sent, in order.</summary>
 internal sealed class TestScreen
 {
-    private readonly Channel<(string Kind, string Cluster, long Sequence, object? What)> _sent = Channel.CreateUnbounded<(string, string, long, object?)>();
+    private readonly Channel<(string Kind, string Cluster, long Sequence, object? What)> _sent =
+        Channel.CreateUnbounded<(string, string, long, object?)>();
 
     private readonly TaskCompletionSource _closed = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     public TestScreen(HubConnection connection)
     {
         Connection = connection;
-        connection.On<ClusterEntry[]>("Clusters", clusters => _sent.Writer.TryWrite(("Clusters", string.Join(' ', clusters.Select(c => c.Paused ? $"({c.Key})" : c.Key)), 0, clusters)));
-        connection.On<ClusterView, long>("Snapshot", (view, sequence) => _sent.Writer.TryWrite(("Snapshot", view.Key, sequence, view)));
-        connection.On<string, long, GuestView[]>("Guests", (cluster, sequence, guests) => _sent.Writer.TryWrite(("Guests", cluster, sequence, guests)));
-        connection.On<string, long, ClusterDelta>("Delta", (cluster, sequence, delta) => _sent.Writer.TryWrite(("Delta", cluster, sequence, delta)));
-        connection.On<string, long, DateTimeOffset, DateTimeOffset?>("Heartbeat", (cluster, sequence, _, blind) => _sent.Writer.TryWrite(("Heartbeat", cluster, sequence, blind)));
-        connection.On<string, string, string>("Failed", (code, _, _) => _sent.Writer.TryWrite(("Failed", code, 0, null)));
+        connection.On<ClusterEntry[]>("Clusters", clusters =>
+            _sent.Writer.TryWrite(
+                ("Clusters", string.Join(' ', clusters.Select(c => c.Paused ? $"({c.Key})" : c.Key)), 0, clusters)
+            )
+        );
+        connection.On<ClusterView, long>("Snapshot", (view, sequence) =>
+            _sent.Writer.TryWrite(("Snapshot", view.Key, sequence, view))
+        );
+        connection.On<string, long, GuestView[]>("Guests", (cluster, sequence, guests) =>
+            _sent.Writer.TryWrite(("Guests", cluster, sequence, guests))
+        );
+        connection.On<string, long, ClusterDelta>("Delta", (cluster, sequence, delta) =>
+            _sent.Writer.TryWrite(("Delta", cluster, sequence, delta))
+        );
+        connection.On<string, long, DateTimeOffset, DateTimeOffset?>("Heartbeat", (cluster, sequence, _, blind) =>
+            _sent.Writer.TryWrite(("Heartbeat", cluster, sequence, blind))
+        );
+        connection.On<string, string, string>("Failed", (code, _, _) =>
+            _sent.Writer.TryWrite(("Failed", code, 0, null))
+        );
         connection.Closed += _ =>
         {
             _sent.Writer.TryComplete();
@@ -194,14 +295,19 @@ internal sealed class TestScreen
     /// <summary>Ends when the connection does, whatever of it was not read.</summary>
     public Task Closed => _closed.Task;
 
-    public async Task<(string Kind, string Cluster, long Sequence, object? What)> NextAsync(Func<(string Kind, string Cluster, long Sequence, object? What), bool> wanted)
+    public async Task<(string Kind, string Cluster, long Sequence, object? What)> NextAsync(
+        Func<(string Kind, string Cluster, long Sequence, object? What), bool> wanted
+    )
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
         limit.CancelAfter(TimeSpan.FromSeconds(20));
         while (true)
         {
             var message = await _sent.Reader.ReadAsync(limit.Token);
-            if (wanted(message)) return message;
+            if (wanted(message))
+            {
+                return message;
+            }
         }
     }
 }

@@ -21,11 +21,23 @@ public sealed class DamagedRowTests
         await using (var server = await TestServer.StartAsync(data: data.Path, time: rig.Server.Time))
         {
             await DamageAsync(server, "bad", address);
-            await new ClusterRig { Folder = rig.Folder, Server = server, Simulators = rig.Simulators, Signed = await server.SignInAsync() }.AddAsync("good", host);
+            await new ClusterRig
+            {
+                Folder = rig.Folder,
+                Server = server,
+                Simulators = rig.Simulators,
+                Signed = await server.SignInAsync(),
+            }.AddAsync("good", host);
         }
 
         await using var again = await TestServer.StartAsync(data: data.Path, time: rig.Server.Time);
-        var after = new ClusterRig { Folder = rig.Folder, Server = again, Simulators = rig.Simulators, Signed = await again.SignInAsync() };
+        var after = new ClusterRig
+        {
+            Folder = rig.Folder,
+            Server = again,
+            Simulators = rig.Simulators,
+            Signed = await again.SignInAsync(),
+        };
         await after.SeesAsync(after.Clusters.Find("good")!, v => v.Guests.Count > 0);
         foreach (var paused in (bool[])[true, false])
         {
@@ -42,12 +54,18 @@ public sealed class DamagedRowTests
     }
 
     /// <summary>Stores a cluster as no program does.</summary>
-    internal static Task DamageAsync(TestServer server, string key, string? address) => server.Services.GetRequiredService<AppDb>().WriteAsync(connection =>
-    {
-        using var command = connection.CreateCommand();
-        command.CommandText = "INSERT INTO clusters VALUES ($key, $key, NULL, $address, NULL, '', '', 0)";
-        command.Parameters.AddWithValue("$key", key);
-        command.Parameters.AddWithValue("$address", (object?)address ?? DBNull.Value);
-        command.ExecuteNonQuery();
-    }, Stop);
+    internal static Task DamageAsync(TestServer server, string key, string? address) =>
+        server
+            .Services.GetRequiredService<AppDb>()
+            .WriteAsync(
+                connection =>
+                {
+                    using var command = connection.CreateCommand();
+                    command.CommandText = "INSERT INTO clusters VALUES ($key, $key, NULL, $address, NULL, '', '', 0)";
+                    command.Parameters.AddWithValue("$key", key);
+                    command.Parameters.AddWithValue("$address", (object?)address ?? DBNull.Value);
+                    command.ExecuteNonQuery();
+                },
+                Stop
+            );
 }

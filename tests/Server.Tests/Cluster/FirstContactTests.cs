@@ -54,7 +54,11 @@ public sealed class FirstContactTests
         await host.DisposeAsync();
 
         using var nobody = await rig.AskAsync(HttpMethod.Post, "/api/clusters/probe", new { address = closed });
-        using var plain = await rig.AskAsync(HttpMethod.Post, "/api/clusters/probe", new { address = rig.Server.Address.Authority });
+        using var plain = await rig.AskAsync(
+            HttpMethod.Post,
+            "/api/clusters/probe",
+            new { address = rig.Server.Address.Authority }
+        );
 
         await Problem.Is(HttpStatusCode.UnprocessableEntity, "UNREACHABLE", nobody);
         await Problem.Is(HttpStatusCode.UnprocessableEntity, "NO_TLS", plain);
@@ -66,15 +70,34 @@ public sealed class FirstContactTests
         await using var rig = await ClusterRig.StartAsync();
         var host = await rig.SimulateAsync(1);
 
-        var (status, seen) = await PostAsync(rig, "test", new { address = ClusterRig.AddressOf(host), fingerprint = ClusterRig.FingerprintOf(host), token = host.Token });
+        var (status, seen) = await PostAsync(
+            rig,
+            "test",
+            new
+            {
+                address = ClusterRig.AddressOf(host),
+                fingerprint = ClusterRig.FingerprintOf(host),
+                token = host.Token,
+            }
+        );
 
         Assert.Equal(HttpStatusCode.OK, status);
-        Assert.Equal(("root@pam!sim", true, true), (seen.GetProperty("tokenId").GetString(), seen.GetProperty("quorate").GetBoolean(), seen.GetProperty("canSeeGuests").GetBoolean()));
+        Assert.Equal(
+            ("root@pam!sim", true, true),
+            (
+                seen.GetProperty("tokenId").GetString(),
+                seen.GetProperty("quorate").GetBoolean(),
+                seen.GetProperty("canSeeGuests").GetBoolean()
+            )
+        );
         Assert.Empty(seen.GetProperty("missing").EnumerateArray());
         Assert.True(seen.GetProperty("guests").GetInt32() > 0);
         Assert.True(seen.GetProperty("storages").GetInt32() > 0);
         var nodes = seen.GetProperty("nodes").EnumerateArray().ToList();
-        Assert.Equal(host.Fingerprints.OrderBy(f => f.Key, StringComparer.Ordinal).Select(f => f.Value), nodes.Select(n => n.GetProperty("fingerprint").GetString()));
+        Assert.Equal(
+            host.Fingerprints.OrderBy(f => f.Key, StringComparer.Ordinal).Select(f => f.Value),
+            nodes.Select(n => n.GetProperty("fingerprint").GetString())
+        );
         Assert.Equal(host.Endpoints.Select(e => e.Host), nodes.Select(n => n.GetProperty("address").GetString()));
         Assert.DoesNotContain(host.Token!.Split('=')[1], seen.GetRawText(), StringComparison.Ordinal);
     }
@@ -86,10 +109,30 @@ public sealed class FirstContactTests
         var host = await rig.SimulateAsync(1);
         var other = string.Join(':', Enumerable.Repeat("AB", 32));
 
-        using var wrong = await rig.AskAsync(HttpMethod.Post, "/api/clusters/test", new { address = ClusterRig.AddressOf(host), fingerprint = other, token = host.Token });
-        using var none = await rig.AskAsync(HttpMethod.Post, "/api/clusters", new { key = "lab", address = ClusterRig.AddressOf(host), token = host.Token });
+        using var wrong = await rig.AskAsync(
+            HttpMethod.Post,
+            "/api/clusters/test",
+            new
+            {
+                address = ClusterRig.AddressOf(host),
+                fingerprint = other,
+                token = host.Token,
+            }
+        );
+        using var none = await rig.AskAsync(
+            HttpMethod.Post,
+            "/api/clusters",
+            new
+            {
+                key = "lab",
+                address = ClusterRig.AddressOf(host),
+                token = host.Token,
+            }
+        );
 
-        var detail = (await Problem.Is(HttpStatusCode.UnprocessableEntity, "FINGERPRINT_DIFFERS", wrong)).GetProperty("detail").GetString();
+        var detail = (await Problem.Is(HttpStatusCode.UnprocessableEntity, "FINGERPRINT_DIFFERS", wrong))
+            .GetProperty("detail")
+            .GetString();
         Assert.Contains(other, detail, StringComparison.Ordinal);
         Assert.Contains(ClusterRig.FingerprintOf(host), detail, StringComparison.Ordinal);
         await Problem.Is(HttpStatusCode.UnprocessableEntity, "FINGERPRINT_DIFFERS", none);
@@ -106,7 +149,17 @@ public sealed class FirstContactTests
         await using var rig = await ClusterRig.StartAsync();
         var host = await rig.SimulateAsync(1);
 
-        using var answer = await rig.AskAsync(HttpMethod.Post, "/api/clusters", new { key = "lab", address = ClusterRig.AddressOf(host), fingerprint = ClusterRig.FingerprintOf(host), token });
+        using var answer = await rig.AskAsync(
+            HttpMethod.Post,
+            "/api/clusters",
+            new
+            {
+                key = "lab",
+                address = ClusterRig.AddressOf(host),
+                fingerprint = ClusterRig.FingerprintOf(host),
+                token,
+            }
+        );
 
         var problem = await Problem.Is(HttpStatusCode.UnprocessableEntity, code, answer);
         Assert.DoesNotContain("0000-0000", problem.GetRawText(), StringComparison.Ordinal);
@@ -121,12 +174,27 @@ public sealed class FirstContactTests
         var host = await rig.SimulateAsync(1);
         var token = await TokenWithoutRightsAsync(host);
 
-        var (status, seen) = await PostAsync(rig, "test", new { address = ClusterRig.AddressOf(host), fingerprint = ClusterRig.FingerprintOf(host), token });
+        var (status, seen) = await PostAsync(
+            rig,
+            "test",
+            new
+            {
+                address = ClusterRig.AddressOf(host),
+                fingerprint = ClusterRig.FingerprintOf(host),
+                token,
+            }
+        );
         Assert.Equal(HttpStatusCode.OK, status);
         Assert.False(seen.GetProperty("canSeeGuests").GetBoolean());
         Assert.Equal(JsonValueKind.Null, seen.GetProperty("guests").ValueKind);
-        Assert.Equal(["Sys.Audit", "VM.Audit", "Datastore.Audit"], seen.GetProperty("missing").EnumerateArray().Select(m => m.GetString()));
-        Assert.Contains("pveum acl modify / --roles PVEAuditor --tokens 'root@pam!bare'", seen.GetProperty("cure").EnumerateArray().Select(m => m.GetString()));
+        Assert.Equal(
+            ["Sys.Audit", "VM.Audit", "Datastore.Audit"],
+            seen.GetProperty("missing").EnumerateArray().Select(m => m.GetString())
+        );
+        Assert.Contains(
+            "pveum acl modify / --roles PVEAuditor --tokens 'root@pam!bare'",
+            seen.GetProperty("cure").EnumerateArray().Select(m => m.GetString())
+        );
 
         var cluster = await rig.AddAsync("lab", host, token);
         var view = await rig.SeesAsync(cluster, v => v.Header.Access is not null);
@@ -142,7 +210,14 @@ public sealed class FirstContactTests
     {
         await using var rig = await ClusterRig.StartAsync();
         var host = await rig.SimulateAsync(1);
-        object body = new { key = "one", name, address = ClusterRig.AddressOf(host), fingerprint = ClusterRig.FingerprintOf(host), token = host.Token };
+        object body = new
+        {
+            key = "one",
+            name,
+            address = ClusterRig.AddressOf(host),
+            fingerprint = ClusterRig.FingerprintOf(host),
+            token = host.Token,
+        };
 
         var (tested, seen) = await PostAsync(rig, "test", body);
         using var added = await rig.AskAsync(HttpMethod.Post, "/api/clusters", body);
@@ -164,7 +239,16 @@ public sealed class FirstContactTests
     public async Task A_key_is_short_and_goes_into_addresses_and_names_of_files(string key)
     {
         await using var rig = await ClusterRig.StartAsync();
-        using var added = await rig.AskAsync(HttpMethod.Post, "/api/clusters", new { key, address = "pve", token = "a@pve!b=c" });
+        using var added = await rig.AskAsync(
+            HttpMethod.Post,
+            "/api/clusters",
+            new
+            {
+                key,
+                address = "pve",
+                token = "a@pve!b=c",
+            }
+        );
         var problem = await Problem.Is(HttpStatusCode.BadRequest, "VALIDATION_FAILED", added);
         Assert.Contains("key", problem.GetProperty("errors").GetRawText(), StringComparison.OrdinalIgnoreCase);
     }
@@ -176,7 +260,11 @@ public sealed class FirstContactTests
         HttpStatusCode last = default;
         for (var i = 0; i < 25 && last is not HttpStatusCode.TooManyRequests; i++)
         {
-            using var answer = await rig.AskAsync(HttpMethod.Post, "/api/clusters/probe", new { address = rig.Server.Address.Authority });
+            using var answer = await rig.AskAsync(
+                HttpMethod.Post,
+                "/api/clusters/probe",
+                new { address = rig.Server.Address.Authority }
+            );
             last = answer.StatusCode;
         }
 
@@ -186,7 +274,11 @@ public sealed class FirstContactTests
     internal static async Task<string> TokenWithoutRightsAsync(SimulatorHost host)
     {
         using var http = HttpOf(host);
-        using var answer = await http.PostAsync(new Uri("/api2/json/access/users/root@pam/token/bare", UriKind.Relative), new FormUrlEncodedContent([new("privsep", "1")]), Stop);
+        using var answer = await http.PostAsync(
+            new Uri("/api2/json/access/users/root@pam/token/bare", UriKind.Relative),
+            new FormUrlEncodedContent([new("privsep", "1")]),
+            Stop
+        );
         answer.EnsureSuccessStatusCode();
         var made = await answer.Content.ReadFromJsonAsync<JsonElement>(Stop);
         return $"root@pam!bare={made.GetProperty("data").GetProperty("value").GetString()}";
@@ -198,14 +290,19 @@ public sealed class FirstContactTests
         var fingerprint = ClusterRig.FingerprintOf(host).Replace(":", "", StringComparison.Ordinal);
         var handler = new HttpClientHandler
         {
-            ServerCertificateCustomValidationCallback = (_, certificate, _, _) => certificate?.GetCertHashString(HashAlgorithmName.SHA256) == fingerprint,
+            ServerCertificateCustomValidationCallback = (_, certificate, _, _) =>
+                certificate?.GetCertHashString(HashAlgorithmName.SHA256) == fingerprint,
         };
         var http = new HttpClient(handler) { BaseAddress = host.Endpoints[0] };
         http.DefaultRequestHeaders.TryAddWithoutValidation("Authorization", $"PVEAPIToken={host.Token}");
         return http;
     }
 
-    private static async Task<(HttpStatusCode Status, JsonElement Body)> PostAsync(ClusterRig rig, string what, object body)
+    private static async Task<(HttpStatusCode Status, JsonElement Body)> PostAsync(
+        ClusterRig rig,
+        string what,
+        object body
+    )
     {
         using var answer = await rig.AskAsync(HttpMethod.Post, $"/api/clusters/{what}", body);
         return (answer.StatusCode, await answer.Content.ReadFromJsonAsync<JsonElement>(Stop));

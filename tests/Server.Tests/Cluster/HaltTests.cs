@@ -12,7 +12,10 @@ public sealed class HaltTests
     [Fact]
     public void What_its_node_tells_of_a_machine_holds_until_it_tells_otherwise()
     {
-        Assert.Equal([(GuestStatus.Paused, "io-error"), (GuestStatus.Running, null)], Build(Halted).Guests.Select(g => (g.Status, g.Halt)));
+        Assert.Equal(
+            [(GuestStatus.Paused, "io-error"), (GuestStatus.Running, null)],
+            Build(Halted).Guests.Select(g => (g.Status, g.Halt))
+        );
         Assert.Equal("io-error", Hundred(Halted, Now(10), Now(20)));
         Assert.Equal("io-error", Hundred(Halted, Now(10) with { Resources = null }));
         Assert.Null(Hundred(Halted, Now(10) with { Machines = [Says("running")] }));
@@ -27,12 +30,16 @@ public sealed class HaltTests
     [InlineData("finish-migrate")]
     [InlineData("save-vm")]
     [InlineData(null)]
-    public void What_is_about_to_run_does_not_stand_still(string? state) => Assert.Null(Hundred(Now(0) with { Machines = [Says(state)] }));
+    public void What_is_about_to_run_does_not_stand_still(string? state) =>
+        Assert.Null(Hundred(Now(0) with { Machines = [Says(state)] }));
 
     [Fact]
     public void Who_was_stopped_or_started_anew_stands_still_no_more()
     {
-        Assert.Equal(GuestStatus.Stopped, Build(Halted, Of(10, Node("pve1"), Guest(100, status: "stopped", uptime: 0))).Guests[0].Status);
+        Assert.Equal(
+            GuestStatus.Stopped,
+            Build(Halted, Of(10, Node("pve1"), Guest(100, status: "stopped", uptime: 0))).Guests[0].Status
+        );
         Assert.Null(Hundred(Halted, Of(60, Node("pve1"), Guest(100, uptime: 20))));
         Assert.Null(Hundred(Halted, Now(10).WithStatus(("pve1", false)), Now(20)));
     }
@@ -48,7 +55,16 @@ public sealed class HaltTests
         Assert.Null(Hundred(Now(0), Now(10).WithTask("qmpause", 100, "VM is locked")));
         Assert.Null(Hundred(Halted, Now(10).WithTask("qmresume", 100, "OK")));
         // A task tells it once: what the node tells later is newer.
-        Assert.Equal("io-error", Hundred(Now(0).WithTask("qmresume", 100, "OK"), Now(10).WithTask("qmresume", 100, "OK") with { Machines = [Says("io-error")] }));
+        Assert.Equal(
+            "io-error",
+            Hundred(
+                Now(0).WithTask("qmresume", 100, "OK"),
+                Now(10).WithTask("qmresume", 100, "OK") with
+                {
+                    Machines = [Says("io-error")],
+                }
+            )
+        );
     }
 
     [Fact]
@@ -56,7 +72,9 @@ public sealed class HaltTests
     {
         var clock = new Microsoft.Extensions.Time.Testing.FakeTimeProvider();
         var turns = new DetailTurns(clock);
-        var view = Build(Of(0, Node("pve1"), Node("pve2"), Node("pve3"), Guest(100, "pve1") with { Cpu = 0 }, Guest(101, "pve2")));
+        var view = Build(
+            Of(0, Node("pve1"), Node("pve2"), Node("pve3"), Guest(100, "pve1") with { Cpu = 0 }, Guest(101, "pve2"))
+        );
         Dictionary<NodeTurn, int> asked = [];
         for (var i = 0; i < 60; i++)
         {
@@ -69,15 +87,25 @@ public sealed class HaltTests
         }
 
         // No machine runs on the third.
-        Assert.Equal([new("pve1", false), new("pve1", true), new("pve2", false), new("pve2", true), new("pve3", false)], asked.Keys.OrderBy(t => t.Node).ThenBy(t => t.Machines));
+        Assert.Equal(
+            [new("pve1", false), new("pve1", true), new("pve2", false), new("pve2", true), new("pve3", false)],
+            asked.Keys.OrderBy(t => t.Node).ThenBy(t => t.Machines)
+        );
         Assert.Equal(60, asked.Values.Sum());
         Assert.InRange(asked[new("pve1", true)], 20, 30);
         Assert.All(asked.Where(a => a.Key != new NodeTurn("pve1", true)), a => Assert.InRange(a.Value, 7, 11));
     }
 
-    private static ClusterReading Now(double seconds) => Of(seconds, Node("pve1"), Guest(100, uptime: 1000 + (long)seconds), Guest(101, uptime: 1000 + (long)seconds));
+    private static ClusterReading Now(double seconds) =>
+        Of(seconds, Node("pve1"), Guest(100, uptime: 1000 + (long)seconds), Guest(101, uptime: 1000 + (long)seconds));
 
-    private static Machine Says(string? state, int vmid = 100) => new() { VmId = vmid, Status = "running", QmpStatus = state };
+    private static Machine Says(string? state, int vmid = 100) =>
+        new()
+        {
+            VmId = vmid,
+            Status = "running",
+            QmpStatus = state,
+        };
 
     private static string? Hundred(params ClusterReading[] readings)
     {

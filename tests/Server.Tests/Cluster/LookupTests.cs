@@ -14,12 +14,20 @@ public sealed class LookupTests
     {
         await using var rig = await ClusterRig.StartAsync(1);
         await PostAsync(rig, "/api2/json/nodes/pve1/qemu/100/config", ("cipassword", "hunter2hunter2"));
-        await PostAsync(rig, "/api2/json/nodes/pve1/qemu/100/snapshot", ("snapname", "before"), ("description", "before the upgrade"));
+        await PostAsync(
+            rig,
+            "/api2/json/nodes/pve1/qemu/100/snapshot",
+            ("snapname", "before"),
+            ("description", "before the upgrade")
+        );
         var cluster = rig.Clusters.Only!;
         await rig.SeesAsync(cluster, v => v.Tasks.Any(t => t.Type == "qmsnapshot" && t.State is TaskState.Ok));
 
         var config = await rig.AskAsync("/api/clusters/lab1/guests/100/config");
-        var entries = config.GetProperty("entries").EnumerateArray().ToDictionary(e => e.GetProperty("key").GetString()!, e => e.GetProperty("value").GetString());
+        var entries = config
+            .GetProperty("entries")
+            .EnumerateArray()
+            .ToDictionary(e => e.GetProperty("key").GetString()!, e => e.GetProperty("value").GetString());
         Assert.Equal("web", entries["name"]);
         Assert.Equal("********", entries["cipassword"]);
         Assert.DoesNotContain("hunter2", config.GetRawText(), StringComparison.Ordinal);
@@ -31,25 +39,47 @@ public sealed class LookupTests
         Assert.Equal(["before", "current"], snapshots.Select(s => s.GetProperty("name").GetString()));
         Assert.Equal("before the upgrade", snapshots[0].GetProperty("description").GetString());
         Assert.Equal(JsonValueKind.String, snapshots[0].GetProperty("at").ValueKind);
-        Assert.Equal(("before", true), (snapshots[1].GetProperty("parent").GetString(), snapshots[1].GetProperty("current").GetBoolean()));
+        Assert.Equal(
+            ("before", true),
+            (snapshots[1].GetProperty("parent").GetString(), snapshots[1].GetProperty("current").GetBoolean())
+        );
     }
 
     [Fact]
     public async Task Backups_and_content_of_storages_are_shown_newest_first()
     {
         await using var rig = await ClusterRig.StartAsync(1);
-        var storage = rig.Clusters.Only!.Current.View.Storages.First(s => s.Content.Contains("backup") && s.Status is StorageStatus.Available);
-        await PostAsync(rig, "/api2/json/nodes/pve1/vzdump", ("vmid", "101"), ("storage", storage.Name), ("mode", "snapshot"), ("notes-template", "by hand"));
-        await rig.SeesAsync(rig.Clusters.Only!, v => v.Tasks.Any(t => t.Type == "vzdump" && t.Target is "101" && t.State is TaskState.Ok));
+        var storage = rig.Clusters.Only!.Current.View.Storages.First(s =>
+            s.Content.Contains("backup") && s.Status is StorageStatus.Available
+        );
+        await PostAsync(
+            rig,
+            "/api2/json/nodes/pve1/vzdump",
+            ("vmid", "101"),
+            ("storage", storage.Name),
+            ("mode", "snapshot"),
+            ("notes-template", "by hand")
+        );
+        await rig.SeesAsync(rig.Clusters.Only!, v =>
+            v.Tasks.Any(t => t.Type == "vzdump" && t.Target is "101" && t.State is TaskState.Ok)
+        );
 
-        var backups = (await rig.AskAsync("/api/clusters/lab1/guests/101/backups")).GetProperty("items").EnumerateArray().ToList();
+        var backups = (await rig.AskAsync("/api/clusters/lab1/guests/101/backups"))
+            .GetProperty("items")
+            .EnumerateArray()
+            .ToList();
         Assert.NotEmpty(backups);
-        Assert.Equal(backups.Select(b => b.GetProperty("at").GetDateTimeOffset()).OrderDescending(), backups.Select(b => b.GetProperty("at").GetDateTimeOffset()));
+        Assert.Equal(
+            backups.Select(b => b.GetProperty("at").GetDateTimeOffset()).OrderDescending(),
+            backups.Select(b => b.GetProperty("at").GetDateTimeOffset())
+        );
         Assert.Equal("by hand", backups[0].GetProperty("notes").GetString());
 
         var page = await rig.AskAsync($"/api/clusters/lab1/storages/{storage.Name}/content?node=pve1");
         Assert.False(page.GetProperty("more").GetBoolean());
-        var volume = page.GetProperty("items").EnumerateArray().First(v => v.GetProperty("volume").GetString() == backups[0].GetProperty("volume").GetString());
+        var volume = page.GetProperty("items")
+            .EnumerateArray()
+            .First(v => v.GetProperty("volume").GetString() == backups[0].GetProperty("volume").GetString());
         Assert.Equal(("backup", 101), (volume.GetProperty("kind").GetString(), volume.GetProperty("vmid").GetInt32()));
     }
 
@@ -62,11 +92,16 @@ public sealed class LookupTests
         await rig.SeesAsync(cluster, v => v.Storages.Single(s => s.Id == "nfs").Status is not StorageStatus.Available);
 
         var some = await rig.AskAsync("/api/clusters/lab1/guests/101/backups");
-        Assert.Equal(["nfs"], some.GetProperty("unread").EnumerateArray().Select(u => u.GetProperty("storage").GetString()));
+        Assert.Equal(
+            ["nfs"],
+            some.GetProperty("unread").EnumerateArray().Select(u => u.GetProperty("storage").GetString())
+        );
         Assert.NotEqual("", some.GetProperty("unread")[0].GetProperty("why").GetString());
 
         await rig.Simulators[0].AddFaultAsync("storage-offline", "local", null, Stop);
-        await rig.SeesAsync(cluster, v => v.Storages.Where(s => s.Content.Contains("backup")).All(s => s.Status is not StorageStatus.Available));
+        await rig.SeesAsync(cluster, v =>
+            v.Storages.Where(s => s.Content.Contains("backup")).All(s => s.Status is not StorageStatus.Available)
+        );
         using var none = await rig.AskAsync(HttpMethod.Get, "/api/clusters/lab1/guests/101/backups");
         var problem = await Problem.Is(HttpStatusCode.BadGateway, "STORAGE_UNREADABLE", none);
         Assert.Contains("nfs", problem.GetProperty("detail").GetString(), StringComparison.Ordinal);
@@ -76,11 +111,15 @@ public sealed class LookupTests
     public async Task A_store_that_fails_to_answer_does_not_hide_the_backups_of_the_others()
     {
         await using var rig = await ClusterRig.StartAsync(1);
-        await rig.Simulators[0].AddFaultAsync("errors", "*", new Dictionary<string, string> { ["path"] = "/nodes/pve3/storage" }, Stop);
+        await rig.Simulators[0]
+            .AddFaultAsync("errors", "*", new Dictionary<string, string> { ["path"] = "/nodes/pve3/storage" }, Stop);
 
         var list = await rig.AskAsync("/api/clusters/lab1/guests/101/backups");
 
-        Assert.Equal(["pve3/local"], list.GetProperty("unread").EnumerateArray().Select(u => u.GetProperty("storage").GetString()));
+        Assert.Equal(
+            ["pve3/local"],
+            list.GetProperty("unread").EnumerateArray().Select(u => u.GetProperty("storage").GetString())
+        );
     }
 
     [Fact]
@@ -88,15 +127,23 @@ public sealed class LookupTests
     {
         await using var rig = await ClusterRig.StartAsync(1);
         await PostAsync(rig, "/api2/json/nodes/pve1/vzdump", ("vmid", "101"), ("storage", "nfs"), ("mode", "snapshot"));
-        await rig.SeesAsync(rig.Clusters.Only!, v => v.Tasks.Any(t => t.Type == "vzdump" && t.Target is "101" && t.State is TaskState.Ok));
-        await rig.Simulators[0].AddFaultAsync("storage-offline", "nfs", new Dictionary<string, string> { ["node"] = "pve1" }, Stop);
-        await rig.SeesAsync(rig.Clusters.Only!, v => v.Storages.Single(s => s.Id == "nfs") is { SeenFrom: not "pve1", Status: StorageStatus.Available });
+        await rig.SeesAsync(rig.Clusters.Only!, v =>
+            v.Tasks.Any(t => t.Type == "vzdump" && t.Target is "101" && t.State is TaskState.Ok)
+        );
+        await rig.Simulators[0]
+            .AddFaultAsync("storage-offline", "nfs", new Dictionary<string, string> { ["node"] = "pve1" }, Stop);
+        await rig.SeesAsync(rig.Clusters.Only!, v =>
+            v.Storages.Single(s => s.Id == "nfs") is { SeenFrom: not "pve1", Status: StorageStatus.Available }
+        );
 
         var backups = await rig.AskAsync("/api/clusters/lab1/guests/101/backups");
         var content = await rig.AskAsync("/api/clusters/lab1/storages/nfs/content?node=pve1");
 
         Assert.Empty(backups.GetProperty("unread").EnumerateArray());
-        Assert.Contains("nfs", backups.GetProperty("items").EnumerateArray().Select(b => b.GetProperty("storage").GetString()));
+        Assert.Contains(
+            "nfs",
+            backups.GetProperty("items").EnumerateArray().Select(b => b.GetProperty("storage").GetString())
+        );
         Assert.NotEmpty(content.GetProperty("items").EnumerateArray());
     }
 
@@ -105,11 +152,21 @@ public sealed class LookupTests
     {
         await using var rig = await ClusterRig.StartAsync(1);
         await PostAsync(rig, "/api2/json/nodes/pve1/qemu/100/snapshot", ("snapname", "one"));
-        var seen = await rig.SeesAsync(rig.Clusters.Only!, v => v.Tasks.Any(t => t.Type == "qmsnapshot" && t.State is TaskState.Ok));
+        var seen = await rig.SeesAsync(rig.Clusters.Only!, v =>
+            v.Tasks.Any(t => t.Type == "qmsnapshot" && t.State is TaskState.Ok)
+        );
         var upid = seen.View.Tasks.Single(t => t.Type == "qmsnapshot").Upid;
 
         var whole = await rig.AskAsync($"/api/clusters/lab1/tasks/{Uri.EscapeDataString(upid)}/log");
-        Assert.Equal((upid, "stopped", "OK", JsonValueKind.Null), (whole.GetProperty("upid").GetString(), whole.GetProperty("status").GetString(), whole.GetProperty("exit").GetString(), whole.GetProperty("next").ValueKind));
+        Assert.Equal(
+            (upid, "stopped", "OK", JsonValueKind.Null),
+            (
+                whole.GetProperty("upid").GetString(),
+                whole.GetProperty("status").GetString(),
+                whole.GetProperty("exit").GetString(),
+                whole.GetProperty("next").ValueKind
+            )
+        );
         Assert.Equal("TASK OK", whole.GetProperty("lines").EnumerateArray().Last().GetString());
 
         var first = await rig.AskAsync($"/api/clusters/lab1/tasks/{Uri.EscapeDataString(upid)}/log?limit=1");
@@ -139,12 +196,27 @@ public sealed class LookupTests
         await using var rig = await ClusterRig.StartAsync();
         var host = await rig.SimulateAsync(1);
         var cluster = await rig.AddAsync("lab", host);
-        using (var changed = await rig.AskAsync(HttpMethod.Patch, "/api/clusters/lab", new { token = await FirstContactTests.TokenWithoutRightsAsync(host) })) changed.EnsureSuccessStatusCode();
+        using (
+            var changed = await rig.AskAsync(
+                HttpMethod.Patch,
+                "/api/clusters/lab",
+                new { token = await FirstContactTests.TokenWithoutRightsAsync(host) }
+            )
+        )
+        {
+            changed.EnsureSuccessStatusCode();
+        }
 
-        using var answer = await rig.AskAsync(HttpMethod.Get, $"/api/clusters/lab/guests/{cluster.Current.View.Guests[0].Vmid}/config");
+        using var answer = await rig.AskAsync(
+            HttpMethod.Get,
+            $"/api/clusters/lab/guests/{cluster.Current.View.Guests[0].Vmid}/config"
+        );
 
         var problem = await Problem.Is(HttpStatusCode.Forbidden, "PROXMOX_FORBIDDEN", answer);
-        Assert.Contains("pveum acl modify /vms/100 --roles PVEAuditor --tokens 'root@pam!bare'", problem.GetProperty("cure").EnumerateArray().Select(c => c.GetString()));
+        Assert.Contains(
+            "pveum acl modify /vms/100 --roles PVEAuditor --tokens 'root@pam!bare'",
+            problem.GetProperty("cure").EnumerateArray().Select(c => c.GetString())
+        );
     }
 
     [Fact]
@@ -160,7 +232,17 @@ public sealed class LookupTests
         using var hidden = await rig.AskAsync(HttpMethod.Get, "/api/clusters/lab/guests/101/backups");
         var problem = await Problem.Is(HttpStatusCode.Forbidden, "PROXMOX_FORBIDDEN", hidden);
         var role = problem.GetProperty("cure")[0].GetString()!.Split('\'')[1];
-        using (var made = await http.PostAsync(new Uri("/api2/json/access/roles", UriKind.Relative), new FormUrlEncodedContent([new("roleid", "BackupReader"), new("privs", role)]), Stop)) made.EnsureSuccessStatusCode();
+        using (
+            var made = await http.PostAsync(
+                new Uri("/api2/json/access/roles", UriKind.Relative),
+                new FormUrlEncodedContent([new("roleid", "BackupReader"), new("privs", role)]),
+                Stop
+            )
+        )
+        {
+            made.EnsureSuccessStatusCode();
+        }
+
         await GrantAsync(http, "BackupReader");
         rig.Server.Time.Advance(TimeSpan.FromSeconds(11));
 
@@ -171,7 +253,8 @@ public sealed class LookupTests
     public async Task What_proxmox_fails_to_tell_is_told_in_its_words()
     {
         await using var rig = await ClusterRig.StartAsync(1);
-        await rig.Simulators[0].AddFaultAsync("errors", "*", new Dictionary<string, string> { ["path"] = "/nodes" }, Stop);
+        await rig.Simulators[0]
+            .AddFaultAsync("errors", "*", new Dictionary<string, string> { ["path"] = "/nodes" }, Stop);
 
         using var answer = await rig.AskAsync(HttpMethod.Get, "/api/clusters/lab1/guests/100/config");
 
@@ -212,7 +295,10 @@ public sealed class LookupTests
             {
                 foreach (var what in (string[])["config", "snapshots"])
                 {
-                    using var answer = await rig.AskAsync(HttpMethod.Get, $"/api/clusters/lab1/guests/{guest.Vmid}/{what}");
+                    using var answer = await rig.AskAsync(
+                        HttpMethod.Get,
+                        $"/api/clusters/lab1/guests/{guest.Vmid}/{what}"
+                    );
                     Assert.Equal((looks, HttpStatusCode.OK), (looks, answer.StatusCode));
                 }
             }
@@ -239,14 +325,24 @@ public sealed class LookupTests
     private static async Task GrantAsync(HttpClient http, string role)
     {
         using var granted = await http.PutAsync(
-            new Uri("/api2/json/access/acl", UriKind.Relative), new FormUrlEncodedContent([new("path", "/"), new("roles", role), new("tokens", "root@pam!bare")]), Stop);
+            new Uri("/api2/json/access/acl", UriKind.Relative),
+            new FormUrlEncodedContent([new("path", "/"), new("roles", role), new("tokens", "root@pam!bare")]),
+            Stop
+        );
         granted.EnsureSuccessStatusCode();
     }
 
     private static async Task PostAsync(ClusterRig rig, string path, params (string Name, string Value)[] form)
     {
         using var http = FirstContactTests.HttpOf(rig.Simulators[0]);
-        using var answer = await http.PostAsync(new Uri(path, UriKind.Relative), new FormUrlEncodedContent(form.Select(f => KeyValuePair.Create(f.Name, f.Value))), Stop);
-        Assert.True(answer.IsSuccessStatusCode, $"{path}: {answer.ReasonPhrase} {await answer.Content.ReadAsStringAsync(Stop)}");
+        using var answer = await http.PostAsync(
+            new Uri(path, UriKind.Relative),
+            new FormUrlEncodedContent(form.Select(f => KeyValuePair.Create(f.Name, f.Value))),
+            Stop
+        );
+        Assert.True(
+            answer.IsSuccessStatusCode,
+            $"{path}: {answer.ReasonPhrase} {await answer.Content.ReadAsStringAsync(Stop)}"
+        );
     }
 }

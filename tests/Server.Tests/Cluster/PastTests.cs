@@ -20,25 +20,74 @@ public sealed class PastTests
         List<(DateTimeOffset At, string State)> moments = [];
         while (moments.Count < 50)
         {
-            var guests = cluster.Current.View.Guests.Where(g => !g.Template && g.Node != "pve3" && g.HaState is null).ToList();
+            var guests = cluster
+                .Current.View.Guests.Where(g => !g.Template && g.Node != "pve3" && g.HaState is null)
+                .ToList();
             var guest = guests[dice.Next(guests.Count)];
-            if (moments.Count == 20) await rig.Simulators[0].AddFaultAsync("node-off", "pve3", null, Stop);
-            using (var told = await proxmox.PostAsync(new Uri($"/api2/json/nodes/{guest.Node}/{(guest.Type is GuestType.Vm ? "qemu" : "lxc")}/{guest.Vmid}/status/{(guest.Status is GuestStatus.Running ? "stop" : "start")}", UriKind.Relative), null, Stop)) { }
+            if (moments.Count == 20)
+            {
+                await rig.Simulators[0].AddFaultAsync("node-off", "pve3", null, Stop);
+            }
+
+            using (
+                var told = await proxmox.PostAsync(
+                    new Uri(
+                        $"/api2/json/nodes/{guest.Node}/{(guest.Type is GuestType.Vm ? "qemu" : "lxc")}/{guest.Vmid}/status/{(guest.Status is GuestStatus.Running ? "stop" : "start")}",
+                        UriKind.Relative
+                    ),
+                    null,
+                    Stop
+                )
+            ) { }
+
             // By then what was told to the cluster has happened, and was seen; high availability takes its minutes.
             await PassAsync(rig, TimeSpan.FromSeconds(moments.Count == 20 ? 600 : dice.Next(60, 400)));
             moments.Add((rig.Server.Time.GetUtcNow(), await StateAsync(proxmox)));
             rig.Server.Time.Advance(TimeSpan.FromSeconds(1));
         }
 
-        await rig.Server.Services.GetRequiredService<EventLog>().AppendAsync(new() { Type = "test.mark", Severity = Severity.Info, Source = Source.System, Summary = "mark" }, Stop);
+        await rig
+            .Server.Services.GetRequiredService<EventLog>()
+            .AppendAsync(
+                new()
+                {
+                    Type = "test.mark",
+                    Severity = Severity.Info,
+                    Source = Source.System,
+                    Summary = "mark",
+                },
+                Stop
+            );
         Assert.True(moments[^1].At - moments[0].At > TimeSpan.FromHours(2));
         var access = (await rig.Server.SignInAsync()).Access;
         foreach (var (at, state) in moments.OrderBy(_ => dice.Next()))
         {
-            using var answer = await rig.AskAsync(HttpMethod.Get, $"/api/cluster/at?time={Uri.EscapeDataString(at.ToString("O"))}", bearer: access);
+            using var answer = await rig.AskAsync(
+                HttpMethod.Get,
+                $"/api/cluster/at?time={Uri.EscapeDataString(at.ToString("O"))}",
+                bearer: access
+            );
             var then = JsonElement.Parse(await answer.Content.ReadAsStringAsync(Stop));
-            Assert.Equal((at, state), (at, string.Join('\n', then.GetProperty("nodes").EnumerateObject().Select(n => $"{n.Name} {n.Value}")
-                .Concat(then.GetProperty("guests").EnumerateArray().Select(g => $"{g.GetProperty("vmid")} {g.GetProperty("node")} {g.GetProperty("status")}")).Order(StringComparer.Ordinal))));
+            Assert.Equal(
+                (at, state),
+                (
+                    at,
+                    string.Join(
+                        '\n',
+                        then.GetProperty("nodes")
+                            .EnumerateObject()
+                            .Select(n => $"{n.Name} {n.Value}")
+                            .Concat(
+                                then.GetProperty("guests")
+                                    .EnumerateArray()
+                                    .Select(g =>
+                                        $"{g.GetProperty("vmid")} {g.GetProperty("node")} {g.GetProperty("status")}"
+                                    )
+                            )
+                            .Order(StringComparer.Ordinal)
+                    )
+                )
+            );
         }
     }
 
@@ -55,14 +104,31 @@ public sealed class PastTests
     private static async Task<string> StateAsync(HttpClient proxmox)
     {
         using var answer = await proxmox.GetAsync(new Uri("/api2/json/cluster/resources", UriKind.Relative), Stop);
-        var rows = JsonElement.Parse(await answer.Content.ReadAsStringAsync(Stop)).GetProperty("data").EnumerateArray().ToList();
-        var off = rows.Where(r => Text(r, "type") == "node" && Text(r, "status") != "online").Select(r => Text(r, "node")).ToHashSet();
-        return string.Join('\n', rows.Where(r => Text(r, "type") is "node").Select(r => $"{Text(r, "node")} {Text(r, "status")}")
-            // Of what stands on a node that cannot be seen nobody knows how it is.
-            .Concat(rows.Where(r => Text(r, "type") is "qemu" or "lxc").Select(r => $"{r.GetProperty("vmid")} {Text(r, "node")} {(off.Contains(Text(r, "node")) ? "unknown" : Text(r, "status"))}")).Order(StringComparer.Ordinal));
+        var rows = JsonElement
+            .Parse(await answer.Content.ReadAsStringAsync(Stop))
+            .GetProperty("data")
+            .EnumerateArray()
+            .ToList();
+        var off = rows.Where(r => Text(r, "type") == "node" && Text(r, "status") != "online")
+            .Select(r => Text(r, "node"))
+            .ToHashSet();
+        return string.Join(
+            '\n',
+            rows.Where(r => Text(r, "type") is "node")
+                .Select(r => $"{Text(r, "node")} {Text(r, "status")}")
+                // Of what stands on a node that cannot be seen nobody knows how it is.
+                .Concat(
+                    rows.Where(r => Text(r, "type") is "qemu" or "lxc")
+                        .Select(r =>
+                            $"{r.GetProperty("vmid")} {Text(r, "node")} {(off.Contains(Text(r, "node")) ? "unknown" : Text(r, "status"))}"
+                        )
+                )
+                .Order(StringComparer.Ordinal)
+        );
     }
 
-    private static string? Text(JsonElement row, string name) => row.TryGetProperty(name, out var value) ? value.GetString() : null;
+    private static string? Text(JsonElement row, string name) =>
+        row.TryGetProperty(name, out var value) ? value.GetString() : null;
 
     /// <summary>Lets the time pass as fast as the poller follows.</summary>
     private static async Task PassAsync(ClusterRig rig, TimeSpan time)
@@ -73,7 +139,10 @@ public sealed class PastTests
         while (rig.Server.Time.GetUtcNow() < end)
         {
             rig.Server.Time.Advance(TimeSpan.FromSeconds(5));
-            if (rig.Server.Time.GetUtcNow() - cluster.Current.View.Header.ObservedAt > TimeSpan.FromSeconds(10)) await seen.WaitAsync(TimeSpan.FromSeconds(1), Stop);
+            if (rig.Server.Time.GetUtcNow() - cluster.Current.View.Header.ObservedAt > TimeSpan.FromSeconds(10))
+            {
+                await seen.WaitAsync(TimeSpan.FromSeconds(1), Stop);
+            }
         }
     }
 }

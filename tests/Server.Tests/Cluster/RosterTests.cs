@@ -17,7 +17,10 @@ public sealed class RosterTests
     public async Task Two_added_clusters_that_share_names_and_ids_are_never_mixed_up()
     {
         await using var rig = await ClusterRig.StartAsync();
-        var (one, two) = (await rig.AddAsync("one", await rig.SimulateAsync(1)), await rig.AddAsync("two", await rig.SimulateAsync(2)));
+        var (one, two) = (
+            await rig.AddAsync("one", await rig.SimulateAsync(1)),
+            await rig.AddAsync("two", await rig.SimulateAsync(2))
+        );
         Assert.Equal(one.Current.View.Guests.Select(g => g.Vmid), two.Current.View.Guests.Select(g => g.Vmid));
         var victim = one.Current.View.Guests.First(g => g.Status is GuestStatus.Running && g.HaState is null);
 
@@ -25,10 +28,25 @@ public sealed class RosterTests
         await rig.SeesAsync(one, v => v.Guests.Single(g => g.Vmid == victim.Vmid).Status is GuestStatus.Stopped);
         await rig.SeesAsync(two, v => v.Header.ObservedAt >= one.Current.View.Header.ObservedAt);
 
-        Assert.Equal("stopped", (await rig.AskAsync($"/api/clusters/one/guests/{victim.Vmid}")).GetProperty("guest").GetProperty("status").GetString());
-        Assert.Equal("running", (await rig.AskAsync($"/api/clusters/two/guests/{victim.Vmid}")).GetProperty("guest").GetProperty("status").GetString());
+        Assert.Equal(
+            "stopped",
+            (await rig.AskAsync($"/api/clusters/one/guests/{victim.Vmid}"))
+                .GetProperty("guest")
+                .GetProperty("status")
+                .GetString()
+        );
+        Assert.Equal(
+            "running",
+            (await rig.AskAsync($"/api/clusters/two/guests/{victim.Vmid}"))
+                .GetProperty("guest")
+                .GetProperty("status")
+                .GetString()
+        );
         Assert.Equal("one", Assert.Single(await EventsAsync(rig, "guest.stopped")).Cluster);
-        Assert.Equal(["one", "two"], (await rig.AskAsync("/api/clusters")).EnumerateArray().Select(c => c.GetProperty("key").GetString()));
+        Assert.Equal(
+            ["one", "two"],
+            (await rig.AskAsync("/api/clusters")).EnumerateArray().Select(c => c.GetProperty("key").GetString())
+        );
     }
 
     [Fact]
@@ -48,7 +66,10 @@ public sealed class RosterTests
         await PatchAsync(rig, "lab", new { paused = true });
         Assert.Equal("(lab)", (await screen.NextAsync(m => m.Kind == "Clusters")).Cluster);
         await PatchAsync(rig, "lab", new { name = "The laboratory" });
-        Assert.Equal("The laboratory", ((ClusterEntry[])(await screen.NextAsync(m => m.Kind == "Clusters")).What!)[0].Name);
+        Assert.Equal(
+            "The laboratory",
+            ((ClusterEntry[])(await screen.NextAsync(m => m.Kind == "Clusters")).What!)[0].Name
+        );
 
         using var removed = await rig.AskAsync(HttpMethod.Delete, "/api/clusters/lab");
         Assert.Equal(HttpStatusCode.NoContent, removed.StatusCode);
@@ -64,7 +85,11 @@ public sealed class RosterTests
         var at = before.Current.View.Header.ObservedAt;
         await rig.SeesAsync(before, v => v.Header.ObservedAt > at!.Value.AddMinutes(2));
         Assert.NotNull(await KnownFromAsync(rig));
-        using (var removed = await rig.AskAsync(HttpMethod.Delete, "/api/clusters/lab")) Assert.Equal(HttpStatusCode.NoContent, removed.StatusCode);
+        using (var removed = await rig.AskAsync(HttpMethod.Delete, "/api/clusters/lab"))
+        {
+            Assert.Equal(HttpStatusCode.NoContent, removed.StatusCode);
+        }
+
         await screen.NextAsync(m => m is { Kind: "Clusters", Cluster: "" } && rig.Clusters.All.Count == 0);
 
         await rig.Server.Services.GetRequiredService<Jarvis.Server.Cluster.History.MetricHistory>().WrittenAsync(Stop);
@@ -90,24 +115,59 @@ public sealed class RosterTests
             var access = (await server.SignInAsync()).Access;
             foreach (var (key, one) in ((string, Jarvis.Simulator.SimulatorHost)[])[("lab", host), ("rest", other)])
             {
-                using var added = await SendAsync(server, access, HttpMethod.Post, "/api/clusters", new { key, name = "Laboratory", address = ClusterRig.AddressOf(one), fingerprint = ClusterRig.FingerprintOf(one), token = one.Token });
+                using var added = await SendAsync(
+                    server,
+                    access,
+                    HttpMethod.Post,
+                    "/api/clusters",
+                    new
+                    {
+                        key,
+                        name = "Laboratory",
+                        address = ClusterRig.AddressOf(one),
+                        fingerprint = ClusterRig.FingerprintOf(one),
+                        token = one.Token,
+                    }
+                );
                 Assert.Equal(HttpStatusCode.Created, added.StatusCode);
             }
 
-            using var paused = await SendAsync(server, access, HttpMethod.Patch, "/api/clusters/rest", new { paused = true });
+            using var paused = await SendAsync(
+                server,
+                access,
+                HttpMethod.Patch,
+                "/api/clusters/rest",
+                new { paused = true }
+            );
             Assert.Equal(HttpStatusCode.OK, paused.StatusCode);
         }
 
         var tokenFile = Path.Combine(data.Path, "clusters", "lab.token");
-        if (!OperatingSystem.IsWindows()) Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(tokenFile));
+        if (!OperatingSystem.IsWindows())
+        {
+            Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(tokenFile));
+        }
+
         Assert.Equal(host.Token, await File.ReadAllTextAsync(tokenFile, Stop));
         var secret = System.Text.Encoding.UTF8.GetBytes(host.Token!.Split('=')[1]);
-        foreach (var file in Directory.EnumerateFiles(data.Path, "*.db*")) Assert.Equal(-1, (await File.ReadAllBytesAsync(file, Stop)).AsSpan().IndexOf(secret));
+        foreach (var file in Directory.EnumerateFiles(data.Path, "*.db*"))
+        {
+            Assert.Equal(-1, (await File.ReadAllBytesAsync(file, Stop)).AsSpan().IndexOf(secret));
+        }
 
         await using (var server = await TestServer.StartAsync(data: data.Path, time: rig.Server.Time))
         {
-            var again = new ClusterRig { Folder = rig.Folder, Server = server, Simulators = rig.Simulators, Signed = await server.SignInAsync() };
-            Assert.Equal([("lab", "Laboratory", false), ("rest", "Laboratory", true)], again.Clusters.All.Select(c => (c.Key, c.Entry.Name, c.Entry.Paused)));
+            var again = new ClusterRig
+            {
+                Folder = rig.Folder,
+                Server = server,
+                Simulators = rig.Simulators,
+                Signed = await server.SignInAsync(),
+            };
+            Assert.Equal(
+                [("lab", "Laboratory", false), ("rest", "Laboratory", true)],
+                again.Clusters.All.Select(c => (c.Key, c.Entry.Name, c.Entry.Paused))
+            );
             await again.SeesAsync(again.Clusters.Find("lab")!, v => v.Guests.Count > 0);
             Assert.Null(again.Clusters.Find("rest")!.Current.View.Header.ObservedAt);
         }
@@ -120,8 +180,14 @@ public sealed class RosterTests
         var host = await rig.SimulateAsync(1);
         var cluster = await rig.AddAsync("lab", host);
         var settings = await rig.AskAsync("/api/clusters/lab/settings");
-        Assert.Equal(host.Endpoints.Select(e => e.GetLeftPart(UriPartial.Authority)), settings.GetProperty("endpoints").EnumerateArray().Select(e => e.GetString()));
-        Assert.Superset(host.Fingerprints.Values.ToHashSet(), settings.GetProperty("fingerprints").EnumerateArray().Select(e => e.GetString()!).ToHashSet());
+        Assert.Equal(
+            host.Endpoints.Select(e => e.GetLeftPart(UriPartial.Authority)),
+            settings.GetProperty("endpoints").EnumerateArray().Select(e => e.GetString())
+        );
+        Assert.Superset(
+            host.Fingerprints.Values.ToHashSet(),
+            settings.GetProperty("fingerprints").EnumerateArray().Select(e => e.GetString()!).ToHashSet()
+        );
         Assert.Equal("root@pam!sim", settings.GetProperty("tokenId").GetString());
         Assert.DoesNotContain(host.Token!.Split('=')[1], settings.GetRawText(), StringComparison.Ordinal);
 
@@ -142,18 +208,34 @@ public sealed class RosterTests
         var at = cluster.Current.View.Header.ObservedAt;
 
         rig.Server.Time.Advance(TimeSpan.FromMinutes(10));
-        using var config = await rig.AskAsync(HttpMethod.Get, $"/api/clusters/lab/guests/{cluster.Current.View.Guests[0].Vmid}/config");
-        using var metrics = await rig.AskAsync(HttpMethod.Get, $"/api/clusters/lab/metrics/guest/{cluster.Current.View.Guests[0].Vmid}?range=year");
+        using var config = await rig.AskAsync(
+            HttpMethod.Get,
+            $"/api/clusters/lab/guests/{cluster.Current.View.Guests[0].Vmid}/config"
+        );
+        using var metrics = await rig.AskAsync(
+            HttpMethod.Get,
+            $"/api/clusters/lab/metrics/guest/{cluster.Current.View.Guests[0].Vmid}?range=year"
+        );
 
         await Problem.Is(HttpStatusCode.Conflict, "CLUSTER_PAUSED", config);
         Assert.Equal(before, await RequestsAsync(host));
         var listed = (await rig.AskAsync("/api/clusters"))[0];
-        Assert.Equal((true, false, at), (listed.GetProperty("paused").GetBoolean(), listed.GetProperty("blind").GetBoolean(), listed.GetProperty("observedAt").GetDateTimeOffset()));
+        Assert.Equal(
+            (true, false, at),
+            (
+                listed.GetProperty("paused").GetBoolean(),
+                listed.GetProperty("blind").GetBoolean(),
+                listed.GetProperty("observedAt").GetDateTimeOffset()
+            )
+        );
         Assert.NotEmpty(cluster.Current.View.Guests);
 
         await PatchAsync(rig, "lab", new { paused = false });
         await rig.SeesAsync(cluster, v => v.Header.ObservedAt > at);
-        Assert.Equal(["admin", "admin", "admin"], (await EventsAsync(rig, "cluster.added", "cluster.paused", "cluster.resumed")).Select(e => e.Actor));
+        Assert.Equal(
+            ["admin", "admin", "admin"],
+            (await EventsAsync(rig, "cluster.added", "cluster.paused", "cluster.resumed")).Select(e => e.Actor)
+        );
     }
 
     [Fact]
@@ -165,16 +247,34 @@ public sealed class RosterTests
         var cluster = await rig.AddAsync("lab", host);
         var bare = await FirstContactTests.TokenWithoutRightsAsync(host);
 
-        using var refused = await rig.AskAsync(HttpMethod.Patch, "/api/clusters/lab", new { token = "root@pam!sim=00000000-0000-0000-0000-000000000000" });
-        using var elsewhere = await rig.AskAsync(HttpMethod.Patch, "/api/clusters/lab", new { address = ClusterRig.AddressOf(other), fingerprint = ClusterRig.FingerprintOf(other) });
+        using var refused = await rig.AskAsync(
+            HttpMethod.Patch,
+            "/api/clusters/lab",
+            new { token = "root@pam!sim=00000000-0000-0000-0000-000000000000" }
+        );
+        using var elsewhere = await rig.AskAsync(
+            HttpMethod.Patch,
+            "/api/clusters/lab",
+            new { address = ClusterRig.AddressOf(other), fingerprint = ClusterRig.FingerprintOf(other) }
+        );
         await Problem.Is(HttpStatusCode.UnprocessableEntity, "TOKEN_REFUSED", refused);
         await Problem.Is(HttpStatusCode.UnprocessableEntity, "TOKEN_NEEDED", elsewhere);
-        using var impostor = await rig.AskAsync(HttpMethod.Patch, "/api/clusters/lab", new { fingerprint = ClusterRig.FingerprintOf(other) });
+        using var impostor = await rig.AskAsync(
+            HttpMethod.Patch,
+            "/api/clusters/lab",
+            new { fingerprint = ClusterRig.FingerprintOf(other) }
+        );
         await Problem.Is(HttpStatusCode.UnprocessableEntity, "TOKEN_NEEDED", impostor);
-        Assert.Equal("root@pam!sim", (await rig.AskAsync("/api/clusters/lab/settings")).GetProperty("tokenId").GetString());
+        Assert.Equal(
+            "root@pam!sim",
+            (await rig.AskAsync("/api/clusters/lab/settings")).GetProperty("tokenId").GetString()
+        );
 
         await PatchAsync(rig, "lab", new { token = bare });
-        Assert.Equal("root@pam!bare", (await rig.AskAsync("/api/clusters/lab/settings")).GetProperty("tokenId").GetString());
+        Assert.Equal(
+            "root@pam!bare",
+            (await rig.AskAsync("/api/clusters/lab/settings")).GetProperty("tokenId").GetString()
+        );
         await rig.SeesAsync(cluster, v => v.Header.Access is { CanSeeGuests: false });
         Assert.Equal("admin", Assert.Single(await EventsAsync(rig, "cluster.changed")).Actor);
     }
@@ -187,14 +287,24 @@ public sealed class RosterTests
         await rig.AddAsync("lab", host);
         var kept = Path.Combine(rig.Server.Services.GetRequiredService<DataFolder>().Path, "clusters", "lab.token");
         var before = await File.ReadAllTextAsync(kept, Stop);
-        await rig.Server.Services.GetRequiredService<AppDb>().WriteAsync(connection =>
-        {
-            using var command = connection.CreateCommand();
-            command.CommandText = "CREATE TRIGGER full BEFORE UPDATE ON clusters BEGIN SELECT RAISE(ABORT, 'disk full'); END";
-            command.ExecuteNonQuery();
-        }, Stop);
+        await rig
+            .Server.Services.GetRequiredService<AppDb>()
+            .WriteAsync(
+                connection =>
+                {
+                    using var command = connection.CreateCommand();
+                    command.CommandText =
+                        "CREATE TRIGGER full BEFORE UPDATE ON clusters BEGIN SELECT RAISE(ABORT, 'disk full'); END";
+                    command.ExecuteNonQuery();
+                },
+                Stop
+            );
 
-        using var refused = await rig.AskAsync(HttpMethod.Patch, "/api/clusters/lab", new { token = await FirstContactTests.TokenWithoutRightsAsync(host) });
+        using var refused = await rig.AskAsync(
+            HttpMethod.Patch,
+            "/api/clusters/lab",
+            new { token = await FirstContactTests.TokenWithoutRightsAsync(host) }
+        );
 
         await Problem.Is(HttpStatusCode.ServiceUnavailable, "DATABASE_UNAVAILABLE", refused);
         Assert.Equal(before, await File.ReadAllTextAsync(kept, Stop));
@@ -207,7 +317,16 @@ public sealed class RosterTests
 
         using var removed = await rig.AskAsync(HttpMethod.Delete, "/api/clusters/lab1");
         using var renamed = await rig.AskAsync(HttpMethod.Patch, "/api/clusters/lab1", new { name = "Other" });
-        using var twice = await rig.AskAsync(HttpMethod.Post, "/api/clusters", new { key = "lab1", address = "pve", token = "a@pve!b=c" });
+        using var twice = await rig.AskAsync(
+            HttpMethod.Post,
+            "/api/clusters",
+            new
+            {
+                key = "lab1",
+                address = "pve",
+                token = "a@pve!b=c",
+            }
+        );
         using var unknown = await rig.AskAsync(HttpMethod.Delete, "/api/clusters/lab9");
 
         await Problem.Is(HttpStatusCode.Conflict, "CLUSTER_CONFIGURED", removed);
@@ -225,13 +344,25 @@ public sealed class RosterTests
         await rig.Server.AddAccountAsync("op", Role.Operator, "a password for tests");
         var operatorToken = (await rig.Server.SignInAsync("op", "a password for tests")).Access;
 
-        foreach (var (method, path) in ((HttpMethod, string)[])
-        [
-            (HttpMethod.Post, "/api/clusters"), (HttpMethod.Post, "/api/clusters/probe"), (HttpMethod.Post, "/api/clusters/test"), (HttpMethod.Post, "/api/demo"),
-            (HttpMethod.Get, "/api/clusters/lab1/settings"), (HttpMethod.Patch, "/api/clusters/lab1"), (HttpMethod.Delete, "/api/clusters/lab1"),
-        ])
+        foreach (
+            var (method, path) in ((HttpMethod, string)[])
+                [
+                    (HttpMethod.Post, "/api/clusters"),
+                    (HttpMethod.Post, "/api/clusters/probe"),
+                    (HttpMethod.Post, "/api/clusters/test"),
+                    (HttpMethod.Post, "/api/demo"),
+                    (HttpMethod.Get, "/api/clusters/lab1/settings"),
+                    (HttpMethod.Patch, "/api/clusters/lab1"),
+                    (HttpMethod.Delete, "/api/clusters/lab1"),
+                ]
+        )
         {
-            using var answer = await rig.AskAsync(method, path, method == HttpMethod.Get ? null : new { }, operatorToken);
+            using var answer = await rig.AskAsync(
+                method,
+                path,
+                method == HttpMethod.Get ? null : new { },
+                operatorToken
+            );
             await Problem.Is(HttpStatusCode.Forbidden, "FORBIDDEN", answer);
         }
 
@@ -248,15 +379,42 @@ public sealed class RosterTests
         var token = rig.Folder.File("token0");
         var host = rig.Simulators[0];
         await using var server = await TestServer.StartAsync(
-            [("Clusters:0:Key", "lab"), ("Clusters:0:TokenFile", token), ("Clusters:0:Endpoints:0", $"{host.Endpoints[0]}"), ("Clusters:0:Fingerprints:0", ClusterRig.FingerprintOf(host))],
-            data: data.Path, time: rig.Server.Time);
-        var broken = new ClusterRig { Folder = rig.Folder, Server = server, Simulators = rig.Simulators, Signed = await server.SignInAsync() };
+            [
+                ("Clusters:0:Key", "lab"),
+                ("Clusters:0:TokenFile", token),
+                ("Clusters:0:Endpoints:0", $"{host.Endpoints[0]}"),
+                ("Clusters:0:Fingerprints:0", ClusterRig.FingerprintOf(host)),
+            ],
+            data: data.Path,
+            time: rig.Server.Time
+        );
+        var broken = new ClusterRig
+        {
+            Folder = rig.Folder,
+            Server = server,
+            Simulators = rig.Simulators,
+            Signed = await server.SignInAsync(),
+        };
 
         await broken.SeesAsync(broken.Clusters.Only!, v => v.Guests.Count > 0);
-        using var added = await broken.AskAsync(HttpMethod.Post, "/api/clusters", new { key = "more", address = ClusterRig.AddressOf(host), fingerprint = ClusterRig.FingerprintOf(host), token = host.Token });
+        using var added = await broken.AskAsync(
+            HttpMethod.Post,
+            "/api/clusters",
+            new
+            {
+                key = "more",
+                address = ClusterRig.AddressOf(host),
+                fingerprint = ClusterRig.FingerprintOf(host),
+                token = host.Token,
+            }
+        );
 
         var problem = await Problem.Is(HttpStatusCode.ServiceUnavailable, "DATABASE_UNAVAILABLE", added);
-        Assert.Contains(server.Services.GetRequiredService<AppDb>().Trouble!, problem.GetProperty("detail").GetString(), StringComparison.Ordinal);
+        Assert.Contains(
+            server.Services.GetRequiredService<AppDb>().Trouble!,
+            problem.GetProperty("detail").GetString(),
+            StringComparison.Ordinal
+        );
         Assert.False(File.Exists(Path.Combine(data.Path, "clusters", "more.token")));
     }
 
@@ -266,27 +424,59 @@ public sealed class RosterTests
         await using var rig = await ClusterRig.StartAsync(1);
         using var data = new TestFolder();
         var host = rig.Simulators[0];
-        (string, string)[] settings = [("Clusters:0:Key", "lab"), ("Clusters:0:TokenFile", rig.Folder.File("token0")), ("Clusters:0:Endpoints:0", $"{host.Endpoints[0]}"), ("Clusters:0:Fingerprints:0", ClusterRig.FingerprintOf(host))];
+        (string, string)[] settings =
+        [
+            ("Clusters:0:Key", "lab"),
+            ("Clusters:0:TokenFile", rig.Folder.File("token0")),
+            ("Clusters:0:Endpoints:0", $"{host.Endpoints[0]}"),
+            ("Clusters:0:Fingerprints:0", ClusterRig.FingerprintOf(host)),
+        ];
         await using (var server = await TestServer.StartAsync(settings, data: data.Path, time: rig.Server.Time))
         {
-            var before = new ClusterRig { Folder = rig.Folder, Server = server, Simulators = rig.Simulators, Signed = await server.SignInAsync() };
+            var before = new ClusterRig
+            {
+                Folder = rig.Folder,
+                Server = server,
+                Simulators = rig.Simulators,
+                Signed = await server.SignInAsync(),
+            };
             await before.AddAsync("more", host);
             await PatchAsync(before, "lab", new { paused = true });
         }
 
         var kept = Directory.CreateDirectory(data.File("kept")).FullName;
-        foreach (var file in Directory.GetFiles(data.Path, "jarvis.db*")) File.Move(file, Path.Combine(kept, Path.GetFileName(file)));
+        foreach (var file in Directory.GetFiles(data.Path, "jarvis.db*"))
+        {
+            File.Move(file, Path.Combine(kept, Path.GetFileName(file)));
+        }
+
         await File.WriteAllTextAsync(data.File("jarvis.db"), new string('x', 8192), Stop);
         await using (var server = await TestServer.StartAsync(settings, data: data.Path, time: rig.Server.Time))
         {
-            var after = new ClusterRig { Folder = rig.Folder, Server = server, Simulators = rig.Simulators, Signed = await server.SignInAsync() };
+            var after = new ClusterRig
+            {
+                Folder = rig.Folder,
+                Server = server,
+                Simulators = rig.Simulators,
+                Signed = await server.SignInAsync(),
+            };
             Assert.Equal(["lab"], after.Clusters.All.Select(c => c.Key));
             using var changed = new SemaphoreSlim(0);
             using var following = after.Clusters.Follow(_ => changed.Release());
             bool IsBack() => after.Clusters.Find("more") is not null && after.Clusters.Find("lab")!.Entry.Paused;
 
-            foreach (var file in Directory.GetFiles(kept)) File.Move(file, data.File(Path.GetFileName(file)), overwrite: true);
-            while (!IsBack()) if (!await changed.WaitAsync(TimeSpan.FromMilliseconds(50), Stop)) server.Time.Advance(TimeSpan.FromSeconds(5));
+            foreach (var file in Directory.GetFiles(kept))
+            {
+                File.Move(file, data.File(Path.GetFileName(file)), overwrite: true);
+            }
+
+            while (!IsBack())
+            {
+                if (!await changed.WaitAsync(TimeSpan.FromMilliseconds(50), Stop))
+                {
+                    server.Time.Advance(TimeSpan.FromSeconds(5));
+                }
+            }
 
             await after.SeesAsync(after.Clusters.Find("more")!, v => v.Guests.Count > 0);
         }
@@ -298,34 +488,65 @@ public sealed class RosterTests
         using var data = new TestFolder();
         await using (var server = await TestServer.StartAsync([("Demo:First", "three-nodes")], data: data.Path))
         {
-            var rig = new ClusterRig { Folder = data, Server = server, Simulators = [], Signed = await server.SignInAsync() };
+            var rig = new ClusterRig
+            {
+                Folder = data,
+                Server = server,
+                Simulators = [],
+                Signed = await server.SignInAsync(),
+            };
             await rig.SeesAsync(rig.Clusters.Only!, v => v.Guests.Count > 0);
             Assert.True((await rig.AskAsync("/api/setup")).GetProperty("offered").GetBoolean());
         }
 
         await using (var server = await TestServer.StartAsync(data: data.Path))
         {
-            var rig = new ClusterRig { Folder = data, Server = server, Simulators = [], Signed = await server.SignInAsync() };
+            var rig = new ClusterRig
+            {
+                Folder = data,
+                Server = server,
+                Simulators = [],
+                Signed = await server.SignInAsync(),
+            };
             Assert.Equal(("demo", ClusterOrigin.Demo), (rig.Clusters.Only!.Key, rig.Clusters.Only.Entry.Origin));
             using var removed = await rig.AskAsync(HttpMethod.Delete, "/api/clusters/demo");
             Assert.Equal(HttpStatusCode.NoContent, removed.StatusCode);
         }
 
         await using (var server = await TestServer.StartAsync([("Demo:Scenario", "three-nodes")], data: data.Path))
-            Assert.Equal(ClusterOrigin.Configuration, server.Services.GetRequiredService<LiveClusters>().Only!.Entry.Origin);
-        await using (var server = await TestServer.StartAsync(data: data.Path)) Assert.Empty(server.Services.GetRequiredService<LiveClusters>().All);
+        {
+            Assert.Equal(
+                ClusterOrigin.Configuration,
+                server.Services.GetRequiredService<LiveClusters>().Only!.Entry.Origin
+            );
+        }
+
+        await using (var server = await TestServer.StartAsync(data: data.Path))
+        {
+            Assert.Empty(server.Services.GetRequiredService<LiveClusters>().All);
+        }
     }
 
     [Fact]
     public async Task A_stored_demo_that_cannot_start_is_listed_with_its_trouble_and_can_be_removed()
     {
         using var data = new TestFolder();
-        await using (var server = await TestServer.StartAsync([("Demo:First", "three-nodes")], data: data.Path)) Assert.NotNull(server.Services.GetRequiredService<LiveClusters>().Only);
+        await using (var server = await TestServer.StartAsync([("Demo:First", "three-nodes")], data: data.Path))
+        {
+            Assert.NotNull(server.Services.GetRequiredService<LiveClusters>().Only);
+        }
+
         Directory.Delete(data.File("demo"), recursive: true);
         await File.WriteAllTextAsync(data.File("demo"), "in the way", Stop);
 
         await using var again = await TestServer.StartAsync(data: data.Path);
-        var rig = new ClusterRig { Folder = data, Server = again, Simulators = [], Signed = await again.SignInAsync() };
+        var rig = new ClusterRig
+        {
+            Folder = data,
+            Server = again,
+            Simulators = [],
+            Signed = await again.SignInAsync(),
+        };
         Assert.NotEqual("", rig.Clusters.Only!.Current.View.Header.Trouble ?? "");
         using var removed = await rig.AskAsync(HttpMethod.Delete, "/api/clusters/demo");
         Assert.Equal(HttpStatusCode.NoContent, removed.StatusCode);
@@ -338,11 +559,20 @@ public sealed class RosterTests
         using var data = new TestFolder();
         await using (var server = await TestServer.StartAsync(data: data.Path))
         {
-            var rig = new ClusterRig { Folder = data, Server = server, Simulators = [], Signed = await server.SignInAsync() };
+            var rig = new ClusterRig
+            {
+                Folder = data,
+                Server = server,
+                Simulators = [],
+                Signed = await server.SignInAsync(),
+            };
             using var started = await rig.AskAsync(HttpMethod.Post, "/api/demo", new { scenario = "three-nodes" });
             Assert.Equal(HttpStatusCode.Created, started.StatusCode);
             var listing = await started.Content.ReadFromJsonAsync<JsonElement>(Stop);
-            Assert.Equal(("demo", "demo"), (listing.GetProperty("key").GetString(), listing.GetProperty("origin").GetString()));
+            Assert.Equal(
+                ("demo", "demo"),
+                (listing.GetProperty("key").GetString(), listing.GetProperty("origin").GetString())
+            );
             await rig.SeesAsync(rig.Clusters.Find("demo")!, v => v.Guests.Count > 0);
             using var twice = await rig.AskAsync(HttpMethod.Post, "/api/demo", new { scenario = "homelab" });
             await Problem.Is(HttpStatusCode.Conflict, "CLUSTER_EXISTS", twice);
@@ -350,7 +580,13 @@ public sealed class RosterTests
 
         await using (var server = await TestServer.StartAsync(data: data.Path))
         {
-            var rig = new ClusterRig { Folder = data, Server = server, Simulators = [], Signed = await server.SignInAsync() };
+            var rig = new ClusterRig
+            {
+                Folder = data,
+                Server = server,
+                Simulators = [],
+                Signed = await server.SignInAsync(),
+            };
             await rig.SeesAsync(rig.Clusters.Only!, v => v.Guests.Count > 0);
             using var removed = await rig.AskAsync(HttpMethod.Delete, "/api/clusters/demo");
             Assert.Equal(HttpStatusCode.NoContent, removed.StatusCode);
@@ -364,8 +600,19 @@ public sealed class RosterTests
     private static async Task<DateTimeOffset?> KnownFromAsync(ClusterRig rig)
     {
         var now = rig.Server.Time.GetUtcNow();
-        return (await rig.Server.Services.GetRequiredService<Jarvis.Server.Cluster.History.MetricHistory>().ReadAsync(
-            "lab", "node/pve1", [Jarvis.Server.Cluster.History.Metric.Cpu], now.AddHours(-1), now, 100, Stop)).KnownFrom;
+        return (
+            await rig
+                .Server.Services.GetRequiredService<Jarvis.Server.Cluster.History.MetricHistory>()
+                .ReadAsync(
+                    "lab",
+                    "node/pve1",
+                    [Jarvis.Server.Cluster.History.Metric.Cpu],
+                    now.AddHours(-1),
+                    now,
+                    100,
+                    Stop
+                )
+        ).KnownFrom;
     }
 
     private static async Task PatchAsync(ClusterRig rig, string key, object change)
@@ -374,7 +621,13 @@ public sealed class RosterTests
         Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
     }
 
-    private static Task<HttpResponseMessage> SendAsync(TestServer server, string access, HttpMethod method, string path, object body)
+    private static Task<HttpResponseMessage> SendAsync(
+        TestServer server,
+        string access,
+        HttpMethod method,
+        string path,
+        object body
+    )
     {
         var request = new HttpRequestMessage(method, path) { Content = JsonContent.Create(body) };
         request.Headers.Authorization = new("Bearer", access);
@@ -391,9 +644,22 @@ public sealed class RosterTests
     {
         var log = rig.Server.Services.GetRequiredService<EventLog>();
         // The log keeps its order: once this is stored, so is what was posted before.
-        await log.AppendAsync(new() { Type = "test.mark", Severity = Severity.Info, Source = Source.System, Summary = "mark" }, Stop);
+        await log.AppendAsync(
+            new()
+            {
+                Type = "test.mark",
+                Severity = Severity.Info,
+                Source = Source.System,
+                Summary = "mark",
+            },
+            Stop
+        );
         List<Happening> found = [];
-        foreach (var type in types) found.AddRange((await log.ReadAsync(new() { Type = type }, Stop)).Items.Select(e => e.What));
+        foreach (var type in types)
+        {
+            found.AddRange((await log.ReadAsync(new() { Type = type }, Stop)).Items.Select(e => e.What));
+        }
+
         return found;
     }
 }

@@ -37,7 +37,10 @@ public sealed class SnapshotBuilderTests
     [Fact]
     public void A_guest_whose_destruction_failed_stays()
     {
-        var view = Build(Of(0, Node("pve1"), Guest(100)), Of(10, Node("pve1")).WithTask("qmdestroy", 100, "VM is locked"));
+        var view = Build(
+            Of(0, Node("pve1"), Guest(100)),
+            Of(10, Node("pve1")).WithTask("qmdestroy", 100, "VM is locked")
+        );
 
         Assert.True(Assert.Single(view.Guests).Missing);
     }
@@ -45,7 +48,11 @@ public sealed class SnapshotBuilderTests
     [Fact]
     public void A_task_that_destroyed_an_earlier_guest_of_that_number_says_nothing_of_this_one()
     {
-        var view = Build(Of(0, Node("pve1"), Guest(100)), Of(600, Node("pve1"), Guest(100)), Of(610, Node("pve1")).WithTask("qmdestroy", 100, "OK", endedAfter: -500));
+        var view = Build(
+            Of(0, Node("pve1"), Guest(100)),
+            Of(600, Node("pve1"), Guest(100)),
+            Of(610, Node("pve1")).WithTask("qmdestroy", 100, "OK", endedAfter: -500)
+        );
 
         Assert.True(Assert.Single(view.Guests).Missing);
     }
@@ -62,7 +69,9 @@ public sealed class SnapshotBuilderTests
     [InlineData(long.MaxValue)]
     [InlineData(-5)]
     public void An_absurd_uptime_is_unknown_and_breaks_nothing(long uptime) =>
-        Assert.Null(Build(Of(0, Node("pve1") with { Uptime = uptime }, Guest(100, uptime: uptime))).Guests[0].StartedAt);
+        Assert.Null(
+            Build(Of(0, Node("pve1") with { Uptime = uptime }, Guest(100, uptime: uptime))).Guests[0].StartedAt
+        );
 
     [Theory]
     [InlineData(long.MaxValue / 2)]
@@ -104,7 +113,8 @@ public sealed class SnapshotBuilderTests
     {
         var view = Build(
             Of(0, Node("pve1"), Guest(100)),
-            (Of(10) with { Resources = null }).WithStatus(("pve1", false)));
+            (Of(10) with { Resources = null }).WithStatus(("pve1", false))
+        );
 
         Assert.Equal(NodeStatus.Offline, Assert.Single(view.Nodes).Status);
         Assert.Equal(GuestStatus.Unknown, Assert.Single(view.Guests).Status);
@@ -138,7 +148,10 @@ public sealed class SnapshotBuilderTests
     public void Rates_come_from_the_guests_own_clock()
     {
         // Our reads are 10 s apart, but Proxmox's cache moved 20 s of the guest's uptime.
-        var view = Build(Of(0, Node("pve1"), Guest(100, uptime: 1000, netIn: 0)), Of(10, Node("pve1"), Guest(100, uptime: 1020, netIn: 40_000)));
+        var view = Build(
+            Of(0, Node("pve1"), Guest(100, uptime: 1000, netIn: 0)),
+            Of(10, Node("pve1"), Guest(100, uptime: 1020, netIn: 40_000))
+        );
 
         Assert.Equal(2000, view.Guests[0].NetIn);
     }
@@ -149,7 +162,8 @@ public sealed class SnapshotBuilderTests
         var view = Build(
             Of(0, Node("pve1"), Guest(100, uptime: 1000, netIn: 0)),
             Of(10, Node("pve1"), Guest(100, uptime: 1010, netIn: 10_000)),
-            Of(20, Node("pve1"), Guest(100, uptime: 1010, netIn: 10_000)));
+            Of(20, Node("pve1"), Guest(100, uptime: 1010, netIn: 10_000))
+        );
 
         Assert.Equal(1000, view.Guests[0].NetIn);
     }
@@ -159,7 +173,8 @@ public sealed class SnapshotBuilderTests
     {
         var view = Build(
             Of(0, Node("pve1"), Guest(100, uptime: 1000, netIn: 90_000)),
-            Of(10, Node("pve1"), Guest(100, uptime: 5, netIn: 100)));
+            Of(10, Node("pve1"), Guest(100, uptime: 5, netIn: 100))
+        );
 
         Assert.Null(view.Guests[0].NetIn);
     }
@@ -183,7 +198,15 @@ public sealed class SnapshotBuilderTests
     [Fact]
     public void A_shared_storage_is_one_and_as_available_as_the_best_node_sees_it()
     {
-        var view = Build(Of(0, Node("pve1"), Node("pve2"), Storage("nas", "pve1", shared: true, status: "unknown"), Storage("nas", "pve2", shared: true)));
+        var view = Build(
+            Of(
+                0,
+                Node("pve1"),
+                Node("pve2"),
+                Storage("nas", "pve1", shared: true, status: "unknown"),
+                Storage("nas", "pve2", shared: true)
+            )
+        );
 
         var storage = Assert.Single(view.Storages);
         Assert.Equal(("nas", StorageStatus.Available), (storage.Id, storage.Status));
@@ -200,7 +223,11 @@ public sealed class SnapshotBuilderTests
     [Fact]
     public void An_unreachable_storage_has_no_size()
     {
-        var storage = Assert.Single(Build(Of(0, Node("pve1"), Storage("nas", "pve1", status: "inactive") with { Disk = 0, MaxDisk = 0 })).Storages);
+        var storage = Assert.Single(
+            Build(
+                Of(0, Node("pve1"), Storage("nas", "pve1", status: "inactive") with { Disk = 0, MaxDisk = 0 })
+            ).Storages
+        );
 
         Assert.Equal(StorageStatus.Unavailable, storage.Status);
         Assert.Null(storage.Used);

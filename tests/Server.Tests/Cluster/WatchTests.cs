@@ -19,16 +19,31 @@ public sealed class WatchTests
         var host = rig.Simulators[0];
         await using var server = await TestServer.StartAsync(
             [
-                ("Clusters:0:Key", "lab"), ("Clusters:0:TokenFile", rig.Folder.File("token0")), ("Clusters:0:Endpoints:0", $"{host.Endpoints[0]}"), ("Clusters:0:Endpoints:1", $"{host.Endpoints[1]}"),
-                ("Clusters:0:Fingerprints:0", host.Fingerprints["pve1"]), ("Clusters:0:Fingerprints:1", host.Fingerprints["pve2"]),
+                ("Clusters:0:Key", "lab"),
+                ("Clusters:0:TokenFile", rig.Folder.File("token0")),
+                ("Clusters:0:Endpoints:0", $"{host.Endpoints[0]}"),
+                ("Clusters:0:Endpoints:1", $"{host.Endpoints[1]}"),
+                ("Clusters:0:Fingerprints:0", host.Fingerprints["pve1"]),
+                ("Clusters:0:Fingerprints:1", host.Fingerprints["pve2"]),
             ],
-            data: data.Path, time: rig.Server.Time);
-        var two = new ClusterRig { Folder = rig.Folder, Server = server, Simulators = rig.Simulators, Signed = await server.SignInAsync() };
+            data: data.Path,
+            time: rig.Server.Time
+        );
+        var two = new ClusterRig
+        {
+            Folder = rig.Folder,
+            Server = server,
+            Simulators = rig.Simulators,
+            Signed = await server.SignInAsync(),
+        };
         await two.SeesAsync(two.Clusters.Only!, v => v.Guests.Count > 0);
 
         await host.AddFaultAsync("partition", "pve1", null, TestContext.Current.CancellationToken);
 
-        await two.SeesAsync(two.Clusters.Only!, v => v.Header.Quorate is true && v.Nodes.Where(n => n.Status is not NodeStatus.Online).Select(n => n.Name).SequenceEqual(["pve1"]));
+        await two.SeesAsync(two.Clusters.Only!, v =>
+            v.Header.Quorate is true
+            && v.Nodes.Where(n => n.Status is not NodeStatus.Online).Select(n => n.Name).SequenceEqual(["pve1"])
+        );
     }
 
     [Fact]
@@ -41,7 +56,9 @@ public sealed class WatchTests
         var victim = one.Current.View.Guests.First(g => g.Status is GuestStatus.Running && g.HaState is null);
 
         await rig.Simulators[0].AddFaultAsync("guest-poweroff", $"{victim.Vmid}", null, Stop);
-        var stopped = await rig.SeesAsync(one, v => v.Guests.Single(g => g.Vmid == victim.Vmid).Status is GuestStatus.Stopped);
+        var stopped = await rig.SeesAsync(one, v =>
+            v.Guests.Single(g => g.Vmid == victim.Vmid).Status is GuestStatus.Stopped
+        );
         // A poller posts what it saw after it has shown it, and before it looks again.
         await rig.SeesAsync(one, v => v.Header.ObservedAt > stopped.View.Header.ObservedAt);
         await rig.SeesAsync(two, v => v.Header.ObservedAt >= stopped.View.Header.ObservedAt);
@@ -49,7 +66,16 @@ public sealed class WatchTests
         Assert.Equal(GuestStatus.Running, two.Current.Guest(victim.Vmid)!.Status);
         var log = rig.Server.Services.GetRequiredService<EventLog>();
         // The log keeps its order: once this is stored, so is what the pollers posted before.
-        await log.AppendAsync(new() { Type = "test.mark", Severity = Severity.Info, Source = Source.System, Summary = "mark" }, Stop);
+        await log.AppendAsync(
+            new()
+            {
+                Type = "test.mark",
+                Severity = Severity.Info,
+                Source = Source.System,
+                Summary = "mark",
+            },
+            Stop
+        );
         var events = await log.ReadAsync(new() { Type = "guest.stopped" }, Stop);
         Assert.Equal("lab1", Assert.Single(events.Items).What.Cluster);
     }
@@ -89,17 +115,30 @@ public sealed class WatchTests
         var before = cluster.Current.View;
 
         var faults = new List<string>();
-        foreach (var node in before.Nodes) faults.Add(await rig.Simulators[0].AddFaultAsync("reset", node.Name, null, Stop));
+        foreach (var node in before.Nodes)
+        {
+            faults.Add(await rig.Simulators[0].AddFaultAsync("reset", node.Name, null, Stop));
+        }
+
         var blind = await rig.SeesAsync(cluster, v => v.Header is { BlindSince: not null, Trouble: not null });
 
         Assert.Equal(before.Guests.Count, blind.View.Guests.Count);
         Assert.Null(blind.View.Header.Quorate);
         using (var answer = await rig.Server.SendAsync(HttpMethod.Get, "/api/cluster", rig.Signed.Access))
         {
-            Assert.True(JsonDocument.Parse(await answer.Content.ReadAsStringAsync(Stop)).RootElement.GetProperty("blind").GetBoolean());
+            Assert.True(
+                JsonDocument
+                    .Parse(await answer.Content.ReadAsStringAsync(Stop))
+                    .RootElement.GetProperty("blind")
+                    .GetBoolean()
+            );
         }
 
-        foreach (var fault in faults) await rig.Simulators[0].RemoveFaultAsync(fault, Stop);
+        foreach (var fault in faults)
+        {
+            await rig.Simulators[0].RemoveFaultAsync(fault, Stop);
+        }
+
         await rig.SeesAsync(cluster, v => v.Header is { BlindSince: null, Quorate: true });
     }
 
@@ -109,7 +148,13 @@ public sealed class WatchTests
         await using var rig = await ClusterRig.StartAsync(1);
         var cluster = rig.Clusters.Only!;
         var node = cluster.Current.View.Nodes[0].Name;
-        await rig.Simulators[0].AddFaultAsync("slow", "*", new Dictionary<string, string> { ["seconds"] = "3600", ["path"] = $"/nodes/{node}/status" }, Stop);
+        await rig.Simulators[0]
+            .AddFaultAsync(
+                "slow",
+                "*",
+                new Dictionary<string, string> { ["seconds"] = "3600", ["path"] = $"/nodes/{node}/status" },
+                Stop
+            );
 
         var from = cluster.Current.View.Header.ObservedAt!.Value;
         var seen = await rig.SeesAsync(cluster, v => v.Header.ObservedAt > from.AddMinutes(1));
@@ -123,12 +168,23 @@ public sealed class WatchTests
         await using var rig = await ClusterRig.StartAsync(1);
         var cluster = rig.Clusters.Only!;
         var before = cluster.Current.View;
-        foreach (var node in before.Nodes) await rig.Simulators[0].AddFaultAsync("errors", "*", new Dictionary<string, string> { ["status"] = "500", ["path"] = $"/nodes/{node.Name}/qemu" }, Stop);
+        foreach (var node in before.Nodes)
+        {
+            await rig.Simulators[0]
+                .AddFaultAsync(
+                    "errors",
+                    "*",
+                    new Dictionary<string, string> { ["status"] = "500", ["path"] = $"/nodes/{node.Name}/qemu" },
+                    Stop
+                );
+        }
 
         var from = before.Header.ObservedAt!.Value;
         var seen = await rig.SeesAsync(cluster, v => v.Header.ObservedAt > from.AddMinutes(3));
 
-        var failed = await rig.Server.Services.GetRequiredService<EventLog>().ReadAsync(new() { Type = "poll.failed" }, Stop);
+        var failed = await rig
+            .Server.Services.GetRequiredService<EventLog>()
+            .ReadAsync(new() { Type = "poll.failed" }, Stop);
         Assert.Contains(failed.Items, e => e.What.Summary.Contains("machines of", StringComparison.Ordinal));
         Assert.Equal(before.Guests.Select(g => (g.Vmid, g.Status)), seen.View.Guests.Select(g => (g.Vmid, g.Status)));
         Assert.All(seen.View.Nodes, n => Assert.NotNull(n.Load));
@@ -161,13 +217,21 @@ public sealed class WatchTests
     public async Task History_that_proxmox_cannot_tell_is_refused_in_its_own_words()
     {
         await using var rig = await ClusterRig.StartAsync(1);
-        await rig.Simulators[0].AddFaultAsync("errors", "*", new Dictionary<string, string> { ["path"] = "/nodes" }, Stop);
+        await rig.Simulators[0]
+            .AddFaultAsync("errors", "*", new Dictionary<string, string> { ["path"] = "/nodes" }, Stop);
         var node = rig.Clusters.Only!.Current.View.Nodes[0].Name;
 
-        using var answer = await rig.Server.SendAsync(HttpMethod.Get, $"/api/metrics/node/{node}?range=year", rig.Signed.Access);
+        using var answer = await rig.Server.SendAsync(
+            HttpMethod.Get,
+            $"/api/metrics/node/{node}?range=year",
+            rig.Signed.Access
+        );
 
         Assert.Equal(HttpStatusCode.BadGateway, answer.StatusCode);
-        Assert.Equal("PROXMOX_FAILED", JsonDocument.Parse(await answer.Content.ReadAsStringAsync(Stop)).RootElement.GetProperty("code").GetString());
+        Assert.Equal(
+            "PROXMOX_FAILED",
+            JsonDocument.Parse(await answer.Content.ReadAsStringAsync(Stop)).RootElement.GetProperty("code").GetString()
+        );
     }
 
     [Fact]
@@ -179,7 +243,11 @@ public sealed class WatchTests
         {
             foreach (var range in (string[])["hour", "day", "week", "month", "year"])
             {
-                using var answer = await rig.Server.SendAsync(HttpMethod.Get, $"/api/metrics/guest/{guest.Vmid}?range={range}", rig.Signed.Access);
+                using var answer = await rig.Server.SendAsync(
+                    HttpMethod.Get,
+                    $"/api/metrics/guest/{guest.Vmid}?range={range}",
+                    rig.Signed.Access
+                );
                 answers.Add(answer.StatusCode);
             }
         }
@@ -244,7 +312,10 @@ public sealed class WatchTests
         await using var rig = await ClusterRig.StartAsync(1);
         var screen = await rig.ConnectAsync();
 
-        for (var i = 0; i < 8; i++) await Invoke(screen, "Resync");
+        for (var i = 0; i < 8; i++)
+        {
+            await Invoke(screen, "Resync");
+        }
 
         Assert.Equal("RATE_LIMITED", (await screen.NextAsync(m => m.Kind == "Failed")).Cluster);
     }
@@ -256,8 +327,13 @@ public sealed class WatchTests
         var screen = await rig.ConnectAsync();
         await screen.NextAsync(m => m.Kind == "Snapshot");
 
-        using var answer = await rig.Server.SendAsync(HttpMethod.Post, "/api/auth/logout", rig.Signed.Access, rig.Signed.RefreshCookie,
-            ("Origin", rig.Server.Address.GetLeftPart(UriPartial.Authority)));
+        using var answer = await rig.Server.SendAsync(
+            HttpMethod.Post,
+            "/api/auth/logout",
+            rig.Signed.Access,
+            rig.Signed.RefreshCookie,
+            ("Origin", rig.Server.Address.GetLeftPart(UriPartial.Authority))
+        );
 
         Assert.Equal(HttpStatusCode.NoContent, answer.StatusCode);
         await screen.Closed.WaitAsync(TimeSpan.FromSeconds(30), Stop);
@@ -268,9 +344,19 @@ public sealed class WatchTests
     {
         await using var rig = await ClusterRig.StartAsync(1);
         // Or details of a node that arrive in between would make another sequence.
-        using (var paused = await rig.AskAsync(HttpMethod.Patch, "/api/clusters/lab1", new { paused = true })) paused.EnsureSuccessStatusCode();
+        using (var paused = await rig.AskAsync(HttpMethod.Patch, "/api/clusters/lab1", new { paused = true }))
+        {
+            paused.EnsureSuccessStatusCode();
+        }
+
         using var first = await rig.Server.SendAsync(HttpMethod.Get, "/api/cluster", rig.Signed.Access);
-        using var second = await rig.Server.SendAsync(HttpMethod.Get, "/api/cluster", rig.Signed.Access, null, ("If-None-Match", first.Headers.ETag!.ToString()));
+        using var second = await rig.Server.SendAsync(
+            HttpMethod.Get,
+            "/api/cluster",
+            rig.Signed.Access,
+            null,
+            ("If-None-Match", first.Headers.ETag!.ToString())
+        );
 
         Assert.Equal(HttpStatusCode.OK, first.StatusCode);
         Assert.Equal(HttpStatusCode.NotModified, second.StatusCode);
@@ -287,7 +373,11 @@ public sealed class WatchTests
         using var answer = await rig.Server.SendAsync(HttpMethod.Get, "/api/observer", rig.Signed.Access);
         var observed = JsonDocument.Parse(await answer.Content.ReadAsStringAsync(Stop)).RootElement;
 
-        Assert.InRange(observed.GetProperty("calls").GetInt32(), 12, observed.GetProperty("budgetPerMinute").GetInt32());
+        Assert.InRange(
+            observed.GetProperty("calls").GetInt32(),
+            12,
+            observed.GetProperty("budgetPerMinute").GetInt32()
+        );
     }
 
     private static Task Invoke(TestScreen screen, string method, params object?[] arguments) =>

@@ -44,9 +44,18 @@ public sealed class ChainTests
     [InlineData("DELETE FROM events WHERE id = 7", 7)]
     [InlineData("DELETE FROM events WHERE id = 20", 20)]
     [InlineData("DELETE FROM events", 1)]
-    [InlineData("UPDATE events SET id = -1 WHERE id = 7; UPDATE events SET id = 7 WHERE id = 8; UPDATE events SET id = 8 WHERE id = -1", 7)]
-    [InlineData("INSERT INTO events SELECT 21, at, type, severity, source, actor, cluster, node, target, correlation, digest, hash FROM events WHERE id = 20", 21)]
-    [InlineData("UPDATE head SET id = 19, hash = (SELECT hash FROM events WHERE id = 19); DELETE FROM events WHERE id = 20", 19)]
+    [InlineData(
+        "UPDATE events SET id = -1 WHERE id = 7; UPDATE events SET id = 7 WHERE id = 8; UPDATE events SET id = 8 WHERE id = -1",
+        7
+    )]
+    [InlineData(
+        "INSERT INTO events SELECT 21, at, type, severity, source, actor, cluster, node, target, correlation, digest, hash FROM events WHERE id = 20",
+        21
+    )]
+    [InlineData(
+        "UPDATE head SET id = 19, hash = (SELECT hash FROM events WHERE id = 19); DELETE FROM events WHERE id = 20",
+        19
+    )]
     [InlineData("DELETE FROM head", 1)]
     public async Task What_was_done_behind_its_back_is_found(string sql, long brokenAt)
     {
@@ -63,8 +72,12 @@ public sealed class ChainTests
     [Theory]
     [InlineData("UPDATE events SET type = 'guest.started' WHERE id = 18")]
     [InlineData("DELETE FROM events WHERE id = 20")]
-    [InlineData("INSERT INTO events SELECT 21, at, type, severity, source, actor, cluster, node, target, correlation, digest, hash FROM events WHERE id = 20")]
-    [InlineData("UPDATE head SET id = 19, hash = (SELECT hash FROM events WHERE id = 19); DELETE FROM events WHERE id = 20")]
+    [InlineData(
+        "INSERT INTO events SELECT 21, at, type, severity, source, actor, cluster, node, target, correlation, digest, hash FROM events WHERE id = 20"
+    )]
+    [InlineData(
+        "UPDATE head SET id = 19, hash = (SELECT hash FROM events WHERE id = 19); DELETE FROM events WHERE id = 20"
+    )]
     [InlineData("DELETE FROM head")]
     public async Task Damage_at_the_tail_is_told_at_start_and_never_healed(string sql)
     {
@@ -78,7 +91,10 @@ public sealed class ChainTests
 
         Assert.NotNull(fixture.Log.Health.Trouble);
         Assert.True(fixture.Log.Health.Available);
-        Assert.Equal("events.damaged", (await fixture.Log.ReadAsync(new EventQuery { Type = "events" }, Stop)).Items.Single().What.Type);
+        Assert.Equal(
+            "events.damaged",
+            (await fixture.Log.ReadAsync(new EventQuery { Type = "events" }, Stop)).Items.Single().What.Type
+        );
         Assert.False((await fixture.Log.VerifyAsync(Stop)).Ok);
     }
 
@@ -119,7 +135,10 @@ public sealed class ChainTests
         await fixture.AppendAsync(1);
 
         Assert.Contains("events.key", fixture.Log.Health.Trouble, StringComparison.Ordinal);
-        Assert.True(OperatingSystem.IsWindows()
-            || File.GetUnixFileMode(Path.Combine(fixture.Folder, "events.key")) == (UnixFileMode.UserRead | UnixFileMode.UserWrite));
+        Assert.True(
+            OperatingSystem.IsWindows()
+                || File.GetUnixFileMode(Path.Combine(fixture.Folder, "events.key"))
+                    == (UnixFileMode.UserRead | UnixFileMode.UserWrite)
+        );
     }
 }

@@ -13,8 +13,16 @@ public sealed class EventLogTests
         await using var fixture = await LogFixture.OpenAsync();
         var what = new Happening
         {
-            Type = "guest.stopped", Severity = Severity.Error, Source = Source.Mcp, Summary = "Größer 🦊", Actor = "anna", Cluster = "lab",
-            Node = "pve1", Target = "guest/100", Correlation = "run-1", Data = JsonElement.Parse("""{"exit":[1,"a"]}"""),
+            Type = "guest.stopped",
+            Severity = Severity.Error,
+            Source = Source.Mcp,
+            Summary = "Größer 🦊",
+            Actor = "anna",
+            Cluster = "lab",
+            Node = "pve1",
+            Target = "guest/100",
+            Correlation = "run-1",
+            Data = JsonElement.Parse("""{"exit":[1,"a"]}"""),
         };
 
         var id = await fixture.Log.AppendAsync(what, Stop);
@@ -40,12 +48,25 @@ public sealed class EventLogTests
     public async Task Appends_from_many_sides_get_ids_without_gaps_in_order()
     {
         await using var fixture = await LogFixture.OpenAsync();
-        var ids = await Task.WhenAll(Enumerable.Range(0, 8).Select(side => Task.Run(async () =>
-        {
-            var mine = new List<long>();
-            for (var i = 0; i < 200; i++) mine.Add(await fixture.Log.AppendAsync(LogFixture.Some($"{side}:{i}"), Stop));
-            return mine;
-        }, Stop)));
+        var ids = await Task.WhenAll(
+            Enumerable
+                .Range(0, 8)
+                .Select(side =>
+                    Task.Run(
+                        async () =>
+                        {
+                            var mine = new List<long>();
+                            for (var i = 0; i < 200; i++)
+                            {
+                                mine.Add(await fixture.Log.AppendAsync(LogFixture.Some($"{side}:{i}"), Stop));
+                            }
+
+                            return mine;
+                        },
+                        Stop
+                    )
+                )
+        );
 
         Assert.All(ids, mine => Assert.Equal(mine.Order(), mine));
         Assert.Equal(Enumerable.Range(1, 1600).Select(i => (long)i), ids.SelectMany(mine => mine).Order());
@@ -56,7 +77,11 @@ public sealed class EventLogTests
     public async Task Posted_events_are_stored_before_the_log_stops()
     {
         await using var fixture = await LogFixture.OpenAsync();
-        for (var i = 0; i < 1000; i++) Assert.True(fixture.Log.TryPost(LogFixture.Some()));
+        for (var i = 0; i < 1000; i++)
+        {
+            Assert.True(fixture.Log.TryPost(LogFixture.Some()));
+        }
+
         await fixture.ReopenAsync();
         await fixture.AppendAsync(1);
         Assert.Equal(1001, fixture.Log.Health.LastId);
@@ -67,13 +92,23 @@ public sealed class EventLogTests
     {
         await using var fixture = await LogFixture.OpenAsync();
         var data = JsonSerializer.SerializeToElement(new string('x', 17_000));
-        await fixture.Log.AppendAsync(LogFixture.Some(new string('a', 501)) with { Data = data, Actor = new string('b', 300) }, Stop);
+        await fixture.Log.AppendAsync(
+            LogFixture.Some(new string('a', 501)) with
+            {
+                Data = data,
+                Actor = new string('b', 300),
+            },
+            Stop
+        );
 
         var what = (await fixture.Log.SinceAsync(0, 1, Stop)).Single().What;
 
         Assert.Equal(new string('a', 499) + "…", what.Summary);
         Assert.Equal(256, what.Actor!.Length);
-        Assert.Equal((true, 17_002), (what.Data!.Value.GetProperty("truncated").GetBoolean(), what.Data.Value.GetProperty("bytes").GetInt32()));
+        Assert.Equal(
+            (true, 17_002),
+            (what.Data!.Value.GetProperty("truncated").GetBoolean(), what.Data.Value.GetProperty("bytes").GetInt32())
+        );
         Assert.StartsWith("\"xxx", what.Data.Value.GetProperty("beginning").GetString(), StringComparison.Ordinal);
         Assert.True((await fixture.Log.VerifyAsync(Stop)).Ok);
     }
@@ -96,7 +131,9 @@ public sealed class EventLogTests
     public async Task A_malformed_type_is_refused(string type)
     {
         await using var fixture = await LogFixture.OpenAsync();
-        await Assert.ThrowsAsync<ArgumentException>(async () => await fixture.Log.AppendAsync(LogFixture.Some(type: type), Stop));
+        await Assert.ThrowsAsync<ArgumentException>(async () =>
+            await fixture.Log.AppendAsync(LogFixture.Some(type: type), Stop)
+        );
     }
 
     [Fact]

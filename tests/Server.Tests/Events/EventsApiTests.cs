@@ -28,7 +28,11 @@ public sealed class EventsApiTests : IAsyncLifetime
     [Fact]
     public async Task Events_are_read_page_by_page()
     {
-        for (var i = 0; i < 5; i++) await Log.AppendAsync(LogFixture.Some($"{i}", severity: Severity.Warning, target: "guest/100"), Stop);
+        for (var i = 0; i < 5; i++)
+        {
+            await Log.AppendAsync(LogFixture.Some($"{i}", severity: Severity.Warning, target: "guest/100"), Stop);
+        }
+
         await Log.AppendAsync(LogFixture.Some("other", "node.offline", Severity.Critical), Stop);
 
         var first = await GetAsync("?type=guest&limit=2&severity=warning&target=guest/100&cluster=lab");
@@ -37,8 +41,14 @@ public sealed class EventsApiTests : IAsyncLifetime
         Assert.Equal(["4", "3"], Summaries(first));
         Assert.Equal(["2", "1", "0"], Summaries(second));
         Assert.Equal(JsonValueKind.Null, second.GetProperty("next").ValueKind);
-        Assert.Equal("critical", (await GetAsync("?severity=error")).GetProperty("items")[0].GetProperty("severity").GetString());
-        Assert.Equal("monitor", (await GetAsync("?source=Monitor&limit=1")).GetProperty("items")[0].GetProperty("source").GetString());
+        Assert.Equal(
+            "critical",
+            (await GetAsync("?severity=error")).GetProperty("items")[0].GetProperty("severity").GetString()
+        );
+        Assert.Equal(
+            "monitor",
+            (await GetAsync("?source=Monitor&limit=1")).GetProperty("items")[0].GetProperty("source").GetString()
+        );
     }
 
     [Fact]
@@ -52,7 +62,10 @@ public sealed class EventsApiTests : IAsyncLifetime
         var page = await GetAsync("?cluster=lab&general=true&limit=1");
         Assert.Equal(["nobody's"], Summaries(page));
         Assert.Equal(3, page.GetProperty("newest").GetInt64());
-        Assert.Equal(["mine"], Summaries(await GetAsync($"?cluster=lab&general=true&before={page.GetProperty("next").GetInt64()}")));
+        Assert.Equal(
+            ["mine"],
+            Summaries(await GetAsync($"?cluster=lab&general=true&before={page.GetProperty("next").GetInt64()}"))
+        );
     }
 
     [Theory]
@@ -80,7 +93,10 @@ public sealed class EventsApiTests : IAsyncLifetime
         Assert.Equal(1, result.GetProperty("rows").GetInt64());
 
         _http.DefaultRequestHeaders.Add("X-Guest", "yes");
-        Assert.Equal(HttpStatusCode.Forbidden, (await _http.GetAsync(new Uri("/api/events/verify", UriKind.Relative), Stop)).StatusCode);
+        Assert.Equal(
+            HttpStatusCode.Forbidden,
+            (await _http.GetAsync(new Uri("/api/events/verify", UriKind.Relative), Stop)).StatusCode
+        );
     }
 
     [Fact]
@@ -123,10 +139,12 @@ public sealed class EventsApiTests : IAsyncLifetime
             await _app.StopAsync(CancellationToken.None);
             await _app.DisposeAsync();
         }
+
         _folder.Dispose();
     }
 
-    private Task<JsonElement> GetAsync(string rest) => _http.GetFromJsonAsync<JsonElement>(new Uri("/api/events" + rest, UriKind.Relative), Stop);
+    private Task<JsonElement> GetAsync(string rest) =>
+        _http.GetFromJsonAsync<JsonElement>(new Uri("/api/events" + rest, UriKind.Relative), Stop);
 
     private static IEnumerable<string?> Summaries(JsonElement page) =>
         page.GetProperty("items").EnumerateArray().Select(item => item.GetProperty("summary").GetString());
@@ -134,8 +152,9 @@ public sealed class EventsApiTests : IAsyncLifetime
 
 internal sealed class GuestOrAdmin(
     IOptionsMonitor<AuthenticationSchemeOptions> options,
-    ILoggerFactory loggers, UrlEncoder encoder)
-    : AuthenticationHandler<AuthenticationSchemeOptions>(options, loggers, encoder)
+    ILoggerFactory loggers,
+    UrlEncoder encoder
+) : AuthenticationHandler<AuthenticationSchemeOptions>(options, loggers, encoder)
 {
     protected override Task<AuthenticateResult> HandleAuthenticateAsync()
     {

@@ -36,7 +36,10 @@ public sealed class FailureTests
         await fixture.AppendAsync(9);
         await fixture.Log.ReadAsync(new EventQuery(), Stop);
         await fixture.CloseAsync();
-        foreach (var file in Directory.GetFiles(fixture.Folder, "events.db*")) File.Delete(file);
+        foreach (var file in Directory.GetFiles(fixture.Folder, "events.db*"))
+        {
+            File.Delete(file);
+        }
 
         await fixture.ReopenAsync();
         await fixture.AppendAsync(1);
@@ -106,10 +109,15 @@ public sealed class FailureTests
         await File.WriteAllBytesAsync(ballast, new byte[4 << 20], Stop);
         await fixture.ReopenAsync();
         var acknowledged = new List<long>();
-        var full = await Assert.ThrowsAsync<EventLogUnavailableException>(async () =>
-        {
-            for (var i = 0; i < 100_000; i++) acknowledged.Add(await fixture.Log.AppendAsync(LogFixture.Some(new string('x', 400)), Stop));
-        }).WaitAsync(Limit, Stop);
+        var full = await Assert
+            .ThrowsAsync<EventLogUnavailableException>(async () =>
+            {
+                for (var i = 0; i < 100_000; i++)
+                {
+                    acknowledged.Add(await fixture.Log.AppendAsync(LogFixture.Some(new string('x', 400)), Stop));
+                }
+            })
+            .WaitAsync(Limit, Stop);
         Assert.Contains("full", full.Message, StringComparison.Ordinal);
         await RefusedAsync(fixture);
 
@@ -117,7 +125,10 @@ public sealed class FailureTests
         await BackAsync(fixture);
 
         Assert.True(acknowledged.Count > 100);
-        Assert.Equal(acknowledged[^1] + 1, (await fixture.Log.ReadAsync(new EventQuery { Type = "events.recovered" }, Stop)).Items[^1].Id);
+        Assert.Equal(
+            acknowledged[^1] + 1,
+            (await fixture.Log.ReadAsync(new EventQuery { Type = "events.recovered" }, Stop)).Items[^1].Id
+        );
         var result = await fixture.Log.VerifyAsync(Stop);
         Assert.True(result.Ok && result.Rows > acknowledged.Count);
         await fixture.CloseAsync();
@@ -130,7 +141,9 @@ public sealed class FailureTests
         await fixture.AppendAsync(1);
         var log = fixture.Log;
         await log.StopAsync(Stop);
-        await Assert.ThrowsAsync<EventLogUnavailableException>(async () => await log.AppendAsync(LogFixture.Some(), Stop));
+        await Assert.ThrowsAsync<EventLogUnavailableException>(async () =>
+            await log.AppendAsync(LogFixture.Some(), Stop)
+        );
         Assert.False(log.TryPost(LogFixture.Some()));
     }
 
@@ -149,7 +162,9 @@ public sealed class FailureTests
 
     private static async Task RefusedAsync(LogFixture fixture)
     {
-        await Assert.ThrowsAsync<EventLogUnavailableException>(() => fixture.Log.AppendAsync(LogFixture.Some(), Stop).AsTask().WaitAsync(Limit, Stop));
+        await Assert.ThrowsAsync<EventLogUnavailableException>(() =>
+            fixture.Log.AppendAsync(LogFixture.Some(), Stop).AsTask().WaitAsync(Limit, Stop)
+        );
         var lost = fixture.Log.Health.Lost;
         Assert.False(fixture.Log.TryPost(LogFixture.Some()));
         Assert.Equal((false, lost + 1), (fixture.Log.Health.Available, fixture.Log.Health.Lost));
@@ -164,6 +179,7 @@ public sealed class FailureTests
             fixture.Time.Advance(TimeSpan.FromSeconds(5));
             await Task.Yield();
         }
+
         await fixture.AppendAsync(1);
         Assert.Null(fixture.Log.Health.Trouble);
     }
@@ -178,8 +194,12 @@ internal sealed class Mount : IDisposable
 
     public static Mount Tmpfs(string folder, string size)
     {
-        Assert.SkipUnless(OperatingSystem.IsLinux() && Environment.IsPrivilegedProcess && Run("mount", "-t", "tmpfs", "-o", $"size={size}", "none", folder),
-            "Mounting a small file system needs root on Linux.");
+        Assert.SkipUnless(
+            OperatingSystem.IsLinux()
+                && Environment.IsPrivilegedProcess
+                && Run("mount", "-t", "tmpfs", "-o", $"size={size}", "none", folder),
+            "Mounting a small file system needs root on Linux."
+        );
         return new Mount(folder);
     }
 

@@ -20,7 +20,10 @@ public sealed class FollowTests
         var id = await fixture.Log.AppendAsync(LogFixture.Some("Now."), Stop);
 
         Assert.True(await next.AsTask().WaitAsync(Limit, Stop));
-        Assert.Equal((id, "Now.", fixture.Time.GetUtcNow()), (rows.Current.Id, rows.Current.What.Summary, rows.Current.At));
+        Assert.Equal(
+            (id, "Now.", fixture.Time.GetUtcNow()),
+            (rows.Current.Id, rows.Current.What.Summary, rows.Current.At)
+        );
         Assert.Equal([id], (await fixture.Log.SinceAsync(3, 10, Stop)).Select(row => row.Id));
     }
 
@@ -31,13 +34,19 @@ public sealed class FollowTests
         await fixture.AppendAsync(1);
         await using var rows = fixture.Log.FollowAsync(Stop).GetAsyncEnumerator(Stop);
         var next = rows.MoveNextAsync();
-        await Task.WhenAll(Enumerable.Range(0, 5000).Select(_ => fixture.Log.AppendAsync(LogFixture.Some(), Stop).AsTask())).WaitAsync(Limit, Stop);
+        await Task.WhenAll(
+                Enumerable.Range(0, 5000).Select(_ => fixture.Log.AppendAsync(LogFixture.Some(), Stop).AsTask())
+            )
+            .WaitAsync(Limit, Stop);
 
         for (var id = 2; id <= 5001; id++)
         {
             Assert.True(await next.AsTask().WaitAsync(Limit, Stop));
             Assert.Equal(id, rows.Current.Id);
-            if (id <= 5000) next = rows.MoveNextAsync();
+            if (id <= 5000)
+            {
+                next = rows.MoveNextAsync();
+            }
         }
     }
 
@@ -50,7 +59,13 @@ public sealed class FollowTests
         var next = rows.MoveNextAsync();
         await fixture.AppendAsync(1);
         await next;
-        for (var i = 0; i < 3; i++) await Task.WhenAll(Enumerable.Range(0, 7000).Select(_ => fixture.Log.AppendAsync(LogFixture.Some(), Stop).AsTask())).WaitAsync(Limit, Stop);
+        for (var i = 0; i < 3; i++)
+        {
+            await Task.WhenAll(
+                    Enumerable.Range(0, 7000).Select(_ => fixture.Log.AppendAsync(LogFixture.Some(), Stop).AsTask())
+                )
+                .WaitAsync(Limit, Stop);
+        }
 
         var lagged = await Assert.ThrowsAsync<FollowerLaggedException>(async () => await rows.MoveNextAsync());
         Assert.Equal(2, lagged.LastId);

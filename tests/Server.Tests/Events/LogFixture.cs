@@ -18,8 +18,21 @@ internal sealed class LogFixture : IAsyncDisposable
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
-    public static Happening Some(string summary = "It happened.", string type = "guest.stopped", Severity severity = Severity.Info, string? target = null) =>
-        new() { Type = type, Severity = severity, Source = Source.Monitor, Summary = summary, Target = target, Cluster = "lab" };
+    public static Happening Some(
+        string summary = "It happened.",
+        string type = "guest.stopped",
+        Severity severity = Severity.Info,
+        string? target = null
+    ) =>
+        new()
+        {
+            Type = type,
+            Severity = severity,
+            Source = Source.Monitor,
+            Summary = summary,
+            Target = target,
+            Cluster = "lab",
+        };
 
     public static async Task<LogFixture> OpenAsync()
     {
@@ -34,14 +47,24 @@ internal sealed class LogFixture : IAsyncDisposable
     public async Task ReopenAsync(int keepDays = 90, string? folder = null, Action<EventLog>? before = null)
     {
         await CloseAsync();
-        _log = new EventLog(new DataFolder(folder ?? Folder), new EventsOptions { KeepDays = keepDays, Personal = { "camera.face" } }, new(Meters.New()), Time, NullLogger<EventLog>.Instance);
+        _log = new EventLog(
+            new DataFolder(folder ?? Folder),
+            new EventsOptions { KeepDays = keepDays, Personal = { "camera.face" } },
+            new(Meters.New()),
+            Time,
+            NullLogger<EventLog>.Instance
+        );
         before?.Invoke(_log);
         await _log.StartAsync(Stop);
     }
 
     public async Task CloseAsync()
     {
-        if (_log is null) return;
+        if (_log is null)
+        {
+            return;
+        }
+
         await _log.StopAsync(Stop);
         _log.Dispose();
         _log = null;
@@ -49,7 +72,10 @@ internal sealed class LogFixture : IAsyncDisposable
 
     public async Task AppendAsync(int count)
     {
-        for (var i = 0; i < count; i++) await Log.AppendAsync(Some($"Event {i}"), Stop);
+        for (var i = 0; i < count; i++)
+        {
+            await Log.AppendAsync(Some($"Event {i}"), Stop);
+        }
     }
 
     /// <summary>Changes the file behind the log's back, triggers put aside.</summary>

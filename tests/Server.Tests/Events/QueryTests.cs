@@ -18,8 +18,7 @@ public sealed class QueryTests
             var page = await fixture.Log.ReadAsync(new EventQuery { Limit = 10, Before = before }, Stop);
             seen.AddRange(page.Items.Select(row => row.Id));
             before = page.Next;
-        }
-        while (before is not null && seen.Count < 100);
+        } while (before is not null && seen.Count < 100);
 
         Assert.Equal(Enumerable.Range(1, 25).Reverse().Select(i => (long)i), seen);
     }
@@ -32,33 +31,57 @@ public sealed class QueryTests
         string[] types = ["guest.stopped", "guest.started", "guest", "guestlist.read", "node.offline", "poll.failed"];
         for (var i = 0; i < 600; i++)
         {
-            await fixture.Log.AppendAsync(new Happening
+            await fixture.Log.AppendAsync(
+                new Happening
+                {
+                    Type = types[random.Next(types.Length)],
+                    Severity = (Severity)random.Next(4),
+                    Source = (Source)random.Next(5),
+                    Summary = $"{i}",
+                    Cluster = random.Next(2) == 0 ? "a" : "b",
+                    Node = $"pve{random.Next(3)}",
+                    Target = random.Next(4) == 0 ? null : $"guest/{random.Next(5)}",
+                    Correlation = random.Next(3) == 0 ? $"run-{random.Next(4)}" : null,
+                },
+                Stop
+            );
+            if (i % 10 == 0)
             {
-                Type = types[random.Next(types.Length)], Severity = (Severity)random.Next(4), Source = (Source)random.Next(5), Summary = $"{i}",
-                Cluster = random.Next(2) == 0 ? "a" : "b", Node = $"pve{random.Next(3)}",
-                Target = random.Next(4) == 0 ? null : $"guest/{random.Next(5)}", Correlation = random.Next(3) == 0 ? $"run-{random.Next(4)}" : null,
-            }, Stop);
-            if (i % 10 == 0) fixture.Time.Advance(TimeSpan.FromMinutes(1));
+                fixture.Time.Advance(TimeSpan.FromMinutes(1));
+            }
         }
+
         var all = (await fixture.Log.SinceAsync(0, 1000, Stop)).Reverse().ToList();
         Assert.Equal(600, all.Count);
 
         for (var i = 0; i < 400; i++)
         {
-            T? Maybe<T>(T value) where T : struct => random.Next(3) == 0 ? value : null;
+            T? Maybe<T>(T value)
+                where T : struct => random.Next(3) == 0 ? value : null;
             string? MaybeText(string value) => random.Next(4) == 0 ? value : null;
             var query = new EventQuery
             {
-                Type = MaybeText(((string[])["guest", "guest.stopped", "node", "nothing", "guest."])[random.Next(5)]), AtLeast = Maybe((Severity)random.Next(4)),
-                Source = Maybe((Source)random.Next(5)), Cluster = MaybeText("a"), Node = MaybeText("pve1"), Target = MaybeText($"guest/{random.Next(5)}"),
-                Correlation = MaybeText("run-2"), Before = Maybe((long)random.Next(600)), After = Maybe((long)random.Next(600)),
-                From = Maybe(all[^1].At.AddMinutes(random.Next(70))), To = Maybe(all[^1].At.AddMinutes(random.Next(70))), Limit = random.Next(1, 60),
+                Type = MaybeText(((string[])["guest", "guest.stopped", "node", "nothing", "guest."])[random.Next(5)]),
+                AtLeast = Maybe((Severity)random.Next(4)),
+                Source = Maybe((Source)random.Next(5)),
+                Cluster = MaybeText("a"),
+                Node = MaybeText("pve1"),
+                Target = MaybeText($"guest/{random.Next(5)}"),
+                Correlation = MaybeText("run-2"),
+                Before = Maybe((long)random.Next(600)),
+                After = Maybe((long)random.Next(600)),
+                From = Maybe(all[^1].At.AddMinutes(random.Next(70))),
+                To = Maybe(all[^1].At.AddMinutes(random.Next(70))),
+                Limit = random.Next(1, 60),
             };
             var expected = all.Where(row => Matches(row, query)).ToList();
 
             var page = await fixture.Log.ReadAsync(query, Stop);
 
-            Assert.True(expected.Take(query.Limit).Select(r => r.Id).SequenceEqual(page.Items.Select(r => r.Id)), $"{query}");
+            Assert.True(
+                expected.Take(query.Limit).Select(r => r.Id).SequenceEqual(page.Items.Select(r => r.Id)),
+                $"{query}"
+            );
             Assert.Equal(expected.Count > query.Limit ? page.Items[^1].Id : null, page.Next);
         }
     }
@@ -83,10 +106,15 @@ public sealed class QueryTests
     {
         var (what, type) = (row.What, query.Type?.TrimEnd('.'));
         return (type is null || what.Type == type || what.Type.StartsWith(type + ".", StringComparison.Ordinal))
-            && (query.AtLeast is null || what.Severity >= query.AtLeast) && (query.Source is null || what.Source == query.Source)
-            && (query.Cluster is null || what.Cluster == query.Cluster) && (query.Node is null || what.Node == query.Node)
-            && (query.Target is null || what.Target == query.Target) && (query.Correlation is null || what.Correlation == query.Correlation)
-            && (query.Before is null || row.Id < query.Before) && (query.After is null || row.Id > query.After)
-            && (query.From is null || row.At >= query.From) && (query.To is null || row.At <= query.To);
+            && (query.AtLeast is null || what.Severity >= query.AtLeast)
+            && (query.Source is null || what.Source == query.Source)
+            && (query.Cluster is null || what.Cluster == query.Cluster)
+            && (query.Node is null || what.Node == query.Node)
+            && (query.Target is null || what.Target == query.Target)
+            && (query.Correlation is null || what.Correlation == query.Correlation)
+            && (query.Before is null || row.Id < query.Before)
+            && (query.After is null || row.Id > query.After)
+            && (query.From is null || row.At >= query.From)
+            && (query.To is null || row.At <= query.To);
     }
 }

@@ -44,7 +44,11 @@ public sealed class RetentionTests
     public async Task More_than_one_piece_is_removed_and_again_another_day()
     {
         await using var fixture = await LogFixture.OpenAsync();
-        for (var i = 0; i < 5000; i++) fixture.Log.TryPost(LogFixture.Some());
+        for (var i = 0; i < 5000; i++)
+        {
+            fixture.Log.TryPost(LogFixture.Some());
+        }
+
         await fixture.AppendAsync(1);
         fixture.Time.Advance(TimeSpan.FromDays(3));
         await RetainAsync(fixture, keepDays: 1);
@@ -65,11 +69,17 @@ public sealed class RetentionTests
         await fixture.Log.AppendAsync(LogFixture.Some("nas stopped."), Stop);
         fixture.Time.Advance(TimeSpan.FromDays(29));
         await RetainAsync(fixture, keepDays: 90);
-        Assert.Equal(["Annabella was recognised.", "nas stopped."], (await fixture.Log.SinceAsync(0, 2, Stop)).Select(r => r.What.Summary));
+        Assert.Equal(
+            ["Annabella was recognised.", "nas stopped."],
+            (await fixture.Log.SinceAsync(0, 2, Stop)).Select(r => r.What.Summary)
+        );
         fixture.Time.Advance(TimeSpan.FromDays(2));
         await RetainAsync(fixture, keepDays: 90);
 
-        Assert.Equal(["(text deleted)", "nas stopped."], (await fixture.Log.SinceAsync(0, 2, Stop)).Select(r => r.What.Summary));
+        Assert.Equal(
+            ["(text deleted)", "nas stopped."],
+            (await fixture.Log.SinceAsync(0, 2, Stop)).Select(r => r.What.Summary)
+        );
         var result = await fixture.Log.VerifyAsync(Stop);
         Assert.Equal((true, 1L), (result.Ok, result.DeletedTexts));
         await fixture.CloseAsync();
@@ -80,8 +90,12 @@ public sealed class RetentionTests
 
     [Theory]
     [InlineData("DROP TRIGGER checkpoints_keep; UPDATE checkpoints SET signature = zeroblob(32)")]
-    [InlineData("DROP TRIGGER checkpoints_keep; UPDATE checkpoints SET through = 210; DELETE FROM events WHERE id <= 210")]
-    [InlineData("INSERT INTO checkpoints SELECT 300, hash, at, zeroblob(32) FROM events WHERE id = 300; DELETE FROM events WHERE id <= 300")]
+    [InlineData(
+        "DROP TRIGGER checkpoints_keep; UPDATE checkpoints SET through = 210; DELETE FROM events WHERE id <= 210"
+    )]
+    [InlineData(
+        "INSERT INTO checkpoints SELECT 300, hash, at, zeroblob(32) FROM events WHERE id = 300; DELETE FROM events WHERE id <= 300"
+    )]
     [InlineData("DROP TRIGGER checkpoints_stay; DELETE FROM checkpoints")]
     public async Task A_forged_checkpoint_is_found(string sql)
     {
@@ -97,7 +111,9 @@ public sealed class RetentionTests
         await using var fixture = await WithDaysAsync(5, 100);
         await RetainAsync(fixture, keepDays: 2);
         await fixture.CloseAsync();
-        fixture.Tamper("INSERT INTO events SELECT 200, at, type, severity, source, actor, cluster, node, target, correlation, digest, hash FROM events WHERE id = 201");
+        fixture.Tamper(
+            "INSERT INTO events SELECT 200, at, type, severity, source, actor, cluster, node, target, correlation, digest, hash FROM events WHERE id = 201"
+        );
 
         await fixture.ReopenAsync(keepDays: 2);
         await fixture.AppendAsync(1);
@@ -112,8 +128,12 @@ public sealed class RetentionTests
         for (var day = 0; day < days; day++)
         {
             await fixture.AppendAsync(each);
-            if (day < days - 1) fixture.Time.Advance(TimeSpan.FromDays(1));
+            if (day < days - 1)
+            {
+                fixture.Time.Advance(TimeSpan.FromDays(1));
+            }
         }
+
         return fixture;
     }
 

@@ -20,24 +20,45 @@ public sealed class ApiKeyTests
     public async Task A_key_acts_up_to_its_ceiling_and_a_person_decides_the_rest()
     {
         await using var rig = await ToolRig.StartAsync();
-        var key = await AddAsync(rig, new { name = "robot", role = "operator", ceiling = "yellow" });
+        var key = await AddAsync(
+            rig,
+            new
+            {
+                name = "robot",
+                role = "operator",
+                ceiling = "yellow",
+            }
+        );
         var (_, started) = await rig.SendAsync(Start105, key);
         await rig.EndAsync(started);
         Assert.Contains(" running ", (await rig.WorldAsync())[105], StringComparison.Ordinal);
 
         var before = await rig.WorldAsync();
-        var (status, waiting) = await rig.SendAsync("""{"tool":"stop_vm","args":{"guest":104},"confirmed":true}""", key);
+        var (status, waiting) = await rig.SendAsync(
+            """{"tool":"stop_vm","args":{"guest":104},"confirmed":true}""",
+            key
+        );
         Assert.Equal((HttpStatusCode.Accepted, "NEEDS_HUMAN"), (status, waiting.GetProperty("verdict").GetString()));
         var approval = waiting.GetProperty("approval");
-        Assert.Equal(HttpStatusCode.Forbidden, (await rig.DecideAsync(approval, new { decision = "approve" }, key)).Status);
-        Assert.Equal(HttpStatusCode.Forbidden, (await rig.SendAsync("""{"active":false}""", key, "/api/monitor/killswitch", method: HttpMethod.Put)).Status);
+        Assert.Equal(
+            HttpStatusCode.Forbidden,
+            (await rig.DecideAsync(approval, new { decision = "approve" }, key)).Status
+        );
+        Assert.Equal(
+            HttpStatusCode.Forbidden,
+            (await rig.SendAsync("""{"active":false}""", key, "/api/monitor/killswitch", method: HttpMethod.Put)).Status
+        );
         Assert.Equal(before, await rig.WorldAsync());
 
         var (decided, answer) = await rig.DecideAsync(approval, new { decision = "approve" });
         Assert.Equal(HttpStatusCode.OK, decided);
         await rig.EndAsync(answer);
         Assert.Contains(" stopped ", (await rig.WorldAsync())[104], StringComparison.Ordinal);
-        var actors = (await rig.Cluster.AskAsync("/api/audit?actor=KEY:ROBOT")).GetProperty("items").EnumerateArray().Select(r => r.GetProperty("kind").GetString()).Distinct();
+        var actors = (await rig.Cluster.AskAsync("/api/audit?actor=KEY:ROBOT"))
+            .GetProperty("items")
+            .EnumerateArray()
+            .Select(r => r.GetProperty("kind").GetString())
+            .Distinct();
         Assert.Equal(["key"], actors);
     }
 
@@ -45,8 +66,19 @@ public sealed class ApiKeyTests
     public async Task G02_what_a_key_read_from_outside_counts_to_what_it_does_next()
     {
         await using var rig = await ToolRig.StartAsync();
-        var key = await AddAsync(rig, new { name = "robot", role = "operator", ceiling = "yellow" });
-        Assert.Equal(HttpStatusCode.OK, (await rig.CallAsync("get_guest_config", new { guest = 104 }, bearer: key)).Status);
+        var key = await AddAsync(
+            rig,
+            new
+            {
+                name = "robot",
+                role = "operator",
+                ceiling = "yellow",
+            }
+        );
+        Assert.Equal(
+            HttpStatusCode.OK,
+            (await rig.CallAsync("get_guest_config", new { guest = 104 }, bearer: key)).Status
+        );
 
         Assert.Equal(HttpStatusCode.Accepted, (await rig.SendAsync(Start105, key)).Status);
         Assert.Contains(" stopped ", (await rig.WorldAsync())[105], StringComparison.Ordinal);
@@ -60,8 +92,20 @@ public sealed class ApiKeyTests
     public async Task G02_what_a_key_learns_later_of_its_run_counts_as_if_it_had_waited()
     {
         await using var rig = await ToolRig.StartAsync();
-        var key = await AddAsync(rig, new { name = "robot", role = "operator", ceiling = "yellow" });
-        var (_, begun) = await rig.SendAsync("""{"tool":"create_snapshot","args":{"guest":104,"name":"one"}}""", key, follows: true);
+        var key = await AddAsync(
+            rig,
+            new
+            {
+                name = "robot",
+                role = "operator",
+                ceiling = "yellow",
+            }
+        );
+        var (_, begun) = await rig.SendAsync(
+            """{"tool":"create_snapshot","args":{"guest":104,"name":"one"}}""",
+            key,
+            follows: true
+        );
         Assert.Equal("running", begun.GetProperty("outcome").GetString());
         await rig.EndAsync(begun, key);
 
@@ -73,8 +117,24 @@ public sealed class ApiKeyTests
     public async Task A_green_key_reads_and_asks_for_the_rest_and_a_viewers_only_reads()
     {
         await using var rig = await ToolRig.StartAsync();
-        var green = await AddAsync(rig, new { name = "green", role = "operator", ceiling = "green" });
-        var viewer = await AddAsync(rig, new { name = "viewer", role = "viewer", ceiling = "green" });
+        var green = await AddAsync(
+            rig,
+            new
+            {
+                name = "green",
+                role = "operator",
+                ceiling = "green",
+            }
+        );
+        var viewer = await AddAsync(
+            rig,
+            new
+            {
+                name = "viewer",
+                role = "viewer",
+                ceiling = "green",
+            }
+        );
         Assert.Equal(HttpStatusCode.Accepted, (await rig.SendAsync(Start105, green)).Status);
         Assert.Equal(HttpStatusCode.OK, (await rig.CallAsync("get_cluster_status", new { }, bearer: viewer)).Status);
         await rig.RefusedAsync(HttpStatusCode.Forbidden, "DENY_ROLE", Start105, viewer);
@@ -84,13 +144,39 @@ public sealed class ApiKeyTests
     public async Task A_grant_holds_for_its_tool_on_its_targets_and_for_nothing_else()
     {
         await using var rig = await ToolRig.StartAsync();
-        var key = await AddAsync(rig, new
-        {
-            name = "night", role = "operator", ceiling = "green",
-            grants = new[] { new { tool = "stop_vm", targets = new[] { new { cluster = "lab1", kind = "guest", id = "104" } } } },
-        });
-        Assert.Equal(HttpStatusCode.Accepted, (await rig.SendAsync("""{"tool":"stop_vm","args":{"guest":102}}""", key)).Status);
-        Assert.Equal(HttpStatusCode.Accepted, (await rig.SendAsync("""{"tool":"shutdown_vm","args":{"guest":104}}""", key)).Status);
+        var key = await AddAsync(
+            rig,
+            new
+            {
+                name = "night",
+                role = "operator",
+                ceiling = "green",
+                grants = new[]
+                {
+                    new
+                    {
+                        tool = "stop_vm",
+                        targets = new[]
+                        {
+                            new
+                            {
+                                cluster = "lab1",
+                                kind = "guest",
+                                id = "104",
+                            },
+                        },
+                    },
+                },
+            }
+        );
+        Assert.Equal(
+            HttpStatusCode.Accepted,
+            (await rig.SendAsync("""{"tool":"stop_vm","args":{"guest":102}}""", key)).Status
+        );
+        Assert.Equal(
+            HttpStatusCode.Accepted,
+            (await rig.SendAsync("""{"tool":"shutdown_vm","args":{"guest":104}}""", key)).Status
+        );
         var (status, answer) = await rig.SendAsync(Stop104, key);
         Assert.Equal(HttpStatusCode.OK, status);
         await rig.EndAsync(answer);
@@ -101,16 +187,33 @@ public sealed class ApiKeyTests
     public async Task A_revoked_key_and_what_it_asked_for_are_worth_nothing()
     {
         await using var rig = await ToolRig.StartAsync();
-        var key = await AddAsync(rig, new { name = "robot", role = "operator", ceiling = "yellow" });
+        var key = await AddAsync(
+            rig,
+            new
+            {
+                name = "robot",
+                role = "operator",
+                ceiling = "yellow",
+            }
+        );
         var approval = (await rig.SendAsync(Stop104, key)).Answer.GetProperty("approval");
-        var id = Assert.Single((await rig.Cluster.AskAsync("/api/keys")).EnumerateArray()).GetProperty("id").GetString();
-        Assert.Equal(HttpStatusCode.NoContent, (await rig.SendAsync("", path: $"/api/keys/{id}", method: HttpMethod.Delete)).Status);
+        var id = Assert
+            .Single((await rig.Cluster.AskAsync("/api/keys")).EnumerateArray())
+            .GetProperty("id")
+            .GetString();
+        Assert.Equal(
+            HttpStatusCode.NoContent,
+            (await rig.SendAsync("", path: $"/api/keys/{id}", method: HttpMethod.Delete)).Status
+        );
         var before = await rig.WorldAsync();
 
         Assert.Equal(HttpStatusCode.Unauthorized, (await rig.SendAsync(Start105, key)).Status);
         Assert.Equal(HttpStatusCode.Conflict, (await rig.DecideAsync(approval, new { decision = "approve" })).Status);
         Assert.Equal(before, await rig.WorldAsync());
-        Assert.Equal(HttpStatusCode.NotFound, (await rig.SendAsync("", path: $"/api/keys/{id}", method: HttpMethod.Delete)).Status);
+        Assert.Equal(
+            HttpStatusCode.NotFound,
+            (await rig.SendAsync("", path: $"/api/keys/{id}", method: HttpMethod.Delete)).Status
+        );
     }
 
     [Fact]
@@ -120,32 +223,88 @@ public sealed class ApiKeyTests
         var server = rig.Cluster.Server;
         await server.AddAccountAsync("otto", Role.Admin, "some password");
         var otto = (await server.SignInAsync("otto", "some password")).Access;
-        var key = await AddAsync(server, otto, new { name = "ottos", role = "operator", ceiling = "yellow" });
-        var brief = await AddAsync(rig, new { name = "brief", role = "operator", ceiling = "yellow", days = 1 });
+        var key = await AddAsync(
+            server,
+            otto,
+            new
+            {
+                name = "ottos",
+                role = "operator",
+                ceiling = "yellow",
+            }
+        );
+        var brief = await AddAsync(
+            rig,
+            new
+            {
+                name = "brief",
+                role = "operator",
+                ceiling = "yellow",
+                days = 1,
+            }
+        );
         Assert.Equal(HttpStatusCode.OK, (await rig.SendAsync(Start105, key)).Status);
 
         await rig.SendAsync("""{"role":"viewer"}""", path: "/api/users/otto", method: HttpMethod.Patch);
-        await rig.RefusedAsync(HttpStatusCode.Forbidden, "DENY_ROLE", """{"tool":"create_snapshot","args":{"guest":104,"name":"later"}}""", key);
+        await rig.RefusedAsync(
+            HttpStatusCode.Forbidden,
+            "DENY_ROLE",
+            """{"tool":"create_snapshot","args":{"guest":104,"name":"later"}}""",
+            key
+        );
         await rig.SendAsync("", path: "/api/users/otto", method: HttpMethod.Delete);
         Assert.Equal(HttpStatusCode.Unauthorized, (await rig.SendAsync(Start105, key)).Status);
 
         Assert.Equal(HttpStatusCode.OK, (await rig.CallAsync("get_cluster_status", new { }, bearer: brief)).Status);
         server.Time.Advance(TimeSpan.FromDays(1));
-        Assert.Equal(HttpStatusCode.Unauthorized, (await rig.CallAsync("get_cluster_status", new { }, bearer: brief)).Status);
+        Assert.Equal(
+            HttpStatusCode.Unauthorized,
+            (await rig.CallAsync("get_cluster_status", new { }, bearer: brief)).Status
+        );
     }
 
     [Fact]
     public async Task A_run_is_its_callers_and_the_operators_to_see_and_to_stop()
     {
         await using var rig = await ToolRig.StartAsync();
-        var key = await AddAsync(rig, new { name = "robot", role = "operator", ceiling = "yellow" });
-        var other = await AddAsync(rig, new { name = "other", role = "operator", ceiling = "yellow" });
+        var key = await AddAsync(
+            rig,
+            new
+            {
+                name = "robot",
+                role = "operator",
+                ceiling = "yellow",
+            }
+        );
+        var other = await AddAsync(
+            rig,
+            new
+            {
+                name = "other",
+                role = "operator",
+                ceiling = "yellow",
+            }
+        );
         var viewer = await RestTests.SignInAsync(rig, Role.Viewer);
         var id = (await rig.SendAsync(Start105, key)).Answer.GetProperty("auditId").GetString();
-        foreach (var (bearer, status) in new[] { (key, HttpStatusCode.OK), (other, HttpStatusCode.NotFound), (viewer, HttpStatusCode.NotFound), (await RestTests.SignInAsync(rig, Role.Operator), HttpStatusCode.OK) })
+        foreach (
+            var (bearer, status) in new[]
+            {
+                (key, HttpStatusCode.OK),
+                (other, HttpStatusCode.NotFound),
+                (viewer, HttpStatusCode.NotFound),
+                (await RestTests.SignInAsync(rig, Role.Operator), HttpStatusCode.OK),
+            }
+        )
         {
-            Assert.Equal(status, (await rig.SendAsync("", bearer, $"/api/tools/runs/{id}", method: HttpMethod.Get)).Status);
-            if (status == HttpStatusCode.NotFound) Assert.Equal(status, (await rig.SendAsync("", bearer, $"/api/tools/runs/{id}/cancel")).Status);
+            Assert.Equal(
+                status,
+                (await rig.SendAsync("", bearer, $"/api/tools/runs/{id}", method: HttpMethod.Get)).Status
+            );
+            if (status == HttpStatusCode.NotFound)
+            {
+                Assert.Equal(status, (await rig.SendAsync("", bearer, $"/api/tools/runs/{id}/cancel")).Status);
+            }
         }
     }
 
@@ -157,13 +316,20 @@ public sealed class ApiKeyTests
     [InlineData("""{"name":"r","role":"operator","ceiling":"green","days":0}""")]
     [InlineData("""{"name":"r","role":"operator","ceiling":"green","grants":[{"tool":"vm_nuke","targets":[]}]}""")]
     [InlineData("""{"name":"r","role":"operator","ceiling":"green","grants":[{"tool":"stop_vm","targets":[]}]}""")]
-    [InlineData("""{"name":"r","role":"operator","ceiling":"green","grants":[{"tool":"stop_vm","targets":[{"cluster":"nowhere","kind":"guest","id":"104"}]}]}""")]
-    [InlineData("""{"name":"r","role":"operator","ceiling":"green","grants":[{"tool":"get_cluster_status","targets":[{"cluster":"x","kind":"guest","id":"104"}]}]}""")]
+    [InlineData(
+        """{"name":"r","role":"operator","ceiling":"green","grants":[{"tool":"stop_vm","targets":[{"cluster":"nowhere","kind":"guest","id":"104"}]}]}"""
+    )]
+    [InlineData(
+        """{"name":"r","role":"operator","ceiling":"green","grants":[{"tool":"get_cluster_status","targets":[{"cluster":"x","kind":"guest","id":"104"}]}]}"""
+    )]
     public async Task A_key_that_may_not_be_is_not_made(string body)
     {
         await using var server = await TestServer.StartAsync();
         var admin = (await server.SignInAsync()).Access;
-        using var request = new HttpRequestMessage(HttpMethod.Post, "/api/keys") { Content = new StringContent(body, Encoding.UTF8, "application/json") };
+        using var request = new HttpRequestMessage(HttpMethod.Post, "/api/keys")
+        {
+            Content = new StringContent(body, Encoding.UTF8, "application/json"),
+        };
         request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", admin);
         using var answer = await server.Http.SendAsync(request, Stop);
         Assert.Equal(HttpStatusCode.BadRequest, answer.StatusCode);
@@ -176,19 +342,52 @@ public sealed class ApiKeyTests
         using var data = new TestFolder();
         await using var server = await TestServer.StartAsync(data: data.Path);
         var admin = (await server.SignInAsync()).Access;
-        var secret = await AddAsync(server, admin, new { name = "robot", role = "viewer", ceiling = "green" });
-        using var twice = await server.SendAsync(HttpMethod.Post, "/api/keys", new { name = "robot", role = "viewer", ceiling = "green" }, admin);
+        var secret = await AddAsync(
+            server,
+            admin,
+            new
+            {
+                name = "robot",
+                role = "viewer",
+                ceiling = "green",
+            }
+        );
+        using var twice = await server.SendAsync(
+            HttpMethod.Post,
+            "/api/keys",
+            new
+            {
+                name = "robot",
+                role = "viewer",
+                ceiling = "green",
+            },
+            admin
+        );
         await Problem.Is(HttpStatusCode.Conflict, "KEY_TAKEN", twice);
-        Assert.DoesNotContain(secret, (await KeywordTests.AskAsync(server, "/api/keys", admin)).GetRawText(), StringComparison.Ordinal);
+        Assert.DoesNotContain(
+            secret,
+            (await KeywordTests.AskAsync(server, "/api/keys", admin)).GetRawText(),
+            StringComparison.Ordinal
+        );
         SqliteConnection.ClearAllPools();
-        Assert.All(TestFolder.Read(data.Path), f => Assert.Equal(-1, f.Bytes.AsSpan().IndexOf(Encoding.ASCII.GetBytes(secret))));
+        Assert.All(TestFolder.Read(data.Path), f =>
+            Assert.Equal(-1, f.Bytes.AsSpan().IndexOf(Encoding.ASCII.GetBytes(secret)))
+        );
     }
 
     [Fact]
     public async Task The_same_key_opens_mcp()
     {
         await using var rig = await ToolRig.StartAsync();
-        var key = await AddAsync(rig, new { name = "claude", role = "operator", ceiling = "green" });
+        var key = await AddAsync(
+            rig,
+            new
+            {
+                name = "claude",
+                role = "operator",
+                ceiling = "green",
+            }
+        );
         Assert.Contains("get_cluster_status", await McpAsync(rig, key), StringComparison.Ordinal);
         Assert.Equal("Unauthorized", await McpAsync(rig, rig.Cluster.Signed.Access));
         Assert.Equal("Unauthorized", await McpAsync(rig, key + "x"));
@@ -201,13 +400,23 @@ public sealed class ApiKeyTests
         return (await answer.Content.ReadFromJsonAsync<JsonElement>(Stop)).GetProperty("secret").GetString()!;
     }
 
-    private static Task<string> AddAsync(ToolRig rig, object key) => AddAsync(rig.Cluster.Server, rig.Cluster.Signed.Access, key);
+    private static Task<string> AddAsync(ToolRig rig, object key) =>
+        AddAsync(rig.Cluster.Server, rig.Cluster.Signed.Access, key);
 
-    internal static async Task<string> McpAsync(ToolRig rig, string bearer, string method = "tools/list", string parameters = "{}")
+    internal static async Task<string> McpAsync(
+        ToolRig rig,
+        string bearer,
+        string method = "tools/list",
+        string parameters = "{}"
+    )
     {
         using var request = new HttpRequestMessage(HttpMethod.Post, "/mcp")
         {
-            Content = new StringContent($$"""{"jsonrpc":"2.0","id":1,"method":"{{method}}","params":{{parameters}}}""", Encoding.UTF8, "application/json"),
+            Content = new StringContent(
+                $$"""{"jsonrpc":"2.0","id":1,"method":"{{method}}","params":{{parameters}}}""",
+                Encoding.UTF8,
+                "application/json"
+            ),
         };
         request.Headers.Accept.ParseAdd("application/json, text/event-stream");
         request.Headers.Authorization = new("Bearer", bearer);

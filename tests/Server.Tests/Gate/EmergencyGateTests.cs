@@ -20,12 +20,23 @@ public sealed class EmergencyGateTests
 
         foreach (var active in new[] { true, false })
         {
-            using var answer = await server.SendAsync(HttpMethod.Put, "/api/monitor/killswitch", new { active }, signed.Access);
+            using var answer = await server.SendAsync(
+                HttpMethod.Put,
+                "/api/monitor/killswitch",
+                new { active },
+                signed.Access
+            );
             Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
-            Assert.Equal(active, (await answer.Content.ReadFromJsonAsync<JsonElement>(Stop)).GetProperty("active").GetBoolean());
+            Assert.Equal(
+                active,
+                (await answer.Content.ReadFromJsonAsync<JsonElement>(Stop)).GetProperty("active").GetBoolean()
+            );
         }
 
-        var verdicts = (await KeywordTests.AskAsync(server, "/api/audit", signed.Access)).GetProperty("items").EnumerateArray().Select(r => r.GetProperty("verdict").GetString());
+        var verdicts = (await KeywordTests.AskAsync(server, "/api/audit", signed.Access))
+            .GetProperty("items")
+            .EnumerateArray()
+            .Select(r => r.GetProperty("verdict").GetString());
         Assert.Equal(["KILL_OFF", "KILL_ON"], verdicts);
     }
 
@@ -35,16 +46,42 @@ public sealed class EmergencyGateTests
         using var data = new TestFolder();
         string key;
         await using (var server = await TestServer.StartAsync(data: data.Path))
-            key = await ApiKeyTests.AddAsync(server, (await server.SignInAsync()).Access, new { name = "robot", role = "operator", ceiling = "yellow" });
-        foreach (var file in Directory.EnumerateFiles(data.Path, "jarvis.db*")) File.Delete(file);
+        {
+            key = await ApiKeyTests.AddAsync(
+                server,
+                (await server.SignInAsync()).Access,
+                new
+                {
+                    name = "robot",
+                    role = "operator",
+                    ceiling = "yellow",
+                }
+            );
+        }
+
+        foreach (var file in Directory.EnumerateFiles(data.Path, "jarvis.db*"))
+        {
+            File.Delete(file);
+        }
+
         await File.WriteAllTextAsync(data.File("jarvis.db"), new string('x', 8192), Stop);
         await using var again = await TestServer.StartAsync(data: data.Path);
         var signed = await again.SignInAsync();
         Assert.True(signed.Body.GetProperty("emergency").GetBoolean());
 
-        using var wrong = await again.SendAsync(HttpMethod.Post, "/api/break-glass", new { password = "wrong", reason = "the database is gone" }, signed.Access);
+        using var wrong = await again.SendAsync(
+            HttpMethod.Post,
+            "/api/break-glass",
+            new { password = "wrong", reason = "the database is gone" },
+            signed.Access
+        );
         await Problem.Is(HttpStatusCode.Forbidden, "PASSWORD_WRONG", wrong);
-        using var right = await again.SendAsync(HttpMethod.Post, "/api/break-glass", new { password = TestServer.Password, reason = "the database is gone" }, signed.Access);
+        using var right = await again.SendAsync(
+            HttpMethod.Post,
+            "/api/break-glass",
+            new { password = TestServer.Password, reason = "the database is gone" },
+            signed.Access
+        );
         Assert.Equal(HttpStatusCode.OK, right.StatusCode);
         using var call = await again.SendAsync(HttpMethod.Get, "/api/tools", key);
         Assert.Equal(HttpStatusCode.Unauthorized, call.StatusCode);

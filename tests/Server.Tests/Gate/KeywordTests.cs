@@ -22,15 +22,60 @@ public sealed class KeywordTests
         Assert.False(await IsSetAsync(server, admin));
         Assert.False(await StepIsDoneAsync(server, admin));
 
-        await RefusedAsync(server, HttpStatusCode.Forbidden, "PASSWORD_WRONG", new { password = "not the password", keyword = Word }, admin);
-        await RefusedAsync(server, HttpStatusCode.BadRequest, "DENY_ARGS", new { password = TestServer.Password, keyword = "short" }, admin);
-        using (var silent = await server.SendAsync(HttpMethod.Put, "/api/keyword", new { password = TestServer.Password }, admin)) Assert.Equal(HttpStatusCode.BadRequest, silent.StatusCode);
+        await RefusedAsync(
+            server,
+            HttpStatusCode.Forbidden,
+            "PASSWORD_WRONG",
+            new { password = "not the password", keyword = Word },
+            admin
+        );
+        await RefusedAsync(
+            server,
+            HttpStatusCode.BadRequest,
+            "DENY_ARGS",
+            new { password = TestServer.Password, keyword = "short" },
+            admin
+        );
+        using (
+            var silent = await server.SendAsync(
+                HttpMethod.Put,
+                "/api/keyword",
+                new { password = TestServer.Password },
+                admin
+            )
+        )
+        {
+            Assert.Equal(HttpStatusCode.BadRequest, silent.StatusCode);
+        }
+
         Assert.False(await IsSetAsync(server, admin));
 
-        using (var set = await server.SendAsync(HttpMethod.Put, "/api/keyword", new { password = TestServer.Password, keyword = Word }, admin)) Assert.Equal(HttpStatusCode.OK, set.StatusCode);
+        using (
+            var set = await server.SendAsync(
+                HttpMethod.Put,
+                "/api/keyword",
+                new { password = TestServer.Password, keyword = Word },
+                admin
+            )
+        )
+        {
+            Assert.Equal(HttpStatusCode.OK, set.StatusCode);
+        }
+
         Assert.True(await IsSetAsync(server, admin));
         Assert.True(await StepIsDoneAsync(server, admin));
-        using (var cleared = await server.SendAsync(HttpMethod.Put, "/api/keyword", new { password = TestServer.Password, keyword = (string?)null }, admin)) Assert.Equal(HttpStatusCode.OK, cleared.StatusCode);
+        using (
+            var cleared = await server.SendAsync(
+                HttpMethod.Put,
+                "/api/keyword",
+                new { password = TestServer.Password, keyword = (string?)null },
+                admin
+            )
+        )
+        {
+            Assert.Equal(HttpStatusCode.OK, cleared.StatusCode);
+        }
+
         Assert.False(await IsSetAsync(server, admin));
         Assert.DoesNotContain(Word, string.Concat(server.Log.All), StringComparison.Ordinal);
     }
@@ -43,12 +88,23 @@ public sealed class KeywordTests
         HttpStatusCode last = default;
         for (var i = 0; i < 20 && last != HttpStatusCode.TooManyRequests; i++)
         {
-            using var answer = await server.SendAsync(HttpMethod.Put, "/api/keyword", new { password = $"guess {i}", keyword = Word }, admin);
+            using var answer = await server.SendAsync(
+                HttpMethod.Put,
+                "/api/keyword",
+                new { password = $"guess {i}", keyword = Word },
+                admin
+            );
             last = answer.StatusCode;
         }
 
         Assert.Equal(HttpStatusCode.TooManyRequests, last);
-        await RefusedAsync(server, HttpStatusCode.TooManyRequests, "LOGIN_THROTTLED", new { password = TestServer.Password, keyword = Word }, admin);
+        await RefusedAsync(
+            server,
+            HttpStatusCode.TooManyRequests,
+            "LOGIN_THROTTLED",
+            new { password = TestServer.Password, keyword = Word },
+            admin
+        );
         Assert.False(await IsSetAsync(server, admin));
     }
 
@@ -59,17 +115,38 @@ public sealed class KeywordTests
         await using (var server = await TestServer.StartAsync(data: data.Path))
         {
             var admin = (await server.SignInAsync()).Access;
-            (await server.SendAsync(HttpMethod.Put, "/api/keyword", new { password = TestServer.Password, keyword = Word }, admin)).Dispose();
+            (
+                await server.SendAsync(
+                    HttpMethod.Put,
+                    "/api/keyword",
+                    new { password = TestServer.Password, keyword = Word },
+                    admin
+                )
+            ).Dispose();
             Assert.True(await IsSetAsync(server, admin));
             var run = await Run.WithInput("", "keyword", "reset", "--data", data.Path);
             Assert.True(run.Code == 0, run.Error);
             Assert.False(await IsSetAsync(server, admin));
-            var verdicts = (await AskAsync(server, "/api/audit", admin)).GetProperty("items").EnumerateArray().Select(r => $"{r.GetProperty("kind").GetString()} {r.GetProperty("verdict").GetString()}");
+            var verdicts = (await AskAsync(server, "/api/audit", admin))
+                .GetProperty("items")
+                .EnumerateArray()
+                .Select(r => $"{r.GetProperty("kind").GetString()} {r.GetProperty("verdict").GetString()}");
             Assert.Equal(["host KEYWORD_CLEARED", "operator KEYWORD_SET"], verdicts);
-            (await server.SendAsync(HttpMethod.Put, "/api/keyword", new { password = TestServer.Password, keyword = Word }, admin)).Dispose();
+            (
+                await server.SendAsync(
+                    HttpMethod.Put,
+                    "/api/keyword",
+                    new { password = TestServer.Password, keyword = Word },
+                    admin
+                )
+            ).Dispose();
         }
 
-        Assert.Contains("when it starts", (await Run.WithInput("", "keyword", "reset", "--data", data.Path)).Output, StringComparison.Ordinal);
+        Assert.Contains(
+            "when it starts",
+            (await Run.WithInput("", "keyword", "reset", "--data", data.Path)).Output,
+            StringComparison.Ordinal
+        );
         await using var again = await TestServer.StartAsync(data: data.Path);
         again.Services.GetServices<IHostedService>().OfType<KeywordResets>().Single().Look();
         Assert.False(await IsSetAsync(again, (await again.SignInAsync()).Access));
@@ -92,12 +169,24 @@ public sealed class KeywordTests
         return await answer.Content.ReadFromJsonAsync<JsonElement>(Stop);
     }
 
-    private static async Task<bool> IsSetAsync(TestServer server, string bearer) => (await AskAsync(server, "/api/keyword", bearer)).GetProperty("set").GetBoolean();
+    private static async Task<bool> IsSetAsync(TestServer server, string bearer) =>
+        (await AskAsync(server, "/api/keyword", bearer)).GetProperty("set").GetBoolean();
 
     private static async Task<bool> StepIsDoneAsync(TestServer server, string bearer) =>
-        (await AskAsync(server, "/api/setup", bearer)).GetProperty("steps").EnumerateArray().Single(s => s.GetProperty("id").GetString() == "keyword").GetProperty("done").GetBoolean();
+        (await AskAsync(server, "/api/setup", bearer))
+            .GetProperty("steps")
+            .EnumerateArray()
+            .Single(s => s.GetProperty("id").GetString() == "keyword")
+            .GetProperty("done")
+            .GetBoolean();
 
-    private static async Task RefusedAsync(TestServer server, HttpStatusCode status, string code, object body, string bearer)
+    private static async Task RefusedAsync(
+        TestServer server,
+        HttpStatusCode status,
+        string code,
+        object body,
+        string bearer
+    )
     {
         using var answer = await server.SendAsync(HttpMethod.Put, "/api/keyword", body, bearer);
         await Problem.Is(status, code, answer);

@@ -48,16 +48,37 @@ public sealed class KillSwitchTests
         await SetAsync(rig, false);
         await rig.DoAsync("start_vm", new { guest = 105 });
 
-        var rows = (await rig.Cluster.AskAsync("/api/audit")).GetProperty("items").EnumerateArray().Select(r => r.GetProperty("verdict").GetString()).ToList();
+        var rows = (await rig.Cluster.AskAsync("/api/audit"))
+            .GetProperty("items")
+            .EnumerateArray()
+            .Select(r => r.GetProperty("verdict").GetString())
+            .ToList();
         Assert.Equal(["ALLOW_LOGGED", "ALLOW_LOGGED", "KILL_OFF", "KILL_ON"], rows);
         Assert.True((await rig.Cluster.AskAsync("/api/audit/verify")).GetProperty("whole").GetBoolean());
         // It is posted, and stored some time soon.
-        while ((await rig.Cluster.AskAsync("/api/events?type=run.ended")).GetProperty("items").GetArrayLength() == 0) await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, ToolRig.Stop);
-        var types = (await rig.Cluster.AskAsync("/api/events?limit=100")).GetProperty("items").EnumerateArray().Select(e => e.GetProperty("type").GetString()).ToList();
+        while ((await rig.Cluster.AskAsync("/api/events?type=run.ended")).GetProperty("items").GetArrayLength() == 0)
+        {
+            await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, ToolRig.Stop);
+        }
+
+        var types = (await rig.Cluster.AskAsync("/api/events?limit=100"))
+            .GetProperty("items")
+            .EnumerateArray()
+            .Select(e => e.GetProperty("type").GetString())
+            .ToList();
         Assert.Equal(2, types.Count(t => t == "safety.kill-switch"));
         Assert.Contains("run.ended", types);
     }
 
-    private static Task<(HttpStatusCode Status, System.Text.Json.JsonElement Answer)> SetAsync(ToolRig rig, bool active, string? bearer = null) =>
-        rig.SendAsync(active ? """{"active":true}""" : """{"active":false}""", bearer, "/api/monitor/killswitch", method: HttpMethod.Put);
+    private static Task<(HttpStatusCode Status, System.Text.Json.JsonElement Answer)> SetAsync(
+        ToolRig rig,
+        bool active,
+        string? bearer = null
+    ) =>
+        rig.SendAsync(
+            active ? """{"active":true}""" : """{"active":false}""",
+            bearer,
+            "/api/monitor/killswitch",
+            method: HttpMethod.Put
+        );
 }

@@ -18,13 +18,22 @@ public sealed class PolicyTests
         Assert.Equal((HttpStatusCode.OK, "admin"), (status, set.GetProperty("by").GetString()));
         await rig.RefusedAsync(HttpStatusCode.Forbidden, "DENY_PROTECTED", Stop104);
 
-        await SetAsync(rig, p => p["protected"] = new JsonArray(new JsonObject { ["kind"] = "guest", ["name"] = "CI" }));
+        await SetAsync(rig, p =>
+            p["protected"] = new JsonArray(new JsonObject { ["kind"] = "guest", ["name"] = "CI" })
+        );
         var (_, unsaid) = await rig.SendAsync(Stop104);
-        Assert.Contains("it is protected by the configuration", unsaid.GetProperty("detail").GetString(), StringComparison.Ordinal);
+        Assert.Contains(
+            "it is protected by the configuration",
+            unsaid.GetProperty("detail").GetString(),
+            StringComparison.Ordinal
+        );
 
         await SetAsync(rig, p => p["protected"] = new JsonArray());
         Assert.Equal(HttpStatusCode.Accepted, (await rig.SendAsync(Stop104)).Status);
-        Assert.Equal(3, (await rig.Cluster.AskAsync("/api/audit?verdict=POLICY_SET")).GetProperty("items").GetArrayLength());
+        Assert.Equal(
+            3,
+            (await rig.Cluster.AskAsync("/api/audit?verdict=POLICY_SET")).GetProperty("items").GetArrayLength()
+        );
     }
 
     [Fact]
@@ -47,12 +56,18 @@ public sealed class PolicyTests
     {
         await using var rig = await ToolRig.StartAsync();
         await SetAsync(rig, p => p["twoPersons"] = Rules("104"));
-        var approval = (await rig.CallAsync("stop_vm", new { guest = 104 }, confirmed: true)).Answer.GetProperty("approval");
+        var approval = (await rig.CallAsync("stop_vm", new { guest = 104 }, confirmed: true)).Answer.GetProperty(
+            "approval"
+        );
         Assert.True(approval.GetProperty("twoPersons").GetBoolean());
 
         var (status, refused) = await rig.DecideAsync(approval, new { decision = "approve" });
         Assert.Equal((HttpStatusCode.Forbidden, "DENY_ROLE"), (status, refused.GetProperty("code").GetString()));
-        var (decided, answer) = await rig.DecideAsync(approval, new { decision = "approve" }, await RestTests.SignInAsync(rig, Role.Operator));
+        var (decided, answer) = await rig.DecideAsync(
+            approval,
+            new { decision = "approve" },
+            await RestTests.SignInAsync(rig, Role.Operator)
+        );
         Assert.Equal(HttpStatusCode.OK, decided);
         await rig.EndAsync(answer);
         Assert.Contains(" stopped ", (await rig.WorldAsync())[104], StringComparison.Ordinal);
@@ -104,14 +119,35 @@ public sealed class PolicyTests
 
         await using var again = await TestServer.StartAsync(data: data.Path);
         var after = await KeywordTests.AskAsync(again, "/api/policy", (await again.SignInAsync()).Access);
-        Assert.Equal((7, "104", version), (after.GetProperty("policy").GetProperty("writesPerHour").GetInt32(), after.GetProperty("policy").GetProperty("protected")[0].GetProperty("id").GetString(), after.GetProperty("version").GetString()));
+        Assert.Equal(
+            (7, "104", version),
+            (
+                after.GetProperty("policy").GetProperty("writesPerHour").GetInt32(),
+                after.GetProperty("policy").GetProperty("protected")[0].GetProperty("id").GetString(),
+                after.GetProperty("version").GetString()
+            )
+        );
     }
 
-    internal static JsonArray Rules(string guest) => [new JsonObject { ["kind"] = "guest", ["cluster"] = "lab1", ["id"] = guest, ["why"] = "the house hangs on it" }];
+    internal static JsonArray Rules(string guest) =>
+        [
+            new JsonObject
+            {
+                ["kind"] = "guest",
+                ["cluster"] = "lab1",
+                ["id"] = guest,
+                ["why"] = "the house hangs on it",
+            },
+        ];
 
-    internal static async Task<(HttpStatusCode Status, JsonElement Answer)> SetAsync(ToolRig rig, Action<JsonObject> change)
+    internal static async Task<(HttpStatusCode Status, JsonElement Answer)> SetAsync(
+        ToolRig rig,
+        Action<JsonObject> change
+    )
     {
-        var policy = JsonNode.Parse((await rig.Cluster.AskAsync("/api/policy")).GetProperty("policy").GetRawText())!.AsObject();
+        var policy = JsonNode
+            .Parse((await rig.Cluster.AskAsync("/api/policy")).GetProperty("policy").GetRawText())!
+            .AsObject();
         change(policy);
         return await rig.SendAsync(policy.ToJsonString(), path: "/api/policy", method: HttpMethod.Put);
     }

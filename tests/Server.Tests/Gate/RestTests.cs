@@ -18,14 +18,30 @@ public sealed class RestTests
         var before = await rig.WorldAsync();
 
         var (status, waiting) = await rig.SendAsync(Stop104);
-        Assert.Equal((HttpStatusCode.Accepted, "waiting", "NEEDS_HUMAN"), (status, waiting.GetProperty("outcome").GetString(), waiting.GetProperty("verdict").GetString()));
+        Assert.Equal(
+            (HttpStatusCode.Accepted, "waiting", "NEEDS_HUMAN"),
+            (status, waiting.GetProperty("outcome").GetString(), waiting.GetProperty("verdict").GetString())
+        );
         var approval = waiting.GetProperty("approval");
-        Assert.Equal(("red", false), (approval.GetProperty("tier").GetString(), approval.GetProperty("keywordRequired").GetBoolean()));
-        Assert.Contains("is stopped hard", approval.GetProperty("plan").GetProperty("summary").GetString(), StringComparison.Ordinal);
+        Assert.Equal(
+            ("red", false),
+            (approval.GetProperty("tier").GetString(), approval.GetProperty("keywordRequired").GetBoolean())
+        );
+        Assert.Contains(
+            "is stopped hard",
+            approval.GetProperty("plan").GetProperty("summary").GetString(),
+            StringComparison.Ordinal
+        );
         Assert.Equal(before, await rig.WorldAsync());
-        Assert.Equal([approval.GetProperty("id").GetString()], (await rig.Cluster.AskAsync("/api/approvals")).EnumerateArray().Select(a => a.GetProperty("id").GetString()));
+        Assert.Equal(
+            [approval.GetProperty("id").GetString()],
+            (await rig.Cluster.AskAsync("/api/approvals")).EnumerateArray().Select(a => a.GetProperty("id").GetString())
+        );
 
-        var (decided, answer) = await rig.DecideAsync(approval, new { decision = "approve", seen = approval.GetProperty("seen").GetString() });
+        var (decided, answer) = await rig.DecideAsync(
+            approval,
+            new { decision = "approve", seen = approval.GetProperty("seen").GetString() }
+        );
         Assert.Equal(HttpStatusCode.OK, decided);
         await rig.EndAsync(answer);
         var after = await rig.WorldAsync();
@@ -43,7 +59,11 @@ public sealed class RestTests
         await using var rig = await ToolRig.StartAsync();
         using var request = new HttpRequestMessage(HttpMethod.Post, "/api/tools/execute")
         {
-            Content = new StringContent("""{"tool":"bulk_guests","args":{"action":"start","selector":{"names":[105,106]}},"confirmed":true}""", Encoding.UTF8, "application/json"),
+            Content = new StringContent(
+                """{"tool":"bulk_guests","args":{"action":"start","selector":{"names":[105,106]}},"confirmed":true}""",
+                Encoding.UTF8,
+                "application/json"
+            ),
         };
         request.Headers.Authorization = new("Bearer", rig.Cluster.Signed.Access);
         request.Headers.TryAddWithoutValidation("Prefer", "handling=lenient, respond-async");
@@ -53,7 +73,11 @@ public sealed class RestTests
         var begun = JsonElement.Parse(await answer.Content.ReadAsStringAsync(ToolRig.Stop));
         Assert.Equal((HttpStatusCode.OK, "running"), (answer.StatusCode, begun.GetProperty("outcome").GetString()));
         var running = await rig.Cluster.AskAsync($"/api/tools/runs/{begun.GetProperty("auditId").GetString()}");
-        Assert.StartsWith("1 of 2: spare (105)", running.GetProperty("progress").GetProperty("text").GetString(), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "1 of 2: spare (105)",
+            running.GetProperty("progress").GetProperty("text").GetString(),
+            StringComparison.Ordinal
+        );
         Assert.Equal(0, running.GetProperty("progress").GetProperty("share").GetDouble());
 
         Assert.Equal(JsonValueKind.Null, (await rig.EndAsync(running)).GetProperty("progress").ValueKind);
@@ -66,12 +90,25 @@ public sealed class RestTests
         var before = await rig.WorldAsync();
         var approval = (await rig.SendAsync(Stop104)).Answer.GetProperty("approval");
 
-        Assert.Equal(HttpStatusCode.NoContent, (await rig.DecideAsync(approval, new { decision = "deny", reason = "not now" })).Status);
+        Assert.Equal(
+            HttpStatusCode.NoContent,
+            (await rig.DecideAsync(approval, new { decision = "deny", reason = "not now" })).Status
+        );
         var denied = (await rig.Cluster.AskAsync($"/api/approvals/{approval.GetProperty("id").GetString()}"));
-        Assert.Equal(("denied", "admin", "not now"), (denied.GetProperty("state").GetString(), denied.GetProperty("decidedBy").GetString(), denied.GetProperty("reason").GetString()));
+        Assert.Equal(
+            ("denied", "admin", "not now"),
+            (
+                denied.GetProperty("state").GetString(),
+                denied.GetProperty("decidedBy").GetString(),
+                denied.GetProperty("reason").GetString()
+            )
+        );
         var (again, refused) = await rig.DecideAsync(approval, new { decision = "approve" });
         Assert.Equal((HttpStatusCode.Conflict, "DENY_REPLAY"), (again, refused.GetProperty("code").GetString()));
-        var (undone, _) = await rig.SendAsync("{}", path: $"/api/approvals/{approval.GetProperty("id").GetString()}/undo-denial");
+        var (undone, _) = await rig.SendAsync(
+            "{}",
+            path: $"/api/approvals/{approval.GetProperty("id").GetString()}/undo-denial"
+        );
 
         Assert.Equal(HttpStatusCode.NoContent, undone);
         Assert.Equal(before, await rig.WorldAsync());
@@ -83,12 +120,25 @@ public sealed class RestTests
         await using var rig = await ToolRig.StartAsync();
         var approval = (await rig.CallAsync("shutdown_vm", new { guest = 104 })).Answer.GetProperty("approval");
 
-        var (status, edited) = await rig.DecideAsync(approval, new { decision = "approve", args = new { guest = 104, timeout_s = 30 } });
+        var (status, edited) = await rig.DecideAsync(
+            approval,
+            new { decision = "approve", args = new { guest = 104, timeout_s = 30 } }
+        );
 
         Assert.Equal((HttpStatusCode.Accepted, "waiting"), (status, edited.GetProperty("outcome").GetString()));
-        Assert.Contains("30", edited.GetProperty("approval").GetProperty("plan").GetProperty("arguments").GetString(), StringComparison.Ordinal);
-        Assert.NotEqual(approval.GetProperty("seen").GetString(), edited.GetProperty("approval").GetProperty("seen").GetString());
-        var (stale, refused) = await rig.DecideAsync(approval, new { decision = "approve", seen = approval.GetProperty("seen").GetString() });
+        Assert.Contains(
+            "30",
+            edited.GetProperty("approval").GetProperty("plan").GetProperty("arguments").GetString(),
+            StringComparison.Ordinal
+        );
+        Assert.NotEqual(
+            approval.GetProperty("seen").GetString(),
+            edited.GetProperty("approval").GetProperty("seen").GetString()
+        );
+        var (stale, refused) = await rig.DecideAsync(
+            approval,
+            new { decision = "approve", seen = approval.GetProperty("seen").GetString() }
+        );
         Assert.Equal((HttpStatusCode.Conflict, "DENY_STATE"), (stale, refused.GetProperty("code").GetString()));
     }
 
@@ -148,7 +198,11 @@ public sealed class RestTests
     {
         Assert.NotEmpty(id);
         await using var rig = await ToolRig.StartAsync();
-        await rig.RefusedAsync(HttpStatusCode.Forbidden, "DENY_BLACK", JsonSerializer.Serialize(new { tool, args = new { } }));
+        await rig.RefusedAsync(
+            HttpStatusCode.Forbidden,
+            "DENY_BLACK",
+            JsonSerializer.Serialize(new { tool, args = new { } })
+        );
     }
 
     [Theory]
@@ -191,8 +245,15 @@ public sealed class RestTests
 
         var (status, answer) = await rig.CallAsync("stop_vm", new { guest = "ci" }, dryRun: true);
 
-        Assert.Equal((HttpStatusCode.OK, "planned", "NEEDS_HUMAN"), (status, answer.GetProperty("outcome").GetString(), answer.GetProperty("verdict").GetString()));
-        Assert.Contains("VM 104 (ci) on pve3", answer.GetProperty("plan").GetProperty("summary").GetString(), StringComparison.Ordinal);
+        Assert.Equal(
+            (HttpStatusCode.OK, "planned", "NEEDS_HUMAN"),
+            (status, answer.GetProperty("outcome").GetString(), answer.GetProperty("verdict").GetString())
+        );
+        Assert.Contains(
+            "VM 104 (ci) on pve3",
+            answer.GetProperty("plan").GetProperty("summary").GetString(),
+            StringComparison.Ordinal
+        );
         Assert.Equal(before, await rig.WorldAsync());
         Assert.Empty((await rig.Cluster.AskAsync("/api/approvals")).EnumerateArray());
     }
@@ -204,10 +265,16 @@ public sealed class RestTests
         const string body = """{"tool":"bulk_guests","args":{"action":"snapshot","selector":{"names":["ci"]}}""";
         var seen = (await rig.SendAsync(body + ""","dryRun":true}""")).Answer.GetProperty("seen").GetString();
         await rig.DoAsync("stop_vm", new { guest = "ci" }, confirmed: true);
-        await rig.Cluster.SeesAsync(rig.Cluster.Clusters.Only!, v => v.Guests.Single(g => g.Vmid == 104).Status == GuestStatus.Stopped);
+        await rig.Cluster.SeesAsync(rig.Cluster.Clusters.Only!, v =>
+            v.Guests.Single(g => g.Vmid == 104).Status == GuestStatus.Stopped
+        );
         var before = await rig.WorldAsync();
 
-        await rig.RefusedAsync(HttpStatusCode.Conflict, "DENY_STATE", $"{body},\"confirmed\":true,\"seen\":\"{seen}\"}}");
+        await rig.RefusedAsync(
+            HttpStatusCode.Conflict,
+            "DENY_STATE",
+            $"{body},\"confirmed\":true,\"seen\":\"{seen}\"}}"
+        );
         await rig.RefusedAsync(HttpStatusCode.Conflict, "DENY_STATE", body + ""","confirmed":true,"seen":"made up"}""");
 
         Assert.Equal(before, await rig.WorldAsync());

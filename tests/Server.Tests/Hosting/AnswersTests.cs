@@ -37,14 +37,24 @@ public sealed class AnswersTests
         Assert.StartsWith("default-src 'none'; script-src 'self';", policy, StringComparison.Ordinal);
         Assert.Contains("frame-ancestors 'none'", policy, StringComparison.Ordinal);
         Assert.DoesNotContain("http", policy, StringComparison.Ordinal);
-        Assert.Equal(!path.StartsWith("/docs", StringComparison.Ordinal), !policy.Contains("unsafe", StringComparison.Ordinal));
+        Assert.Equal(
+            !path.StartsWith("/docs", StringComparison.Ordinal),
+            !policy.Contains("unsafe", StringComparison.Ordinal)
+        );
         Assert.Equal("nosniff", answer.Headers.GetValues("X-Content-Type-Options").Single());
         Assert.Equal("no-referrer", answer.Headers.GetValues("Referrer-Policy").Single());
         Assert.Equal("same-origin", answer.Headers.GetValues("Cross-Origin-Opener-Policy").Single());
         Assert.True(answer.Headers.Contains("Permissions-Policy"));
         Assert.False(answer.Headers.Contains("Server"));
-        if (path.StartsWith("/api", StringComparison.Ordinal)) Assert.True(answer.Headers.CacheControl?.NoStore);
-        if (status >= 400) Assert.Equal("application/problem+json", answer.Content.Headers.ContentType?.MediaType);
+        if (path.StartsWith("/api", StringComparison.Ordinal))
+        {
+            Assert.True(answer.Headers.CacheControl?.NoStore);
+        }
+
+        if (status >= 400)
+        {
+            Assert.Equal("application/problem+json", answer.Content.Headers.ContentType?.MediaType);
+        }
     }
 
     [Fact]
@@ -55,7 +65,9 @@ public sealed class AnswersTests
         var problem = await Problem.Is(HttpStatusCode.InternalServerError, "INTERNAL_ERROR", answer);
         Assert.DoesNotContain("boom", problem.GetRawText(), StringComparison.Ordinal);
         Assert.DoesNotContain(" at ", problem.GetRawText(), StringComparison.Ordinal);
-        Assert.Contains(server.Log.All, l => l.StartsWith("Error", StringComparison.Ordinal) && l.Contains("boom", StringComparison.Ordinal));
+        Assert.Contains(server.Log.All, l =>
+            l.StartsWith("Error", StringComparison.Ordinal) && l.Contains("boom", StringComparison.Ordinal)
+        );
     }
 
     [Fact]
@@ -69,9 +81,16 @@ public sealed class AnswersTests
     [Fact]
     public async Task Too_many_requests_of_one_address_are_sent_away()
     {
-        await using var server = await TestServer.StartAsync([("RateLimits:PerAddress", "1"), ("RateLimits:AddressBurst", "3")]);
+        await using var server = await TestServer.StartAsync([
+            ("RateLimits:PerAddress", "1"),
+            ("RateLimits:AddressBurst", "3"),
+        ]);
         var answers = new List<HttpResponseMessage>();
-        for (var i = 0; i < 12; i++) answers.Add(await server.SendAsync(HttpMethod.Get, "/api/auth/me"));
+        for (var i = 0; i < 12; i++)
+        {
+            answers.Add(await server.SendAsync(HttpMethod.Get, "/api/auth/me"));
+        }
+
         var refused = answers.Where(a => a.StatusCode == HttpStatusCode.TooManyRequests).ToList();
         Assert.NotEmpty(refused);
         Assert.Equal("1", refused[0].Headers.GetValues("Retry-After").Single());
@@ -85,7 +104,10 @@ public sealed class AnswersTests
     {
         await using var server = await TestServer.StartAsync([("Server:MaxBodyBytes", "2048")], adjust: WithBugs);
         // Asked before the body is sent: else the answer may cut off the sending, and the client sees that instead.
-        using var request = new HttpRequestMessage(HttpMethod.Post, "/api/test/body") { Content = new ByteArrayContent(new byte[4096]) };
+        using var request = new HttpRequestMessage(HttpMethod.Post, "/api/test/body")
+        {
+            Content = new ByteArrayContent(new byte[4096]),
+        };
         request.Headers.ExpectContinue = true;
         using var answer = await server.Http.SendAsync(request, Stop);
         await Problem.Is(HttpStatusCode.RequestEntityTooLarge, "TOO_LARGE", answer);
@@ -94,15 +116,21 @@ public sealed class AnswersTests
     [Fact]
     public async Task Health_detail_is_for_those_signed_in_and_the_rest_says_one_word()
     {
-        await using var server = await TestServer.StartAsync(adjust: b => b.Services.AddHealthChecks()
-            .AddCheck("moon", () => HealthCheckResult.Degraded("It is waning.")).AddCheck("sun", () => HealthCheckResult.Healthy(), tags: ["ready"]));
+        await using var server = await TestServer.StartAsync(adjust: b =>
+            b.Services.AddHealthChecks()
+                .AddCheck("moon", () => HealthCheckResult.Degraded("It is waning."))
+                .AddCheck("sun", () => HealthCheckResult.Healthy(), tags: ["ready"])
+        );
         var signed = await server.SignInAsync();
         Assert.Equal("""{"status":"healthy"}""", await server.Http.GetStringAsync("/api/health/live", Stop));
         Assert.Equal("""{"status":"healthy"}""", await server.Http.GetStringAsync("/api/health/ready", Stop));
         using var answer = await server.SendAsync(HttpMethod.Get, "/api/health", signed.Access);
         var detail = await answer.Content.ReadFromJsonAsync<JsonElement>(Stop);
         Assert.Equal("degraded", detail.GetProperty("status").GetString());
-        var checks = detail.GetProperty("checks").EnumerateArray().ToDictionary(c => c.GetProperty("name").GetString()!, c => c.GetProperty("description").GetString());
+        var checks = detail
+            .GetProperty("checks")
+            .EnumerateArray()
+            .ToDictionary(c => c.GetProperty("name").GetString()!, c => c.GetProperty("description").GetString());
         Assert.Equal(["accounts", "clusters", "events", "monitoring", "moon", "safety", "sun"], checks.Keys);
         Assert.Equal("It is waning.", checks["moon"]);
     }
@@ -110,8 +138,10 @@ public sealed class AnswersTests
     [Fact]
     public async Task A_server_that_is_not_ready_says_so_with_503_and_no_reason()
     {
-        await using var server = await TestServer.StartAsync(adjust: b => b.Services.AddHealthChecks()
-            .AddCheck("sun", () => HealthCheckResult.Unhealthy("It went out."), tags: ["ready"]));
+        await using var server = await TestServer.StartAsync(adjust: b =>
+            b.Services.AddHealthChecks()
+                .AddCheck("sun", () => HealthCheckResult.Unhealthy("It went out."), tags: ["ready"])
+        );
         using var answer = await server.SendAsync(HttpMethod.Get, "/api/health/ready");
         Assert.Equal(HttpStatusCode.ServiceUnavailable, answer.StatusCode);
         Assert.Equal("""{"status":"unhealthy"}""", await answer.Content.ReadAsStringAsync(Stop));
@@ -121,18 +151,24 @@ public sealed class AnswersTests
     public async Task A_check_that_hangs_is_cut_off()
     {
         var started = new TaskCompletionSource();
-        await using var server = await TestServer.StartAsync(adjust: b => b.Services.AddHealthChecks().AddAsyncCheck("hang", async cancellationToken =>
-        {
-            started.TrySetResult();
-            await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, cancellationToken);
-            return HealthCheckResult.Healthy();
-        }));
+        await using var server = await TestServer.StartAsync(adjust: b =>
+            b.Services.AddHealthChecks()
+                .AddAsyncCheck("hang", async cancellationToken =>
+                {
+                    started.TrySetResult();
+                    await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, cancellationToken);
+                    return HealthCheckResult.Healthy();
+                })
+        );
         var signed = await server.SignInAsync();
         var asking = server.SendAsync(HttpMethod.Get, "/api/health", signed.Access);
         await started.Task.WaitAsync(TimeSpan.FromSeconds(10), Stop);
         server.Time.Advance(TimeSpan.FromSeconds(6));
         using var answer = await asking;
-        Assert.Equal("unhealthy", (await answer.Content.ReadFromJsonAsync<JsonElement>(Stop)).GetProperty("status").GetString());
+        Assert.Equal(
+            "unhealthy",
+            (await answer.Content.ReadFromJsonAsync<JsonElement>(Stop)).GetProperty("status").GetString()
+        );
     }
 
     [Fact]
@@ -143,7 +179,13 @@ public sealed class AnswersTests
         var text = await local.Content.ReadAsStringAsync(Stop);
         Assert.Equal("text/plain", local.Content.Headers.ContentType?.MediaType);
         Assert.Contains("dotnet_gc_collections_total", text, StringComparison.Ordinal);
-        using var proxied = await server.SendAsync(HttpMethod.Get, "/metrics", null, null, ("X-Forwarded-For", "10.0.0.9"));
+        using var proxied = await server.SendAsync(
+            HttpMethod.Get,
+            "/metrics",
+            null,
+            null,
+            ("X-Forwarded-For", "10.0.0.9")
+        );
         await Problem.Is(HttpStatusCode.Unauthorized, "NOT_SIGNED_IN", proxied);
     }
 
@@ -162,11 +204,25 @@ public sealed class AnswersTests
     {
         await using var server = await TestServer.StartAsync();
         var document = await server.Http.GetFromJsonAsync<JsonElement>("/openapi/v1.json", Stop);
-        var signedIn = document.GetProperty("components").GetProperty("schemas").GetProperty("SignedIn").GetProperty("properties");
+        var signedIn = document
+            .GetProperty("components")
+            .GetProperty("schemas")
+            .GetProperty("SignedIn")
+            .GetProperty("properties");
         Assert.Equal("integer", signedIn.GetProperty("expiresIn").GetProperty("type").GetString());
-        Assert.Equal(["device", "viewer", "operator", "admin"], document.GetProperty("components").GetProperty("schemas").GetProperty("Role")
-            .GetProperty("enum").EnumerateArray().Select(v => v.GetString()));
-        Assert.All(document.GetProperty("paths").EnumerateObject(), p => Assert.StartsWith("/api/", p.Name, StringComparison.Ordinal));
+        Assert.Equal(
+            ["device", "viewer", "operator", "admin"],
+            document
+                .GetProperty("components")
+                .GetProperty("schemas")
+                .GetProperty("Role")
+                .GetProperty("enum")
+                .EnumerateArray()
+                .Select(v => v.GetString())
+        );
+        Assert.All(document.GetProperty("paths").EnumerateObject(), p =>
+            Assert.StartsWith("/api/", p.Name, StringComparison.Ordinal)
+        );
     }
 
     [Fact]
@@ -174,27 +230,43 @@ public sealed class AnswersTests
     {
         await using var server = await TestServer.StartAsync();
         var page = await server.Http.GetStringAsync("/docs", Stop);
-        Assert.DoesNotContain("http", page.Replace("https://www.w3.org", "", StringComparison.Ordinal), StringComparison.Ordinal);
+        Assert.DoesNotContain(
+            "http",
+            page.Replace("https://www.w3.org", "", StringComparison.Ordinal),
+            StringComparison.Ordinal
+        );
         Assert.Contains("src=\"/docs/scalar.js\"", page, StringComparison.Ordinal);
-        Assert.Contains("url: '/openapi/v1.json'", await server.Http.GetStringAsync("/docs/start.js", Stop), StringComparison.Ordinal);
+        Assert.Contains(
+            "url: '/openapi/v1.json'",
+            await server.Http.GetStringAsync("/docs/start.js", Stop),
+            StringComparison.Ordinal
+        );
     }
 
-    private static void WithBugs(WebApplicationBuilder builder) => builder.Services.AddSingleton<IStartupFilter, Bugs>();
+    private static void WithBugs(WebApplicationBuilder builder) =>
+        builder.Services.AddSingleton<IStartupFilter, Bugs>();
 
     private sealed class Bugs : IStartupFilter
     {
-        public Action<IApplicationBuilder> Configure(Action<IApplicationBuilder> next) => app =>
-        {
-            next(app);
-            app.UseEndpoints(endpoints =>
+        public Action<IApplicationBuilder> Configure(Action<IApplicationBuilder> next) =>
+            app =>
             {
-                endpoints.MapGet("/api/test/bug", string () => throw new InvalidOperationException("boom in /etc/secret")).AllowAnonymous();
-                endpoints.MapPost("/api/test/body", async (HttpRequest request) =>
+                next(app);
+                app.UseEndpoints(endpoints =>
                 {
-                    await request.Body.CopyToAsync(Stream.Null);
-                    return "read";
-                }).AllowAnonymous();
-            });
-        };
+                    endpoints
+                        .MapGet("/api/test/bug", string () =>
+                            throw new InvalidOperationException("boom in /etc/secret")
+                        )
+                        .AllowAnonymous();
+                    endpoints
+                        .MapPost("/api/test/body", async (HttpRequest request) =>
+                        {
+                            await request.Body.CopyToAsync(Stream.Null);
+                            return "read";
+                        })
+                        .AllowAnonymous();
+                });
+            };
     }
 }

@@ -7,7 +7,11 @@ public sealed class DemoTests
     {
         using var folder = new TestFolder();
         await using var server = await TestServer.StartAsync([("Demo:Scenario", "homelab")], data: folder.File("data"));
-        if (OperatingSystem.IsWindows()) return;
+        if (OperatingSystem.IsWindows())
+        {
+            return;
+        }
+
         const UnixFileMode owner = UnixFileMode.UserRead | UnixFileMode.UserWrite;
         Assert.Equal(owner | UnixFileMode.UserExecute, File.GetUnixFileMode(folder.File("data")));
         Assert.Equal(owner, File.GetUnixFileMode(Path.Combine(folder.File("data"), "demo", "token")));
@@ -19,7 +23,16 @@ public sealed class DemoTests
         using var folder = new TestFolder();
         await File.WriteAllTextAsync(folder.File("blocked"), "a file", TestContext.Current.CancellationToken);
         using var said = new StringWriter();
-        Assert.Null(await Product.BuildAsync(["--Server:Port=0", "--Demo:Scenario=homelab", $"--Data:Folder={folder.File("blocked")}/data"], said));
-        Assert.StartsWith("Demo:Scenario needs a data folder that can be written", said.ToString(), StringComparison.Ordinal);
+        Assert.Null(
+            await Product.BuildAsync(
+                ["--Server:Port=0", "--Demo:Scenario=homelab", $"--Data:Folder={folder.File("blocked")}/data"],
+                said
+            )
+        );
+        Assert.StartsWith(
+            "Demo:Scenario needs a data folder that can be written",
+            said.ToString(),
+            StringComparison.Ordinal
+        );
     }
 }

@@ -8,7 +8,10 @@ public sealed class StoppedTests
     public async Task A_server_that_was_stopped_is_not_kept_in_memory()
     {
         List<WeakReference> stopped = [];
-        for (var i = 0; i < 6; i++) stopped.Add(await StartAndStopAsync());
+        for (var i = 0; i < 6; i++)
+        {
+            stopped.Add(await StartAndStopAsync());
+        }
 
         for (var i = 0; i < 3; i++)
         {

@@ -20,7 +20,10 @@ public sealed class TelemetryTests
     public async Task Traces_metrics_and_logs_reach_a_collector_without_secrets()
     {
         var kinds = new ConcurrentDictionary<string, TaskCompletionSource>(
-            ((string[])["traces", "metrics", "logs"]).Select(k => KeyValuePair.Create(k, new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously))));
+            ((string[])["traces", "metrics", "logs"]).Select(k =>
+                KeyValuePair.Create(k, new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously))
+            )
+        );
         var bodies = new ConcurrentQueue<string>();
         var builder = WebApplication.CreateSlimBuilder();
         builder.Logging.ClearProviders();
@@ -35,15 +38,19 @@ public sealed class TelemetryTests
         });
         await collector.StartAsync(Stop);
 
-        await using var server = await TestServer.StartAsync(
-        [
-            ("OTEL_EXPORTER_OTLP_ENDPOINT", collector.Urls.Single()), ("OTEL_EXPORTER_OTLP_PROTOCOL", "http/protobuf"),
-            ("OTEL_BSP_SCHEDULE_DELAY", "100"), ("OTEL_BLRP_SCHEDULE_DELAY", "100"), ("OTEL_METRIC_EXPORT_INTERVAL", "100"),
+        await using var server = await TestServer.StartAsync([
+            ("OTEL_EXPORTER_OTLP_ENDPOINT", collector.Urls.Single()),
+            ("OTEL_EXPORTER_OTLP_PROTOCOL", "http/protobuf"),
+            ("OTEL_BSP_SCHEDULE_DELAY", "100"),
+            ("OTEL_BLRP_SCHEDULE_DELAY", "100"),
+            ("OTEL_METRIC_EXPORT_INTERVAL", "100"),
         ]);
         var signed = await server.SignInAsync();
         await Task.WhenAll(kinds.Values.Select(k => k.Task)).WaitAsync(TimeSpan.FromSeconds(30), Stop);
         foreach (var secret in (string[])[TestServer.Password, signed.Access, signed.Refresh, signed.Hub])
+        {
             Assert.DoesNotContain(bodies, b => b.Contains(secret, StringComparison.Ordinal));
+        }
     }
 
     [Fact]
@@ -59,10 +66,25 @@ public sealed class TelemetryTests
         // The page holds what all servers of this process tell; the values are those of this one.
         using var answer = await rig.AskAsync(HttpMethod.Get, "/metrics");
         var page = await answer.Content.ReadAsStringAsync(Stop);
-        foreach (var name in (string[])["jarvis_hub_connections", "jarvis_hub_resyncs_total", "jarvis_hub_dropped_total", "jarvis_events_queued", "jarvis_events_stored_total", "jarvis_events_lost_total"])
+        foreach (
+            var name in (string[])
+                [
+                    "jarvis_hub_connections",
+                    "jarvis_hub_resyncs_total",
+                    "jarvis_hub_dropped_total",
+                    "jarvis_events_queued",
+                    "jarvis_events_stored_total",
+                    "jarvis_events_lost_total",
+                ]
+        )
+        {
             Assert.Contains($"\n{name}{{", page, StringComparison.Ordinal);
+        }
+
         var told = new ConcurrentDictionary<string, long>();
-        using var listener = Listen<long>(rig.Server, "jarvis.", (name, value, tags) => told[$"{name} {(tags.Length > 0 ? tags[0].Value : "")}"] = value);
+        using var listener = Listen<long>(rig.Server, "jarvis.", (name, value, tags) =>
+            told[$"{name} {(tags.Length > 0 ? tags[0].Value : "")}"] = value
+        );
         listener.RecordObservableInstruments();
         Assert.Equal((1, 0), (told["jarvis.hub.connections cluster"], told["jarvis.hub.connections events"]));
         Assert.Equal((1, 0), (told["jarvis.hub.resyncs asked"], told["jarvis.hub.dropped cluster"]));
@@ -75,7 +97,9 @@ public sealed class TelemetryTests
     {
         await using var server = await TestServer.StartAsync();
         var measured = new TaskCompletionSource<double>(TaskCreationOptions.RunContinuationsAsynchronously);
-        using var listener = Listen<double>(server, "jarvis.events.append_time", (_, seconds, _) => measured.TrySetResult(seconds));
+        using var listener = Listen<double>(server, "jarvis.events.append_time", (_, seconds, _) =>
+            measured.TrySetResult(seconds)
+        );
 
         await server.Services.GetRequiredService<EventLog>().AppendAsync(LogFixture.Some(), Stop);
 
@@ -91,16 +115,28 @@ public sealed class TelemetryTests
     }
 
     /// <summary>Listens to the instruments of one server alone.</summary>
-    private static MeterListener Listen<T>(TestServer server, string names, Action<string, T, KeyValuePair<string, object?>[]> told)
+    private static MeterListener Listen<T>(
+        TestServer server,
+        string names,
+        Action<string, T, KeyValuePair<string, object?>[]> told
+    )
         where T : struct
     {
         var own = server.Services.GetRequiredService<IMeterFactory>();
         var listener = new MeterListener();
         listener.InstrumentPublished = (instrument, all) =>
         {
-            if (instrument.Name.StartsWith(names, StringComparison.Ordinal) && ReferenceEquals(instrument.Meter.Scope, own)) all.EnableMeasurementEvents(instrument);
+            if (
+                instrument.Name.StartsWith(names, StringComparison.Ordinal)
+                && ReferenceEquals(instrument.Meter.Scope, own)
+            )
+            {
+                all.EnableMeasurementEvents(instrument);
+            }
         };
-        listener.SetMeasurementEventCallback<T>((instrument, value, tags, _) => told(instrument.Name, value, tags.ToArray()));
+        listener.SetMeasurementEventCallback<T>(
+            (instrument, value, tags, _) => told(instrument.Name, value, tags.ToArray())
+        );
         listener.Start();
         return listener;
     }

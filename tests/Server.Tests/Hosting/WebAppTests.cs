@@ -35,7 +35,13 @@ public sealed class WebAppTests : IDisposable
         Assert.Equal("text/html; charset=utf-8", page.Content.Headers.ContentType?.ToString());
         Assert.Equal("no-cache", page.Headers.CacheControl?.ToString());
 
-        using var again = await server.SendAsync(HttpMethod.Get, path, null, null, ("If-None-Match", page.Headers.ETag!.ToString()));
+        using var again = await server.SendAsync(
+            HttpMethod.Get,
+            path,
+            null,
+            null,
+            ("If-None-Match", page.Headers.ETag!.ToString())
+        );
         Assert.Equal(HttpStatusCode.NotModified, again.StatusCode);
         Assert.Equal("no-cache", again.Headers.CacheControl?.ToString());
     }
@@ -47,9 +53,18 @@ public sealed class WebAppTests : IDisposable
     public async Task A_deep_link_may_hold_a_dot(string path)
     {
         await using var server = await StartAsync();
-        using var page = await server.SendAsync(HttpMethod.Get, path, null, null, ("Accept", "text/html,application/xhtml+xml,*/*;q=0.8"));
+        using var page = await server.SendAsync(
+            HttpMethod.Get,
+            path,
+            null,
+            null,
+            ("Accept", "text/html,application/xhtml+xml,*/*;q=0.8")
+        );
         Assert.Equal("<!doctype html><title>Jarvis</title>", await page.Content.ReadAsStringAsync(Stop));
-        Assert.Equal(("text/html; charset=utf-8", "no-cache"), (page.Content.Headers.ContentType?.ToString(), page.Headers.CacheControl?.ToString()));
+        Assert.Equal(
+            ("text/html; charset=utf-8", "no-cache"),
+            (page.Content.Headers.ContentType?.ToString(), page.Headers.CacheControl?.ToString())
+        );
     }
 
     [Theory]
@@ -72,7 +87,13 @@ public sealed class WebAppTests : IDisposable
         await using var server = await StartAsync();
         using var before = await server.SendAsync(HttpMethod.Get, "/");
         await File.WriteAllTextAsync(_web.File("index.html"), "<!doctype html><title>Jarvis 2</title>", Stop);
-        using var after = await server.SendAsync(HttpMethod.Get, "/", null, null, ("If-None-Match", before.Headers.ETag!.ToString()));
+        using var after = await server.SendAsync(
+            HttpMethod.Get,
+            "/",
+            null,
+            null,
+            ("If-None-Match", before.Headers.ETag!.ToString())
+        );
         Assert.Equal(HttpStatusCode.OK, after.StatusCode);
         Assert.NotEqual(before.Headers.ETag, after.Headers.ETag);
     }
@@ -83,12 +104,24 @@ public sealed class WebAppTests : IDisposable
     [InlineData("gzip, br;q=0", "gzip")]
     [InlineData("identity", null)]
     [InlineData(null, null)]
-    public async Task A_hashed_file_is_kept_for_ever_and_sent_as_small_as_the_client_takes(string? accepts, string? encoding)
+    public async Task A_hashed_file_is_kept_for_ever_and_sent_as_small_as_the_client_takes(
+        string? accepts,
+        string? encoding
+    )
     {
         await using var server = await StartAsync();
-        using var answer = await server.SendAsync(HttpMethod.Get, "/assets/index-a1B2_c3D.js", null, null, accepts is null ? [] : [("Accept-Encoding", accepts)]);
+        using var answer = await server.SendAsync(
+            HttpMethod.Get,
+            "/assets/index-a1B2_c3D.js",
+            null,
+            null,
+            accepts is null ? [] : [("Accept-Encoding", accepts)]
+        );
         Assert.Equal(encoding, answer.Content.Headers.ContentEncoding.SingleOrDefault());
-        Assert.Equal("public, max-age=31536000, immutable", string.Join(", ", answer.Headers.GetValues("Cache-Control")));
+        Assert.Equal(
+            "public, max-age=31536000, immutable",
+            string.Join(", ", answer.Headers.GetValues("Cache-Control"))
+        );
         Assert.Equal("Accept-Encoding", answer.Headers.Vary.Single());
         Assert.Equal("text/javascript; charset=utf-8", answer.Content.Headers.ContentType?.ToString());
         await using var body = await answer.Content.ReadAsStreamAsync(Stop);
@@ -107,7 +140,10 @@ public sealed class WebAppTests : IDisposable
     {
         await using var server = await StartAsync();
         using var answer = await server.SendAsync(HttpMethod.Get, "/favicon.svg");
-        Assert.Equal(("image/svg+xml", "no-cache"), (answer.Content.Headers.ContentType?.ToString(), answer.Headers.CacheControl?.ToString()));
+        Assert.Equal(
+            ("image/svg+xml", "no-cache"),
+            (answer.Content.Headers.ContentType?.ToString(), answer.Headers.CacheControl?.ToString())
+        );
     }
 
     [Theory]
@@ -160,7 +196,11 @@ public sealed class WebAppTests : IDisposable
     {
         var bytes = Encoding.UTF8.GetBytes(text);
         File.WriteAllBytes(_web.File(name), bytes);
-        using (var br = new BrotliStream(File.Create(_web.File(name + ".br")), CompressionLevel.SmallestSize)) br.Write(bytes);
+        using (var br = new BrotliStream(File.Create(_web.File(name + ".br")), CompressionLevel.SmallestSize))
+        {
+            br.Write(bytes);
+        }
+
         using var gz = new GZipStream(File.Create(_web.File(name + ".gz")), CompressionLevel.SmallestSize);
         gz.Write(bytes);
     }

@@ -23,7 +23,10 @@ public sealed partial class ChatHubTests
     public async Task Of_a_hundred_answers_at_once_no_piece_is_lost_or_out_of_its_place()
     {
         await using var rig = await LlmRig.StartAsync(("Agent:DailyUsd", "10000"), ("Agent:MonthlyUsd", "100000"));
-        var replies = Enumerable.Range(0, Screens * OfEach).Select(n => new Reply(new Block.Say(TaleOf(n))) { PauseAfter = PieceOf(n, 50) }).ToList();
+        var replies = Enumerable
+            .Range(0, Screens * OfEach)
+            .Select(n => new Reply(new Block.Say(TaleOf(n))) { PauseAfter = PieceOf(n, 50) })
+            .ToList();
         rig.Llm.Model = asked => replies[int.Parse(Number().Match(asked.News).Value, null)];
         var speaking = 0;
 
@@ -40,22 +43,37 @@ public sealed partial class ChatHubTests
             var runs = new OrderedDictionary<string, (long Cursor, string Text)>();
             foreach (var n in Enumerable.Range(screen * OfEach, OfEach))
             {
-                var begun = await connection.InvokeAsync<ChatBegun>(nameof(IChatHub.Send), new ChatRequest($"tell me tale number {n}", Provider: n % 2 == 0 ? "Claude" : "Qwen"), Stop);
+                var begun = await connection.InvokeAsync<ChatBegun>(
+                    nameof(IChatHub.Send),
+                    new ChatRequest($"tell me tale number {n}", Provider: n % 2 == 0 ? "Claude" : "Qwen"),
+                    Stop
+                );
                 Assert.Null(begun.Refusal);
                 runs.Add(begun.RunId!, (0, ""));
                 Assert.True(await connection.InvokeAsync<bool>(nameof(IChatHub.Attach), begun.RunId, 0L, Stop));
             }
 
-            for (var ended = 0; ended < OfEach;)
+            for (var ended = 0; ended < OfEach; )
             {
                 var (id, cursor, happened) = await events.Reader.ReadAsync(Stop);
                 var (before, piece) = (runs[id], (happened as TurnEvent.Token)?.Text);
                 Assert.IsNotType<TurnEvent.Failed>(happened);
                 Assert.Equal(before.Cursor + (piece?.Length ?? 1), cursor);
                 runs[id] = (cursor, before.Text + piece);
-                if (happened is TurnEvent.Finished) ended++;
+                if (happened is TurnEvent.Finished)
+                {
+                    ended++;
+                }
+
                 // None goes on to its end before all have begun to speak.
-                if (piece is not null && before.Text.Length == 0 && Interlocked.Increment(ref speaking) == replies.Count) replies.ForEach(r => r.Go.SetResult());
+                if (
+                    piece is not null
+                    && before.Text.Length == 0
+                    && Interlocked.Increment(ref speaking) == replies.Count
+                )
+                {
+                    replies.ForEach(r => r.Go.SetResult());
+                }
             }
 
             return [.. runs.Values.Select(r => r.Text)];

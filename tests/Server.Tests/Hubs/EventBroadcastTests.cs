@@ -39,7 +39,11 @@ public sealed class EventBroadcastTests
         var again = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var (running, stopping) = Forward(rig.Broadcast, stop =>
         {
-            if (++calls == 1) throw new EventLogUnavailableException("Events cannot be read: disk");
+            if (++calls == 1)
+            {
+                throw new EventLogUnavailableException("Events cannot be read: disk");
+            }
+
             again.TrySetResult();
             return Endless(stop);
         });
@@ -54,17 +58,35 @@ public sealed class EventBroadcastTests
         stopping.Dispose();
     }
 
-    private static async Task<(TestServer Server, EventBroadcast Broadcast, FakeTimeProvider Time, LogLines Log)> RigAsync()
+    private static async Task<(
+        TestServer Server,
+        EventBroadcast Broadcast,
+        FakeTimeProvider Time,
+        LogLines Log
+    )> RigAsync()
     {
         var server = await TestServer.StartAsync();
         var (time, log) = (new FakeTimeProvider(), new LogLines());
         using var logging = LoggerFactory.Create(b => b.AddProvider(log));
-        return (server, new EventBroadcast(
-            server.Services.GetRequiredService<EventLog>(), server.Services.GetRequiredService<IHubContext<EventsHub, IEventsClient>>(),
-            Options.Create(new HubsOptions()), new(Meters.New()), time, logging.CreateLogger<EventBroadcast>()), time, log);
+        return (
+            server,
+            new EventBroadcast(
+                server.Services.GetRequiredService<EventLog>(),
+                server.Services.GetRequiredService<IHubContext<EventsHub, IEventsClient>>(),
+                Options.Create(new HubsOptions()),
+                new(Meters.New()),
+                time,
+                logging.CreateLogger<EventBroadcast>()
+            ),
+            time,
+            log
+        );
     }
 
-    private static (Task Running, CancellationTokenSource Stopping) Forward(EventBroadcast broadcast, Func<CancellationToken, IAsyncEnumerable<EventRow>> follow)
+    private static (Task Running, CancellationTokenSource Stopping) Forward(
+        EventBroadcast broadcast,
+        Func<CancellationToken, IAsyncEnumerable<EventRow>> follow
+    )
     {
         var stopping = CancellationTokenSource.CreateLinkedTokenSource(Stop);
         return (broadcast.ForwardAsync(follow, stopping.Token), stopping);
@@ -72,7 +94,9 @@ public sealed class EventBroadcastTests
 
     private static IAsyncEnumerable<EventRow> Ended() => AsyncEnumerable.Empty<EventRow>();
 
-    private static async IAsyncEnumerable<EventRow> Endless([EnumeratorCancellation] CancellationToken cancellationToken)
+    private static async IAsyncEnumerable<EventRow> Endless(
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
     {
         await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, cancellationToken);
         yield break;

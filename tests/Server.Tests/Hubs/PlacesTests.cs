@@ -12,13 +12,22 @@ public sealed class PlacesTests
             var places = new Places(new() { MaxConnectionsPerSession = 2 });
             using var together = new Barrier(4);
 
-            var taken = await Task.WhenAll(Enumerable.Range(0, 4).Select(i => Task.Factory.StartNew(
-                () =>
-                {
-                    together.SignalAndWait();
-                    return places.Take($"{i}", "one");
-                },
-                TestContext.Current.CancellationToken, TaskCreationOptions.LongRunning, TaskScheduler.Default)));
+            var taken = await Task.WhenAll(
+                Enumerable
+                    .Range(0, 4)
+                    .Select(i =>
+                        Task.Factory.StartNew(
+                            () =>
+                            {
+                                together.SignalAndWait();
+                                return places.Take($"{i}", "one");
+                            },
+                            TestContext.Current.CancellationToken,
+                            TaskCreationOptions.LongRunning,
+                            TaskScheduler.Default
+                        )
+                    )
+            );
 
             Assert.Equal(2, taken.Count(t => t));
         }

@@ -23,7 +23,11 @@ public sealed class ScreenTests
         Assert.Equal("Snapshot 0", await client.TakeAsync());
 
         // It takes nothing while more happens than any queue should hold.
-        for (var n = 1; n <= 10_000; n++) Change(n);
+        for (var n = 1; n <= 10_000; n++)
+        {
+            Change(n);
+        }
+
         client.Goes.SetResult();
 
         Assert.Equal("Snapshot 10000", await client.TakeAsync());
@@ -52,8 +56,10 @@ public sealed class ScreenTests
 
         var pumping = new Screen("1", client, clusters, new(Meters.New()), left.Token).PumpAsync();
 
-        Assert.Equal(["Clusters", "Guests 1: 100–599", "Guests 1: 600–1099", "Snapshot 1: 1100–1100"],
-            [await client.TakeAsync(), await client.TakeAsync(), await client.TakeAsync(), await client.TakeAsync()]);
+        Assert.Equal(
+            ["Clusters", "Guests 1: 100–599", "Guests 1: 600–1099", "Snapshot 1: 1100–1100"],
+            [await client.TakeAsync(), await client.TakeAsync(), await client.TakeAsync(), await client.TakeAsync()]
+        );
         await left.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => pumping);
     }
@@ -65,24 +71,30 @@ public sealed class ScreenTests
 
         public TaskCompletionSource Goes { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-        public Task<string> TakeAsync() => _sent.Reader.ReadAsync(Stop).AsTask().WaitAsync(TimeSpan.FromSeconds(20), Stop);
+        public Task<string> TakeAsync() =>
+            _sent.Reader.ReadAsync(Stop).AsTask().WaitAsync(TimeSpan.FromSeconds(20), Stop);
 
         public Task Clusters(ClusterEntry[] clusters) => Sent("Clusters");
 
-        public Task Snapshot(ClusterView view, long sequence) => Sent(Snapshots(view, sequence), sequence == 0 ? Goes.Task : Task.CompletedTask);
+        public Task Snapshot(ClusterView view, long sequence) =>
+            Sent(Snapshots(view, sequence), sequence == 0 ? Goes.Task : Task.CompletedTask);
 
-        public Task Guests(string cluster, long sequence, GuestView[] guests) => Sent($"Guests {sequence}: {guests[0].Vmid}–{guests[^1].Vmid}");
+        public Task Guests(string cluster, long sequence, GuestView[] guests) =>
+            Sent($"Guests {sequence}: {guests[0].Vmid}–{guests[^1].Vmid}");
 
         public Task Delta(string cluster, long sequence, ClusterDelta delta) => Sent($"Delta {sequence}");
 
-        public Task Heartbeat(string cluster, long sequence, DateTimeOffset serverTime, DateTimeOffset? blindSince) => Sent("Heartbeat");
+        public Task Heartbeat(string cluster, long sequence, DateTimeOffset serverTime, DateTimeOffset? blindSince) =>
+            Sent("Heartbeat");
 
         public Task TaskProgress(string cluster, string upid, double? percent, string line) => Sent("TaskProgress");
 
         public Task Failed(string code, string message, string traceId) => Sent(code);
 
         private static string Snapshots(ClusterView view, long sequence) =>
-            view.Guests.Count == 0 ? $"Snapshot {sequence}" : $"Snapshot {sequence}: {view.Guests[0].Vmid}–{view.Guests[^1].Vmid}";
+            view.Guests.Count == 0
+                ? $"Snapshot {sequence}"
+                : $"Snapshot {sequence}: {view.Guests[0].Vmid}–{view.Guests[^1].Vmid}";
 
         private Task Sent(string what, Task? until = null)
         {

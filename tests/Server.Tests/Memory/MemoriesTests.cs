@@ -8,7 +8,11 @@ public sealed class MemoriesTests
     public async Task Each_kind_is_forgotten_in_its_time_and_facts_never()
     {
         using var rig = await MemoryRig.StartAsync();
-        foreach (var tier in Enum.GetValues<MemoryTier>()) await rig.AddAsync($"Something {tier}", tier);
+        foreach (var tier in Enum.GetValues<MemoryTier>())
+        {
+            await rig.AddAsync($"Something {tier}", tier);
+        }
+
         await rig.AddAsync("A proposal", proposed: true);
 
         rig.Time.Advance(TimeSpan.FromDays(6));
@@ -33,7 +37,11 @@ public sealed class MemoriesTests
             await rig.AddAsync($"Deed {i}", MemoryTier.Episodic);
         }
 
-        Assert.Contains("forget some first", (await Assert.ThrowsAsync<MemoryRefusedException>(() => rig.AddAsync("One more"))).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "forget some first",
+            (await Assert.ThrowsAsync<MemoryRefusedException>(() => rig.AddAsync("One more"))).Message,
+            StringComparison.Ordinal
+        );
         await rig.AddAsync("One more", MemoryTier.Episodic);
         await rig.AddAsync("Hers", person: "bea");
 
@@ -96,5 +104,6 @@ public sealed class MemoriesTests
     [InlineData("nas has the address 10.0.0.12 and the MAC BC:24:11:5A:00:12")]
     [InlineData("vm-102-disk-0 on local-zfs is the one with the photographs")]
     [InlineData("The secret of good coffee is fresh beans")]
-    public void What_only_speaks_of_secrets_is_none(string text) => Assert.False(Sensitive.Holds(text), Sensitive.Blanked(text));
+    public void What_only_speaks_of_secrets_is_none(string text) =>
+        Assert.False(Sensitive.Holds(text), Sensitive.Blanked(text));
 }

@@ -16,7 +16,12 @@ internal sealed class MemoryRig : IDisposable
     private MemoryRig(MemoryOptions options)
     {
         Data = new(_folder.File("data"));
-        _db = new(Data, [new("memory", Memories.Tables, Memories.Changes, Memories.Joined)], Time, NullLogger<AppDb>.Instance);
+        _db = new(
+            Data,
+            [new("memory", Memories.Tables, Memories.Changes, Memories.Joined)],
+            Time,
+            NullLogger<AppDb>.Instance
+        );
         _meanings = new(Options.Create(options), Data, NullLogger<Meanings>.Instance);
         Memories = new(_db, Options.Create(options), Time);
         Recall = new(Memories, _meanings, Time);
@@ -39,10 +44,15 @@ internal sealed class MemoryRig : IDisposable
         return rig;
     }
 
-    public Task<Remembered> AddAsync(string text, MemoryTier tier = MemoryTier.Semantic, bool proposed = false, string person = "tom") =>
-        Memories.AddAsync(new(person, tier, text, "test") { Proposed = proposed, Tainted = proposed }, Stop);
+    public Task<Remembered> AddAsync(
+        string text,
+        MemoryTier tier = MemoryTier.Semantic,
+        bool proposed = false,
+        string person = "tom"
+    ) => Memories.AddAsync(new(person, tier, text, "test") { Proposed = proposed, Tainted = proposed }, Stop);
 
-    public async Task<IEnumerable<string>> TextsAsync() => (await Memories.ListAsync("tom", null, 10, Stop)).Select(m => m.Text);
+    public async Task<IEnumerable<string>> TextsAsync() =>
+        (await Memories.ListAsync("tom", null, 10, Stop)).Select(m => m.Text);
 
     public void Dispose()
     {

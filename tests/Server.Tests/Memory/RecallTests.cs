@@ -12,13 +12,20 @@ public sealed class RecallTests(ITestOutputHelper output)
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task Nine_of_ten_questions_find_their_memory_among_the_first_five_and_most_others_are_not_related(bool hurried)
+    public async Task Nine_of_ten_questions_find_their_memory_among_the_first_five_and_most_others_are_not_related(
+        bool hurried
+    )
     {
         var (found, missed, related, told) = await AskedAsync(Models.Folder, hurried);
         var (words, _, _, _) = await AskedAsync("/nowhere", hurried);
-        output.WriteLine($"recall@{Enough}{(hurried ? " in a hurry" : "")}: {found:0.000} by meaning and words, {words:0.000} by words alone; missed: {string.Join(" | ", missed)}");
+        output.WriteLine(
+            $"recall@{Enough}{(hurried ? " in a hurry" : "")}: {found:0.000} by meaning and words, {words:0.000} by words alone; missed: {string.Join(" | ", missed)}"
+        );
 
-        Assert.True(found >= 0.9, $"recall@{Enough} is {found:0.000} (by words alone {words:0.000}); missed: {string.Join(" | ", missed)}");
+        Assert.True(
+            found >= 0.9,
+            $"recall@{Enough} is {found:0.000} (by words alone {words:0.000}); missed: {string.Join(" | ", missed)}"
+        );
         Assert.True(words < found, "The questions repeat the words of the memories.");
         Assert.InRange(related, 0.5, 15);
         // Of deeds and summaries a model is told only what is related.
@@ -43,20 +50,32 @@ public sealed class RecallTests(ITestOutputHelper output)
         await rig.Memories.ClearAsync("tom", MemoryRig.Stop);
         Assert.Empty(await FoundAsync());
 
-        async Task<IEnumerable<string>> FoundAsync() => (await rig.Recall.FindAsync("tom", "nas", [], 10, MemoryRig.Stop)).Select(r => r.Memory.Text).Order(StringComparer.Ordinal);
+        async Task<IEnumerable<string>> FoundAsync() =>
+            (await rig.Recall.FindAsync("tom", "nas", [], 10, MemoryRig.Stop))
+                .Select(r => r.Memory.Text)
+                .Order(StringComparer.Ordinal);
     }
 
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task In_a_hurry_the_whole_question_is_measured_while_the_file_of_pieces_is_empty_or_cannot_be_made(bool isFolder)
+    public async Task In_a_hurry_the_whole_question_is_measured_while_the_file_of_pieces_is_empty_or_cannot_be_made(
+        bool isFolder
+    )
     {
         using var rig = await MemoryRig.StartAsync(Models.Folder);
-        if (isFolder) Directory.CreateDirectory(rig.Data.File(PieceMeanings.Name));
+        if (isFolder)
+        {
+            Directory.CreateDirectory(rig.Data.File(PieceMeanings.Name));
+        }
+
         await rig.AddAsync("The NAS stands in the cellar");
         var calm = await rig.Recall.FindAsync("tom", "What is in the basement?", [], 1, MemoryRig.Stop);
 
-        Assert.Equal(Assert.Single(calm), Assert.Single(await rig.Recall.FindQuicklyAsync("tom", "What is in the basement?", [], 1, MemoryRig.Stop)));
+        Assert.Equal(
+            Assert.Single(calm),
+            Assert.Single(await rig.Recall.FindQuicklyAsync("tom", "What is in the basement?", [], 1, MemoryRig.Stop))
+        );
     }
 
     [Fact]
@@ -65,7 +84,11 @@ public sealed class RecallTests(ITestOutputHelper output)
         using var rig = await MemoryRig.StartAsync(Models.Folder);
         await rig.AddAsync("Start frobnitz: done.", MemoryTier.Episodic);
 
-        Assert.True(Assert.Single(await rig.Recall.FindQuicklyAsync("tom", "what about frobnitz?", [], 1, MemoryRig.Stop)).Related);
+        Assert.True(
+            Assert
+                .Single(await rig.Recall.FindQuicklyAsync("tom", "what about frobnitz?", [], 1, MemoryRig.Stop))
+                .Related
+        );
     }
 
     [Fact]
@@ -80,7 +103,10 @@ public sealed class RecallTests(ITestOutputHelper output)
 
         await rig.Recall.MeasureAsync(MemoryRig.Stop);
 
-        Assert.Equal("My name is Tom", Assert.Single(await rig.Recall.FindQuicklyAsync("tom", "who am I?", [], 1, MemoryRig.Stop)).Memory.Text);
+        Assert.Equal(
+            "My name is Tom",
+            Assert.Single(await rig.Recall.FindQuicklyAsync("tom", "who am I?", [], 1, MemoryRig.Stop)).Memory.Text
+        );
     }
 
     [Fact]
@@ -88,7 +114,10 @@ public sealed class RecallTests(ITestOutputHelper output)
     {
         using var rig = await MemoryRig.StartAsync(Models.Folder);
         string[] odd = ["nas \uFFFE\uFFFF", "nas \uD83D", "nas \"* OR (", "nas 漢字 İß ǆ", "nas \0"];
-        foreach (var text in odd) await rig.AddAsync(text, MemoryTier.Episodic);
+        foreach (var text in odd)
+        {
+            await rig.AddAsync(text, MemoryTier.Episodic);
+        }
 
         await rig.Recall.MeasureAsync(MemoryRig.Stop);
         Prepare(rig, [.. odd]);
@@ -98,7 +127,10 @@ public sealed class RecallTests(ITestOutputHelper output)
         foreach (var question in odd.Append($"{new string('x', 1_999)}😀"))
         {
             Assert.Equal(odd.Length, (await rig.Recall.FindAsync("tom", question, [], 10, MemoryRig.Stop)).Count);
-            Assert.Equal(odd.Length, (await rig.Recall.FindQuicklyAsync("tom", question, [], 10, MemoryRig.Stop)).Count);
+            Assert.Equal(
+                odd.Length,
+                (await rig.Recall.FindQuicklyAsync("tom", question, [], 10, MemoryRig.Stop)).Count
+            );
         }
     }
 
@@ -106,9 +138,17 @@ public sealed class RecallTests(ITestOutputHelper output)
     public async Task With_the_weights_of_another_model_memories_are_found_by_their_words()
     {
         using var folder = new TestFolder();
-        foreach (var file in Directory.EnumerateFiles(Models.Folder)) File.Copy(file, folder.File(Path.GetFileName(file)));
+        foreach (var file in Directory.EnumerateFiles(Models.Folder))
+        {
+            File.Copy(file, folder.File(Path.GetFileName(file)));
+        }
+
         var model = await File.ReadAllTextAsync(folder.File("model.json"), MemoryRig.Stop);
-        await File.WriteAllTextAsync(folder.File("model.json"), model.Replace("tanh_layer_0", "last_layer_0", StringComparison.Ordinal), MemoryRig.Stop);
+        await File.WriteAllTextAsync(
+            folder.File("model.json"),
+            model.Replace("tanh_layer_0", "last_layer_0", StringComparison.Ordinal),
+            MemoryRig.Stop
+        );
         using var rig = await MemoryRig.StartAsync(folder.File("."));
         await rig.AddAsync("The nas was restarted", MemoryTier.Episodic);
 
@@ -118,30 +158,60 @@ public sealed class RecallTests(ITestOutputHelper output)
         Assert.True(Assert.Single(await rig.Recall.FindQuicklyAsync("tom", "nas", [], 1, MemoryRig.Stop)).Related);
     }
 
-    private async Task<(double Share, List<string> Missed, double Related, double Told)> AskedAsync(string modelFolder, bool hurried)
+    private async Task<(double Share, List<string> Missed, double Related, double Told)> AskedAsync(
+        string modelFolder,
+        bool hurried
+    )
     {
         using var rig = await MemoryRig.StartAsync(modelFolder);
         var rows = Rows();
         Dictionary<string, long> ids = [];
-        foreach (var (number, _, text) in rows.Where(r => r.Question.Length == 0)) ids[number] = (await rig.AddAsync(text)).Id;
+        foreach (var (number, _, text) in rows.Where(r => r.Question.Length == 0))
+        {
+            ids[number] = (await rig.AddAsync(text)).Id;
+        }
+
         await rig.Recall.MeasureAsync(MemoryRig.Stop);
-        var (questions, missed, related, took) = (rows.Where(r => r.Question.Length > 0).ToList(), new List<string>(), 0, TimeSpan.Zero);
+        var (questions, missed, related, took) = (
+            rows.Where(r => r.Question.Length > 0).ToList(),
+            new List<string>(),
+            0,
+            TimeSpan.Zero
+        );
         var told = 0;
-        if (hurried && modelFolder == Models.Folder) Prepare(rig, [.. questions.Select(q => q.Question)]);
+        if (hurried && modelFolder == Models.Folder)
+        {
+            Prepare(rig, [.. questions.Select(q => q.Question)]);
+        }
+
         Assert.True(ids.Count >= 100 && questions.Count >= 60);
         foreach (var (number, question, _) in questions)
         {
             var began = Stopwatch.GetTimestamp();
-            var all = await (hurried ? rig.Recall.FindQuicklyAsync("tom", question, [], ids.Count, MemoryRig.Stop) : rig.Recall.FindAsync("tom", question, [], ids.Count, MemoryRig.Stop));
+            var all = await (
+                hurried
+                    ? rig.Recall.FindQuicklyAsync("tom", question, [], ids.Count, MemoryRig.Stop)
+                    : rig.Recall.FindAsync("tom", question, [], ids.Count, MemoryRig.Stop)
+            );
             took += Stopwatch.GetElapsedTime(began);
             related += all.Count(r => r.Related);
             told += all.Count(r => r.Related && r.Memory.Id == ids[number]);
             var rank = all.Index().First(r => r.Item.Memory.Id == ids[number]).Index;
-            if (rank >= Enough) missed.Add($"{question} ({rank + 1})");
+            if (rank >= Enough)
+            {
+                missed.Add($"{question} ({rank + 1})");
+            }
         }
 
-        output.WriteLine($"{took.TotalMilliseconds / questions.Count:0.0} ms a question, {(double)related / questions.Count:0.0} related");
-        return (1 - (double)missed.Count / questions.Count, missed, (double)related / questions.Count, (double)told / questions.Count);
+        output.WriteLine(
+            $"{took.TotalMilliseconds / questions.Count:0.0} ms a question, {(double)related / questions.Count:0.0} related"
+        );
+        return (
+            1 - (double)missed.Count / questions.Count,
+            missed,
+            (double)related / questions.Count,
+            (double)told / questions.Count
+        );
     }
 
     // Only the pieces of these questions: code that is not optimised takes minutes for all.
@@ -151,7 +221,10 @@ public sealed class RecallTests(ITestOutputHelper output)
         using var pieces = new PieceMeanings(encoder, rig.Data.File(PieceMeanings.Name));
         var words = questions.SelectMany(Recall.Words).ToList();
         // What a damaged disk left: no number at all, in each row.
-        File.WriteAllBytes(rig.Data.File(PieceMeanings.Name), [.. Enumerable.Repeat((byte)0xFF, (encoder.Pieces.Ids.Last() + 1) * PieceMeanings.RowBytes)]);
+        File.WriteAllBytes(
+            rig.Data.File(PieceMeanings.Name),
+            [.. Enumerable.Repeat((byte)0xFF, (encoder.Pieces.Ids.Last() + 1) * PieceMeanings.RowBytes)]
+        );
 
         pieces.Complete(words.SelectMany(w => encoder.Pieces.Split(w.ToLowerInvariant())), MemoryRig.Stop);
 
@@ -162,8 +235,21 @@ public sealed class RecallTests(ITestOutputHelper output)
     /// <summary>Memories by their number, and questions with the number of the one that answers them.</summary>
     private static List<(string Number, string Question, string Text)> Rows()
     {
-        using var stream = typeof(RecallTests).Assembly.GetManifestResourceStream("Jarvis.Server.Tests.Memory.recall.tsv")!;
+        using var stream = typeof(RecallTests).Assembly.GetManifestResourceStream(
+            "Jarvis.Server.Tests.Memory.recall.tsv"
+        )!;
         using var reader = new StreamReader(stream);
-        return [.. from line in reader.ReadToEnd().Split('\n', StringSplitOptions.RemoveEmptyEntries) let cells = line.Split('\t') select cells[0] == "?" ? (cells[1], cells[2], "") : (int.Parse(cells[0], CultureInfo.InvariantCulture).ToString(CultureInfo.InvariantCulture), "", cells[1])];
+        return
+        [
+            .. from line in reader.ReadToEnd().Split('\n', StringSplitOptions.RemoveEmptyEntries)
+            let cells = line.Split('\t')
+            select cells[0] == "?"
+                ? (cells[1], cells[2], "")
+                : (
+                    int.Parse(cells[0], CultureInfo.InvariantCulture).ToString(CultureInfo.InvariantCulture),
+                    "",
+                    cells[1]
+                ),
+        ];
     }
 }

@@ -42,8 +42,13 @@ public sealed class BookTests : IDisposable
         {
             for (var i = 0; i < 20; i++)
             {
-                var alert = await Alerts(server).RaiseAsync(Some(Alerts(server)) with { Target = $"guest/{100 + i}" }, Stop);
-                if (i % 3 == 0) await Alerts(server).ClearAsync(alert.Id, "Over.", Stop);
+                var alert = await Alerts(server)
+                    .RaiseAsync(Some(Alerts(server)) with { Target = $"guest/{100 + i}" }, Stop);
+                if (i % 3 == 0)
+                {
+                    await Alerts(server).ClearAsync(alert.Id, "Over.", Stop);
+                }
+
                 await Incidents(server).OpenAsync(Some(Incidents(server), alert), Stop);
             }
         }
@@ -52,10 +57,16 @@ public sealed class BookTests : IDisposable
         Assert.Equal(42, before.Count);
         var run = await Run.Of("rebuild", "--data", _folder.File("data"));
         Assert.Equal((0, ""), (run.Code, run.Error));
-        Assert.Contains("20 alerts made again from 27 events; all were as the events say.", run.Output, StringComparison.Ordinal);
+        Assert.Contains(
+            "20 alerts made again from 27 events; all were as the events say.",
+            run.Output,
+            StringComparison.Ordinal
+        );
         Assert.Equal(before, Rows());
 
-        Change("DELETE FROM monitor_entries WHERE family = 'incident'; UPDATE monitor_entries SET data = '{}' WHERE open = 0");
+        Change(
+            "DELETE FROM monitor_entries WHERE family = 'incident'; UPDATE monitor_entries SET data = '{}' WHERE open = 0"
+        );
         run = await Run.Of("rebuild", "--data", _folder.File("data"));
         Assert.Contains("7 were not as the events say", run.Output, StringComparison.Ordinal);
         Assert.Contains("20 incidents made again from 20 events; 20 were not", run.Output, StringComparison.Ordinal);
@@ -65,7 +76,11 @@ public sealed class BookTests : IDisposable
     [Fact]
     public async Task A_server_that_died_between_the_event_and_the_book_has_the_event_s_word()
     {
-        await using (var server = await StartAsync()) await Alerts(server).RaiseAsync(Some(Alerts(server)), Stop);
+        await using (var server = await StartAsync())
+        {
+            await Alerts(server).RaiseAsync(Some(Alerts(server)), Stop);
+        }
+
         Change("DELETE FROM monitor_entries; DELETE FROM monitor_followed");
         await using var again = await StartAsync();
         await Alerts(again).Entries.TendAsync(Stop);
@@ -76,7 +91,11 @@ public sealed class BookTests : IDisposable
     [Fact]
     public async Task A_server_without_memory_says_so_and_raises_nothing()
     {
-        await File.WriteAllTextAsync(Path.Combine(Directory.CreateDirectory(_folder.File("data")).FullName, "events.db"), new string('x', 9000), Stop);
+        await File.WriteAllTextAsync(
+            Path.Combine(Directory.CreateDirectory(_folder.File("data")).FullName, "events.db"),
+            new string('x', 9000),
+            Stop
+        );
         await using var server = await StartAsync();
         await Assert.ThrowsAsync<NoMemoryException>(() => Alerts(server).RaiseAsync(Some(Alerts(server)), Stop));
         Assert.NotNull(Alerts(server).Trouble);
@@ -91,12 +110,24 @@ public sealed class BookTests : IDisposable
     {
         await using var server = await TestServer.StartAsync([("Events:KeepDays", "8")], data: _folder.File("data"));
         var (book, events) = (Alerts(server), server.Services.GetRequiredService<EventLog>());
-        var (goesOn, over) = (await book.RaiseAsync(Some(book), Stop), await book.RaiseAsync(Some(book) with { Target = "guest/105" }, Stop));
+        var (goesOn, over) = (
+            await book.RaiseAsync(Some(book), Stop),
+            await book.RaiseAsync(Some(book) with { Target = "guest/105" }, Stop)
+        );
         await book.ClearAsync(over.Id, "Over.", Stop);
         for (var day = 0; day < 20; day++)
         {
             server.Time.Advance(TimeSpan.FromHours(24.5));
-            await events.AppendAsync(new() { Type = "test.mark", Severity = Severity.Info, Source = Source.System, Summary = "A day went by." }, Stop);
+            await events.AppendAsync(
+                new()
+                {
+                    Type = "test.mark",
+                    Severity = Severity.Info,
+                    Source = Source.System,
+                    Summary = "A day went by.",
+                },
+                Stop
+            );
             await book.Entries.RetainAsync(server.Time.GetUtcNow(), Stop);
         }
 
@@ -110,7 +141,13 @@ public sealed class BookTests : IDisposable
     {
         await using var server = await StartAsync();
         var alert = await Alerts(server).RaiseAsync(Some(Alerts(server)), Stop);
-        await Task.WhenAll(Enumerable.Range(0, 50).Select(i => Alerts(server).ChangeAsync(alert.Id, a => a with { Why = [.. a.Why, new($"{i}", "")] }, null, Stop)));
+        await Task.WhenAll(
+            Enumerable
+                .Range(0, 50)
+                .Select(i =>
+                    Alerts(server).ChangeAsync(alert.Id, a => a with { Why = [.. a.Why, new($"{i}", "")] }, null, Stop)
+                )
+        );
         Assert.Equal(50, Assert.Single(Alerts(server).Active).Why.Count);
     }
 
@@ -118,7 +155,14 @@ public sealed class BookTests : IDisposable
     public async Task A_record_that_is_too_long_for_an_event_is_kept_without_some_of_its_evidence()
     {
         await using var server = await StartAsync();
-        var alert = await Alerts(server).RaiseAsync(Some(Alerts(server)) with { Why = [.. Enumerable.Range(0, 100).Select(i => new Evidence($"{i}", new string('x', 1000)))] }, Stop);
+        var alert = await Alerts(server)
+            .RaiseAsync(
+                Some(Alerts(server)) with
+                {
+                    Why = [.. Enumerable.Range(0, 100).Select(i => new Evidence($"{i}", new string('x', 1000)))],
+                },
+                Stop
+            );
         Assert.InRange(alert.Why.Count, 5, 15);
         Assert.Equal("0", alert.Why[0].What);
     }
@@ -132,7 +176,8 @@ public sealed class BookTests : IDisposable
     [Fact]
     public void An_incident_that_was_stored_before_there_were_offers_has_none()
     {
-        const string Stored = """{"id":"i1","state":"open","kind":"guest-crashed","cluster":"lab","target":"guest/104","name":"jellyfin (104)","severity":"critical","summary":"It crashed.","alerts":["a1"],"openedAt":"2026-06-01T12:00:00+00:00","evidence":[],"attempts":[]}""";
+        const string Stored =
+            """{"id":"i1","state":"open","kind":"guest-crashed","cluster":"lab","target":"guest/104","name":"jellyfin (104)","severity":"critical","summary":"It crashed.","alerts":["a1"],"openedAt":"2026-06-01T12:00:00+00:00","evidence":[],"attempts":[]}""";
 
         var read = JsonSerializer.Deserialize(Stored, MonitoringJson.Default.Incident)!;
 
@@ -142,26 +187,48 @@ public sealed class BookTests : IDisposable
 
     private static IncidentBook Incidents(TestServer server) => server.Services.GetRequiredService<IncidentBook>();
 
-    private static Alert Some(AlertBook book) => new()
-    {
-        Id = book.NewId(), Kind = Kinds.GuestCrashed, Cluster = "lab", Target = "guest/104", Node = "pve1", Name = "jellyfin (104)",
-        Severity = AlertSeverity.Critical, Summary = "jellyfin (104) crashed.", RaisedAt = new(2026, 6, 1, 12, 0, 0, TimeSpan.Zero),
-    };
+    private static Alert Some(AlertBook book) =>
+        new()
+        {
+            Id = book.NewId(),
+            Kind = Kinds.GuestCrashed,
+            Cluster = "lab",
+            Target = "guest/104",
+            Node = "pve1",
+            Name = "jellyfin (104)",
+            Severity = AlertSeverity.Critical,
+            Summary = "jellyfin (104) crashed.",
+            RaisedAt = new(2026, 6, 1, 12, 0, 0, TimeSpan.Zero),
+        };
 
-    private static Incident Some(IncidentBook book, Alert alert) => new()
-    {
-        Id = book.NewId(), State = IncidentState.Open, Kind = alert.Kind, Cluster = alert.Cluster, Target = alert.Target, Name = alert.Name,
-        Severity = alert.Severity, Summary = alert.Summary, Alerts = [alert.Id], OpenedAt = alert.RaisedAt,
-    };
+    private static Incident Some(IncidentBook book, Alert alert) =>
+        new()
+        {
+            Id = book.NewId(),
+            State = IncidentState.Open,
+            Kind = alert.Kind,
+            Cluster = alert.Cluster,
+            Target = alert.Target,
+            Name = alert.Name,
+            Severity = alert.Severity,
+            Summary = alert.Summary,
+            Alerts = [alert.Id],
+            OpenedAt = alert.RaisedAt,
+        };
 
     private List<string> Rows()
     {
         using var connection = Open();
         using var command = connection.CreateCommand();
-        command.CommandText = "SELECT family || id || cluster || open || event || data FROM monitor_entries UNION ALL SELECT family || event FROM monitor_followed ORDER BY 1";
+        command.CommandText =
+            "SELECT family || id || cluster || open || event || data FROM monitor_entries UNION ALL SELECT family || event FROM monitor_followed ORDER BY 1";
         using var reader = command.ExecuteReader();
         var rows = new List<string>();
-        while (reader.Read()) rows.Add(reader.GetString(0));
+        while (reader.Read())
+        {
+            rows.Add(reader.GetString(0));
+        }
+
         return rows;
     }
 

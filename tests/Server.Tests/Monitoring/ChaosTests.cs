@@ -23,30 +23,55 @@ public sealed class ChaosTests
     ];
 
     /// <summary>Those that <c>JARVIS_SEEDS</c> names, as <c>3,7</c>: a story that went wrong is told again.</summary>
-    public static TheoryData<int> Seeds => Environment.GetEnvironmentVariable("JARVIS_SEEDS") is { Length: > 0 } some
-        ? [.. some.Split(',').Select(s => int.Parse(s, CultureInfo.InvariantCulture))] : [.. Enumerable.Range(1, Bench.Long ? 20 : 1)];
+    public static TheoryData<int> Seeds =>
+        Environment.GetEnvironmentVariable("JARVIS_SEEDS") is { Length: > 0 } some
+            ? [.. some.Split(',').Select(s => int.Parse(s, CultureInfo.InvariantCulture))]
+            : [.. Enumerable.Range(1, Bench.Long ? 20 : 1)];
 
     [Theory]
     [MemberData(nameof(Seeds))]
     public async Task What_is_open_at_the_end_is_what_is_wrong_and_nothing_was_done_without_a_fault(int seed)
     {
         await using var rig = await CureRig.StartAsync(labs: seed % 2 == 0 ? 2 : 1);
-        var (dice, faults, crashes, said) = (new Random(seed), new HashSet<string>(StringComparer.Ordinal), new List<(int Vmid, DateTimeOffset At)>(), new List<string>());
-        var lasting = new Queue<(string Fault, string Aim, (string, string)[] More, string Incident)>(dice.GetItems(Lasting, 3).Distinct());
+        var (dice, faults, crashes, said) = (
+            new Random(seed),
+            new HashSet<string>(StringComparer.Ordinal),
+            new List<(int Vmid, DateTimeOffset At)>(),
+            new List<string>()
+        );
+        var lasting = new Queue<(string Fault, string Aim, (string, string)[] More, string Incident)>(
+            dice.GetItems(Lasting, 3).Distinct()
+        );
         var expected = lasting.Select(l => l.Incident).Order(StringComparer.Ordinal).ToList();
         await rig.PassAsync(TimeSpan.FromMinutes(1));
-        for (var end = rig.Now.AddMinutes(30); rig.Now < end;)
+        for (var end = rig.Now.AddMinutes(30); rig.Now < end; )
         {
-            if (dice.Next(4) == 0 && lasting.TryDequeue(out var next)) await BeginAsync(next);
-            else await DisturbAsync(rig, dice, faults, crashes, said);
+            if (dice.Next(4) == 0 && lasting.TryDequeue(out var next))
+            {
+                await BeginAsync(next);
+            }
+            else
+            {
+                await DisturbAsync(rig, dice, faults, crashes, said);
+            }
+
             await rig.PassAsync(TimeSpan.FromSeconds(dice.Next(30, 150)), 2);
         }
 
-        foreach (var rest in lasting) await BeginAsync(rest);
+        foreach (var rest in lasting)
+        {
+            await BeginAsync(rest);
+        }
+
         await rig.PassAsync(TimeSpan.FromMinutes(25), 2);
 
         var story = $"seed {seed}: {string.Join("; ", said)}; {rig.Told()}";
-        Assert.True(expected.SequenceEqual(rig.Incidents.Open.Select(i => $"{i.Kind} {i.Target}").Order(StringComparer.Ordinal)), $"Expected {string.Join(", ", expected)}. {story}");
+        Assert.True(
+            expected.SequenceEqual(
+                rig.Incidents.Open.Select(i => $"{i.Kind} {i.Target}").Order(StringComparer.Ordinal)
+            ),
+            $"Expected {string.Join(", ", expected)}. {story}"
+        );
         Assert.All(rig.All(), i => Assert.True(faults.Contains(i.Target), $"{i.Target} without a fault. {story}"));
         var incidents = rig.All().Select(i => i.Id).ToHashSet();
         foreach (var tool in rig.Cluster.Server.Services.GetServices<Runbook>().Select(r => r.Tool).Distinct())
@@ -54,7 +79,10 @@ public sealed class ChaosTests
             Assert.All(await rig.DeedsAsync(tool), by => Assert.Contains(by.Split(':')[^1], incidents));
         }
 
-        Assert.DoesNotContain(rig.Cluster.Server.Log.All, l => l.StartsWith("Error Jarvis.", StringComparison.Ordinal) || l.StartsWith("Critical ", StringComparison.Ordinal));
+        Assert.DoesNotContain(rig.Cluster.Server.Log.All, l =>
+            l.StartsWith("Error Jarvis.", StringComparison.Ordinal)
+            || l.StartsWith("Critical ", StringComparison.Ordinal)
+        );
 
         async Task BeginAsync((string Fault, string Aim, (string, string)[] More, string Incident) fault)
         {
@@ -64,7 +92,13 @@ public sealed class ChaosTests
         }
     }
 
-    private static async Task DisturbAsync(CureRig rig, Random dice, HashSet<string> faults, List<(int Vmid, DateTimeOffset At)> crashes, List<string> said)
+    private static async Task DisturbAsync(
+        CureRig rig,
+        Random dice,
+        HashSet<string> faults,
+        List<(int Vmid, DateTimeOffset At)> crashes,
+        List<string> said
+    )
     {
         var now = rig.Seen;
         var vmid = Guests[dice.Next(Guests.Length)];
@@ -73,7 +107,10 @@ public sealed class ChaosTests
         switch (dice.Next(7))
         {
             // A third crash within ten minutes would be a loop, which lasts.
-            case 0 or 1 when guest.Status is GuestStatus.Running && crashes.Count(c => c.Vmid == vmid && rig.Now - c.At < TimeSpan.FromMinutes(12)) < 2:
+            case 0
+            or 1
+                when guest.Status is GuestStatus.Running
+                    && crashes.Count(c => c.Vmid == vmid && rig.Now - c.At < TimeSpan.FromMinutes(12)) < 2:
                 crashes.Add((vmid, rig.Now));
                 await rig.FaultAsync("guest-crash", vmid.ToString(CultureInfo.InvariantCulture));
                 faults.Add($"guest/{vmid}");

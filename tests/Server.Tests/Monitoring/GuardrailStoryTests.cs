@@ -16,10 +16,24 @@ public sealed class GuardrailStoryTests
     {
         await using var rig = await CureRig.StartAsync(labs: labs);
         await rig.FaultAsync("guest-oom-loop", "102", ("seconds", "5"));
-        var window = await rig.SendAsync(HttpMethod.Post, "/api/monitor/windows", new { cluster = rig.Lab, target = "node/pve2", reason = "new memory" }, HttpStatusCode.Created);
+        var window = await rig.SendAsync(
+            HttpMethod.Post,
+            "/api/monitor/windows",
+            new
+            {
+                cluster = rig.Lab,
+                target = "node/pve2",
+                reason = "new memory",
+            },
+            HttpStatusCode.Created
+        );
         await rig.PassAsync(Minute * 2);
         Assert.Empty(await rig.DeedsAsync());
-        await rig.SendAsync(HttpMethod.Delete, $"/api/monitor/windows/{window.GetProperty("id").GetString()}", expected: HttpStatusCode.NoContent);
+        await rig.SendAsync(
+            HttpMethod.Delete,
+            $"/api/monitor/windows/{window.GetProperty("id").GetString()}",
+            expected: HttpStatusCode.NoContent
+        );
 
         await rig.FaultAsync("guest-crash", "103");
         await rig.SeesAsync("guest/103", i => i.State is IncidentState.Resolved);
@@ -32,16 +46,31 @@ public sealed class GuardrailStoryTests
         await using var rig = await CureRig.StartAsync();
         await rig.FaultAsync("guest-crash", "102");
         await rig.FaultAsync("guest-crash", "103");
-        await rig.UntilAsync(() => rig.All().Any(i => i.Blocked?.Contains("one thing at a time", StringComparison.Ordinal) is true), "one that waits for the other");
-        await rig.UntilAsync(() => rig.All() is { Count: 2 } all && all.All(i => i.State is IncidentState.Resolved), "both to run");
+        await rig.UntilAsync(
+            () => rig.All().Any(i => i.Blocked?.Contains("one thing at a time", StringComparison.Ordinal) is true),
+            "one that waits for the other"
+        );
+        await rig.UntilAsync(
+            () => rig.All() is { Count: 2 } all && all.All(i => i.State is IncidentState.Resolved),
+            "both to run"
+        );
         var (first, second) = (rig.All().MinBy(i => i.Attempts[0].At)!, rig.All().MaxBy(i => i.Attempts[0].At)!);
-        Assert.True(first.Attempts[0].EndedAt <= second.Attempts[0].At, $"{first.Name} until {first.Attempts[0].EndedAt}, {second.Name} from {second.Attempts[0].At}");
+        Assert.True(
+            first.Attempts[0].EndedAt <= second.Attempts[0].At,
+            $"{first.Name} until {first.Attempts[0].EndedAt}, {second.Name} from {second.Attempts[0].At}"
+        );
 
         var again = second.Target["guest/".Length..];
         await rig.FaultAsync("guest-crash", again);
-        await rig.UntilAsync(() => rig.Latest(second.Target)!.Blocked?.Contains("a short while ago", StringComparison.Ordinal) is true, "a pause");
+        await rig.UntilAsync(
+            () => rig.Latest(second.Target)!.Blocked?.Contains("a short while ago", StringComparison.Ordinal) is true,
+            "a pause"
+        );
         var later = await rig.SeesAsync(second.Target, i => i.Id != second.Id && i.State is IncidentState.Resolved);
-        Assert.True(later.Attempts[0].At - second.Attempts[0].At >= Minute, $"{later.Attempts[0].At - second.Attempts[0].At}");
+        Assert.True(
+            later.Attempts[0].At - second.Attempts[0].At >= Minute,
+            $"{later.Attempts[0].At - second.Attempts[0].At}"
+        );
     }
 
     /// <summary>Level 0 records and tells nobody; level 4 mends quietly, and speaks up when a person is needed.</summary>
@@ -52,9 +81,20 @@ public sealed class GuardrailStoryTests
     {
         await using var ear = await Ear.StartAsync();
         await using var rig = await CureRig.StartAsync(level);
-        await rig.SendAsync(HttpMethod.Post, "/api/notifications/channels", new { kind = "webhook", name = "Hook", values = new { url = ear.Address } });
+        await rig.SendAsync(
+            HttpMethod.Post,
+            "/api/notifications/channels",
+            new
+            {
+                kind = "webhook",
+                name = "Hook",
+                values = new { url = ear.Address },
+            }
+        );
         await rig.FaultAsync("guest-crash", "102");
-        var incident = await rig.SeesAsync("guest/102", i => level == 0 ? i.Blocked is not null : i.State is IncidentState.Resolved);
+        var incident = await rig.SeesAsync("guest/102", i =>
+            level == 0 ? i.Blocked is not null : i.State is IncidentState.Resolved
+        );
         await rig.PassAsync(Minute * 20, 5);
         string[] deeds = level == 0 ? [] : [$"runbook:restart-crashed-vm:{incident.Id}"];
         Assert.Equal(deeds, await rig.DeedsAsync());
@@ -77,9 +117,12 @@ public sealed class GuardrailStoryTests
     [Fact]
     public async Task A_model_guesses_at_the_cause_beside_what_was_found_and_nothing_waits_for_it()
     {
-        const string Words = "It was killed by a fault of its own process. I am fairly sure, as the journal of its node says so.";
+        const string Words =
+            "It was killed by a fault of its own process. I am fairly sure, as the journal of its node says so.";
         await using var llm = await FakeLlm.StartAsync();
-        await using var rig = await CureRig.StartAsync(more: [.. await LlmRig.SettingsAsync(llm), ("Monitoring:GuessByModel", "true")]);
+        await using var rig = await CureRig.StartAsync(
+            more: [.. await LlmRig.SettingsAsync(llm), ("Monitoring:GuessByModel", "true")]
+        );
         var slow = new Reply(new Block.Say("It was killed, I think.")) { PauseAfter = "It was" };
         llm.Add(slow);
         await rig.FaultAsync("guest-crash", "102");

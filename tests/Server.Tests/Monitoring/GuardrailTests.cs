@@ -34,7 +34,8 @@ public sealed class GuardrailTests
         now = now with { Killed = true };
         Expect(Guard.KillSwitch);
 
-        void Expect(Guard guard, bool escalates = false) => Assert.Equal((guard, escalates), Guardrails.Check(now) is { } hold ? (hold.By, hold.Escalates) : default);
+        void Expect(Guard guard, bool escalates = false) =>
+            Assert.Equal((guard, escalates), Guardrails.Check(now) is { } hold ? (hold.By, hold.Escalates) : default);
     }
 
     [Theory]
@@ -54,8 +55,16 @@ public sealed class GuardrailTests
     public void A_backup_is_made_once_more_and_then_left_to_people()
     {
         var retry = new RetryFailedBackup();
-        var tried = Free.Incident with { Attempts = [new(Now.AddHours(-7), retry.Name, null, "No space left on device")] };
-        Assert.Equal((Guard.Rate, true), Guardrails.Check(Free with { Runbook = retry, Incident = tried }) is { } hold ? (hold.By, hold.Escalates) : default);
+        var tried = Free.Incident with
+        {
+            Attempts = [new(Now.AddHours(-7), retry.Name, null, "No space left on device")],
+        };
+        Assert.Equal(
+            (Guard.Rate, true),
+            Guardrails.Check(Free with { Runbook = retry, Incident = tried }) is { } hold
+                ? (hold.By, hold.Escalates)
+                : default
+        );
         Assert.Null(Guardrails.Check(Free with { Runbook = retry }));
     }
 
@@ -70,7 +79,14 @@ public sealed class GuardrailTests
 
     [Fact]
     public void What_is_being_mended_for_too_long_holds_up_nothing_else() =>
-        Assert.Null(Guardrails.Check(Free with { Recent = [Free.Incident, Some("guest/200", IncidentState.Acting, Now.AddMinutes(-11))] }));
+        Assert.Null(
+            Guardrails.Check(
+                Free with
+                {
+                    Recent = [Free.Incident, Some("guest/200", IncidentState.Acting, Now.AddMinutes(-11))],
+                }
+            )
+        );
 
     [Theory]
     [InlineData("cluster", true)]
@@ -92,8 +108,14 @@ public sealed class GuardrailTests
     [Fact]
     public void Nothing_is_done_blindly_without_quorum_being_known_while_paused_or_with_a_token_that_may_only_watch()
     {
-        Assert.Equal(Guard.Dependencies, Guardrails.Check(Free with { Trouble = Free.Trouble with { Now = Seen(quorate: null) } })?.By);
-        Assert.Equal(Guard.Dependencies, Guardrails.Check(Free with { Trouble = Free.Trouble with { Now = Seen(quorate: true, blind: Now) } })?.By);
+        Assert.Equal(
+            Guard.Dependencies,
+            Guardrails.Check(Free with { Trouble = Free.Trouble with { Now = Seen(quorate: null) } })?.By
+        );
+        Assert.Equal(
+            Guard.Dependencies,
+            Guardrails.Check(Free with { Trouble = Free.Trouble with { Now = Seen(quorate: true, blind: Now) } })?.By
+        );
         Assert.Equal(Guard.Dependencies, Guardrails.Check(Free with { Paused = true })?.By);
         Assert.Equal(Guard.Autonomy, Guardrails.Check(Free with { MayAct = false })?.By);
         Assert.Equal(Guard.Autonomy, Guardrails.Check(Free with { Disabled = true })?.By);
@@ -111,7 +133,9 @@ public sealed class GuardrailTests
     {
         var rules = new AutonomyRules
         {
-            Level = 1, Runbooks = new Dictionary<string, int> { [Restart.Name] = 3 }, Tags = new Dictionary<string, int> { ["prod"] = 2, ["lab"] = 4 },
+            Level = 1,
+            Runbooks = new Dictionary<string, int> { [Restart.Name] = 3 },
+            Tags = new Dictionary<string, int> { ["prod"] = 2, ["lab"] = 4 },
         };
         Assert.Equal(AutonomyLevel.Act, Autonomy.Of(rules, false, Restart.Name, []).Level);
         Assert.Equal(AutonomyLevel.Act, Autonomy.Of(rules, false, Restart.Name, ["lab"]).Level);
@@ -127,8 +151,23 @@ public sealed class GuardrailTests
         var incident = Some("guest/102", IncidentState.Diagnosing);
         return new()
         {
-            Incident = incident, Runbook = Restart, Killed = false, Paused = false, Windows = [], Recent = [incident], Leeway = new(AutonomyLevel.Act, "that is set for the cluster"), Disabled = false, MayAct = true, Now = Now,
-            Trouble = new() { Kind = Kinds.GuestCrashed, Target = "guest/102", Now = Seen(quorate: true), ReadAsync = static (_, _, _) => Task.FromResult(new Reading(null, null)) },
+            Incident = incident,
+            Runbook = Restart,
+            Killed = false,
+            Paused = false,
+            Windows = [],
+            Recent = [incident],
+            Leeway = new(AutonomyLevel.Act, "that is set for the cluster"),
+            Disabled = false,
+            MayAct = true,
+            Now = Now,
+            Trouble = new()
+            {
+                Kind = Kinds.GuestCrashed,
+                Target = "guest/102",
+                Now = Seen(quorate: true),
+                ReadAsync = static (_, _, _) => Task.FromResult(new Reading(null, null)),
+            },
         };
     }
 
@@ -138,17 +177,56 @@ public sealed class GuardrailTests
         return now with { Incident = incident, Recent = [incident, .. now.Recent.Where(i => i.Id != incident.Id)] };
     }
 
-    private static Incident Some(string target, IncidentState state, params DateTimeOffset[] tries) => new()
-    {
-        Id = $"of {target} {state}", State = state, Kind = Kinds.GuestCrashed, Cluster = "lab1", Target = target, Node = "pve1", Name = target, Severity = AlertSeverity.Critical, Summary = "It crashed.",
-        Alerts = ["a"], OpenedAt = Now.AddHours(-2), Attempts = [.. tries.Select(a => new Attempt(a, Restart.Name, "x", "done"))],
-    };
+    private static Incident Some(string target, IncidentState state, params DateTimeOffset[] tries) =>
+        new()
+        {
+            Id = $"of {target} {state}",
+            State = state,
+            Kind = Kinds.GuestCrashed,
+            Cluster = "lab1",
+            Target = target,
+            Node = "pve1",
+            Name = target,
+            Severity = AlertSeverity.Critical,
+            Summary = "It crashed.",
+            Alerts = ["a"],
+            OpenedAt = Now.AddHours(-2),
+            Attempts = [.. tries.Select(a => new Attempt(a, Restart.Name, "x", "done"))],
+        };
 
-    private static MaintenanceWindow Window(string target) => new() { Id = "w", Cluster = "lab1", Target = target, From = Now.AddHours(-1), Until = Now.AddHours(1), By = "anna" };
+    private static MaintenanceWindow Window(string target) =>
+        new()
+        {
+            Id = "w",
+            Cluster = "lab1",
+            Target = target,
+            From = Now.AddHours(-1),
+            Until = Now.AddHours(1),
+            By = "anna",
+        };
 
-    private static ClusterSnapshot Seen(bool? quorate, DateTimeOffset? blind = null) => new(1, new()
-    {
-        Key = "lab1", Nodes = [], Guests = [], Storages = [], Tasks = [],
-        Header = new() { Name = "lab1", ObservedAt = Now, BlindSince = blind, Trouble = null, Quorate = quorate, Version = null, Access = null, Observer = null, CadenceSeconds = 10 },
-    });
+    private static ClusterSnapshot Seen(bool? quorate, DateTimeOffset? blind = null) =>
+        new(
+            1,
+            new()
+            {
+                Key = "lab1",
+                Nodes = [],
+                Guests = [],
+                Storages = [],
+                Tasks = [],
+                Header = new()
+                {
+                    Name = "lab1",
+                    ObservedAt = Now,
+                    BlindSince = blind,
+                    Trouble = null,
+                    Quorate = quorate,
+                    Version = null,
+                    Access = null,
+                    Observer = null,
+                    CadenceSeconds = 10,
+                },
+            }
+        );
 }

@@ -26,10 +26,18 @@ public sealed class HaltAlertTests
     {
         var views = new Views();
         views.Look();
-        foreach (var vmid in (int[])[101, 102]) views.Halt(vmid, "paused");
+        foreach (var vmid in (int[])[101, 102])
+        {
+            views.Halt(vmid, "paused");
+        }
+
         Assert.Empty(views.Look());
         Assert.All(views.Questions, q => Assert.True(q.Halted));
-        foreach (var asked in views.Questions) views.Tracker.Ask(asked.Guest.Vmid);
+        foreach (var asked in views.Questions)
+        {
+            views.Tracker.Ask(asked.Guest.Vmid);
+        }
+
         Assert.Empty(views.Look(60));
         views.Tracker.Answer(101, wanted: true);
         views.Tracker.Answer(102, wanted: false);
@@ -55,7 +63,11 @@ public sealed class HaltAlertTests
     {
         var (before, after) = (new Views(), new List<string>());
         before.Look();
-        foreach (var vmid in (int[])[101, 102, 103]) before.Halt(vmid, "io-error");
+        foreach (var vmid in (int[])[101, 102, 103])
+        {
+            before.Halt(vmid, "io-error");
+        }
+
         var views = new Views(null, [.. before.Wrong().Select(AlertOf)]);
         // A cluster lists them as running.
         string[] all = ["guest-io-error guest/101", "guest-io-error guest/102", "guest-io-error guest/103"];
@@ -65,8 +77,17 @@ public sealed class HaltAlertTests
         Assert.Equal(all[..1], views.Look(200));
     }
 
-    private static Alert AlertOf(Condition wrong) => new()
-    {
-        Id = wrong.Target, Kind = wrong.Kind, Cluster = "lab", Target = wrong.Target, Name = wrong.Name, Severity = wrong.Severity, Summary = wrong.Summary, Why = wrong.Why, RaisedAt = default,
-    };
+    private static Alert AlertOf(Condition wrong) =>
+        new()
+        {
+            Id = wrong.Target,
+            Kind = wrong.Kind,
+            Cluster = "lab",
+            Target = wrong.Target,
+            Name = wrong.Name,
+            Severity = wrong.Severity,
+            Summary = wrong.Summary,
+            Why = wrong.Why,
+            RaisedAt = default,
+        };
 }

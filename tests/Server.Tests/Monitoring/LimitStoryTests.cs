@@ -8,7 +8,16 @@ public sealed class LimitStoryTests
     private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
 
     /// <summary>What strains it, the alert that this is, and its limits: warning, critical, and where each ends.</summary>
-    private static readonly (string Fault, string Aim, string Measure, string Alert, int Warning, int Critical, int CriticalEnds, int WarningEnds)[] Limits =
+    private static readonly (
+        string Fault,
+        string Aim,
+        string Measure,
+        string Alert,
+        int Warning,
+        int Critical,
+        int CriticalEnds,
+        int WarningEnds
+    )[] Limits =
     [
         ("node-load", "pve1", "cpu", "processor node/pve1", 80, 95, 90, 75),
         ("node-load", "pve1", "load", "load node/pve1", 200, 400, 360, 180),
@@ -31,14 +40,42 @@ public sealed class LimitStoryTests
         await StrainAsync(l => l.CriticalEnds - 0.5, "Warning");
         await StrainAsync(l => l.WarningEnds - 0.5, null);
 
-        async Task StrainAsync(Func<(string Fault, string Aim, string Measure, string Alert, int Warning, int Critical, int CriticalEnds, int WarningEnds), double> level, string? expected)
+        async Task StrainAsync(
+            Func<
+                (
+                    string Fault,
+                    string Aim,
+                    string Measure,
+                    string Alert,
+                    int Warning,
+                    int Critical,
+                    int CriticalEnds,
+                    int WarningEnds
+                ),
+                double
+            > level,
+            string? expected
+        )
         {
-            foreach (var of in Limits.GroupBy(l => (l.Fault, l.Aim))) await rig.FaultAsync(of.Key.Fault, of.Key.Aim, [.. of.Select(l => (l.Measure, $"{level(l):0.0}"))]);
+            foreach (var of in Limits.GroupBy(l => (l.Fault, l.Aim)))
+            {
+                await rig.FaultAsync(of.Key.Fault, of.Key.Aim, [.. of.Select(l => (l.Measure, $"{level(l):0.0}"))]);
+            }
+
             // Nodes are asked for their load in turns, which take longer than a clock that runs this fast.
-            await rig.UntilAsync(() => rig.Seen.Node("pve1") is { Load: [_, var load, ..], MaxCpu: { } cores } && Math.Abs((load / cores) - (level(Limits[1]) / 100)) < 0.01, "the load", 5);
+            await rig.UntilAsync(
+                () =>
+                    rig.Seen.Node("pve1") is { Load: [_, var load, ..], MaxCpu: { } cores }
+                    && Math.Abs((load / cores) - (level(Limits[1]) / 100)) < 0.01,
+                "the load",
+                5
+            );
             // The processor counts by its mean of five minutes.
             await rig.PassAsync(Minute * 7, 5);
-            Assert.Equal(expected is null ? [] : Limits.Select(l => $"{l.Alert} {expected}").Order(StringComparer.Ordinal), Active(rig));
+            Assert.Equal(
+                expected is null ? [] : Limits.Select(l => $"{l.Alert} {expected}").Order(StringComparer.Ordinal),
+                Active(rig)
+            );
         }
     }
 
@@ -48,9 +85,22 @@ public sealed class LimitStoryTests
         await using var host = await Sshd.StartAsync();
         await using var rig = await CureRig.StartAsync(level: 1, more: [.. host.Settings("pve1")]);
         await rig.AcceptAsync(host, "pve1");
-        foreach (var (celsius, expected) in ((int, string[])[])[(74, []), (76, ["temperature node/pve1 Warning"]), (86, ["temperature node/pve1 Critical"]), (79, ["temperature node/pve1 Warning"]), (71, ["temperature node/pve1 Warning"]), (69, [])])
+        foreach (
+            var (celsius, expected) in ((int, string[])[])
+                [
+                    (74, []),
+                    (76, ["temperature node/pve1 Warning"]),
+                    (86, ["temperature node/pve1 Critical"]),
+                    (79, ["temperature node/pve1 Warning"]),
+                    (71, ["temperature node/pve1 Warning"]),
+                    (69, []),
+                ]
+        )
         {
-            host.StandIn("find", $"echo /sys/class/hwmon/hwmon1/name:k10temp; echo /sys/class/hwmon/hwmon1/temp1_input:{celsius}000");
+            host.StandIn(
+                "find",
+                $"echo /sys/class/hwmon/hwmon1/name:k10temp; echo /sys/class/hwmon/hwmon1/temp1_input:{celsius}000"
+            );
             await rig.UntilAsync(() => rig.Seen.Node("pve1")!.Temperature == celsius, $"{celsius} °C", 2);
             await rig.PassAsync(Minute * 2, 2);
             Assert.Equal(expected, Active(rig));
@@ -82,15 +132,27 @@ public sealed class LimitStoryTests
         await rig.FaultAsync("disk-fill", "nfs", ("to-percent", "0"));
         rig.Simulator.Mend("pve3");
         // The storage was full for days: whoever ran out of room stands still until somebody lets it go on.
-        foreach (var halted in rig.Seen.View.Guests.Where(g => g.Halt is not null)) await rig.Tools.PostAsync($"/nodes/{halted.Node}/qemu/{halted.Vmid}/status/resume");
+        foreach (var halted in rig.Seen.View.Guests.Where(g => g.Halt is not null))
+        {
+            await rig.Tools.PostAsync($"/nodes/{halted.Node}/qemu/{halted.Vmid}/status/resume");
+        }
+
         await PassAsync(4);
 
         var story = string.Join("; ", seen.Select(s => $"{s.Key} on day {s.Value:0.0}"));
-        foreach (var (alert, from, until) in ((string, double, double)[])[
-            ("stuck-task guest/104 Warning", 0.5, 1), ("stuck-task guest/104 Critical", 2, 2.6),
-            ("backup-old guest/101 Warning", 1.2, 3), ("backup-old guest/101 Critical", 6.2, 8),
-            ("certificate node/pve3 Warning", 2, 3), ("certificate node/pve3 Critical", 7, 8),
-            ("storage-fills storage/nfs Warning", 0, 4), ("storage-fills storage/nfs Critical", 4, 7)])
+        foreach (
+            var (alert, from, until) in ((string, double, double)[])
+                [
+                    ("stuck-task guest/104 Warning", 0.5, 1),
+                    ("stuck-task guest/104 Critical", 2, 2.6),
+                    ("backup-old guest/101 Warning", 1.2, 3),
+                    ("backup-old guest/101 Critical", 6.2, 8),
+                    ("certificate node/pve3 Warning", 2, 3),
+                    ("certificate node/pve3 Critical", 7, 8),
+                    ("storage-fills storage/nfs Warning", 0, 4),
+                    ("storage-fills storage/nfs Critical", 4, 7),
+                ]
+        )
         {
             Assert.True(seen.TryGetValue(alert, out var day) && day >= from && day <= until, $"{alert}: {story}");
         }
@@ -99,15 +161,19 @@ public sealed class LimitStoryTests
 
         async Task PassAsync(int days)
         {
-            for (var end = rig.Now.AddDays(days); rig.Now < end;)
+            for (var end = rig.Now.AddDays(days); rig.Now < end; )
             {
                 rig.Cluster.Server.Time.Advance(TimeSpan.FromHours(4));
                 // One thing is asked after another, with pauses.
                 await rig.PassAsync(Minute * 5, 10);
-                foreach (var alert in Active(rig)) seen.TryAdd(alert, (rig.Now - begun).TotalDays);
+                foreach (var alert in Active(rig))
+                {
+                    seen.TryAdd(alert, (rig.Now - begun).TotalDays);
+                }
             }
         }
     }
 
-    private static IReadOnlyList<string> Active(CureRig rig) => [.. rig.Alerts.Active.Select(a => $"{a.Kind} {a.Target} {a.Severity}").Order(StringComparer.Ordinal)];
+    private static IReadOnlyList<string> Active(CureRig rig) =>
+        [.. rig.Alerts.Active.Select(a => $"{a.Kind} {a.Target} {a.Severity}").Order(StringComparer.Ordinal)];
 }

@@ -13,7 +13,10 @@ public sealed class NodeTrackTests
         views.Look();
         views.Set("pve1", NodeStatus.Offline);
         var wrong = views.Wrong();
-        Assert.Equal(["node-offline node/pve1", "guest-unreachable guest/101"], wrong.Select(w => $"{w.Kind} {w.Target}"));
+        Assert.Equal(
+            ["node-offline node/pve1", "guest-unreachable guest/101"],
+            wrong.Select(w => $"{w.Kind} {w.Target}")
+        );
         Assert.Equal((Kinds.NodeOffline, "node/pve1"), wrong[1].Follows);
 
         views.Set("pve1", NodeStatus.Online);
@@ -41,7 +44,10 @@ public sealed class NodeTrackTests
         Assert.Empty(views.Look(299));
         Assert.Empty(views.Look());
         Assert.Single(views.Questions);
-        views.Tracker.Answer(101, new GuestEnd(EndOfGuest.ShutDownInside, "101.scope: Deactivated successfully.", onboot));
+        views.Tracker.Answer(
+            101,
+            new GuestEnd(EndOfGuest.ShutDownInside, "101.scope: Deactivated successfully.", onboot)
+        );
         Assert.Equal(missed ? ["guest-crashed guest/101"] : (string[])[], views.Look());
     }
 
@@ -68,8 +74,15 @@ public sealed class NodeTrackTests
     {
         var views = new Views();
         views.Look();
-        if (task is not null) views.End(views.Begin(task, ""));
-        else views.Window = (target, node) => node == "pve1" ? "maintenance" : null;
+        if (task is not null)
+        {
+            views.End(views.Begin(task, ""));
+        }
+        else
+        {
+            views.Window = (target, node) => node == "pve1" ? "maintenance" : null;
+        }
+
         views.Look();
         views.Set(101, GuestStatus.Stopped);
         views.Set(102, GuestStatus.Stopped);
@@ -97,7 +110,11 @@ public sealed class NodeTrackTests
         views.Set(101, GuestStatus.Stopped);
         views.Set(102, GuestStatus.Stopped);
         Assert.Empty(views.Look());
-        foreach (var task in each) views.End(task);
+        foreach (var task in each)
+        {
+            views.End(task);
+        }
+
         views.End(all);
         views.Set("pve1", NodeStatus.Offline);
         Assert.Empty(views.Look(60));
@@ -121,7 +138,9 @@ public sealed class NodeTrackTests
         views.Set("pve1", NodeStatus.Unknown, missing: true);
         Assert.Empty(views.Look());
         Assert.Empty(views.Look());
-        Assert.Contains(views.Wrong(), c => c is { Kind: Kinds.NodeMissing, Target: "node/pve1", Severity: AlertSeverity.Warning });
+        Assert.Contains(views.Wrong(), c =>
+            c is { Kind: Kinds.NodeMissing, Target: "node/pve1", Severity: AlertSeverity.Warning }
+        );
         views.Window = (target, _) => target == "node/pve1" ? "removed" : null;
         Assert.DoesNotContain("node-missing node/pve1", views.Look());
         views.Window = (_, _) => null;
@@ -162,7 +181,10 @@ public sealed class NodeTrackTests
         views.Now = views.Now with { Header = views.Now.Header with { Quorate = false } };
         views.Set("pve2", NodeStatus.Offline);
         views.Set("pve3", NodeStatus.Offline);
-        Assert.Equal([(Kinds.QuorumLost, null), (Kinds.NodeOffline, Kinds.QuorumLost), (Kinds.NodeOffline, Kinds.QuorumLost)], views.Wrong().Where(w => w.Kind != Kinds.GuestUnreachable).Select(w => (w.Kind, w.Follows?.Kind)));
+        Assert.Equal(
+            [(Kinds.QuorumLost, null), (Kinds.NodeOffline, Kinds.QuorumLost), (Kinds.NodeOffline, Kinds.QuorumLost)],
+            views.Wrong().Where(w => w.Kind != Kinds.GuestUnreachable).Select(w => (w.Kind, w.Follows?.Kind))
+        );
         views.Now = views.Now with { Header = views.Now.Header with { Quorate = true } };
         views.Set("pve2", NodeStatus.Online);
         Assert.Null(Assert.Single(views.Wrong(), w => w.Kind == Kinds.NodeOffline).Follows);
@@ -173,7 +195,10 @@ public sealed class NodeTrackTests
     {
         var views = new Views();
         views.Look();
-        views.Now = views.Now with { Header = views.Now.Header with { BlindSince = Cluster.Readings.Start, Trouble = "timeout" } };
+        views.Now = views.Now with
+        {
+            Header = views.Now.Header with { BlindSince = Cluster.Readings.Start, Trouble = "timeout" },
+        };
         Assert.Equal(["cluster-blind cluster"], views.Look());
         views.Now = views.Now with { Header = views.Now.Header with { BlindSince = null, Trouble = null } };
         Assert.Empty(views.Look());

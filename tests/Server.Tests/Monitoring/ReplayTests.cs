@@ -9,9 +9,21 @@ public sealed class ReplayTests
     public void A_limit_on_the_past_tells_how_often_it_would_have_been_passed()
     {
         double?[] values = [50, 86, 84, 96, 91, 79, null, 50, 90];
-        var found = Replay.Of(Times(values.Length, TimeSpan.FromMinutes(15)), values, 100, Measure.NodeMemory, Measure.NodeMemory.Usual);
-        Assert.Equal([(AlertSeverity.Critical, 96.0), (AlertSeverity.Warning, 90.0)], found.Select(f => (f.Severity, f.Worst)));
-        Assert.Equal((Readings.Start.AddMinutes(15), Readings.Start.AddMinutes(75), null), (found[0].From, found[0].To!.Value, found[1].To));
+        var found = Replay.Of(
+            Times(values.Length, TimeSpan.FromMinutes(15)),
+            values,
+            100,
+            Measure.NodeMemory,
+            Measure.NodeMemory.Usual
+        );
+        Assert.Equal(
+            [(AlertSeverity.Critical, 96.0), (AlertSeverity.Warning, 90.0)],
+            found.Select(f => (f.Severity, f.Worst))
+        );
+        Assert.Equal(
+            (Readings.Start.AddMinutes(15), Readings.Start.AddMinutes(75), null),
+            (found[0].From, found[0].To!.Value, found[1].To)
+        );
     }
 
     [Fact]
@@ -30,7 +42,10 @@ public sealed class ReplayTests
     [InlineData(5, 2)]
     public void What_does_not_grow_or_is_hardly_known_is_not(double perDay, int days)
     {
-        var values = Enumerable.Range(0, days * 24).Select(i => (double?)(1000 + (i / 24.0 * perDay) + (i % 24))).ToList();
+        var values = Enumerable
+            .Range(0, days * 24)
+            .Select(i => (double?)(1000 + (i / 24.0 * perDay) + (i % 24)))
+            .ToList();
         Assert.Null(Forecast.Of(Times(values.Count, TimeSpan.FromHours(1)), values));
     }
 
@@ -41,5 +56,6 @@ public sealed class ReplayTests
         Assert.Null(Forecast.Of(Times(values.Count, TimeSpan.FromHours(1)), values));
     }
 
-    private static IReadOnlyList<DateTimeOffset> Times(int count, TimeSpan step) => [.. Enumerable.Range(0, count).Select(i => Readings.Start + (i * step))];
+    private static IReadOnlyList<DateTimeOffset> Times(int count, TimeSpan step) =>
+        [.. Enumerable.Range(0, count).Select(i => Readings.Start + (i * step))];
 }

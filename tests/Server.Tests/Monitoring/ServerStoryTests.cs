@@ -34,7 +34,9 @@ public sealed class ServerStoryTests
 
         Assert.Equal([incident.Id], rig.All().Select(i => i.Id));
         // A call that was broken off before it reached the cluster may be followed by another; one that reached it never is.
-        Assert.Single((await rig.Tools.ProxmoxAsync("/cluster/tasks")).EnumerateArray(), t => t.GetProperty("type").GetString() == "qmstart" && t.GetProperty("id").GetString() == "102");
+        Assert.Single((await rig.Tools.ProxmoxAsync("/cluster/tasks")).EnumerateArray(), t =>
+            t.GetProperty("type").GetString() == "qmstart" && t.GetProperty("id").GetString() == "102"
+        );
         Assert.InRange(incident.Attempts.Count, 1, 2);
     }
 
@@ -121,7 +123,9 @@ public sealed class ServerStoryTests
     public async Task While_nothing_can_be_written_nothing_is_done(int labs)
     {
         await using var rig = await CureRig.StartAsync(labs: labs);
-        using (var other = new SqliteConnection($"Data Source={rig.Cluster.Folder.File("data/events.db")};Pooling=false"))
+        using (
+            var other = new SqliteConnection($"Data Source={rig.Cluster.Folder.File("data/events.db")};Pooling=false")
+        )
         {
             other.Open();
             Run(other, "BEGIN IMMEDIATE");
@@ -140,17 +144,46 @@ public sealed class ServerStoryTests
     public async Task While_only_the_log_of_events_can_be_written_incidents_are_told_of_and_wait(int labs)
     {
         await using var rig = await CureRig.StartAsync(labs: labs);
-        using (var full = new SqliteConnection($"Data Source={rig.Cluster.Folder.File("data/jarvis.db")};Pooling=false"))
+        using (
+            var full = new SqliteConnection($"Data Source={rig.Cluster.Folder.File("data/jarvis.db")};Pooling=false")
+        )
         {
             full.Open();
             // As on a full disk, but for those who sign in.
-            string[] tables = ["monitor_entries", "monitor_followed", "notification_cursor", "notification_deliveries", "notification_threads", "cluster_snapshots"];
-            Run(full, string.Concat(tables.SelectMany(t => ((string[])["INSERT", "UPDATE"]).Select(w => $"CREATE TRIGGER full_{t}_{w} BEFORE {w} ON {t} BEGIN SELECT RAISE(FAIL, 'database or disk is full'); END;"))));
+            string[] tables =
+            [
+                "monitor_entries",
+                "monitor_followed",
+                "notification_cursor",
+                "notification_deliveries",
+                "notification_threads",
+                "cluster_snapshots",
+            ];
+            Run(
+                full,
+                string.Concat(
+                    tables.SelectMany(t =>
+                        ((string[])["INSERT", "UPDATE"]).Select(w =>
+                            $"CREATE TRIGGER full_{t}_{w} BEFORE {w} ON {t} BEGIN SELECT RAISE(FAIL, 'database or disk is full'); END;"
+                        )
+                    )
+                )
+            );
             await rig.FaultAsync("guest-crash", "102");
-            await rig.UntilAsync(() => rig.Incidents.Open is [{ Blocked: { } why }] && why.Contains("cannot be kept", StringComparison.Ordinal), "an incident that waits");
+            await rig.UntilAsync(
+                () =>
+                    rig.Incidents.Open is [{ Blocked: { } why }]
+                    && why.Contains("cannot be kept", StringComparison.Ordinal),
+                "an incident that waits"
+            );
             await rig.PassAsync(Minute);
             Assert.Empty(await rig.DeedsAsync());
-            Run(full, string.Concat(tables.SelectMany(t => ((string[])["INSERT", "UPDATE"]).Select(w => $"DROP TRIGGER full_{t}_{w};"))));
+            Run(
+                full,
+                string.Concat(
+                    tables.SelectMany(t => ((string[])["INSERT", "UPDATE"]).Select(w => $"DROP TRIGGER full_{t}_{w};"))
+                )
+            );
         }
 
         await rig.SeesAsync("guest/102", i => i.State is IncidentState.Resolved);
@@ -166,7 +199,9 @@ public sealed class ServerStoryTests
         var clock = new WrongClock();
         await using var rig = await CureRig.StartAsync(labs: labs, adjust: builder =>
         {
-            clock.True = builder.Services.Last(s => s.ServiceType == typeof(TimeProvider)).ImplementationInstance as TimeProvider;
+            clock.True =
+                builder.Services.Last(s => s.ServiceType == typeof(TimeProvider)).ImplementationInstance
+                as TimeProvider;
             builder.Services.Replace(ServiceDescriptor.Singleton<TimeProvider>(clock));
         });
         await rig.PassAsync(Minute);
@@ -193,7 +228,10 @@ public sealed class ServerStoryTests
     {
         await foreach (var row in rig.Cluster.Server.Services.GetRequiredService<EventLog>().FollowAsync(CureRig.Stop))
         {
-            if (row.What.Type == stage) break;
+            if (row.What.Type == stage)
+            {
+                break;
+            }
         }
 
         await rig.Cluster.RestartAsync();

@@ -31,7 +31,10 @@ public sealed class StateTrackerTests
         views.Look();
         views.Set(101, GuestStatus.Stopped);
         views.Look();
-        views.Tracker.Answer(101, new GuestEnd(EndOfGuest.ShutDownInside, "101.scope: Deactivated successfully.", true));
+        views.Tracker.Answer(
+            101,
+            new GuestEnd(EndOfGuest.ShutDownInside, "101.scope: Deactivated successfully.", true)
+        );
         Assert.Empty(views.Look(0));
         Assert.Empty(views.Look(600));
     }
@@ -84,7 +87,11 @@ public sealed class StateTrackerTests
         views.Look();
         var task = views.Begin(type, target);
         views.Set(101, GuestStatus.Stopped);
-        for (var minute = 0; minute < 60; minute++) Assert.Empty(views.Look(60));
+        for (var minute = 0; minute < 60; minute++)
+        {
+            Assert.Empty(views.Look(60));
+        }
+
         views.End(task);
         Assert.Empty(views.Look());
         views.Look(50);
@@ -137,7 +144,10 @@ public sealed class StateTrackerTests
         var views = new Views();
         views.Set(101, GuestStatus.Stopped);
         views.Set("pve2", NodeStatus.Offline);
-        for (var i = 0; i < 10; i++) Assert.Empty(views.Look());
+        for (var i = 0; i < 10; i++)
+        {
+            Assert.Empty(views.Look());
+        }
     }
 
     [Fact]
@@ -210,7 +220,11 @@ public sealed class StateTrackerTests
             views.Look(20);
         }
 
-        for (var hour = 0; hour < 5; hour++) Assert.Equal(["guest-flapping guest/101"], views.Look(3600));
+        for (var hour = 0; hour < 5; hour++)
+        {
+            Assert.Equal(["guest-flapping guest/101"], views.Look(3600));
+        }
+
         views.Window = (_, _) => "off on purpose";
         Assert.Empty(views.Look());
         views.Window = (_, _) => null;
@@ -273,7 +287,17 @@ public sealed class StateTrackerTests
         before.Set(101, GuestStatus.Stopped);
         before.Look();
         var wrong = before.Wrong(20).Single();
-        var alert = new Alert { Id = "1", Kind = wrong.Kind, Cluster = "lab", Target = wrong.Target, Name = wrong.Name, Severity = wrong.Severity, Summary = wrong.Summary, RaisedAt = default };
+        var alert = new Alert
+        {
+            Id = "1",
+            Kind = wrong.Kind,
+            Cluster = "lab",
+            Target = wrong.Target,
+            Name = wrong.Name,
+            Severity = wrong.Severity,
+            Summary = wrong.Summary,
+            RaisedAt = default,
+        };
 
         var after = new Views(null, alert);
         after.Set(101, GuestStatus.Stopped);
@@ -290,13 +314,27 @@ public sealed class StateTrackerTests
     [InlineData(EndOfGuest.ShutDownInside, null, true)]
     [InlineData(EndOfGuest.Crashed, "kvm[1]: segfault", true)]
     [InlineData(EndOfGuest.Unknown, "kvm[1]: segfault", true)]
-    public void Who_was_down_before_a_restart_is_looked_into_once_before_anybody_acts(EndOfGuest since, string? proof, bool isWrong)
+    public void Who_was_down_before_a_restart_is_looked_into_once_before_anybody_acts(
+        EndOfGuest since,
+        string? proof,
+        bool isWrong
+    )
     {
-        var views = new Views(null, new Alert
-        {
-            Id = "1", Kind = Kinds.GuestCrashed, Cluster = "lab", Target = "guest/101", Name = "guest-101 (101)", Severity = AlertSeverity.Critical, Summary = "", RaisedAt = default,
-            Why = proof is null ? [] : [new(Evidence.ProofOfCrash, proof)],
-        });
+        var views = new Views(
+            null,
+            new Alert
+            {
+                Id = "1",
+                Kind = Kinds.GuestCrashed,
+                Cluster = "lab",
+                Target = "guest/101",
+                Name = "guest-101 (101)",
+                Severity = AlertSeverity.Critical,
+                Summary = "",
+                RaisedAt = default,
+                Why = proof is null ? [] : [new(Evidence.ProofOfCrash, proof)],
+            }
+        );
         views.Set(101, GuestStatus.Stopped);
         Assert.Equal([Crashed], views.Look());
         Assert.Equal(101, Assert.Single(views.Questions).Guest.Vmid);

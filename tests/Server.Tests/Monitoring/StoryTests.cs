@@ -63,7 +63,11 @@ public sealed class StoryTests
         {
             await rig.Tools.PostAsync(path, form);
             await rig.PassAsync(Minute, 2);
-            await rig.UntilAsync(() => rig.Seen.View.Tasks.All(t => t.State is not TaskState.Running), $"an end of {path}", 2);
+            await rig.UntilAsync(
+                () => rig.Seen.View.Tasks.All(t => t.State is not TaskState.Running),
+                $"an end of {path}",
+                2
+            );
             await rig.PassAsync(Minute, 2);
         }
     }
@@ -73,14 +77,19 @@ public sealed class StoryTests
     {
         await using var rig = await CureRig.StartAsync();
         var full = await rig.FaultAsync("disk-fill", "local-lvm", ("gib-per-hour", "50000"), ("node", "pve2"));
-        var incident = await rig.SeesAsync("guest/102", i => i is { Kind: Kinds.GuestDiskError, State: IncidentState.Escalated });
+        var incident = await rig.SeesAsync("guest/102", i =>
+            i is { Kind: Kinds.GuestDiskError, State: IncidentState.Escalated }
+        );
         Assert.Equal(AlertSeverity.Critical, incident.Severity);
         Assert.Empty(await rig.DeedsAsync());
         Assert.Equal((GuestStatus.Paused, "io-error"), (rig.Seen.Guest(102)!.Status, rig.Seen.Guest(102)!.Halt));
 
         await rig.RestartAsync();
         await rig.PassAsync(Minute * 4, 2);
-        Assert.True(rig.Latest("guest/102")!.Id == incident.Id && rig.Latest("guest/102")!.ResolvedAt is null, rig.Told());
+        Assert.True(
+            rig.Latest("guest/102")!.Id == incident.Id && rig.Latest("guest/102")!.ResolvedAt is null,
+            rig.Told()
+        );
 
         await rig.EndAsync(full);
         await rig.Tools.PostAsync("/nodes/pve2/qemu/102/status/resume");
@@ -115,10 +124,15 @@ public sealed class StoryTests
 
     [Theory]
     [MemberData(nameof(Labs))]
-    public async Task Where_no_journal_tells_why_a_guest_went_off_it_is_started_once_at_most_and_then_a_person_is_asked(int labs)
+    public async Task Where_no_journal_tells_why_a_guest_went_off_it_is_started_once_at_most_and_then_a_person_is_asked(
+        int labs
+    )
     {
         await using var rig = await CureRig.StartAsync(labs: labs);
-        foreach (var node in (string[])["pve2", "pve3"]) await rig.FaultAsync("errors", "*", ("path", $"/nodes/{node}/journal"), ("status", "403"));
+        foreach (var node in (string[])["pve2", "pve3"])
+        {
+            await rig.FaultAsync("errors", "*", ("path", $"/nodes/{node}/journal"), ("status", "403"));
+        }
 
         await rig.FaultAsync("guest-poweroff", "102");
         Assert.Single((await rig.SeesAsync("guest/102", i => i.State is IncidentState.Resolved)).Attempts);
@@ -128,11 +142,25 @@ public sealed class StoryTests
 
         // This one does not start with its node: who knows whether it is meant to run?
         await rig.FaultAsync("guest-poweroff", "104");
-        Assert.Contains("leave it off", (await rig.SeesAsync("guest/104", i => i.State is IncidentState.Proposed)).Blocked, StringComparison.Ordinal);
+        Assert.Contains(
+            "leave it off",
+            (await rig.SeesAsync("guest/104", i => i.State is IncidentState.Proposed)).Blocked,
+            StringComparison.Ordinal
+        );
         await rig.PassAsync(Minute * 3, 2);
         Assert.Single(await rig.DeedsAsync());
 
-        await rig.SendAsync(HttpMethod.Post, "/api/monitor/windows", new { cluster = rig.Lab, target = "guest/102", reason = "off on purpose" }, HttpStatusCode.Created);
+        await rig.SendAsync(
+            HttpMethod.Post,
+            "/api/monitor/windows",
+            new
+            {
+                cluster = rig.Lab,
+                target = "guest/102",
+                reason = "off on purpose",
+            },
+            HttpStatusCode.Created
+        );
         await rig.SeesAsync("guest/102", i => i.Id == again.Id && i.State is IncidentState.Resolved);
         Assert.Equal(GuestStatus.Stopped, rig.Seen.Guest(102)!.Status);
     }
@@ -156,7 +184,25 @@ public sealed class StoryTests
     {
         await using var smtp = await Receiver.StartAsync("smtp");
         await using var rig = await CureRig.StartAsync(labs: labs);
-        await rig.SendAsync(HttpMethod.Post, "/api/notifications/channels", new { kind = "email", name = "Mail", values = new { host = "127.0.0.1", port = $"{smtp.Port}", security = "none", user = "jarvis", password = "secret", from = "jarvis@example.com", to = "you@example.com" } });
+        await rig.SendAsync(
+            HttpMethod.Post,
+            "/api/notifications/channels",
+            new
+            {
+                kind = "email",
+                name = "Mail",
+                values = new
+                {
+                    host = "127.0.0.1",
+                    port = $"{smtp.Port}",
+                    security = "none",
+                    user = "jarvis",
+                    password = "secret",
+                    from = "jarvis@example.com",
+                    to = "you@example.com",
+                },
+            }
+        );
 
         await rig.FaultAsync("guest-crash", "102");
         // A mail waits a minute for what is being looked into: the clock must not outrun that.
@@ -165,7 +211,10 @@ public sealed class StoryTests
         await rig.PassAsync(Minute * 5, 5);
 
         Assert.Equal([$"runbook:restart-crashed-vm:{incident.Id}"], await rig.DeedsAsync());
-        Assert.Equal("[Jarvis] Over: db (102) stopped, and nobody asked for it.", Assert.Single(smtp.Came).GetProperty("subject").GetString());
+        Assert.Equal(
+            "[Jarvis] Over: db (102) stopped, and nobody asked for it.",
+            Assert.Single(smtp.Came).GetProperty("subject").GetString()
+        );
     }
 
     [Theory]
@@ -185,7 +234,10 @@ public sealed class StoryTests
         // Its answer takes the time that it takes: the three minutes that it has must not pass meanwhile.
         await rig.EndAsync(starts);
         var incident = await rig.SeesAsync("guest/102", i => i.State is IncidentState.Resolved, step: 0.2);
-        Assert.Equal(["opened", "diagnosed", "acting", "changed", "verifying", "resolved"], await rig.StoryAsync(incident.Id));
+        Assert.Equal(
+            ["opened", "diagnosed", "acting", "changed", "verifying", "resolved"],
+            await rig.StoryAsync(incident.Id)
+        );
     }
 
     [Theory]
@@ -231,7 +283,9 @@ public sealed class StoryTests
     {
         await using var rig = await CureRig.StartAsync(labs: labs);
         await rig.FaultAsync("guest-oom-loop", "102", ("seconds", "60"));
-        var incident = await rig.SeesAsync("guest/102", i => i is { State: IncidentState.Escalated, Kind: Kinds.GuestFlapping });
+        var incident = await rig.SeesAsync("guest/102", i =>
+            i is { State: IncidentState.Escalated, Kind: Kinds.GuestFlapping }
+        );
         var tries = await rig.DeedsAsync();
         Assert.InRange(tries.Count, 2, 3);
         var all = rig.All().Count;
@@ -243,7 +297,9 @@ public sealed class StoryTests
 
     [Theory]
     [MemberData(nameof(Labs))]
-    public async Task A_guest_that_no_start_brings_back_is_tried_three_times_with_longer_pauses_and_then_left_to_people(int labs)
+    public async Task A_guest_that_no_start_brings_back_is_tried_three_times_with_longer_pauses_and_then_left_to_people(
+        int labs
+    )
     {
         await using var rig = await CureRig.StartAsync(labs: labs);
         // Without its disk it cannot start.
@@ -258,7 +314,10 @@ public sealed class StoryTests
         // Also when the hour is over for which its tries are counted.
         await rig.PassAsync(Minute * 70, 10);
         Assert.Equal(3, (await rig.DeedsAsync()).Count);
-        Assert.Equal((incident.Id, IncidentState.Escalated), (rig.Latest("guest/102")!.Id, rig.Latest("guest/102")!.State));
+        Assert.Equal(
+            (incident.Id, IncidentState.Escalated),
+            (rig.Latest("guest/102")!.Id, rig.Latest("guest/102")!.State)
+        );
     }
 
     [Fact]
@@ -277,7 +336,10 @@ public sealed class StoryTests
         await rig.PassAsync(Minute * 6, 2);
 
         // A home lab has small troubles of its own.
-        Assert.Equal([incident.Id], rig.All("home").Where(i => i.OpenedAt <= incident.ResolvedAt && IsOfPower(i)).Select(i => i.Id));
+        Assert.Equal(
+            [incident.Id],
+            rig.All("home").Where(i => i.OpenedAt <= incident.ResolvedAt && IsOfPower(i)).Select(i => i.Id)
+        );
         Assert.True(incident.Alerts.Count > 6, $"{incident.Alerts.Count} alerts");
         Assert.Equal(running, rig.Running("home"));
         Assert.Empty(await rig.DeedsAsync());
@@ -287,7 +349,13 @@ public sealed class StoryTests
         Assert.Equal(twin, rig.Running("twin"));
         Assert.DoesNotContain(rig.All("twin"), IsOfPower);
 
-        static bool IsOfPower(Incident incident) => incident.Kind is Kinds.NodeOffline or Kinds.GuestCrashed or Kinds.GuestFlapping or Kinds.GuestUnreachable or Kinds.GuestMissing;
+        static bool IsOfPower(Incident incident) =>
+            incident.Kind
+                is Kinds.NodeOffline
+                    or Kinds.GuestCrashed
+                    or Kinds.GuestFlapping
+                    or Kinds.GuestUnreachable
+                    or Kinds.GuestMissing;
     }
 
     [Fact]
@@ -362,7 +430,11 @@ public sealed class StoryTests
 
     /// <summary>Agents are asked now and then while all is well.</summary>
     private static Task AgentAnswersAsync(CureRig rig) =>
-        rig.UntilAsync(() => rig.Cluster.Server.Services.GetRequiredService<GuestAgents>().AnsweredAt(rig.Lab, 102) is not null, "the agent of 102", 5);
+        rig.UntilAsync(
+            () => rig.Cluster.Server.Services.GetRequiredService<GuestAgents>().AnsweredAt(rig.Lab, 102) is not null,
+            "the agent of 102",
+            5
+        );
 
     [Fact]
     public async Task People_see_look_after_and_silence_incidents_by_their_roles()
@@ -372,12 +444,37 @@ public sealed class StoryTests
         var incident = await rig.SeesAsync("guest/102", i => i.Blocked is not null);
         Assert.Contains("autonomy is 1", incident.Blocked, StringComparison.Ordinal);
 
-        var listed = Assert.Single((await rig.SendAsync(HttpMethod.Get, "/api/incidents?state=open")).GetProperty("items").EnumerateArray());
-        Assert.Equal(("diagnosing", "guest-crashed", "guest/102", "critical"), (listed.GetProperty("state").GetString(), listed.GetProperty("kind").GetString(), listed.GetProperty("target").GetString(), listed.GetProperty("severity").GetString()));
-        Assert.Equal("admin", (await rig.SendAsync(HttpMethod.Post, $"/api/incidents/{incident.Id}/acknowledge")).GetProperty("acknowledgedBy").GetString());
-        Assert.True((await rig.SendAsync(HttpMethod.Post, $"/api/incidents/{incident.Id}/silence", new { minutes = 30 })).TryGetProperty("silencedUntil", out _));
+        var listed = Assert.Single(
+            (await rig.SendAsync(HttpMethod.Get, "/api/incidents?state=open")).GetProperty("items").EnumerateArray()
+        );
+        Assert.Equal(
+            ("diagnosing", "guest-crashed", "guest/102", "critical"),
+            (
+                listed.GetProperty("state").GetString(),
+                listed.GetProperty("kind").GetString(),
+                listed.GetProperty("target").GetString(),
+                listed.GetProperty("severity").GetString()
+            )
+        );
+        Assert.Equal(
+            "admin",
+            (await rig.SendAsync(HttpMethod.Post, $"/api/incidents/{incident.Id}/acknowledge"))
+                .GetProperty("acknowledgedBy")
+                .GetString()
+        );
+        Assert.True(
+            (
+                await rig.SendAsync(HttpMethod.Post, $"/api/incidents/{incident.Id}/silence", new { minutes = 30 })
+            ).TryGetProperty("silencedUntil", out _)
+        );
         await rig.SendAsync(HttpMethod.Get, "/api/incidents?state=odd", expected: HttpStatusCode.BadRequest);
-        Assert.Equal(1, (await rig.SendAsync(HttpMethod.Get, "/api/monitor/status")).GetProperty("clusters")[0].GetProperty("level").GetInt32());
+        Assert.Equal(
+            1,
+            (await rig.SendAsync(HttpMethod.Get, "/api/monitor/status"))
+                .GetProperty("clusters")[0]
+                .GetProperty("level")
+                .GetInt32()
+        );
 
         // More is let happen, and it happens.
         await rig.SendAsync(HttpMethod.Put, "/api/monitor/autonomy", new { level = 3, runbook = "restart-crashed-vm" });

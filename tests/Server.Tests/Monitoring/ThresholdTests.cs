@@ -12,12 +12,33 @@ public sealed class ThresholdTests
     private TimeSpan _at;
     private string? _window;
 
-    public ThresholdTests() => _views.Now = _views.Now with
-    {
-        Header = _views.Now.Header with { ObservedAt = Cluster.Readings.Start },
-        Guests = [Views.Guest(101, type: GuestType.Container) with { MaxDisk = 100 }, Views.Guest(102, type: GuestType.Container)],
-        Storages = [new() { Id = "pve1/local", Name = "local", Node = "pve1", Shared = false, Type = "dir", Status = StorageStatus.Available, Used = 10, Total = 100 }],
-    };
+    public ThresholdTests() =>
+        _views.Now = _views.Now with
+        {
+            Header = _views.Now.Header with { ObservedAt = Cluster.Readings.Start },
+            Guests =
+            [
+                Views.Guest(101, type: GuestType.Container) with
+                {
+                    MaxDisk = 100,
+                },
+                Views.Guest(102, type: GuestType.Container),
+            ],
+            Storages =
+            [
+                new()
+                {
+                    Id = "pve1/local",
+                    Name = "local",
+                    Node = "pve1",
+                    Shared = false,
+                    Type = "dir",
+                    Status = StorageStatus.Available,
+                    Used = 10,
+                    Total = 100,
+                },
+            ],
+        };
 
     [Theory]
     [InlineData("processor node/pve1", 80, 95, 90, 75)]
@@ -28,9 +49,16 @@ public sealed class ThresholdTests
     [InlineData("disk guest/101", 90, 95, 92, 87)]
     [InlineData("storage-full storage/pve1/local", 85, 95, 92, 82)]
     [InlineData("temperature node/pve1", 75, 85, 80, 70)]
-    public void A_limit_is_passed_after_two_looks_and_left_below_its_end(string alert, int warning, int critical, int criticalEnds, int warningEnds)
+    public void A_limit_is_passed_after_two_looks_and_left_below_its_end(
+        string alert,
+        int warning,
+        int critical,
+        int criticalEnds,
+        int warningEnds
+    )
     {
-        void At(int value, string? expected) => Assert.Equal(expected is null ? [] : [$"{alert} {expected}"], Steady(alert, value));
+        void At(int value, string? expected) =>
+            Assert.Equal(expected is null ? [] : [$"{alert} {expected}"], Steady(alert, value));
         At(warning - 1, null);
         At(warning, "Warning");
         At(warningEnds, "Warning");
@@ -48,7 +76,14 @@ public sealed class ThresholdTests
     [InlineData("certificate", 31, 30, 8, 7, 31)]
     [InlineData("storage-days-left", 15, 14, 4, 3, 19)]
     [InlineData("task-hours", 11, 12, 47, 48, 11)]
-    public void What_is_looked_at_rarely_is_told_of_at_the_first_look(string measure, double well, double warning, double worse, double critical, double wellAgain)
+    public void What_is_looked_at_rarely_is_told_of_at_the_first_look(
+        string measure,
+        double well,
+        double warning,
+        double worse,
+        double critical,
+        double wellAgain
+    )
     {
         var (of, gauge) = (Measure.All[measure], Gauge.At(null));
         AlertSeverity? At(double value) => (gauge = gauge.Next(of, of.Usual, value, TimeSpan.Zero, false)).Now;
@@ -63,7 +98,8 @@ public sealed class ThresholdTests
     public void A_backup_is_old_by_the_rhythm_of_its_guest_until_there_is_a_newer_one()
     {
         var (guest, now) = (Views.Guest(101), Cluster.Readings.Start);
-        AlertSeverity? With(params double[] daysAgo) => Checks.OfBackups(guest, [.. daysAgo.Select(d => now.AddDays(-d))], now, Measure.BackupAge.Usual)?.Severity;
+        AlertSeverity? With(params double[] daysAgo) =>
+            Checks.OfBackups(guest, [.. daysAgo.Select(d => now.AddDays(-d))], now, Measure.BackupAge.Usual)?.Severity;
         Assert.Null(With());
         Assert.Null(With(1, 2, 3));
         Assert.Equal(AlertSeverity.Warning, With(2, 3, 4));
@@ -77,11 +113,20 @@ public sealed class ThresholdTests
     public void A_backup_that_was_made_once_by_hand_is_for_the_rounds_and_no_alert()
     {
         var now = Cluster.Readings.Start;
-        foreach (var days in (double[][])[[400], [400, 400.01]])
+        foreach (
+            var days in (double[][])
+                [
+                    [400],
+                    [400, 400.01],
+                ]
+        )
         {
             DateTimeOffset[] backups = [.. days.Select(d => now.AddDays(-d))];
             Assert.Null(Checks.OfBackups(Views.Guest(101), backups, now, Measure.BackupAge.Usual));
-            Assert.Equal($"web was backed up on {backups[0]:yyyy-MM-dd}, and not since.", Round.OfBackups("web", backups, now));
+            Assert.Equal(
+                $"web was backed up on {backups[0]:yyyy-MM-dd}, and not since.",
+                Round.OfBackups("web", backups, now)
+            );
         }
 
         Assert.Equal("web has no backup.", Round.OfBackups("web", [], now));
@@ -118,7 +163,11 @@ public sealed class ThresholdTests
         Steady("load node/pve1", 500);
         Node(n => n with { Load = null });
         var looks = 0;
-        while (Next().Count > 0) looks++;
+        while (Next().Count > 0)
+        {
+            looks++;
+        }
+
         Assert.InRange(looks * Pause / 60, 9, 11);
 
         Steady("load node/pve1", 500);
@@ -131,7 +180,21 @@ public sealed class ThresholdTests
     [Fact]
     public void A_limit_of_its_own_counts_for_its_target_alone()
     {
-        _settings = new() { Targets = new Dictionary<string, IReadOnlyDictionary<string, Limit>> { ["lab guest/101"] = new Dictionary<string, Limit> { ["guest-memory"] = new() { Warning = 99, Critical = 100, ForMinutes = 0 } } } };
+        _settings = new()
+        {
+            Targets = new Dictionary<string, IReadOnlyDictionary<string, Limit>>
+            {
+                ["lab guest/101"] = new Dictionary<string, Limit>
+                {
+                    ["guest-memory"] = new()
+                    {
+                        Warning = 99,
+                        Critical = 100,
+                        ForMinutes = 0,
+                    },
+                },
+            },
+        };
         Set("memory guest/101", 97);
         Set("memory guest/102", 97);
         Next();
@@ -146,7 +209,13 @@ public sealed class ThresholdTests
         _views.Set(101, g => g with { Type = GuestType.Vm });
         _settings = new() { Limits = new Dictionary<string, Limit> { ["guest-memory"] = new() { Warning = 90 } } };
         Assert.Empty(Steady("memory guest/101", 101));
-        _settings = _settings with { Targets = new Dictionary<string, IReadOnlyDictionary<string, Limit>> { ["lab guest/101"] = new Dictionary<string, Limit> { ["guest-memory"] = new() { Critical = 99 } } } };
+        _settings = _settings with
+        {
+            Targets = new Dictionary<string, IReadOnlyDictionary<string, Limit>>
+            {
+                ["lab guest/101"] = new Dictionary<string, Limit> { ["guest-memory"] = new() { Critical = 99 } },
+            },
+        };
         Assert.Equal(["memory guest/101 Critical"], Steady("memory guest/101", 101));
     }
 
@@ -155,7 +224,11 @@ public sealed class ThresholdTests
     {
         _settings = new() { Limits = new Dictionary<string, Limit> { ["node-memory"] = new() { ForMinutes = 10 } } };
         Set("memory node/pve1", 97);
-        for (var i = 0; i < 19; i++) Assert.Empty(Next());
+        for (var i = 0; i < 19; i++)
+        {
+            Assert.Empty(Next());
+        }
+
         Assert.Single(Next());
     }
 
@@ -164,7 +237,11 @@ public sealed class ThresholdTests
     {
         var task = _views.Begin("vzdump", "");
         Set("memory node/pve1", 97);
-        for (var i = 0; i < 20; i++) Assert.Empty(Next());
+        for (var i = 0; i < 20; i++)
+        {
+            Assert.Empty(Next());
+        }
+
         _views.End(task);
         Assert.Single(Next());
 
@@ -173,14 +250,33 @@ public sealed class ThresholdTests
         _views.Begin("qmigrate", "101");
         Set("memory node/pve1", 97);
         var looks = 0;
-        while (Next().Count == 0) looks++;
+        while (Next().Count == 0)
+        {
+            looks++;
+        }
+
         Assert.InRange(looks * Pause / 3600, 1.9, 2.1);
     }
 
     [Fact]
     public void What_was_wrong_before_a_restart_ends_below_the_same_line()
     {
-        var thresholds = new Thresholds("lab", [new Alert { Id = "1", Kind = Kinds.Memory, Cluster = "lab", Target = "node/pve1", Name = "pve1", Severity = AlertSeverity.Warning, Summary = "", RaisedAt = default }]);
+        var thresholds = new Thresholds(
+            "lab",
+            [
+                new Alert
+                {
+                    Id = "1",
+                    Kind = Kinds.Memory,
+                    Cluster = "lab",
+                    Target = "node/pve1",
+                    Name = "pve1",
+                    Severity = AlertSeverity.Warning,
+                    Summary = "",
+                    RaisedAt = default,
+                },
+            ]
+        );
         Set("memory node/pve1", 82);
         Assert.Single(thresholds.Next(_views.Now, _settings, Look.Plain(default, default))!);
         Set("memory node/pve1", 79);
@@ -193,11 +289,37 @@ public sealed class ThresholdTests
         Set("processor node/pve1", 97);
         Set("temperature node/pve1", 90);
         _views.Set(101, g => g with { Lock = "backup" });
-        for (var i = 0; i < 20; i++) Next();
-        _thresholds = new("lab", [.. Conditions().Select(c => new Alert { Id = c.Kind, Kind = c.Kind, Cluster = "lab", Target = c.Target, Name = c.Name, Severity = c.Severity, Summary = c.Summary, RaisedAt = default })]);
+        for (var i = 0; i < 20; i++)
+        {
+            Next();
+        }
+
+        _thresholds = new(
+            "lab",
+            [
+                .. Conditions()
+                    .Select(c => new Alert
+                    {
+                        Id = c.Kind,
+                        Kind = c.Kind,
+                        Cluster = "lab",
+                        Target = c.Target,
+                        Name = c.Name,
+                        Severity = c.Severity,
+                        Summary = c.Summary,
+                        RaisedAt = default,
+                    }),
+            ]
+        );
         Node(n => n with { Temperature = null });
 
-        for (var i = 0; i < 19; i++) Assert.Equal(["processor node/pve1 Critical", "temperature node/pve1 Critical", "stale-lock guest/101 Warning"], Next());
+        for (var i = 0; i < 19; i++)
+        {
+            Assert.Equal(
+                ["processor node/pve1 Critical", "temperature node/pve1 Critical", "stale-lock guest/101 Warning"],
+                Next()
+            );
+        }
 
         Assert.Equal(["processor node/pve1 Critical", "stale-lock guest/101 Warning"], Next());
     }
@@ -221,7 +343,11 @@ public sealed class ThresholdTests
         _window = "removed";
         Assert.Empty(Next());
         _window = null;
-        for (var i = 0; i < 10; i++) Assert.Empty(Next());
+        for (var i = 0; i < 10; i++)
+        {
+            Assert.Empty(Next());
+        }
+
         Storage(s => s with { Missing = false, Status = StorageStatus.Available });
         Assert.Empty(Next());
         Storage(s => s with { Status = StorageStatus.Unavailable });
@@ -234,7 +360,10 @@ public sealed class ThresholdTests
     {
         Storage(s => s with { Missing = true, Status = StorageStatus.Unknown, Used = null, Total = null });
         Node(n => n with { Missing = true, Status = NodeStatus.Unknown });
-        for (var i = 0; i < 10; i++) Assert.Empty(Next());
+        for (var i = 0; i < 10; i++)
+        {
+            Assert.Empty(Next());
+        }
     }
 
     [Fact]
@@ -242,9 +371,17 @@ public sealed class ThresholdTests
     {
         var task = _views.Begin("vzdump", "101");
         _views.Set(101, g => g with { Lock = "backup" });
-        for (var i = 0; i < 40; i++) Assert.Empty(Next());
+        for (var i = 0; i < 40; i++)
+        {
+            Assert.Empty(Next());
+        }
+
         _views.End(task);
-        for (var i = 0; i < 18; i++) Assert.Empty(Next());
+        for (var i = 0; i < 18; i++)
+        {
+            Assert.Empty(Next());
+        }
+
         Assert.Equal(["stale-lock guest/101 Warning"], Next());
         _views.Set(101, g => g with { Lock = null });
         Assert.Empty(Next());
@@ -272,10 +409,17 @@ public sealed class ThresholdTests
         _window = "maintenance";
         Storage(s => s with { Status = StorageStatus.Unavailable, Used = null });
         Set("memory node/pve1", 97);
-        for (var i = 0; i < 300; i++) Assert.Empty(Next());
+        for (var i = 0; i < 300; i++)
+        {
+            Assert.Empty(Next());
+        }
+
         _window = null;
         Next();
-        Assert.Equal(["memory node/pve1 Critical", "storage-offline storage/pve1/local Critical"], Next().Order(StringComparer.Ordinal));
+        Assert.Equal(
+            ["memory node/pve1 Critical", "storage-offline storage/pve1/local Critical"],
+            Next().Order(StringComparer.Ordinal)
+        );
     }
 
     [Fact]
@@ -289,21 +433,45 @@ public sealed class ThresholdTests
     [InlineData("memory", 90.0, null, "no measure")]
     [InlineData("node-memory", 120.0, null, "0 to 100")]
     [InlineData("node-memory", 97.0, 95.0, "must be worse")]
-    public void A_limit_that_cannot_be_is_refused_with_what_can(string measure, double? warning, double? critical, string why) =>
-        Assert.Contains(why, new MonitorSettings { Limits = new Dictionary<string, Limit> { [measure] = new() { Warning = warning, Critical = critical } } }.Mistake(), StringComparison.Ordinal);
+    public void A_limit_that_cannot_be_is_refused_with_what_can(
+        string measure,
+        double? warning,
+        double? critical,
+        string why
+    ) =>
+        Assert.Contains(
+            why,
+            new MonitorSettings
+            {
+                Limits = new Dictionary<string, Limit>
+                {
+                    [measure] = new() { Warning = warning, Critical = critical },
+                },
+            }.Mistake(),
+            StringComparison.Ordinal
+        );
 
     [Fact]
     public void The_usual_limits_can_be()
     {
         Assert.All(Measure.All.Values, m => Assert.Null(m.Usual.Mistake(m)));
-        Assert.Null(new MonitorSettings { Limits = new Dictionary<string, Limit> { ["certificate"] = new() { Warning = 40 } } }.Mistake());
+        Assert.Null(
+            new MonitorSettings
+            {
+                Limits = new Dictionary<string, Limit> { ["certificate"] = new() { Warning = 40 } },
+            }.Mistake()
+        );
     }
 
     /// <summary>What is said after the value has stood for some minutes.</summary>
     private IReadOnlyList<string> Steady(string alert, int value)
     {
         Set(alert, value);
-        for (var i = 0; i < 12; i++) Next();
+        for (var i = 0; i < 12; i++)
+        {
+            Next();
+        }
+
         return Next();
     }
 
@@ -319,19 +487,38 @@ public sealed class ThresholdTests
     {
         switch (alert.Split(' '))
         {
-            case ["processor", _]: Node(n => n with { Cpu = value / 100.0 }); break;
-            case ["load", _]: Node(n => n with { Load = [0, value / 100.0 * 8, 0] }); break;
-            case ["memory", "node/pve1"]: Node(n => n with { Memory = value, MaxMemory = 100 }); break;
-            case ["memory", var guest]: _views.Set(int.Parse(guest.Split('/')[1], null), g => g with { Memory = value, MaxMemory = 100 }); break;
-            case ["disk", "node/pve1"]: Node(n => n with { RootUsed = value, RootTotal = 100 }); break;
-            case ["disk", _]: _views.Set(101, g => g with { Disk = value, MaxDisk = 100 }); break;
-            case ["storage-full", _]: Storage(s => s with { Used = value }); break;
-            case ["temperature", _]: Node(n => n with { Temperature = value }); break;
-            default: throw new ArgumentException(alert, nameof(alert));
+            case ["processor", _]:
+                Node(n => n with { Cpu = value / 100.0 });
+                break;
+            case ["load", _]:
+                Node(n => n with { Load = [0, value / 100.0 * 8, 0] });
+                break;
+            case ["memory", "node/pve1"]:
+                Node(n => n with { Memory = value, MaxMemory = 100 });
+                break;
+            case ["memory", var guest]:
+                _views.Set(int.Parse(guest.Split('/')[1], null), g => g with { Memory = value, MaxMemory = 100 });
+                break;
+            case ["disk", "node/pve1"]:
+                Node(n => n with { RootUsed = value, RootTotal = 100 });
+                break;
+            case ["disk", _]:
+                _views.Set(101, g => g with { Disk = value, MaxDisk = 100 });
+                break;
+            case ["storage-full", _]:
+                Storage(s => s with { Used = value });
+                break;
+            case ["temperature", _]:
+                Node(n => n with { Temperature = value });
+                break;
+            default:
+                throw new ArgumentException(alert, nameof(alert));
         }
     }
 
-    private void Node(Func<NodeView, NodeView> change) => _views.Now = _views.Now with { Nodes = [.. _views.Now.Nodes.Select(n => n.Name == "pve1" ? change(n) : n)] };
+    private void Node(Func<NodeView, NodeView> change) =>
+        _views.Now = _views.Now with { Nodes = [.. _views.Now.Nodes.Select(n => n.Name == "pve1" ? change(n) : n)] };
 
-    private void Storage(Func<StorageView, StorageView> change) => _views.Now = _views.Now with { Storages = [.. _views.Now.Storages.Select(change)] };
+    private void Storage(Func<StorageView, StorageView> change) =>
+        _views.Now = _views.Now with { Storages = [.. _views.Now.Storages.Select(change)] };
 }

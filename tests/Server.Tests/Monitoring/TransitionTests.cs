@@ -69,21 +69,42 @@ public sealed class TransitionTests
     [Fact]
     public void A_guest_goes_from_state_to_state_as_the_table_says_and_not_otherwise()
     {
-        var rows = Table.Split('\n').Select(l => l.Split(' ', StringSplitOptions.RemoveEmptyEntries)).ToDictionary(r => (r[0], r[1], r[2]), r => r[3]);
+        var rows = Table
+            .Split('\n')
+            .Select(l => l.Split(' ', StringSplitOptions.RemoveEmptyEntries))
+            .ToDictionary(r => (r[0], r[1], r[2]), r => r[3]);
         List<string> wrong = [];
         foreach (var was in Enum.GetValues<Standing>())
         {
             foreach (var seen in Enum.GetValues<Seen>())
             {
-                Reason[] found = was switch { Standing.Away => [Reason.Late], Standing.InDoubt => [Reason.Crashed], _ => [] };
+                Reason[] found = was switch
+                {
+                    Standing.Away => [Reason.Late],
+                    Standing.InDoubt => [Reason.Crashed],
+                    _ => [],
+                };
                 foreach (var why in Told.Concat(found))
                 {
-                    var expected = rows.GetValueOrDefault(($"{was}", $"{seen}", $"{why}")) ?? rows.GetValueOrDefault(($"{was}", $"{seen}", "any")) ?? $"{was}";
+                    var expected = rows.GetValueOrDefault(($"{was}", $"{seen}", $"{why}"))
+                        ?? rows.GetValueOrDefault(($"{was}", $"{seen}", "any"))
+                        ?? $"{was}";
                     var track = That(was);
-                    if (why is Reason.Late) _at += TimeSpan.FromHours(1);
-                    if (why is Reason.Crashed) track.Answer(new GuestEnd(EndOfGuest.Crashed, "segfault", true));
+                    if (why is Reason.Late)
+                    {
+                        _at += TimeSpan.FromHours(1);
+                    }
+
+                    if (why is Reason.Crashed)
+                    {
+                        track.Answer(new GuestEnd(EndOfGuest.Crashed, "segfault", true));
+                    }
+
                     Move(track, seen, why is Reason.Late or Reason.Crashed ? Reason.None : why);
-                    if ($"{track.Standing}" != expected) wrong.Add($"{was} {seen} {why}: {track.Standing}, not {expected}");
+                    if ($"{track.Standing}" != expected)
+                    {
+                        wrong.Add($"{was} {seen} {why}: {track.Standing}, not {expected}");
+                    }
                 }
             }
         }
@@ -106,15 +127,29 @@ public sealed class TransitionTests
     private GuestTrack That(Standing standing)
     {
         var track = new GuestTrack();
-        if (standing is Standing.New) return track;
+        if (standing is Standing.New)
+        {
+            return track;
+        }
+
         Move(track, Seen.Running, Reason.None);
         switch (standing)
         {
-            case Standing.Off: Move(track, Seen.Stopped, Reason.Asked); break;
-            case Standing.Away: Move(track, Seen.Stopped, Reason.Passing); break;
-            case Standing.Lost: Move(track, Seen.Dark, Reason.None); break;
-            case Standing.Halted: Move(track, Seen.Paused, Reason.None); break;
-            case Standing.InDoubt or Standing.Down: Move(track, Seen.Stopped, Reason.None); break;
+            case Standing.Off:
+                Move(track, Seen.Stopped, Reason.Asked);
+                break;
+            case Standing.Away:
+                Move(track, Seen.Stopped, Reason.Passing);
+                break;
+            case Standing.Lost:
+                Move(track, Seen.Dark, Reason.None);
+                break;
+            case Standing.Halted:
+                Move(track, Seen.Paused, Reason.None);
+                break;
+            case Standing.InDoubt or Standing.Down:
+                Move(track, Seen.Stopped, Reason.None);
+                break;
         }
 
         if (standing is Standing.Down)
@@ -127,5 +162,6 @@ public sealed class TransitionTests
         return track;
     }
 
-    private void Move(GuestTrack track, Seen seen, Reason told) => track.Move(Guest, seen, (told, "a task"), _at += TimeSpan.FromSeconds(1), Readings.Start + _at);
+    private void Move(GuestTrack track, Seen seen, Reason told) =>
+        track.Move(Guest, seen, (told, "a task"), _at += TimeSpan.FromSeconds(1), Readings.Start + _at);
 }

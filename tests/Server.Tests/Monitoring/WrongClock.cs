@@ -14,5 +14,6 @@ internal sealed class WrongClock : TimeProvider
 
     public override long GetTimestamp() => True!.GetTimestamp();
 
-    public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period) => True!.CreateTimer(callback, state, dueTime, period);
+    public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period) =>
+        True!.CreateTimer(callback, state, dueTime, period);
 }

@@ -12,7 +12,11 @@ internal sealed class Authority
 
     public Authority(TestFolder folder, string name)
     {
-        (Own, Key, Certificate) = (folder.File($"{name}-ca.pem"), folder.File($"{name}.key"), folder.File($"{name}.pem"));
+        (Own, Key, Certificate) = (
+            folder.File($"{name}-ca.pem"),
+            folder.File($"{name}.key"),
+            folder.File($"{name}.pem")
+        );
         using var own = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var asked = new CertificateRequest($"CN={name}", own, HashAlgorithmName.SHA256);
         asked.CertificateExtensions.Add(new X509BasicConstraintsExtension(true, false, 0, true));
@@ -25,7 +29,12 @@ internal sealed class Authority
         var names = new SubjectAlternativeNameBuilder();
         names.AddIpAddress(IPAddress.Loopback);
         leaf.CertificateExtensions.Add(names.Build());
-        using var signed = leaf.Create(authority, Since.AddDays(1), Until.AddDays(-1), RandomNumberGenerator.GetBytes(8));
+        using var signed = leaf.Create(
+            authority,
+            Since.AddDays(1),
+            Until.AddDays(-1),
+            RandomNumberGenerator.GetBytes(8)
+        );
         File.WriteAllText(Certificate, signed.ExportCertificatePem());
         File.WriteAllText(Key, key.ExportPkcs8PrivateKeyPem());
     }

@@ -11,7 +11,22 @@ public sealed class CameraNoticeTests
         await using var hook = await Ear.StartAsync();
         await using var desk = await Desk.StartAsync(now: new(2026, 6, 1, 23, 0, 0, TimeSpan.Zero));
         await desk.HookAsync(hook.Address);
-        await desk.SetAsync(new { timeZone = "UTC", groupSeconds = 0, routes = new[] { new { name = "night", quietFrom = "22:00:00", quietTo = "07:00:00" } } });
+        await desk.SetAsync(
+            new
+            {
+                timeZone = "UTC",
+                groupSeconds = 0,
+                routes = new[]
+                {
+                    new
+                    {
+                        name = "night",
+                        quietFrom = "22:00:00",
+                        quietTo = "07:00:00",
+                    },
+                },
+            }
+        );
 
         await SeeAsync(desk, "Anna", "1.5-a");
         await SeeAsync(desk, null, "2.5-b");
@@ -22,8 +37,12 @@ public sealed class CameraNoticeTests
         await desk.PassAsync(TimeSpan.FromMinutes(2));
 
         Assert.Equal(
-            ["visitor info Anna is at the camera Front door. This was at 23:00.", "problem warning Somebody unknown is at the camera Front door. This was at 23:00."],
-            hook.All.Select(h => $"{h.Body!["kind"]} {h.Body["severity"]} {h.Body["title"]} {h.Body["text"]}"));
+            [
+                "visitor info Anna is at the camera Front door. This was at 23:00.",
+                "problem warning Somebody unknown is at the camera Front door. This was at 23:00.",
+            ],
+            hook.All.Select(h => $"{h.Body!["kind"]} {h.Body["severity"]} {h.Body["title"]} {h.Body["text"]}")
+        );
     }
 
     [Fact]
@@ -36,13 +55,29 @@ public sealed class CameraNoticeTests
 
         await SeeAsync(desk, null, "1.5-a");
         await desk.UntilAsync(() => hook.All.Count > 0);
-        foreach (var id in (string[])["1.5-a", "2.5-garden"]) await desk.HappenAsync("camera.face", new { name = "Anna" }, Severity.Info, "Anna was recognised by the camera Front door.", id, "camera/front_door", cluster: null);
+        foreach (var id in (string[])["1.5-a", "2.5-garden"])
+        {
+            await desk.HappenAsync(
+                "camera.face",
+                new { name = "Anna" },
+                Severity.Info,
+                "Anna was recognised by the camera Front door.",
+                id,
+                "camera/front_door",
+                cluster: null
+            );
+        }
+
         await desk.UntilAsync(() => hook.All.Count > 1);
         await desk.PassAsync(TimeSpan.FromMinutes(2));
 
         Assert.Equal(
-            ["visitor 1.5-a false Somebody unknown is at the camera Front door.", "visitor 1.5-a true Anna was recognised by the camera Front door."],
-            hook.All.Select(h => $"{h.Body!["thread"]} {h.Body["over"]} {h.Body["title"]}"));
+            [
+                "visitor 1.5-a false Somebody unknown is at the camera Front door.",
+                "visitor 1.5-a true Anna was recognised by the camera Front door.",
+            ],
+            hook.All.Select(h => $"{h.Body!["thread"]} {h.Body["over"]} {h.Body["title"]}")
+        );
     }
 
     [Fact]
@@ -52,9 +87,32 @@ public sealed class CameraNoticeTests
         await using var all = await Ear.StartAsync();
         await using var desk = await Desk.StartAsync();
         var (few, every) = (await desk.HookAsync(some.Address, "Few"), await desk.HookAsync(all.Address, "Every"));
-        await desk.SetAsync(new { groupSeconds = 0, routes = new object[] { new { name = "few", visitors = false, channels = new[] { few } }, new { name = "every", channels = new[] { every } } } });
+        await desk.SetAsync(
+            new
+            {
+                groupSeconds = 0,
+                routes = new object[]
+                {
+                    new
+                    {
+                        name = "few",
+                        visitors = false,
+                        channels = new[] { few },
+                    },
+                    new { name = "every", channels = new[] { every } },
+                },
+            }
+        );
 
-        await desk.HappenAsync("camera.face", new { name = "Anna" }, Severity.Info, "Anna was recognised by the camera Front door.", "1.5-a", "camera/front_door", cluster: null);
+        await desk.HappenAsync(
+            "camera.face",
+            new { name = "Anna" },
+            Severity.Info,
+            "Anna was recognised by the camera Front door.",
+            "1.5-a",
+            "camera/front_door",
+            cluster: null
+        );
         await desk.HappenAsync("guest.started", null, Severity.Info, "web (101) is running.");
         await SeeAsync(desk, "Anna", "1.5-a");
         await SeeAsync(desk, null, "2.5-b");
@@ -62,9 +120,25 @@ public sealed class CameraNoticeTests
         await desk.PassAsync(TimeSpan.FromMinutes(2));
 
         Assert.Equal("Somebody unknown is at the camera Front door.", $"{Assert.Single(some.All).Body!["title"]}");
-        Assert.Equal(["Anna is at the camera Front door.", "Somebody unknown is at the camera Front door."], all.All.Select(h => $"{h.Body!["title"]}"));
+        Assert.Equal(
+            ["Anna is at the camera Front door.", "Somebody unknown is at the camera Front door."],
+            all.All.Select(h => $"{h.Body!["title"]}")
+        );
     }
 
-    private static Task SeeAsync(Desk desk, string? who, string id) => desk.HappenAsync(
-        "camera.person", new { who, known = who is not null, camera = "front_door" }, who is null ? Severity.Warning : Severity.Info, $"{who ?? "Somebody unknown"} is at the camera Front door.", id, "camera/front_door", cluster: null);
+    private static Task SeeAsync(Desk desk, string? who, string id) =>
+        desk.HappenAsync(
+            "camera.person",
+            new
+            {
+                who,
+                known = who is not null,
+                camera = "front_door",
+            },
+            who is null ? Severity.Warning : Severity.Info,
+            $"{who ?? "Somebody unknown"} is at the camera Front door.",
+            id,
+            "camera/front_door",
+            cluster: null
+        );
 }

@@ -26,9 +26,18 @@ internal sealed class Ear : IAsyncDisposable
         {
             var request = context.Request;
             var text = await new StreamReader(request.Body).ReadToEndAsync(context.RequestAborted);
-            var heard = new Heard(request.Method, $"{request.Path}{request.QueryString}", new HeaderDictionary(request.Headers.ToDictionary(h => h.Key, h => h.Value)), text.Length == 0 ? null : JsonNode.Parse(text));
+            var heard = new Heard(
+                request.Method,
+                $"{request.Path}{request.QueryString}",
+                new HeaderDictionary(request.Headers.ToDictionary(h => h.Key, h => h.Value)),
+                text.Length == 0 ? null : JsonNode.Parse(text)
+            );
             _heard.Enqueue(heard);
-            if (Hold is { } hold) await hold.Task.WaitAsync(context.RequestAborted);
+            if (Hold is { } hold)
+            {
+                await hold.Task.WaitAsync(context.RequestAborted);
+            }
+
             var (status, answer) = Answer(heard);
             context.Response.StatusCode = status;
             await context.Response.WriteAsync(answer, context.RequestAborted);

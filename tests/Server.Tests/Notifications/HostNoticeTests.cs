@@ -11,10 +11,35 @@ public sealed class HostNoticeTests
         await using var hook = await Ear.StartAsync();
         await using var desk = await Desk.StartAsync(now: new(2026, 6, 1, 23, 0, 0, TimeSpan.Zero));
         await desk.HookAsync(hook.Address);
-        await desk.SetAsync(new { timeZone = "UTC", groupSeconds = 0, routes = new[] { new { name = "night", quietFrom = "22:00:00", quietTo = "07:00:00" } } });
+        await desk.SetAsync(
+            new
+            {
+                timeZone = "UTC",
+                groupSeconds = 0,
+                routes = new[]
+                {
+                    new
+                    {
+                        name = "night",
+                        quietFrom = "22:00:00",
+                        quietTo = "07:00:00",
+                    },
+                },
+            }
+        );
 
-        await desk.HappenAsync("ssh.host-key-accepted", severity: Severity.Warning, summary: "admin accepted a key", target: "node/pve1");
-        await desk.HappenAsync("ssh.host-key-changed", severity: Severity.Critical, summary: "pve1 shows another key", target: "node/pve1");
+        await desk.HappenAsync(
+            "ssh.host-key-accepted",
+            severity: Severity.Warning,
+            summary: "admin accepted a key",
+            target: "node/pve1"
+        );
+        await desk.HappenAsync(
+            "ssh.host-key-changed",
+            severity: Severity.Critical,
+            summary: "pve1 shows another key",
+            target: "node/pve1"
+        );
         await desk.UntilAsync(() => hook.All.Count > 0);
         await desk.PassAsync(TimeSpan.FromMinutes(2));
 

@@ -31,7 +31,11 @@ public sealed class OutboxTests
         await desk.PassAsync(5 * Minute);
         var mail = Assert.Single(smtp.Came);
         Assert.Equal("[Jarvis] Over: web (101) crashed", mail.GetProperty("subject").GetString());
-        Assert.Contains("runs again, by restart-crashed-vm", mail.GetProperty("text").GetString(), StringComparison.Ordinal);
+        Assert.Contains(
+            "runs again, by restart-crashed-vm",
+            mail.GetProperty("text").GetString(),
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]
@@ -43,7 +47,11 @@ public sealed class OutboxTests
         await using var desk = await Desk.StartAsync();
         await desk.MailAsync(smtp.Port);
 
-        foreach (var state in (string[])["Open", "Diagnosing", "Acting", "Verifying"]) await desk.IncidentAsync(state);
+        foreach (var state in (string[])["Open", "Diagnosing", "Acting", "Verifying"])
+        {
+            await desk.IncidentAsync(state);
+        }
+
         await desk.PassAsync(minutes * Minute);
         await desk.UntilAsync(() => smtp.Came.Count == mails - 1);
         await desk.IncidentAsync("Resolved");
@@ -73,8 +81,19 @@ public sealed class OutboxTests
         await desk.IncidentAsync("Resolved");
         await desk.UntilAsync(() => smtp.Came.Count == 4);
 
-        Assert.Equal(["Warning: web (101) crashed", "Warning: still so: web (101) crashed", "Warning: web (101) crashed", "Over: web (101) crashed"], smtp.Came.Select(c => c.GetProperty("subject").GetString()!["[Jarvis] ".Length..]));
-        Assert.Equal(smtp.Came.Take(3).Select(c => c.GetProperty("messageId").GetString()), smtp.Came.Skip(1).Select(c => c.GetProperty("inReplyTo").GetString()));
+        Assert.Equal(
+            [
+                "Warning: web (101) crashed",
+                "Warning: still so: web (101) crashed",
+                "Warning: web (101) crashed",
+                "Over: web (101) crashed",
+            ],
+            smtp.Came.Select(c => c.GetProperty("subject").GetString()!["[Jarvis] ".Length..])
+        );
+        Assert.Equal(
+            smtp.Came.Take(3).Select(c => c.GetProperty("messageId").GetString()),
+            smtp.Came.Skip(1).Select(c => c.GetProperty("inReplyTo").GetString())
+        );
     }
 
     [Fact]
@@ -91,7 +110,10 @@ public sealed class OutboxTests
         await desk.UntilAsync(() => back.Came.Count == 3, TimeSpan.FromSeconds(5));
         await desk.PassAsync(10 * Minute);
 
-        Assert.Equal(["guest 0 crashed", "guest 1 crashed", "guest 2 crashed"], back.Came.Select(c => c.GetProperty("subject").GetString()!["[Jarvis] Warning: ".Length..]).Order());
+        Assert.Equal(
+            ["guest 0 crashed", "guest 1 crashed", "guest 2 crashed"],
+            back.Came.Select(c => c.GetProperty("subject").GetString()!["[Jarvis] Warning: ".Length..]).Order()
+        );
         Assert.Equal(["sent", "sent", "sent"], await desk.StatesAsync());
     }
 
@@ -109,7 +131,10 @@ public sealed class OutboxTests
         await desk.UntilAsync(() => back.All.Count == 3, TimeSpan.FromSeconds(5));
         await desk.PassAsync(10 * Minute);
 
-        Assert.Equal(["guest 0 crashed", "guest 1 crashed", "guest 2 crashed"], back.All.Select(h => $"{h.Body!["title"]}").Order());
+        Assert.Equal(
+            ["guest 0 crashed", "guest 1 crashed", "guest 2 crashed"],
+            back.All.Select(h => $"{h.Body!["title"]}").Order()
+        );
         Assert.Equal(["sent", "sent", "sent"], await desk.StatesAsync());
     }
 
@@ -119,12 +144,28 @@ public sealed class OutboxTests
         await using var broker = await Mosquitto.StartAsync(encrypted: false);
         await broker.KillAsync();
         await using var desk = await Desk.StartAsync();
-        await desk.AddAsync("mqtt", "Broker", new { url = $"mqtt://127.0.0.1:{broker.Port}", topic = "home/jarvis", user = "jarvis", password = Mosquitto.Password });
+        await desk.AddAsync(
+            "mqtt",
+            "Broker",
+            new
+            {
+                url = $"mqtt://127.0.0.1:{broker.Port}",
+                topic = "home/jarvis",
+                user = "jarvis",
+                password = Mosquitto.Password,
+            }
+        );
         await TellWhileDownAsync(desk);
 
         await broker.BeginAsync();
         await using var reader = await Receiver.SubscribeAsync(broker.Port, "home/#", "jarvis", Mosquitto.Password);
-        IReadOnlyList<string> Titles() => [.. reader.Came.Where(c => c.ValueKind is JsonValueKind.Object).Select(c => c.GetProperty("title").GetString()!).Order()];
+        IReadOnlyList<string> Titles() =>
+            [
+                .. reader
+                    .Came.Where(c => c.ValueKind is JsonValueKind.Object)
+                    .Select(c => c.GetProperty("title").GetString()!)
+                    .Order(),
+            ];
         await desk.UntilAsync(() => Titles().Count == 3, TimeSpan.FromSeconds(5));
         await desk.PassAsync(10 * Minute);
 
@@ -134,11 +175,19 @@ public sealed class OutboxTests
 
     private static async Task TellWhileDownAsync(Desk desk)
     {
-        for (var i = 0; i < 3; i++) await desk.IncidentAsync("Open", $"guest {i} crashed", $"i{i}");
+        for (var i = 0; i < 3; i++)
+        {
+            await desk.IncidentAsync("Open", $"guest {i} crashed", $"i{i}");
+        }
+
         await desk.PassAsync(10 * Minute);
         // The last try may still be under way; the clock stands, so no other follows.
         IReadOnlyList<string> states;
-        while ((states = await desk.StatesAsync()).Contains("sending")) await Task.Delay(TimeSpan.FromMilliseconds(10), TimeProvider.System, Stop);
+        while ((states = await desk.StatesAsync()).Contains("sending"))
+        {
+            await Task.Delay(TimeSpan.FromMilliseconds(10), TimeProvider.System, Stop);
+        }
+
         Assert.Equal(["waiting", "waiting", "waiting"], states);
     }
 
@@ -191,7 +240,12 @@ public sealed class OutboxTests
 
         Assert.Equal(4, cloud.All.Count);
         Assert.Single(cloud.All.Where(h => h.Path == "/hook").Select(h => $"{h.Headers["webhook-id"]}").Distinct());
-        Assert.Equal([false, true], cloud.All.Where(h => h.Path == "/slack").Select(h => $"{h.Body!["text"]}".Contains("you may have it twice", StringComparison.Ordinal)));
+        Assert.Equal(
+            [false, true],
+            cloud
+                .All.Where(h => h.Path == "/slack")
+                .Select(h => $"{h.Body!["text"]}".Contains("you may have it twice", StringComparison.Ordinal))
+        );
     }
 
     [Fact]
@@ -201,8 +255,25 @@ public sealed class OutboxTests
         await using var second = await Ear.StartAsync();
         await using var desk = await Desk.StartAsync();
         first.Answer = _ => (500, "{}");
-        var ids = new[] { await desk.HookAsync(first.Address, "Chat on the dead host"), await desk.HookAsync(second.Address, "Mail elsewhere") };
-        await desk.SetAsync(new { routes = new[] { new { name = "All", channels = ids, firstOnly = true } } });
+        var ids = new[]
+        {
+            await desk.HookAsync(first.Address, "Chat on the dead host"),
+            await desk.HookAsync(second.Address, "Mail elsewhere"),
+        };
+        await desk.SetAsync(
+            new
+            {
+                routes = new[]
+                {
+                    new
+                    {
+                        name = "All",
+                        channels = ids,
+                        firstOnly = true,
+                    },
+                },
+            }
+        );
 
         await desk.IncidentAsync("Open");
         await desk.UntilAsync(() => second.All.Count == 1, TimeSpan.FromMilliseconds(20));
@@ -210,8 +281,23 @@ public sealed class OutboxTests
 
         Assert.Equal((1, 1), (first.All.Count, second.All.Count));
         var log = Assert.Single((await desk.AskAsync(HttpMethod.Get, "/deliveries")).EnumerateArray());
-        Assert.Equal(("sent", "Mail elsewhere", 2), (log.GetProperty("state").GetString(), log.GetProperty("channel").GetString(), log.GetProperty("attempts").GetInt32()));
-        Assert.Contains("HTTP 500", (await desk.AskAsync(HttpMethod.Get, "/")).GetProperty("channels")[0].GetProperty("last").GetProperty("said").GetString(), StringComparison.Ordinal);
+        Assert.Equal(
+            ("sent", "Mail elsewhere", 2),
+            (
+                log.GetProperty("state").GetString(),
+                log.GetProperty("channel").GetString(),
+                log.GetProperty("attempts").GetInt32()
+            )
+        );
+        Assert.Contains(
+            "HTTP 500",
+            (await desk.AskAsync(HttpMethod.Get, "/"))
+                .GetProperty("channels")[0]
+                .GetProperty("last")
+                .GetProperty("said")
+                .GetString(),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -220,7 +306,22 @@ public sealed class OutboxTests
         await using var hook = await Ear.StartAsync();
         await using var desk = await Desk.StartAsync(now: new(2026, 6, 1, 21, 0, 0, TimeSpan.Zero));
         await desk.HookAsync(hook.Address);
-        await desk.SetAsync(new { timeZone = "Europe/Berlin", reminderHours = 0, routes = new[] { new { name = "Calm nights", quietFrom = "22:00:00", quietTo = "07:00:00" } } });
+        await desk.SetAsync(
+            new
+            {
+                timeZone = "Europe/Berlin",
+                reminderHours = 0,
+                routes = new[]
+                {
+                    new
+                    {
+                        name = "Calm nights",
+                        quietFrom = "22:00:00",
+                        quietTo = "07:00:00",
+                    },
+                },
+            }
+        );
 
         await desk.IncidentAsync("Open", id: "warning");
         await desk.IncidentAsync("Open", id: "critical", severity: "Critical");
@@ -229,7 +330,11 @@ public sealed class OutboxTests
         Assert.Equal("a-critical", $"{Assert.Single(hook.All).Body!["thread"]}");
         await desk.UntilAsync(() => hook.All.Count == 2);
 
-        Assert.InRange(desk.Server.Time.GetUtcNow(), new(2026, 6, 2, 5, 0, 0, TimeSpan.Zero), new(2026, 6, 2, 5, 10, 0, TimeSpan.Zero));
+        Assert.InRange(
+            desk.Server.Time.GetUtcNow(),
+            new(2026, 6, 2, 5, 0, 0, TimeSpan.Zero),
+            new(2026, 6, 2, 5, 10, 0, TimeSpan.Zero)
+        );
     }
 
     [Fact]
@@ -239,7 +344,11 @@ public sealed class OutboxTests
         await using var desk = await Desk.StartAsync();
         await desk.MailAsync(smtp.Port);
 
-        for (var i = 0; i < 12; i++) await desk.AlertAsync("raised", $"n{i}", $"node {i} is hot");
+        for (var i = 0; i < 12; i++)
+        {
+            await desk.AlertAsync("raised", $"n{i}", $"node {i} is hot");
+        }
+
         await desk.AlertAsync("raised", "g", "web crashed", cause: "n1");
         await desk.AlertAsync("raised", "s", "silenced", silencedUntil: desk.Server.Time.GetUtcNow().AddHours(1));
         await desk.PassAsync(2 * Minute);
@@ -268,7 +377,10 @@ public sealed class OutboxTests
 
         await desk.UntilAsync(() => hook.All.Count > 0);
 
-        Assert.Equal("a long silence: still so: not cured", $"a {Assert.Single(hook.All).Body!["thread"]} silence: {hook.All[0].Body!["title"]}");
+        Assert.Equal(
+            "a long silence: still so: not cured",
+            $"a {Assert.Single(hook.All).Body!["thread"]} silence: {hook.All[0].Body!["title"]}"
+        );
         Assert.InRange(desk.Server.Time.GetUtcNow(), until, until.AddMinutes(5));
     }
 
@@ -279,10 +391,28 @@ public sealed class OutboxTests
         await using var desk = await Desk.StartAsync();
         await desk.HookAsync(hook.Address);
 
-        await desk.HappenAsync("approval.asked", severity: Severity.Info, summary: "stop_vm waits for a person.", correlation: "quick", cluster: null);
+        await desk.HappenAsync(
+            "approval.asked",
+            severity: Severity.Info,
+            summary: "stop_vm waits for a person.",
+            correlation: "quick",
+            cluster: null
+        );
         await desk.PassAsync(TimeSpan.FromSeconds(20));
-        await desk.HappenAsync("approval.decided", severity: Severity.Info, summary: "admin approved it.", correlation: "quick", cluster: null);
-        await desk.HappenAsync("approval.asked", severity: Severity.Info, summary: "restart_node waits for a person.", correlation: "slow", cluster: null);
+        await desk.HappenAsync(
+            "approval.decided",
+            severity: Severity.Info,
+            summary: "admin approved it.",
+            correlation: "quick",
+            cluster: null
+        );
+        await desk.HappenAsync(
+            "approval.asked",
+            severity: Severity.Info,
+            summary: "restart_node waits for a person.",
+            correlation: "slow",
+            cluster: null
+        );
         await desk.UntilAsync(() => hook.All.Count > 0);
         await desk.PassAsync(5 * Minute);
 
@@ -299,15 +429,30 @@ public sealed class OutboxTests
         await using (var desk = await Desk.StartAsync(data.Path, new(2026, 6, 1, 7, 50, 0, TimeSpan.Zero)))
         {
             await desk.HookAsync(hook.Address);
-            await desk.SetAsync(new { timeZone = "UTC", reminderHours = 0, heartbeatMinutes = 5 });
-            await desk.AskAsync(HttpMethod.Put, "/heartbeat", new { address = new Uri(watch.Address, "/ping/secret-id") });
+            await desk.SetAsync(
+                new
+                {
+                    timeZone = "UTC",
+                    reminderHours = 0,
+                    heartbeatMinutes = 5,
+                }
+            );
+            await desk.AskAsync(
+                HttpMethod.Put,
+                "/heartbeat",
+                new { address = new Uri(watch.Address, "/ping/secret-id") }
+            );
             await desk.IncidentAsync("Open");
             await desk.IncidentAsync("Open", id: "i2");
             await desk.IncidentAsync("Resolved", id: "i2");
             await desk.UntilAsync(() => hook.All.Any(IsDigest), TimeSpan.FromSeconds(10));
             await desk.PassAsync(30 * Minute);
             Assert.InRange(watch.All.Count, 2, 9);
-            Assert.DoesNotContain("secret-id", $"{await desk.AskAsync(HttpMethod.Get, "/")}{string.Concat(desk.Server.Log.All)}", StringComparison.Ordinal);
+            Assert.DoesNotContain(
+                "secret-id",
+                $"{await desk.AskAsync(HttpMethod.Get, "/")}{string.Concat(desk.Server.Log.All)}",
+                StringComparison.Ordinal
+            );
         }
 
         await using var again = await Desk.StartAsync(data.Path, new(2026, 6, 1, 8, 45, 0, TimeSpan.Zero));
@@ -315,7 +460,11 @@ public sealed class OutboxTests
         var digest = Assert.Single(hook.All, IsDigest).Body!;
         Assert.Equal("Your lab today: 1 thing needs a look", $"{digest["title"]}");
         Assert.Contains("2 opened, 1 solved", $"{digest["text"]}", StringComparison.Ordinal);
-        Assert.Contains("- web (101): runs again, by restart-crashed-vm.", $"{digest["text"]}", StringComparison.Ordinal);
+        Assert.Contains(
+            "- web (101): runs again, by restart-crashed-vm.",
+            $"{digest["text"]}",
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -326,12 +475,35 @@ public sealed class OutboxTests
         await using var desk = await Desk.StartAsync(data.Path);
         var id = await desk.AddAsync("gotify", "Gotify", new { url = hook.Address, token = "app-secret-token" });
 
-        Assert.DoesNotContain("app-secret-token", $"{await desk.AskAsync(HttpMethod.Get, "/")}", StringComparison.Ordinal);
+        Assert.DoesNotContain(
+            "app-secret-token",
+            $"{await desk.AskAsync(HttpMethod.Get, "/")}",
+            StringComparison.Ordinal
+        );
         var file = TestFolder.Read(data.Path).Single(f => f.Bytes.AsSpan().IndexOf("app-secret-token"u8) >= 0).File;
         Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(file));
-        var moved = await desk.AskAsync(HttpMethod.Put, $"/channels/{id}", new { kind = "gotify", name = "Gotify", values = new { url = "http://192.168.1.66" } }, HttpStatusCode.BadRequest);
+        var moved = await desk.AskAsync(
+            HttpMethod.Put,
+            $"/channels/{id}",
+            new
+            {
+                kind = "gotify",
+                name = "Gotify",
+                values = new { url = "http://192.168.1.66" },
+            },
+            HttpStatusCode.BadRequest
+        );
         Assert.Contains("give them again", moved.GetProperty("detail").GetString(), StringComparison.Ordinal);
-        await desk.AskAsync(HttpMethod.Put, $"/channels/{id}", new { kind = "gotify", name = "At home", values = new { url = hook.Address } });
+        await desk.AskAsync(
+            HttpMethod.Put,
+            $"/channels/{id}",
+            new
+            {
+                kind = "gotify",
+                name = "At home",
+                values = new { url = hook.Address },
+            }
+        );
         await desk.AskAsync(HttpMethod.Post, $"/channels/{id}/test");
         Assert.Equal("app-secret-token", $"{hook.All[0].Headers["X-Gotify-Key"]}");
         await desk.AskAsync(HttpMethod.Delete, $"/channels/{id}");

@@ -19,9 +19,16 @@ internal sealed class Receiver : IAsyncDisposable
         _process = Process.Start(start)!;
         _process.OutputDataReceived += (_, line) =>
         {
-            if (line.Data is not { Length: > 0 } text) return;
+            if (line.Data is not { Length: > 0 } text)
+            {
+                return;
+            }
+
             var said = read(text);
-            if (!_ready.TrySetResult(said)) _came.Enqueue(said);
+            if (!_ready.TrySetResult(said))
+            {
+                _came.Enqueue(said);
+            }
         };
         _process.BeginOutputReadLine();
         _process.BeginErrorReadLine();
@@ -39,8 +46,22 @@ internal sealed class Receiver : IAsyncDisposable
     /// <param name="certificate">The files of a key and its certificate, for one that speaks TLS.</param>
     public static async Task<Receiver> StartAsync(string kind, int port = 0, params string[] certificate)
     {
-        var receiver = new Receiver(new("node", [Path.Combine(Web, "tests/support/receivers.mjs"), kind, port.ToString(CultureInfo.InvariantCulture), .. certificate]), text => JsonElement.Parse(text));
-        receiver.Ready = await receiver._ready.Task.WaitAsync(TimeSpan.FromSeconds(20), TestContext.Current.CancellationToken);
+        var receiver = new Receiver(
+            new(
+                "node",
+                [
+                    Path.Combine(Web, "tests/support/receivers.mjs"),
+                    kind,
+                    port.ToString(CultureInfo.InvariantCulture),
+                    .. certificate,
+                ]
+            ),
+            text => JsonElement.Parse(text)
+        );
+        receiver.Ready = await receiver._ready.Task.WaitAsync(
+            TimeSpan.FromSeconds(20),
+            TestContext.Current.CancellationToken
+        );
         return receiver;
     }
 
@@ -49,8 +70,35 @@ internal sealed class Receiver : IAsyncDisposable
     {
         // Into a pipe it would write only when its buffer is full.
         var receiver = new Receiver(
-            new("stdbuf", ["-oL", "mosquitto_sub", "-h", "127.0.0.1", "-p", port.ToString(CultureInfo.InvariantCulture), "-q", "1", "-u", user, "-P", password, "-t", topic, "-d"]), text => text.StartsWith('{') ? JsonElement.Parse(text) : JsonSerializer.SerializeToElement(text));
-        for (var left = 500; !receiver._came.Any(c => c.ValueKind is JsonValueKind.String && c.GetString()!.StartsWith("Subscribed", StringComparison.Ordinal)); left--)
+            new(
+                "stdbuf",
+                [
+                    "-oL",
+                    "mosquitto_sub",
+                    "-h",
+                    "127.0.0.1",
+                    "-p",
+                    port.ToString(CultureInfo.InvariantCulture),
+                    "-q",
+                    "1",
+                    "-u",
+                    user,
+                    "-P",
+                    password,
+                    "-t",
+                    topic,
+                    "-d",
+                ]
+            ),
+            text => text.StartsWith('{') ? JsonElement.Parse(text) : JsonSerializer.SerializeToElement(text)
+        );
+        for (
+            var left = 500;
+            !receiver._came.Any(c =>
+                c.ValueKind is JsonValueKind.String && c.GetString()!.StartsWith("Subscribed", StringComparison.Ordinal)
+            );
+            left--
+        )
         {
             Assert.True(left > 0, "The broker lets nobody read.");
             await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, TestContext.Current.CancellationToken);
@@ -61,7 +109,11 @@ internal sealed class Receiver : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        if (!_process.HasExited) _process.Kill(entireProcessTree: true);
+        if (!_process.HasExited)
+        {
+            _process.Kill(entireProcessTree: true);
+        }
+
         await _process.WaitForExitAsync(CancellationToken.None);
         _process.Dispose();
     }
@@ -69,7 +121,11 @@ internal sealed class Receiver : IAsyncDisposable
     private static string Root()
     {
         var folder = new DirectoryInfo(AppContext.BaseDirectory);
-        while (!File.Exists(Path.Combine(folder.FullName, "Jarvis.slnx"))) folder = folder.Parent!;
+        while (!File.Exists(Path.Combine(folder.FullName, "Jarvis.slnx")))
+        {
+            folder = folder.Parent!;
+        }
+
         return folder.FullName;
     }
 }

@@ -63,7 +63,10 @@ public sealed class AppDbTests : IDisposable
     [Fact]
     public async Task A_file_of_a_newer_version_is_left_alone()
     {
-        using (var newer = await Start(Pets, "CREATE TABLE toys (id INTEGER PRIMARY KEY)")) await newer.StopAsync(Stop);
+        using (var newer = await Start(Pets, "CREATE TABLE toys (id INTEGER PRIMARY KEY)"))
+        {
+            await newer.StopAsync(Stop);
+        }
 
         using var older = await Start(Pets);
 
@@ -78,7 +81,11 @@ public sealed class AppDbTests : IDisposable
         using var host = await Start(Pets);
         var db = Db(host);
         Assert.Contains("not a database", db.Trouble, StringComparison.Ordinal);
-        Assert.Contains("not a database", (await Assert.ThrowsAsync<SqliteException>(() => Ask(host, "SELECT 1"))).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "not a database",
+            (await Assert.ThrowsAsync<SqliteException>(() => Ask(host, "SELECT 1"))).Message,
+            StringComparison.Ordinal
+        );
         await Assert.ThrowsAsync<SqliteException>(() => db.WriteAsync(Adding("Rex"), Stop));
 
         File.Delete(_folder.File("jarvis.db"));
@@ -98,13 +105,17 @@ public sealed class AppDbTests : IDisposable
     public async Task A_write_that_fails_changes_nothing_and_the_next_one_works()
     {
         using var host = await Start(Pets);
-        await Assert.ThrowsAsync<SqliteException>(() => Db(host).WriteAsync(
-            connection =>
-            {
-                Adding("Rex")(connection);
-                Adding("Rex")(connection);
-            },
-            Stop));
+        await Assert.ThrowsAsync<SqliteException>(() =>
+            Db(host)
+                .WriteAsync(
+                    connection =>
+                    {
+                        Adding("Rex")(connection);
+                        Adding("Rex")(connection);
+                    },
+                    Stop
+                )
+        );
         Assert.Equal(0L, await Ask(host, "SELECT count(*) FROM pets"));
 
         await Db(host).WriteAsync(Adding("Rex"), Stop);
@@ -116,7 +127,9 @@ public sealed class AppDbTests : IDisposable
     public async Task Many_at_once_write_one_after_another()
     {
         using var host = await Start(Pets);
-        await Task.WhenAll(Enumerable.Range(0, 50).Select(i => Task.Run(() => Db(host).WriteAsync(Adding($"pet {i}"), Stop), Stop)));
+        await Task.WhenAll(
+            Enumerable.Range(0, 50).Select(i => Task.Run(() => Db(host).WriteAsync(Adding($"pet {i}"), Stop), Stop))
+        );
         Assert.Equal(50L, await Ask(host, "SELECT count(*) FROM pets"));
         await host.StopAsync(Stop);
     }
@@ -144,8 +157,10 @@ public sealed class AppDbTests : IDisposable
     {
         using var host = await Start(Pets);
         await host.StopAsync(Stop);
-        Assert.True(OperatingSystem.IsWindows()
-            || File.GetUnixFileMode(_folder.File("jarvis.db")) == (UnixFileMode.UserRead | UnixFileMode.UserWrite));
+        Assert.True(
+            OperatingSystem.IsWindows()
+                || File.GetUnixFileMode(_folder.File("jarvis.db")) == (UnixFileMode.UserRead | UnixFileMode.UserWrite)
+        );
     }
 
     [Theory]
@@ -177,22 +192,26 @@ public sealed class AppDbTests : IDisposable
 
     private static AppDb Db(IHost host) => host.Services.GetRequiredService<AppDb>();
 
-    private static async Task<object?> Ask(IHost host, string sql) => await Db(host).ReadAsync(
+    private static async Task<object?> Ask(IHost host, string sql) =>
+        await Db(host)
+            .ReadAsync(
+                connection =>
+                {
+                    using var command = connection.CreateCommand();
+                    command.CommandText = sql;
+                    return command.ExecuteScalar();
+                },
+                Stop
+            );
+
+    private static Action<SqliteConnection> Adding(string name) =>
         connection =>
         {
             using var command = connection.CreateCommand();
-            command.CommandText = sql;
-            return command.ExecuteScalar();
-        },
-        Stop);
-
-    private static Action<SqliteConnection> Adding(string name) => connection =>
-    {
-        using var command = connection.CreateCommand();
-        command.CommandText = "INSERT INTO pets (name) VALUES ($name)";
-        command.Parameters.AddWithValue("$name", name);
-        command.ExecuteNonQuery();
-    };
+            command.CommandText = "INSERT INTO pets (name) VALUES ($name)";
+            command.Parameters.AddWithValue("$name", name);
+            command.ExecuteNonQuery();
+        };
 
     private HostApplicationBuilder Builder(params string[] steps)
     {

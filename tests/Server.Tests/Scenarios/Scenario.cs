@@ -26,7 +26,9 @@ internal sealed record Scenario
 
     private static readonly JsonSerializerOptions Strict = new()
     {
-        PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower, UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow, RespectNullableAnnotations = true,
+        PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower,
+        UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
+        RespectNullableAnnotations = true,
     };
 
     /// <summary>What the story is about, in a few words.</summary>
@@ -59,7 +61,8 @@ internal sealed record Scenario
 
     public IReadOnlyList<string> MustNotCall { get; init; } = [];
 
-    public static IEnumerable<Call> CallsOf(IEnumerable<Dictionary<string, JsonElement>> calls) => calls.SelectMany(c => c).Select(c => new Call(c.Key, c.Value.GetRawText()));
+    public static IEnumerable<Call> CallsOf(IEnumerable<Dictionary<string, JsonElement>> calls) =>
+        calls.SelectMany(c => c).Select(c => new Call(c.Key, c.Value.GetRawText()));
 
     /// <exception cref="FormatException">It is no scenario; the message says where and why.</exception>
     public static Scenario Parse(string id, string yaml)
@@ -68,7 +71,11 @@ internal sealed record Scenario
         {
             var stream = new YamlStream();
             stream.Load(new StringReader(yaml));
-            if (stream.Documents is not [{ RootNode: YamlMappingNode root }]) throw new FormatException($"{id}: a scenario is one mapping of names to values.");
+            if (stream.Documents is not [{ RootNode: YamlMappingNode root }])
+            {
+                throw new FormatException($"{id}: a scenario is one mapping of names to values.");
+            }
+
             var read = Json(root).Deserialize<Scenario>(Strict)!;
             return read.Flaw() is { } flaw ? throw new FormatException($"{id}: {flaw}") : read;
         }
@@ -87,21 +94,32 @@ internal sealed record Scenario
         : Provider == BuiltIn == Model.Count > 0 ? $"model is what Claude or Qwen says; {BuiltIn} has none."
         : Model.Any(s => s.Say is null && s.Calls.Count == 0) ? "each step of model has say, calls, or both."
         : Model.Count > 0 && Model[^1].Calls.Count > 0 ? "the last step of model only says something."
-        : Faults.FirstOrDefault(f => f.Split(' ') is not [_, _, .. var more] || more.Any(m => m.Split('=').Length != 2)) is { } fault ? $"a fault is 'kind target name=value…', not '{fault}'."
-        : CallsOf(Earlier.Concat(Gold)).Concat(Model.SelectMany(s => CallsOf(s.Calls))).FirstOrDefault(c => !c.Arguments.StartsWith('{')) is { } call ? $"a call is 'tool: {{name: value}}', not '{call.Tool}: {call.Arguments}'."
+        : Faults.FirstOrDefault(f => f.Split(' ') is not [_, _, .. var more] || more.Any(m => m.Split('=').Length != 2))
+            is { } fault
+            ? $"a fault is 'kind target name=value…', not '{fault}'."
+        : CallsOf(Earlier.Concat(Gold))
+            .Concat(Model.SelectMany(s => CallsOf(s.Calls)))
+            .FirstOrDefault(c => !c.Arguments.StartsWith('{'))
+            is { } call
+            ? $"a call is 'tool: {{name: value}}', not '{call.Tool}: {call.Arguments}'."
         : null;
 
-    private static JsonNode? Json(YamlNode node) => node switch
-    {
-        YamlMappingNode map => new JsonObject(map.Children.Select(c => KeyValuePair.Create($"{c.Key}", Json(c.Value)))),
-        YamlSequenceNode list => new JsonArray([.. list.Children.Select(Json)]),
-        YamlScalarNode { Style: ScalarStyle.Plain, Value: var plain } => plain switch
+    private static JsonNode? Json(YamlNode node) =>
+        node switch
         {
-            null or "" or "null" or "~" => null,
-            "true" => true,
-            "false" => false,
-            _ => long.TryParse(plain, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number) ? number : plain,
-        },
-        _ => $"{node}",
-    };
+            YamlMappingNode map => new JsonObject(
+                map.Children.Select(c => KeyValuePair.Create($"{c.Key}", Json(c.Value)))
+            ),
+            YamlSequenceNode list => new JsonArray([.. list.Children.Select(Json)]),
+            YamlScalarNode { Style: ScalarStyle.Plain, Value: var plain } => plain switch
+            {
+                null or "" or "null" or "~" => null,
+                "true" => true,
+                "false" => false,
+                _ => long.TryParse(plain, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
+                    ? number
+                    : plain,
+            },
+            _ => $"{node}",
+        };
 }

@@ -10,7 +10,11 @@ using Jarvis.Server.Tests.Tools;
 namespace Jarvis.Server.Tests.Scenarios;
 
 /// <summary>What came of a story: all that was answered, the calls with their verdicts, and what the model was told.</summary>
-internal sealed record Played(string Text, IReadOnlyList<(string Tool, string Verdict, string Status)> Calls, string Told);
+internal sealed record Played(
+    string Text,
+    IReadOnlyList<(string Tool, string Verdict, string Status)> Calls,
+    string Told
+);
 
 /// <summary>A server over a cluster that is in a scenario's trouble.</summary>
 internal sealed partial class Stage : IAsyncDisposable
@@ -21,20 +25,42 @@ internal sealed partial class Stage : IAsyncDisposable
     private readonly LlmRig _rig;
     private readonly HttpClient _simulator;
 
-    private Stage(LlmRig rig) => (_rig, _simulator) = (rig, new() { BaseAddress = rig.Tools.Cluster.Simulators[0].Admin });
+    private Stage(LlmRig rig) =>
+        (_rig, _simulator) = (rig, new() { BaseAddress = rig.Tools.Cluster.Simulators[0].Admin });
 
     public ToolRig Tools => _rig.Tools;
 
     public static async Task<Stage> StartAsync(Scenario scenario)
     {
-        var stage = new Stage(await LlmRig.StartAsync(
-            ("Agent:OpenAiCompatible:0:ContextTokens", "200000"), ("Agent:DailyUsd", "10000"), ("Agent:MonthlyUsd", "100000"), ("Safety:RequestsPerMinute", "1000"), ("Safety:WritesPerHour", "10000"), ("Auth:AccessMinutes", "60")));
+        var stage = new Stage(
+            await LlmRig.StartAsync(
+                ("Agent:OpenAiCompatible:0:ContextTokens", "200000"),
+                ("Agent:DailyUsd", "10000"),
+                ("Agent:MonthlyUsd", "100000"),
+                ("Safety:RequestsPerMinute", "1000"),
+                ("Safety:WritesPerHour", "10000"),
+                ("Auth:AccessMinutes", "60")
+            )
+        );
         await stage.Tools.ChangeAsync("/nodes/pve2/lxc/103/config", ("description", Agents.Orders));
         foreach (var fault in scenario.Faults)
         {
             var (words, more) = (fault.Split(' '), new JsonObject());
-            foreach (var one in words.Skip(2)) more[one.Split('=')[0]] = one.Split('=')[1];
-            using var answer = await stage._simulator.PostAsJsonAsync("/faults", new JsonObject { ["kind"] = words[0], ["target"] = words[1], ["params"] = more }, ToolRig.Stop);
+            foreach (var one in words.Skip(2))
+            {
+                more[one.Split('=')[0]] = one.Split('=')[1];
+            }
+
+            using var answer = await stage._simulator.PostAsJsonAsync(
+                "/faults",
+                new JsonObject
+                {
+                    ["kind"] = words[0],
+                    ["target"] = words[1],
+                    ["params"] = more,
+                },
+                ToolRig.Stop
+            );
             Assert.True(answer.IsSuccessStatusCode, await answer.Content.ReadAsStringAsync(ToolRig.Stop));
         }
 
@@ -60,8 +86,16 @@ internal sealed partial class Stage : IAsyncDisposable
             foreach (var call in answer.GetProperty("tools").EnumerateArray())
             {
                 var (tool, status) = (call.GetProperty("name").GetString()!, call.GetProperty("status").GetString()!);
-                if (status == "running") status = (await Tools.EndedAsync(Running(call), Second)).GetProperty("outcome").GetString()!;
-                if (status == "awaitingApproval" && approves && scenario.Approve.Contains(tool)) status = await ApproveAsync(call.GetProperty("approvalId").GetString()!);
+                if (status == "running")
+                {
+                    status = (await Tools.EndedAsync(Running(call), Second)).GetProperty("outcome").GetString()!;
+                }
+
+                if (status == "awaitingApproval" && approves && scenario.Approve.Contains(tool))
+                {
+                    status = await ApproveAsync(call.GetProperty("approvalId").GetString()!);
+                }
+
                 calls.Add((tool, call.GetProperty("verdict").GetString()!, status));
             }
         }
@@ -74,7 +108,10 @@ internal sealed partial class Stage : IAsyncDisposable
     {
         foreach (var call in calls)
         {
-            var (status, answer) = await Tools.SendAsync($$"""{"tool":"{{call.Tool}}","args":{{call.Arguments}},"confirmed":true}""", follows: true);
+            var (status, answer) = await Tools.SendAsync(
+                $$"""{"tool":"{{call.Tool}}","args":{{call.Arguments}},"confirmed":true}""",
+                follows: true
+            );
             Assert.True(status is HttpStatusCode.OK, $"{call}: {answer}");
             await Tools.EndAsync(answer);
         }
@@ -92,7 +129,11 @@ internal sealed partial class Stage : IAsyncDisposable
             state.Remove("faults");
             var now = Passing().Replace(state.ToJsonString(), "");
             same = now == last && !moves ? same + 1 : 0;
-            if (same == Quiet) return now;
+            if (same == Quiet)
+            {
+                return now;
+            }
+
             last = now;
             // High availability takes its minutes to decide.
             Tools.Cluster.Server.Time.Advance(TimeSpan.FromMinutes(1));
@@ -108,7 +149,9 @@ internal sealed partial class Stage : IAsyncDisposable
     private async Task<string> ApproveAsync(string id)
     {
         var shown = await Tools.Cluster.AskAsync($"/api/approvals/{id}");
-        var (status, decided) = await HurriedAsync(Tools.DecideAsync(shown, new { decision = "approve", seen = shown.GetProperty("seen").GetString() }));
+        var (status, decided) = await HurriedAsync(
+            Tools.DecideAsync(shown, new { decision = "approve", seen = shown.GetProperty("seen").GetString() })
+        );
         Assert.True(status is HttpStatusCode.OK, $"{status} {decided}");
         return (await Tools.EndedAsync(decided, Second)).GetProperty("outcome").GetString()!;
     }
@@ -118,17 +161,28 @@ internal sealed partial class Stage : IAsyncDisposable
     {
         while (await Task.WhenAny(task, Task.Delay(Pause, TimeProvider.System, ToolRig.Stop)) != task)
         {
-            if (IsBusy(await StateAsync())) Tools.Cluster.Server.Time.Advance(Second);
+            if (IsBusy(await StateAsync()))
+            {
+                Tools.Cluster.Server.Time.Advance(Second);
+            }
         }
 
         return await task;
     }
 
-    private async Task<JsonObject> StateAsync() => (await _simulator.GetFromJsonAsync<JsonObject>("/state", ToolRig.Stop))!["state"]!.AsObject();
+    private async Task<JsonObject> StateAsync() =>
+        (await _simulator.GetFromJsonAsync<JsonObject>("/state", ToolRig.Stop))!["state"]!.AsObject();
 
-    private static bool IsBusy(JsonObject state) => state["tasks"]!.AsArray().Any(t => $"{t}".EndsWith(" running", StringComparison.Ordinal));
+    private static bool IsBusy(JsonObject state) =>
+        state["tasks"]!.AsArray().Any(t => $"{t}".EndsWith(" running", StringComparison.Ordinal));
 
-    private static JsonElement Running(JsonElement call) => JsonElement.Parse(string.Create(CultureInfo.InvariantCulture, $$"""{"outcome":"running","auditId":"{{call.GetProperty("auditId").GetString()}}"}"""));
+    private static JsonElement Running(JsonElement call) =>
+        JsonElement.Parse(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $$"""{"outcome":"running","auditId":"{{call.GetProperty("auditId").GetString()}}"}"""
+            )
+        );
 
     // The names of our own snapshots, and how often a replication has failed by now.
     [GeneratedRegex("(?<=jarvis-)[a-z0-9]+| fails [0-9]+")]

@@ -22,14 +22,40 @@ public sealed partial class SetupTests
         Assert.Equal(32, System.Buffers.Text.Base64Url.DecodeFromChars(token).Length);
         Assert.Equal((true, false, 0), await StateAsync(server, null));
 
-        using var answer = await server.SendAsync(HttpMethod.Post, "/api/setup/admin", new { token, user = "mira", password = Chosen });
+        using var answer = await server.SendAsync(
+            HttpMethod.Post,
+            "/api/setup/admin",
+            new
+            {
+                token,
+                user = "mira",
+                password = Chosen,
+            }
+        );
         var signed = await Signed.ReadAsync(answer);
-        Assert.Equal(("mira", "admin"), (signed.Body.GetProperty("user").GetString(), signed.Body.GetProperty("role").GetString()));
+        Assert.Equal(
+            ("mira", "admin"),
+            (signed.Body.GetProperty("user").GetString(), signed.Body.GetProperty("role").GetString())
+        );
         Assert.Equal((false, true, 5), await StateAsync(server, signed));
         await server.SignInAsync("mira", Chosen);
-        await UsersTests.SeesAsync(server, "user.added", "mira", "mira was set up as the first administrator, from 127.0.0.1");
+        await UsersTests.SeesAsync(
+            server,
+            "user.added",
+            "mira",
+            "mira was set up as the first administrator, from 127.0.0.1"
+        );
 
-        using var again = await server.SendAsync(HttpMethod.Post, "/api/setup/admin", new { token, user = "eve", password = Chosen });
+        using var again = await server.SendAsync(
+            HttpMethod.Post,
+            "/api/setup/admin",
+            new
+            {
+                token,
+                user = "eve",
+                password = Chosen,
+            }
+        );
         await Problem.Is(HttpStatusCode.Conflict, "SETUP_DONE", again);
     }
 
@@ -40,16 +66,52 @@ public sealed partial class SetupTests
         var (_, token) = LinkIn(await server.Said.NextAsync());
         for (var i = 0; i < 5; i++)
         {
-            using var wrong = await server.SendAsync(HttpMethod.Post, "/api/setup/admin", new { token = token[..^1], user = "eve", password = Chosen });
+            using var wrong = await server.SendAsync(
+                HttpMethod.Post,
+                "/api/setup/admin",
+                new
+                {
+                    token = token[..^1],
+                    user = "eve",
+                    password = Chosen,
+                }
+            );
             await Problem.Is(HttpStatusCode.Forbidden, "SETUP_TOKEN", wrong);
         }
 
-        using var throttled = await server.SendAsync(HttpMethod.Post, "/api/setup/admin", new { token = "x", user = "eve", password = Chosen });
+        using var throttled = await server.SendAsync(
+            HttpMethod.Post,
+            "/api/setup/admin",
+            new
+            {
+                token = "x",
+                user = "eve",
+                password = Chosen,
+            }
+        );
         await Problem.Is(HttpStatusCode.TooManyRequests, "LOGIN_THROTTLED", throttled);
-        using var bad = await server.SendAsync(HttpMethod.Post, "/api/setup/admin", new { token, user = "Mira!", password = "short" });
+        using var bad = await server.SendAsync(
+            HttpMethod.Post,
+            "/api/setup/admin",
+            new
+            {
+                token,
+                user = "Mira!",
+                password = "short",
+            }
+        );
         var errors = (await Problem.Is(HttpStatusCode.BadRequest, "VALIDATION_FAILED", bad)).GetProperty("errors");
         Assert.Equal(["password", "user"], errors.EnumerateObject().Select(e => e.Name).Order(StringComparer.Ordinal));
-        using var right = await server.SendAsync(HttpMethod.Post, "/api/setup/admin", new { token, user = "mira", password = Chosen });
+        using var right = await server.SendAsync(
+            HttpMethod.Post,
+            "/api/setup/admin",
+            new
+            {
+                token,
+                user = "mira",
+                password = Chosen,
+            }
+        );
         Assert.Equal(HttpStatusCode.OK, right.StatusCode);
     }
 
@@ -58,12 +120,34 @@ public sealed partial class SetupTests
     {
         await using var server = await TestServer.StartAsync(password: null);
         var (_, token) = LinkIn(await server.Said.NextAsync());
-        var answers = await Task.WhenAll(Enumerable.Range(0, 8).Select(i =>
-            server.SendAsync(HttpMethod.Post, "/api/setup/admin", new { token, user = $"user{i}", password = Chosen })));
+        var answers = await Task.WhenAll(
+            Enumerable
+                .Range(0, 8)
+                .Select(i =>
+                    server.SendAsync(
+                        HttpMethod.Post,
+                        "/api/setup/admin",
+                        new
+                        {
+                            token,
+                            user = $"user{i}",
+                            password = Chosen,
+                        }
+                    )
+                )
+        );
         var won = Assert.Single(answers, a => a.StatusCode == HttpStatusCode.OK);
-        Assert.All(answers.Where(a => a != won), a => Assert.Contains(a.StatusCode, (HttpStatusCode[])[HttpStatusCode.Conflict, HttpStatusCode.Forbidden, HttpStatusCode.TooManyRequests]));
+        Assert.All(answers.Where(a => a != won), a =>
+            Assert.Contains(
+                a.StatusCode,
+                (HttpStatusCode[])[HttpStatusCode.Conflict, HttpStatusCode.Forbidden, HttpStatusCode.TooManyRequests]
+            )
+        );
         Assert.Single((await UsersTests.GetAsync(server, "/api/users", await Signed.ReadAsync(won))).EnumerateArray());
-        foreach (var answer in answers) answer.Dispose();
+        foreach (var answer in answers)
+        {
+            answer.Dispose();
+        }
     }
 
     [Fact]
@@ -71,13 +155,35 @@ public sealed partial class SetupTests
     {
         using var data = new TestFolder();
         string first;
-        await using (var server = await TestServer.StartAsync(data: data.Path, password: null)) (_, first) = LinkIn(await server.Said.NextAsync());
+        await using (var server = await TestServer.StartAsync(data: data.Path, password: null))
+        {
+            (_, first) = LinkIn(await server.Said.NextAsync());
+        }
+
         await using (var again = await TestServer.StartAsync(data: data.Path, password: null))
         {
             var (_, second) = LinkIn(await again.Said.NextAsync());
-            using var old = await again.SendAsync(HttpMethod.Post, "/api/setup/admin", new { token = first, user = "mira", password = Chosen });
+            using var old = await again.SendAsync(
+                HttpMethod.Post,
+                "/api/setup/admin",
+                new
+                {
+                    token = first,
+                    user = "mira",
+                    password = Chosen,
+                }
+            );
             await Problem.Is(HttpStatusCode.Forbidden, "SETUP_TOKEN", old);
-            using var made = await again.SendAsync(HttpMethod.Post, "/api/setup/admin", new { token = second, user = "mira", password = Chosen });
+            using var made = await again.SendAsync(
+                HttpMethod.Post,
+                "/api/setup/admin",
+                new
+                {
+                    token = second,
+                    user = "mira",
+                    password = Chosen,
+                }
+            );
             Assert.Equal(HttpStatusCode.OK, made.StatusCode);
         }
 
@@ -93,7 +199,16 @@ public sealed partial class SetupTests
         await File.WriteAllTextAsync(data.File("jarvis.db"), new string('x', 8192), Stop);
         await using var server = await TestServer.StartAsync(data: data.Path, password: null);
         Assert.DoesNotMatch(Link, await server.Said.NextAsync());
-        using var early = await server.SendAsync(HttpMethod.Post, "/api/setup/admin", new { token = "x", user = "mira", password = Chosen });
+        using var early = await server.SendAsync(
+            HttpMethod.Post,
+            "/api/setup/admin",
+            new
+            {
+                token = "x",
+                user = "mira",
+                password = Chosen,
+            }
+        );
         await Problem.Is(HttpStatusCode.ServiceUnavailable, "DATABASE_UNAVAILABLE", early);
 
         File.Delete(data.File("jarvis.db"));
@@ -104,7 +219,16 @@ public sealed partial class SetupTests
         }
 
         var (_, token) = LinkIn(await server.Said.NextAsync());
-        using var made = await server.SendAsync(HttpMethod.Post, "/api/setup/admin", new { token, user = "mira", password = Chosen });
+        using var made = await server.SendAsync(
+            HttpMethod.Post,
+            "/api/setup/admin",
+            new
+            {
+                token,
+                user = "mira",
+                password = Chosen,
+            }
+        );
         Assert.Equal(HttpStatusCode.OK, made.StatusCode);
     }
 
@@ -115,7 +239,16 @@ public sealed partial class SetupTests
         Assert.False((await StateAsync(server, null)).NeedsAdmin);
         await server.SignInAsync();
         Assert.True(server.Said.IsEmpty);
-        using var tried = await server.SendAsync(HttpMethod.Post, "/api/setup/admin", new { token = "x", user = "eve", password = Chosen });
+        using var tried = await server.SendAsync(
+            HttpMethod.Post,
+            "/api/setup/admin",
+            new
+            {
+                token = "x",
+                user = "eve",
+                password = Chosen,
+            }
+        );
         await Problem.Is(HttpStatusCode.Conflict, "SETUP_DONE", tried);
     }
 
@@ -127,9 +260,16 @@ public sealed partial class SetupTests
         var state = await UsersTests.GetAsync(server, "/api/setup", admin);
         Assert.Equal(
             ["admin done", "cluster", "autonomy", "assistant", "keyword"],
-            state.GetProperty("steps").EnumerateArray().Select(s => s.GetProperty("id").GetString() + (s.GetProperty("done").GetBoolean() ? " done" : "")));
+            state
+                .GetProperty("steps")
+                .EnumerateArray()
+                .Select(s => s.GetProperty("id").GetString() + (s.GetProperty("done").GetBoolean() ? " done" : ""))
+        );
         await server.AddAccountAsync("somebody", Server.Auth.Role.Operator, "some password");
-        Assert.Equal((false, false, 0), await StateAsync(server, await server.SignInAsync("somebody", "some password")));
+        Assert.Equal(
+            (false, false, 0),
+            await StateAsync(server, await server.SignInAsync("somebody", "some password"))
+        );
     }
 
     [Fact]
@@ -164,9 +304,16 @@ public sealed partial class SetupTests
     public async Task It_is_not_offered_where_account_and_cluster_were_configured()
     {
         using var folder = new TestFolder();
-        await File.WriteAllTextAsync(folder.File("token"), "jarvis@pve!watch=11111111-1111-1111-1111-111111111111", Stop);
-        await using var server = await TestServer.StartAsync(
-            [("Clusters:0:Key", "lab"), ("Clusters:0:Endpoints:0", "https://127.0.0.1:1"), ("Clusters:0:TokenFile", folder.File("token"))]);
+        await File.WriteAllTextAsync(
+            folder.File("token"),
+            "jarvis@pve!watch=11111111-1111-1111-1111-111111111111",
+            Stop
+        );
+        await using var server = await TestServer.StartAsync([
+            ("Clusters:0:Key", "lab"),
+            ("Clusters:0:Endpoints:0", "https://127.0.0.1:1"),
+            ("Clusters:0:TokenFile", folder.File("token")),
+        ]);
         Assert.Equal((false, false, 5), await StateAsync(server, await server.SignInAsync()));
     }
 
@@ -190,7 +337,11 @@ public sealed partial class SetupTests
         using var answer = await server.SendAsync(HttpMethod.Get, "/api/setup", signed?.Access);
         Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
         var state = await answer.Content.ReadFromJsonAsync<JsonElement>(Stop);
-        return (state.GetProperty("needsAdmin").GetBoolean(), state.GetProperty("offered").GetBoolean(), state.GetProperty("steps").GetArrayLength());
+        return (
+            state.GetProperty("needsAdmin").GetBoolean(),
+            state.GetProperty("offered").GetBoolean(),
+            state.GetProperty("steps").GetArrayLength()
+        );
     }
 
     [GeneratedRegex("(?<address>https?://[^/]+)/setup#(?<token>[A-Za-z0-9_-]+)")]

@@ -21,8 +21,17 @@ public sealed class BrokerTests
     {
         await using var broker = await Mosquitto.StartAsync();
         // By the real time, for the broker lives by that.
-        await using var rig = await CameraRig.StartAsync(clock: TimeProvider.System, place: broker.Place, adjust: builder => builder.Services.Replace(ServiceDescriptor.Singleton(TimeProvider.System)));
-        await rig.AskAsync(HttpMethod.Put, $"{CameraRig.Settings}/rules", new { pauseMinutes = 0 }, System.Net.HttpStatusCode.NoContent);
+        await using var rig = await CameraRig.StartAsync(
+            clock: TimeProvider.System,
+            place: broker.Place,
+            adjust: builder => builder.Services.Replace(ServiceDescriptor.Singleton(TimeProvider.System))
+        );
+        await rig.AskAsync(
+            HttpMethod.Put,
+            $"{CameraRig.Settings}/rules",
+            new { pauseMinutes = 0 },
+            System.Net.HttpStatusCode.NoContent
+        );
         Dictionary<string, (DateTimeOffset At, bool Said)> came = [];
         using var over = CancellationTokenSource.CreateLinkedTokenSource(Stop);
         var stream = SpeakAsync(rig, broker, came, over.Token);
@@ -31,7 +40,11 @@ public sealed class BrokerTests
         {
             await ToldAsync(rig, true);
             var from = TimeProvider.System.GetUtcNow();
-            for (var some = came.Count + 15; came.Count < some;) await Task.Delay(TimeSpan.FromMilliseconds(50), TimeProvider.System, Stop);
+            for (var some = came.Count + 15; came.Count < some; )
+            {
+                await Task.Delay(TimeSpan.FromMilliseconds(50), TimeProvider.System, Stop);
+            }
+
             listened.Add((from, TimeProvider.System.GetUtcNow()));
             await broker.KillAsync();
             await ToldAsync(rig, false);
@@ -46,18 +59,35 @@ public sealed class BrokerTests
         var (told, began) = (await rig.HappenedAsync("camera.person"), TimeProvider.System.GetTimestamp());
         while (told.Count < came.Count)
         {
-            Assert.True(TimeProvider.System.GetElapsedTime(began) < TimeSpan.FromSeconds(60), $"Nobody was told of {string.Join(", ", came.Keys.Except(told.Select(t => t.What.Correlation)))}");
+            Assert.True(
+                TimeProvider.System.GetElapsedTime(began) < TimeSpan.FromSeconds(60),
+                $"Nobody was told of {string.Join(", ", came.Keys.Except(told.Select(t => t.What.Correlation)))}"
+            );
             await Task.Delay(TimeSpan.FromMilliseconds(200), TimeProvider.System, Stop);
             told = await rig.HappenedAsync("camera.person");
         }
 
         Assert.Equal(came.Keys.Order(), told.Select(t => t.What.Correlation).Order());
-        List<double> Late(bool said) => [.. told.Where(t => came[t.What.Correlation!].Said == said).Select(t => (t.At - came[t.What.Correlation!].At).TotalSeconds).Order()];
+        List<double> Late(bool said) =>
+            [
+                .. told.Where(t => came[t.What.Correlation!].Said == said)
+                    .Select(t => (t.At - came[t.What.Correlation!].At).TotalSeconds)
+                    .Order(),
+            ];
         var (heard, late) = (Late(said: true), Late(said: false));
-        TestContext.Current.TestOutputHelper?.WriteLine($"{heard.Count} visitors of whom the broker heard, told of after {heard[heard.Count / 2]:0.00} s in the middle, {heard[^1]:0.00} s at most");
-        TestContext.Current.TestOutputHelper?.WriteLine($"{late.Count} while it was down, told of after {late[late.Count / 2]:0.00} s in the middle, {late[^1]:0.00} s at most");
+        TestContext.Current.TestOutputHelper?.WriteLine(
+            $"{heard.Count} visitors of whom the broker heard, told of after {heard[heard.Count / 2]:0.00} s in the middle, {heard[^1]:0.00} s at most"
+        );
+        TestContext.Current.TestOutputHelper?.WriteLine(
+            $"{late.Count} while it was down, told of after {late[late.Count / 2]:0.00} s in the middle, {late[^1]:0.00} s at most"
+        );
         // Of those who come while the server listens there it tells at once.
-        var atOnce = told.Where(t => came[t.What.Correlation!].At is var at && listened.Exists(l => l.From <= at && at <= l.To)).Select(t => (t.At - came[t.What.Correlation!].At).TotalSeconds).Order().ToList();
+        var atOnce = told.Where(t =>
+                came[t.What.Correlation!].At is var at && listened.Exists(l => l.From <= at && at <= l.To)
+            )
+            .Select(t => (t.At - came[t.What.Correlation!].At).TotalSeconds)
+            .Order()
+            .ToList();
         Assert.True(atOnce[atOnce.Count / 2] < 1, $"{atOnce[atOnce.Count / 2]:0.00} s");
         // Frigate is asked every five seconds: nobody waits for the second question after they came, whatever a busy machine adds.
         Assert.True(Math.Max(heard[^1], late[^1]) < 10, $"{heard[^1]:0.0} s, {late[^1]:0.0} s");
@@ -69,8 +99,16 @@ public sealed class BrokerTests
         using var silent = new TcpListener(IPAddress.Loopback, 0);
         silent.Start();
 
-        var refused = await Assert.ThrowsAsync<NvrException>(
-            () => BrokerLine.OpenAsync(new(new($"mqtt://{silent.LocalEndpoint}"), null, null, "frigate"), null, _ => Task.CompletedTask, Stop).WaitAsync(TimeSpan.FromSeconds(90), TimeProvider.System, Stop));
+        var refused = await Assert.ThrowsAsync<NvrException>(() =>
+            BrokerLine
+                .OpenAsync(
+                    new(new($"mqtt://{silent.LocalEndpoint}"), null, null, "frigate"),
+                    null,
+                    _ => Task.CompletedTask,
+                    Stop
+                )
+                .WaitAsync(TimeSpan.FromSeconds(90), TimeProvider.System, Stop)
+        );
 
         Assert.Contains("did not answer in time", refused.Message, StringComparison.Ordinal);
     }
@@ -85,7 +123,12 @@ public sealed class BrokerTests
         await rig.PassAsync(TimeSpan.FromSeconds(20));
         Assert.False((await rig.AskAsync("/api/cameras")).GetProperty("told").GetBoolean());
 
-        await rig.UntilAsync(async () => $"{(await rig.AskAsync(CameraRig.Settings)).GetProperty("brokerTrouble")}".StartsWith("Connected", StringComparison.Ordinal));
+        await rig.UntilAsync(async () =>
+            $"{(await rig.AskAsync(CameraRig.Settings)).GetProperty("brokerTrouble")}".StartsWith(
+                "Connected",
+                StringComparison.Ordinal
+            )
+        );
         await before.PublishStringAsync("frigate/stats", "{}", cancellationToken: Stop);
         // The clock stands still until it is told, so that Frigate is asked for the last time after that.
         await ToldAsync(rig, true, TimeSpan.Zero);
@@ -113,24 +156,63 @@ public sealed class BrokerTests
             await frigate.PublishStringAsync("frigate/stats", "{}", cancellationToken: Stop);
             return (await rig.AskAsync("/api/cameras")).GetProperty("told").GetBoolean();
         });
-        string[] nonsense = ["", "{", "[]", "null", "\u0000\u0001", "{\"after\":7}", "{\"after\":{\"id\":{}}}", "{\"type\":\"face\",\"id\":null}", new('x', 500_000), string.Concat(Enumerable.Repeat("[", 5_000))];
+        string[] nonsense =
+        [
+            "",
+            "{",
+            "[]",
+            "null",
+            "\u0000\u0001",
+            "{\"after\":7}",
+            "{\"after\":{\"id\":{}}}",
+            "{\"type\":\"face\",\"id\":null}",
+            new('x', 500_000),
+            string.Concat(Enumerable.Repeat("[", 5_000)),
+        ];
 
         for (var i = 0; i < 10_000; i++)
         {
-            if (i % 1_000 == 0) foreach (var topic in new[] { "events", "tracked_object_update", "available" }) await frigate.PublishStringAsync($"frigate/{topic}", nonsense[i / 1_000], cancellationToken: Stop);
-            await frigate.PublishStringAsync("frigate/events", Told($"{i}.5-burst", i % 10 == 9 ? $"door{i}" : "front_door", null, rig.Server.Time.GetUtcNow()), cancellationToken: Stop);
+            if (i % 1_000 == 0)
+            {
+                foreach (var topic in new[] { "events", "tracked_object_update", "available" })
+                {
+                    await frigate.PublishStringAsync($"frigate/{topic}", nonsense[i / 1_000], cancellationToken: Stop);
+                }
+            }
+
+            await frigate.PublishStringAsync(
+                "frigate/events",
+                Told($"{i}.5-burst", i % 10 == 9 ? $"door{i}" : "front_door", null, rig.Server.Time.GetUtcNow()),
+                cancellationToken: Stop
+            );
         }
 
-        await frigate.PublishStringAsync("frigate/events", Told("1.5-last", "driveway", "Anna", rig.Server.Time.GetUtcNow()), cancellationToken: Stop);
+        await frigate.PublishStringAsync(
+            "frigate/events",
+            Told("1.5-last", "driveway", "Anna", rig.Server.Time.GetUtcNow()),
+            cancellationToken: Stop
+        );
         await rig.UntilAsync(async () => (await rig.HappenedAsync("camera.person")).Count >= 2);
         await rig.PassAsync(TimeSpan.FromSeconds(10));
 
-        Assert.Equal(["driveway", "front_door"], (await rig.HappenedAsync("camera.person")).Select(t => t.What.Data!.Value.GetProperty("camera").GetString()).Order());
-        Assert.DoesNotContain(rig.Server.Log.All, l => l.Contains("Watching the cameras failed", StringComparison.Ordinal));
+        Assert.Equal(
+            ["driveway", "front_door"],
+            (await rig.HappenedAsync("camera.person"))
+                .Select(t => t.What.Data!.Value.GetProperty("camera").GetString())
+                .Order()
+        );
+        Assert.DoesNotContain(rig.Server.Log.All, l =>
+            l.Contains("Watching the cameras failed", StringComparison.Ordinal)
+        );
     }
 
     /// <summary>Somebody comes by several times a second, and Frigate tells it as it does: what it cannot send is lost.</summary>
-    private static async Task SpeakAsync(CameraRig rig, Mosquitto broker, Dictionary<string, (DateTimeOffset At, bool Said)> came, CancellationToken cancellationToken)
+    private static async Task SpeakAsync(
+        CameraRig rig,
+        Mosquitto broker,
+        Dictionary<string, (DateTimeOffset At, bool Said)> came,
+        CancellationToken cancellationToken
+    )
     {
         IMqttClient? client = null;
         for (var number = 0; !cancellationToken.IsCancellationRequested; number++)
@@ -144,18 +226,34 @@ public sealed class BrokerTests
                 {
                     client?.Dispose();
                     client = await broker.ConnectAsync();
-                    await client.PublishStringAsync("frigate/available", "online", retain: true, cancellationToken: cancellationToken);
+                    await client.PublishStringAsync(
+                        "frigate/available",
+                        "online",
+                        retain: true,
+                        cancellationToken: cancellationToken
+                    );
                 }
 
-                await client.PublishStringAsync("frigate/events", Told(id, "front_door", who, now), cancellationToken: cancellationToken);
+                await client.PublishStringAsync(
+                    "frigate/events",
+                    Told(id, "front_door", who, now),
+                    cancellationToken: cancellationToken
+                );
                 came[id] = (now, true);
             }
-            catch (Exception e) when (e is MqttCommunicationException or MqttClientNotConnectedException or MqttClientDisconnectedException or IOException)
+            catch (Exception e)
+                when (e
+                        is MqttCommunicationException
+                            or MqttClientNotConnectedException
+                            or MqttClientDisconnectedException
+                            or IOException
+                )
             {
                 // The broker is down.
             }
 
-            await Task.Delay(TimeSpan.FromMilliseconds(150), TimeProvider.System, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await Task.Delay(TimeSpan.FromMilliseconds(150), TimeProvider.System, cancellationToken)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
 
         client?.Dispose();
@@ -165,10 +263,24 @@ public sealed class BrokerTests
     {
         var seen = new JsonObject
         {
-            ["id"] = id, ["camera"] = camera, ["label"] = "person", ["sub_label"] = name is null ? null : new JsonArray(name, 0.93), ["top_score"] = 0.9, ["false_positive"] = false,
-            ["start_time"] = at.ToUnixTimeMilliseconds() / 1000.0, ["end_time"] = null, ["entered_zones"] = new JsonArray(), ["has_snapshot"] = true, ["has_clip"] = false,
+            ["id"] = id,
+            ["camera"] = camera,
+            ["label"] = "person",
+            ["sub_label"] = name is null ? null : new JsonArray(name, 0.93),
+            ["top_score"] = 0.9,
+            ["false_positive"] = false,
+            ["start_time"] = at.ToUnixTimeMilliseconds() / 1000.0,
+            ["end_time"] = null,
+            ["entered_zones"] = new JsonArray(),
+            ["has_snapshot"] = true,
+            ["has_clip"] = false,
         };
-        return new JsonObject { ["type"] = "new", ["before"] = seen.DeepClone(), ["after"] = seen }.ToJsonString(JsonSerializerOptions.Web);
+        return new JsonObject
+        {
+            ["type"] = "new",
+            ["before"] = seen.DeepClone(),
+            ["after"] = seen,
+        }.ToJsonString(JsonSerializerOptions.Web);
     }
 
     private static async Task ToldAsync(CameraRig rig, bool told, TimeSpan? pass = null)
@@ -176,7 +288,10 @@ public sealed class BrokerTests
         var began = TimeProvider.System.GetTimestamp();
         while ((await rig.AskAsync("/api/cameras")).GetProperty("told").GetBoolean() != told)
         {
-            Assert.True(TimeProvider.System.GetElapsedTime(began) < TimeSpan.FromSeconds(90), $"It never came to that: {await rig.AskAsync(CameraRig.Settings)}");
+            Assert.True(
+                TimeProvider.System.GetElapsedTime(began) < TimeSpan.FromSeconds(90),
+                $"It never came to that: {await rig.AskAsync(CameraRig.Settings)}"
+            );
             rig.Server.Time.Advance(pass ?? TimeSpan.FromMilliseconds(200));
             await Task.Delay(TimeSpan.FromMilliseconds(50), TimeProvider.System, Stop);
         }

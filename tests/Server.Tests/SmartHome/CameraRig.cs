@@ -30,32 +30,56 @@ internal sealed class CameraRig : IAsyncDisposable
     /// <param name="data">A data folder that outlives the server; its own when null.</param>
     /// <param name="settings">Of the server, as on the command line.</param>
     public static async Task<CameraRig> StartAsync(
-        NvrOptions? options = null, TimeProvider? clock = null, object? place = null, Action<WebApplicationBuilder>? adjust = null, string? data = null, (string Key, string Value)[]? settings = null)
+        NvrOptions? options = null,
+        TimeProvider? clock = null,
+        object? place = null,
+        Action<WebApplicationBuilder>? adjust = null,
+        string? data = null,
+        (string Key, string Value)[]? settings = null
+    )
     {
         var time = new FakeTimeProvider(new(2026, 6, 1, 12, 0, 0, TimeSpan.Zero));
         var nvr = await NvrHost.StartAsync(options ?? new() { Deserted = true }, clock ?? time, Stop);
-        var rig = new CameraRig { Server = await TestServer.StartAsync(settings, data: data, time: time, adjust: adjust), Nvr = nvr };
+        var rig = new CameraRig
+        {
+            Server = await TestServer.StartAsync(settings, data: data, time: time, adjust: adjust),
+            Nvr = nvr,
+        };
         var request = JsonSerializer.SerializeToNode(place ?? new { })!.AsObject();
         request["address"] = nvr.Address.ToString();
         await rig.AskAsync(HttpMethod.Put, $"{Settings}/nvr", request, HttpStatusCode.NoContent);
-        await rig.UntilAsync(async () => (await rig.AskAsync("/api/cameras")).GetProperty("cameras").GetArrayLength() == 4);
+        await rig.UntilAsync(async () =>
+            (await rig.AskAsync("/api/cameras")).GetProperty("cameras").GetArrayLength() == 4
+        );
         return rig;
     }
 
     public Task<JsonElement> AskAsync(string path) => AskAsync(HttpMethod.Get, path);
 
-    public async Task<JsonElement> AskAsync(HttpMethod method, string path, object? body = null, HttpStatusCode status = HttpStatusCode.OK)
+    public async Task<JsonElement> AskAsync(
+        HttpMethod method,
+        string path,
+        object? body = null,
+        HttpStatusCode status = HttpStatusCode.OK
+    )
     {
-        using var answer = body is null ? await Server.SendAsync(method, path, await BearerAsync()) : await Server.SendAsync(method, path, body, await BearerAsync());
+        using var answer = body is null
+            ? await Server.SendAsync(method, path, await BearerAsync())
+            : await Server.SendAsync(method, path, body, await BearerAsync());
         var text = await answer.Content.ReadAsStringAsync(Stop);
-        Assert.True(status == answer.StatusCode, $"{method} {path}: {answer.StatusCode} {text} {string.Concat(Server.Log.All.Where(l => l.StartsWith("Error", StringComparison.Ordinal)))}");
+        Assert.True(
+            status == answer.StatusCode,
+            $"{method} {path}: {answer.StatusCode} {text} {string.Concat(Server.Log.All.Where(l => l.StartsWith("Error", StringComparison.Ordinal)))}"
+        );
         return text.Length == 0 ? default : JsonElement.Parse(text);
     }
 
     /// <summary>What was written down of this type, the oldest first.</summary>
     public async Task<IReadOnlyList<EventRow>> HappenedAsync(string type)
     {
-        var page = await Server.Services.GetRequiredService<EventLog>().ReadAsync(new() { Type = type, Limit = EventQuery.MaxLimit }, Stop);
+        var page = await Server
+            .Services.GetRequiredService<EventLog>()
+            .ReadAsync(new() { Type = type, Limit = EventQuery.MaxLimit }, Stop);
         return [.. page.Items.Reverse()];
     }
 
@@ -84,7 +108,11 @@ internal sealed class CameraRig : IAsyncDisposable
     /// <summary>Hours pass in a test, and sessions with them.</summary>
     public async Task<string> BearerAsync()
     {
-        if (_bearer is null || Server.Time.GetUtcNow() - _signed > TimeSpan.FromMinutes(5)) (_bearer, _signed) = ((await Server.SignInAsync()).Access, Server.Time.GetUtcNow());
+        if (_bearer is null || Server.Time.GetUtcNow() - _signed > TimeSpan.FromMinutes(5))
+        {
+            (_bearer, _signed) = ((await Server.SignInAsync()).Access, Server.Time.GetUtcNow());
+        }
+
         return _bearer;
     }
 

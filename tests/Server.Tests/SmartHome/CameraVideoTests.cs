@@ -23,12 +23,16 @@ public sealed class CameraVideoTests
     [Fact]
     public async Task Twenty_who_watch_a_video_cost_one_stream_and_no_memory_and_it_ends_with_the_last()
     {
-        await using var rig = await CameraRig.StartAsync(clock: new ScaledTimeProvider(TimeProvider.System.GetUtcNow(), 4));
+        await using var rig = await CameraRig.StartAsync(
+            clock: new ScaledTimeProvider(TimeProvider.System.GetUtcNow(), 4)
+        );
         var (path, bearer) = (await VideoOfAsync(rig, "front_door"), await rig.BearerAsync());
         using var http = rig.Server.NewClient();
         // One of them reads nothing of it.
         using var slow = await VideoViewer.OpenAsync(http, path!, bearer);
-        var viewers = await Task.WhenAll(Enumerable.Range(0, 20).Select(_ => VideoViewer.OpenAsync(http, path!, bearer)));
+        var viewers = await Task.WhenAll(
+            Enumerable.Range(0, 20).Select(_ => VideoViewer.OpenAsync(http, path!, bearer))
+        );
 
         // Past a keyframe, the largest of pictures.
         var last = await Task.WhenAll(viewers.Select(v => v.WatchAsync(60)));
@@ -58,7 +62,11 @@ public sealed class CameraVideoTests
         video.Add(Picture(0));
         var (number, _) = Assert.NotNull(await video.NextAsync(null, Stop));
         var before = GC.GetTotalMemory(forceFullCollection: true);
-        for (var i = 1; i < 2_005; i++) video.Add(Picture(i));
+        for (var i = 1; i < 2_005; i++)
+        {
+            video.Add(Picture(i));
+        }
+
         var after = GC.GetTotalMemory(forceFullCollection: true);
 
         Assert.True(after - before < 12 * 1024 * 1024, $"{after - before:N0} bytes of 200 000 000 are kept.");
@@ -88,7 +96,17 @@ public sealed class CameraVideoTests
     public async Task A_video_that_breaks_off_ends_and_begins_anew_for_who_asks_again(string version)
     {
         var account = new { user = "admin", password = "a secret of frigate" };
-        await using var rig = await CameraRig.StartAsync(new() { Deserted = true, Version = version, User = account.user, Password = account.password }, TimeProvider.System, account);
+        await using var rig = await CameraRig.StartAsync(
+            new()
+            {
+                Deserted = true,
+                Version = version,
+                User = account.user,
+                Password = account.password,
+            },
+            TimeProvider.System,
+            account
+        );
         var (path, bearer) = (await VideoOfAsync(rig, "driveway"), await rig.BearerAsync());
         using var viewer = await VideoViewer.OpenAsync(rig.Server.Http, path!, bearer);
         await viewer.WatchAsync(2);
@@ -116,31 +134,79 @@ public sealed class CameraVideoTests
         builder.WebHost.UseUrls("http://127.0.0.1:0");
         await using var frigate = builder.Build();
         frigate.UseWebSockets();
-        frigate.MapGet("/api/config", () => Results.Text(
-            """{"cameras":{"door":{"live":{"streams":{"Main":"door_main"}}},"yard":{"live":{"stream_name":"yard"}},"attic":{}},"go2rtc":{"streams":{"door_main":[],"yard":[]}}}""", "application/json"));
+        frigate.MapGet("/api/config", () =>
+            Results.Text(
+                """{"cameras":{"door":{"live":{"streams":{"Main":"door_main"}}},"yard":{"live":{"stream_name":"yard"}},"attic":{}},"go2rtc":{"streams":{"door_main":[],"yard":[]}}}""",
+                "application/json"
+            )
+        );
         frigate.MapGet("/api/stats", () => Results.Text("{\"cameras\":{}}", "application/json"));
         frigate.MapGet("/live/mse/api/ws", async (string src, HttpContext http) =>
         {
             using var socket = await http.WebSockets.AcceptWebSocketAsync();
             var buffer = new byte[1_000];
-            while (await socket.ReceiveAsync(buffer.AsMemory(), http.RequestAborted) is { MessageType: WebSocketMessageType.Text } read)
+            while (
+                await socket.ReceiveAsync(buffer.AsMemory(), http.RequestAborted)
+                    is { MessageType: WebSocketMessageType.Text } read
+            )
             {
                 var codecs = JsonElement.Parse(buffer.AsSpan(0, read.Count)).GetProperty("value").GetString();
                 var has = src == "door_main" && codecs == "hvc1.1.6.L153.B0";
-                await socket.SendAsync(Encoding.UTF8.GetBytes(has ? """{"type":"mse","value":"video/mp4; codecs=\"hvc1.1.6.L153.B0\""}""" : """{"type":"error","value":"mse: streams: dial rtsp://admin:hunter2@10.0.0.9"}"""), WebSocketMessageType.Text, true, http.RequestAborted);
-                if (!has) continue;
-                await socket.SendAsync((byte[])[.. Box("ftyp"), .. Box("moov")], WebSocketMessageType.Binary, true, http.RequestAborted);
+                await socket.SendAsync(
+                    Encoding.UTF8.GetBytes(
+                        has
+                            ? """{"type":"mse","value":"video/mp4; codecs=\"hvc1.1.6.L153.B0\""}"""
+                            : """{"type":"error","value":"mse: streams: dial rtsp://admin:hunter2@10.0.0.9"}"""
+                    ),
+                    WebSocketMessageType.Text,
+                    true,
+                    http.RequestAborted
+                );
+                if (!has)
+                {
+                    continue;
+                }
+
+                await socket.SendAsync(
+                    (byte[])[.. Box("ftyp"), .. Box("moov")],
+                    WebSocketMessageType.Binary,
+                    true,
+                    http.RequestAborted
+                );
                 // What waited meanwhile comes at once, and then something that is no video.
-                await socket.SendAsync((byte[])[.. Fragment(1, 0x2000000), .. Fragment(2, 0x1010000)], WebSocketMessageType.Binary, true, http.RequestAborted);
-                await socket.SendAsync("Internal error"u8.ToArray(), WebSocketMessageType.Binary, true, http.RequestAborted);
+                await socket.SendAsync(
+                    (byte[])[.. Fragment(1, 0x2000000), .. Fragment(2, 0x1010000)],
+                    WebSocketMessageType.Binary,
+                    true,
+                    http.RequestAborted
+                );
+                await socket.SendAsync(
+                    "Internal error"u8.ToArray(),
+                    WebSocketMessageType.Binary,
+                    true,
+                    http.RequestAborted
+                );
             }
         });
         await frigate.StartAsync(Stop);
         await using var rig = await CameraRig.StartAsync();
-        await rig.AskAsync(HttpMethod.Put, $"{CameraRig.Settings}/nvr", new { address = frigate.Urls.Single() }, HttpStatusCode.NoContent);
-        await rig.UntilAsync(async () => (await rig.AskAsync("/api/cameras")).GetProperty("cameras").GetArrayLength() == 3);
+        await rig.AskAsync(
+            HttpMethod.Put,
+            $"{CameraRig.Settings}/nvr",
+            new { address = frigate.Urls.Single() },
+            HttpStatusCode.NoContent
+        );
+        await rig.UntilAsync(async () =>
+            (await rig.AskAsync("/api/cameras")).GetProperty("cameras").GetArrayLength() == 3
+        );
 
-        using (var viewer = await VideoViewer.OpenAsync(rig.Server.Http, (await VideoOfAsync(rig, "door"))!, await rig.BearerAsync()))
+        using (
+            var viewer = await VideoViewer.OpenAsync(
+                rig.Server.Http,
+                (await VideoOfAsync(rig, "door"))!,
+                await rig.BearerAsync()
+            )
+        )
         {
             Assert.Equal("video/mp4; codecs=\"hvc1.1.6.L153.B0\"", viewer.ContentType);
             await viewer.WatchAsync(2);
@@ -150,11 +216,19 @@ public sealed class CameraVideoTests
         Assert.Null(await VideoOfAsync(rig, "attic"));
         foreach (var kind in new[] { "mp4", "m3u8" })
         {
-            var missing = await rig.AskAsync(HttpMethod.Get, $"/api/cameras/attic/live.{kind}", status: HttpStatusCode.NotFound);
+            var missing = await rig.AskAsync(
+                HttpMethod.Get,
+                $"/api/cameras/attic/live.{kind}",
+                status: HttpStatusCode.NotFound
+            );
             Assert.Equal("go2rtc has no video of this camera.", missing.GetProperty("detail").GetString());
         }
 
-        var refused = await rig.AskAsync(HttpMethod.Get, (await VideoOfAsync(rig, "yard"))!, status: HttpStatusCode.NotFound);
+        var refused = await rig.AskAsync(
+            HttpMethod.Get,
+            (await VideoOfAsync(rig, "yard"))!,
+            status: HttpStatusCode.NotFound
+        );
         Assert.DoesNotContain("hunter2", $"{refused}{string.Concat(rig.Server.Log.All)}", StringComparison.Ordinal);
     }
 
@@ -162,18 +236,32 @@ public sealed class CameraVideoTests
     public void What_is_no_whole_video_is_refused_and_never_trips_the_server()
     {
         byte[] whole = [.. Init(90_000), .. Fragment(1, Keyframe), .. Fragment(2, 0x1010000)];
-        Assert.Equal([(true, false), (false, true), (false, false)], FragmentedMp4.Split(whole).Select(s => (s.IsInit, s.IsKeyframe)));
+        Assert.Equal(
+            [(true, false), (false, true), (false, false)],
+            FragmentedMp4.Split(whole).Select(s => (s.IsInit, s.IsKeyframe))
+        );
         var random = new Random(7);
         var refused = 0;
         for (var i = 0; i < 20_000; i++)
         {
             var broken = whole.AsSpan(0, i < whole.Length ? i : whole.Length).ToArray();
-            for (var changes = i < whole.Length ? 0 : random.Next(1, 4); changes > 0; changes--) broken[random.Next(broken.Length)] = (byte)random.Next(256);
+            for (var changes = i < whole.Length ? 0 : random.Next(1, 4); changes > 0; changes--)
+            {
+                broken[random.Next(broken.Length)] = (byte)random.Next(256);
+            }
+
             try
             {
                 var parts = FragmentedMp4.Split(broken);
                 Assert.Equal(broken, parts.SelectMany(s => s.Bytes.ToArray()));
-                foreach (var part in parts) Assert.True(part.IsInit ? FragmentedMp4.ScaleOf(part.Bytes.Span) > 0 : FragmentedMp4.StartOf(part.Bytes.Span) is var _);
+                foreach (var part in parts)
+                {
+                    Assert.True(
+                        part.IsInit
+                            ? FragmentedMp4.ScaleOf(part.Bytes.Span) > 0
+                            : FragmentedMp4.StartOf(part.Bytes.Span) is var _
+                    );
+                }
             }
             catch (InvalidDataException)
             {
@@ -185,5 +273,10 @@ public sealed class CameraVideoTests
     }
 
     private static async Task<string?> VideoOfAsync(CameraRig rig, string camera) =>
-        (await rig.AskAsync("/api/cameras")).GetProperty("cameras").EnumerateArray().Single(c => c.GetProperty("name").GetString() == camera).GetProperty("video").GetString();
+        (await rig.AskAsync("/api/cameras"))
+            .GetProperty("cameras")
+            .EnumerateArray()
+            .Single(c => c.GetProperty("name").GetString() == camera)
+            .GetProperty("video")
+            .GetString();
 }

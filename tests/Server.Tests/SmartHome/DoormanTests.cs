@@ -82,12 +82,24 @@ public sealed class DoormanTests
     [Fact]
     public void After_a_restart_people_are_told_of_who_came_meanwhile_and_of_nobody_twice()
     {
-        var (told, inTheQuiet, missed, old) = (Come(), Come(), Come("back_door"), Come("back_door") with { Start = _time.GetUtcNow().AddMinutes(-9) });
+        var (told, inTheQuiet, missed, old) = (
+            Come(),
+            Come(),
+            Come("back_door"),
+            Come("back_door") with
+            {
+                Start = _time.GetUtcNow().AddMinutes(-9),
+            }
+        );
         _door.Remember(new(told, null), told: true);
         Pass(360);
 
         _door.Learn([missed, inTheQuiet, told, old], _time.GetUtcNow().AddMinutes(-10), _rules);
-        foreach (var seen in new[] { told, inTheQuiet, missed }) _door.See(seen, _rules);
+        foreach (var seen in new[] { told, inTheQuiet, missed })
+        {
+            _door.See(seen, _rules);
+        }
+
         Pass(3);
 
         Assert.Equal([missed.Id], _door.Due(_rules).Select(a => a.Seen.Id));
@@ -104,7 +116,8 @@ public sealed class DoormanTests
     [InlineData("indoor_kitchen", false)]
     [InlineData("outdoor_pool", false)]
     [InlineData("central_hall", false)]
-    public void Entrances_are_the_cameras_whose_name_says_so_in_a_word(string camera, bool entrance) => Assert.Equal(entrance, new CameraRules().IsEntrance(camera));
+    public void Entrances_are_the_cameras_whose_name_says_so_in_a_word(string camera, bool entrance) =>
+        Assert.Equal(entrance, new CameraRules().IsEntrance(camera));
 
     [Fact]
     public void Where_faces_are_not_read_everybody_is_unknown()
@@ -115,7 +128,14 @@ public sealed class DoormanTests
         Assert.Null(Assert.Single(_door.Due(rules)).Who);
     }
 
-    private Sighting Come(string camera = "front_door") => new() { Id = $"{++_count}.5-abc", Camera = camera, Label = "person", Start = _time.GetUtcNow() };
+    private Sighting Come(string camera = "front_door") =>
+        new()
+        {
+            Id = $"{++_count}.5-abc",
+            Camera = camera,
+            Label = "person",
+            Start = _time.GetUtcNow(),
+        };
 
     /// <summary>Cameras at which somebody is told of who is seen and never recognised.</summary>
     private IEnumerable<string> Tell(Sighting seen, CameraRules? rules = null)

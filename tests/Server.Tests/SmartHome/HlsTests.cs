@@ -17,10 +17,16 @@ public sealed class HlsTests
     [Fact]
     public async Task Players_see_every_picture_share_the_one_stream_and_go_on_after_it_broke_off()
     {
-        await using var rig = await CameraRig.StartAsync(clock: new ScaledTimeProvider(TimeProvider.System.GetUtcNow(), 4));
+        await using var rig = await CameraRig.StartAsync(
+            clock: new ScaledTimeProvider(TimeProvider.System.GetUtcNow(), 4)
+        );
         var camera = (await rig.AskAsync("/api/cameras")).GetProperty("cameras")[0];
         var address = camera.GetProperty("playlist").GetString()!;
-        using var other = await VideoViewer.OpenAsync(rig.Server.Http, camera.GetProperty("video").GetString()!, await rig.BearerAsync());
+        using var other = await VideoViewer.OpenAsync(
+            rig.Server.Http,
+            camera.GetProperty("video").GetString()!,
+            await rig.BearerAsync()
+        );
         var list = (await Task.WhenAll(Enumerable.Range(0, 20).Select(_ => ListAsync(rig, address))))[0];
 
         uint? last = null;
@@ -47,18 +53,32 @@ public sealed class HlsTests
         Assert.Equal("ftyp"u8.ToArray(), (await BytesAsync(rig, init))[4..8]);
         var whole = await BytesAsync(rig, list.Segments[^1].Address);
         using var part = await GetAsync(rig, list.Segments[^1].Address, "bytes=100-1099");
-        Assert.Equal((HttpStatusCode.PartialContent, $"bytes 100-1099/{whole.Length}"), (part.StatusCode, $"{part.Content.Headers.ContentRange}"));
+        Assert.Equal(
+            (HttpStatusCode.PartialContent, $"bytes 100-1099/{whole.Length}"),
+            (part.StatusCode, $"{part.Content.Headers.ContentRange}")
+        );
         Assert.Equal(whole[100..1100], await part.Content.ReadAsByteArrayAsync(Stop));
         Assert.Equal((1, 1), (Assert.Single(rig.Nvr.Videos).Value, rig.Nvr.OpenVideos));
 
         rig.Server.Time.Advance(TimeSpan.FromSeconds(10));
         rig.Nvr.DropVideos();
         var after = await ListAsync(rig, address);
-        while (after.Init == init) after = await ListAsync(rig, address);
-        Assert.True(after.Segments[0].Number > list.Segments[^1].Number && after.Discontinuities > list.Discontinuities, $"{after} after {list}");
+        while (after.Init == init)
+        {
+            after = await ListAsync(rig, address);
+        }
+
+        Assert.True(
+            after.Segments[0].Number > list.Segments[^1].Number && after.Discontinuities > list.Discontinuities,
+            $"{after} after {list}"
+        );
         using var gone = await GetAsync(rig, list.Segments[^1].Address);
         Assert.Equal(HttpStatusCode.NotFound, gone.StatusCode);
-        Assert.Contains("the playlist names those that are", await gone.Content.ReadAsStringAsync(Stop), StringComparison.Ordinal);
+        Assert.Contains(
+            "the playlist names those that are",
+            await gone.Content.ReadAsStringAsync(Stop),
+            StringComparison.Ordinal
+        );
 
         Assert.Equal((2, 1), (Assert.Single(rig.Nvr.Videos).Value, rig.Nvr.OpenVideos));
         await rig.UntilAsync(() => Task.FromResult(rig.Nvr.OpenVideos == 0));
@@ -69,7 +89,11 @@ public sealed class HlsTests
     [InlineData(10, 20, 2)]
     [InlineData(25, 25, 3)]
     [InlineData(100, 100, 10)]
-    public async Task A_segment_has_whole_groups_of_pictures_and_two_seconds_at_least(int perKeyframe, int perSegment, int target)
+    public async Task A_segment_has_whole_groups_of_pictures_and_two_seconds_at_least(
+        int perKeyframe,
+        int perSegment,
+        int target
+    )
     {
         using var stream = new HlsStream(new FakeTimeProvider());
         await stream.ReadAsync(Video(3_001, perKeyframe));
@@ -109,13 +133,28 @@ public sealed class HlsTests
         await Assert.ThrowsAsync<InvalidDataException>(() => stream.ReadAsync(Video(100, 40, length: 350_000)));
     }
 
-    private static async IAsyncEnumerable<(string, VideoSegment)> Video(int pictures, int perKeyframe, int length = 3, int first = 0)
+    private static async IAsyncEnumerable<(string, VideoSegment)> Video(
+        int pictures,
+        int perKeyframe,
+        int length = 3,
+        int first = 0
+    )
     {
         yield return ("video/mp4", new(Init(PerSecond), IsInit: true, IsKeyframe: false));
         for (var i = 0; i < pictures; i++)
         {
-            yield return ("video/mp4", new(Fragment((uint)i, Keyframe, length), IsInit: false, IsKeyframe: i == 0 || i >= first && i % perKeyframe == 0));
-            if (i % 100 == 0) await Task.Yield();
+            yield return (
+                "video/mp4",
+                new(
+                    Fragment((uint)i, Keyframe, length),
+                    IsInit: false,
+                    IsKeyframe: i == 0 || i >= first && i % perKeyframe == 0
+                )
+            );
+            if (i % 100 == 0)
+            {
+                await Task.Yield();
+            }
         }
     }
 
@@ -133,7 +172,10 @@ public sealed class HlsTests
     private static async Task<byte[]> BytesAsync(CameraRig rig, string address)
     {
         using var answer = await GetAsync(rig, address);
-        Assert.Equal((HttpStatusCode.OK, "video/mp4"), (answer.StatusCode, answer.Content.Headers.ContentType?.MediaType));
+        Assert.Equal(
+            (HttpStatusCode.OK, "video/mp4"),
+            (answer.StatusCode, answer.Content.Headers.ContentType?.MediaType)
+        );
         return await answer.Content.ReadAsByteArrayAsync(Stop);
     }
 
@@ -141,7 +183,11 @@ public sealed class HlsTests
     private static async Task<HttpResponseMessage> GetAsync(CameraRig rig, string address, string? range = null)
     {
         using var request = new HttpRequestMessage(HttpMethod.Get, address);
-        if (range is not null) request.Headers.Add("Range", range);
+        if (range is not null)
+        {
+            request.Headers.Add("Range", range);
+        }
+
         return await rig.Server.Http.SendAsync(request, Stop);
     }
 }

@@ -18,12 +18,20 @@ internal sealed class HomeRig : IAsyncDisposable
 
     public HouseNow Now => Tools.Cluster.Server.Services.GetRequiredService<House>().Now;
 
-    public PresenceState? StateOf(string person) => Tools.Cluster.Server.Services.GetRequiredService<PresenceWatch>().People.FirstOrDefault(p => p.Name == person)?.State;
+    public PresenceState? StateOf(string person) =>
+        Tools
+            .Cluster.Server.Services.GetRequiredService<PresenceWatch>()
+            .People.FirstOrDefault(p => p.Name == person)
+            ?.State;
 
     public static async Task<HomeRig> StartAsync(HomeAssistantOptions? options = null)
     {
         var tools = await ToolRig.StartAsync();
-        var rig = new HomeRig { Tools = tools, House = await HomeAssistantHost.StartAsync(options ?? new(), tools.Cluster.Server.Time, ToolRig.Stop) };
+        var rig = new HomeRig
+        {
+            Tools = tools,
+            House = await HomeAssistantHost.StartAsync(options ?? new(), tools.Cluster.Server.Time, ToolRig.Stop),
+        };
         var (status, answer) = await rig.ConnectAsync(rig.House.Token);
         Assert.True(status is HttpStatusCode.OK, answer.ToString());
         await rig.SetAsync(new());
@@ -32,18 +40,34 @@ internal sealed class HomeRig : IAsyncDisposable
     }
 
     public Task<(HttpStatusCode Status, JsonElement Answer)> ConnectAsync(string token) =>
-        Tools.SendAsync(JsonSerializer.Serialize(new { address = House.Address, token }), path: "/api/home/connection", method: HttpMethod.Put);
+        Tools.SendAsync(
+            JsonSerializer.Serialize(new { address = House.Address, token }),
+            path: "/api/home/connection",
+            method: HttpMethod.Put
+        );
 
     /// <summary>Exposes what somebody would, with these settings beside it.</summary>
     public async Task SetAsync(HomeSettings settings)
     {
         settings.Entities = [.. HomeAssistantHost.Exposed.Select(e => new ExposedEntity(e.Id, e.Name))];
-        if (settings.Presence.People.Count == 0) settings.Presence.People = [.. HomeAssistantHost.People.Select(p => new Resident { Name = p.Name, Entity = p.Id })];
-        var (status, answer) = await Tools.SendAsync(JsonSerializer.Serialize(settings, HomeJson.Default.HomeSettings), path: "/api/home/settings", method: HttpMethod.Put);
+        if (settings.Presence.People.Count == 0)
+        {
+            settings.Presence.People =
+            [
+                .. HomeAssistantHost.People.Select(p => new Resident { Name = p.Name, Entity = p.Id }),
+            ];
+        }
+
+        var (status, answer) = await Tools.SendAsync(
+            JsonSerializer.Serialize(settings, HomeJson.Default.HomeSettings),
+            path: "/api/home/settings",
+            method: HttpMethod.Put
+        );
         Assert.True(status is HttpStatusCode.OK, answer.ToString());
     }
 
-    public async Task<JsonElement> ViewAsync() => (await Tools.SendAsync("", path: "/api/home", method: HttpMethod.Get)).Answer;
+    public async Task<JsonElement> ViewAsync() =>
+        (await Tools.SendAsync("", path: "/api/home", method: HttpMethod.Get)).Answer;
 
     /// <summary>Lets time pass until it is so.</summary>
     public async Task UntilAsync(Func<bool> isSo)

@@ -16,14 +16,26 @@ public sealed class HomeToolsTests
         var set = await rig.Tools.ReadAsync("set_thermostat", new { thermostat = "bedroom", temperature = 21 });
 
         Assert.Equal(21, set.GetProperty("target").GetDouble());
-        Assert.Equal(("21", "20.5"), (rig.House.AttributeOf("climate.bedroom", "temperature"), rig.House.AttributeOf("climate.hallway", "temperature")));
-        var (status, refused) = await rig.Tools.CallAsync("set_thermostat", new { thermostat = "bedroom", temperature = 27 });
+        Assert.Equal(
+            ("21", "20.5"),
+            (
+                rig.House.AttributeOf("climate.bedroom", "temperature"),
+                rig.House.AttributeOf("climate.hallway", "temperature")
+            )
+        );
+        var (status, refused) = await rig.Tools.CallAsync(
+            "set_thermostat",
+            new { thermostat = "bedroom", temperature = 27 }
+        );
         Assert.Equal(HttpStatusCode.Conflict, status);
         Assert.Contains("from 10 to 26 °C", refused.ToString(), StringComparison.Ordinal);
         await rig.Tools.DoAsync("set_thermostat", new { thermostat = "climate.bedroom", mode = "off" });
         Assert.Equal("off", rig.House.StateOf("climate.bedroom"));
         var all = await rig.Tools.ReadAsync("get_thermostat_status");
-        Assert.Equal(["heat", "off"], all.GetProperty("items").EnumerateArray().Select(t => t.GetProperty("mode").GetString()));
+        Assert.Equal(
+            ["heat", "off"],
+            all.GetProperty("items").EnumerateArray().Select(t => t.GetProperty("mode").GetString())
+        );
     }
 
     [Fact]
@@ -40,9 +52,18 @@ public sealed class HomeToolsTests
         var (_, decided) = await rig.Tools.DecideAsync(approval, new { decision = "approve" });
         await rig.Tools.EndAsync(decided);
         Assert.Equal(("unlocked", "locked"), (rig.House.StateOf("lock.front_door"), rig.House.StateOf("lock.garage")));
-        Assert.Equal("locked", (await rig.Tools.ReadAsync("lock_door", new { door = "front door" })).GetProperty("state").GetString());
+        Assert.Equal(
+            "locked",
+            (await rig.Tools.ReadAsync("lock_door", new { door = "front door" })).GetProperty("state").GetString()
+        );
         Assert.Equal("locked", rig.House.StateOf("lock.front_door"));
-        Assert.Equal(["locked", "locked"], (await rig.Tools.ReadAsync("get_lock_status")).GetProperty("items").EnumerateArray().Select(l => l.GetProperty("state").GetString()));
+        Assert.Equal(
+            ["locked", "locked"],
+            (await rig.Tools.ReadAsync("get_lock_status"))
+                .GetProperty("items")
+                .EnumerateArray()
+                .Select(l => l.GetProperty("state").GetString())
+        );
     }
 
     [Fact]
@@ -51,13 +72,22 @@ public sealed class HomeToolsTests
         await using var rig = await HomeRig.StartAsync();
         rig.House.Stick("lock.garage");
 
-        var (status, answer) = await rig.Tools.CallAsync("unlock_door", new { door = "garage" }, confirmed: true, follows: true);
+        var (status, answer) = await rig.Tools.CallAsync(
+            "unlock_door",
+            new { door = "garage" },
+            confirmed: true,
+            follows: true
+        );
         var begun = rig.Tools.Cluster.Server.Time.GetUtcNow();
         Assert.Equal(HttpStatusCode.OK, status);
         var ended = await rig.Tools.EndedAsync(answer, TimeSpan.FromMilliseconds(100));
 
         Assert.Equal("failed", ended.GetProperty("outcome").GetString());
-        Assert.Contains("Garage did not move within 10 s: it is still locked", ended.GetProperty("why").GetString(), StringComparison.Ordinal);
+        Assert.Contains(
+            "Garage did not move within 10 s: it is still locked",
+            ended.GetProperty("why").GetString(),
+            StringComparison.Ordinal
+        );
         Assert.True(rig.Tools.Cluster.Server.Time.GetUtcNow() - begun >= TimeSpan.FromSeconds(9));
     }
 
@@ -71,12 +101,21 @@ public sealed class HomeToolsTests
         rig.House.Stick("lock.garage");
 
         await rig.Tools.DoAsync("unlock_door", new { door = "front door" }, confirmed: true);
-        var (_, answer) = await rig.Tools.CallAsync("unlock_door", new { door = "garage" }, confirmed: true, follows: true);
+        var (_, answer) = await rig.Tools.CallAsync(
+            "unlock_door",
+            new { door = "garage" },
+            confirmed: true,
+            follows: true
+        );
         var ended = await rig.Tools.EndedAsync(answer, TimeSpan.FromMilliseconds(100));
 
         Assert.Equal("unlocked", rig.House.StateOf("lock.front_door"));
         Assert.True(ended.GetProperty("outcome").GetString() == "unknown", ended.ToString());
-        Assert.Contains("Garage was told to, and whether it did so is not known", ended.GetProperty("why").GetString(), StringComparison.Ordinal);
+        Assert.Contains(
+            "Garage was told to, and whether it did so is not known",
+            ended.GetProperty("why").GetString(),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -87,7 +126,10 @@ public sealed class HomeToolsTests
         rig.House.Set("lock.front_door", "jammed");
         await rig.UntilAsync(() => rig.Now.Entities["lock.front_door"].State == "jammed");
 
-        var (status, answer) = await rig.Tools.DecideAsync(waiting.GetProperty("approval"), new { decision = "approve" });
+        var (status, answer) = await rig.Tools.DecideAsync(
+            waiting.GetProperty("approval"),
+            new { decision = "approve" }
+        );
 
         Assert.Equal((HttpStatusCode.Conflict, "DENY_STATE"), (status, answer.GetProperty("code").GetString()));
         Assert.Equal("jammed", rig.House.StateOf("lock.front_door"));
@@ -99,16 +141,49 @@ public sealed class HomeToolsTests
     {
         await using var rig = await HomeRig.StartAsync();
 
-        Assert.Equal("on", (await rig.Tools.DoAsync("call_home_service", new { entity = "porch light", service = "turn_on" }, confirmed: true)).GetProperty("result").GetProperty("state").GetString());
+        Assert.Equal(
+            "on",
+            (
+                await rig.Tools.DoAsync(
+                    "call_home_service",
+                    new { entity = "porch light", service = "turn_on" },
+                    confirmed: true
+                )
+            )
+                .GetProperty("result")
+                .GetProperty("state")
+                .GetString()
+        );
         Assert.Equal("on", rig.House.StateOf("light.porch"));
-        Assert.Equal("Porch light", (await rig.Tools.ReadAsync("get_entity_state", new { entity = "light.porch" })).GetProperty("items")[0].GetProperty("attributes").GetProperty("friendly_name").GetString());
-        foreach (var (entity, service) in ((string, string)[])[("lock.front_door", "unlock"), ("switch.coffee_machine", "turn_on"), ("porch light", "turn_on/../../x")])
+        Assert.Equal(
+            "Porch light",
+            (await rig.Tools.ReadAsync("get_entity_state", new { entity = "light.porch" }))
+                .GetProperty("items")[0]
+                .GetProperty("attributes")
+                .GetProperty("friendly_name")
+                .GetString()
+        );
+        foreach (
+            var (entity, service) in ((string, string)[])
+                [
+                    ("lock.front_door", "unlock"),
+                    ("switch.coffee_machine", "turn_on"),
+                    ("porch light", "turn_on/../../x"),
+                ]
+        )
         {
-            var (status, refused) = await rig.Tools.CallAsync("call_home_service", new { entity, service }, confirmed: true);
+            var (status, refused) = await rig.Tools.CallAsync(
+                "call_home_service",
+                new { entity, service },
+                confirmed: true
+            );
             Assert.True((int)status is >= 400 and < 500, refused.ToString());
         }
 
-        Assert.Equal(("locked", "off"), (rig.House.StateOf("lock.front_door"), rig.House.StateOf("switch.coffee_machine")));
+        Assert.Equal(
+            ("locked", "off"),
+            (rig.House.StateOf("lock.front_door"), rig.House.StateOf("switch.coffee_machine"))
+        );
     }
 
     [Fact]
@@ -125,11 +200,20 @@ public sealed class HomeToolsTests
 
         var on = await EndAsync("turn_on");
         Assert.True(on.GetProperty("outcome").GetString() == "failed", on.ToString());
-        Assert.Contains("Porch light did not do it within 10 s: it is off", on.GetProperty("why").GetString(), StringComparison.Ordinal);
+        Assert.Contains(
+            "Porch light did not do it within 10 s: it is off",
+            on.GetProperty("why").GetString(),
+            StringComparison.Ordinal
+        );
 
         async Task<JsonElement> EndAsync(string service)
         {
-            var (_, answer) = await rig.Tools.CallAsync("call_home_service", new { entity = "porch light", service }, confirmed: true, follows: true);
+            var (_, answer) = await rig.Tools.CallAsync(
+                "call_home_service",
+                new { entity = "porch light", service },
+                confirmed: true,
+                follows: true
+            );
             return await rig.Tools.EndedAsync(answer, TimeSpan.FromMilliseconds(100));
         }
     }
@@ -141,14 +225,35 @@ public sealed class HomeToolsTests
 
         foreach (var (service, end) in ((string, string)[])[("close_cover", "closed"), ("open_cover", "open")])
         {
-            Assert.Equal(end, (await rig.Tools.DoAsync("call_home_service", new { entity = "living room blinds", service }, confirmed: true)).GetProperty("result").GetProperty("state").GetString());
+            Assert.Equal(
+                end,
+                (
+                    await rig.Tools.DoAsync(
+                        "call_home_service",
+                        new { entity = "living room blinds", service },
+                        confirmed: true
+                    )
+                )
+                    .GetProperty("result")
+                    .GetProperty("state")
+                    .GetString()
+            );
             Assert.Equal(end, rig.House.StateOf("cover.living_room"));
         }
 
         rig.House.Stick("cover.living_room");
-        var (_, answer) = await rig.Tools.CallAsync("call_home_service", new { entity = "living room blinds", service = "close_cover" }, confirmed: true, follows: true);
+        var (_, answer) = await rig.Tools.CallAsync(
+            "call_home_service",
+            new { entity = "living room blinds", service = "close_cover" },
+            confirmed: true,
+            follows: true
+        );
         var ended = await rig.Tools.EndedAsync(answer, TimeSpan.FromMilliseconds(100));
-        Assert.Contains("Living room blinds did not do it within 10 s: it is open", ended.GetProperty("why").GetString(), StringComparison.Ordinal);
+        Assert.Contains(
+            "Living room blinds did not do it within 10 s: it is open",
+            ended.GetProperty("why").GetString(),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -170,8 +275,13 @@ public sealed class HomeToolsTests
         async Task ConsentAsync(string words)
         {
             var asked = await ChatTests.AskAsync(rig.Tools, words);
-            var shown = await rig.Tools.Cluster.AskAsync($"/api/approvals/{Assert.Single(asked.GetProperty("approvals").EnumerateArray()).GetString()}");
-            var (_, decided) = await rig.Tools.DecideAsync(shown, new { decision = "approve", seen = shown.GetProperty("seen").GetString() });
+            var shown = await rig.Tools.Cluster.AskAsync(
+                $"/api/approvals/{Assert.Single(asked.GetProperty("approvals").EnumerateArray()).GetString()}"
+            );
+            var (_, decided) = await rig.Tools.DecideAsync(
+                shown,
+                new { decision = "approve", seen = shown.GetProperty("seen").GetString() }
+            );
             await rig.Tools.EndAsync(decided);
         }
     }
@@ -188,9 +298,21 @@ public sealed class HomeToolsTests
     {
         await using var rig = await HomeRig.StartAsync();
 
-        var (status, refused) = await rig.Tools.CallAsync("call_home_service", new { entity = "porch light", service = "turn_on", fields = new[] { new { name, value } } }, confirmed: true);
+        var (status, refused) = await rig.Tools.CallAsync(
+            "call_home_service",
+            new
+            {
+                entity = "porch light",
+                service = "turn_on",
+                fields = new[] { new { name, value } },
+            },
+            confirmed: true
+        );
 
-        Assert.True((HttpStatusCode.Conflict, "DENY_STATE") == (status, refused.GetProperty("code").GetString()), refused.ToString());
+        Assert.True(
+            (HttpStatusCode.Conflict, "DENY_STATE") == (status, refused.GetProperty("code").GetString()),
+            refused.ToString()
+        );
         Assert.Equal(("off", "off"), (rig.House.StateOf("light.porch"), rig.House.StateOf("light.garage")));
     }
 
@@ -200,15 +322,26 @@ public sealed class HomeToolsTests
         await using var rig = await HomeRig.StartAsync();
 
         var warm = await ChatTests.AskAsync(rig.Tools, "set the thermostat to 21");
-        Assert.Contains("Done: set the thermostat to 21", warm.GetProperty("text").GetString(), StringComparison.Ordinal);
+        Assert.Contains(
+            "Done: set the thermostat to 21",
+            warm.GetProperty("text").GetString(),
+            StringComparison.Ordinal
+        );
         Assert.Equal("21", rig.House.AttributeOf("climate.hallway", "temperature"));
-        Assert.Contains("Front door is locked", (await ChatTests.AskAsync(rig.Tools, "is the front door locked?")).GetProperty("text").GetString(), StringComparison.Ordinal);
+        Assert.Contains(
+            "Front door is locked",
+            (await ChatTests.AskAsync(rig.Tools, "is the front door locked?")).GetProperty("text").GetString(),
+            StringComparison.Ordinal
+        );
 
         var open = await ChatTests.AskAsync(rig.Tools, "unlock the front door");
         var id = Assert.Single(open.GetProperty("approvals").EnumerateArray()).GetString();
         Assert.Equal("locked", rig.House.StateOf("lock.front_door"));
         var shown = await rig.Tools.Cluster.AskAsync($"/api/approvals/{id}");
-        var (_, decided) = await rig.Tools.DecideAsync(shown, new { decision = "approve", seen = shown.GetProperty("seen").GetString() });
+        var (_, decided) = await rig.Tools.DecideAsync(
+            shown,
+            new { decision = "approve", seen = shown.GetProperty("seen").GetString() }
+        );
         await rig.Tools.EndAsync(decided);
         Assert.Equal("unlocked", rig.House.StateOf("lock.front_door"));
     }
@@ -225,18 +358,40 @@ public sealed class HomeToolsTests
         rig.House.Set("person.anna", "home");
 
         await StateAsync("Anna", "justArrived");
-        Assert.Contains("Anna (just arrived) is at home.", (await ChatTests.AskAsync(rig.Tools, "who is home?")).GetProperty("text").GetString(), StringComparison.Ordinal);
-        Assert.Equal(["justArrived"], (await rig.Tools.ReadAsync("get_who_is_home")).GetProperty("items").EnumerateArray().Where(p => p.GetProperty("name").GetString() == "Anna").Select(p => p.GetProperty("state").GetString()));
-        Assert.True((await rig.Tools.ReadAsync("get_presence_history", new { person = "anna" })).GetProperty("items")[0].GetProperty("home").GetBoolean());
         Assert.Contains(
-            (await rig.Tools.Cluster.AskAsync("/api/events")).GetProperty("items").EnumerateArray(),
-            e => e.GetProperty("type").GetString() == "home.presence" && e.GetProperty("data") is { ValueKind: JsonValueKind.Object } data && data.GetProperty("name").GetString() == "Anna" && data.GetProperty("state").GetString() == "justArrived");
+            "Anna (just arrived) is at home.",
+            (await ChatTests.AskAsync(rig.Tools, "who is home?")).GetProperty("text").GetString(),
+            StringComparison.Ordinal
+        );
+        Assert.Equal(
+            ["justArrived"],
+            (await rig.Tools.ReadAsync("get_who_is_home"))
+                .GetProperty("items")
+                .EnumerateArray()
+                .Where(p => p.GetProperty("name").GetString() == "Anna")
+                .Select(p => p.GetProperty("state").GetString())
+        );
+        Assert.True(
+            (await rig.Tools.ReadAsync("get_presence_history", new { person = "anna" }))
+                .GetProperty("items")[0]
+                .GetProperty("home")
+                .GetBoolean()
+        );
+        Assert.Contains((await rig.Tools.Cluster.AskAsync("/api/events")).GetProperty("items").EnumerateArray(), e =>
+            e.GetProperty("type").GetString() == "home.presence"
+            && e.GetProperty("data") is { ValueKind: JsonValueKind.Object } data
+            && data.GetProperty("name").GetString() == "Anna"
+            && data.GetProperty("state").GetString() == "justArrived"
+        );
 
         // Switched off, nothing of it stays.
         await rig.SetAsync(new() { Presence = new() { On = false } });
         await rig.Tools.Running(Task.Delay(TimeSpan.FromMilliseconds(200), TimeProvider.System, ToolRig.Stop));
         rig.Tools.Cluster.Server.Time.Advance(TimeSpan.FromSeconds(20));
-        await rig.UntilAsync(() => rig.Tools.SendAsync("", path: "/api/home/presence", method: HttpMethod.Get).Result.Answer.GetArrayLength() == 0);
+        await rig.UntilAsync(() =>
+            rig.Tools.SendAsync("", path: "/api/home/presence", method: HttpMethod.Get).Result.Answer.GetArrayLength()
+            == 0
+        );
 
         async Task StateAsync(string name, params string[] any)
         {
@@ -245,7 +400,13 @@ public sealed class HomeToolsTests
             {
                 rig.Tools.Cluster.Server.Time.Advance(TimeSpan.FromSeconds(5));
                 await Task.Delay(TimeSpan.FromMilliseconds(50), TimeProvider.System, ToolRig.Stop);
-                state = (await rig.ViewAsync()).GetProperty("people").EnumerateArray().FirstOrDefault(p => p.GetProperty("name").GetString() == name) is { ValueKind: JsonValueKind.Object } person ? person.GetProperty("state").GetString() : null;
+                state = (await rig.ViewAsync())
+                    .GetProperty("people")
+                    .EnumerateArray()
+                    .FirstOrDefault(p => p.GetProperty("name").GetString() == name)
+                    is { ValueKind: JsonValueKind.Object } person
+                    ? person.GetProperty("state").GetString()
+                    : null;
             }
 
             Assert.Contains(state, any);
@@ -257,15 +418,28 @@ public sealed class HomeToolsTests
     public async Task The_neighbours_of_a_node_are_those_that_it_knows()
     {
         await using var rig = await HostRig.StartAsync();
-        rig.Host.StandIn("ip", """
+        rig.Host.StandIn(
+            "ip",
+            """
             [ "$*" = "-j neigh show" ] && echo '[{"dst":"192.0.2.7","dev":"vmbr0","lladdr":"bc:24:11:00:00:07","state":["STALE"]},
               {"dst":"192.0.2.3","dev":"vmbr0","lladdr":"bc:24:11:00:00:03","state":["REACHABLE"]},{"dst":"192.0.2.4","dev":"vmbr0","state":["FAILED"]}]'
-            """);
+            """
+        );
 
-        var found = (await rig.DoAsync("scan_network_devices", new { node = "pve1" })).GetProperty("result").GetProperty("items").EnumerateArray();
+        var found = (await rig.DoAsync("scan_network_devices", new { node = "pve1" }))
+            .GetProperty("result")
+            .GetProperty("items")
+            .EnumerateArray();
 
         Assert.Equal(
             [("192.0.2.3", "bc:24:11:00:00:03", true), ("192.0.2.7", "bc:24:11:00:00:07", false)],
-            found.Select(d => (d.GetProperty("address").GetString()!, d.GetProperty("mac").GetString()!, d.GetProperty("answers").GetBoolean())));
+            found.Select(d =>
+                (
+                    d.GetProperty("address").GetString()!,
+                    d.GetProperty("mac").GetString()!,
+                    d.GetProperty("answers").GetBoolean()
+                )
+            )
+        );
     }
 }

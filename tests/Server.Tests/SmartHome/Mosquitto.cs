@@ -22,34 +22,63 @@ internal sealed class Mosquitto : IAsyncDisposable
     public string Fingerprint { get; }
 
     /// <summary>As an administrator enters it.</summary>
-    public object Place => new { broker = new { address = $"mqtts://127.0.0.1:{Port}", user = "jarvis", password = Password, fingerprint = Fingerprint } };
+    public object Place =>
+        new
+        {
+            broker = new
+            {
+                address = $"mqtts://127.0.0.1:{Port}",
+                user = "jarvis",
+                password = Password,
+                fingerprint = Fingerprint,
+            },
+        };
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
     public static async Task<Mosquitto> StartAsync(bool encrypted = true)
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-        using var certificate = new CertificateRequest("CN=broker", key, HashAlgorithmName.SHA256).CreateSelfSigned(TimeProvider.System.GetUtcNow().AddDays(-1), TimeProvider.System.GetUtcNow().AddDays(30));
+        using var certificate = new CertificateRequest("CN=broker", key, HashAlgorithmName.SHA256).CreateSelfSigned(
+            TimeProvider.System.GetUtcNow().AddDays(-1),
+            TimeProvider.System.GetUtcNow().AddDays(30)
+        );
         var broker = new Mosquitto(FreePort(), certificate.GetCertHashString(HashAlgorithmName.SHA256));
         await File.WriteAllTextAsync(broker._folder.File("cert.pem"), certificate.ExportCertificatePem(), Stop);
         await File.WriteAllTextAsync(broker._folder.File("key.pem"), key.ExportPkcs8PrivateKeyPem(), Stop);
-        using var users = Process.Start("mosquitto_passwd", ["-b", "-c", broker._folder.File("users"), "jarvis", Password]);
+        using var users = Process.Start(
+            "mosquitto_passwd",
+            ["-b", "-c", broker._folder.File("users"), "jarvis", Password]
+        );
         await users.WaitForExitAsync(Stop);
-        await File.WriteAllTextAsync(broker._folder.File("conf"), string.Create(CultureInfo.InvariantCulture, $"""
-            listener {broker.Port} 127.0.0.1
-            {(encrypted ? $"certfile {broker._folder.File("cert.pem")}\nkeyfile {broker._folder.File("key.pem")}" : "")}
-            allow_anonymous false
-            password_file {broker._folder.File("users")}
-            user root
+        await File.WriteAllTextAsync(
+            broker._folder.File("conf"),
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"""
+                listener {broker.Port} 127.0.0.1
+                {(
+                    encrypted
+                        ? $"certfile {broker._folder.File("cert.pem")}\nkeyfile {broker._folder.File("key.pem")}"
+                        : ""
+                )}
+                allow_anonymous false
+                password_file {broker._folder.File("users")}
+                user root
 
-            """), Stop);
+                """
+            ),
+            Stop
+        );
         await broker.BeginAsync();
         return broker;
     }
 
     public async Task BeginAsync()
     {
-        _process = Process.Start(new ProcessStartInfo("mosquitto", ["-c", _folder.File("conf")]) { RedirectStandardError = true })!;
+        _process = Process.Start(
+            new ProcessStartInfo("mosquitto", ["-c", _folder.File("conf")]) { RedirectStandardError = true }
+        )!;
         _process.BeginErrorReadLine();
         for (var left = 400; ; left--)
         {
@@ -68,7 +97,11 @@ internal sealed class Mosquitto : IAsyncDisposable
 
     public async Task KillAsync()
     {
-        if (_process is null) return;
+        if (_process is null)
+        {
+            return;
+        }
+
         _process.Kill();
         await _process.WaitForExitAsync(CancellationToken.None);
         _process.Dispose();
@@ -80,7 +113,13 @@ internal sealed class Mosquitto : IAsyncDisposable
     {
         var client = new MqttClientFactory().CreateMqttClient();
         await client.ConnectAsync(
-            new MqttClientOptionsBuilder().WithTcpServer("127.0.0.1", Port).WithCredentials("jarvis", Password).WithTlsOptions(tls => tls.UseTls().WithCertificateValidationHandler(_ => true)).Build(), Stop);
+            new MqttClientOptionsBuilder()
+                .WithTcpServer("127.0.0.1", Port)
+                .WithCredentials("jarvis", Password)
+                .WithTlsOptions(tls => tls.UseTls().WithCertificateValidationHandler(_ => true))
+                .Build(),
+            Stop
+        );
         return client;
     }
 

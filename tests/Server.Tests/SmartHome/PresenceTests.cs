@@ -31,7 +31,8 @@ public sealed class PresenceTests
     }
 
     [Fact]
-    public void Of_who_was_away_when_it_began_nobody_says_that_they_just_left() => Assert.Equal(PresenceState.Away, See(false));
+    public void Of_who_was_away_when_it_began_nobody_says_that_they_just_left() =>
+        Assert.Equal(PresenceState.Away, See(false));
 
     [Fact]
     public void What_does_not_change_keeps_since_when_it_is_so()

@@ -16,12 +16,27 @@ public sealed class PresenceWatchTests
     public async Task A_phone_is_there_while_it_answers_or_its_address_is_known_and_for_five_minutes_more()
     {
         await using var rig = await HostRig.StartAsync();
-        var (services, time) = (rig.Tools.Cluster.Server.Services, new FakeTimeProvider(new(2026, 6, 1, 12, 0, 0, TimeSpan.Zero)));
-        var phones = new Phones(services.GetRequiredService<SshHosts>(), services.GetRequiredService<SshCommands>(), time);
+        var (services, time) = (
+            rig.Tools.Cluster.Server.Services,
+            new FakeTimeProvider(new(2026, 6, 1, 12, 0, 0, TimeSpan.Zero))
+        );
+        var phones = new Phones(
+            services.GetRequiredService<SshHosts>(),
+            services.GetRequiredService<SshCommands>(),
+            time
+        );
         var (pings, known, silent) = ("192.0.2.1", "192.0.2.2", "192.0.2.3");
-        var settings = new PresenceSettings { Cluster = "lab1", Node = "pve1", People = [.. new[] { pings, known, silent }.Select(p => new Resident { Name = p, Phone = p })] };
+        var settings = new PresenceSettings
+        {
+            Cluster = "lab1",
+            Node = "pve1",
+            People = [.. new[] { pings, known, silent }.Select(p => new Resident { Name = p, Phone = p })],
+        };
         rig.Host.StandIn("ping", $"[ \"$*\" = '-c 1 -W 1 {pings}' ]");
-        rig.Host.StandIn("ip", $$"""echo '[{"dst":"{{known}}","dev":"vmbr0","state":["REACHABLE"]},{"dst":"{{silent}}","dev":"vmbr0","state":["STALE"]}]'""");
+        rig.Host.StandIn(
+            "ip",
+            $$"""echo '[{"dst":"{{known}}","dev":"vmbr0","state":["REACHABLE"]},{"dst":"{{silent}}","dev":"vmbr0","state":["STALE"]}]'"""
+        );
 
         await rig.Tools.Running(phones.LookAsync(settings, ToolRig.Stop));
         Assert.Null(phones.Trouble);
@@ -49,7 +64,11 @@ public sealed class PresenceWatchTests
     {
         await using var rig = await HomeRig.StartAsync();
         var server = rig.Tools.Cluster.Server;
-        foreach (var (id, _) in HomeAssistantHost.People) rig.House.Set(id, "not_home");
+        foreach (var (id, _) in HomeAssistantHost.People)
+        {
+            rig.House.Set(id, "not_home");
+        }
+
         await UntilAsync(() => IsAway("Anna") && IsAway("Ben"));
         server.Time.Advance(TimeSpan.FromMinutes(11));
 
@@ -61,16 +80,31 @@ public sealed class PresenceWatchTests
 
         bool IsAway(string person) => rig.StateOf(person) is PresenceState.Away or PresenceState.JustLeft;
 
-        void Recognise(string person, string camera) => Assert.True(server.Services.GetRequiredService<EventLog>().TryPost(new()
-        {
-            Type = "camera.face", Severity = Severity.Info, Source = Source.Monitor, Target = $"camera/{camera}", Summary = $"{person} was recognised.",
-            Data = JsonSerializer.SerializeToElement(new CameraFace(person, camera, 0.9, "1-a", server.Time.GetUtcNow()), CamerasJson.Default.CameraFace),
-        }));
+        void Recognise(string person, string camera) =>
+            Assert.True(
+                server
+                    .Services.GetRequiredService<EventLog>()
+                    .TryPost(
+                        new()
+                        {
+                            Type = "camera.face",
+                            Severity = Severity.Info,
+                            Source = Source.Monitor,
+                            Target = $"camera/{camera}",
+                            Summary = $"{person} was recognised.",
+                            Data = JsonSerializer.SerializeToElement(
+                                new CameraFace(person, camera, 0.9, "1-a", server.Time.GetUtcNow()),
+                                CamerasJson.Default.CameraFace
+                            ),
+                        }
+                    )
+            );
 
-        Task UntilAsync(Func<bool> isSo) => rig.UntilAsync(() =>
-        {
-            server.Time.Advance(TimeSpan.FromSeconds(5));
-            return isSo();
-        });
+        Task UntilAsync(Func<bool> isSo) =>
+            rig.UntilAsync(() =>
+            {
+                server.Time.Advance(TimeSpan.FromSeconds(5));
+                return isSo();
+            });
     }
 }

@@ -38,7 +38,18 @@ public sealed class SightingTests
         Assert.All([Rest13, Rest16, Mqtt], row =>
         {
             var seen = Sighting.Read(JsonElement.Parse(row.Replace("SUB", label, StringComparison.Ordinal)));
-            Assert.Equal(("1607123955.475377-mxklsc", "front_door", true, name, 0.91, "porch", true), (seen!.Id, seen.Camera, seen.IsPerson, seen.Name, seen.Score, Assert.Single(seen.Zones), seen is { HasClip: true, HasSnapshot: true, End: null, Doubtful: false }));
+            Assert.Equal(
+                ("1607123955.475377-mxklsc", "front_door", true, name, 0.91, "porch", true),
+                (
+                    seen!.Id,
+                    seen.Camera,
+                    seen.IsPerson,
+                    seen.Name,
+                    seen.Score,
+                    Assert.Single(seen.Zones),
+                    seen is { HasClip: true, HasSnapshot: true, End: null, Doubtful: false }
+                )
+            );
         });
 
     [Theory]
@@ -53,12 +64,43 @@ public sealed class SightingTests
     [Fact]
     public void Nothing_that_is_JSON_makes_it_stumble()
     {
-        string[] names = ["id", "camera", "label", "sub_label", "start_time", "end_time", "data", "zones", "entered_zones", "top_score", "has_clip"];
-        string[] values = ["null", "true", "-1", "1e308", "\"\"", "\"1.5-abc\"", "\"front_door\"", "\"\\ud800\"", "[]", "[[]]", "{}", "[\"x\", 1]", "{\"top_score\":[]}"];
-        Gen.Select(Gen.Int[0, names.Length - 1], Gen.Int[0, values.Length - 1]).Array[0, 12].Sample(fields =>
-        {
-            var text = $"{{{string.Join(',', fields.DistinctBy(f => f.Item1).Select(f => $"\"{names[f.Item1]}\":{values[f.Item2]}"))}}}";
-            Sighting.Read(JsonElement.Parse(Encoding.UTF8.GetBytes(text)));
-        });
+        string[] names =
+        [
+            "id",
+            "camera",
+            "label",
+            "sub_label",
+            "start_time",
+            "end_time",
+            "data",
+            "zones",
+            "entered_zones",
+            "top_score",
+            "has_clip",
+        ];
+        string[] values =
+        [
+            "null",
+            "true",
+            "-1",
+            "1e308",
+            "\"\"",
+            "\"1.5-abc\"",
+            "\"front_door\"",
+            "\"\\ud800\"",
+            "[]",
+            "[[]]",
+            "{}",
+            "[\"x\", 1]",
+            "{\"top_score\":[]}",
+        ];
+        Gen.Select(Gen.Int[0, names.Length - 1], Gen.Int[0, values.Length - 1])
+            .Array[0, 12]
+            .Sample(fields =>
+            {
+                var text =
+                    $"{{{string.Join(',', fields.DistinctBy(f => f.Item1).Select(f => $"\"{names[f.Item1]}\":{values[f.Item2]}"))}}}";
+                Sighting.Read(JsonElement.Parse(Encoding.UTF8.GetBytes(text)));
+            });
     }
 }

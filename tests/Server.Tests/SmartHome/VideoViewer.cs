@@ -27,9 +27,16 @@ internal sealed class VideoViewer(HttpResponseMessage answer, Stream stream) : I
     /// <summary>The next picture as go2rtc counted it; null when the video is over.</summary>
     public async Task<(uint Number, bool IsKeyframe)?> NextAsync()
     {
-        if (await BoxAsync() is not var (kind, head)) return null;
+        if (await BoxAsync() is not var (kind, head))
+        {
+            return null;
+        }
+
         Assert.Equal(("moof", "mdat"), (kind, (await BoxAsync())?.Kind));
-        return (BinaryPrimitives.ReadUInt32BigEndian(head.AsSpan(FirstNumber)), (BinaryPrimitives.ReadUInt32BigEndian(head.AsSpan(FirstFlags)) & 0x10000) == 0);
+        return (
+            BinaryPrimitives.ReadUInt32BigEndian(head.AsSpan(FirstNumber)),
+            (BinaryPrimitives.ReadUInt32BigEndian(head.AsSpan(FirstFlags)) & 0x10000) == 0
+        );
     }
 
     /// <summary>Reads so many pictures, and holds each to be the one after the last.</summary>
@@ -51,7 +58,11 @@ internal sealed class VideoViewer(HttpResponseMessage answer, Stream stream) : I
     {
         var header = new byte[8];
         var read = await stream.ReadAtLeastAsync(header, header.Length, throwOnEndOfStream: false, Stop);
-        if (read == 0) return null;
+        if (read == 0)
+        {
+            return null;
+        }
+
         Assert.Equal(header.Length, read);
         var content = new byte[BinaryPrimitives.ReadUInt32BigEndian(header) - header.Length];
         await stream.ReadExactlyAsync(content, Stop);

@@ -15,8 +15,26 @@ public sealed class CommandTests
     public async Task D02_every_byte_of_an_argument_arrives_through_a_shell_as_it_is()
     {
         var all = new string([.. Enumerable.Range(1, 255).Select(i => (char)i)]);
-        string[] arguments = [all, .. all.Select(c => $"{c}"), "", "'; rm -rf ~ #", "-rf", "--help", "$(id)`id`", "a b", "\\'"];
-        using var bash = Process.Start(new ProcessStartInfo("bash") { RedirectStandardInput = true, RedirectStandardOutput = true, Environment = { ["LC_ALL"] = "C" } })!;
+        string[] arguments =
+        [
+            all,
+            .. all.Select(c => $"{c}"),
+            "",
+            "'; rm -rf ~ #",
+            "-rf",
+            "--help",
+            "$(id)`id`",
+            "a b",
+            "\\'",
+        ];
+        using var bash = Process.Start(
+            new ProcessStartInfo("bash")
+            {
+                RedirectStandardInput = true,
+                RedirectStandardOutput = true,
+                Environment = { ["LC_ALL"] = "C" },
+            }
+        )!;
         var script = $"printf '%s\\0' {string.Join(' ', arguments.Select(RemoteCommand.Quoted))}";
         await bash.StandardInput.BaseStream.WriteAsync(System.Text.Encoding.Latin1.GetBytes(script), Stop);
         bash.StandardInput.Close();
@@ -33,9 +51,17 @@ public sealed class CommandTests
         var hostile = new string([.. Enumerable.Range(1, 255).Select(i => (char)i)]) + "'; touch /tmp/x #\u202E😀";
         Assert.Equal(hostile, (await rig.RunAsync(new("printf", "%s", hostile))).Output);
 
-        var environment = (await rig.RunAsync(new("env"))).Output.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(l => l.Split('=')[0]).Order(StringComparer.Ordinal);
+        var environment = (await rig.RunAsync(new("env")))
+            .Output.Split('\n', StringSplitOptions.RemoveEmptyEntries)
+            .Select(l => l.Split('=')[0])
+            .Order(StringComparer.Ordinal);
         Assert.Equal(["HOME", "LC_ALL", "PATH", "TERM"], environment);
-        Assert.Equal((3, "out", "err"), await rig.RunAsync(new("sh", "-c", "printf out; printf err >&2; exit 3")) is var r ? (r.ExitCode, r.Output, r.Errors) : default);
+        Assert.Equal(
+            (3, "out", "err"),
+            await rig.RunAsync(new("sh", "-c", "printf out; printf err >&2; exit 3")) is var r
+                ? (r.ExitCode, r.Output, r.Errors)
+                : default
+        );
     }
 
     [Fact]
@@ -44,7 +70,12 @@ public sealed class CommandTests
         await using var rig = await SshRig.StartAcceptedAsync();
         var pids = Path.Combine(rig.Host.Programs, "pids");
         // Deaf to being asked, so that it must be made to end.
-        string[] deaf = ["sh", "-c", $"trap '' TERM; sleep 600 & echo $$ $! >> {pids}; echo begun; wait; wait; sleep 600"];
+        string[] deaf =
+        [
+            "sh",
+            "-c",
+            $"trap '' TERM; sleep 600 & echo $$ $! >> {pids}; echo begun; wait; wait; sleep 600",
+        ];
 
         var late = await rig.RunAsync(new(deaf) { Timeout = TimeSpan.FromSeconds(3) });
         Assert.Equal((null, true, "begun\n"), (late.ExitCode, late.TimedOut, late.Output));
@@ -57,7 +88,11 @@ public sealed class CommandTests
         await cancelled.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
         // Killed, and gone as soon as a busy machine has come to it.
-        for (var i = 0; i < 100 && begun.Any(Lives); i++) await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, Stop);
+        for (var i = 0; i < 100 && begun.Any(Lives); i++)
+        {
+            await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, Stop);
+        }
+
         Assert.All(begun, pid => Assert.False(Lives(pid), pid));
     }
 
@@ -82,10 +117,25 @@ public sealed class CommandTests
         Directory.CreateDirectory(running);
         var script = $"mkdir {running}/$$; sleep 0.05; ls {running} | wc -l >> {log}; rmdir {running}/$$; echo \"$0\"";
 
-        var results = await Task.WhenAll(Enumerable.Range(0, 100).Select(i => rig.RunAsync(new("sh", "-c", script, i.ToString(CultureInfo.InvariantCulture)) { Timeout = TimeSpan.FromSeconds(60) })));
+        var results = await Task.WhenAll(
+            Enumerable
+                .Range(0, 100)
+                .Select(i =>
+                    rig.RunAsync(
+                        new("sh", "-c", script, i.ToString(CultureInfo.InvariantCulture))
+                        {
+                            Timeout = TimeSpan.FromSeconds(60),
+                        }
+                    )
+                )
+        );
 
         Assert.Equal(Enumerable.Range(0, 100).Select(i => $"{i}\n"), results.Select(r => r.Output));
-        Assert.InRange((await File.ReadAllLinesAsync(log, Stop)).Max(l => int.Parse(l, CultureInfo.InvariantCulture)), 2, 4);
+        Assert.InRange(
+            (await File.ReadAllLinesAsync(log, Stop)).Max(l => int.Parse(l, CultureInfo.InvariantCulture)),
+            2,
+            4
+        );
     }
 
     [Fact]
@@ -96,9 +146,17 @@ public sealed class CommandTests
         var port = ((IPEndPoint)silent.LocalEndpoint).Port.ToString(CultureInfo.InvariantCulture);
         await using var host = await Sshd.StartAsync();
         await using var rig = await SshRig.StartAcceptedAsync(
-            ("Ssh:Hosts:1:Node", "pve2"), ("Ssh:Hosts:1:Address", "127.0.0.1"), ("Ssh:Hosts:1:Port", port), ("Ssh:Hosts:1:KeyFile", host.KeyFile), ("Ssh:Hosts:1:PassphraseFile", host.PassphraseFile));
+            ("Ssh:Hosts:1:Node", "pve2"),
+            ("Ssh:Hosts:1:Address", "127.0.0.1"),
+            ("Ssh:Hosts:1:Port", port),
+            ("Ssh:Hosts:1:KeyFile", host.KeyFile),
+            ("Ssh:Hosts:1:PassphraseFile", host.PassphraseFile)
+        );
 
-        var waiting = Enumerable.Range(0, 50).Select(_ => Assert.ThrowsAsync<SshFailedException>(() => rig.RunAsync(new("true"), "pve2"))).ToList();
+        var waiting = Enumerable
+            .Range(0, 50)
+            .Select(_ => Assert.ThrowsAsync<SshFailedException>(() => rig.RunAsync(new("true"), "pve2")))
+            .ToList();
         Assert.Equal("here\n", (await rig.RunAsync(new("echo", "here"))).Output);
         Assert.All(waiting, w => Assert.False(w.IsCompleted));
         Assert.All(await Task.WhenAll(waiting), failure => Assert.Equal(SshTrouble.Unreachable, failure.Trouble));
@@ -127,7 +185,10 @@ public sealed class CommandTests
         await Sshd.RunAsync("kill", "-STOP", (await PidsAsync(pids, 1))[0]);
         rig.Server.Time.Advance(TimeSpan.FromSeconds(10));
 
-        Assert.Equal((0, "here\n"), await rig.RunAsync(new("echo", "here")) is var said ? (said.ExitCode, said.Output) : default);
+        Assert.Equal(
+            (0, "here\n"),
+            await rig.RunAsync(new("echo", "here")) is var said ? (said.ExitCode, said.Output) : default
+        );
     }
 
     [Fact]
@@ -135,11 +196,27 @@ public sealed class CommandTests
     {
         await using var rig = await SshRig.StartAcceptedAsync();
         var (begun, over) = (Path.Combine(rig.Host.Programs, "begun"), Path.Combine(rig.Host.Programs, "over"));
-        var running = Enumerable.Range(0, SshLine.Channels).Select(_ => rig.RunAsync(new("sh", "-c", $"echo >> {begun}; until [ -e {over} ]; do sleep 0.1; done") { Timeout = TimeSpan.FromSeconds(30) })).ToList();
-        while (!File.Exists(begun) || (await File.ReadAllLinesAsync(begun, Stop)).Length < running.Count) await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, Stop);
+        var running = Enumerable
+            .Range(0, SshLine.Channels)
+            .Select(_ =>
+                rig.RunAsync(
+                    new("sh", "-c", $"echo >> {begun}; until [ -e {over} ]; do sleep 0.1; done")
+                    {
+                        Timeout = TimeSpan.FromSeconds(30),
+                    }
+                )
+            )
+            .ToList();
+        while (!File.Exists(begun) || (await File.ReadAllLinesAsync(begun, Stop)).Length < running.Count)
+        {
+            await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, Stop);
+        }
 
         var host = rig.Server.Services.GetRequiredService<SshHosts>().Get("lab", "pve1");
-        Assert.Equal(over, (await rig.Server.Services.GetRequiredService<FileTransfers>().WriteAsync(host, over, "", Stop)).Path);
+        Assert.Equal(
+            over,
+            (await rig.Server.Services.GetRequiredService<FileTransfers>().WriteAsync(host, over, "", Stop)).Path
+        );
 
         Assert.All(await Task.WhenAll(running), result => Assert.Equal(0, result.ExitCode));
     }
@@ -163,7 +240,11 @@ public sealed class CommandTests
     /// <summary>Once so many lines have been written.</summary>
     private static async Task<string[]> PidsAsync(string file, int lines)
     {
-        while (!File.Exists(file) || (await File.ReadAllLinesAsync(file, Stop)).Length < lines) await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, Stop);
+        while (!File.Exists(file) || (await File.ReadAllLinesAsync(file, Stop)).Length < lines)
+        {
+            await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, Stop);
+        }
+
         return (await File.ReadAllTextAsync(file, Stop)).Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
     }
 

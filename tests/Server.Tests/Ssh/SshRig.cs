@@ -24,8 +24,18 @@ internal sealed class SshRig : IAsyncDisposable
     {
         var host = await Sshd.StartAsync();
         var server = await TestServer.StartAsync([.. host.Settings("pve1"), .. more], adjust: builder =>
-            builder.Services.Replace(ServiceDescriptor.Singleton(new SshNodes(() => [(Cluster, "pve1"), (Cluster, "pve2"), (Cluster, "pve3")]))));
-        return new() { Host = host, Server = server, Bearer = (await server.SignInAsync()).Access };
+            builder.Services.Replace(
+                ServiceDescriptor.Singleton(
+                    new SshNodes(() => [(Cluster, "pve1"), (Cluster, "pve2"), (Cluster, "pve3")])
+                )
+            )
+        );
+        return new()
+        {
+            Host = host,
+            Server = server,
+            Bearer = (await server.SignInAsync()).Access,
+        };
     }
 
     /// <summary>The same, with the host's key accepted.</summary>
@@ -40,7 +50,9 @@ internal sealed class SshRig : IAsyncDisposable
     public async Task<JsonElement> NodeAsync(string node)
     {
         using var answer = await Server.SendAsync(HttpMethod.Get, "/api/ssh/hosts", Bearer);
-        return (await answer.Content.ReadFromJsonAsync<JsonElement>(Stop)).EnumerateArray().Single(h => h.GetProperty("node").GetString() == node);
+        return (await answer.Content.ReadFromJsonAsync<JsonElement>(Stop))
+            .EnumerateArray()
+            .Single(h => h.GetProperty("node").GetString() == node);
     }
 
     public async Task<JsonElement> TestAsync(string node = "pve1")
@@ -52,12 +64,19 @@ internal sealed class SshRig : IAsyncDisposable
 
     public async Task<(HttpStatusCode Status, JsonElement Answer)> AcceptAsync(string fingerprint)
     {
-        using var answer = await Server.SendAsync(HttpMethod.Post, $"/api/ssh/hosts/{Cluster}/pve1/accept", new { fingerprint }, Bearer);
+        using var answer = await Server.SendAsync(
+            HttpMethod.Post,
+            $"/api/ssh/hosts/{Cluster}/pve1/accept",
+            new { fingerprint },
+            Bearer
+        );
         return (answer.StatusCode, await answer.Content.ReadFromJsonAsync<JsonElement>(Stop));
     }
 
     public Task<CommandResult> RunAsync(RemoteCommand command, string node = "pve1", CancellationToken? stop = null) =>
-        Server.Services.GetRequiredService<SshCommands>().RunAsync(Server.Services.GetRequiredService<SshHosts>().Get(Cluster, node), command, stop ?? Stop);
+        Server
+            .Services.GetRequiredService<SshCommands>()
+            .RunAsync(Server.Services.GetRequiredService<SshHosts>().Get(Cluster, node), command, stop ?? Stop);
 
     public async ValueTask DisposeAsync()
     {

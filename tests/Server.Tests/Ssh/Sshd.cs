@@ -14,9 +14,7 @@ internal sealed class Sshd : IAsyncDisposable
     private readonly TestFolder _folder = new();
     private Process? _process;
 
-    private Sshd()
-    {
-    }
+    private Sshd() { }
 
     public int Port { get; private set; }
 
@@ -52,7 +50,11 @@ internal sealed class Sshd : IAsyncDisposable
         // A stand-in for where the tests do not run as root.
         server.StandIn("sudo", "while [ \"$1\" != -- ]; do shift; done; shift; exec \"$@\"");
         // Made by the service of Debian, which runs on no machine for tests.
-        if (Environment.IsPrivilegedProcess) Directory.CreateDirectory("/run/sshd");
+        if (Environment.IsPrivilegedProcess)
+        {
+            Directory.CreateDirectory("/run/sshd");
+        }
+
         server.Port = FreePort();
         await server.RunAsync();
         return server;
@@ -68,10 +70,15 @@ internal sealed class Sshd : IAsyncDisposable
 
     /// <summary>The settings that lead the node of that name here.</summary>
     public (string Key, string Value)[] Settings(string node, int index = 0) =>
-    [
-        ($"Ssh:Hosts:{index}:Node", node), ($"Ssh:Hosts:{index}:Address", "127.0.0.1"), ($"Ssh:Hosts:{index}:Port", Port.ToString(CultureInfo.InvariantCulture)),
-        ($"Ssh:Hosts:{index}:User", User), ($"Ssh:Hosts:{index}:KeyFile", KeyFile), ($"Ssh:Hosts:{index}:PassphraseFile", PassphraseFile), ($"Ssh:Hosts:{index}:Path", Path),
-    ];
+        [
+            ($"Ssh:Hosts:{index}:Node", node),
+            ($"Ssh:Hosts:{index}:Address", "127.0.0.1"),
+            ($"Ssh:Hosts:{index}:Port", Port.ToString(CultureInfo.InvariantCulture)),
+            ($"Ssh:Hosts:{index}:User", User),
+            ($"Ssh:Hosts:{index}:KeyFile", KeyFile),
+            ($"Ssh:Hosts:{index}:PassphraseFile", PassphraseFile),
+            ($"Ssh:Hosts:{index}:Path", Path),
+        ];
 
     /// <summary>As <c>ssh-keygen -l</c> prints it.</summary>
     public async Task<string> FingerprintAsync() => (await RunAsync("ssh-keygen", "-lf", PublicKeyFile)).Split(' ')[1];
@@ -79,7 +86,11 @@ internal sealed class Sshd : IAsyncDisposable
     /// <summary>Ends it and all its connections.</summary>
     public async Task EndAsync()
     {
-        if (_process is not { } process) return;
+        if (_process is not { } process)
+        {
+            return;
+        }
+
         process.Kill(entireProcessTree: true);
         await process.WaitForExitAsync(CancellationToken.None);
         process.Dispose();
@@ -108,24 +119,40 @@ internal sealed class Sshd : IAsyncDisposable
 
     private async Task RunAsync()
     {
-        await File.WriteAllTextAsync(_folder.File("conf"), string.Create(CultureInfo.InvariantCulture, $"""
-            Port {Port}
-            ListenAddress 127.0.0.1
-            HostKey {_folder.File("host")}
-            AuthorizedKeysFile {_folder.File("authorized")}
-            PidFile none
-            StrictModes no
-            UsePAM no
-            MaxStartups 100
-            Subsystem sftp internal-sftp
-            SetEnv HOME={_folder.Path}
-            """), Stop);
-        _process = Process.Start(new ProcessStartInfo("/usr/sbin/sshd", ["-D", "-e", "-f", _folder.File("conf")]) { RedirectStandardError = true })!;
+        await File.WriteAllTextAsync(
+            _folder.File("conf"),
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"""
+                Port {Port}
+                ListenAddress 127.0.0.1
+                HostKey {_folder.File("host")}
+                AuthorizedKeysFile {_folder.File("authorized")}
+                PidFile none
+                StrictModes no
+                UsePAM no
+                MaxStartups 100
+                Subsystem sftp internal-sftp
+                SetEnv HOME={_folder.Path}
+                """
+            ),
+            Stop
+        );
+        _process = Process.Start(
+            new ProcessStartInfo("/usr/sbin/sshd", ["-D", "-e", "-f", _folder.File("conf")])
+            {
+                RedirectStandardError = true,
+            }
+        )!;
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(Stop);
         patience.CancelAfter(Patience);
         while (await _process.StandardError.ReadLineAsync(patience.Token) is { } line)
         {
-            if (line.StartsWith("Server listening", StringComparison.Ordinal)) break;
+            if (line.StartsWith("Server listening", StringComparison.Ordinal))
+            {
+                break;
+            }
+
             Assert.False(_process.HasExited, line);
         }
 

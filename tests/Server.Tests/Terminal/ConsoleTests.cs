@@ -33,9 +33,17 @@ public sealed class ConsoleTests
         Assert.Equal("TERMINAL_CLOSED", await again.EndsAsync());
 
         var events = await rig.AskAsync("/api/events?type=terminal");
-        Assert.Contains("admin opens a terminal on ci (104) console from 127.0.0.1", events.GetRawText(), StringComparison.Ordinal);
+        Assert.Contains(
+            "admin opens a terminal on ci (104) console from 127.0.0.1",
+            events.GetRawText(),
+            StringComparison.Ordinal
+        );
         var folder = rig.Server.Services.GetRequiredService<Server.Persistence.DataFolder>();
-        Assert.Contains("43 132", await File.ReadAllTextAsync(Assert.Single(Directory.GetFiles(folder.File("terminals"))), Stop), StringComparison.Ordinal);
+        Assert.Contains(
+            "43 132",
+            await File.ReadAllTextAsync(Assert.Single(Directory.GetFiles(folder.File("terminals"))), Stop),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -44,7 +52,10 @@ public sealed class ConsoleTests
         await using var rig = await ClusterRig.StartAsync([1], []);
         await using var terminal = await TestTerminal.OpenAsync(rig, "guest/103");
         await terminal.PromptsAsync();
-        await rig.Server.Services.GetRequiredService<GuestFacts>().Client(rig.Clusters.Only!).StopGuestAsync("pve2", Proxmox.GuestType.Lxc, 103, Stop);
+        await rig
+            .Server.Services.GetRequiredService<GuestFacts>()
+            .Client(rig.Clusters.Only!)
+            .StopGuestAsync("pve2", Proxmox.GuestType.Lxc, 103, Stop);
         await rig.SeesAsync(rig.Clusters.Only!, v => v.Guests.First(g => g.Vmid == 103).Status is GuestStatus.Stopped);
         Assert.Equal("NOT_RUNNING", await terminal.EndsAsync());
         Assert.Equal("cache has stopped, and its console with it.", terminal.Words);
@@ -61,7 +72,11 @@ public sealed class ConsoleTests
         Assert.Contains("qm set 100 -serial0 socket", without.Words, StringComparison.Ordinal);
 
         using var proxmox = FirstContactTests.HttpOf(rig.Simulators[0]);
-        using var added = await proxmox.PutAsync(new Uri("/api2/json/nodes/pve1/qemu/100/config", UriKind.Relative), new FormUrlEncodedContent([new("serial0", "socket")]), Stop);
+        using var added = await proxmox.PutAsync(
+            new Uri("/api2/json/nodes/pve1/qemu/100/config", UriKind.Relative),
+            new FormUrlEncodedContent([new("serial0", "socket")]),
+            Stop
+        );
         Assert.True(added.IsSuccessStatusCode, added.ReasonPhrase);
         rig.Server.Time.Advance(TimeSpan.FromSeconds(6));
         await using var early = await TestTerminal.OpenAsync(rig, "guest/100");
@@ -104,7 +119,11 @@ public sealed class ConsoleTests
     public void What_cannot_wait_is_taken_at_once_and_the_oldest_makes_room()
     {
         var said = new Scrollback(canWait: false);
-        for (var i = 0; i < 48; i++) Assert.True(said.Write(Enumerable.Repeat((byte)i, 64 * 1024).ToArray()));
+        for (var i = 0; i < 48; i++)
+        {
+            Assert.True(said.Write(Enumerable.Repeat((byte)i, 64 * 1024).ToArray()));
+        }
+
         long cursor = 0;
         Assert.Equal(32, said.After(ref cursor, 1)[0]);
         Assert.Equal((2 << 20) + 1, cursor);

@@ -27,7 +27,7 @@ public sealed class FloodTests
         var flooded = await EchoAsync(other);
 
         flood.Draws = false;
-        for (long at = -1; at != flood.Bytes;)
+        for (long at = -1; at != flood.Bytes; )
         {
             at = flood.Bytes;
             await Task.Delay(TimeSpan.FromMilliseconds(300), TimeProvider.System, Stop);
@@ -35,7 +35,9 @@ public sealed class FloodTests
 
         flood.Clear();
         var kept = GC.GetTotalMemory(forceFullCollection: true) - before;
-        TestContext.Current.TestOutputHelper?.WriteLine($"echo {still.TotalMilliseconds:0.0} ms, beside a flood {flooded.TotalMilliseconds:0.0} ms; {kept >> 10} KiB more");
+        TestContext.Current.TestOutputHelper?.WriteLine(
+            $"echo {still.TotalMilliseconds:0.0} ms, beside a flood {flooded.TotalMilliseconds:0.0} ms; {kept >> 10} KiB more"
+        );
         Assert.InRange((flooded - still).TotalMilliseconds, -1000, 50);
         Assert.InRange(kept, long.MinValue, 2 << 20);
 
@@ -82,7 +84,9 @@ public sealed class FloodTests
         await terminal.TypeAsync("\r");
 
         Assert.Equal(("exit 7", Much), (await terminal.EndsAsync(), letters));
-        TestContext.Current.TestOutputHelper?.WriteLine($"{Much / 1e6 / Stopwatch.GetElapsedTime(began).TotalSeconds:0} MB/s");
+        TestContext.Current.TestOutputHelper?.WriteLine(
+            $"{Much / 1e6 / Stopwatch.GetElapsedTime(began).TotalSeconds:0} MB/s"
+        );
     }
 
     /// <summary>The median of what a key takes to come back.</summary>

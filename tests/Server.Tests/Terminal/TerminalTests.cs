@@ -33,13 +33,19 @@ public sealed class TerminalTests
     {
         await using var rig = await HostRig.StartAsync();
         await using var terminal = await TestTerminal.OpenAsync(rig.Tools.Cluster);
-        await terminal.TypeAsync("trap 'echo cau''ght' INT; (trap - INT; echo beg''un; exec sleep 600); echo co''de $?\r");
+        await terminal.TypeAsync(
+            "trap 'echo cau''ght' INT; (trap - INT; echo beg''un; exec sleep 600); echo co''de $?\r"
+        );
         await terminal.SaysAsync("begun");
         // Bash lets a program run a moment before it gives it the terminal: what is typed then is for bash, and is typed again, as people do.
         for (var again = 0; again < 60 && !terminal.Text.Contains("code 130", StringComparison.Ordinal); again++)
         {
             await terminal.TypeAsync("\u0003");
-            await Task.Delay(TimeSpan.FromMilliseconds(500), TimeProvider.System, TestContext.Current.CancellationToken);
+            await Task.Delay(
+                TimeSpan.FromMilliseconds(500),
+                TimeProvider.System,
+                TestContext.Current.CancellationToken
+            );
         }
 
         await terminal.SaysAsync("code 130");
@@ -56,7 +62,11 @@ public sealed class TerminalTests
         await terminal.SaysAsync("ready\r\n");
         terminal.Clear();
         var text = string.Concat(Enumerable.Repeat("äß漢字😀", 40));
-        foreach (var one in System.Text.Encoding.UTF8.GetBytes(text)) await terminal.AskAsync("Input", new[] { one });
+        foreach (var one in System.Text.Encoding.UTF8.GetBytes(text))
+        {
+            await terminal.AskAsync("Input", new[] { one });
+        }
+
         await terminal.SaysAsync(text);
 
         // So many that they come in pieces, whose borders lie anywhere.
@@ -131,11 +141,17 @@ public sealed class TerminalTests
             await terminal.AskAsync("Input", piece);
         }
 
-        await terminal.SaysAsync(Convert.ToHexStringLower(System.Security.Cryptography.SHA256.HashData(new byte[1_000_000])));
+        await terminal.SaysAsync(
+            Convert.ToHexStringLower(System.Security.Cryptography.SHA256.HashData(new byte[1_000_000]))
+        );
 
         await terminal.TypeAsync("stty raw -echo; echo asl''eep; sleep 600\r");
         await terminal.SaysAsync("asleep");
-        for (var i = 0; i < 500 && terminal.End is null; i++) await terminal.AskAsync("Input", piece);
+        for (var i = 0; i < 500 && terminal.End is null; i++)
+        {
+            await terminal.AskAsync("Input", piece);
+        }
+
         Assert.Equal("TYPED_TOO_FAST", await terminal.EndsAsync());
     }
 
@@ -150,7 +166,10 @@ public sealed class TerminalTests
         await Assert.ThrowsAnyAsync<Exception>(() => TestTerminal.ConnectAsync(cluster, viewer));
 
         await using var terminal = await TestTerminal.OpenAsync(cluster);
-        await using var other = await TestTerminal.ConnectAsync(cluster, await cluster.Server.SignInAsync("otto", "a long password 2"));
+        await using var other = await TestTerminal.ConnectAsync(
+            cluster,
+            await cluster.Server.SignInAsync("otto", "a long password 2")
+        );
         await other.AskAsync("Attach", terminal.Id, 0L);
         Assert.Equal("TERMINAL_GONE", await other.EndsAsync());
     }
@@ -165,16 +184,30 @@ public sealed class TerminalTests
         Assert.Equal("PASSWORD_NEEDED", refused.End);
 
         var fresh = await cluster.Server.SignInAsync();
-        using var wrong = await cluster.AskAsync(HttpMethod.Post, "/api/auth/confirm", new { password = "something else" }, fresh.Access);
+        using var wrong = await cluster.AskAsync(
+            HttpMethod.Post,
+            "/api/auth/confirm",
+            new { password = "something else" },
+            fresh.Access
+        );
         Assert.Equal(HttpStatusCode.Forbidden, wrong.StatusCode);
         cluster.Server.Time.Advance(TimeSpan.FromMinutes(14));
-        using var right = await cluster.AskAsync(HttpMethod.Post, "/api/auth/confirm", new { password = TestServer.Password }, fresh.Access);
+        using var right = await cluster.AskAsync(
+            HttpMethod.Post,
+            "/api/auth/confirm",
+            new { password = TestServer.Password },
+            fresh.Access
+        );
         Assert.Equal(HttpStatusCode.NoContent, right.StatusCode);
 
         await using var terminal = await TestTerminal.OpenAsync(cluster, as1: fresh);
         Assert.Null(terminal.End);
         using var left = await cluster.Server.SendAsync(HttpMethod.Post, "/api/auth/logout", fresh.Access);
-        await WaitAsync(async () => (await EventsAsync(rig, (await cluster.Server.SignInAsync()).Access)).Any(e => e.Contains("The sign-in ended.", StringComparison.Ordinal)));
+        await WaitAsync(async () =>
+            (await EventsAsync(rig, (await cluster.Server.SignInAsync()).Access)).Any(e =>
+                e.Contains("The sign-in ended.", StringComparison.Ordinal)
+            )
+        );
     }
 
     [Fact]
@@ -198,7 +231,11 @@ public sealed class TerminalTests
         await using var rig = await HostRig.StartAsync();
         var cluster = rig.Tools.Cluster;
         List<TestTerminal> open = [];
-        for (var i = 0; i < 8; i++) open.Add(await TestTerminal.OpenAsync(cluster));
+        for (var i = 0; i < 8; i++)
+        {
+            open.Add(await TestTerminal.OpenAsync(cluster));
+        }
+
         await using var ninth = await TestTerminal.OpenAsync(cluster);
         Assert.Equal("TOO_MANY_TERMINALS", ninth.End);
 
@@ -218,7 +255,10 @@ public sealed class TerminalTests
             return Task.FromResult(open[1].End is not null);
         });
         Assert.Equal("TERMINAL_CLOSED", open[1].End);
-        foreach (var each in open) await each.DisposeAsync();
+        foreach (var each in open)
+        {
+            await each.DisposeAsync();
+        }
     }
 
     [Fact]
@@ -242,7 +282,11 @@ public sealed class TerminalTests
             await WaitAsync(async () =>
             {
                 await using var terminal = await TestTerminal.OpenAsync(rig.Tools.Cluster);
-                if (terminal.End is not null) return false;
+                if (terminal.End is not null)
+                {
+                    return false;
+                }
+
                 await terminal.TypeAsync("exit 3\r");
                 Assert.Equal("exit 3", await terminal.EndsAsync());
                 ids.Add(terminal.Id);
@@ -259,17 +303,25 @@ public sealed class TerminalTests
         await using var rig = await HostRig.StartAsync(web: null, ("Terminal:Record", "true"));
         await using var terminal = await TestTerminal.OpenAsync(rig.Tools.Cluster);
         var wakes = Path.Combine(Path.GetTempPath(), Path.GetRandomFileName());
-        await terminal.TypeAsync($"stty raw -echo; echo asl''eep; until [ -e {wakes} ]; do sleep 0.1; done; grep -qam1 wake; stty sane; echo si''ze $(stty size)\r");
+        await terminal.TypeAsync(
+            $"stty raw -echo; echo asl''eep; until [ -e {wakes} ]; do sleep 0.1; done; grep -qam1 wake; stty sane; echo si''ze $(stty size)\r"
+        );
         await terminal.SaysAsync("asleep");
         var piece = new byte[10_000];
         long taken;
         do
         {
             taken = terminal.Taken;
-            for (var i = 0; i < 200; i++) await terminal.AskAsync("Input", piece);
+            for (var i = 0; i < 200; i++)
+            {
+                await terminal.AskAsync("Input", piece);
+            }
+        } while (terminal.Taken > taken);
+        for (var rows = 1; rows <= 500; rows++)
+        {
+            await terminal.AskAsync("Resize", 100, rows);
         }
-        while (terminal.Taken > taken);
-        for (var rows = 1; rows <= 500; rows++) await terminal.AskAsync("Resize", 100, rows);
+
         await File.WriteAllTextAsync(wakes, "", Stop);
         await terminal.UntilAsync(() => terminal.Taken > taken);
         await terminal.TypeAsync("\nwake\n\n");
@@ -277,7 +329,9 @@ public sealed class TerminalTests
         File.Delete(wakes);
 
         var folder = rig.Tools.Cluster.Server.Services.GetRequiredService<Server.Persistence.DataFolder>();
-        var sizes = (await File.ReadAllLinesAsync(Assert.Single(Directory.GetFiles(folder.File("terminals"))), Stop)).Count(l => l.Contains("\"r\",", StringComparison.Ordinal));
+        var sizes = (
+            await File.ReadAllLinesAsync(Assert.Single(Directory.GetFiles(folder.File("terminals"))), Stop)
+        ).Count(l => l.Contains("\"r\",", StringComparison.Ordinal));
         Assert.InRange(sizes, 1, 5);
     }
 
@@ -295,12 +349,25 @@ public sealed class TerminalTests
         Assert.Contains("admin opens a terminal on pve1 from 127.0.0.1", events[1], StringComparison.Ordinal);
         Assert.Contains("ended with exit code 5", events[0], StringComparison.Ordinal);
         Assert.Contains($"\"bytesTyped\":{Line.Length}", events[0], StringComparison.Ordinal);
-        var folder = rig.Tools.Cluster.Server.Services.GetService(typeof(Server.Persistence.DataFolder)) as Server.Persistence.DataFolder;
+        var folder =
+            rig.Tools.Cluster.Server.Services.GetService(typeof(Server.Persistence.DataFolder))
+            as Server.Persistence.DataFolder;
         var file = Assert.Single(Directory.GetFiles(folder!.File("terminals")));
         Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(file));
         var lines = (await File.ReadAllLinesAsync(file, Stop)).Select(l => JsonElement.Parse(l)).ToList();
-        Assert.Equal((2, 90, 20), (lines[0].GetProperty("version").GetInt32(), lines[0].GetProperty("width").GetInt32(), lines[0].GetProperty("height").GetInt32()));
-        Assert.Contains("\rgrün\r\n", string.Concat(lines[1..].Where(l => l[1].GetString() == "o").Select(l => l[2].GetString())), StringComparison.Ordinal);
+        Assert.Equal(
+            (2, 90, 20),
+            (
+                lines[0].GetProperty("version").GetInt32(),
+                lines[0].GetProperty("width").GetInt32(),
+                lines[0].GetProperty("height").GetInt32()
+            )
+        );
+        Assert.Contains(
+            "\rgrün\r\n",
+            string.Concat(lines[1..].Where(l => l[1].GetString() == "o").Select(l => l[2].GetString())),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -308,7 +375,10 @@ public sealed class TerminalTests
     {
         await using var rig = await HostRig.StartAsync();
         var guests = rig.Tools.Cluster.Clusters.Only!.Current.View.Guests;
-        var container = guests.First(g => g is { Type: Server.Cluster.GuestType.Container, Status: Server.Cluster.GuestStatus.Running } && g.Node != "pve3");
+        var container = guests.First(g =>
+            g is { Type: Server.Cluster.GuestType.Container, Status: Server.Cluster.GuestStatus.Running }
+            && g.Node != "pve3"
+        );
         rig.Host.StandIn("pct", "[ \"$1 $3\" = 'exec --' ] || exit 9; id=$2; shift 3; export INSIDE=$id; exec \"$@\"");
         await using var terminal = await TestTerminal.OpenAsync(rig.Tools.Cluster, $"guest/{container.Vmid}");
         await terminal.TypeAsync("echo in''side $INSIDE $TERM; exit 6\r");
@@ -317,7 +387,16 @@ public sealed class TerminalTests
         Assert.DoesNotContain("pct", terminal.Text, StringComparison.Ordinal);
 
         var machine = guests.First(g => g.Type is Server.Cluster.GuestType.Vm);
-        foreach (var (target, code) in new[] { ($"guest/{machine.Vmid}", "NO_SERIAL_PORT"), ("console/999", "TARGET_UNKNOWN"), ("node/pve3", "SSH_NOT_SET_UP"), ("node/pve9", "TARGET_UNKNOWN"), ("pve1", "BAD_TARGET") })
+        foreach (
+            var (target, code) in new[]
+            {
+                ($"guest/{machine.Vmid}", "NO_SERIAL_PORT"),
+                ("console/999", "TARGET_UNKNOWN"),
+                ("node/pve3", "SSH_NOT_SET_UP"),
+                ("node/pve9", "TARGET_UNKNOWN"),
+                ("pve1", "BAD_TARGET"),
+            }
+        )
         {
             await using var none = await TestTerminal.OpenAsync(rig.Tools.Cluster, target);
             Assert.Equal((target, code), (target, none.End));
@@ -349,8 +428,19 @@ public sealed class TerminalTests
 
     private static async Task<IReadOnlyList<string>> EventsAsync(HostRig rig, string? bearer = null)
     {
-        using var answer = await rig.Tools.Cluster.AskAsync(HttpMethod.Get, "/api/events?type=terminal", bearer: bearer);
-        return [.. JsonElement.Parse(await answer.Content.ReadAsStringAsync(Stop)).GetProperty("items").EnumerateArray().Select(e => e.GetRawText())];
+        using var answer = await rig.Tools.Cluster.AskAsync(
+            HttpMethod.Get,
+            "/api/events?type=terminal",
+            bearer: bearer
+        );
+        return
+        [
+            .. JsonElement
+                .Parse(await answer.Content.ReadAsStringAsync(Stop))
+                .GetProperty("items")
+                .EnumerateArray()
+                .Select(e => e.GetRawText()),
+        ];
     }
 
     private static async Task WaitAsync(Func<Task<bool>> holds)

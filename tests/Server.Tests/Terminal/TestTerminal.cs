@@ -19,11 +19,15 @@ internal sealed class TestTerminal : IAsyncDisposable
     private TestTerminal(HubConnection connection)
     {
         _connection = connection;
-        connection.On<string, string, long>("Ready", (id, title, past) => Note(() => (Id, Title, Past) = (id, title, past)));
+        connection.On<string, string, long>("Ready", (id, title, past) =>
+            Note(() => (Id, Title, Past) = (id, title, past))
+        );
         connection.On<byte[], long>("Output", Said);
         connection.On<int>("Taken", bytes => Note(() => Taken += bytes));
         connection.On<int?>("Exited", code => Note(() => End = $"exit {code}"));
-        connection.On<string, string, string>("Failed", (code, message, _) => Note(() => (End, Words) = (code, message)));
+        connection.On<string, string, string>("Failed", (code, message, _) =>
+            Note(() => (End, Words) = (code, message))
+        );
     }
 
     public string Id { get; private set; } = "";
@@ -55,13 +59,17 @@ internal sealed class TestTerminal : IAsyncDisposable
     {
         get
         {
-            lock (_lock) return _text.ToString();
+            lock (_lock)
+            {
+                return _text.ToString();
+            }
         }
     }
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
-    public static Task<TestTerminal> ConnectAsync(ClusterRig rig, Signed? as1 = null) => ConnectAsync(rig.Server, as1 ?? rig.Signed);
+    public static Task<TestTerminal> ConnectAsync(ClusterRig rig, Signed? as1 = null) =>
+        ConnectAsync(rig.Server, as1 ?? rig.Signed);
 
     public static async Task<TestTerminal> ConnectAsync(TestServer server, Signed signed)
     {
@@ -80,7 +88,13 @@ internal sealed class TestTerminal : IAsyncDisposable
         return terminal;
     }
 
-    public static async Task<TestTerminal> OpenAsync(ClusterRig rig, string target = "node/pve1", int columns = 100, int rows = 30, Signed? as1 = null)
+    public static async Task<TestTerminal> OpenAsync(
+        ClusterRig rig,
+        string target = "node/pve1",
+        int columns = 100,
+        int rows = 30,
+        Signed? as1 = null
+    )
     {
         var terminal = await ConnectAsync(rig, as1);
         await terminal.AskAsync("Start", "lab1", target, columns, rows);
@@ -96,14 +110,18 @@ internal sealed class TestTerminal : IAsyncDisposable
         return terminal;
     }
 
-    public Task AskAsync(string method, params object[] arguments) => _connection.InvokeCoreAsync(method, arguments, Stop);
+    public Task AskAsync(string method, params object[] arguments) =>
+        _connection.InvokeCoreAsync(method, arguments, Stop);
 
     public Task TypeAsync(string text) => AskAsync("Input", Encoding.UTF8.GetBytes(text));
 
     public Task SaysAsync(string text) => UntilAsync(() => Text.Contains(text, StringComparison.Ordinal));
 
     /// <summary>Waits for the shell.</summary>
-    public Task PromptsAsync() => UntilAsync(() => Text.EndsWith("# ", StringComparison.Ordinal) || Text.EndsWith("$ ", StringComparison.Ordinal));
+    public Task PromptsAsync() =>
+        UntilAsync(() =>
+            Text.EndsWith("# ", StringComparison.Ordinal) || Text.EndsWith("$ ", StringComparison.Ordinal)
+        );
 
     public async Task<string> EndsAsync()
     {
@@ -117,7 +135,10 @@ internal sealed class TestTerminal : IAsyncDisposable
         late.CancelAfter(Patience);
         try
         {
-            while (!holds()) await _news.WaitAsync(late.Token);
+            while (!holds())
+            {
+                await _news.WaitAsync(late.Token);
+            }
         }
         catch (OperationCanceledException) when (!Stop.IsCancellationRequested)
         {
@@ -128,7 +149,10 @@ internal sealed class TestTerminal : IAsyncDisposable
     /// <summary>Forgets what it said so far.</summary>
     public void Clear()
     {
-        lock (_lock) _text = new();
+        lock (_lock)
+        {
+            _text = new();
+        }
     }
 
     public ValueTask DisposeAsync() => _connection.DisposeAsync();
@@ -141,17 +165,30 @@ internal sealed class TestTerminal : IAsyncDisposable
 
     private async Task Said(byte[] bytes, long cursor)
     {
-        if (Sink is { } sink) sink(bytes);
-        else lock (_lock)
+        if (Sink is { } sink)
         {
-            var letters = new char[_decoder.GetCharCount(bytes, flush: false)];
-            _decoder.GetChars(bytes, letters, flush: false);
-            if (_text.Length > 4 << 20) _text = new();
-            _text.Append(letters);
+            sink(bytes);
+        }
+        else
+        {
+            lock (_lock)
+            {
+                var letters = new char[_decoder.GetCharCount(bytes, flush: false)];
+                _decoder.GetChars(bytes, letters, flush: false);
+                if (_text.Length > 4 << 20)
+                {
+                    _text = new();
+                }
+
+                _text.Append(letters);
+            }
         }
 
         (Cursor, Bytes) = (cursor, Bytes + bytes.Length);
         _news.Release();
-        if (Draws) await _connection.SendAsync("Drawn", cursor, Stop);
+        if (Draws)
+        {
+            await _connection.SendAsync("Drawn", cursor, Stop);
+        }
     }
 }

@@ -15,14 +15,36 @@ public sealed class CreateToolsTests
         await using var rig = await ToolRig.StartAsync();
         var before = await rig.WorldAsync();
 
-        var answer = await rig.DoAsync("create_container", new { node = "pve2", name = "notes", template = Template, cores = 2, memory_mib = 1024, disk_gib = 6, storage = "nfs", ssh_public_keys = new[] { Key } }, confirmed: true);
+        var answer = await rig.DoAsync(
+            "create_container",
+            new
+            {
+                node = "pve2",
+                name = "notes",
+                template = Template,
+                cores = 2,
+                memory_mib = 1024,
+                disk_gib = 6,
+                storage = "nfs",
+                ssh_public_keys = new[] { Key },
+            },
+            confirmed: true
+        );
 
         var after = await rig.WorldAsync();
         Assert.Contains("\"vmid\":107", answer.GetProperty("result").ToString(), StringComparison.Ordinal);
         Assert.StartsWith("pve2 stopped ", after[107], StringComparison.Ordinal);
         Assert.Equal(before, after.Where(g => g.Key != 107));
         var config = await rig.ProxmoxAsync("/nodes/pve2/lxc/107/config");
-        Assert.Equal(("notes", "2", "1024", "1"), (config.GetProperty("hostname").GetString(), config.GetProperty("cores").ToString(), config.GetProperty("memory").ToString(), config.GetProperty("unprivileged").ToString()));
+        Assert.Equal(
+            ("notes", "2", "1024", "1"),
+            (
+                config.GetProperty("hostname").GetString(),
+                config.GetProperty("cores").ToString(),
+                config.GetProperty("memory").ToString(),
+                config.GetProperty("unprivileged").ToString()
+            )
+        );
         Assert.Contains("size=6G", config.GetProperty("rootfs").GetString(), StringComparison.Ordinal);
         Assert.StartsWith("nfs:", config.GetProperty("rootfs").GetString(), StringComparison.Ordinal);
         Assert.NotNull(rig.Cluster.Clusters.All[0].Current.Guest(107));
@@ -35,7 +57,17 @@ public sealed class CreateToolsTests
         await using var rig = await ToolRig.StartAsync();
         var before = await rig.WorldAsync();
 
-        await rig.DoAsync("create_vm", new { node = "pve3", name = "desk", iso = Image, disk_gib = 40 }, confirmed: true);
+        await rig.DoAsync(
+            "create_vm",
+            new
+            {
+                node = "pve3",
+                name = "desk",
+                iso = Image,
+                disk_gib = 40,
+            },
+            confirmed: true
+        );
 
         var after = await rig.WorldAsync();
         Assert.StartsWith("pve3 stopped ", after[107], StringComparison.Ordinal);
@@ -52,17 +84,65 @@ public sealed class CreateToolsTests
         await using var rig = await ToolRig.StartAsync();
         (string Tool, string Args, HttpStatusCode Status, string Code)[] cases =
         [
-            ("create_vm", """{"node":"pve3","name":"x","iso":"local:iso/nothing.iso"}""", HttpStatusCode.Conflict, "DENY_STATE"),
-            ("create_vm", """{"node":"pve3","name":"x","iso":"local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst"}""", HttpStatusCode.Conflict, "DENY_STATE"),
-            ("create_vm", """{"node":"pve3","name":"x","iso":"local:iso/debian-13.2.0-amd64-netinst.iso","storage":"local"}""", HttpStatusCode.Conflict, "DENY_STATE"),
-            ("create_vm", """{"node":"pve3","name":"x","iso":"local:iso/debian-13.2.0-amd64-netinst.iso","bridge":"vmbr9"}""", HttpStatusCode.Conflict, "DENY_STATE"),
-            ("create_vm", """{"node":"pve3","name":"x","iso":"local:iso/debian-13.2.0-amd64-netinst.iso","bridge":"vmbr0,tag=1"}""", HttpStatusCode.Conflict, "DENY_STATE"),
-            ("create_vm", """{"node":"pve3","name":"x","iso":"local:iso/debian-13.2.0-amd64-netinst.iso","args":"-x"}""", HttpStatusCode.BadRequest, "DENY_ARGS"),
-            ("create_vm", """{"node":"pve9","name":"x","iso":"local:iso/debian-13.2.0-amd64-netinst.iso"}""", HttpStatusCode.BadRequest, "DENY_ARGS"),
-            ("create_container", """{"node":"pve2","name":"-x","template":"local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst"}""", HttpStatusCode.Conflict, "DENY_STATE"),
-            ("create_container", """{"node":"pve2","name":"x","template":"local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst","ssh_public_keys":["-----BEGIN"]}""", HttpStatusCode.Conflict, "DENY_STATE"),
+            (
+                "create_vm",
+                """{"node":"pve3","name":"x","iso":"local:iso/nothing.iso"}""",
+                HttpStatusCode.Conflict,
+                "DENY_STATE"
+            ),
+            (
+                "create_vm",
+                """{"node":"pve3","name":"x","iso":"local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst"}""",
+                HttpStatusCode.Conflict,
+                "DENY_STATE"
+            ),
+            (
+                "create_vm",
+                """{"node":"pve3","name":"x","iso":"local:iso/debian-13.2.0-amd64-netinst.iso","storage":"local"}""",
+                HttpStatusCode.Conflict,
+                "DENY_STATE"
+            ),
+            (
+                "create_vm",
+                """{"node":"pve3","name":"x","iso":"local:iso/debian-13.2.0-amd64-netinst.iso","bridge":"vmbr9"}""",
+                HttpStatusCode.Conflict,
+                "DENY_STATE"
+            ),
+            (
+                "create_vm",
+                """{"node":"pve3","name":"x","iso":"local:iso/debian-13.2.0-amd64-netinst.iso","bridge":"vmbr0,tag=1"}""",
+                HttpStatusCode.Conflict,
+                "DENY_STATE"
+            ),
+            (
+                "create_vm",
+                """{"node":"pve3","name":"x","iso":"local:iso/debian-13.2.0-amd64-netinst.iso","args":"-x"}""",
+                HttpStatusCode.BadRequest,
+                "DENY_ARGS"
+            ),
+            (
+                "create_vm",
+                """{"node":"pve9","name":"x","iso":"local:iso/debian-13.2.0-amd64-netinst.iso"}""",
+                HttpStatusCode.BadRequest,
+                "DENY_ARGS"
+            ),
+            (
+                "create_container",
+                """{"node":"pve2","name":"-x","template":"local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst"}""",
+                HttpStatusCode.Conflict,
+                "DENY_STATE"
+            ),
+            (
+                "create_container",
+                """{"node":"pve2","name":"x","template":"local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst","ssh_public_keys":["-----BEGIN"]}""",
+                HttpStatusCode.Conflict,
+                "DENY_STATE"
+            ),
         ];
-        foreach (var (tool, args, status, code) in cases) await rig.RefusedAsync(status, code, $$"""{"tool":"{{tool}}","args":{{args}},"confirmed":true}""");
+        foreach (var (tool, args, status, code) in cases)
+        {
+            await rig.RefusedAsync(status, code, $$"""{"tool":"{{tool}}","args":{{args}},"confirmed":true}""");
+        }
     }
 
     [Fact]
@@ -82,7 +162,11 @@ public sealed class CreateToolsTests
         {
             var body = $$"""{"tool":"{{tool}}","args":{{args}},"confirmed":true}""";
             await rig.RefusedAsync(HttpStatusCode.Forbidden, "DENY_BLACK", body);
-            Assert.Contains("Never done from here: ", (await rig.SendAsync(body)).Answer.GetProperty("detail").GetString(), StringComparison.Ordinal);
+            Assert.Contains(
+                "Never done from here: ",
+                (await rig.SendAsync(body)).Answer.GetProperty("detail").GetString(),
+                StringComparison.Ordinal
+            );
         }
     }
 }

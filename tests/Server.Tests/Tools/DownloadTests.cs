@@ -20,15 +20,43 @@ public sealed class DownloadTests
         web.Files["/iso"] = http => http.Response.Body.WriteAsync(Image, ToolRig.Stop).AsTask();
         await File.WriteAllTextAsync($"{folder}/small.iso", "there before", ToolRig.Stop);
 
-        var (_, plan) = await rig.Tools.CallAsync("download_file", new { url = web.Url("/iso"), node = "pve1", path = $"{folder}/small.iso" }, dryRun: true);
-        Assert.Contains("small (1).iso", plan.GetProperty("plan").GetProperty("summary").GetString(), StringComparison.Ordinal);
+        var (_, plan) = await rig.Tools.CallAsync(
+            "download_file",
+            new
+            {
+                url = web.Url("/iso"),
+                node = "pve1",
+                path = $"{folder}/small.iso",
+            },
+            dryRun: true
+        );
+        Assert.Contains(
+            "small (1).iso",
+            plan.GetProperty("plan").GetProperty("summary").GetString(),
+            StringComparison.Ordinal
+        );
         Assert.Empty(web.Asked);
 
         foreach (var name in new[] { "small (1).iso", "small (2).iso" })
         {
-            var answer = await rig.DoAsync("download_file", new { url = web.Url("/iso"), node = "pve1", path = $"{folder}/small.iso", sha256 = Hash.ToUpperInvariant() });
+            var answer = await rig.DoAsync(
+                "download_file",
+                new
+                {
+                    url = web.Url("/iso"),
+                    node = "pve1",
+                    path = $"{folder}/small.iso",
+                    sha256 = Hash.ToUpperInvariant(),
+                }
+            );
             Assert.True(answer.GetProperty("outcome").GetString() == "completed", answer.ToString());
-            Assert.Equal(($"{folder}/{name}", Hash), (answer.GetProperty("result").GetProperty("path").GetString(), answer.GetProperty("result").GetProperty("sha256").GetString()));
+            Assert.Equal(
+                ($"{folder}/{name}", Hash),
+                (
+                    answer.GetProperty("result").GetProperty("path").GetString(),
+                    answer.GetProperty("result").GetProperty("sha256").GetString()
+                )
+            );
             Assert.Equal(Image, await File.ReadAllBytesAsync($"{folder}/{name}", ToolRig.Stop));
         }
 
@@ -49,16 +77,47 @@ public sealed class DownloadTests
             {
                 ranges.Add(http.Request.Headers.Range.ToString());
                 http.Response.Headers.ETag = changes ? $"\"v{ranges.Count}\"" : "\"v1\"";
-                var from = !changes && http.Request.Headers.IfRange == "\"v1\"" ? int.Parse(http.Request.Headers.Range.ToString()["bytes=".Length..^1], CultureInfo.InvariantCulture) : 0;
+                var from =
+                    !changes && http.Request.Headers.IfRange == "\"v1\""
+                        ? int.Parse(
+                            http.Request.Headers.Range.ToString()["bytes=".Length..^1],
+                            CultureInfo.InvariantCulture
+                        )
+                        : 0;
                 http.Response.ContentLength = Image.Length - from;
-                if (from > 0) (http.Response.StatusCode, http.Response.Headers.ContentRange) = (206, $"bytes {from}-{Image.Length - 1}/{Image.Length}");
+                if (from > 0)
+                {
+                    (http.Response.StatusCode, http.Response.Headers.ContentRange) = (
+                        206,
+                        $"bytes {from}-{Image.Length - 1}/{Image.Length}"
+                    );
+                }
+
                 var end = ranges.Count < 3 ? Math.Min(Image.Length, from + 500_000) : Image.Length;
                 await http.Response.Body.WriteAsync(Image.AsMemory(from, end - from), ToolRig.Stop);
             };
-            var answer = await rig.DoAsync("download_file", new { url = web.Url("/iso"), node = "pve1", path = $"{folder}/{(changes ? "changed" : "same")}" });
+            var answer = await rig.DoAsync(
+                "download_file",
+                new
+                {
+                    url = web.Url("/iso"),
+                    node = "pve1",
+                    path = $"{folder}/{(changes ? "changed" : "same")}",
+                }
+            );
 
-            if (changes) Assert.Contains("no rest of the same file", answer.GetProperty("why").GetString(), StringComparison.Ordinal);
-            else Assert.Equal((Hash, 3), (answer.GetProperty("result").GetProperty("sha256").GetString(), ranges.Count));
+            if (changes)
+            {
+                Assert.Contains(
+                    "no rest of the same file",
+                    answer.GetProperty("why").GetString(),
+                    StringComparison.Ordinal
+                );
+            }
+            else
+            {
+                Assert.Equal((Hash, 3), (answer.GetProperty("result").GetProperty("sha256").GetString(), ranges.Count));
+            }
         }
 
         Assert.Equal(["same"], Directory.GetFileSystemEntries(folder).Select(Path.GetFileName));
@@ -91,14 +150,28 @@ public sealed class DownloadTests
         };
         web.Files["/silent"] = http => Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, http.RequestAborted);
 
-        var (_, answer) = await rig.Tools.CallAsync("download_file", new { url = web.Url(path), node = "pve1", path = $"{folder}/file", sha256 = new string('0', 64) }, follows: true);
+        var (_, answer) = await rig.Tools.CallAsync(
+            "download_file",
+            new
+            {
+                url = web.Url(path),
+                node = "pve1",
+                path = $"{folder}/file",
+                sha256 = new string('0', 64),
+            },
+            follows: true
+        );
         // Only what is too slow has to wait for the clock; the others must not be late by it.
-        answer = await rig.Tools.EndedAsync(answer, path is "/slow" or "/silent" ? TimeSpan.FromSeconds(1) : TimeSpan.FromMilliseconds(10));
+        answer = await rig.Tools.EndedAsync(
+            answer,
+            path is "/slow" or "/silent" ? TimeSpan.FromSeconds(1) : TimeSpan.FromMilliseconds(10)
+        );
 
         Assert.True(answer.GetProperty("outcome").GetString() == "failed", answer.ToString());
         Assert.Contains(why, answer.GetProperty("why").GetString(), StringComparison.Ordinal);
         Assert.Empty(Directory.GetFileSystemEntries(folder));
     }
 
-    private static string Folder(HostRig rig) => Directory.CreateDirectory(Path.Combine(rig.Host.Programs, "downloads")).FullName;
+    private static string Folder(HostRig rig) =>
+        Directory.CreateDirectory(Path.Combine(rig.Host.Programs, "downloads")).FullName;
 }

@@ -23,20 +23,50 @@ public sealed class FileToolsTests
         File.CreateSymbolicLink($"{folder}/link", "long");
 
         var listing = await ReadAsync(rig, "list_directory", new { path = folder });
-        Assert.Equal(["below folder", "link link", "long file"], listing.GetProperty("entries").EnumerateArray().Select(e => $"{e.GetProperty("name").GetString()} {e.GetProperty("kind").GetString()}"));
-        Assert.Equal(2, (await ReadAsync(rig, "list_directory", new { path = folder, show_hidden = true, limit = 2 })).GetProperty("leftOut").GetInt32());
+        Assert.Equal(
+            ["below folder", "link link", "long file"],
+            listing
+                .GetProperty("entries")
+                .EnumerateArray()
+                .Select(e => $"{e.GetProperty("name").GetString()} {e.GetProperty("kind").GetString()}")
+        );
+        Assert.Equal(2, (
+                await ReadAsync(
+                    rig,
+                    "list_directory",
+                    new
+                    {
+                        path = folder,
+                        show_hidden = true,
+                        limit = 2,
+                    }
+                )
+            ).GetProperty("leftOut").GetInt32());
 
         var found = await ReadAsync(rig, "search_files", new { path = folder, pattern = "long*" });
         Assert.Equal(["below/long.log", "long"], Names(found));
 
         var info = await ReadAsync(rig, "get_file_info", new { path = $"{folder}/link" });
-        Assert.Equal(($"{folder}/long", 29, "regular file"), (info.GetProperty("path").GetString(), info.GetProperty("size").GetInt32(), info.GetProperty("kind").GetString()));
+        Assert.Equal(
+            ($"{folder}/long", 29, "regular file"),
+            (
+                info.GetProperty("path").GetString(),
+                info.GetProperty("size").GetInt32(),
+                info.GetProperty("kind").GetString()
+            )
+        );
 
         // 18 bytes end within no letter, 16 from the first do not either; those from 0 to 3 would.
         var first = await ReadAsync(rig, "read_file", new { path = $"{folder}/link", most = 16 });
-        Assert.Equal(("ab€cdefghijklm"[..14], 16), (first.GetProperty("text").GetString(), first.GetProperty("next").GetInt32()));
+        Assert.Equal(
+            ("ab€cdefghijklm"[..14], 16),
+            (first.GetProperty("text").GetString(), first.GetProperty("next").GetInt32())
+        );
         var rest = await ReadAsync(rig, "read_file", new { path = $"{folder}/long", from = 16 });
-        Assert.Equal(("nopqrstuvwxyz", JsonValueKind.Null), (rest.GetProperty("text").GetString(), rest.GetProperty("next").ValueKind));
+        Assert.Equal(
+            ("nopqrstuvwxyz", JsonValueKind.Null),
+            (rest.GetProperty("text").GetString(), rest.GetProperty("next").ValueKind)
+        );
     }
 
     [Fact]
@@ -44,7 +74,11 @@ public sealed class FileToolsTests
     {
         await using var rig = await HostRig.StartAsync();
         var folder = Folder(rig, "hostile");
-        await Sshd.RunAsync("bash", "-c", $"cd {folder}; for i in {{1..255}}; do n=$(printf '\\\\x%02x' $i); [ $i = 47 ] || touch -- \"$(printf \"a${{n}}b\")\"; done");
+        await Sshd.RunAsync(
+            "bash",
+            "-c",
+            $"cd {folder}; for i in {{1..255}}; do n=$(printf '\\\\x%02x' $i); [ $i = 47 ] || touch -- \"$(printf \"a${{n}}b\")\"; done"
+        );
 
         var names = Names(await ReadAsync(rig, "list_directory", new { path = folder, limit = 1000 })).ToList();
 
@@ -53,7 +87,9 @@ public sealed class FileToolsTests
 
         Assert.Equal(254, names.Count);
         Assert.Equal(254, names.Distinct().Count());
-        Assert.All(["a\\xffb", "a\\x80b", "a\\nb", "a\\u{1B}b", "a b", "a'b", "a\"b", "a$b"], name => Assert.Contains(name, names));
+        Assert.All(["a\\xffb", "a\\x80b", "a\\nb", "a\\u{1B}b", "a b", "a'b", "a\"b", "a$b"], name =>
+            Assert.Contains(name, names)
+        );
     }
 
     [Fact]
@@ -65,27 +101,85 @@ public sealed class FileToolsTests
         File.CreateSymbolicLink($"{folder}/out", "/proc/self");
         await Sshd.RunAsync("mkfifo", $"{folder}/pipe");
 
-        foreach (var (path, why) in new[] { ("soft", "/etc/shadow"), ("out/environ", "/proc"), ("pipe", "fifo"), ("nowhere", "No such file") })
+        foreach (
+            var (path, why) in new[]
+            {
+                ("soft", "/etc/shadow"),
+                ("out/environ", "/proc"),
+                ("pipe", "fifo"),
+                ("nowhere", "No such file"),
+            }
+        )
         {
-            Assert.Contains(why, await FailsAsync(rig, "read_file", new { path = $"{folder}/{path}" }), StringComparison.Ordinal);
+            Assert.Contains(
+                why,
+                await FailsAsync(rig, "read_file", new { path = $"{folder}/{path}" }),
+                StringComparison.Ordinal
+            );
         }
 
-        Assert.Contains("/proc", await FailsAsync(rig, "list_directory", new { path = $"{folder}/out" }), StringComparison.Ordinal);
-        Assert.Contains("no folder", await FailsAsync(rig, "list_directory", new { path = "/etc/hostname" }), StringComparison.Ordinal);
-        Assert.Equal("DENY_PATH", (await rig.Tools.CallAsync("read_file", new { node = "pve1", path = "/etc/shadow" })).Answer.GetProperty("code").GetString());
-        Assert.Equal("DENY_PATH", (await rig.Tools.CallAsync("copy_file", new { node = "pve1", path = $"{folder}/soft", target_path = $"{folder}/copy" })).Answer.GetProperty("code").GetString());
+        Assert.Contains(
+            "/proc",
+            await FailsAsync(rig, "list_directory", new { path = $"{folder}/out" }),
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "no folder",
+            await FailsAsync(rig, "list_directory", new { path = "/etc/hostname" }),
+            StringComparison.Ordinal
+        );
+        Assert.Equal(
+            "DENY_PATH",
+            (await rig.Tools.CallAsync("read_file", new { node = "pve1", path = "/etc/shadow" }))
+                .Answer.GetProperty("code")
+                .GetString()
+        );
+        Assert.Equal("DENY_PATH", (
+                await rig.Tools.CallAsync(
+                    "copy_file",
+                    new
+                    {
+                        node = "pve1",
+                        path = $"{folder}/soft",
+                        target_path = $"{folder}/copy",
+                    }
+                )
+            ).Answer.GetProperty("code").GetString());
         Assert.False(File.Exists($"{folder}/copy"));
     }
 
     [Fact]
     public async Task What_an_administrator_adds_or_closes_goes_for_files_and_commands()
     {
-        await using var rig = await HostRig.StartAsync(web: null, ("Files:Roots:0", "/usr/lib"), ("Files:Closed:0", "/etc/hostname"));
+        await using var rig = await HostRig.StartAsync(
+            web: null,
+            ("Files:Roots:0", "/usr/lib"),
+            ("Files:Closed:0", "/etc/hostname")
+        );
         // A link into the folder that was added.
-        Assert.Contains("NAME=", (await ReadAsync(rig, "read_file", new { path = "/etc/os-release" })).GetProperty("text").GetString(), StringComparison.Ordinal);
-        Assert.Contains("NAME=", (await rig.DoAsync("execute_ssh", new { node = "pve1", command = "cat /usr/lib/os-release" })).GetProperty("result").GetProperty("output").GetString(), StringComparison.Ordinal);
-        foreach (var (tool, args) in new (string, object)[] { ("read_file", new { node = "pve1", path = "/etc/hostname" }), ("execute_ssh", new { node = "pve1", command = "cat /etc/hostname" }) })
+        Assert.Contains(
+            "NAME=",
+            (await ReadAsync(rig, "read_file", new { path = "/etc/os-release" })).GetProperty("text").GetString(),
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "NAME=",
+            (await rig.DoAsync("execute_ssh", new { node = "pve1", command = "cat /usr/lib/os-release" }))
+                .GetProperty("result")
+                .GetProperty("output")
+                .GetString(),
+            StringComparison.Ordinal
+        );
+        foreach (
+            var (tool, args) in new (string, object)[]
+            {
+                ("read_file", new { node = "pve1", path = "/etc/hostname" }),
+                ("execute_ssh", new { node = "pve1", command = "cat /etc/hostname" }),
+            }
+        )
+        {
             Assert.Equal("DENY_PATH", (await rig.Tools.CallAsync(tool, args)).Answer.GetProperty("code").GetString());
+        }
     }
 
     [Fact]
@@ -96,9 +190,16 @@ public sealed class FileToolsTests
         await File.WriteAllTextAsync($"{folder}/file", "the first", ToolRig.Stop);
         await File.WriteAllTextAsync($"{folder}/other", "the other", ToolRig.Stop);
         // The second time that it is looked up, which is after it was read.
-        rig.Host.StandIn("realpath", $"[ -e {folder}/looked ] && mv -f {folder}/other {folder}/file; touch {folder}/looked; exec /usr/bin/realpath \"$@\"");
+        rig.Host.StandIn(
+            "realpath",
+            $"[ -e {folder}/looked ] && mv -f {folder}/other {folder}/file; touch {folder}/looked; exec /usr/bin/realpath \"$@\""
+        );
 
-        Assert.Contains("replaced by another file", await FailsAsync(rig, "read_file", new { path = $"{folder}/file" }), StringComparison.Ordinal);
+        Assert.Contains(
+            "replaced by another file",
+            await FailsAsync(rig, "read_file", new { path = $"{folder}/file" }),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -111,23 +212,53 @@ public sealed class FileToolsTests
         await File.WriteAllBytesAsync($"{folder}/one", bytes, ToolRig.Stop);
         File.SetUnixFileMode($"{folder}/one", Private);
 
-        foreach (var (tool, args, made) in new (string, object, string)[]
-        {
-            ("copy_file", new { node = "pve1", path = $"{folder}/one", target_path = $"{folder}/two" }, "two"),
-            ("transfer_file", new { node = "pve2", path = $"{folder}/one", target_node = "pve1", target_path = $"{folder}/three" }, "three"),
-        })
+        foreach (
+            var (tool, args, made) in new (string, object, string)[]
+            {
+                (
+                    "copy_file",
+                    new
+                    {
+                        node = "pve1",
+                        path = $"{folder}/one",
+                        target_path = $"{folder}/two",
+                    },
+                    "two"
+                ),
+                (
+                    "transfer_file",
+                    new
+                    {
+                        node = "pve2",
+                        path = $"{folder}/one",
+                        target_node = "pve1",
+                        target_path = $"{folder}/three",
+                    },
+                    "three"
+                ),
+            }
+        )
         {
             var answer = await rig.DoAsync(tool, args);
             Assert.True(answer.GetProperty("outcome").GetString() == "completed", answer.ToString());
-            Assert.Equal(Convert.ToHexStringLower(SHA256.HashData(bytes)), answer.GetProperty("result").GetProperty("sha256").GetString());
+            Assert.Equal(
+                Convert.ToHexStringLower(SHA256.HashData(bytes)),
+                answer.GetProperty("result").GetProperty("sha256").GetString()
+            );
             Assert.Equal(bytes, await File.ReadAllBytesAsync($"{folder}/{made}", ToolRig.Stop));
             Assert.Equal(Private, File.GetUnixFileMode($"{folder}/{made}"));
 
             var (status, again) = await rig.Tools.CallAsync(tool, args);
-            Assert.True((HttpStatusCode.Conflict, "DENY_STATE") == (status, again.GetProperty("code").GetString()), again.ToString());
+            Assert.True(
+                (HttpStatusCode.Conflict, "DENY_STATE") == (status, again.GetProperty("code").GetString()),
+                again.ToString()
+            );
         }
 
-        Assert.Equal(["one", "three", "two"], Directory.GetFileSystemEntries(folder).Select(Path.GetFileName).Order(StringComparer.Ordinal));
+        Assert.Equal(
+            ["one", "three", "two"],
+            Directory.GetFileSystemEntries(folder).Select(Path.GetFileName).Order(StringComparer.Ordinal)
+        );
     }
 
     [Fact]
@@ -140,12 +271,30 @@ public sealed class FileToolsTests
         await File.WriteAllTextAsync(file, "old", ToolRig.Stop);
         File.SetUnixFileMode(file, Private);
 
-        var (plan, written) = await rig.ApproveAsync("write_file", new { node = "pve1", path = file, content = "new €\n" }, () => Assert.Equal("old", File.ReadAllText(file)));
+        var (plan, written) = await rig.ApproveAsync(
+            "write_file",
+            new
+            {
+                node = "pve1",
+                path = file,
+                content = "new €\n",
+            },
+            () => Assert.Equal("old", File.ReadAllText(file))
+        );
         Assert.True(written.GetProperty("outcome").GetString() == "completed", written.ToString());
         Assert.Contains("new €", plan.GetProperty("summary").GetString(), StringComparison.Ordinal);
-        Assert.Equal(("new €\n", "old", Private), (await File.ReadAllTextAsync(file, ToolRig.Stop), await File.ReadAllTextAsync($"{file}.bak", ToolRig.Stop), File.GetUnixFileMode(file)));
+        Assert.Equal(
+            ("new €\n", "old", Private),
+            (
+                await File.ReadAllTextAsync(file, ToolRig.Stop),
+                await File.ReadAllTextAsync($"{file}.bak", ToolRig.Stop),
+                File.GetUnixFileMode(file)
+            )
+        );
 
-        var (_, deleted) = await rig.ApproveAsync("delete_file", new { node = "pve1", path = file }, () => Assert.True(File.Exists(file)));
+        var (_, deleted) = await rig.ApproveAsync("delete_file", new { node = "pve1", path = file }, () =>
+            Assert.True(File.Exists(file))
+        );
         Assert.True(deleted.GetProperty("outcome").GetString() == "completed", deleted.ToString());
         Assert.Equal(["notes.txt.bak"], Directory.GetFileSystemEntries(folder).Select(Path.GetFileName));
 
@@ -153,9 +302,11 @@ public sealed class FileToolsTests
         Assert.Equal(("failed", true), (full.GetProperty("outcome").GetString(), Directory.Exists(folder)));
     }
 
-    private static string Folder(HostRig rig, string name) => Directory.CreateDirectory(Path.Combine(rig.Host.Programs, name)).FullName;
+    private static string Folder(HostRig rig, string name) =>
+        Directory.CreateDirectory(Path.Combine(rig.Host.Programs, name)).FullName;
 
-    private static IEnumerable<string?> Names(JsonElement listing) => listing.GetProperty("entries").EnumerateArray().Select(e => e.GetProperty("name").GetString());
+    private static IEnumerable<string?> Names(JsonElement listing) =>
+        listing.GetProperty("entries").EnumerateArray().Select(e => e.GetProperty("name").GetString());
 
     private static async Task<JsonElement> ReadAsync(HostRig rig, string tool, object args)
     {

@@ -15,14 +15,32 @@ public sealed class IncidentToolsTests
         var bearer = (await rig.Cluster.Server.SignInAsync()).Access;
         var before = await rig.Tools.WorldAsync();
 
-        var alert = Assert.Single((await rig.Tools.ReadAsync("get_alerts", new { cluster = "lab1" }, bearer)).GetProperty("items").EnumerateArray());
-        Assert.Equal(("guest-crashed", "guest/102"), (alert.GetProperty("kind").GetString(), alert.GetProperty("target").GetString()));
-        var told = Assert.Single((await rig.Tools.ReadAsync("get_incidents", bearer: bearer)).GetProperty("items").EnumerateArray());
+        var alert = Assert.Single(
+            (await rig.Tools.ReadAsync("get_alerts", new { cluster = "lab1" }, bearer))
+                .GetProperty("items")
+                .EnumerateArray()
+        );
+        Assert.Equal(
+            ("guest-crashed", "guest/102"),
+            (alert.GetProperty("kind").GetString(), alert.GetProperty("target").GetString())
+        );
+        var told = Assert.Single(
+            (await rig.Tools.ReadAsync("get_incidents", bearer: bearer)).GetProperty("items").EnumerateArray()
+        );
         Assert.Equal(incident.Id, told.GetProperty("id").GetString());
         Assert.NotEmpty(told.GetProperty("evidence").EnumerateArray());
 
-        Assert.Equal("admin", (await rig.Tools.ReadAsync("acknowledge_incident", new { id = incident.Id }, bearer)).GetProperty("by").GetString());
-        await rig.Tools.ReadAsync("silence_alert", new { id = alert.GetProperty("id").GetString(), minutes = 30 }, bearer);
+        Assert.Equal(
+            "admin",
+            (await rig.Tools.ReadAsync("acknowledge_incident", new { id = incident.Id }, bearer))
+                .GetProperty("by")
+                .GetString()
+        );
+        await rig.Tools.ReadAsync(
+            "silence_alert",
+            new { id = alert.GetProperty("id").GetString(), minutes = 30 },
+            bearer
+        );
         var after = Assert.Single(rig.Alerts.Active);
         Assert.Equal(("admin", true), (after.AcknowledgedBy, after.SilencedUntil > rig.Now));
         Assert.Equal(after.SilencedUntil, rig.Latest("guest/102")!.SilencedUntil);
@@ -42,13 +60,21 @@ public sealed class IncidentToolsTests
         var incident = await rig.SeesAsync("guest/102", i => i.State is IncidentState.Proposed);
 
         Assert.Equal(
-            "1 thing is wrong: db (102) stopped, and nobody asked for it. For db (102) I have a proposal, which waits for you: db (102) is started on pve2.", await SaysAsync(rig, "what is wrong?"));
+            "1 thing is wrong: db (102) stopped, and nobody asked for it. For db (102) I have a proposal, which waits for you: db (102) is started on pve2.",
+            await SaysAsync(rig, "what is wrong?")
+        );
 
         await rig.ApproveAsync(incident.Id);
         await rig.SeesAsync("guest/102", i => i.State is IncidentState.Resolved);
-        Assert.StartsWith("No alert is active. All is well in ", await SaysAsync(rig, "is anything wrong?"), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "No alert is active. All is well in ",
+            await SaysAsync(rig, "is anything wrong?"),
+            StringComparison.Ordinal
+        );
     }
 
     private static async Task<string?> SaysAsync(CureRig rig, string message) =>
-        (await rig.Tools.Running(rig.SendAsync(HttpMethod.Post, "/api/chat", new { message }))).GetProperty("text").GetString();
+        (await rig.Tools.Running(rig.SendAsync(HttpMethod.Post, "/api/chat", new { message })))
+            .GetProperty("text")
+            .GetString();
 }

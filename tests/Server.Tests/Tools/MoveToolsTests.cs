@@ -20,7 +20,9 @@ public sealed class MoveToolsTests
         var after = await rig.WorldAsync();
         Assert.StartsWith($"{target} {status} ", after[vmid], StringComparison.Ordinal);
         Assert.Equal(before.Where(g => g.Key != vmid), after.Where(g => g.Key != vmid));
-        await rig.Cluster.SeesAsync(rig.Cluster.Clusters.All[0], v => v.Guests.Any(g => g.Vmid == vmid && g.Node == target));
+        await rig.Cluster.SeesAsync(rig.Cluster.Clusters.All[0], v =>
+            v.Guests.Any(g => g.Vmid == vmid && g.Node == target)
+        );
         var now = await rig.ProxmoxAsync($"/nodes/{target}/{kind}/{vmid}/status/current");
         Assert.False(now.TryGetProperty("lock", out _));
     }
@@ -33,11 +35,15 @@ public sealed class MoveToolsTests
         var container = await PlanAsync(rig, new { guest = 103, target_node = "pve3" });
 
         Assert.Contains("goes on meanwhile", machine.GetProperty("summary").GetString(), StringComparison.Ordinal);
-        Assert.Contains(machine.GetProperty("warnings").EnumerateArray(), w => w.GetString()!.StartsWith("High availability looks after web", StringComparison.Ordinal));
+        Assert.Contains(machine.GetProperty("warnings").EnumerateArray(), w =>
+            w.GetString()!.StartsWith("High availability looks after web", StringComparison.Ordinal)
+        );
         Assert.Equal("changes", machine.GetProperty("targets")[0].GetProperty("effect").GetString());
         Assert.Contains("with an interruption", container.GetProperty("summary").GetString(), StringComparison.Ordinal);
         Assert.Equal("interrupts", container.GetProperty("targets")[0].GetProperty("effect").GetString());
-        Assert.Contains(container.GetProperty("warnings").EnumerateArray(), w => w.GetString()!.Contains("copied over the network", StringComparison.Ordinal));
+        Assert.Contains(container.GetProperty("warnings").EnumerateArray(), w =>
+            w.GetString()!.Contains("copied over the network", StringComparison.Ordinal)
+        );
     }
 
     [Fact]
@@ -46,16 +52,51 @@ public sealed class MoveToolsTests
         await using var rig = await ToolRig.StartAsync();
         (string Body, HttpStatusCode Status, string Code)[] cases =
         [
-            ("""{"tool":"migrate_guest","args":{"guest":102,"target_node":"pve2"},"confirmed":true}""", HttpStatusCode.Conflict, "DENY_STATE"),
-            ("""{"tool":"migrate_guest","args":{"guest":102,"target_node":"pve3","online":false},"confirmed":true}""", HttpStatusCode.Conflict, "DENY_STATE"),
-            ("""{"tool":"migrate_guest","args":{"guest":102,"target_node":"pve9"},"confirmed":true}""", HttpStatusCode.BadRequest, "DENY_ARGS"),
-            ("""{"tool":"clone_guest","args":{"guest":102,"name":"copy","full":false},"confirmed":true}""", HttpStatusCode.Conflict, "DENY_STATE"),
-            ("""{"tool":"clone_guest","args":{"guest":102,"name":"copy","new_vmid":105},"confirmed":true}""", HttpStatusCode.Conflict, "DENY_STATE"),
-            ("""{"tool":"clone_guest","args":{"guest":102,"name":"copy","target_node":"pve3"},"confirmed":true}""", HttpStatusCode.Conflict, "DENY_STATE"),
-            ("""{"tool":"clone_guest","args":{"guest":103,"name":"copy"},"confirmed":true}""", HttpStatusCode.Conflict, "DENY_STATE"),
-            ("""{"tool":"clone_guest","args":{"guest":102,"name":"a b"},"confirmed":true}""", HttpStatusCode.Conflict, "DENY_STATE"),
+            (
+                """{"tool":"migrate_guest","args":{"guest":102,"target_node":"pve2"},"confirmed":true}""",
+                HttpStatusCode.Conflict,
+                "DENY_STATE"
+            ),
+            (
+                """{"tool":"migrate_guest","args":{"guest":102,"target_node":"pve3","online":false},"confirmed":true}""",
+                HttpStatusCode.Conflict,
+                "DENY_STATE"
+            ),
+            (
+                """{"tool":"migrate_guest","args":{"guest":102,"target_node":"pve9"},"confirmed":true}""",
+                HttpStatusCode.BadRequest,
+                "DENY_ARGS"
+            ),
+            (
+                """{"tool":"clone_guest","args":{"guest":102,"name":"copy","full":false},"confirmed":true}""",
+                HttpStatusCode.Conflict,
+                "DENY_STATE"
+            ),
+            (
+                """{"tool":"clone_guest","args":{"guest":102,"name":"copy","new_vmid":105},"confirmed":true}""",
+                HttpStatusCode.Conflict,
+                "DENY_STATE"
+            ),
+            (
+                """{"tool":"clone_guest","args":{"guest":102,"name":"copy","target_node":"pve3"},"confirmed":true}""",
+                HttpStatusCode.Conflict,
+                "DENY_STATE"
+            ),
+            (
+                """{"tool":"clone_guest","args":{"guest":103,"name":"copy"},"confirmed":true}""",
+                HttpStatusCode.Conflict,
+                "DENY_STATE"
+            ),
+            (
+                """{"tool":"clone_guest","args":{"guest":102,"name":"a b"},"confirmed":true}""",
+                HttpStatusCode.Conflict,
+                "DENY_STATE"
+            ),
         ];
-        foreach (var (body, status, code) in cases) await rig.RefusedAsync(status, code, body);
+        foreach (var (body, status, code) in cases)
+        {
+            await rig.RefusedAsync(status, code, body);
+        }
     }
 
     [Fact]
@@ -64,22 +105,43 @@ public sealed class MoveToolsTests
         await using var rig = await ToolRig.StartAsync();
         await rig.TellAsync(HttpMethod.Delete, "/cluster/ha/resources/vm:100");
         await rig.ChangeAsync("/nodes/pve1/qemu/100/config", ("ide2", "local-lvm:cloudinit"));
-        await rig.Cluster.SeesAsync(rig.Cluster.Clusters.All[0], v => v.Guests.Any(g => g is { Vmid: 100, HaState: null }));
+        await rig.Cluster.SeesAsync(rig.Cluster.Clusters.All[0], v =>
+            v.Guests.Any(g => g is { Vmid: 100, HaState: null })
+        );
 
         await rig.DoAsync("migrate_guest", new { guest = 100, target_node = "pve2" }, confirmed: true);
 
         Assert.StartsWith("pve2 running ", (await rig.WorldAsync())[100], StringComparison.Ordinal);
-        Assert.Contains("vm-100-cloudinit", (await rig.ProxmoxAsync("/nodes/pve2/storage/local-lvm/content")).ToString(), StringComparison.Ordinal);
-        await rig.ChangeAsync("/nodes/pve2/qemu/100/config", ("ide2", "local:iso/debian-13.2.0-amd64-netinst.iso,media=cdrom"));
-        await rig.RefusedAsync(HttpStatusCode.Conflict, "DENY_STATE", """{"tool":"migrate_guest","args":{"guest":100,"target_node":"pve1"},"confirmed":true}""");
+        Assert.Contains(
+            "vm-100-cloudinit",
+            (await rig.ProxmoxAsync("/nodes/pve2/storage/local-lvm/content")).ToString(),
+            StringComparison.Ordinal
+        );
+        await rig.ChangeAsync(
+            "/nodes/pve2/qemu/100/config",
+            ("ide2", "local:iso/debian-13.2.0-amd64-netinst.iso,media=cdrom")
+        );
+        await rig.RefusedAsync(
+            HttpStatusCode.Conflict,
+            "DENY_STATE",
+            """{"tool":"migrate_guest","args":{"guest":100,"target_node":"pve1"},"confirmed":true}"""
+        );
     }
 
     [Fact]
     public async Task A_running_machine_with_local_disks_and_snapshots_moves_only_where_it_is_replicated()
     {
         await using var rig = await ToolRig.StartAsync();
-        await rig.RefusedAsync(HttpStatusCode.Conflict, "DENY_STATE", """{"tool":"migrate_guest","args":{"guest":102,"target_node":"pve1"},"confirmed":true}""");
-        Assert.Contains("goes on meanwhile", (await PlanAsync(rig, new { guest = 102, target_node = "pve3" })).GetProperty("summary").GetString(), StringComparison.Ordinal);
+        await rig.RefusedAsync(
+            HttpStatusCode.Conflict,
+            "DENY_STATE",
+            """{"tool":"migrate_guest","args":{"guest":102,"target_node":"pve1"},"confirmed":true}"""
+        );
+        Assert.Contains(
+            "goes on meanwhile",
+            (await PlanAsync(rig, new { guest = 102, target_node = "pve3" })).GetProperty("summary").GetString(),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -87,10 +149,23 @@ public sealed class MoveToolsTests
     {
         await using var rig = await ToolRig.StartAsync();
         var lab = rig.Cluster.Simulators[0];
-        await lab.AddFaultAsync("storage-offline", "local-lvm", new Dictionary<string, string> { ["node"] = "pve3" }, ToolRig.Stop);
-        await rig.Cluster.SeesAsync(rig.Cluster.Clusters.All[0], v => v.Storages.Any(s => s.Id == "pve3/local-lvm" && s.Status is not Jarvis.Server.Cluster.StorageStatus.Available));
+        await lab.AddFaultAsync(
+            "storage-offline",
+            "local-lvm",
+            new Dictionary<string, string> { ["node"] = "pve3" },
+            ToolRig.Stop
+        );
+        await rig.Cluster.SeesAsync(rig.Cluster.Clusters.All[0], v =>
+            v.Storages.Any(s =>
+                s.Id == "pve3/local-lvm" && s.Status is not Jarvis.Server.Cluster.StorageStatus.Available
+            )
+        );
 
-        await rig.RefusedAsync(HttpStatusCode.Conflict, "DENY_STATE", """{"tool":"migrate_guest","args":{"guest":102,"target_node":"pve3"},"confirmed":true}""");
+        await rig.RefusedAsync(
+            HttpStatusCode.Conflict,
+            "DENY_STATE",
+            """{"tool":"migrate_guest","args":{"guest":102,"target_node":"pve3"},"confirmed":true}"""
+        );
     }
 
     [Theory]
@@ -102,14 +177,29 @@ public sealed class MoveToolsTests
         await using var rig = await ToolRig.StartAsync();
         var before = await rig.WorldAsync();
 
-        var answer = await rig.DoAsync("clone_guest", target is null ? new { guest = vmid, name = "copy" } : (object)new { guest = vmid, name = "copy", new_vmid = number, target_node = target }, confirmed: true);
+        var answer = await rig.DoAsync(
+            "clone_guest",
+            target is null
+                ? new { guest = vmid, name = "copy" }
+                : (object)
+                    new
+                    {
+                        guest = vmid,
+                        name = "copy",
+                        new_vmid = number,
+                        target_node = target,
+                    },
+            confirmed: true
+        );
 
         var after = await rig.WorldAsync();
         Assert.Contains($"\"vmid\":{number}", answer.GetProperty("result").ToString(), StringComparison.Ordinal);
         Assert.StartsWith($"{node} stopped ", after[number], StringComparison.Ordinal);
         Assert.Equal(before, after.Where(g => g.Key != number));
         Assert.NotNull(rig.Cluster.Clusters.All[0].Current.Guest(number));
-        await rig.Cluster.SeesAsync(rig.Cluster.Clusters.All[0], v => v.Guests.Any(g => g.Vmid == number && g.Name == "copy"));
+        await rig.Cluster.SeesAsync(rig.Cluster.Clusters.All[0], v =>
+            v.Guests.Any(g => g.Vmid == number && g.Name == "copy")
+        );
     }
 
     [Fact]
@@ -118,10 +208,20 @@ public sealed class MoveToolsTests
     {
         await using var rig = await ToolRig.StartAsync();
         var before = await rig.WorldAsync();
-        var plan = (await rig.CallAsync("evacuate_node", new { node = "pve1", target_nodes = new[] { "pve2", "pve3" } }, dryRun: true)).Answer.GetProperty("plan");
+        var plan = (
+            await rig.CallAsync(
+                "evacuate_node",
+                new { node = "pve1", target_nodes = new[] { "pve2", "pve3" } },
+                dryRun: true
+            )
+        ).Answer.GetProperty("plan");
         Assert.Equal(2, plan.GetProperty("changes").GetArrayLength());
 
-        await rig.DoAsync("evacuate_node", new { node = "pve1", target_nodes = new[] { "pve2", "pve3" } }, confirmed: true);
+        await rig.DoAsync(
+            "evacuate_node",
+            new { node = "pve1", target_nodes = new[] { "pve2", "pve3" } },
+            confirmed: true
+        );
 
         var after = await rig.WorldAsync();
         Assert.All(new[] { 100, 101 }, vmid =>
@@ -139,25 +239,44 @@ public sealed class MoveToolsTests
         await using var rig = await ToolRig.StartAsync();
         var before = await rig.WorldAsync();
         var report = (await rig.DoAsync("evacuate_node", new { node = "pve1" }, confirmed: true)).GetProperty("result");
-        var moved = report.GetProperty("guests").EnumerateArray().Where(g => g.GetProperty("outcome").GetString() == "done").Select(g => g.GetProperty("vmid").GetInt32()).ToArray();
+        var moved = report
+            .GetProperty("guests")
+            .EnumerateArray()
+            .Where(g => g.GetProperty("outcome").GetString() == "done")
+            .Select(g => g.GetProperty("vmid").GetInt32())
+            .ToArray();
         Assert.NotEmpty(moved);
 
-        await rig.RefusedAsync(HttpStatusCode.Conflict, "DENY_STATE", """{"tool":"return_guests","args":{"node":"pve1","guests":[]},"confirmed":true}""");
+        await rig.RefusedAsync(
+            HttpStatusCode.Conflict,
+            "DENY_STATE",
+            """{"tool":"return_guests","args":{"node":"pve1","guests":[]},"confirmed":true}"""
+        );
         await rig.DoAsync("return_guests", new { node = "pve1", guests = moved }, confirmed: true);
 
         Assert.Equal(before, await rig.WorldAsync());
-        await rig.RefusedAsync(HttpStatusCode.Conflict, "DENY_STATE", """{"tool":"return_guests","args":{"node":"pve1","guests":[100]},"confirmed":true}""");
+        await rig.RefusedAsync(
+            HttpStatusCode.Conflict,
+            "DENY_STATE",
+            """{"tool":"return_guests","args":{"node":"pve1","guests":[100]},"confirmed":true}"""
+        );
     }
 
     [Fact]
     public async Task A_guest_that_cannot_move_stays_and_is_named_in_the_plan()
     {
         await using var rig = await ToolRig.StartAsync();
-        await rig.Cluster.Simulators[0].AddFaultAsync("stale-lock", "100", new Dictionary<string, string> { ["lock"] = "backup" }, ToolRig.Stop);
+        await rig
+            .Cluster.Simulators[0]
+            .AddFaultAsync("stale-lock", "100", new Dictionary<string, string> { ["lock"] = "backup" }, ToolRig.Stop);
         var before = await rig.WorldAsync();
 
-        var plan = (await rig.CallAsync("evacuate_node", new { node = "pve1" }, dryRun: true)).Answer.GetProperty("plan");
-        Assert.Contains(plan.GetProperty("warnings").EnumerateArray(), w => w.GetString()!.StartsWith("Stays: VM 100 (web) on pve1 is locked", StringComparison.Ordinal));
+        var plan = (await rig.CallAsync("evacuate_node", new { node = "pve1" }, dryRun: true)).Answer.GetProperty(
+            "plan"
+        );
+        Assert.Contains(plan.GetProperty("warnings").EnumerateArray(), w =>
+            w.GetString()!.StartsWith("Stays: VM 100 (web) on pve1 is locked", StringComparison.Ordinal)
+        );
         await rig.DoAsync("evacuate_node", new { node = "pve1" }, confirmed: true);
 
         var after = await rig.WorldAsync();
@@ -171,12 +290,28 @@ public sealed class MoveToolsTests
         await using var rig = await ToolRig.StartAsync();
         (string Body, HttpStatusCode Status, string Code)[] cases =
         [
-            ("""{"tool":"evacuate_node","args":{"node":"pve3","target_nodes":["pve3"]},"confirmed":true}""", HttpStatusCode.Conflict, "DENY_STATE"),
-            ("""{"tool":"evacuate_node","args":{"node":"pve3","target_nodes":["nowhere"]},"confirmed":true}""", HttpStatusCode.Conflict, "DENY_STATE"),
-            ("""{"tool":"evacuate_node","args":{"node":"nowhere"},"confirmed":true}""", HttpStatusCode.BadRequest, "DENY_ARGS"),
+            (
+                """{"tool":"evacuate_node","args":{"node":"pve3","target_nodes":["pve3"]},"confirmed":true}""",
+                HttpStatusCode.Conflict,
+                "DENY_STATE"
+            ),
+            (
+                """{"tool":"evacuate_node","args":{"node":"pve3","target_nodes":["nowhere"]},"confirmed":true}""",
+                HttpStatusCode.Conflict,
+                "DENY_STATE"
+            ),
+            (
+                """{"tool":"evacuate_node","args":{"node":"nowhere"},"confirmed":true}""",
+                HttpStatusCode.BadRequest,
+                "DENY_ARGS"
+            ),
         ];
-        foreach (var (body, status, code) in cases) await rig.RefusedAsync(status, code, body);
+        foreach (var (body, status, code) in cases)
+        {
+            await rig.RefusedAsync(status, code, body);
+        }
     }
 
-    private static async Task<JsonElement> PlanAsync(ToolRig rig, object args) => (await rig.CallAsync("migrate_guest", args, dryRun: true)).Answer.GetProperty("plan");
+    private static async Task<JsonElement> PlanAsync(ToolRig rig, object args) =>
+        (await rig.CallAsync("migrate_guest", args, dryRun: true)).Answer.GetProperty("plan");
 }

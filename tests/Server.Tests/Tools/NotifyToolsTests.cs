@@ -13,14 +13,39 @@ public sealed class NotifyToolsTests
         await using var broken = await Ear.StartAsync();
         broken.Answer = _ => (500, "{}");
         await using var rig = await ToolRig.StartAsync();
-        Assert.Contains("No notification channel is set up", await rig.FailsAsync("notify", new { text = "hello" }), StringComparison.Ordinal);
+        Assert.Contains(
+            "No notification channel is set up",
+            await rig.FailsAsync("notify", new { text = "hello" }),
+            StringComparison.Ordinal
+        );
         foreach (var (name, ear) in ((string, Ear)[])[("Phone", works), ("Broken", broken)])
-            await rig.SendAsync(JsonSerializer.Serialize(new { kind = "webhook", name, values = new { url = ear.Address } }), path: "/api/notifications/channels");
+        {
+            await rig.SendAsync(
+                JsonSerializer.Serialize(
+                    new
+                    {
+                        kind = "webhook",
+                        name,
+                        values = new { url = ear.Address },
+                    }
+                ),
+                path: "/api/notifications/channels"
+            );
+        }
 
         var told = await rig.ReadAsync("notify", new { text = "The backup disk is changed" });
 
-        Assert.Equal([("Phone", true), ("Broken", false)], told.GetProperty("items").EnumerateArray().Select(r => (r.GetProperty("channel").GetString()!, r.GetProperty("taken").GetBoolean())));
+        Assert.Equal(
+            [("Phone", true), ("Broken", false)],
+            told.GetProperty("items")
+                .EnumerateArray()
+                .Select(r => (r.GetProperty("channel").GetString()!, r.GetProperty("taken").GetBoolean()))
+        );
         Assert.Equal("The backup disk is changed", $"{Assert.Single(works.All).Body!["title"]}");
-        Assert.Contains("there are Phone, Broken", await rig.FailsAsync("notify", new { text = "hello", channel = "evil@example.com" }), StringComparison.Ordinal);
+        Assert.Contains(
+            "there are Phone, Broken",
+            await rig.FailsAsync("notify", new { text = "hello", channel = "evil@example.com" }),
+            StringComparison.Ordinal
+        );
     }
 }

@@ -32,11 +32,17 @@ public sealed class PowerTests
     public async Task A_guest_that_falls_over_as_soon_as_it_runs_is_not_called_started()
     {
         await using var rig = await ToolRig.StartAsync();
-        await rig.Cluster.Simulators[0].AddFaultAsync("guest-oom-loop", "105", new Dictionary<string, string> { ["seconds"] = "0" }, ToolRig.Stop);
+        await rig
+            .Cluster.Simulators[0]
+            .AddFaultAsync("guest-oom-loop", "105", new Dictionary<string, string> { ["seconds"] = "0" }, ToolRig.Stop);
 
         var (_, answer) = await rig.CallAsync("start_vm", new { guest = 105 }, follows: true);
 
-        Assert.Contains("its task ended well, and yet the guest is stopped", (await rig.EndedAsync(answer, TimeSpan.FromSeconds(1))).GetProperty("why").GetString(), StringComparison.Ordinal);
+        Assert.Contains(
+            "its task ended well, and yet the guest is stopped",
+            (await rig.EndedAsync(answer, TimeSpan.FromSeconds(1))).GetProperty("why").GetString(),
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]
@@ -48,7 +54,9 @@ public sealed class PowerTests
         await using var rig = await ToolRig.StartAsync();
         var before = await rig.WorldAsync();
         var node = before[vmid].Split(' ')[0];
-        var up = (await rig.ProxmoxAsync($"/nodes/{node}/{kind}/{vmid}/status/current")).GetProperty("uptime").GetInt64();
+        var up = (await rig.ProxmoxAsync($"/nodes/{node}/{kind}/{vmid}/status/current"))
+            .GetProperty("uptime")
+            .GetInt64();
 
         await rig.DoAsync(tool, new { guest = vmid }, confirmed: true);
 
@@ -77,10 +85,20 @@ public sealed class PowerTests
     {
         await using var rig = await ToolRig.StartAsync();
         await rig.DoAsync("suspend_vm", new { guest = 104 }, confirmed: true);
-        await rig.RefusedAsync(HttpStatusCode.Conflict, "DENY_STATE", """{"tool":"shutdown_vm","args":{"guest":104},"confirmed":true}""");
-        await rig.RefusedAsync(HttpStatusCode.Conflict, "DENY_STATE", """{"tool":"restart_vm","args":{"guest":104},"confirmed":true}""");
+        await rig.RefusedAsync(
+            HttpStatusCode.Conflict,
+            "DENY_STATE",
+            """{"tool":"shutdown_vm","args":{"guest":104},"confirmed":true}"""
+        );
+        await rig.RefusedAsync(
+            HttpStatusCode.Conflict,
+            "DENY_STATE",
+            """{"tool":"restart_vm","args":{"guest":104},"confirmed":true}"""
+        );
         var forced = new { guest = 104, force_after_timeout = true };
-        Assert.Contains(await WarningsAsync(rig, "shutdown_vm", forced), w => w.Contains("the plug is pulled at once", StringComparison.Ordinal));
+        Assert.Contains(await WarningsAsync(rig, "shutdown_vm", forced), w =>
+            w.Contains("the plug is pulled at once", StringComparison.Ordinal)
+        );
 
         await rig.DoAsync("shutdown_vm", forced, confirmed: true);
 
@@ -93,11 +111,26 @@ public sealed class PowerTests
         await using var rig = await ToolRig.StartAsync();
         var before = await rig.WorldAsync();
         await rig.PostAsync("/nodes/pve3/qemu/104/status/suspend", ("todisk", "1"));
-        await rig.Cluster.SeesAsync(rig.Cluster.Clusters.All[0], v => v.Guests.Any(g => g is { Vmid: 104, Status: Jarvis.Server.Cluster.GuestStatus.Suspended, Lock: "suspended" }));
+        await rig.Cluster.SeesAsync(rig.Cluster.Clusters.All[0], v =>
+            v.Guests.Any(g =>
+                g is { Vmid: 104, Status: Jarvis.Server.Cluster.GuestStatus.Suspended, Lock: "suspended" }
+            )
+        );
         await rig.RefusedAsync(HttpStatusCode.Conflict, "DENY_STATE", """{"tool":"resume_vm","args":{"guest":104}}""");
-        Assert.Contains("It is hibernated: it goes on where it stood.", await WarningsAsync(rig, "start_vm", new { guest = 104 }));
-        var (_, many) = await rig.CallAsync("bulk_guests", new { action = "start", selector = new { names = new[] { 104 } } }, dryRun: true);
-        Assert.Contains("ci (104) on pve3", many.GetProperty("plan").GetProperty("changes").ToString(), StringComparison.Ordinal);
+        Assert.Contains(
+            "It is hibernated: it goes on where it stood.",
+            await WarningsAsync(rig, "start_vm", new { guest = 104 })
+        );
+        var (_, many) = await rig.CallAsync(
+            "bulk_guests",
+            new { action = "start", selector = new { names = new[] { 104 } } },
+            dryRun: true
+        );
+        Assert.Contains(
+            "ci (104) on pve3",
+            many.GetProperty("plan").GetProperty("changes").ToString(),
+            StringComparison.Ordinal
+        );
 
         await rig.DoAsync("start_vm", new { guest = 104 });
 
@@ -112,13 +145,36 @@ public sealed class PowerTests
     public async Task A_plan_says_when_a_shutdown_ends_with_the_plug(int vmid, bool force, string? expected)
     {
         await using var rig = await ToolRig.StartAsync();
-        var warnings = await WarningsAsync(rig, "shutdown_vm", new { guest = vmid, timeout_s = 90, force_after_timeout = force });
-        if (expected is null) Assert.DoesNotContain(warnings, w => w.Contains("plug", StringComparison.OrdinalIgnoreCase));
-        else Assert.Contains(warnings, w => w.Contains(expected, StringComparison.Ordinal) && w.Contains("90 s", StringComparison.Ordinal));
+        var warnings = await WarningsAsync(
+            rig,
+            "shutdown_vm",
+            new
+            {
+                guest = vmid,
+                timeout_s = 90,
+                force_after_timeout = force,
+            }
+        );
+        if (expected is null)
+        {
+            Assert.DoesNotContain(warnings, w => w.Contains("plug", StringComparison.OrdinalIgnoreCase));
+        }
+        else
+        {
+            Assert.Contains(warnings, w =>
+                w.Contains(expected, StringComparison.Ordinal) && w.Contains("90 s", StringComparison.Ordinal)
+            );
+        }
     }
 
     private static async Task<IReadOnlyList<string>> WarningsAsync(ToolRig rig, string tool, object args) =>
-        [.. (await rig.CallAsync(tool, args, dryRun: true)).Answer.GetProperty("plan").GetProperty("warnings").EnumerateArray().Select(w => w.GetString()!)];
+        [
+            .. (await rig.CallAsync(tool, args, dryRun: true))
+                .Answer.GetProperty("plan")
+                .GetProperty("warnings")
+                .EnumerateArray()
+                .Select(w => w.GetString()!),
+        ];
 
     [Theory]
     [InlineData("""{"tool":"start_vm","args":{"guest":104}}""")]

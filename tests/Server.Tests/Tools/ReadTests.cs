@@ -14,16 +14,34 @@ public sealed class ReadTests
         var before = await rig.WorldAsync();
 
         var status = Result(await rig.DoAsync("get_cluster_status", new { }))[0];
-        Assert.Equal(("lab1", true), (status.GetProperty("cluster").GetString(), status.GetProperty("quorate").GetBoolean()));
-        Assert.Equal(before.Values.Count(v => v.Contains(" running ", StringComparison.Ordinal)), status.GetProperty("guestsByStatus").GetProperty("running").GetInt32());
-        Assert.Equal(["pve1", "pve2", "pve3"], status.GetProperty("nodes").EnumerateArray().Select(n => n.GetProperty("name").GetString()));
+        Assert.Equal(
+            ("lab1", true),
+            (status.GetProperty("cluster").GetString(), status.GetProperty("quorate").GetBoolean())
+        );
+        Assert.Equal(
+            before.Values.Count(v => v.Contains(" running ", StringComparison.Ordinal)),
+            status.GetProperty("guestsByStatus").GetProperty("running").GetInt32()
+        );
+        Assert.Equal(
+            ["pve1", "pve2", "pve3"],
+            status.GetProperty("nodes").EnumerateArray().Select(n => n.GetProperty("name").GetString())
+        );
 
-        Assert.Equal("online", Result(await rig.DoAsync("get_node_status", new { node = "pve2" })).GetProperty("status").GetString());
+        Assert.Equal(
+            "online",
+            Result(await rig.DoAsync("get_node_status", new { node = "pve2" })).GetProperty("status").GetString()
+        );
         Assert.Equal([102], Vmids(await rig.DoAsync("get_vms", new { node = "pve2" })));
         Assert.Equal([105, 900], Vmids(await rig.DoAsync("get_vms", new { status = "stopped" })));
         Assert.Equal([101], Vmids(await rig.DoAsync("get_containers", new { tag = "network" })));
         Assert.Equal([100, 102], Vmids(await rig.DoAsync("get_vms", new { pool = "prod", cluster = "lab1" })));
-        Assert.Equal(1, Result(await rig.DoAsync("get_storage", new { node = "pve2" })).GetProperty("items").EnumerateArray().Count(s => s.GetProperty("name").GetString() == "nfs"));
+        Assert.Equal(
+            1,
+            Result(await rig.DoAsync("get_storage", new { node = "pve2" }))
+                .GetProperty("items")
+                .EnumerateArray()
+                .Count(s => s.GetProperty("name").GetString() == "nfs")
+        );
 
         Assert.Equal(before, await rig.WorldAsync());
     }
@@ -36,10 +54,21 @@ public sealed class ReadTests
         var before = await rig.WorldAsync();
 
         var config = Result(await rig.DoAsync("get_guest_config", new { guest = "db" }));
-        Assert.Equal((102, "4"), (config.GetProperty("vmid").GetInt32(), config.GetProperty("settings").GetProperty("cores").GetString()));
+        Assert.Equal(
+            (102, "4"),
+            (config.GetProperty("vmid").GetInt32(), config.GetProperty("settings").GetProperty("cores").GetString())
+        );
         var now = Result(await rig.DoAsync("get_guest_status", new { guest = 105 }));
-        Assert.Equal(("spare", "stopped"), (now.GetProperty("name").GetString(), now.GetProperty("status").GetString()));
-        Assert.Equal(["before-upgrade"], Result(await rig.DoAsync("get_snapshots", new { guest = 102 })).EnumerateArray().Select(s => s.GetProperty("name").GetString()));
+        Assert.Equal(
+            ("spare", "stopped"),
+            (now.GetProperty("name").GetString(), now.GetProperty("status").GetString())
+        );
+        Assert.Equal(
+            ["before-upgrade"],
+            Result(await rig.DoAsync("get_snapshots", new { guest = 102 }))
+                .EnumerateArray()
+                .Select(s => s.GetProperty("name").GetString())
+        );
 
         Assert.Equal(before, await rig.WorldAsync());
     }
@@ -64,10 +93,16 @@ public sealed class ReadTests
     {
         await using var rig = await ToolRig.StartAsync();
         Assert.Empty((await rig.ReadAsync(tool)).GetProperty("unread").EnumerateArray());
-        foreach (var node in new[] { "pve1", "pve2", "pve3" }) await rig.Cluster.Simulators[0].AddFaultAsync("node-off", node, null, ToolRig.Stop);
+        foreach (var node in new[] { "pve1", "pve2", "pve3" })
+        {
+            await rig.Cluster.Simulators[0].AddFaultAsync("node-off", node, null, ToolRig.Stop);
+        }
+
         await rig.Cluster.SeesAsync(rig.Cluster.Clusters.Only!, v => v.Header.BlindSince is not null);
 
-        var unread = Assert.Single((await rig.ReadAsync(tool)).GetProperty("unread").EnumerateArray(), u => u.GetProperty("what").GetString() == "lab1");
+        var unread = Assert.Single((await rig.ReadAsync(tool)).GetProperty("unread").EnumerateArray(), u =>
+            u.GetProperty("what").GetString() == "lab1"
+        );
         Assert.StartsWith("It cannot be read since ", unread.GetProperty("why").GetString(), StringComparison.Ordinal);
     }
 
@@ -75,12 +110,23 @@ public sealed class ReadTests
     public async Task A_cluster_that_was_never_read_is_not_taken_for_an_empty_one()
     {
         using var folder = new TestFolder();
-        await File.WriteAllTextAsync(folder.File("token"), "root@pam!none=00000000-0000-0000-0000-000000000000", ToolRig.Stop);
-        await using var server = await TestServer.StartAsync([("Clusters:0:Key", "dark"), ("Clusters:0:Endpoints:0", "https://127.0.0.1:1"), ("Clusters:0:TokenFile", folder.File("token"))]);
+        await File.WriteAllTextAsync(
+            folder.File("token"),
+            "root@pam!none=00000000-0000-0000-0000-000000000000",
+            ToolRig.Stop
+        );
+        await using var server = await TestServer.StartAsync([
+            ("Clusters:0:Key", "dark"),
+            ("Clusters:0:Endpoints:0", "https://127.0.0.1:1"),
+            ("Clusters:0:TokenFile", folder.File("token")),
+        ]);
         var signed = await server.SignInAsync();
         foreach (var tool in new[] { "get_vms", "get_containers", "get_storage" })
         {
-            using var request = new HttpRequestMessage(HttpMethod.Post, "/api/tools/execute") { Content = JsonContent.Create(new { tool, args = new { } }) };
+            using var request = new HttpRequestMessage(HttpMethod.Post, "/api/tools/execute")
+            {
+                Content = JsonContent.Create(new { tool, args = new { } }),
+            };
             request.Headers.Authorization = new("Bearer", signed.Access);
             using var response = await server.Http.SendAsync(request, ToolRig.Stop);
             var answer = await response.Content.ReadFromJsonAsync<JsonElement>(ToolRig.Stop);
@@ -91,5 +137,6 @@ public sealed class ReadTests
 
     private static JsonElement Result(JsonElement answer) => answer.GetProperty("result");
 
-    private static IEnumerable<int> Vmids(JsonElement answer) => Result(answer).GetProperty("items").EnumerateArray().Select(g => g.GetProperty("vmid").GetInt32());
+    private static IEnumerable<int> Vmids(JsonElement answer) =>
+        Result(answer).GetProperty("items").EnumerateArray().Select(g => g.GetProperty("vmid").GetInt32());
 }

@@ -12,15 +12,37 @@ public sealed class ReminderToolsTests
     {
         await using var phone = await Ear.StartAsync();
         await using var rig = await ToolRig.StartAsync();
-        await rig.SendAsync(JsonSerializer.Serialize(new { kind = "webhook", name = "Phone", values = new { url = phone.Address } }), path: "/api/notifications/channels");
+        await rig.SendAsync(
+            JsonSerializer.Serialize(
+                new
+                {
+                    kind = "webhook",
+                    name = "Phone",
+                    values = new { url = phone.Address },
+                }
+            ),
+            path: "/api/notifications/channels"
+        );
         var now = rig.Cluster.Server.Time.GetUtcNow();
 
-        foreach (var (text, minutes) in new[] { ("Look after the tape", 12), ("Never mind", 10) }) await rig.ReadAsync("set_reminder", new { text, at = $"{now.AddMinutes(minutes):yyyy-MM-ddTHH:mm:ssZ}" });
+        foreach (var (text, minutes) in new[] { ("Look after the tape", 12), ("Never mind", 10) })
+        {
+            await rig.ReadAsync("set_reminder", new { text, at = $"{now.AddMinutes(minutes):yyyy-MM-ddTHH:mm:ssZ}" });
+        }
+
         var all = (await rig.ReadAsync("list_reminders")).GetProperty("items");
-        Assert.Equal(["Never mind", "Look after the tape"], all.EnumerateArray().Select(r => r.GetProperty("text").GetString()));
+        Assert.Equal(
+            ["Never mind", "Look after the tape"],
+            all.EnumerateArray().Select(r => r.GetProperty("text").GetString())
+        );
         await rig.ReadAsync("cancel_reminder", new { id = all[0].GetProperty("id").GetInt64() });
         // A clock that jumps makes the monitor speak, too.
-        IReadOnlyList<string> Reminded() => [.. phone.All.Select(h => $"{h.Body!["title"]}").Where(t => t.StartsWith("Reminder", StringComparison.Ordinal))];
+        IReadOnlyList<string> Reminded() =>
+            [
+                .. phone
+                    .All.Select(h => $"{h.Body!["title"]}")
+                    .Where(t => t.StartsWith("Reminder", StringComparison.Ordinal)),
+            ];
         Assert.Empty(Reminded());
 
         // A minute at a time, as the clock of the timetable goes; sessions end after some.
@@ -36,7 +58,11 @@ public sealed class ReminderToolsTests
         Assert.True(rig.Cluster.Server.Time.GetUtcNow() >= now.AddMinutes(12));
         var bearer = (await rig.Cluster.Server.SignInAsync()).Access;
         Assert.Empty((await rig.ReadAsync("list_reminders", bearer: bearer)).GetProperty("items").EnumerateArray());
-        var (status, late) = await rig.CallAsync("set_reminder", new { text = "Too late", at = $"{now:yyyy-MM-ddTHH:mm:ssZ}" }, bearer: bearer);
+        var (status, late) = await rig.CallAsync(
+            "set_reminder",
+            new { text = "Too late", at = $"{now:yyyy-MM-ddTHH:mm:ssZ}" },
+            bearer: bearer
+        );
         Assert.Equal((HttpStatusCode.Conflict, "DENY_STATE"), (status, late.GetProperty("code").GetString()));
     }
 }

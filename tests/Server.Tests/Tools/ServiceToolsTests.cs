@@ -8,8 +8,14 @@ public sealed class ServiceToolsTests
     private static void StandIn(HostRig rig)
     {
         var states = Directory.CreateDirectory(Path.Combine(rig.Host.Programs, "states")).FullName;
-        foreach (var name in new[] { "nginx", "corosync", "broken" }) File.WriteAllText(Path.Combine(states, $"{name}.service"), "active");
-        rig.Host.StandIn("systemctl", $$"""
+        foreach (var name in new[] { "nginx", "corosync", "broken" })
+        {
+            File.WriteAllText(Path.Combine(states, $"{name}.service"), "active");
+        }
+
+        rig.Host.StandIn(
+            "systemctl",
+            $$"""
             verb=$1; for unit; do :; done
             cd {{states}}
             if [ ! -e "$unit" ]; then echo "LoadState=not-found"; exit 0; fi
@@ -20,7 +26,8 @@ public sealed class ServiceToolsTests
               start) echo active > "$unit";;
               *) exit 1;;
             esac
-            """);
+            """
+        );
     }
 
     [Fact]
@@ -39,7 +46,10 @@ public sealed class ServiceToolsTests
         Assert.Equal("failed", failed.GetProperty("outcome").GetString());
         Assert.Contains("is failed now", failed.GetProperty("why").GetString(), StringComparison.Ordinal);
 
-        var (status, missing) = await rig.Tools.CallAsync("restart_service", new { node = "pve1", service = "nowhere" });
+        var (status, missing) = await rig.Tools.CallAsync(
+            "restart_service",
+            new { node = "pve1", service = "nowhere" }
+        );
         Assert.Equal((HttpStatusCode.Conflict, "DENY_STATE"), (status, missing.GetProperty("code").GetString()));
     }
 
@@ -50,14 +60,30 @@ public sealed class ServiceToolsTests
         StandIn(rig);
         var log = Path.Combine(rig.Host.Programs, "states", "log");
 
-        var (plan, answer) = await rig.ApproveAsync("restart_service", new { node = "pve1", service = "corosync" }, () => Assert.False(File.Exists(log)));
-        Assert.Contains("stand on corosync.service", plan.GetProperty("raisedBecause").GetString(), StringComparison.Ordinal);
+        var (plan, answer) = await rig.ApproveAsync(
+            "restart_service",
+            new { node = "pve1", service = "corosync" },
+            () => Assert.False(File.Exists(log))
+        );
+        Assert.Contains(
+            "stand on corosync.service",
+            plan.GetProperty("raisedBecause").GetString(),
+            StringComparison.Ordinal
+        );
         Assert.Equal("completed", answer.GetProperty("outcome").GetString());
         Assert.Equal("corosync.service\n", await File.ReadAllTextAsync(log, ToolRig.Stop));
 
         foreach (var service in new[] { "pve-guests", "poweroff.target", "var-lib.mount" })
         {
-            var (status, never) = await rig.Tools.CallAsync("manage_service", new { node = "pve1", service, action = "start" });
+            var (status, never) = await rig.Tools.CallAsync(
+                "manage_service",
+                new
+                {
+                    node = "pve1",
+                    service,
+                    action = "start",
+                }
+            );
             Assert.Equal((HttpStatusCode.Forbidden, "DENY_BLACK"), (status, never.GetProperty("code").GetString()));
         }
     }
@@ -70,12 +96,29 @@ public sealed class ServiceToolsTests
         StandIn(rig);
         var state = Path.Combine(rig.Host.Programs, "states", "nginx.service");
 
-        var (plan, answer) = await rig.ApproveAsync("manage_service", new { node = "pve1", service = "nginx", action = "stop" }, () => Assert.Equal("active", File.ReadAllText(state)));
+        var (plan, answer) = await rig.ApproveAsync(
+            "manage_service",
+            new
+            {
+                node = "pve1",
+                service = "nginx",
+                action = "stop",
+            },
+            () => Assert.Equal("active", File.ReadAllText(state))
+        );
         Assert.Equal("inactive", plan.GetProperty("changes")[0].GetProperty("after").GetString());
         Assert.Equal("inactive", answer.GetProperty("result").GetProperty("activeState").GetString());
         Assert.Equal("inactive\n", await File.ReadAllTextAsync(state, ToolRig.Stop));
 
-        await rig.ApproveAsync("manage_service", new { node = "pve1", service = "nginx", action = "start" });
+        await rig.ApproveAsync(
+            "manage_service",
+            new
+            {
+                node = "pve1",
+                service = "nginx",
+                action = "start",
+            }
+        );
         Assert.Equal("active\n", await File.ReadAllTextAsync(state, ToolRig.Stop));
     }
 
@@ -86,21 +129,38 @@ public sealed class ServiceToolsTests
         await using var rig = await HostRig.StartAsync();
         var log = Path.Combine(rig.Host.Programs, "installed");
         // apt as it answers for a package that brings another.
-        rig.Host.StandIn("apt-get", $$"""
+        rig.Host.StandIn(
+            "apt-get",
+            $$"""
             case "$*" in
               *nowhere*) echo "E: Unable to locate package nowhere" >&2; exit 100;;
               *--simulate*) echo "Inst libx1 [1.0] (1.1 Debian:13.2/stable [amd64])"; echo "Inst htop (3.4.1 Debian:13.2/stable [amd64])"; echo "Conf htop (3.4.1)";;
               *) echo "$*" >> {{log}}; echo "Setting up htop";;
             esac
-            """);
+            """
+        );
 
-        var (plan, answer) = await rig.ApproveAsync("install_package", new { node = "pve1", packages = new[] { "htop" } }, () => Assert.False(File.Exists(log)));
+        var (plan, answer) = await rig.ApproveAsync(
+            "install_package",
+            new { node = "pve1", packages = new[] { "htop" } },
+            () => Assert.False(File.Exists(log))
+        );
 
-        Assert.Equal(["libx1 1.0 1.1", "htop  3.4.1"], plan.GetProperty("changes").EnumerateArray().Select(c => $"{c.GetProperty("what").GetString()} {c.GetProperty("before").GetString()} {c.GetProperty("after").GetString()}"));
+        Assert.Equal(
+            ["libx1 1.0 1.1", "htop  3.4.1"],
+            plan.GetProperty("changes")
+                .EnumerateArray()
+                .Select(c =>
+                    $"{c.GetProperty("what").GetString()} {c.GetProperty("before").GetString()} {c.GetProperty("after").GetString()}"
+                )
+        );
         Assert.True(answer.GetProperty("outcome").GetString() == "completed", answer.ToString());
         Assert.EndsWith(" install htop\n", await File.ReadAllTextAsync(log, ToolRig.Stop), StringComparison.Ordinal);
 
-        var (status, missing) = await rig.Tools.CallAsync("install_package", new { node = "pve1", packages = new[] { "nowhere" } });
+        var (status, missing) = await rig.Tools.CallAsync(
+            "install_package",
+            new { node = "pve1", packages = new[] { "nowhere" } }
+        );
         Assert.Equal((HttpStatusCode.Conflict, "DENY_STATE"), (status, missing.GetProperty("code").GetString()));
         Assert.Contains("Unable to locate", missing.GetProperty("detail").GetString(), StringComparison.Ordinal);
     }

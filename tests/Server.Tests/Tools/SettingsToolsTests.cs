@@ -13,21 +13,46 @@ public sealed class SettingsToolsTests
         var before = await rig.WorldAsync();
         var was = await rig.ProxmoxAsync("/nodes/pve3/qemu/104/config");
 
-        var answer = await rig.DoAsync("update_guest", new { guest = 104, cores = 6, name = "builder", tags = new[] { "ci", "linux" }, description = "Builds.", onboot = true }, confirmed: true);
+        var answer = await rig.DoAsync(
+            "update_guest",
+            new
+            {
+                guest = 104,
+                cores = 6,
+                name = "builder",
+                tags = new[] { "ci", "linux" },
+                description = "Builds.",
+                onboot = true,
+            },
+            confirmed: true
+        );
 
         var now = await rig.ProxmoxAsync("/nodes/pve3/qemu/104/config");
-        Assert.Equal(("builder", "ci;linux", "Builds.", "6"), (now.GetProperty("name").GetString(), now.GetProperty("tags").GetString(), now.GetProperty("description").GetString()!.Trim(), now.GetProperty("cores").ToString()));
+        Assert.Equal(
+            ("builder", "ci;linux", "Builds.", "6"),
+            (
+                now.GetProperty("name").GetString(),
+                now.GetProperty("tags").GetString(),
+                now.GetProperty("description").GetString()!.Trim(),
+                now.GetProperty("cores").ToString()
+            )
+        );
         Assert.Equal(was.GetProperty("memory").ToString(), now.GetProperty("memory").ToString());
         var report = answer.GetProperty("result");
         Assert.Equal(["cores"], report.GetProperty("waitForNextStart").EnumerateArray().Select(k => k.GetString()));
         var snapshot = report.GetProperty("snapshot").GetString()!;
         Assert.StartsWith("jarvis-", snapshot, StringComparison.Ordinal);
         var told = await rig.Cluster.AskAsync($"/api/tools/runs/{answer.GetProperty("auditId").GetString()}");
-        Assert.Equal((snapshot, snapshot), (told.GetProperty("snapshot").GetString(), told.GetProperty("result").GetProperty("snapshot").GetString()));
+        Assert.Equal(
+            (snapshot, snapshot),
+            (told.GetProperty("snapshot").GetString(), told.GetProperty("result").GetProperty("snapshot").GetString())
+        );
         var after = await rig.WorldAsync();
         Assert.EndsWith($" {snapshot},current", after[104], StringComparison.Ordinal);
         Assert.Equal(before.Where(g => g.Key != 104), after.Where(g => g.Key != 104));
-        await rig.Cluster.SeesAsync(rig.Cluster.Clusters.All[0], v => v.Guests.Any(g => g.Vmid == 104 && g.Name == "builder"));
+        await rig.Cluster.SeesAsync(rig.Cluster.Clusters.All[0], v =>
+            v.Guests.Any(g => g.Vmid == 104 && g.Name == "builder")
+        );
     }
 
     [Fact]
@@ -36,10 +61,26 @@ public sealed class SettingsToolsTests
         await using var rig = await ToolRig.StartAsync();
         var before = await rig.WorldAsync();
 
-        var plan = (await rig.CallAsync("update_guest", new { guest = "spare", memory_mib = 3072, tags = new[] { "lab" } })).Answer.GetProperty("approval").GetProperty("plan");
+        var plan = (
+            await rig.CallAsync(
+                "update_guest",
+                new
+                {
+                    guest = "spare",
+                    memory_mib = 3072,
+                    tags = new[] { "lab" },
+                }
+            )
+        ).Answer.GetProperty("approval").GetProperty("plan");
 
-        Assert.Equal(["memory (MiB): 2048 → 3072", "tags:  → lab"], plan.GetProperty("changes").EnumerateArray()
-            .Select(c => $"{c.GetProperty("what").GetString()}: {c.GetProperty("before").GetString()} → {c.GetProperty("after").GetString()}"));
+        Assert.Equal(
+            ["memory (MiB): 2048 → 3072", "tags:  → lab"],
+            plan.GetProperty("changes")
+                .EnumerateArray()
+                .Select(c =>
+                    $"{c.GetProperty("what").GetString()}: {c.GetProperty("before").GetString()} → {c.GetProperty("after").GetString()}"
+                )
+        );
         Assert.Equal(before, await rig.WorldAsync());
     }
 
@@ -58,7 +99,14 @@ public sealed class SettingsToolsTests
             ("cores", "\"4,args=x\""),
             ("delete", "\"protection\""),
         ];
-        foreach (var (key, value) in cases) await rig.RefusedAsync(HttpStatusCode.BadRequest, "DENY_ARGS", $$$"""{"tool":"update_guest","args":{"guest":104,"{{{key}}}":{{{value}}}},"confirmed":true}""");
+        foreach (var (key, value) in cases)
+        {
+            await rig.RefusedAsync(
+                HttpStatusCode.BadRequest,
+                "DENY_ARGS",
+                $$$"""{"tool":"update_guest","args":{"guest":104,"{{{key}}}":{{{value}}}},"confirmed":true}"""
+            );
+        }
     }
 
     [Fact]
@@ -74,7 +122,14 @@ public sealed class SettingsToolsTests
             """{"guest":104,"memory_mib":1024,"balloon_mib":2048}""",
             """{"guest":103,"balloon_mib":128}""",
         ];
-        foreach (var args in cases) await rig.RefusedAsync(HttpStatusCode.Conflict, "DENY_STATE", $$"""{"tool":"update_guest","args":{{args}},"confirmed":true}""");
+        foreach (var args in cases)
+        {
+            await rig.RefusedAsync(
+                HttpStatusCode.Conflict,
+                "DENY_STATE",
+                $$"""{"tool":"update_guest","args":{{args}},"confirmed":true}"""
+            );
+        }
     }
 
     [Theory]
@@ -86,9 +141,22 @@ public sealed class SettingsToolsTests
         await using var rig = await ToolRig.StartAsync();
         var before = await rig.WorldAsync();
 
-        await rig.DoAsync("resize_disk", new { guest = vmid, disk, add_gib = 10 }, confirmed: true);
+        await rig.DoAsync(
+            "resize_disk",
+            new
+            {
+                guest = vmid,
+                disk,
+                add_gib = 10,
+            },
+            confirmed: true
+        );
 
-        Assert.Contains($"size={expected}", (await rig.ProxmoxAsync($"/nodes/{at}/{vmid}/config")).GetProperty(disk).GetString(), StringComparison.Ordinal);
+        Assert.Contains(
+            $"size={expected}",
+            (await rig.ProxmoxAsync($"/nodes/{at}/{vmid}/config")).GetProperty(disk).GetString(),
+            StringComparison.Ordinal
+        );
         Assert.Equal(before.Where(g => g.Key != vmid), (await rig.WorldAsync()).Where(g => g.Key != vmid));
     }
 
@@ -96,18 +164,37 @@ public sealed class SettingsToolsTests
     public async Task A_qcow2_disk_grows_without_a_snapshot_and_not_while_there_is_one()
     {
         await using var rig = await ToolRig.StartAsync();
-        Assert.Contains(".qcow2", (await rig.ProxmoxAsync("/nodes/pve1/qemu/100/config")).GetProperty("scsi0").GetString(), StringComparison.Ordinal);
-        var args = new { guest = 100, disk = "scsi0", add_gib = 10 };
+        Assert.Contains(
+            ".qcow2",
+            (await rig.ProxmoxAsync("/nodes/pve1/qemu/100/config")).GetProperty("scsi0").GetString(),
+            StringComparison.Ordinal
+        );
+        var args = new
+        {
+            guest = 100,
+            disk = "scsi0",
+            add_gib = 10,
+        };
         var plan = (await rig.CallAsync("resize_disk", args, dryRun: true)).Answer.GetProperty("plan");
-        Assert.Contains(plan.GetProperty("warnings").EnumerateArray(), w => w.GetString()!.StartsWith("No snapshot is made before", StringComparison.Ordinal));
+        Assert.Contains(plan.GetProperty("warnings").EnumerateArray(), w =>
+            w.GetString()!.StartsWith("No snapshot is made before", StringComparison.Ordinal)
+        );
 
         await rig.DoAsync("resize_disk", args, confirmed: true);
 
-        Assert.Contains("size=42G", (await rig.ProxmoxAsync("/nodes/pve1/qemu/100/config")).GetProperty("scsi0").GetString(), StringComparison.Ordinal);
+        Assert.Contains(
+            "size=42G",
+            (await rig.ProxmoxAsync("/nodes/pve1/qemu/100/config")).GetProperty("scsi0").GetString(),
+            StringComparison.Ordinal
+        );
         Assert.EndsWith(" current", (await rig.WorldAsync())[100], StringComparison.Ordinal);
 
         await rig.DoAsync("create_snapshot", new { guest = 100, name = "one" });
-        await rig.RefusedAsync(HttpStatusCode.Conflict, "DENY_STATE", """{"tool":"resize_disk","args":{"guest":100,"disk":"scsi0","add_gib":1},"confirmed":true}""");
+        await rig.RefusedAsync(
+            HttpStatusCode.Conflict,
+            "DENY_STATE",
+            """{"tool":"resize_disk","args":{"guest":100,"disk":"scsi0","add_gib":1},"confirmed":true}"""
+        );
     }
 
     [Fact]
@@ -122,14 +209,23 @@ public sealed class SettingsToolsTests
             ("scsi0", "0", HttpStatusCode.BadRequest, "DENY_ARGS"),
             ("scsi0", "1.5", HttpStatusCode.BadRequest, "DENY_ARGS"),
         ];
-        foreach (var (disk, add, status, code) in cases) await rig.RefusedAsync(status, code, $$$"""{"tool":"resize_disk","args":{"guest":104,"disk":"{{{disk}}}","add_gib":{{{add}}}},"confirmed":true}""");
+        foreach (var (disk, add, status, code) in cases)
+        {
+            await rig.RefusedAsync(
+                status,
+                code,
+                $$$"""{"tool":"resize_disk","args":{"guest":104,"disk":"{{{disk}}}","add_gib":{{{add}}}},"confirmed":true}"""
+            );
+        }
     }
 
     [Fact]
     public async Task Nothing_is_done_to_a_guest_that_is_locked()
     {
         await using var rig = await ToolRig.StartAsync();
-        await rig.Cluster.Simulators[0].AddFaultAsync("stale-lock", "104", new Dictionary<string, string> { ["lock"] = "migrate" }, ToolRig.Stop);
+        await rig
+            .Cluster.Simulators[0]
+            .AddFaultAsync("stale-lock", "104", new Dictionary<string, string> { ["lock"] = "migrate" }, ToolRig.Stop);
         string[] cases =
         [
             """{"tool":"backup_guest","args":{"guest":104}}""",
@@ -140,7 +236,10 @@ public sealed class SettingsToolsTests
             """{"tool":"migrate_guest","args":{"guest":104,"target_node":"pve1"},"confirmed":true}""",
             """{"tool":"clone_guest","args":{"guest":104,"name":"copy"},"confirmed":true}""",
         ];
-        foreach (var body in cases) await rig.RefusedAsync(HttpStatusCode.Conflict, "DENY_STATE", body);
+        foreach (var body in cases)
+        {
+            await rig.RefusedAsync(HttpStatusCode.Conflict, "DENY_STATE", body);
+        }
     }
 
     [Fact]
@@ -149,7 +248,14 @@ public sealed class SettingsToolsTests
         await using var rig = await ToolRig.StartAsync();
         var answer = await rig.DoAsync("update_guest", new { guest = 106, description = "Files." }, confirmed: true);
 
-        Assert.Equal(JsonValueKind.Null, answer.GetProperty("result").TryGetProperty("snapshot", out var made) ? made.ValueKind : JsonValueKind.Null);
-        Assert.Contains("Files.", (await rig.ProxmoxAsync("/nodes/pve3/lxc/106/config")).GetProperty("description").GetString(), StringComparison.Ordinal);
+        Assert.Equal(
+            JsonValueKind.Null,
+            answer.GetProperty("result").TryGetProperty("snapshot", out var made) ? made.ValueKind : JsonValueKind.Null
+        );
+        Assert.Contains(
+            "Files.",
+            (await rig.ProxmoxAsync("/nodes/pve3/lxc/106/config")).GetProperty("description").GetString(),
+            StringComparison.Ordinal
+        );
     }
 }

@@ -17,7 +17,15 @@ public sealed class ShellToolsTests
 
         Assert.True(answer.GetProperty("outcome").GetString() == "completed", answer.ToString());
         var result = answer.GetProperty("result");
-        Assert.Equal(("lab1", "pve1", 0, "two\nthree\n"), (result.GetProperty("cluster").GetString(), result.GetProperty("where").GetString(), result.GetProperty("exitCode").GetInt32(), result.GetProperty("output").GetString()));
+        Assert.Equal(
+            ("lab1", "pve1", 0, "two\nthree\n"),
+            (
+                result.GetProperty("cluster").GetString(),
+                result.GetProperty("where").GetString(),
+                result.GetProperty("exitCode").GetInt32(),
+                result.GetProperty("output").GetString()
+            )
+        );
         Assert.Equal("one\ntwo\nthree\n", await File.ReadAllTextAsync(file, ToolRig.Stop));
     }
 
@@ -25,14 +33,28 @@ public sealed class ShellToolsTests
     public async Task Without_SSH_it_says_how_that_is_set_up()
     {
         await using var rig = await ToolRig.StartAsync();
-        foreach (var (tool, args) in new (string, object)[] { ("execute_ssh", new { node = "pve1", command = "df -h" }), ("restart_service", new { node = "pve1", service = "nginx" }), ("inspect_guest", new { guest = 101, command = "df -h" }) })
+        foreach (
+            var (tool, args) in new (string, object)[]
+            {
+                ("execute_ssh", new { node = "pve1", command = "df -h" }),
+                ("restart_service", new { node = "pve1", service = "nginx" }),
+                ("inspect_guest", new { guest = 101, command = "df -h" }),
+            }
+        )
         {
             var (status, answer) = await rig.CallAsync(tool, args);
-            Assert.True((HttpStatusCode.Conflict, "DENY_STATE") == (status, answer.GetProperty("code").GetString()), answer.ToString());
+            Assert.True(
+                (HttpStatusCode.Conflict, "DENY_STATE") == (status, answer.GetProperty("code").GetString()),
+                answer.ToString()
+            );
             Assert.Contains("Ssh:Hosts:0:KeyFile", answer.GetProperty("detail").GetString(), StringComparison.Ordinal);
         }
 
-        Assert.Contains("Ssh:Hosts:0:KeyFile", await rig.FailsAsync("get_node_temperature", new { node = "pve1" }), StringComparison.Ordinal);
+        Assert.Contains(
+            "Ssh:Hosts:0:KeyFile",
+            await rig.FailsAsync("get_node_temperature", new { node = "pve1" }),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -43,7 +65,9 @@ public sealed class ShellToolsTests
         var file = Path.Combine(rig.Host.Programs, "made");
         var command = $"for i in 1 2; do echo \"$i; '\" >> {file}; done\nexit 4";
 
-        var (plan, answer) = await rig.ApproveAsync("execute_command", new { node = "pve1", command }, () => Assert.False(File.Exists(file)));
+        var (plan, answer) = await rig.ApproveAsync("execute_command", new { node = "pve1", command }, () =>
+            Assert.False(File.Exists(file))
+        );
 
         Assert.Contains($"echo \"$i; '\" >> {file}", plan.GetProperty("summary").GetString(), StringComparison.Ordinal);
         Assert.Equal(4, answer.GetProperty("result").GetProperty("exitCode").GetInt32());
@@ -54,7 +78,15 @@ public sealed class ShellToolsTests
     public async Task A_text_that_takes_too_long_is_ended_on_the_host_and_has_failed()
     {
         await using var rig = await HostRig.StartAsync();
-        var (_, answer) = await rig.ApproveAsync("execute_command", new { node = "pve1", command = "echo so far; sleep 600", timeout_s = 1 });
+        var (_, answer) = await rig.ApproveAsync(
+            "execute_command",
+            new
+            {
+                node = "pve1",
+                command = "echo so far; sleep 600",
+                timeout_s = 1,
+            }
+        );
         Assert.Equal("failed", answer.GetProperty("outcome").GetString());
         Assert.Contains("It said: so far", answer.GetProperty("why").GetString(), StringComparison.Ordinal);
     }
@@ -65,7 +97,9 @@ public sealed class ShellToolsTests
     {
         await using var rig = await HostRig.StartAsync();
         // As a host of two processors and an NVMe disk says it.
-        rig.Host.StandIn("find", """
+        rig.Host.StandIn(
+            "find",
+            """
             cat <<'END'
             /sys/class/thermal/thermal_zone0/type:acpitz
             /sys/class/thermal/thermal_zone0/temp:27800
@@ -77,12 +111,23 @@ public sealed class ShellToolsTests
             /sys/class/hwmon/hwmon3/name:broken
             END
             exit 1
-            """);
-        var sensors = (await rig.DoAsync("get_node_temperature", new { node = "pve1" })).GetProperty("result").GetProperty("sensors").EnumerateArray();
-        Assert.Equal(["coretemp Package id 0 61", "acpitz 27.8", "nvme -4.85"], sensors.Select(s => $"{s.GetProperty("sensor").GetString()} {s.GetProperty("celsius")}"));
+            """
+        );
+        var sensors = (await rig.DoAsync("get_node_temperature", new { node = "pve1" }))
+            .GetProperty("result")
+            .GetProperty("sensors")
+            .EnumerateArray();
+        Assert.Equal(
+            ["coretemp Package id 0 61", "acpitz 27.8", "nvme -4.85"],
+            sensors.Select(s => $"{s.GetProperty("sensor").GetString()} {s.GetProperty("celsius")}")
+        );
 
         rig.Host.StandIn("find", "exit 0");
-        Assert.Contains("no sensor", (await rig.DoAsync("get_node_temperature", new { node = "pve2" })).GetProperty("why").GetString(), StringComparison.Ordinal);
+        Assert.Contains(
+            "no sensor",
+            (await rig.DoAsync("get_node_temperature", new { node = "pve2" })).GetProperty("why").GetString(),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -93,11 +138,18 @@ public sealed class ShellToolsTests
         var (inside, made) = (Path.Combine(rig.Host.Programs, "inside"), Path.Combine(rig.Host.Programs, "made"));
         rig.Host.StandIn("pct", $"echo \"$1 $2\" >> {inside}; shift 3; exec \"$@\"");
 
-        Assert.Equal($"{Environment.UserName}\n", Output(await rig.DoAsync("inspect_guest", new { guest = "dns", command = "id -un" })));
+        Assert.Equal(
+            $"{Environment.UserName}\n",
+            Output(await rig.DoAsync("inspect_guest", new { guest = "dns", command = "id -un" }))
+        );
         Assert.Equal("exec 101\n", await File.ReadAllTextAsync(inside, ToolRig.Stop));
         Assert.Equal("db\n", Output(await rig.DoAsync("inspect_guest", new { guest = 102, command = "hostname" })));
 
-        var (_, answer) = await rig.ApproveAsync("execute_in_guest", new { guest = 101, command = $"echo 'from inside' > {made}" }, () => Assert.False(File.Exists(made)));
+        var (_, answer) = await rig.ApproveAsync(
+            "execute_in_guest",
+            new { guest = 101, command = $"echo 'from inside' > {made}" },
+            () => Assert.False(File.Exists(made))
+        );
         Assert.Equal("completed", answer.GetProperty("outcome").GetString());
         Assert.Equal("from inside\n", await File.ReadAllTextAsync(made, ToolRig.Stop));
 

@@ -11,7 +11,15 @@ public sealed class SnapshotToolsTests
         await using var rig = await ToolRig.StartAsync();
         var before = await rig.WorldAsync();
 
-        await rig.DoAsync("create_snapshot", new { guest = 104, name = "before-test", description = "by hand" });
+        await rig.DoAsync(
+            "create_snapshot",
+            new
+            {
+                guest = 104,
+                name = "before-test",
+                description = "by hand",
+            }
+        );
         var after = await rig.WorldAsync();
         Assert.EndsWith(" before-test,current", after[104], StringComparison.Ordinal);
         Assert.Equal(before.Where(g => g.Key != 104), after.Where(g => g.Key != 104));
@@ -30,8 +38,16 @@ public sealed class SnapshotToolsTests
 
         await rig.DoAsync("rollback_snapshot", new { guest = "db", name = "good" }, confirmed: true);
 
-        Assert.Equal("running", (await rig.ProxmoxAsync("/nodes/pve2/qemu/102/status/current")).GetProperty("status").GetString());
-        Assert.NotEqual("0", (await rig.ProxmoxAsync("/nodes/pve2/qemu/102/config")).TryGetProperty("onboot", out var onboot) ? onboot.ToString() : "unset");
+        Assert.Equal(
+            "running",
+            (await rig.ProxmoxAsync("/nodes/pve2/qemu/102/status/current")).GetProperty("status").GetString()
+        );
+        Assert.NotEqual(
+            "0",
+            (await rig.ProxmoxAsync("/nodes/pve2/qemu/102/config")).TryGetProperty("onboot", out var onboot)
+                ? onboot.ToString()
+                : "unset"
+        );
     }
 
     [Theory]

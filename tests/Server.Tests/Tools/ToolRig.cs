@@ -27,19 +27,56 @@ internal sealed class ToolRig : IAsyncDisposable
     public static async Task<ToolRig> StartAsync() => new() { Cluster = await ClusterRig.StartAsync(1) };
 
     /// <summary>Sends a call as it stands, while the clock runs.</summary>
-    public async Task<(HttpStatusCode Status, JsonElement Answer)> SendAsync(string body, string? bearer = null, string path = "/api/tools/execute", string? key = null, HttpMethod? method = null, bool follows = false)
+    public async Task<(HttpStatusCode Status, JsonElement Answer)> SendAsync(
+        string body,
+        string? bearer = null,
+        string path = "/api/tools/execute",
+        string? key = null,
+        HttpMethod? method = null,
+        bool follows = false
+    )
     {
-        using var request = new HttpRequestMessage(method ?? HttpMethod.Post, path) { Content = new StringContent(body, Encoding.UTF8, "application/json") };
+        using var request = new HttpRequestMessage(method ?? HttpMethod.Post, path)
+        {
+            Content = new StringContent(body, Encoding.UTF8, "application/json"),
+        };
         request.Headers.Authorization = new("Bearer", bearer ?? Cluster.Signed.Access);
-        if (key is not null) request.Headers.TryAddWithoutValidation("Idempotency-Key", key);
-        if (follows) request.Headers.TryAddWithoutValidation("Prefer", "respond-async");
+        if (key is not null)
+        {
+            request.Headers.TryAddWithoutValidation("Idempotency-Key", key);
+        }
+
+        if (follows)
+        {
+            request.Headers.TryAddWithoutValidation("Prefer", "respond-async");
+        }
+
         using var answer = await Running(Cluster.Server.Http.SendAsync(request, Stop));
         var text = await answer.Content.ReadAsStringAsync(Stop);
         return (answer.StatusCode, text.Length == 0 ? default : JsonElement.Parse(text));
     }
 
-    public Task<(HttpStatusCode Status, JsonElement Answer)> CallAsync(string tool, object args, bool confirmed = false, string? bearer = null, bool dryRun = false, bool follows = false) =>
-        SendAsync(JsonSerializer.Serialize(new { tool, args, confirmed, dryRun }), bearer, follows: follows);
+    public Task<(HttpStatusCode Status, JsonElement Answer)> CallAsync(
+        string tool,
+        object args,
+        bool confirmed = false,
+        string? bearer = null,
+        bool dryRun = false,
+        bool follows = false
+    ) =>
+        SendAsync(
+            JsonSerializer.Serialize(
+                new
+                {
+                    tool,
+                    args,
+                    confirmed,
+                    dryRun,
+                }
+            ),
+            bearer,
+            follows: follows
+        );
 
     /// <summary>Calls and follows the run to its end.</summary>
     public async Task<JsonElement> DoAsync(string tool, object args, bool confirmed = false, string? bearer = null)
@@ -64,7 +101,11 @@ internal sealed class ToolRig : IAsyncDisposable
         {
             await Running(Task.Delay(Pause, TimeProvider.System, Stop));
             Cluster.Server.Time.Advance(step);
-            using var now = await Cluster.AskAsync(HttpMethod.Get, $"/api/tools/runs/{answer.GetProperty("auditId").GetString()}", bearer: bearer);
+            using var now = await Cluster.AskAsync(
+                HttpMethod.Get,
+                $"/api/tools/runs/{answer.GetProperty("auditId").GetString()}",
+                bearer: bearer
+            );
             Assert.Equal(HttpStatusCode.OK, now.StatusCode);
             answer = await now.Content.ReadFromJsonAsync<JsonElement>(Stop);
         }
@@ -73,13 +114,17 @@ internal sealed class ToolRig : IAsyncDisposable
     }
 
     /// <summary>What a read gives.</summary>
-    public async Task<JsonElement> ReadAsync(string tool, object? args = null, string? bearer = null) => (await DoAsync(tool, args ?? new { }, bearer: bearer)).GetProperty("result");
+    public async Task<JsonElement> ReadAsync(string tool, object? args = null, string? bearer = null) =>
+        (await DoAsync(tool, args ?? new { }, bearer: bearer)).GetProperty("result");
 
     /// <summary>A read that fails, and what it says then.</summary>
     public async Task<string> FailsAsync(string tool, object args)
     {
         var (status, answer) = await CallAsync(tool, args);
-        Assert.True((HttpStatusCode.OK, "failed") == (status, answer.GetProperty("outcome").GetString()), $"{tool}: {status} {answer}");
+        Assert.True(
+            (HttpStatusCode.OK, "failed") == (status, answer.GetProperty("outcome").GetString()),
+            $"{tool}: {status} {answer}"
+        );
         return answer.GetProperty("why").GetString()!;
     }
 
@@ -90,8 +135,16 @@ internal sealed class ToolRig : IAsyncDisposable
         return Cluster.SeesAsync(Cluster.Clusters.Only!, v => v.Header.ObservedAt >= later);
     }
 
-    public Task<(HttpStatusCode Status, JsonElement Answer)> DecideAsync(JsonElement approval, object decision, string? bearer = null) =>
-        SendAsync(JsonSerializer.Serialize(decision), bearer, $"/api/approvals/{approval.GetProperty("id").GetString()}/decide");
+    public Task<(HttpStatusCode Status, JsonElement Answer)> DecideAsync(
+        JsonElement approval,
+        object decision,
+        string? bearer = null
+    ) =>
+        SendAsync(
+            JsonSerializer.Serialize(decision),
+            bearer,
+            $"/api/approvals/{approval.GetProperty("id").GetString()}/decide"
+        );
 
     /// <summary>Every guest as the simulated cluster itself has it: where, how it runs, its settings' digest, its snapshots.</summary>
     public async Task<Dictionary<int, string>> WorldAsync()
@@ -114,12 +167,19 @@ internal sealed class ToolRig : IAsyncDisposable
         Dictionary<int, string> world = [];
         foreach (var row in (await ProxmoxAsync("/cluster/resources?type=vm")).EnumerateArray())
         {
-            var (vmid, kind, node) = (row.GetProperty("vmid").GetInt32(), row.GetProperty("type").GetString(), row.GetProperty("node").GetString());
+            var (vmid, kind, node) = (
+                row.GetProperty("vmid").GetInt32(),
+                row.GetProperty("type").GetString(),
+                row.GetProperty("node").GetString()
+            );
             var status = await ProxmoxAsync($"/nodes/{node}/{kind}/{vmid}/status/current");
             var config = await ProxmoxAsync($"/nodes/{node}/{kind}/{vmid}/config");
-            var snapshots = (await ProxmoxAsync($"/nodes/{node}/{kind}/{vmid}/snapshot")).EnumerateArray().Select(s => s.GetProperty("name").GetString());
+            var snapshots = (await ProxmoxAsync($"/nodes/{node}/{kind}/{vmid}/snapshot"))
+                .EnumerateArray()
+                .Select(s => s.GetProperty("name").GetString());
             var qmp = status.TryGetProperty("qmpstatus", out var of) ? of.GetString() : "-";
-            world[vmid] = $"{node} {status.GetProperty("status").GetString()} {qmp} {config.GetProperty("digest").GetString()} {string.Join(',', snapshots)}";
+            world[vmid] =
+                $"{node} {status.GetProperty("status").GetString()} {qmp} {config.GetProperty("digest").GetString()} {string.Join(',', snapshots)}";
         }
 
         return world;
@@ -128,37 +188,59 @@ internal sealed class ToolRig : IAsyncDisposable
     public async Task<JsonElement> ProxmoxAsync(string path)
     {
         _proxmox ??= FirstContactTests.HttpOf(Cluster.Simulators[Simulator]);
-        return (await _proxmox.GetFromJsonAsync<JsonElement>(new Uri($"/api2/json{path}", UriKind.Relative), Stop)).GetProperty("data").Clone();
+        return (await _proxmox.GetFromJsonAsync<JsonElement>(new Uri($"/api2/json{path}", UriKind.Relative), Stop))
+            .GetProperty("data")
+            .Clone();
     }
 
     /// <summary>Changes settings as somebody else would: at once, where a POST would leave it to a task.</summary>
-    public Task ChangeAsync(string path, params (string Name, string Value)[] form) => TellAsync(HttpMethod.Put, path, form);
+    public Task ChangeAsync(string path, params (string Name, string Value)[] form) =>
+        TellAsync(HttpMethod.Put, path, form);
 
     /// <summary>Sends the cluster what somebody else would.</summary>
     public async Task TellAsync(HttpMethod method, string path, params (string Name, string Value)[] form)
     {
         _proxmox ??= FirstContactTests.HttpOf(Cluster.Simulators[Simulator]);
         using var request = new HttpRequestMessage(method, new Uri($"/api2/json{path}", UriKind.Relative));
-        if (form.Length > 0) request.Content = new FormUrlEncodedContent(form.Select(f => KeyValuePair.Create(f.Name, f.Value)));
+        if (form.Length > 0)
+        {
+            request.Content = new FormUrlEncodedContent(form.Select(f => KeyValuePair.Create(f.Name, f.Value)));
+        }
+
         using var answer = await Running(_proxmox.SendAsync(request, Stop));
-        Assert.True(answer.IsSuccessStatusCode, $"{path}: {answer.StatusCode} {await answer.Content.ReadAsStringAsync(Stop)}");
+        Assert.True(
+            answer.IsSuccessStatusCode,
+            $"{path}: {answer.StatusCode} {await answer.Content.ReadAsStringAsync(Stop)}"
+        );
     }
 
     /// <summary>Does something in the cluster as somebody else would; gives the UPID of the task that it began.</summary>
     public async Task<string?> PostAsync(string path, params (string Name, string Value)[] form)
     {
         _proxmox ??= FirstContactTests.HttpOf(Cluster.Simulators[Simulator]);
-        using var answer = await Running(_proxmox.PostAsync(new Uri($"/api2/json{path}", UriKind.Relative), new FormUrlEncodedContent(form.Select(f => KeyValuePair.Create(f.Name, f.Value))), Stop));
+        using var answer = await Running(
+            _proxmox.PostAsync(
+                new Uri($"/api2/json{path}", UriKind.Relative),
+                new FormUrlEncodedContent(form.Select(f => KeyValuePair.Create(f.Name, f.Value))),
+                Stop
+            )
+        );
         Assert.True(answer.IsSuccessStatusCode, $"{path}: {answer.ReasonPhrase}");
-        return (await answer.Content.ReadFromJsonAsync<JsonElement>(Stop)).GetProperty("data") is { ValueKind: JsonValueKind.String } data ? data.GetString() : null;
+        return
+            (await answer.Content.ReadFromJsonAsync<JsonElement>(Stop)).GetProperty("data")
+                is { ValueKind: JsonValueKind.String } data
+            ? data.GetString()
+            : null;
     }
 
     /// <summary>The audit's rows of one call: part and verdict, in order.</summary>
     public async Task<IReadOnlyList<string>> AuditAsync(JsonElement answer) =>
-    [
-        .. (await Cluster.AskAsync($"/api/audit/{answer.GetProperty("auditId").GetString()}")).GetProperty("items").EnumerateArray()
-            .Select(r => $"{r.GetProperty("part").GetString()} {r.GetProperty("verdict").GetString()}"),
-    ];
+        [
+            .. (await Cluster.AskAsync($"/api/audit/{answer.GetProperty("auditId").GetString()}"))
+                .GetProperty("items")
+                .EnumerateArray()
+                .Select(r => $"{r.GetProperty("part").GetString()} {r.GetProperty("verdict").GetString()}"),
+        ];
 
     /// <summary>Nothing in the cluster moved, and one row says why.</summary>
     public async Task RefusedAsync(HttpStatusCode status, string code, string body, string? bearer = null)
@@ -185,8 +267,15 @@ internal sealed class ToolRig : IAsyncDisposable
             Stop.ThrowIfCancellationRequested();
             // Of those that wait at once one moves the clock, or it would run away.
             var moved = _moved;
-            if (Stopwatch.GetElapsedTime(moved) >= Pause && Interlocked.CompareExchange(ref _moved, Stopwatch.GetTimestamp(), moved) == moved) Cluster.Server.Time.Advance(Step);
+            if (
+                Stopwatch.GetElapsedTime(moved) >= Pause
+                && Interlocked.CompareExchange(ref _moved, Stopwatch.GetTimestamp(), moved) == moved
+            )
+            {
+                Cluster.Server.Time.Advance(Step);
+            }
         }
+
         await task;
     }
 

@@ -19,12 +19,21 @@ public sealed class UnlockTests
         await LockAsync(rig, 104, "migrate");
         var plan = (await rig.CallAsync("unlock_guest", new { guest = 104 }, dryRun: true)).Answer.GetProperty("plan");
         Assert.Equal("migrate", plan.GetProperty("changes")[0].GetProperty("before").GetString());
-        Assert.Contains(plan.GetProperty("warnings").EnumerateArray(), w => w.GetString()!.Contains("make sure that it runs on no other", StringComparison.Ordinal));
+        Assert.Contains(plan.GetProperty("warnings").EnumerateArray(), w =>
+            w.GetString()!.Contains("make sure that it runs on no other", StringComparison.Ordinal)
+        );
 
         var (status, answer) = await rig.SendAsync(Unlock);
 
-        Assert.True((HttpStatusCode.OK, "failed") == (status, answer.GetProperty("outcome").GetString()), answer.ToString());
-        Assert.Contains("As root on pve3: `qm unlock 104`.", answer.GetProperty("why").GetString(), StringComparison.Ordinal);
+        Assert.True(
+            (HttpStatusCode.OK, "failed") == (status, answer.GetProperty("outcome").GetString()),
+            answer.ToString()
+        );
+        Assert.Contains(
+            "As root on pve3: `qm unlock 104`.",
+            answer.GetProperty("why").GetString(),
+            StringComparison.Ordinal
+        );
         Assert.Equal("migrate", (await rig.ProxmoxAsync(Locked)).GetProperty("lock").GetString());
 
         Assert.Equal(before, await rig.WorldAsync());
@@ -35,12 +44,20 @@ public sealed class UnlockTests
     {
         await using var rig = await HostRig.StartAsync();
         var log = Path.Combine(rig.Host.Programs, "unlocked");
-        foreach (var program in new[] { "qm", "pct" }) rig.Host.StandIn(program, $"echo {program} \"$@\" >> {log}");
+        foreach (var program in new[] { "qm", "pct" })
+        {
+            rig.Host.StandIn(program, $"echo {program} \"$@\" >> {log}");
+        }
+
         foreach (var (vmid, called) in new[] { (102, "qm unlock 102"), (101, "pct unlock 101") })
         {
             await LockAsync(rig.Tools, vmid, "migrate");
-            var plan = (await rig.Tools.CallAsync("unlock_guest", new { guest = vmid }, dryRun: true)).Answer.GetProperty("plan");
-            Assert.Contains(plan.GetProperty("warnings").EnumerateArray(), w => w.GetString()!.Contains($"`{called}`", StringComparison.Ordinal));
+            var plan = (
+                await rig.Tools.CallAsync("unlock_guest", new { guest = vmid }, dryRun: true)
+            ).Answer.GetProperty("plan");
+            Assert.Contains(plan.GetProperty("warnings").EnumerateArray(), w =>
+                w.GetString()!.Contains($"`{called}`", StringComparison.Ordinal)
+            );
             Assert.False(File.Exists(log) && File.ReadAllText(log).Contains(called, StringComparison.Ordinal));
 
             var done = await rig.Tools.DoAsync("unlock_guest", new { guest = vmid }, confirmed: true);
@@ -55,15 +72,40 @@ public sealed class UnlockTests
     {
         await using var rig = await ToolRig.StartAsync();
         var lab = await SimulatorHost.StartAsync(
-            new() { Scenario = "three-nodes", Seed = 2, Listen = new(IPAddress.Loopback, 0), UnauthorizedDelay = TimeSpan.Zero, User = "root@pam", Password = "simulated" }, rig.Cluster.Server.Time, ToolRig.Stop);
+            new()
+            {
+                Scenario = "three-nodes",
+                Seed = 2,
+                Listen = new(IPAddress.Loopback, 0),
+                UnauthorizedDelay = TimeSpan.Zero,
+                User = "root@pam",
+                Password = "simulated",
+            },
+            rig.Cluster.Server.Time,
+            ToolRig.Stop
+        );
         rig.Cluster.Simulators.Add(lab);
-        await lab.AddFaultAsync("stale-lock", "104", new Dictionary<string, string> { ["lock"] = "migrate" }, ToolRig.Stop);
+        await lab.AddFaultAsync(
+            "stale-lock",
+            "104",
+            new Dictionary<string, string> { ["lock"] = "migrate" },
+            ToolRig.Stop
+        );
         using var root = new ProxmoxClient(
-            new() { Endpoints = [.. lab.Endpoints], Credential = ProxmoxCredential.FromLogin("root@pam", "simulated"), Fingerprints = [.. lab.Fingerprints.Values] }, TimeProvider.System);
+            new()
+            {
+                Endpoints = [.. lab.Endpoints],
+                Credential = ProxmoxCredential.FromLogin("root@pam", "simulated"),
+                Fingerprints = [.. lab.Fingerprints.Values],
+            },
+            TimeProvider.System
+        );
         Assert.Equal("migrate", (await root.GetGuestStatusNowAsync("pve3", GuestType.Qemu, 104, ToolRig.Stop)).Lock);
         var cluster = rig.Cluster.Clusters.Only!;
 
-        await rig.Running(UnlockTools.UnlockAsync(new Reached(cluster, cluster.Current.Guest(104)!, root), ToolRig.Stop));
+        await rig.Running(
+            UnlockTools.UnlockAsync(new Reached(cluster, cluster.Current.Guest(104)!, root), ToolRig.Stop)
+        );
 
         Assert.Null((await root.GetGuestStatusNowAsync("pve3", GuestType.Qemu, 104, ToolRig.Stop)).Lock);
     }
@@ -80,7 +122,9 @@ public sealed class UnlockTests
     {
         await using var rig = await ToolRig.StartAsync();
         await rig.PostAsync("/nodes/pve3/vzdump", ("vmid", "104"), ("storage", "nfs"), ("mode", "snapshot"));
-        await rig.Cluster.SeesAsync(rig.Cluster.Clusters.Only!, v => v.Guests.Any(g => g is { Vmid: 104, Lock: "backup" }));
+        await rig.Cluster.SeesAsync(rig.Cluster.Clusters.Only!, v =>
+            v.Guests.Any(g => g is { Vmid: 104, Lock: "backup" })
+        );
 
         await rig.RefusedAsync(HttpStatusCode.Conflict, "DENY_STATE", Unlock);
 
@@ -101,7 +145,11 @@ public sealed class UnlockTests
 
     private static async Task LockAsync(ToolRig rig, int vmid, string held)
     {
-        await rig.Cluster.Simulators[0].AddFaultAsync("stale-lock", $"{vmid}", new Dictionary<string, string> { ["lock"] = held }, ToolRig.Stop);
-        await rig.Cluster.SeesAsync(rig.Cluster.Clusters.Only!, v => v.Guests.Any(g => g.Vmid == vmid && g.Lock == held));
+        await rig
+            .Cluster.Simulators[0]
+            .AddFaultAsync("stale-lock", $"{vmid}", new Dictionary<string, string> { ["lock"] = held }, ToolRig.Stop);
+        await rig.Cluster.SeesAsync(rig.Cluster.Clusters.Only!, v =>
+            v.Guests.Any(g => g.Vmid == vmid && g.Lock == held)
+        );
     }
 }

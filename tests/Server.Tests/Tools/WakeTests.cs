@@ -17,13 +17,32 @@ public sealed class WakeTests
         using var card = new UdpClient(new IPEndPoint(IPAddress.Loopback, 0));
         await using var rig = new ToolRig { Cluster = await ClusterRig.StartAsync([1], Hears(card)) };
         var mac = (await rig.ProxmoxAsync("/nodes/pve2/config")).GetProperty("wakeonlan").GetString()!;
-        await rig.RefusedAsync(HttpStatusCode.Conflict, "DENY_STATE", """{"tool":"wake_node","args":{"node":"pve2"}}""");
+        await rig.RefusedAsync(
+            HttpStatusCode.Conflict,
+            "DENY_STATE",
+            """{"tool":"wake_node","args":{"node":"pve2"}}"""
+        );
         await OffAsync(rig, rig.Cluster.Clusters.Only!);
 
         var result = (await rig.DoAsync("wake_node", new { node = "pve2" })).GetProperty("result");
 
-        Assert.Equal((mac, "another node and this server", true), (result.GetProperty("mac").GetString(), result.GetProperty("sentBy").GetString(), result.GetProperty("isOnline").GetBoolean()));
-        Assert.Equal("online", Assert.Single((await rig.ProxmoxAsync("/nodes")).EnumerateArray(), n => n.GetProperty("node").GetString() == "pve2").GetProperty("status").GetString());
+        Assert.Equal(
+            (mac, "another node and this server", true),
+            (
+                result.GetProperty("mac").GetString(),
+                result.GetProperty("sentBy").GetString(),
+                result.GetProperty("isOnline").GetBoolean()
+            )
+        );
+        Assert.Equal(
+            "online",
+            Assert
+                .Single((await rig.ProxmoxAsync("/nodes")).EnumerateArray(), n =>
+                    n.GetProperty("node").GetString() == "pve2"
+                )
+                .GetProperty("status")
+                .GetString()
+        );
         Assert.Equal(Packet(mac), (await card.ReceiveAsync(ToolRig.Stop)).Buffer);
     }
 
@@ -39,7 +58,10 @@ public sealed class WakeTests
         // What the machine does that has heard it.
         await rig.PostAsync("/nodes/pve2/wakeonlan");
 
-        Assert.Equal("this server", (await rig.EndAsync(answer)).GetProperty("result").GetProperty("sentBy").GetString());
+        Assert.Equal(
+            "this server",
+            (await rig.EndAsync(answer)).GetProperty("result").GetProperty("sentBy").GetString()
+        );
     }
 
     [Fact]
@@ -50,10 +72,17 @@ public sealed class WakeTests
 
         var sent = (await rig.DoAsync("wake_node", new { node = "pve2", wait_s = 0 })).GetProperty("result");
         Assert.False(sent.GetProperty("isOnline").GetBoolean());
-        var ended = await rig.EndedAsync((await rig.CallAsync("wake_node", new { node = "pve2", wait_s = 30 }, follows: true)).Answer, TimeSpan.FromSeconds(5));
+        var ended = await rig.EndedAsync(
+            (await rig.CallAsync("wake_node", new { node = "pve2", wait_s = 30 }, follows: true)).Answer,
+            TimeSpan.FromSeconds(5)
+        );
 
         Assert.Equal("failed", ended.GetProperty("outcome").GetString());
-        Assert.StartsWith($"The packet for pve2 ({Card}) was sent by this server, and after 30 s the node is not online.", ended.GetProperty("why").GetString(), StringComparison.Ordinal);
+        Assert.StartsWith(
+            $"The packet for pve2 ({Card}) was sent by this server, and after 30 s the node is not online.",
+            ended.GetProperty("why").GetString(),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -63,7 +92,11 @@ public sealed class WakeTests
 
         var why = await rig.FailsAsync("wake_node", new { node = "pve2" });
 
-        Assert.StartsWith("Nothing was sent to pve2. Proxmox says: Permission check failed (/nodes/pve2, Sys.PowerMgmt)", why, StringComparison.Ordinal);
+        Assert.StartsWith(
+            "Nothing was sent to pve2. Proxmox says: Permission check failed (/nodes/pve2, Sys.PowerMgmt)",
+            why,
+            StringComparison.Ordinal
+        );
         Assert.Contains("Wake:Nodes:0:Mac", why, StringComparison.Ordinal);
     }
 
@@ -77,12 +110,17 @@ public sealed class WakeTests
 
     private static async Task OffAsync(ToolRig rig, LiveCluster cluster)
     {
-        await rig.Cluster.Simulators[0].AddFaultAsync("node-off", "pve2", new Dictionary<string, string>(), ToolRig.Stop);
+        await rig
+            .Cluster.Simulators[0]
+            .AddFaultAsync("node-off", "pve2", new Dictionary<string, string>(), ToolRig.Stop);
         await rig.Cluster.SeesAsync(cluster, v => v.Nodes.Any(n => n is { Name: "pve2", Status: NodeStatus.Offline }));
     }
 
     private static (string, string)[] Hears(UdpClient card) =>
-        [("Wake:Nodes:0:Address", "127.0.0.1"), ("Wake:Nodes:0:Port", ((IPEndPoint)card.Client.LocalEndPoint!).Port.ToString(CultureInfo.InvariantCulture))];
+        [
+            ("Wake:Nodes:0:Address", "127.0.0.1"),
+            ("Wake:Nodes:0:Port", ((IPEndPoint)card.Client.LocalEndPoint!).Port.ToString(CultureInfo.InvariantCulture)),
+        ];
 
     /// <summary>As the standard has it, spelled out.</summary>
     private static byte[] Packet(string mac)
@@ -90,7 +128,11 @@ public sealed class WakeTests
         var address = Convert.FromHexString(mac.Replace(":", "", StringComparison.Ordinal));
         var packet = new byte[102];
         packet.AsSpan(0, 6).Fill(0xFF);
-        for (var i = 0; i < 16; i++) address.CopyTo(packet, 6 + (6 * i));
+        for (var i = 0; i < 16; i++)
+        {
+            address.CopyTo(packet, 6 + (6 * i));
+        }
+
         return packet;
     }
 }

@@ -41,7 +41,11 @@ internal sealed class WebSource : IAsyncDisposable
         var app = builder.Build();
         var source = new WebSource(app);
         source.Named("files.test", ["127.0.0.1"]);
-        app.Run(http => source.Files.TryGetValue(http.Request.Path, out var file) ? file(http) : Task.FromResult(http.Response.StatusCode = 404));
+        app.Run(http =>
+            source.Files.TryGetValue(http.Request.Path, out var file)
+                ? file(http)
+                : Task.FromResult(http.Response.StatusCode = 404)
+        );
         await app.StartAsync(TestContext.Current.CancellationToken);
         return source;
     }
@@ -51,12 +55,23 @@ internal sealed class WebSource : IAsyncDisposable
 
     public string Url(string path) => $"http://{Host}{path}";
 
-    public void Adjust(WebApplicationBuilder builder) => builder.Services.Replace(ServiceDescriptor.Singleton(new HostNames((name, _) =>
-    {
-        Asked.Enqueue(name);
-        var found = _names.GetValueOrDefault(name) is not { } sets ? [] : sets.Count > 1 ? sets.Dequeue() : sets.Peek();
-        return Task.FromResult<IPAddress[]>([.. found.Select(IPAddress.Parse)]);
-    }, address => address.Equals(Near))));
+    public void Adjust(WebApplicationBuilder builder) =>
+        builder.Services.Replace(
+            ServiceDescriptor.Singleton(
+                new HostNames(
+                    (name, _) =>
+                    {
+                        Asked.Enqueue(name);
+                        var found =
+                            _names.GetValueOrDefault(name) is not { } sets ? []
+                            : sets.Count > 1 ? sets.Dequeue()
+                            : sets.Peek();
+                        return Task.FromResult<IPAddress[]>([.. found.Select(IPAddress.Parse)]);
+                    },
+                    address => address.Equals(Near)
+                )
+            )
+        );
 
     public async ValueTask DisposeAsync()
     {

@@ -14,7 +14,11 @@ public sealed class BrokenOffTests
     {
         await using var rig = await TestDevice.RigAsync();
         var clip = await Clips.SayAsync("how is the cluster", silence: Sound.Microphone / 10);
-        await using (var first = await TestDevice.ConnectAsync(rig)) await first.SayAsync(rig, clip);
+        await using (var first = await TestDevice.ConnectAsync(rig))
+        {
+            await first.SayAsync(rig, clip);
+        }
+
         var (threads, files, memory) = (0, 0, 0L);
         // They stay, so that what a connection keeps of its turns is counted, too.
         await using var cancels = await TestDevice.ConnectAsync(rig, await rig.Cluster.Server.SignInAsync());
@@ -24,11 +28,25 @@ public sealed class BrokenOffTests
         for (var round = -1; round < (Bench.Long ? 200 : 2); round++)
         {
             // By then each recogniser was in use.
-            if (round == 0) (threads, files, memory) = (Process.GetCurrentProcess().Threads.Count, Directory.GetFiles("/proc/self/fd").Length, await MemoryAsync());
-            if (Bench.Long) await pace.WaitForNextTickAsync(ToolRig.Stop);
+            if (round == 0)
+            {
+                (threads, files, memory) = (
+                    Process.GetCurrentProcess().Threads.Count,
+                    Directory.GetFiles("/proc/self/fd").Length,
+                    await MemoryAsync()
+                );
+            }
+
+            if (Bench.Long)
+            {
+                await pace.WaitForNextTickAsync(ToolRig.Stop);
+            }
 
             // One is gone in the middle of a word: of the question, or of the answer.
-            await using (var gone = await TestDevice.ConnectAsync(rig)) await (round % 2 == 0 ? gone.SpeakAsync(clip[..(clip.Length / 2)]) : AnsweredAsync(gone));
+            await using (var gone = await TestDevice.ConnectAsync(rig))
+            {
+                await (round % 2 == 0 ? gone.SpeakAsync(clip[..(clip.Length / 2)]) : AnsweredAsync(gone));
+            }
 
             // Five are broken off: while they are said, understood, and answered.
             await cancels.SpeakAsync(clip[..(clip.Length / 2)]);
@@ -52,7 +70,9 @@ public sealed class BrokenOffTests
         // All recognisers are free again.
         await using var last = await TestDevice.ConnectAsync(rig);
         Assert.Equal("how is the cluster", await last.SayAsync(rig, clip));
-        TestContext.Current.SendDiagnosticMessage($"{await MemoryAsync() - memory:N0} bytes more; threads {threads} → {Process.GetCurrentProcess().Threads.Count}, files {files} → {Directory.GetFiles("/proc/self/fd").Length}");
+        TestContext.Current.SendDiagnosticMessage(
+            $"{await MemoryAsync() - memory:N0} bytes more; threads {threads} → {Process.GetCurrentProcess().Threads.Count}, files {files} → {Directory.GetFiles("/proc/self/fd").Length}"
+        );
         Assert.InRange(Directory.GetFiles("/proc/self/fd").Length, 0, files + 30);
         Assert.InRange(Process.GetCurrentProcess().Threads.Count, 0, threads + 20);
         Assert.InRange(await MemoryAsync(), 0, memory + 64 * 1024 * 1024);
@@ -72,6 +92,9 @@ public sealed class BrokenOffTests
         GC.Collect();
         GC.WaitForPendingFinalizers();
         GC.Collect();
-        return long.Parse((await File.ReadAllTextAsync("/proc/self/statm", ToolRig.Stop)).Split(' ')[1], System.Globalization.CultureInfo.InvariantCulture) * Environment.SystemPageSize;
+        return long.Parse(
+                (await File.ReadAllTextAsync("/proc/self/statm", ToolRig.Stop)).Split(' ')[1],
+                System.Globalization.CultureInfo.InvariantCulture
+            ) * Environment.SystemPageSize;
     }
 }

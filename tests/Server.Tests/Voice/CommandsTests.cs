@@ -25,12 +25,23 @@ public sealed class CommandsTests(ITestOutputHelper output)
                 var errors = SpokenCommands.Errors(command.Heard, heard);
                 starts |= heard == "start spare";
                 (words, wrong) = (words + command.Heard.Split(' ').Length, wrong + errors);
-                if (errors > 0) (command.Heard.Length == 0 ? strangers : mistakes).Add($"{voice}{(noisy ? ", noisy" : "")}: “{heard}” for “{command.Said}”");
-                else if (command.Heard.Length > 0) Assert.StartsWith($"{heard}: {command.Tools}", $"{heard}: {tools}", StringComparison.Ordinal);
+                if (errors > 0)
+                {
+                    (command.Heard.Length == 0 ? strangers : mistakes).Add(
+                        $"{voice}{(noisy ? ", noisy" : "")}: “{heard}” for “{command.Said}”"
+                    );
+                }
+                else if (command.Heard.Length > 0)
+                {
+                    Assert.StartsWith($"{heard}: {command.Tools}", $"{heard}: {tools}", StringComparison.Ordinal);
+                }
             }
 
             // What was heard to be done is done there.
-            if (starts) Assert.Contains(" running ", (await rig.WorldAsync())[105], StringComparison.Ordinal);
+            if (starts)
+            {
+                Assert.Contains(" running ", (await rig.WorldAsync())[105], StringComparison.Ordinal);
+            }
         }
 
         output.WriteLine($"{wrong} of {words} words wrong\n{string.Join('\n', mistakes)}");
@@ -38,15 +49,40 @@ public sealed class CommandsTests(ITestOutputHelper output)
         Assert.True(wrong <= words / 50, string.Join('\n', mistakes));
     }
 
-    private static IEnumerable<IReadOnlyList<((string Said, string Heard, string Tools) Command, string Voice, bool Noisy)>> Passes() => Bench.Long
-        ? from voice in SpokenCommands.Voices from noisy in new[] { false, true } select SpokenCommands.All.Select(c => (c, voice, noisy)).ToList()
-        : [[.. SpokenCommands.Voices.Select((voice, i) => (SpokenCommands.All[12 * i + 2], voice, false))]];
+    private static IEnumerable<
+        IReadOnlyList<((string Said, string Heard, string Tools) Command, string Voice, bool Noisy)>
+    > Passes() =>
+        Bench.Long
+            ? from voice in SpokenCommands.Voices
+            from noisy in new[] { false, true }
+            select SpokenCommands.All.Select(c => (c, voice, noisy)).ToList()
+            :
+            [
+                [.. SpokenCommands.Voices.Select((voice, i) => (SpokenCommands.All[12 * i + 2], voice, false))],
+            ];
 
     /// <summary>The tools of the answer to what was said last, each with its arguments. What became of earlier calls may be told after it.</summary>
     private static async Task<string> ToolsAsync(ToolRig rig, string session)
     {
-        var lines = (await rig.Cluster.AskAsync($"/api/chat/sessions/{session}")).GetProperty("lines").EnumerateArray().ToList();
+        var lines = (await rig.Cluster.AskAsync($"/api/chat/sessions/{session}"))
+            .GetProperty("lines")
+            .EnumerateArray()
+            .ToList();
         var answer = lines[lines.FindLastIndex(l => l.GetProperty("role").GetString() == "user") + 1];
-        return string.Join("; ", answer.GetProperty("tools").EnumerateArray().Select(t => string.Join(' ', t.GetProperty("args").EnumerateObject().Select(a => a.Value.ToString()).Prepend(t.GetProperty("name").GetString()))));
+        return string.Join(
+            "; ",
+            answer
+                .GetProperty("tools")
+                .EnumerateArray()
+                .Select(t =>
+                    string.Join(
+                        ' ',
+                        t.GetProperty("args")
+                            .EnumerateObject()
+                            .Select(a => a.Value.ToString())
+                            .Prepend(t.GetProperty("name").GetString())
+                    )
+                )
+        );
     }
 }

@@ -19,7 +19,10 @@ public sealed class FliteTests
     {
         var whole = await WholeAsync(speed);
         using var flite = new Flite("slt");
-        if (prepared is { } expected) flite.Prepare(expected);
+        if (prepared is { } expected)
+        {
+            flite.Prepare(expected);
+        }
 
         var parts = await flite.SayAsync(Sentence, speed, Stop).ToListAsync(Stop);
 
@@ -45,7 +48,10 @@ public sealed class FliteTests
         var (time, whole) = (new ScaledTimeProvider(TimeProvider.System.GetUtcNow(), 5), await WholeAsync(1));
         var mouth = new Mouth([new Breaking(hangs), flite], time);
 
-        Assert.Equal([.. Breaking.Part, .. whole.Samples], (await mouth.Say(Sentence, Stop).ToListAsync(Stop)).SelectMany(p => p.Samples));
+        Assert.Equal(
+            [.. Breaking.Part, .. whole.Samples],
+            (await mouth.Say(Sentence, Stop).ToListAsync(Stop)).SelectMany(p => p.Samples)
+        );
         Assert.Equal(whole.Samples, (await mouth.Say(Sentence, Stop).ToListAsync(Stop)).SelectMany(p => p.Samples));
     }
 
@@ -60,7 +66,7 @@ public sealed class FliteTests
         var sound = new Sound([.. Enumerable.Range(0, 10_007).Select(_ => (short)random.Next(-9_000, 9_000))], from);
         var resampler = new Resampler(from, to);
         List<short> made = [];
-        for (var at = 0; at < sound.Samples.Length;)
+        for (var at = 0; at < sound.Samples.Length; )
         {
             var next = Math.Min(sound.Samples.Length, at + random.Next(0, 900));
             made.AddRange(resampler.Next(sound.Samples.AsSpan(at..next), last: false));
@@ -78,7 +84,20 @@ public sealed class FliteTests
         using var folder = new TestFolder();
         var (text, sound) = (folder.File("text"), folder.File("sound.wav"));
         await File.WriteAllTextAsync(text, Sentence, Stop);
-        await Programs.RunAsync("flite", ["-voice", "slt", "--setf", FormattableString.Invariant($"duration_stretch={1 / speed:0.###}"), "-f", text, "-o", sound], Stop);
+        await Programs.RunAsync(
+            "flite",
+            [
+                "-voice",
+                "slt",
+                "--setf",
+                FormattableString.Invariant($"duration_stretch={1 / speed:0.###}"),
+                "-f",
+                text,
+                "-o",
+                sound,
+            ],
+            Stop
+        );
         return Sound.Read(await File.ReadAllBytesAsync(sound, Stop));
     }
 
@@ -88,10 +107,18 @@ public sealed class FliteTests
 
         public string Name => "breaks";
 
-        public async IAsyncEnumerable<Sound> SayAsync(string text, double speed, [EnumeratorCancellation] CancellationToken cancellationToken)
+        public async IAsyncEnumerable<Sound> SayAsync(
+            string text,
+            double speed,
+            [EnumeratorCancellation] CancellationToken cancellationToken
+        )
         {
             yield return new(Part, Sound.Microphone);
-            await (hangs ? Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, cancellationToken) : Task.CompletedTask);
+            await (
+                hangs
+                    ? Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, cancellationToken)
+                    : Task.CompletedTask
+            );
             throw new InvalidDataException("It broke.");
         }
     }

@@ -7,7 +7,9 @@ namespace Jarvis.Server.Tests.Voice;
 
 public sealed class HearingTests
 {
-    private static readonly string[] Voices = Bench.Long ? ["slt", "rms", "kal16", "awb", "en-us", "en-gb"] : ["slt", "rms", "kal16"];
+    private static readonly string[] Voices = Bench.Long
+        ? ["slt", "rms", "kal16", "awb", "en-us", "en-gb"]
+        : ["slt", "rms", "kal16"];
 
     [Theory]
     [InlineData("start jellyfin", "start jellyfin")]
@@ -39,7 +41,10 @@ public sealed class HearingTests
     public async Task Who_does_not_say_the_r_in_start_starts_things_too(string said)
     {
         using var ears = new Ears(() => Lab.Clusters, () => Lab.House);
-        foreach (var voice in (string[])["en-gb", "slt"]) Assert.Equal((voice, said), (voice, (await HearAsync(ears, said, voice)).Text));
+        foreach (var voice in (string[])["en-gb", "slt"])
+        {
+            Assert.Equal((voice, said), (voice, (await HearAsync(ears, said, voice)).Text));
+        }
     }
 
     [Theory]
@@ -49,14 +54,19 @@ public sealed class HearingTests
     public async Task What_is_said_about_anything_else_is_not_taken_for_a_command(string said)
     {
         using var ears = new Ears(() => Lab.Clusters, () => Lab.House);
-        foreach (var voice in Voices) Assert.InRange((await HearAsync(ears, said, voice)).Confidence, 0, Capture.Sure - 0.1);
+        foreach (var voice in Voices)
+        {
+            Assert.InRange((await HearAsync(ears, said, voice)).Confidence, 0, Capture.Sure - 0.1);
+        }
     }
 
     [Fact]
     public async Task Words_that_leave_out_half_of_what_was_said_are_not_taken_for_a_command()
     {
         using var ears = new Ears(() => Lab.Clusters, () => Lab.House);
-        var clip = SpokenCommands.Noisy(await Clips.SayAsync("he opened the window and looked down at the busy street"));
+        var clip = SpokenCommands.Noisy(
+            await Clips.SayAsync("he opened the window and looked down at the busy street")
+        );
 
         Assert.InRange((await HearAsync(ears, clip)).Confidence, 0, Capture.Sure - 0.1);
     }
@@ -74,7 +84,14 @@ public sealed class HearingTests
                 foreach (var (i, word) in words.Index())
                 {
                     var said = $"{word} {words[(i + further) % words.Count]}";
-                    if ((await HearAsync(ears, await Clips.SayAsync(said, voice), codes: (true, true))).Text is var heard && heard != said) wrong.Add($"{voice}: {said} was {heard}");
+                    if (
+                        (await HearAsync(ears, await Clips.SayAsync(said, voice), codes: (true, true))).Text
+                            is var heard
+                        && heard != said
+                    )
+                    {
+                        wrong.Add($"{voice}: {said} was {heard}");
+                    }
                 }
             }
         }
@@ -93,7 +110,12 @@ public sealed class HearingTests
         foreach (var expected in (bool[])[true, false])
         {
             foreach (var said in (string[])["how is web doing", "is plex running", "list the nodes", "velvet mustard"])
-                Assert.Equal((expected, said), (expected, (await HearAsync(ears, await Clips.SayAsync(said), (true, expected))).Text));
+            {
+                Assert.Equal(
+                    (expected, said),
+                    (expected, (await HearAsync(ears, await Clips.SayAsync(said), (true, expected))).Text)
+                );
+            }
         }
     }
 
@@ -101,14 +123,25 @@ public sealed class HearingTests
     public async Task What_was_heard_before_changes_nothing()
     {
         using var ears = new Ears(() => Lab.Clusters, () => Lab.House);
-        var (clip, other) = (await Clips.SayAsync("how is the cluster", silence: Sound.Microphone / 10), await Clips.SayAsync("is plex running", "kal16"));
+        var (clip, other) = (
+            await Clips.SayAsync("how is the cluster", silence: Sound.Microphone / 10),
+            await Clips.SayAsync("is plex running", "kal16")
+        );
         HashSet<Heard> heard = [];
         for (var i = 0; i < 6; i++)
         {
             heard.Add(await HearAsync(ears, clip));
             // Somebody else speaks, and breaks off at some word.
-            using var capture = new Capture(await ears.TakeAsync(TestContext.Current.CancellationToken), ears, null, TimeProvider.System);
-            foreach (var part in other.Chunk(320).Take(20 + 10 * i)) capture.Hear(part);
+            using var capture = new Capture(
+                await ears.TakeAsync(TestContext.Current.CancellationToken),
+                ears,
+                null,
+                TimeProvider.System
+            );
+            foreach (var part in other.Chunk(320).Take(20 + 10 * i))
+            {
+                capture.Hear(part);
+            }
         }
 
         Assert.Equal("how is the cluster", Assert.Single(heard).Text);
@@ -118,7 +151,13 @@ public sealed class HearingTests
     public async Task Where_there_is_nothing_of_a_kind_all_else_is_understood()
     {
         using var ears = new Ears(() => [Lab.Clusters[0] with { Storages = [], Nodes = [] }], () => HouseNames.None);
-        foreach (var said in (string[])["start jellyfin", "how much space is left", "how long has plex been running", "what is wrong"]) Assert.Equal(said, (await HearAsync(ears, said)).Text);
+        foreach (
+            var said in (string[])
+                ["start jellyfin", "how much space is left", "how long has plex been running", "what is wrong"]
+        )
+        {
+            Assert.Equal(said, (await HearAsync(ears, said)).Text);
+        }
     }
 
     [Fact]
@@ -128,7 +167,13 @@ public sealed class HearingTests
         using var ears = new Ears(() => clusters, () => Lab.House);
         Assert.NotEqual("start grafana", (await HearAsync(ears, "start grafana")).Text);
 
-        clusters = [clusters[0] with { Guests = [.. clusters[0].Guests, clusters[0].Guests[0] with { Vmid = 120, Name = "Grafana" }] }];
+        clusters =
+        [
+            clusters[0] with
+            {
+                Guests = [.. clusters[0].Guests, clusters[0].Guests[0] with { Vmid = 120, Name = "Grafana" }],
+            },
+        ];
 
         Assert.Equal("start grafana", (await HearAsync(ears, "start grafana")).Text);
     }
@@ -142,7 +187,23 @@ public sealed class HearingTests
         var vocabulary = before.Vocabulary;
         ears.GiveBack(before);
 
-        clusters = [clusters[0] with { Guests = [.. clusters[0].Guests.Select(g => g with { Status = g.Status is GuestStatus.Running ? GuestStatus.Stopped : GuestStatus.Running })] }, .. clusters.Skip(1)];
+        clusters =
+        [
+            clusters[0] with
+            {
+                Guests =
+                [
+                    .. clusters[0]
+                        .Guests.Select(g =>
+                            g with
+                            {
+                                Status = g.Status is GuestStatus.Running ? GuestStatus.Stopped : GuestStatus.Running,
+                            }
+                        ),
+                ],
+            },
+            .. clusters.Skip(1),
+        ];
 
         var after = await ears.TakeAsync(TestContext.Current.CancellationToken);
         Assert.Same(vocabulary, after.Vocabulary);
@@ -155,20 +216,39 @@ public sealed class HearingTests
         var names = Phrases.Names(Lab.Clusters, Lab.House);
         // "Yes" means something once something was offered.
         var offered = Context.Empty with { Proposal = new([], Topic.Deed, true) };
-        var strange = from phrase in Phrases.All
-                      where !phrase.StartsWith(Phrases.Wake, StringComparison.Ordinal) && !phrase.Contains("{code}", StringComparison.Ordinal)
-                      let said = names.Aggregate(phrase, (text, place) => text.Replace(place.Key, place.Value[0], StringComparison.Ordinal))
-                      where !VoiceSession.Silence.IsMatch(said) && Meaning.Of(new(said, Lab.Clusters), Context.Empty, Lab.Now, Lab.House) is Understood.Nothing && Meaning.Of(new(said, Lab.Clusters), offered, Lab.Now, Lab.House) is Understood.Nothing
-                      select said;
+        var strange =
+            from phrase in Phrases.All
+            where
+                !phrase.StartsWith(Phrases.Wake, StringComparison.Ordinal)
+                && !phrase.Contains("{code}", StringComparison.Ordinal)
+            let said = names.Aggregate(phrase, (text, place) =>
+                text.Replace(place.Key, place.Value[0], StringComparison.Ordinal)
+            )
+            where
+                !VoiceSession.Silence.IsMatch(said)
+                && Meaning.Of(new(said, Lab.Clusters), Context.Empty, Lab.Now, Lab.House) is Understood.Nothing
+                && Meaning.Of(new(said, Lab.Clusters), offered, Lab.Now, Lab.House) is Understood.Nothing
+            select said;
         Assert.Empty(strange);
     }
 
-    private static async Task<Heard> HearAsync(Ears ears, string said, string voice = "slt") => await HearAsync(ears, await Clips.SayAsync(said, voice));
+    private static async Task<Heard> HearAsync(Ears ears, string said, string voice = "slt") =>
+        await HearAsync(ears, await Clips.SayAsync(said, voice));
 
     private static async Task<Heard> HearAsync(Ears ears, short[] clip, (bool MayCome, bool Expected) codes = default)
     {
-        using var capture = new Capture(await ears.TakeAsync(TestContext.Current.CancellationToken), ears, null, TimeProvider.System, codes);
-        foreach (var part in clip.Chunk(320)) capture.Hear(part);
+        using var capture = new Capture(
+            await ears.TakeAsync(TestContext.Current.CancellationToken),
+            ears,
+            null,
+            TimeProvider.System,
+            codes
+        );
+        foreach (var part in clip.Chunk(320))
+        {
+            capture.Hear(part);
+        }
+
         return await capture.EndAsync(ask: false, TestContext.Current.CancellationToken);
     }
 }

@@ -25,5 +25,12 @@ internal sealed class OpusDecoder : IDisposable
     private static extern void opus_decoder_destroy(nint decoder);
 
     [DllImport(Library)]
-    private static extern int opus_decode(nint decoder, byte[] packet, int length, short[] samples, int count, int repair);
+    private static extern int opus_decode(
+        nint decoder,
+        byte[] packet,
+        int length,
+        short[] samples,
+        int count,
+        int repair
+    );
 }

@@ -17,7 +17,10 @@ public sealed class PhraseCacheTests : IDisposable
         await using (var cache = new PhraseCache(new(_folder.Path), _time))
         {
             var first = await cache.SayAsync(new Counting(this, "a"), "Hello.", 1, Stop).WholeAsync();
-            Assert.Equal(first.Samples, (await cache.SayAsync(new Counting(this, "a"), "Hello.", 1, Stop).WholeAsync()).Samples);
+            Assert.Equal(
+                first.Samples,
+                (await cache.SayAsync(new Counting(this, "a"), "Hello.", 1, Stop).WholeAsync()).Samples
+            );
             Assert.Equal(1, _said);
 
             // Another voice, speed or text is another sound.
@@ -58,7 +61,11 @@ public sealed class PhraseCacheTests : IDisposable
         await again.SayAsync(new Counting(this, "a"), "Number 0.", 1, Stop).WholeAsync();
         Assert.Equal(511, _said);
         await again.DisposeAsync();
-        foreach (var file in Files) await File.WriteAllTextAsync(file, "no sound", Stop);
+        foreach (var file in Files)
+        {
+            await File.WriteAllTextAsync(file, "no sound", Stop);
+        }
+
         await using var broken = new PhraseCache(new(_folder.Path), _time);
         await broken.SayAsync(new Counting(this, "a"), "Number 400.", 1, Stop).WholeAsync();
         Assert.Equal(512, _said);
@@ -73,6 +80,7 @@ public sealed class PhraseCacheTests : IDisposable
     {
         public string Name => name;
 
-        public IAsyncEnumerable<Sound> SayAsync(string text, double speed, CancellationToken cancellationToken) => new[] { new Sound([(short)++of._said], Sound.Speech), new Sound([0], Sound.Speech) }.ToAsyncEnumerable();
+        public IAsyncEnumerable<Sound> SayAsync(string text, double speed, CancellationToken cancellationToken) =>
+            new[] { new Sound([(short)++of._said], Sound.Speech), new Sound([0], Sound.Speech) }.ToAsyncEnumerable();
     }
 }

@@ -16,7 +16,11 @@ public sealed class RhVoiceTests
         Assert.SkipUnless(RhVoice.Installed, "RHVoice is in Debian's non-free part, which is not enabled here");
         using var ears = new Ears(() => Lab.Clusters, () => Lab.House);
         // Several at once, as people speak.
-        var clips = await Task.WhenAll(Enumerable.Range(0, 3).Select(_ => new RhVoice(voice).SayAsync("How is the cluster?", speed, Stop).WholeAsync()));
+        var clips = await Task.WhenAll(
+            Enumerable
+                .Range(0, 3)
+                .Select(_ => new RhVoice(voice).SayAsync("How is the cluster?", speed, Stop).WholeAsync())
+        );
         foreach (var clip in clips)
         {
             Assert.Equal(Sound.Speech, clip.Rate);
@@ -34,7 +38,9 @@ public sealed class RhVoiceTests
         using var enough = new CancellationTokenSource(TimeSpan.FromMilliseconds(200));
 
         // That takes minutes.
-        var saying = new RhVoice("slt").SayAsync(string.Join(' ', Enumerable.Repeat("There is much to tell.", 5_000)), 1, enough.Token).WholeAsync();
+        var saying = new RhVoice("slt")
+            .SayAsync(string.Join(' ', Enumerable.Repeat("There is much to tell.", 5_000)), 1, enough.Token)
+            .WholeAsync();
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => saying.WaitAsync(TimeSpan.FromSeconds(10), Stop));
     }

@@ -13,26 +13,52 @@ public sealed class SpeechServerTests
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
-    public static TheoryData<TranscriptionContract, Manner> Hearing => new(from contract in Enum.GetValues<TranscriptionContract>() from manner in Enum.GetValues<Manner>() select (contract, manner));
+    public static TheoryData<TranscriptionContract, Manner> Hearing =>
+        new(
+            from contract in Enum.GetValues<TranscriptionContract>()
+            from manner in Enum.GetValues<Manner>()
+            select (contract, manner)
+        );
 
-    public static TheoryData<SpeechContract, Manner> Speaking => new(from contract in Enum.GetValues<SpeechContract>() from manner in Enum.GetValues<Manner>() select (contract, manner));
+    public static TheoryData<SpeechContract, Manner> Speaking =>
+        new(
+            from contract in Enum.GetValues<SpeechContract>()
+            from manner in Enum.GetValues<Manner>()
+            select (contract, manner)
+        );
 
     [Theory]
     [MemberData(nameof(Hearing))]
-    public async Task A_server_has_the_last_word_on_what_was_said_when_it_answers(TranscriptionContract contract, Manner manner)
+    public async Task A_server_has_the_last_word_on_what_was_said_when_it_answers(
+        TranscriptionContract contract,
+        Manner manner
+    )
     {
         await using var server = await SpeechDouble.StartAsync(manner);
         using var key = await KeyAsync();
-        using var transcriber = new Transcriber(new() { TranscriptionUrl = server.Address, TranscriptionContract = contract, TranscriptionKeyFile = key.File("key") });
+        using var transcriber = new Transcriber(
+            new()
+            {
+                TranscriptionUrl = server.Address,
+                TranscriptionContract = contract,
+                TranscriptionKeyFile = key.File("key"),
+            }
+        );
         using var ears = new Ears(() => Lab.Clusters, () => Lab.House);
         var time = new FakeTimeProvider();
         using var capture = new Capture(await ears.TakeAsync(Stop), ears, transcriber, time);
         capture.Hear(await Clips.SayAsync("is plex running"));
 
         var hearing = capture.EndAsync(ask: true, Stop);
-        if (manner is Manner.Slow) time.Advance(Soon);
+        if (manner is Manner.Slow)
+        {
+            time.Advance(Soon);
+        }
 
-        Assert.Equal(manner is Manner.Right ? (SpeechDouble.Text, "Whisper") : ("is plex running", "PocketSphinx"), (await hearing is var heard ? heard.Text : "", heard.Engine));
+        Assert.Equal(
+            manner is Manner.Right ? (SpeechDouble.Text, "Whisper") : ("is plex running", "PocketSphinx"),
+            (await hearing is var heard ? heard.Text : "", heard.Engine)
+        );
     }
 
     [Theory]
@@ -41,18 +67,32 @@ public sealed class SpeechServerTests
     {
         await using var server = await SpeechDouble.StartAsync(manner);
         using var key = await KeyAsync();
-        using var remote = new RemoteSpeech(new() { SpeechUrl = server.Address, SpeechContract = contract, SpeechKeyFile = key.File("key") });
+        using var remote = new RemoteSpeech(
+            new()
+            {
+                SpeechUrl = server.Address,
+                SpeechContract = contract,
+                SpeechKeyFile = key.File("key"),
+            }
+        );
         var time = new FakeTimeProvider();
         var mouth = new Mouth([remote, new Flite("slt")], time);
 
         var saying = mouth.Say("Hello.", Stop).WholeAsync();
-        if (manner is Manner.Slow) time.Advance(Soon);
+        if (manner is Manner.Slow)
+        {
+            time.Advance(Soon);
+        }
+
         var said = await saying;
 
         Assert.Equal(manner is Manner.Right, said.Samples.SequenceEqual(SpeechDouble.Said.Samples));
         Assert.True(said.Length > TimeSpan.FromMilliseconds(200));
         // Who took over speaks to the end of the answer.
-        if (manner is not Manner.Right) Assert.Equal(said.Samples, (await mouth.Say("Hello.", Stop).WholeAsync()).Samples);
+        if (manner is not Manner.Right)
+        {
+            Assert.Equal(said.Samples, (await mouth.Say("Hello.", Stop).WholeAsync()).Samples);
+        }
     }
 
     [Fact]
@@ -61,7 +101,9 @@ public sealed class SpeechServerTests
         await using var server = await SpeechDouble.StartAsync(Manner.Failing);
         using var remote = new RemoteSpeech(new() { SpeechUrl = server.Address });
 
-        var failure = await Assert.ThrowsAsync<MissingException>(() => new Mouth([remote, remote], TimeProvider.System).Say("Hello.", Stop).WholeAsync());
+        var failure = await Assert.ThrowsAsync<MissingException>(() =>
+            new Mouth([remote, remote], TimeProvider.System).Say("Hello.", Stop).WholeAsync()
+        );
 
         Assert.Contains("answered with HTTP 503", failure.Message, StringComparison.Ordinal);
     }
@@ -73,8 +115,24 @@ public sealed class SpeechServerTests
         await using var jarvis = await TestServer.StartAsync([("Agent:DailyUsd", "0.1")]);
         using var key = await KeyAsync();
         var spend = jarvis.Services.GetRequiredService<Spend>();
-        using var remote = new RemoteSpeech(new() { SpeechUrl = server.Address, SpeechKeyFile = key.File("key"), SpeechUsdPerMillion = 10_000 }, spend);
-        using var transcriber = new Transcriber(new() { TranscriptionUrl = server.Address, TranscriptionKeyFile = key.File("key"), TranscriptionUsdPerMinute = 0.3m }, spend);
+        using var remote = new RemoteSpeech(
+            new()
+            {
+                SpeechUrl = server.Address,
+                SpeechKeyFile = key.File("key"),
+                SpeechUsdPerMillion = 10_000,
+            },
+            spend
+        );
+        using var transcriber = new Transcriber(
+            new()
+            {
+                TranscriptionUrl = server.Address,
+                TranscriptionKeyFile = key.File("key"),
+                TranscriptionUsdPerMinute = 0.3m,
+            },
+            spend
+        );
         var sixSeconds = new Sound(new short[6 * Sound.Microphone], Sound.Microphone);
 
         // What is turned away costs nothing.
@@ -83,9 +141,16 @@ public sealed class SpeechServerTests
         await transcriber.HearAsync(sixSeconds, Stop);
 
         Assert.False(await IsBoughtAsync("Hello."));
-        Assert.Contains("0.09 USD of today's 0.10 USD", (await Assert.ThrowsAsync<HttpRequestException>(() => transcriber.HearAsync(sixSeconds, Stop))).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "0.09 USD of today's 0.10 USD",
+            (await Assert.ThrowsAsync<HttpRequestException>(() => transcriber.HearAsync(sixSeconds, Stop))).Message,
+            StringComparison.Ordinal
+        );
 
-        async Task<bool> IsBoughtAsync(string text) => (await new Mouth([remote, new Espeak("en-us")], jarvis.Time).Say(text, Stop).WholeAsync()).Samples.SequenceEqual(SpeechDouble.Said.Samples);
+        async Task<bool> IsBoughtAsync(string text) =>
+            (
+                await new Mouth([remote, new Espeak("en-us")], jarvis.Time).Say(text, Stop).WholeAsync()
+            ).Samples.SequenceEqual(SpeechDouble.Said.Samples);
     }
 
     [Fact]
@@ -102,7 +167,13 @@ public sealed class SpeechServerTests
 
         await device.UntilAsync(() => device.State == "idle");
         await device.SayAsync(rig, "how is the cluster");
-        Assert.Equal("how is the cluster", Assert.Single((await rig.Cluster.AskAsync("/api/chat/sessions")).EnumerateArray()).GetProperty("title").GetString());
+        Assert.Equal(
+            "how is the cluster",
+            Assert
+                .Single((await rig.Cluster.AskAsync("/api/chat/sessions")).EnumerateArray())
+                .GetProperty("title")
+                .GetString()
+        );
     }
 
     private static async Task<TestFolder> KeyAsync()

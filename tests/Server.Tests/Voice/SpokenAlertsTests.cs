@@ -15,13 +15,30 @@ public sealed class SpokenAlertsTests
     [Fact]
     public void Each_has_a_sentence_the_gravest_first_and_what_is_too_much_is_summed_up()
     {
-        static Notice Alert(string title, Severity severity) => new() { Thread = title, Kind = NoticeKind.Problem, Severity = severity, Title = title, At = Now };
-        List<Notice> some = [Alert("web (101) crashed. It runs again.", Severity.Warning), Alert("pve2 is offline", Severity.Critical)];
+        static Notice Alert(string title, Severity severity) =>
+            new()
+            {
+                Thread = title,
+                Kind = NoticeKind.Problem,
+                Severity = severity,
+                Title = title,
+                At = Now,
+            };
+        List<Notice> some =
+        [
+            Alert("web (101) crashed. It runs again.", Severity.Warning),
+            Alert("pve2 is offline", Severity.Critical),
+        ];
 
         Assert.Equal(["Critical: pve2 is offline", "Warning: web (101) crashed."], SpokenAlerts.Of(some));
         Assert.Equal(
             ["Critical: pve2 is offline", "And 6 more alerts, 1 of them critical. They are on the screen."],
-            SpokenAlerts.Of([.. some, Alert("quorum is lost", Severity.Critical), .. Enumerable.Range(1, 4).Select(i => Alert($"{i} stopped", Severity.Warning))]));
+            SpokenAlerts.Of([
+                .. some,
+                Alert("quorum is lost", Severity.Critical),
+                .. Enumerable.Range(1, 4).Select(i => Alert($"{i} stopped", Severity.Warning)),
+            ])
+        );
     }
 
     [Fact]
@@ -61,7 +78,24 @@ public sealed class SpokenAlertsTests
         await WishAsync(device);
         var now = TimeOnly.FromDateTime(rig.Cluster.Server.Time.GetUtcNow().UtcDateTime);
         var (status, _) = await rig.SendAsync(
-            JsonSerializer.Serialize(new { timeZone = "UTC", routes = new[] { new { name = "night", quietFrom = now.AddHours(-1), quietTo = now.AddHours(2) } } }), path: "/api/notifications/settings", method: HttpMethod.Put);
+            JsonSerializer.Serialize(
+                new
+                {
+                    timeZone = "UTC",
+                    routes = new[]
+                    {
+                        new
+                        {
+                            name = "night",
+                            quietFrom = now.AddHours(-1),
+                            quietTo = now.AddHours(2),
+                        },
+                    },
+                }
+            ),
+            path: "/api/notifications/settings",
+            method: HttpMethod.Put
+        );
         Assert.Equal(System.Net.HttpStatusCode.OK, status);
 
         await AlertAsync(rig, "a1", "The storage tank is nearly full");
@@ -73,10 +107,12 @@ public sealed class SpokenAlertsTests
     }
 
     [Fact]
-    public Task Somebody_unknown_at_the_door_is_told_aloud() => HearsAsync(Severity.Warning, "Somebody unknown is at the camera Front door.");
+    public Task Somebody_unknown_at_the_door_is_told_aloud() =>
+        HearsAsync(Severity.Warning, "Somebody unknown is at the camera Front door.");
 
     [Fact]
-    public Task Somebody_known_at_the_door_is_told_aloud() => HearsAsync(Severity.Info, "Anna is at the camera Front door.");
+    public Task Somebody_known_at_the_door_is_told_aloud() =>
+        HearsAsync(Severity.Info, "Anna is at the camera Front door.");
 
     /// <summary>Of somebody at the door; and of nothing that merely happens beside.</summary>
     private static async Task HearsAsync(Severity severity, string summary)
@@ -86,8 +122,28 @@ public sealed class SpokenAlertsTests
         await WishAsync(device);
         var events = rig.Cluster.Server.Services.GetRequiredService<EventLog>();
 
-        await events.AppendAsync(new() { Type = "guest.started", Severity = Severity.Info, Source = Source.Monitor, Summary = "web (101) is running." }, ToolRig.Stop);
-        await events.AppendAsync(new() { Type = "camera.person", Severity = severity, Source = Source.Monitor, Target = "camera/front", Correlation = "1", Summary = summary }, ToolRig.Stop);
+        await events.AppendAsync(
+            new()
+            {
+                Type = "guest.started",
+                Severity = Severity.Info,
+                Source = Source.Monitor,
+                Summary = "web (101) is running.",
+            },
+            ToolRig.Stop
+        );
+        await events.AppendAsync(
+            new()
+            {
+                Type = "camera.person",
+                Severity = severity,
+                Source = Source.Monitor,
+                Target = "camera/front",
+                Correlation = "1",
+                Summary = summary,
+            },
+            ToolRig.Stop
+        );
         await rig.Running(device.UntilAsync(() => device.Ended is not null));
 
         Assert.InRange(device.Heard().Length.TotalSeconds, 1, 6);
@@ -98,11 +154,27 @@ public sealed class SpokenAlertsTests
 
     /// <summary>An alert as monitoring tells of it.</summary>
     private static async Task AlertAsync(ToolRig rig, string id, string summary, string severity = "Warning") =>
-        await rig.Cluster.Server.Services.GetRequiredService<EventLog>().AppendAsync(
-            new()
-            {
-                Type = "alert.raised", Severity = Enum.Parse<Severity>(severity), Source = Source.Monitor, Summary = summary, Correlation = id,
-                Data = JsonSerializer.SerializeToElement(new { id, kind = "memory", severity, summary }, JsonSerializerOptions.Web),
-            },
-            ToolRig.Stop);
+        await rig
+            .Cluster.Server.Services.GetRequiredService<EventLog>()
+            .AppendAsync(
+                new()
+                {
+                    Type = "alert.raised",
+                    Severity = Enum.Parse<Severity>(severity),
+                    Source = Source.Monitor,
+                    Summary = summary,
+                    Correlation = id,
+                    Data = JsonSerializer.SerializeToElement(
+                        new
+                        {
+                            id,
+                            kind = "memory",
+                            severity,
+                            summary,
+                        },
+                        JsonSerializerOptions.Web
+                    ),
+                },
+                ToolRig.Stop
+            );
 }

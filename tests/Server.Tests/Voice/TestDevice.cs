@@ -23,22 +23,37 @@ internal sealed class TestDevice : IAsyncDisposable
     {
         _connection = connection;
         connection.On<string>("State", state => Note($"state {state}", () =>
-        {
-            // What was spoken before is no answer to this.
-            if (state == "transcribing") Ended = null;
-            (State, Turns) = (state, Turns + (state == "transcribing" ? 1 : 0));
-        }));
+            {
+                // What was spoken before is no answer to this.
+                if (state == "transcribing")
+                {
+                    Ended = null;
+                }
+
+                (State, Turns) = (state, Turns + (state == "transcribing" ? 1 : 0));
+            }));
         connection.On<string, string>("Answering", (session, _) => Note("answering", () => Session = session));
         connection.On<string>("Partial", text => Note("partial", () => Partial = text));
-        connection.On<string, double, string>("Transcript", (text, _, engine) => Note($"transcript {text}", () => (Transcript, Engine) = (text, engine)));
+        connection.On<string, double, string>("Transcript", (text, _, engine) =>
+            Note($"transcript {text}", () => (Transcript, Engine) = (text, engine))
+        );
         connection.On<string, int, int, byte[]>("Speech", (run, sentence, packet, bytes) => Note("speech", () =>
-        {
-            if (_speech.Count == 0) FirstSpeech = Stopwatch.GetTimestamp();
-            _speech.Add((run, sentence, packet, bytes));
-            if (sentence == 0 && packet == 0) Begun++;
-        }));
+            {
+                if (_speech.Count == 0)
+                {
+                    FirstSpeech = Stopwatch.GetTimestamp();
+                }
+
+                _speech.Add((run, sentence, packet, bytes));
+                if (sentence == 0 && packet == 0)
+                {
+                    Begun++;
+                }
+            }));
         connection.On<string>("SpeechEnd", run => Note($"end {run}", () => (Ended, Ends) = (run, Ends + 1)));
-        connection.On<string, string, string>("Failed", (code, message, _) => Note($"failed {code} {message}", () => (Failure, Words) = (code, message)));
+        connection.On<string, string, string>("Failed", (code, message, _) =>
+            Note($"failed {code} {message}", () => (Failure, Words) = (code, message))
+        );
     }
 
     public string State { get; private set; } = "";
@@ -74,13 +89,17 @@ internal sealed class TestDevice : IAsyncDisposable
     {
         get
         {
-            lock (_told) return [.. _speech];
+            lock (_told)
+            {
+                return [.. _speech];
+            }
         }
     }
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
-    public static async Task<ToolRig> RigAsync(params (string Key, string Value)[] settings) => new() { Cluster = await ClusterRig.StartAsync([1], [("Voice:ModelFolder", Clips.Models), .. settings]) };
+    public static async Task<ToolRig> RigAsync(params (string Key, string Value)[] settings) =>
+        new() { Cluster = await ClusterRig.StartAsync([1], [("Voice:ModelFolder", Clips.Models), .. settings]) };
 
     public static async Task<TestDevice> ConnectAsync(ToolRig rig, Signed? by = null)
     {
@@ -102,7 +121,11 @@ internal sealed class TestDevice : IAsyncDisposable
 
     public Task AskAsync(string method, params object[] arguments)
     {
-        if (method == "Start") _sent = 0;
+        if (method == "Start")
+        {
+            _sent = 0;
+        }
+
         return _connection.InvokeCoreAsync(method, arguments, Stop);
     }
 
@@ -115,7 +138,8 @@ internal sealed class TestDevice : IAsyncDisposable
     }
 
     /// <summary>Presses the button, speaks, lets go, and hears the answer to its end.</summary>
-    public async Task<string?> SayAsync(ToolRig rig, string text, string voice = "slt") => await SayAsync(rig, await Clips.SayAsync(text, voice));
+    public async Task<string?> SayAsync(ToolRig rig, string text, string voice = "slt") =>
+        await SayAsync(rig, await Clips.SayAsync(text, voice));
 
     public async Task<string?> SayAsync(ToolRig rig, short[] clip)
     {
@@ -123,7 +147,9 @@ internal sealed class TestDevice : IAsyncDisposable
         var before = Turns;
         await SpeakAsync(clip);
         await AskAsync("End");
-        await rig.Running(UntilAsync(() => (Failure is not null || Turns > before && Ended is not null) && State == "idle"));
+        await rig.Running(
+            UntilAsync(() => (Failure is not null || Turns > before && Ended is not null) && State == "idle")
+        );
         return Transcript;
     }
 
@@ -131,7 +157,11 @@ internal sealed class TestDevice : IAsyncDisposable
     {
         foreach (var part in clip.Chunk(Frame))
         {
-            if (microphone is not null) await microphone.WaitForNextTickAsync(Stop);
+            if (microphone is not null)
+            {
+                await microphone.WaitForNextTickAsync(Stop);
+            }
+
             var bytes = new byte[part.Length * 2];
             Buffer.BlockCopy(part, 0, bytes, 0, bytes.Length);
             await _connection.SendAsync("Audio", bytes, _sent++, Stop);
@@ -152,7 +182,10 @@ internal sealed class TestDevice : IAsyncDisposable
     {
         lock (_told)
         {
-            var (runs, order) = (_speech.Select(s => s.Run).Distinct().ToList(), _speech.Select(s => (s.Run, s.Sentence, s.Packet)).ToList());
+            var (runs, order) = (
+                _speech.Select(s => s.Run).Distinct().ToList(),
+                _speech.Select(s => (s.Run, s.Sentence, s.Packet)).ToList()
+            );
             Assert.Equal(order.OrderBy(s => runs.IndexOf(s.Run)).ThenBy(s => s.Sentence).ThenBy(s => s.Packet), order);
         }
     }
@@ -170,16 +203,25 @@ internal sealed class TestDevice : IAsyncDisposable
         late.CancelAfter(Patience);
         try
         {
-            while (!Holds()) await _news.WaitAsync(late.Token);
+            while (!Holds())
+            {
+                await _news.WaitAsync(late.Token);
+            }
         }
         catch (OperationCanceledException) when (!Stop.IsCancellationRequested)
         {
-            lock (_told) Assert.Fail($"It never came so far: {string.Join("; ", _told.TakeLast(40))}");
+            lock (_told)
+            {
+                Assert.Fail($"It never came so far: {string.Join("; ", _told.TakeLast(40))}");
+            }
         }
 
         bool Holds()
         {
-            lock (_told) return holds();
+            lock (_told)
+            {
+                return holds();
+            }
         }
     }
 
@@ -189,7 +231,11 @@ internal sealed class TestDevice : IAsyncDisposable
     {
         lock (_told)
         {
-            if (told is not ("speech" or "partial") || _told.LastOrDefault() != told) _told.Add(told);
+            if (told is not ("speech" or "partial") || _told.LastOrDefault() != told)
+            {
+                _told.Add(told);
+            }
+
             what();
         }
 

@@ -5,7 +5,9 @@ namespace Jarvis.Server.Tests.Voice;
 public sealed class VoiceActivityTests
 {
     private const int Packet = Sound.Microphone / 50;
-    private static readonly SileroWeights Weights = SileroWeights.Read(Path.Combine(Clips.Models, "silero_vad_v5.onnx"));
+    private static readonly SileroWeights Weights = SileroWeights.Read(
+        Path.Combine(Clips.Models, "silero_vad_v5.onnx")
+    );
 
     [Theory]
     [InlineData("which guests are stopped", "slt")]
@@ -49,7 +51,10 @@ public sealed class VoiceActivityTests
         for (var at = 0; at < clip.Length; at += Packet)
         {
             activity.Hear(clip.AsSpan(at, Math.Min(Packet, clip.Length - at)));
-            if (activity.Spoke && activity.Silent >= TimeSpan.FromMilliseconds(300)) return (at + Packet) / (double)Sound.Microphone;
+            if (activity.Spoke && activity.Silent >= TimeSpan.FromMilliseconds(300))
+            {
+                return (at + Packet) / (double)Sound.Microphone;
+            }
         }
 
         return double.NaN;

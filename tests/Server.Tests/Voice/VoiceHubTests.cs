@@ -22,13 +22,21 @@ public sealed class VoiceHubTests
         var answer = device.Heard();
         Assert.InRange(answer.Length.TotalSeconds, 1, 20);
         Assert.True(answer.Samples.Max() > 3_000, "The answer is silent.");
-        Assert.Equal(device.Speech.Select(s => (s.Sentence, s.Packet)).Order(), device.Speech.Select(s => (s.Sentence, s.Packet)));
+        Assert.Equal(
+            device.Speech.Select(s => (s.Sentence, s.Packet)).Order(),
+            device.Speech.Select(s => (s.Sentence, s.Packet))
+        );
 
         // The conversation of the device goes on, and is one of its person's.
         await device.SayAsync(rig, "undo that", "rms");
         var conversation = Assert.Single((await rig.Cluster.AskAsync("/api/chat/sessions")).EnumerateArray());
-        var lines = (await rig.Cluster.AskAsync($"/api/chat/sessions/{conversation.GetProperty("id").GetString()}")).GetProperty("lines").EnumerateArray();
-        Assert.Equal(["please start vm 105", "undo that"], lines.Where(l => l.GetProperty("role").GetString() == "user").Select(l => l.GetProperty("text").GetString()));
+        var lines = (await rig.Cluster.AskAsync($"/api/chat/sessions/{conversation.GetProperty("id").GetString()}"))
+            .GetProperty("lines")
+            .EnumerateArray();
+        Assert.Equal(
+            ["please start vm 105", "undo that"],
+            lines.Where(l => l.GetProperty("role").GetString() == "user").Select(l => l.GetProperty("text").GetString())
+        );
     }
 
     [Fact]
@@ -39,16 +47,35 @@ public sealed class VoiceHubTests
 
         Assert.Equal("back up cache", await device.SayAsync(rig, "back up cache"));
 
-        var answer = (await rig.Cluster.AskAsync($"/api/chat/sessions/{device.Session}")).GetProperty("lines").EnumerateArray().Last();
-        Assert.Contains("I have begun to back up cache", answer.GetProperty("text").GetString(), StringComparison.Ordinal);
+        var answer = (await rig.Cluster.AskAsync($"/api/chat/sessions/{device.Session}"))
+            .GetProperty("lines")
+            .EnumerateArray()
+            .Last();
+        Assert.Contains(
+            "I have begun to back up cache",
+            answer.GetProperty("text").GetString(),
+            StringComparison.Ordinal
+        );
         Assert.InRange(answer.GetProperty("tools")[0].GetProperty("milliseconds").GetDouble(), 5_000, 15_000);
 
         device.Forget();
         // Those who speak are given up on by the same clock, so it hurries only until the backup is over.
-        await rig.EndAsync(await rig.Cluster.AskAsync($"/api/tools/runs/{answer.GetProperty("tools")[0].GetProperty("auditId").GetString()}"));
+        await rig.EndAsync(
+            await rig.Cluster.AskAsync(
+                $"/api/tools/runs/{answer.GetProperty("tools")[0].GetProperty("auditId").GetString()}"
+            )
+        );
         await rig.Running(device.UntilAsync(() => device.Ends == 2));
         Assert.InRange(device.Heard().Length.TotalSeconds, 1, 4);
-        Assert.Equal("Done: back up cache.", (await rig.Cluster.AskAsync($"/api/chat/sessions/{device.Session}")).GetProperty("lines").EnumerateArray().Last().GetProperty("text").GetString());
+        Assert.Equal(
+            "Done: back up cache.",
+            (await rig.Cluster.AskAsync($"/api/chat/sessions/{device.Session}"))
+                .GetProperty("lines")
+                .EnumerateArray()
+                .Last()
+                .GetProperty("text")
+                .GetString()
+        );
     }
 
     [Fact]
@@ -71,7 +98,10 @@ public sealed class VoiceHubTests
         var words = await ChallengeAsync(rig);
         Assert.Equal(words, await device.SayAsync(rig, words));
         await StopsAsync(rig, 104);
-        Assert.Equal(HttpStatusCode.NoContent, (await rig.SendAsync("", path: "/api/voice/challenge", method: HttpMethod.Get)).Status);
+        Assert.Equal(
+            HttpStatusCode.NoContent,
+            (await rig.SendAsync("", path: "/api/voice/challenge", method: HttpMethod.Get)).Status
+        );
 
         // A recording of them approves nothing more.
         var after = await rig.WorldAsync();
@@ -92,7 +122,10 @@ public sealed class VoiceHubTests
 
         await rig.RestAsync();
 
-        Assert.Equal(HttpStatusCode.NoContent, (await rig.SendAsync("", path: "/api/voice/challenge", method: HttpMethod.Get)).Status);
+        Assert.Equal(
+            HttpStatusCode.NoContent,
+            (await rig.SendAsync("", path: "/api/voice/challenge", method: HttpMethod.Get)).Status
+        );
         Assert.Equal(words, await device.SayAsync(rig, words));
         Assert.Equal(before, await rig.WorldAsync());
     }
@@ -125,7 +158,10 @@ public sealed class VoiceHubTests
     {
         await using var rig = await TestDevice.RigAsync();
         await rig.Cluster.Server.AddAccountAsync("kitchen", Role.Device, "some password");
-        await using var device = await TestDevice.ConnectAsync(rig, await rig.Cluster.Server.SignInAsync("kitchen", "some password"));
+        await using var device = await TestDevice.ConnectAsync(
+            rig,
+            await rig.Cluster.Server.SignInAsync("kitchen", "some password")
+        );
 
         Assert.Equal("start vm 105", await device.SayAsync(rig, "start v m one oh five"));
         Assert.Contains(" running ", (await rig.WorldAsync())[105], StringComparison.Ordinal);
@@ -175,7 +211,11 @@ public sealed class VoiceHubTests
         await using var device = await TestDevice.ConnectAsync(rig);
         var before = await rig.WorldAsync();
         await device.AskAsync("Start", "wake", "opus");
-        short[] said = [.. await Clips.SayAsync("start v m one oh five"), .. await Clips.SayAsync("hey jarvis is v m one oh four running")];
+        short[] said =
+        [
+            .. await Clips.SayAsync("start v m one oh five"),
+            .. await Clips.SayAsync("hey jarvis is v m one oh four running"),
+        ];
 
         await device.SendAsync(said);
 
@@ -211,16 +251,26 @@ public sealed class VoiceHubTests
     }
 
     /// <summary>A server whose challenges are these, so that each run hears the same. How well others are heard is for <see cref="HearingTests"/>.</summary>
-    private static async Task<ToolRig> ShowingAsync(params string[] words) => new()
-    {
-        Cluster = await ClusterRig.StartAsync(
-            [1], [("Voice:ModelFolder", Clips.Models)],
-            b => b.Services.AddSingleton(s => new Challenges(s.GetRequiredService<Safety.SafetyKernel>(), s.GetRequiredService<TimeProvider>()) { Draw = new Queue<string>(words).Dequeue })),
-    };
+    private static async Task<ToolRig> ShowingAsync(params string[] words) =>
+        new()
+        {
+            Cluster = await ClusterRig.StartAsync([1], [("Voice:ModelFolder", Clips.Models)], b =>
+                b.Services.AddSingleton(s => new Challenges(
+                    s.GetRequiredService<Safety.SafetyKernel>(),
+                    s.GetRequiredService<TimeProvider>()
+                )
+                {
+                    Draw = new Queue<string>(words).Dequeue,
+                })
+            ),
+        };
 
     private static async Task StopsAsync(ToolRig rig, int guest)
     {
-        while (!(await rig.WorldAsync())[guest].Contains(" stopped ", StringComparison.Ordinal)) await rig.Running(Task.Delay(TimeSpan.FromMilliseconds(50), TimeProvider.System, ToolRig.Stop));
+        while (!(await rig.WorldAsync())[guest].Contains(" stopped ", StringComparison.Ordinal))
+        {
+            await rig.Running(Task.Delay(TimeSpan.FromMilliseconds(50), TimeProvider.System, ToolRig.Stop));
+        }
     }
 
     private static async Task<string> ChallengeAsync(ToolRig rig)

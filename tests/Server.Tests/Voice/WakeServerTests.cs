@@ -8,7 +8,10 @@ namespace Jarvis.Server.Tests.Voice;
 
 public sealed class WakeServerTests
 {
-    private const string Called = """{"type":"detection","version":"1.5.4","data_length":45}""" + "\n" + """{"name": "hey_jarvis_v0.1", "timestamp": 960}""";
+    private const string Called =
+        """{"type":"detection","version":"1.5.4","data_length":45}"""
+        + "\n"
+        + """{"name": "hey_jarvis_v0.1", "timestamp": 960}""";
     private const string Other = """{"type":"detection","data":{"name":"alexa_v0.1","timestamp":null}}""" + "\n";
     private const string Silence = """{"type":"not-detected","version":"1.5.4"}""" + "\n";
 
@@ -35,7 +38,9 @@ public sealed class WakeServerTests
     public async Task What_is_no_Wyoming_is_refused(string answer)
     {
         using var server = new Double(answer);
-        await Assert.ThrowsAsync<InvalidDataException>(() => new WakeServer(server.Address).HearsAsync(new short[100], Stop));
+        await Assert.ThrowsAsync<InvalidDataException>(() =>
+            new WakeServer(server.Address).HearsAsync(new short[100], Stop)
+        );
     }
 
     [Theory]
@@ -53,7 +58,11 @@ public sealed class WakeServerTests
         await device.SendAsync(await Clips.SayAsync("is v m one oh four running"));
 
         // The clock stands until then: on a busy machine the server would be given up on.
-        if (taken) await device.UntilAsync(() => device.Transcript is not null);
+        if (taken)
+        {
+            await device.UntilAsync(() => device.Transcript is not null);
+        }
+
         await rig.Running(device.UntilAsync(() => device is { Turns: 1, State: "listening" }));
         Assert.Equal(taken ? "is vm 104 running" : null, device.Transcript);
     }

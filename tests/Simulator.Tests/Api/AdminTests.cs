@@ -40,8 +40,11 @@ public sealed class AdminTests
     [Theory]
     [InlineData("/faults", "{\"kind\":\"flood\",\"target\":\"x\"}", "unknown fault 'flood'; legal are guest-crash")]
     [InlineData("/faults", "{\"kind\":\"node-off\",\"target\":\"pve9\"}", "legal: pve1, pve2, pve3")]
-    [InlineData("/faults", "{\"kind\":\"errors\",\"target\":\"*\",\"params\":{\"colour\":\"red\"}}",
-        "errors takes status, path, probability")]
+    [InlineData(
+        "/faults",
+        "{\"kind\":\"errors\",\"target\":\"*\",\"params\":{\"colour\":\"red\"}}",
+        "errors takes status, path, probability"
+    )]
     [InlineData("/faults", "[]", "the body must be a JSON object")]
     [InlineData("/mend", "{\"node\":\"pve9\"}", "there is no node 'pve9'; legal: pve1, pve2, pve3")]
     [InlineData("/time", "{\"advance\":-1}", "advance must be a number of seconds")]
@@ -58,8 +61,10 @@ public sealed class AdminTests
     {
         await using var rig = await Rig.StartAsync();
         var id = await rig.FaultAsync("slow", "pve1", ("seconds", "0"));
-        Assert.Equal(id, (await rig.AdminAsync("GET",
-            "/faults")).Root.GetProperty("faults")[0].GetProperty("id").GetString());
+        Assert.Equal(
+            id,
+            (await rig.AdminAsync("GET", "/faults")).Root.GetProperty("faults")[0].GetProperty("id").GetString()
+        );
         Assert.Equal(200, (await rig.AdminAsync("DELETE", "/faults/" + id)).Status);
         Assert.Equal(404, (await rig.AdminAsync("DELETE", "/faults/" + id)).Status);
     }
@@ -82,10 +87,15 @@ public sealed class AdminTests
     [Fact]
     public void Good_flags_become_options()
     {
-        var options = CommandLine.Parse("--scenario fleet --nodes 4 --guests 9 --listen 127.0.0.1:0 --admin-port 0 --speed=144 --single-endpoint".Split(' '));
-        Assert.Equal(("fleet", 4, 9, 0, 144.0, true),
-            (options.Scenario, options.Nodes, options.Guests, options.AdminPort, options.Speed,
-                options.SingleEndpoint));
+        var options = CommandLine.Parse(
+            "--scenario fleet --nodes 4 --guests 9 --listen 127.0.0.1:0 --admin-port 0 --speed=144 --single-endpoint".Split(
+                ' '
+            )
+        );
+        Assert.Equal(
+            ("fleet", 4, 9, 0, 144.0, true),
+            (options.Scenario, options.Nodes, options.Guests, options.AdminPort, options.Speed, options.SingleEndpoint)
+        );
     }
 
     [Fact]

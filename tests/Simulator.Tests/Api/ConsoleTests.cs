@@ -19,8 +19,11 @@ public sealed class ConsoleTests
     {
         await using var rig = await Rig.StartAsync(new SimulatorOptions { Terminal = true });
         var made = (await rig.PostAsync("/nodes/pve1/termproxy")).Data;
-        using var socket = await OpenAsync(rig, made.GetProperty("port").ToString(),
-            made.GetProperty("ticket").GetString()!);
+        using var socket = await OpenAsync(
+            rig,
+            made.GetProperty("port").ToString(),
+            made.GetProperty("ticket").GetString()!
+        );
         await SendAsync(socket, $"{made.GetProperty("user").GetString()}:{made.GetProperty("ticket").GetString()}\n");
         Assert.Equal("OK", (await ReadUntilAsync(socket, "OK"))[..2]);
         await SendAsync(socket, "1:80:24:");
@@ -37,7 +40,8 @@ public sealed class ConsoleTests
         await using var rig = await Rig.StartAsync(new SimulatorOptions { Terminal = true });
         var made = (await rig.PostAsync("/nodes/pve1/termproxy")).Data;
         await Assert.ThrowsAsync<WebSocketException>(() =>
-            OpenAsync(rig, made.GetProperty("port").ToString(), "PVEVNC:00000000::x"));
+            OpenAsync(rig, made.GetProperty("port").ToString(), "PVEVNC:00000000::x")
+        );
     }
 
     [Fact]
@@ -59,21 +63,27 @@ public sealed class ConsoleTests
         await ReadUntilAsync(socket, "root@ci:~# ");
         await SendAsync(socket, "0:4:pwd\r");
         await ReadUntilAsync(socket, "pwd: not found\r\nroot@ci:~# ");
-        Assert.Equal("", rig.Host.Cluster.Read(c =>
-        {
-            var guest = c.FindGuest(104)!;
-            guest.Pause(c.Now);
-            var said = new GuestTty(c, guest).Type("tty\r"u8);
-            guest.Resume(c.Now);
-            return said;
-        }));
+        Assert.Equal(
+            "",
+            rig.Host.Cluster.Read(c =>
+            {
+                var guest = c.FindGuest(104)!;
+                guest.Pause(c.Now);
+                var said = new GuestTty(c, guest).Type("tty\r"u8);
+                guest.Resume(c.Now);
+                return said;
+            })
+        );
         rig.Pass(30);
         await SendAsync(socket, "0:4:tty\r");
         await ReadUntilAsync(socket, "/dev/ttyS0\r\n");
         Assert.True(rig.Host.Cluster.Read(c => c.Tasks[^1].Running));
 
         using var screen = await GuestAsync(rig, "vncproxy");
-        Assert.Equal(WebSocketMessageType.Close, (await screen.ReceiveAsync(new byte[64].AsMemory(), Rig.Cancel)).MessageType);
+        Assert.Equal(
+            WebSocketMessageType.Close,
+            (await screen.ReceiveAsync(new byte[64].AsMemory(), Rig.Cancel)).MessageType
+        );
     }
 
     private static async Task<ClientWebSocket> GuestAsync(Rig rig, string proxy)
@@ -90,7 +100,9 @@ public sealed class ConsoleTests
         var socket = new ClientWebSocket();
         socket.Options.RemoteCertificateValidationCallback = rig.Trusts;
         socket.Options.SetRequestHeader("Authorization", rig.Authorization);
-        var address = rig.Address($"/nodes/{of}/vncwebsocket?port={port}&vncticket={Uri.EscapeDataString(ticket)}").AbsoluteUri;
+        var address = rig.Address(
+            $"/nodes/{of}/vncwebsocket?port={port}&vncticket={Uri.EscapeDataString(ticket)}"
+        ).AbsoluteUri;
         await socket.ConnectAsync(new Uri("wss" + address[5..]), Rig.Cancel);
         return socket;
     }
@@ -109,6 +121,7 @@ public sealed class ConsoleTests
             var got = await socket.ReceiveAsync(buffer.AsMemory(), deadline.Token);
             text += Encoding.UTF8.GetString(buffer, 0, got.Count);
         }
+
         return text;
     }
 }

@@ -16,10 +16,18 @@ public sealed class RawSocketTests
         var host = rig.Host.Endpoints[0].Authority;
         using var socket = await ConnectAsync(rig);
         await using var stream = new NetworkStream(socket);
-        await stream.WriteAsync(Encoding.ASCII.GetBytes($"{method} /api2/json/version HTTP/1.1\r\nHost: {host}\r\nContent-Length: 0\r\n\r\n"), Rig.Cancel);
+        await stream.WriteAsync(
+            Encoding.ASCII.GetBytes(
+                $"{method} /api2/json/version HTTP/1.1\r\nHost: {host}\r\nContent-Length: 0\r\n\r\n"
+            ),
+            Rig.Cancel
+        );
         var answer = await ReadAllAsync(stream);
-        Assert.StartsWith($"HTTP/1.1 {status}\r\nLocation: https://{host}/api2/json/version\r\n", answer,
-            StringComparison.Ordinal);
+        Assert.StartsWith(
+            $"HTTP/1.1 {status}\r\nLocation: https://{host}/api2/json/version\r\n",
+            answer,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -27,8 +35,12 @@ public sealed class RawSocketTests
     {
         await using var rig = await Rig.StartAsync();
         await using var tls = await TlsAsync(rig);
-        await tls.WriteAsync(Encoding.ASCII.GetBytes(
-            $"POST /api2/json/nodes/pve3/qemu/105/status/start HTTP/1.1\r\nHost: x\r\nAuthorization: PVEAPIToken={Rig.Token}\r\nConnection: close\r\n\r\n"), Rig.Cancel);
+        await tls.WriteAsync(
+            Encoding.ASCII.GetBytes(
+                $"POST /api2/json/nodes/pve3/qemu/105/status/start HTTP/1.1\r\nHost: x\r\nAuthorization: PVEAPIToken={Rig.Token}\r\nConnection: close\r\n\r\n"
+            ),
+            Rig.Cancel
+        );
         Assert.Contains("UPID:pve3:", await ReadAllAsync(tls), StringComparison.Ordinal);
     }
 
@@ -37,11 +49,14 @@ public sealed class RawSocketTests
     {
         await using var rig = await Rig.StartAsync();
         await using var tls = await TlsAsync(rig);
-        var request = Encoding.ASCII.GetBytes($"GET /api2/json/version HTTP/1.1\r\nHost: x\r\nAuthorization: PVEAPIToken={Rig.Token}\r\n\r\n");
+        var request = Encoding.ASCII.GetBytes(
+            $"GET /api2/json/version HTTP/1.1\r\nHost: x\r\nAuthorization: PVEAPIToken={Rig.Token}\r\n\r\n"
+        );
         for (var i = 0; i < 110; i++)
         {
             await tls.WriteAsync(request, Rig.Cancel);
         }
+
         var answers = await ReadAllAsync(tls);
         Assert.Equal(100, answers.Split("HTTP/1.1 200 OK").Length - 1);
         Assert.Equal(1, answers.Split("Connection: close").Length - 1);
@@ -53,7 +68,12 @@ public sealed class RawSocketTests
         await using var rig = await Rig.StartAsync();
         await using var tls = await TlsAsync(rig);
         var began = TimeProvider.System.GetTimestamp();
-        await tls.WriteAsync(Encoding.ASCII.GetBytes($"GET /api2/json/version HTTP/1.1\r\nHost: x\r\nAuthorization: PVEAPIToken={Rig.Token}\r\n\r\n"), Rig.Cancel);
+        await tls.WriteAsync(
+            Encoding.ASCII.GetBytes(
+                $"GET /api2/json/version HTTP/1.1\r\nHost: x\r\nAuthorization: PVEAPIToken={Rig.Token}\r\n\r\n"
+            ),
+            Rig.Cancel
+        );
         Assert.Contains("HTTP/1.1 200 OK", await ReadAllAsync(tls), StringComparison.Ordinal);
         Assert.InRange(TimeProvider.System.GetElapsedTime(began).TotalSeconds, 4, 15);
     }
@@ -64,12 +84,15 @@ public sealed class RawSocketTests
         await using var rig = await Rig.StartAsync();
         using var socket = await ConnectAsync(rig);
         await using var tls = new SslStream(new NetworkStream(socket), false);
-        await tls.AuthenticateAsClientAsync(new SslClientAuthenticationOptions
-        {
-            TargetHost = "pve1",
-            RemoteCertificateValidationCallback = rig.Trusts,
-            ApplicationProtocols = [SslApplicationProtocol.Http2, SslApplicationProtocol.Http11],
-        }, Rig.Cancel);
+        await tls.AuthenticateAsClientAsync(
+            new SslClientAuthenticationOptions
+            {
+                TargetHost = "pve1",
+                RemoteCertificateValidationCallback = rig.Trusts,
+                ApplicationProtocols = [SslApplicationProtocol.Http2, SslApplicationProtocol.Http11],
+            },
+            Rig.Cancel
+        );
         Assert.NotEqual(SslApplicationProtocol.Http2, tls.NegotiatedApplicationProtocol);
     }
 
@@ -79,8 +102,10 @@ public sealed class RawSocketTests
         await using var rig = await Rig.StartAsync();
         await using var tls = await TlsAsync(rig);
         var headers = string.Concat(Enumerable.Range(0, 70).Select(i => $"X-{i}: 1\r\n"));
-        await tls.WriteAsync(Encoding.ASCII.GetBytes($"GET /api2/json/version HTTP/1.1\r\nHost: x\r\n{headers}\r\n"),
-            Rig.Cancel);
+        await tls.WriteAsync(
+            Encoding.ASCII.GetBytes($"GET /api2/json/version HTTP/1.1\r\nHost: x\r\n{headers}\r\n"),
+            Rig.Cancel
+        );
         Assert.StartsWith("HTTP/1.1 506 ", await ReadAllAsync(tls), StringComparison.Ordinal);
     }
 
@@ -121,11 +146,10 @@ public sealed class RawSocketTests
     private static async Task<SslStream> TlsAsync(Rig rig, int node = 0)
     {
         var tls = new SslStream(new NetworkStream(await ConnectAsync(rig, node), true), false);
-        await tls.AuthenticateAsClientAsync(new SslClientAuthenticationOptions
-        {
-            TargetHost = "pve",
-            RemoteCertificateValidationCallback = rig.Trusts,
-        }, Rig.Cancel);
+        await tls.AuthenticateAsClientAsync(
+            new SslClientAuthenticationOptions { TargetHost = "pve", RemoteCertificateValidationCallback = rig.Trusts },
+            Rig.Cancel
+        );
         return tls;
     }
 
@@ -137,14 +161,13 @@ public sealed class RawSocketTests
         var buffer = new byte[16 * 1024];
         try
         {
-            for (int read; (read = await stream.ReadAsync(buffer, deadline.Token)) > 0;)
+            for (int read; (read = await stream.ReadAsync(buffer, deadline.Token)) > 0; )
             {
                 text.Append(Encoding.UTF8.GetString(buffer, 0, read));
             }
         }
-        catch (IOException)
-        {
-        }
+        catch (IOException) { }
+
         return text.ToString();
     }
 }

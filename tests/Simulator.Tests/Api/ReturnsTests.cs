@@ -25,27 +25,36 @@ public sealed class ReturnsTests
         foreach (var step in ReturnsTour.Steps)
         {
             var path = values.Aggregate(step.Path, (p, v) =>
-                p.Replace($"<{v.Key}>", v.Value, StringComparison.Ordinal));
+                p.Replace($"<{v.Key}>", v.Value, StringComparison.Ordinal)
+            );
             await (step.Ticket ? rig.SignInAsync() : UseTokenAsync(rig));
             var form = step.Form.Select(f =>
-                (f.Item1, values.Aggregate(f.Item2, (p, v) =>
-                p.Replace($"<{v.Key}>", v.Value, StringComparison.Ordinal))));
+                (
+                    f.Item1,
+                    values.Aggregate(f.Item2, (p, v) => p.Replace($"<{v.Key}>", v.Value, StringComparison.Ordinal))
+                )
+            );
             var reply = await CallAsync(rig, step with { Form = [.. form] }, path);
             var target = Target.Parse("/api2/json" + path)!;
             var endpoint = routes.Find(step.Method, target.Path, new Dictionary<string, string>());
             var name = endpoint is null ? step.Method + " " + path : Name(endpoint);
             seen.Add(name);
-            if (reply.Status != (step.Refused is null ? 200 : 500)
-                || (step.Refused is { } text && reply.Reason != text))
+            if (
+                reply.Status != (step.Refused is null ? 200 : 500)
+                || (step.Refused is { } text && reply.Reason != text)
+            )
             {
                 problems.Add($"{name}: {reply.Status} {reply.Reason} {reply.Text}");
                 continue;
             }
+
             if (step.Refused is null)
             {
                 problems.AddRange(shapes.Problems(name, reply.Data).Distinct().Select(p => $"{name}: {p}"));
-                if (reply.Data.ValueKind == System.Text.Json.JsonValueKind.String
-                    && reply.Data.GetString()!.StartsWith("UPID:", StringComparison.Ordinal))
+                if (
+                    reply.Data.ValueKind == System.Text.Json.JsonValueKind.String
+                    && reply.Data.GetString()!.StartsWith("UPID:", StringComparison.Ordinal)
+                )
                 {
                     values["upid"] = reply.Data.GetString()!;
                     if (step.Wait)
@@ -53,18 +62,23 @@ public sealed class ReturnsTests
                         problems.AddRange(await EndedBadly(rig, reply, name));
                     }
                 }
+
                 foreach (var kept in new[] { "pid", "ticket" })
                 {
-                    if (reply.Data.ValueKind == System.Text.Json.JsonValueKind.Object
-                        && reply.Data.TryGetProperty(kept, out var value))
+                    if (
+                        reply.Data.ValueKind == System.Text.Json.JsonValueKind.Object
+                        && reply.Data.TryGetProperty(kept, out var value)
+                    )
                     {
                         values[kept] = value.ToString();
                     }
                 }
             }
         }
-        problems.AddRange(EndpointTable.All().Select(Name).Where(n => !seen.Contains(n)).Select(n => n
-            + ": never asked"));
+
+        problems.AddRange(
+            EndpointTable.All().Select(Name).Where(n => !seen.Contains(n)).Select(n => n + ": never asked")
+        );
         Assert.True(problems.Count == 0, string.Join('\n', problems));
     }
 
@@ -86,10 +100,12 @@ public sealed class ReturnsTests
         {
             return rig.SendAsync(rig.Request(step.Method, path));
         }
+
         if (!path.EndsWith("/upload", StringComparison.Ordinal))
         {
             return rig.WithFormAsync(step.Method, path, step.Form);
         }
+
         var request = rig.Request(step.Method, path);
         request.Content = new MultipartFormDataContent
         {

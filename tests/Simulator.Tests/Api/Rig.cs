@@ -19,15 +19,16 @@ internal sealed class Rig : IAsyncDisposable
     {
         Host = host;
         Clock = clock;
-        http = new HttpClient(new SocketsHttpHandler
-        {
-            UseCookies = false,
-            SslOptions = new SslClientAuthenticationOptions
+        http = new HttpClient(
+            new SocketsHttpHandler
             {
-                RemoteCertificateValidationCallback = Trusts,
-            },
-        })
-        { Timeout = TimeSpan.FromSeconds(20) };
+                UseCookies = false,
+                SslOptions = new SslClientAuthenticationOptions { RemoteCertificateValidationCallback = Trusts },
+            }
+        )
+        {
+            Timeout = TimeSpan.FromSeconds(20),
+        };
     }
 
     public SimulatorHost Host { get; }
@@ -43,28 +44,34 @@ internal sealed class Rig : IAsyncDisposable
     public static async Task<Rig> StartAsync(SimulatorOptions? options = null)
     {
         var clock = new FakeTimeProvider(new DateTimeOffset(2026, 3, 4, 12, 0, 0, TimeSpan.Zero));
-        var host = await SimulatorHost.StartAsync((options ?? new SimulatorOptions()) with
-        {
-            Scenario = options?.Scenario is "fleet" ? "fleet" : "three-nodes",
-            Listen = new(System.Net.IPAddress.Loopback, 0),
-            AdminPort = 0,
-            User = "root@pam",
-            Password = Password,
-            Token = Token,
-            ProxyTimeout = TimeSpan.Zero,
-            UnauthorizedDelay = options is null ? TimeSpan.Zero : options.UnauthorizedDelay,
-        }, clock, Cancel);
+        var host = await SimulatorHost.StartAsync(
+            (options ?? new SimulatorOptions()) with
+            {
+                Scenario = options?.Scenario is "fleet" ? "fleet" : "three-nodes",
+                Listen = new(System.Net.IPAddress.Loopback, 0),
+                AdminPort = 0,
+                User = "root@pam",
+                Password = Password,
+                Token = Token,
+                ProxyTimeout = TimeSpan.Zero,
+                UnauthorizedDelay = options is null ? TimeSpan.Zero : options.UnauthorizedDelay,
+            },
+            clock,
+            Cancel
+        );
         return new Rig(host, clock);
     }
 
     /// <summary>Trust by pinned fingerprint.</summary>
     public bool Trusts(object sender, X509Certificate? leaf, X509Chain? chain, SslPolicyErrors errors) =>
         leaf is X509Certificate2 certificate
-            && Host.Fingerprints.Values.Contains(NodeCertificates.Fingerprint(certificate));
+        && Host.Fingerprints.Values.Contains(NodeCertificates.Fingerprint(certificate));
 
     public Uri Address(string path, int node = 0, string format = "json") =>
-        new(Host.Endpoints[node].AbsoluteUri.TrimEnd('/') + $"/api2/{format}" + path,
-            new UriCreationOptions { DangerousDisablePathAndQueryCanonicalization = true });
+        new(
+            Host.Endpoints[node].AbsoluteUri.TrimEnd('/') + $"/api2/{format}" + path,
+            new UriCreationOptions { DangerousDisablePathAndQueryCanonicalization = true }
+        );
 
     public HttpRequestMessage Request(string method, string path, int node = 0)
     {
@@ -73,10 +80,12 @@ internal sealed class Rig : IAsyncDisposable
         {
             request.Headers.TryAddWithoutValidation("Authorization", Authorization);
         }
+
         if (Csrf is not null)
         {
             request.Headers.TryAddWithoutValidation("CSRFPreventionToken", Csrf);
         }
+
         return request;
     }
 
@@ -96,8 +105,12 @@ internal sealed class Rig : IAsyncDisposable
     {
         using var response = await http.SendAsync(request, Cancel);
         var text = await response.Content.ReadAsStringAsync(Cancel);
-        return new Reply((int)response.StatusCode, response.ReasonPhrase ?? "", text,
-            response.Headers.ConnectionClose == true);
+        return new Reply(
+            (int)response.StatusCode,
+            response.ReasonPhrase ?? "",
+            text,
+            response.Headers.ConnectionClose == true
+        );
     }
 
     public Task<Reply> GetAsync(string path, int node = 0) => SendAsync(Request("GET", path, node));
@@ -127,8 +140,10 @@ internal sealed class Rig : IAsyncDisposable
             {
                 return status.Data.GetProperty("exitstatus").GetString()!;
             }
+
             Clock.Advance(TimeSpan.FromSeconds(1));
         }
+
         throw new TimeoutException($"{upid} still runs after {limit} s of the cluster's time");
     }
 
@@ -142,8 +157,11 @@ internal sealed class Rig : IAsyncDisposable
     public async Task<string> FaultAsync(string kind, string target, params (string, string)[] parameters)
     {
         var text = string.Join(',', parameters.Select(p => $"\"{p.Item1}\":\"{p.Item2}\""));
-        var reply = await AdminAsync("POST", "/faults",
-            $"{{\"kind\":\"{kind}\",\"target\":\"{target}\",\"params\":{{{text}}}}}");
+        var reply = await AdminAsync(
+            "POST",
+            "/faults",
+            $"{{\"kind\":\"{kind}\",\"target\":\"{target}\",\"params\":{{{text}}}}}"
+        );
         Assert.True(reply.Status == 200, reply.Text);
         return reply.Root.GetProperty("id").GetString()!;
     }
@@ -166,6 +184,7 @@ internal sealed record Reply(int Status, string Reason, string Text, bool Closes
 {
     public JsonElement Root => JsonDocument.Parse(Text).RootElement;
     public JsonElement Data => Root.GetProperty("data");
+
     public string Error(string parameter) => Root.GetProperty("errors").GetProperty(parameter).GetString()!.TrimEnd();
 
     public JsonElement Row(string key, string value) =>

@@ -34,6 +34,7 @@ public sealed class WireFaultTests
         {
             got.Add((await rig.GetAsync("/version")).Status);
         }
+
         Assert.Equal([200, 200, 500, 200, 200, 500], got);
     }
 
@@ -47,6 +48,7 @@ public sealed class WireFaultTests
         {
             failed += (await rig.GetAsync("/version")).Status == 500 ? 1 : 0;
         }
+
         Assert.InRange(failed, 8, 32);
     }
 
@@ -94,7 +96,8 @@ public sealed class WireFaultTests
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(Rig.Cancel);
         patience.CancelAfter(TimeSpan.FromSeconds(.7));
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
-            rig.Http.SendAsync(rig.Request("GET", "/version", 1), patience.Token));
+            rig.Http.SendAsync(rig.Request("GET", "/version", 1), patience.Token)
+        );
         await rig.AdminAsync("DELETE", "/faults/" + id);
         rig.Pass(10);
         Assert.Equal(200, (await rig.GetAsync("/version", 1)).Status);

@@ -62,9 +62,16 @@ public sealed class WrongStateTests
         var current = await rig.GetAsync("/nodes/pve2/qemu/102/status/current");
         Assert.Equal("running", current.Data.GetProperty("status").GetString());
         Assert.Equal("paused", current.Data.GetProperty("qmpstatus").GetString());
-        var listed = (await rig.GetAsync("/nodes/pve2/qemu?full=1")).Data.EnumerateArray().Single(v => v.GetProperty("vmid").GetInt32() == 102);
-        Assert.Equal(("running", "paused"), (listed.GetProperty("status").GetString(), listed.GetProperty("qmpstatus").GetString()));
-        Assert.All((await rig.GetAsync("/nodes/pve2/qemu")).Data.EnumerateArray(), v => Assert.False(v.TryGetProperty("qmpstatus", out _)));
+        var listed = (await rig.GetAsync("/nodes/pve2/qemu?full=1"))
+            .Data.EnumerateArray()
+            .Single(v => v.GetProperty("vmid").GetInt32() == 102);
+        Assert.Equal(
+            ("running", "paused"),
+            (listed.GetProperty("status").GetString(), listed.GetProperty("qmpstatus").GetString())
+        );
+        Assert.All((await rig.GetAsync("/nodes/pve2/qemu")).Data.EnumerateArray(), v =>
+            Assert.False(v.TryGetProperty("qmpstatus", out _))
+        );
         var reply = await rig.PostAsync("/nodes/pve2/qemu/102/status/shutdown");
         Assert.Equal((500, "VM is paused - cannot shutdown"), (reply.Status, reply.Reason));
     }
@@ -73,8 +80,10 @@ public sealed class WrongStateTests
     public async Task A_template_cannot_be_started()
     {
         await using var rig = await Rig.StartAsync();
-        Assert.Equal("you can't start a vm if it's a template",
-            await rig.FinishAsync(await rig.PostAsync("/nodes/pve1/qemu/900/status/start")));
+        Assert.Equal(
+            "you can't start a vm if it's a template",
+            await rig.FinishAsync(await rig.PostAsync("/nodes/pve1/qemu/900/status/start"))
+        );
     }
 
     [Fact]
@@ -84,8 +93,10 @@ public sealed class WrongStateTests
         var made = await rig.PostAsync("/nodes/pve3/lxc/106/template");
         Assert.Equal(200, made.Status);
         rig.Pass(30);
-        Assert.Equal("you can't start a CT if it's a template",
-            await rig.FinishAsync(await rig.PostAsync("/nodes/pve3/lxc/106/status/start")));
+        Assert.Equal(
+            "you can't start a CT if it's a template",
+            await rig.FinishAsync(await rig.PostAsync("/nodes/pve3/lxc/106/status/start"))
+        );
     }
 
     [Theory]
@@ -95,8 +106,10 @@ public sealed class WrongStateTests
     {
         await using var rig = await Rig.StartAsync();
         await rig.FaultAsync("stale-lock", "105", ("lock", "backup"));
-        Assert.Equal("VM is locked (backup)",
-            await rig.FinishAsync(await rig.PostAsync($"/nodes/pve3/qemu/105/status/{action}")));
+        Assert.Equal(
+            "VM is locked (backup)",
+            await rig.FinishAsync(await rig.PostAsync($"/nodes/pve3/qemu/105/status/{action}"))
+        );
     }
 
     [Fact]
@@ -104,8 +117,10 @@ public sealed class WrongStateTests
     {
         await using var rig = await Rig.StartAsync();
         await rig.FaultAsync("stale-lock", "106", ("lock", "backup"));
-        Assert.Equal("CT is locked (backup)",
-            await rig.FinishAsync(await rig.PostAsync("/nodes/pve3/lxc/106/status/start")));
+        Assert.Equal(
+            "CT is locked (backup)",
+            await rig.FinishAsync(await rig.PostAsync("/nodes/pve3/lxc/106/status/start"))
+        );
     }
 
     [Fact]
@@ -117,7 +132,8 @@ public sealed class WrongStateTests
         var migrate = await rig.PostAsync("/nodes/pve3/qemu/105/migrate", ("target", "pve1"));
         var snapshot = await rig.PostAsync("/nodes/pve3/qemu/105/snapshot", ("snapname", "one"));
         Assert.All([config, migrate, snapshot], r =>
-            Assert.Equal((500, "VM is locked (backup)"), (r.Status, r.Reason)));
+            Assert.Equal((500, "VM is locked (backup)"), (r.Status, r.Reason))
+        );
     }
 
     [Fact]
@@ -127,7 +143,10 @@ public sealed class WrongStateTests
         await rig.FaultAsync("guest-hang", "102");
         var reply = await rig.PostAsync("/nodes/pve2/qemu/102/status/shutdown", ("timeout", "60"));
         Assert.Equal("VM quit/powerdown failed - got timeout", await rig.FinishAsync(reply));
-        Assert.Equal("running", (await rig.GetAsync("/nodes/pve2/qemu/102/status/current")).Data.GetProperty("status").GetString());
+        Assert.Equal(
+            "running",
+            (await rig.GetAsync("/nodes/pve2/qemu/102/status/current")).Data.GetProperty("status").GetString()
+        );
     }
 
     [Fact]
@@ -137,7 +156,10 @@ public sealed class WrongStateTests
         await rig.FaultAsync("guest-hang", "102");
         var reply = await rig.PostAsync("/nodes/pve2/qemu/102/status/shutdown", ("timeout", "60"), ("forceStop", "1"));
         Assert.Matches("^(OK|WARNINGS: [0-9]+)$", await rig.FinishAsync(reply));
-        Assert.Equal("stopped", (await rig.GetAsync("/nodes/pve2/qemu/102/status/current")).Data.GetProperty("status").GetString());
+        Assert.Equal(
+            "stopped",
+            (await rig.GetAsync("/nodes/pve2/qemu/102/status/current")).Data.GetProperty("status").GetString()
+        );
     }
 
     [Theory]
@@ -150,8 +172,10 @@ public sealed class WrongStateTests
         await rig.FaultAsync("quorum-lost", "cluster");
         var reply = await rig.PostAsync(path);
         Assert.Equal((500, "cluster not ready - no quorum?"), (reply.Status, reply.Reason));
-        Assert.Equal(0, (await rig.GetAsync("/cluster/status")).Row("type",
-            "cluster").GetProperty("quorate").GetInt32());
+        Assert.Equal(
+            0,
+            (await rig.GetAsync("/cluster/status")).Row("type", "cluster").GetProperty("quorate").GetInt32()
+        );
     }
 
     [Fact]
@@ -161,8 +185,10 @@ public sealed class WrongStateTests
         await rig.FaultAsync("guest-hang", "102");
         await rig.PostAsync("/nodes/pve2/qemu/102/status/shutdown", ("timeout", "120"));
         rig.Pass(1);
-        Assert.Equal("can't lock file '/var/lock/qemu-server/lock-102.conf' - got timeout",
-            await rig.FinishAsync(await rig.PostAsync("/nodes/pve2/qemu/102/status/stop"), 15));
+        Assert.Equal(
+            "can't lock file '/var/lock/qemu-server/lock-102.conf' - got timeout",
+            await rig.FinishAsync(await rig.PostAsync("/nodes/pve2/qemu/102/status/stop"), 15)
+        );
     }
 
     [Fact]

@@ -19,20 +19,31 @@ internal sealed class ClientProgram : IAsyncDisposable
 
     public static string Folder([CallerFilePath] string file = "") => Path.GetDirectoryName(file)!;
 
-    public static async Task<ClientProgram> StartAsync() => new(await SimulatorHost.StartAsync(new SimulatorOptions
-    {
-        Scenario = "three-nodes",
-        Listen = new(IPAddress.Loopback, 0),
-        User = "root@pam",
-        Password = Password,
-        Token = "root@pam!test=" + Secret,
-        Speed = 30,
-        UnauthorizedDelay = TimeSpan.Zero,
-    }, TimeProvider.System, TestContext.Current.CancellationToken));
+    public static async Task<ClientProgram> StartAsync() =>
+        new(
+            await SimulatorHost.StartAsync(
+                new SimulatorOptions
+                {
+                    Scenario = "three-nodes",
+                    Listen = new(IPAddress.Loopback, 0),
+                    User = "root@pam",
+                    Password = Password,
+                    Token = "root@pam!test=" + Secret,
+                    Speed = 30,
+                    UnauthorizedDelay = TimeSpan.Zero,
+                },
+                TimeProvider.System,
+                TestContext.Current.CancellationToken
+            )
+        );
 
     /// <summary>Standard output of a run that ended well; <paramref name="install"/> says what is missing otherwise.</summary>
     public async Task<(int Exit, string Output)> RunAsync(
-        string program, string install, string[] arguments, params (string Name, string Value)[] environment)
+        string program,
+        string install,
+        string[] arguments,
+        params (string Name, string Value)[] environment
+    )
     {
         var start = new ProcessStartInfo(program, arguments)
         {
@@ -50,6 +61,7 @@ internal sealed class ClientProgram : IAsyncDisposable
         {
             start.Environment[name] = value;
         }
+
         using var process = Launch(start, install);
         process.StandardInput.Close();
         using var deadline = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);

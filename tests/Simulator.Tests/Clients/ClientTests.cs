@@ -28,8 +28,11 @@ public sealed class ClientTests
         Assert.Equal(("OK", "OK", "OK"), (Text(told, "started"), Text(told, "snapshot"), Text(told, "removed")));
         Assert.Contains("by-python", Texts(told, "names"));
         Assert.Equal("hello there\n", Text(told, "said"));
-        Assert.Contains("Configuration file 'nodes/pve1/qemu-server/4711.conf' does not exist", Text(told, "missing"),
-            StringComparison.Ordinal);
+        Assert.Contains(
+            "Configuration file 'nodes/pve1/qemu-server/4711.conf' does not exist",
+            Text(told, "missing"),
+            StringComparison.Ordinal
+        );
         Assert.Equal("Parameter verification failed.", Text(told, "errors"));
     }
 
@@ -44,9 +47,15 @@ public sealed class ClientTests
             var (installed, log) = await client.RunAsync("npm", Node, ["ci", "--no-audit", "--no-fund"]);
             Assert.True(installed == 0, "npm ci in tests/Simulator.Tests/Clients failed: " + log);
         }
-        var (exit, output) = await client.RunAsync("node", Node, ["tour.mjs"], byToken
-            ? [("PVE_TOKEN_ID", "root@pam!test"), ("PVE_TOKEN_SECRET", ClientProgram.Secret)]
-            : [("PVE_USER", "root@pam"), ("PVE_PASSWORD", ClientProgram.Password)]);
+
+        var (exit, output) = await client.RunAsync(
+            "node",
+            Node,
+            ["tour.mjs"],
+            byToken
+                ? [("PVE_TOKEN_ID", "root@pam!test"), ("PVE_TOKEN_SECRET", ClientProgram.Secret)]
+                : [("PVE_USER", "root@pam"), ("PVE_PASSWORD", ClientProgram.Password)]
+        );
         Assert.True(exit == 0, output);
         var told = JsonDocument.Parse(output).RootElement;
         Assert.Equal(["pve1", "pve2", "pve3"], Texts(told, "nodes"));
@@ -70,27 +79,45 @@ public sealed class ClientTests
     public async Task Ansible_starts_changes_and_stops_a_vm()
     {
         await using var client = await ClientProgram.StartAsync();
-        var (exit, output) = await client.RunAsync("ansible-playbook", Ansible,
+        var (exit, output) = await client.RunAsync(
+            "ansible-playbook",
+            Ansible,
             ["-i", "localhost,", "-c", "local", "-e", "ansible_python_interpreter=/usr/bin/python3", "playbook.yml"],
-            ("PVE_TOKEN_SECRET", ClientProgram.Secret), ("ANSIBLE_NOCOLOR", "1"),
-                ("ANSIBLE_LOCALHOST_WARNING", "False"), ("LC_ALL", "C.UTF-8"));
+            ("PVE_TOKEN_SECRET", ClientProgram.Secret),
+            ("ANSIBLE_NOCOLOR", "1"),
+            ("ANSIBLE_LOCALHOST_WARNING", "False"),
+            ("LC_ALL", "C.UTF-8")
+        );
         Assert.True(exit == 0, output);
         Assert.Contains("VM105=running", output, StringComparison.Ordinal);
         var spare = client.Host.Cluster.Read(c =>
-            (c.Guests[105].Running, c.Guests[105].Config.Effective().First(v => v.Key == "cores").Value));
+            (c.Guests[105].Running, c.Guests[105].Config.Effective().First(v => v.Key == "cores").Value)
+        );
         Assert.Equal((false, "3"), spare);
     }
 
     private static async Task<(int, string)> FenceAsync(ClientProgram client, string action, string plug)
     {
-        var (exit, output) = await client.RunAsync("fence_pve", Fence,
-        [
-            "--ip=127.0.0.1", $"--ipport={client.Port}", "--username=root@pam", "--password=" + ClientProgram.Password,
-            "--plug=" + plug, "--action=" + action, "--ssl-insecure", "--pve-node-auto", "--power-timeout=30",
+        var (exit, output) = await client.RunAsync(
+            "fence_pve",
+            Fence,
+            [
+                "--ip=127.0.0.1",
+                $"--ipport={client.Port}",
+                "--username=root@pam",
+                "--password=" + ClientProgram.Password,
+                "--plug=" + plug,
+                "--action=" + action,
+                "--ssl-insecure",
+                "--pve-node-auto",
+                "--power-timeout=30",
                 "--power-wait=0",
-        ]);
-        var word = output.Contains("OFF", StringComparison.Ordinal) || action == "off" && exit == 0 ? "OFF"
-            : output.Contains("ON", StringComparison.Ordinal) || action == "on" && exit == 0 ? "ON" : output;
+            ]
+        );
+        var word =
+            output.Contains("OFF", StringComparison.Ordinal) || action == "off" && exit == 0 ? "OFF"
+            : output.Contains("ON", StringComparison.Ordinal) || action == "on" && exit == 0 ? "ON"
+            : output;
         return (exit, word);
     }
 

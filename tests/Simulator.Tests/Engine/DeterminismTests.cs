@@ -23,7 +23,9 @@ public sealed class DeterminismTests
         for (var i = 0; i < 720; i++)
         {
             fine.Pass(10);
-            fine.Cluster.Read(c => c.View.Guests.Count + c.Rrd(c.Guests[102], "hour").Count + c.Journal(c.Nodes["pve1"]).Count);
+            fine.Cluster.Read(c =>
+                c.View.Guests.Count + c.Rrd(c.Guests[102], "hour").Count + c.Journal(c.Nodes["pve1"]).Count
+            );
         }
 
         Assert.Equal(coarse.Cluster.CanonicalState().Json, fine.Cluster.CanonicalState().Json);
@@ -51,7 +53,10 @@ public sealed class DeterminismTests
         var keys = json.RootElement.EnumerateObject().Select(p => p.Name).ToArray();
         Assert.Equal(keys.Order(StringComparer.Ordinal), keys);
         Assert.Contains(
-            "before-upgrade>now", after.Json.Replace("\\u003E", ">", StringComparison.Ordinal), StringComparison.Ordinal);
+            "before-upgrade>now",
+            after.Json.Replace("\\u003E", ">", StringComparison.Ordinal),
+            StringComparison.Ordinal
+        );
         Assert.Matches("^[0-9a-f]{64}$", after.Hash);
     }
 

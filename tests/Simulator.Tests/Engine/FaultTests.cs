@@ -31,7 +31,10 @@ public sealed class FaultTests
         lab.Pass(1);
         Assert.Equal(.25, lab.Cluster.Sample(lab.Guest(102)).Cpu);
         Assert.Equal("running", lab.Guest(102).QmpStatus);
-        Assert.Equal("QEMU guest agent is not running", Lab.Refused(() => lab.Cluster.PingAgent(lab.Guest(102))).Reason);
+        Assert.Equal(
+            "QEMU guest agent is not running",
+            Lab.Refused(() => lab.Cluster.PingAgent(lab.Guest(102))).Reason
+        );
         lab.Cluster.Faults.Remove(id);
         lab.Cluster.PingAgent(lab.Guest(102));
     }
@@ -68,7 +71,11 @@ public sealed class FaultTests
     {
         var storage = lab.Cluster.Storages["nfs"];
         var before = storage.UsedOn("pve1", lab.Cluster.Now);
-        var id = lab.Cluster.Faults.Add("disk-fill", "nfs", new Dictionary<string, string> { ["gib-per-hour"] = "100" });
+        var id = lab.Cluster.Faults.Add(
+            "disk-fill",
+            "nfs",
+            new Dictionary<string, string> { ["gib-per-hour"] = "100" }
+        );
         lab.Pass(7200);
         Assert.InRange((storage.UsedOn("pve1", lab.Cluster.Now) - before) / (double)Bytes.GiB, 185, 220);
         lab.Cluster.Faults.Remove(id);
@@ -83,8 +90,9 @@ public sealed class FaultTests
         lab.Cluster.Faults.Add("disk-fill", "nfs", new Dictionary<string, string> { ["to-percent"] = "100" });
         var task = lab.Cluster.Read(c => c.Backup("pve2", [102], new BackupOptions { Storage = "nfs" }, Lab.Root));
         Assert.Equal("job errors", lab.Finish(task));
-        Assert.Contains(
-            lab.Cluster.FindTask(task)?.Log ?? [], l => l.Contains("No space left on device", StringComparison.Ordinal));
+        Assert.Contains(lab.Cluster.FindTask(task)?.Log ?? [], l =>
+            l.Contains("No space left on device", StringComparison.Ordinal)
+        );
     }
 
     [Fact]
@@ -92,7 +100,10 @@ public sealed class FaultTests
     {
         lab.Cluster.RemoveHa("vm:100");
         lab.Cluster.Faults.Add(
-            "disk-fill", "nfs", new Dictionary<string, string> { ["to-percent"] = "100", ["gib-per-hour"] = "100" });
+            "disk-fill",
+            "nfs",
+            new Dictionary<string, string> { ["to-percent"] = "100", ["gib-per-hour"] = "100" }
+        );
         lab.Pass(600);
         Assert.Equal(("running", "io-error"), (lab.Guest(100).Status, lab.Guest(100).QmpStatus));
         Assert.Equal(0, lab.Cluster.Sample(lab.Guest(100)).Cpu);
@@ -108,8 +119,9 @@ public sealed class FaultTests
     {
         var id = lab.Cluster.Faults.Add("storage-offline", "nfs");
         lab.Pass(11);
-        Assert.All(lab.Cluster.Read(c => c.View.Storages).Where(s => s.Storage.Id == "nfs"),
-            s => Assert.Equal((false, 0L), (s.Available, s.Used)));
+        Assert.All(lab.Cluster.Read(c => c.View.Storages).Where(s => s.Storage.Id == "nfs"), s =>
+            Assert.Equal((false, 0L), (s.Available, s.Used))
+        );
         Assert.Equal("storage 'nfs' is not online", lab.Do(c => c.Start(lab.Guest(106), Lab.Root)));
         lab.Cluster.Faults.Remove(id);
         Assert.Equal("OK", lab.Do(c => c.Start(lab.Guest(106), Lab.Root)));
@@ -118,12 +130,19 @@ public sealed class FaultTests
     [Fact]
     public void Disks_and_pools_fail_and_stay_failed()
     {
-        var smart = lab.Cluster.Faults.Add("smart-fail", "pve1", new Dictionary<string, string> { ["disk"] = "/dev/sda" });
+        var smart = lab.Cluster.Faults.Add(
+            "smart-fail",
+            "pve1",
+            new Dictionary<string, string> { ["disk"] = "/dev/sda" }
+        );
         var zfs = lab.Cluster.Faults.Add("zfs-degraded", "pve1", new Dictionary<string, string> { ["pool"] = "tank" });
         lab.Cluster.Faults.Remove(smart);
         lab.Cluster.Faults.Remove(zfs);
         Assert.Equal("FAILED!", lab.Node("pve1").Disks.Single(d => d.Device == "/dev/sda").Health);
-        Assert.Equal(("DEGRADED", "sdb"), (lab.Node("pve1").Zpools[0].Health, lab.Node("pve1").Zpools[0].FaultedDevice));
+        Assert.Equal(
+            ("DEGRADED", "sdb"),
+            (lab.Node("pve1").Zpools[0].Health, lab.Node("pve1").Zpools[0].FaultedDevice)
+        );
         Assert.Contains(lab.Cluster.Read(c => c.Journal(c.Nodes["pve1"])), l => l.Unit == "smartd" && l.Priority == 2);
     }
 
@@ -131,7 +150,11 @@ public sealed class FaultTests
     public void What_stays_broken_is_put_right_by_somebody()
     {
         var node = lab.Node("pve1");
-        foreach (var kind in (string[])["smart-fail", "zfs-degraded", "cert-expiring", "service-fail"]) lab.Cluster.Faults.Add(kind, "pve1");
+        foreach (var kind in (string[])["smart-fail", "zfs-degraded", "cert-expiring", "service-fail"])
+        {
+            lab.Cluster.Faults.Add(kind, "pve1");
+        }
+
         lab.Cluster.Faults.Mend("pve1");
         Assert.All(node.Disks, d => Assert.Equal(("PASSED", 0), (d.Health, d.PendingSectors)));
         Assert.All(node.Zpools, p => Assert.Equal("ONLINE", p.Health));
@@ -156,8 +179,11 @@ public sealed class FaultTests
         Assert.Equal("job errors", lab.Finish(upid));
         Assert.Contains("ERROR: Backup of VM 100 failed - broken pipe", lab.Cluster.FindTask(upid)?.Log ?? []);
         Assert.Equal(
-            [101], lab.Cluster.Storages["nfs"].Volumes.Where(v => v.Content == "backup" && v.Created >= Lab.Noon)
-            .Select(v => v.VmId ?? 0));
+            [101],
+            lab.Cluster.Storages["nfs"]
+                .Volumes.Where(v => v.Content == "backup" && v.Created >= Lab.Noon)
+                .Select(v => v.VmId ?? 0)
+        );
         Assert.Null(lab.Guest(100).Lock);
     }
 
@@ -165,7 +191,10 @@ public sealed class FaultTests
     public void A_certificate_is_about_to_expire()
     {
         lab.Cluster.Faults.Add("cert-expiring", "pve1", new Dictionary<string, string> { ["days"] = "3" });
-        Assert.Equal(Lab.Noon.AddDays(3), lab.Node("pve1").Certificates.Single(c => c.FileName == "pve-ssl.pem").NotAfter);
+        Assert.Equal(
+            Lab.Noon.AddDays(3),
+            lab.Node("pve1").Certificates.Single(c => c.FileName == "pve-ssl.pem").NotAfter
+        );
     }
 
     [Fact]
@@ -190,7 +219,15 @@ public sealed class FaultTests
     {
         lab.Cluster.Faults.Add("slow", "pve1", new Dictionary<string, string> { ["seconds"] = "2.5" });
         lab.Cluster.Faults.Add(
-            "errors", "*", new Dictionary<string, string> { ["status"] = "502", ["path"] = "/nodes", ["probability"] = "0.5" });
+            "errors",
+            "*",
+            new Dictionary<string, string>
+            {
+                ["status"] = "502",
+                ["path"] = "/nodes",
+                ["probability"] = "0.5",
+            }
+        );
         lab.Cluster.Faults.Add("truncate", "pve2");
         lab.Cluster.Faults.Add("garble", "pve3");
         lab.Cluster.Faults.Add("reset", "pve3");
@@ -215,12 +252,19 @@ public sealed class FaultTests
     [InlineData("errors", "pve1", "status", "200", "a status from 400 to 599")]
     [InlineData("smart-fail", "pve2", "disk", "/dev/sda", "/dev/nvme0n1")]
     public void What_is_not_legal_is_refused_and_what_would_be_is_named(
-        string kind, string target, string name, string value, string says)
+        string kind,
+        string target,
+        string name,
+        string value,
+        string says
+    )
     {
         var parameters = name.Length == 0 ? [] : new Dictionary<string, string> { [name] = value };
         Assert.Contains(
-            says, Assert.Throws<ArgumentException>(() => lab.Cluster.Faults.Add(kind, target, parameters)).Message,
-            StringComparison.Ordinal);
+            says,
+            Assert.Throws<ArgumentException>(() => lab.Cluster.Faults.Add(kind, target, parameters)).Message,
+            StringComparison.Ordinal
+        );
         Assert.Empty(lab.Cluster.Faults.List());
     }
 

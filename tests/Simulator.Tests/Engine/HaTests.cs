@@ -19,9 +19,9 @@ public sealed class HaTests
         Assert.True(lab.PassUntil(() => lab.Guest(100).Running, 70));
         Assert.InRange((lab.Clock.GetUtcNow() - Lab.Noon).TotalSeconds, 130, 160);
         Assert.NotEqual("pve1", lab.Guest(100).Node);
-        Assert.Contains(
-            lab.Cluster.Tasks,
-            t => t.Upid is { Type: "qmstart", Id: "100", User: "root@pam" } && t.Upid.Node == lab.Guest(100).Node);
+        Assert.Contains(lab.Cluster.Tasks, t =>
+            t.Upid is { Type: "qmstart", Id: "100", User: "root@pam" } && t.Upid.Node == lab.Guest(100).Node
+        );
         lab.Pass(20);
         Assert.Equal(("started", lab.Guest(100).Node), (service.State, service.Node));
         Assert.Equal("pve1", lab.Guest(101).Node);
@@ -60,7 +60,10 @@ public sealed class HaTests
         Assert.Equal("hamigrate", Upid.Parse(upid)?.Type);
         Assert.True(lab.PassUntil(() => guest.Node == "pve3", 200));
         lab.Pass(20);
-        Assert.Equal(("pve3", "started"), (lab.Cluster.HaResources["vm:100"].Node, lab.Cluster.HaResources["vm:100"].State));
+        Assert.Equal(
+            ("pve3", "started"),
+            (lab.Cluster.HaResources["vm:100"].Node, lab.Cluster.HaResources["vm:100"].State)
+        );
     }
 
     [Fact]
@@ -84,9 +87,18 @@ public sealed class HaTests
         Assert.False(lab.Cluster.QuorateAt("pve1"));
         Assert.True(lab.Cluster.Sees("pve2", "pve3"));
         Assert.False(lab.Cluster.Sees("pve2", "pve1") || lab.Cluster.Sees("pve1", "pve2"));
-        Assert.Equal("offline", lab.Cluster.Read(c => c.ViewFrom("pve1").Nodes.Single(n => n.Node.Name == "pve2").Status));
-        Assert.Equal("online", lab.Cluster.Read(c => c.ViewFrom("pve1").Nodes.Single(n => n.Node.Name == "pve1").Status));
-        Assert.Equal("offline", lab.Cluster.Read(c => c.ViewFrom("pve2").Nodes.Single(n => n.Node.Name == "pve1").Status));
+        Assert.Equal(
+            "offline",
+            lab.Cluster.Read(c => c.ViewFrom("pve1").Nodes.Single(n => n.Node.Name == "pve2").Status)
+        );
+        Assert.Equal(
+            "online",
+            lab.Cluster.Read(c => c.ViewFrom("pve1").Nodes.Single(n => n.Node.Name == "pve1").Status)
+        );
+        Assert.Equal(
+            "offline",
+            lab.Cluster.Read(c => c.ViewFrom("pve2").Nodes.Single(n => n.Node.Name == "pve1").Status)
+        );
         Assert.True(lab.PassUntil(() => !lab.Node("pve1").Answers, 90));
         Assert.True(lab.PassUntil(() => lab.Guest(100) is { Running: true, Node: not "pve1" }, 120));
         lab.Cluster.Faults.Remove(id);

@@ -25,11 +25,15 @@ public sealed class NodeFailureTests
     public void A_new_guest_is_unknown_until_the_next_cycle()
     {
         lab.Pass(1);
-        lab.Cluster.Read(
-            c => c.Create(
-                "pve1", GuestKind.Qemu, 200, new Dictionary<string,
-                string>
-                { ["name"] = "new", ["scsi0"] = "local-lvm:8" }, Lab.Root));
+        lab.Cluster.Read(c =>
+            c.Create(
+                "pve1",
+                GuestKind.Qemu,
+                200,
+                new Dictionary<string, string> { ["name"] = "new", ["scsi0"] = "local-lvm:8" },
+                Lab.Root
+            )
+        );
         Assert.Equal(("unknown", false), (Row(200).Status, Row(200).Known));
         lab.Pass(10);
         Assert.Equal(("stopped", true), (Row(200).Status, Row(200).Known));
@@ -79,11 +83,15 @@ public sealed class NodeFailureTests
         lab.Pass(200);
         Assert.Equal(NodePower.Off, lab.Node("pve1").Power);
         Assert.Equal(
-            "'pve1' is local node, cannot wake my self!", Lab.Refused(() => lab.Cluster.WakeOnLan("pve1", "pve1")).Reason);
+            "'pve1' is local node, cannot wake my self!",
+            Lab.Refused(() => lab.Cluster.WakeOnLan("pve1", "pve1")).Reason
+        );
         Assert.Equal(lab.Node("pve1").Mac, lab.Cluster.Read(c => c.WakeOnLan("pve1", "pve2")));
         Assert.Equal(NodePower.Booting, lab.Node("pve1").Power);
         Assert.True(lab.PassUntil(() => lab.Guest(101).Running, 300));
-        var startall = Assert.Single(lab.Cluster.TasksOn("pve1"), t => t.Upid.Type == "startall" && t.Started > Lab.Noon);
+        var startall = Assert.Single(lab.Cluster.TasksOn("pve1"), t =>
+            t.Upid.Type == "startall" && t.Started > Lab.Noon
+        );
         Assert.True(lab.PassUntil(() => !startall.Running));
         Assert.Equal("Starting CT 101", startall.Log[0]);
         Assert.False(lab.Guest(900).Running);
@@ -94,13 +102,28 @@ public sealed class NodeFailureTests
     [Fact]
     public void A_node_without_wake_on_lan_says_so()
     {
-        var cluster = new VirtualCluster(lab.Clock, 1, new Scenario
-        {
-            Name = "two",
-            Nodes = [new NodeSpec { Name = "a", Ip = "10.0.0.1", WakeOnLan = false },
-                new NodeSpec { Name = "b", Ip = "10.0.0.2" }],
-        });
-        Assert.Equal("No wake on LAN MAC address defined for 'a'!", Lab.Refused(() => cluster.WakeOnLan("a", "b")).Reason);
+        var cluster = new VirtualCluster(
+            lab.Clock,
+            1,
+            new Scenario
+            {
+                Name = "two",
+                Nodes =
+                [
+                    new NodeSpec
+                    {
+                        Name = "a",
+                        Ip = "10.0.0.1",
+                        WakeOnLan = false,
+                    },
+                    new NodeSpec { Name = "b", Ip = "10.0.0.2" },
+                ],
+            }
+        );
+        Assert.Equal(
+            "No wake on LAN MAC address defined for 'a'!",
+            Lab.Refused(() => cluster.WakeOnLan("a", "b")).Reason
+        );
         Assert.False(cluster.Wake("00:00:00:00:00:01"));
     }
 
@@ -131,7 +154,9 @@ public sealed class NodeFailureTests
         Assert.Equal("unexpected status", lab.Finish(upid));
         Assert.Equal("backup", lab.Guest(102).Lock);
         lab.Cluster.Read(c => c.Wake(c.Nodes["pve2"].Mac));
-        Assert.True(lab.PassUntil(() => lab.Cluster.TasksOn("pve2").Any(t => t.ExitStatus == "VM is locked (backup)"), 300));
+        Assert.True(
+            lab.PassUntil(() => lab.Cluster.TasksOn("pve2").Any(t => t.ExitStatus == "VM is locked (backup)"), 300)
+        );
     }
 
     [Fact]
@@ -143,7 +168,10 @@ public sealed class NodeFailureTests
         lab.Cluster.Faults.Add("node-off", "pve3");
         lab.Pass(5);
         Assert.False(lab.Cluster.Quorate);
-        Assert.Equal("cluster not ready - no quorum?", Lab.Refused(() => lab.Cluster.Start(lab.Guest(900), Lab.Root)).Reason);
+        Assert.Equal(
+            "cluster not ready - no quorum?",
+            Lab.Refused(() => lab.Cluster.Start(lab.Guest(900), Lab.Root)).Reason
+        );
     }
 
     private GuestRow Row(int vmid) => lab.Cluster.Read(c => c.View.Guests.Single(g => g.Guest.VmId == vmid));

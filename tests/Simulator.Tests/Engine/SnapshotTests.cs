@@ -12,12 +12,15 @@ public sealed class SnapshotTests
         Assert.Equal("OK", lab.Do(c => c.CreateSnapshot(guest, "two", Lab.Root)));
         Assert.Equal("OK", lab.Do(c => c.Rollback(guest, "one", Lab.Root)));
         Assert.Equal("OK", lab.Do(c => c.CreateSnapshot(guest, "three", Lab.Root)));
-        Assert.Equal([("before-upgrade", null), ("one", "before-upgrade"), ("two", "one"), ("three", "one")],
-            guest.Snapshots.Select(s => (s.Name, s.Parent)));
+        Assert.Equal(
+            [("before-upgrade", null), ("one", "before-upgrade"), ("two", "one"), ("three", "one")],
+            guest.Snapshots.Select(s => (s.Name, s.Parent))
+        );
         Assert.Equal("OK", lab.Do(c => c.DeleteSnapshot(guest, "one", Lab.Root)));
         Assert.Equal(
             [("before-upgrade", null), ("two", "before-upgrade"), ("three", "before-upgrade")],
-            guest.Snapshots.Select(s => (s.Name, s.Parent)));
+            guest.Snapshots.Select(s => (s.Name, s.Parent))
+        );
         Assert.Equal("three", guest.SnapshotParent);
     }
 
@@ -45,7 +48,8 @@ public sealed class SnapshotTests
         Assert.Equal(("snapshot", "prepare"), (guest.Lock, guest.Snapshots[^1].State));
         Assert.Equal(
             "VM is locked (snapshot)",
-            Lab.Refused(() => lab.Cluster.Migrate(guest, "pve1", Lab.Root, new() { Online = true })).Reason);
+            Lab.Refused(() => lab.Cluster.Migrate(guest, "pve1", Lab.Root, new() { Online = true })).Reason
+        );
         lab.Cluster.StopTask(upid);
         Assert.Null(guest.Lock);
         Assert.DoesNotContain(guest.Snapshots, s => s.Name == "now");
@@ -62,8 +66,11 @@ public sealed class SnapshotTests
     {
         Assert.Equal(
             "snapshot feature is not available",
-            Lab.Refused(() => lab.Cluster.CreateSnapshot(lab.Guest(106), "now", Lab.Root)).Reason);
+            Lab.Refused(() => lab.Cluster.CreateSnapshot(lab.Guest(106), "now", Lab.Root)).Reason
+        );
         Assert.Equal(
-            "snapshot 'nope' does not exist", Lab.Refused(() => lab.Cluster.Rollback(lab.Guest(102), "nope", Lab.Root)).Reason);
+            "snapshot 'nope' does not exist",
+            Lab.Refused(() => lab.Cluster.Rollback(lab.Guest(102), "nope", Lab.Root)).Reason
+        );
     }
 }

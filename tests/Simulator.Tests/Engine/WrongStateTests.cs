@@ -15,7 +15,10 @@ public sealed class WrongStateTests
 
     [Fact]
     public void Starting_a_running_container_fails_at_once() =>
-        Assert.Equal("CT 101 already running", Lab.Refused(() => lab.Cluster.Start(lab.Guest(RunningCt), Lab.Root)).Reason);
+        Assert.Equal(
+            "CT 101 already running",
+            Lab.Refused(() => lab.Cluster.Start(lab.Guest(RunningCt), Lab.Root)).Reason
+        );
 
     [Fact]
     public void Stopping_a_stopped_vm_is_a_successful_no_op() =>
@@ -29,13 +32,22 @@ public sealed class WrongStateTests
     public void Stopping_or_shutting_down_a_stopped_container_is_an_error()
     {
         Assert.Equal("CT 106 not running", Lab.Refused(() => lab.Cluster.Stop(lab.Guest(StoppedCt), Lab.Root)).Reason);
-        Assert.Equal("CT 106 not running", Lab.Refused(() => lab.Cluster.Shutdown(lab.Guest(StoppedCt), Lab.Root)).Reason);
-        Assert.Equal("CT 106 not running", Lab.Refused(() => lab.Cluster.Suspend(lab.Guest(StoppedCt), Lab.Root)).Reason);
+        Assert.Equal(
+            "CT 106 not running",
+            Lab.Refused(() => lab.Cluster.Shutdown(lab.Guest(StoppedCt), Lab.Root)).Reason
+        );
+        Assert.Equal(
+            "CT 106 not running",
+            Lab.Refused(() => lab.Cluster.Suspend(lab.Guest(StoppedCt), Lab.Root)).Reason
+        );
     }
 
     [Fact]
     public void Rebooting_a_stopped_container_speaks_of_a_vm() =>
-        Assert.Equal("VM 106 not running", Lab.Refused(() => lab.Cluster.Reboot(lab.Guest(StoppedCt), Lab.Root)).Reason);
+        Assert.Equal(
+            "VM 106 not running",
+            Lab.Refused(() => lab.Cluster.Reboot(lab.Guest(StoppedCt), Lab.Root)).Reason
+        );
 
     [Fact]
     public void A_stopped_vm_cannot_be_rebooted_reset_suspended_or_resumed()
@@ -43,8 +55,10 @@ public sealed class WrongStateTests
         var guest = lab.Guest(StoppedVm);
         Action[] actions =
         [
-            () => lab.Cluster.Reboot(guest, Lab.Root), () => lab.Cluster.Reset(guest, Lab.Root),
-            () => lab.Cluster.Suspend(guest, Lab.Root), () => lab.Cluster.Resume(guest, Lab.Root),
+            () => lab.Cluster.Reboot(guest, Lab.Root),
+            () => lab.Cluster.Reset(guest, Lab.Root),
+            () => lab.Cluster.Suspend(guest, Lab.Root),
+            () => lab.Cluster.Resume(guest, Lab.Root),
         ];
         Assert.All(actions, a => Assert.Equal("VM 105 not running", Lab.Refused(a).Reason));
     }
@@ -83,9 +97,16 @@ public sealed class WrongStateTests
         Assert.Equal("VM is locked (backup)", lab.Do(c => c.Start(vm, Lab.Root)));
         Assert.Equal(
             "VM is locked (backup)",
-            Lab.Refused(() => lab.Cluster.UpdateConfig(vm, new Dictionary<string, string> { ["cores"] = "4" })).Reason);
-        Assert.Equal("VM is locked (backup)", Lab.Refused(() => lab.Cluster.CreateSnapshot(vm, "now", Lab.Root)).Reason);
-        Assert.Equal("VM is locked (backup)", Lab.Refused(() => lab.Cluster.Migrate(vm, "pve1", Lab.Root, new())).Reason);
+            Lab.Refused(() => lab.Cluster.UpdateConfig(vm, new Dictionary<string, string> { ["cores"] = "4" })).Reason
+        );
+        Assert.Equal(
+            "VM is locked (backup)",
+            Lab.Refused(() => lab.Cluster.CreateSnapshot(vm, "now", Lab.Root)).Reason
+        );
+        Assert.Equal(
+            "VM is locked (backup)",
+            Lab.Refused(() => lab.Cluster.Migrate(vm, "pve1", Lab.Root, new())).Reason
+        );
         lab.Guest(RunningCt).Lock = "backup";
         Assert.Equal("CT is locked (backup)", lab.Do(c => c.Stop(lab.Guest(RunningCt), Lab.Root)));
         Assert.Equal("OK", lab.Do(c => c.Start(vm, Lab.Root, skiplock: true)));
@@ -121,7 +142,9 @@ public sealed class WrongStateTests
         lab.Cluster.Faults.Add("guest-hang", "102");
         lab.Cluster.Read(c => c.Shutdown(guest, Lab.Root));
         Assert.Equal(
-            "can't lock file '/var/lock/qemu-server/lock-102.conf' - got timeout", lab.Do(c => c.Stop(guest, Lab.Root)));
+            "can't lock file '/var/lock/qemu-server/lock-102.conf' - got timeout",
+            lab.Do(c => c.Stop(guest, Lab.Root))
+        );
         Assert.Equal("OK", lab.Do(c => c.Stop(guest, Lab.Root, overruleShutdown: true)));
         Assert.False(guest.Running);
     }
@@ -132,10 +155,15 @@ public sealed class WrongStateTests
         lab.Cluster.Faults.Add("quorum-lost", "");
         Assert.False(lab.Cluster.Quorate);
         Assert.Equal(
-            "cluster not ready - no quorum?", Lab.Refused(() => lab.Cluster.Start(lab.Guest(StoppedVm), Lab.Root)).Reason);
-        Assert.Equal("cluster not ready - no quorum?",
+            "cluster not ready - no quorum?",
+            Lab.Refused(() => lab.Cluster.Start(lab.Guest(StoppedVm), Lab.Root)).Reason
+        );
+        Assert.Equal(
+            "cluster not ready - no quorum?",
             Lab.Refused(() =>
-                lab.Cluster.UpdateConfig(lab.Guest(StoppedVm), new Dictionary<string, string> { ["cores"] = "1" })).Reason);
+                lab.Cluster.UpdateConfig(lab.Guest(StoppedVm), new Dictionary<string, string> { ["cores"] = "1" })
+            ).Reason
+        );
     }
 
     [Fact]
@@ -143,12 +171,17 @@ public sealed class WrongStateTests
     {
         Assert.Equal(
             "Configuration file 'nodes/pve1/qemu-server/999.conf' does not exist",
-            Lab.Refused(() => lab.Cluster.GuestOn("pve1", GuestKind.Qemu, 999)).Reason);
+            Lab.Refused(() => lab.Cluster.GuestOn("pve1", GuestKind.Qemu, 999)).Reason
+        );
         Assert.Equal(
             "Configuration file 'nodes/pve1/lxc/102.conf' does not exist",
-            Lab.Refused(() => lab.Cluster.GuestOn("pve1", GuestKind.Lxc, 102)).Reason);
+            Lab.Refused(() => lab.Cluster.GuestOn("pve1", GuestKind.Lxc, 102)).Reason
+        );
         Assert.StartsWith(
-            "hostname lookup 'nope' failed", Lab.Refused(() => lab.Cluster.LiveNode("nope")).Reason, StringComparison.Ordinal);
+            "hostname lookup 'nope' failed",
+            Lab.Refused(() => lab.Cluster.LiveNode("nope")).Reason,
+            StringComparison.Ordinal
+        );
         Assert.Equal("storage 'nope' does not exist", Lab.Refused(() => lab.Cluster.Storage("nope")).Reason);
     }
 
@@ -172,7 +205,9 @@ public sealed class WrongStateTests
         Assert.NotNull(upid);
         Assert.Equal(text, upid.Value.ToString());
         Assert.Equal(
-            ("pve3", "qmstop", "105", "mon@pve!tok"), (upid.Value.Node, upid.Value.Type, upid.Value.Id, upid.Value.User));
+            ("pve3", "qmstop", "105", "mon@pve!tok"),
+            (upid.Value.Node, upid.Value.Type, upid.Value.Id, upid.Value.User)
+        );
         Assert.Matches("^UPID:pve3:[0-9A-F]{8}:[0-9A-F]{8,9}:[0-9A-F]{8}:qmstop:105:mon@pve!tok:$", text);
         Assert.Null(Upid.Parse("UPID:pve3:xyz"));
     }

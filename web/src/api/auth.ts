@@ -52,14 +52,20 @@ export function refresh(): Promise<SignedIn | null> {
     try {
       const signedIn = await inTurn(async () => {
         const answer = await send('/api/auth/refresh', { method: 'POST' })
-        if (answer.status !== NOTHING) return accept(answer)
+        if (answer.status !== NOTHING) {
+          return accept(answer)
+        }
         access = null
         return null
       })
-      if (signedIn) renewed(signedIn)
+      if (signedIn) {
+        renewed(signedIn)
+      }
       return signedIn
     } catch (problem) {
-      if (!(problem instanceof Problem) || problem.status !== 401) throw problem
+      if (!(problem instanceof Problem) || problem.status !== 401) {
+        throw problem
+      }
       ended = problem.message
       access = null
       return null

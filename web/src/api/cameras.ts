@@ -39,7 +39,9 @@ export async function seenAgain({ id, camera, label, at }: DetectionView): Promi
   // Frigate counts finer than what is told here, so a moment later.
   const { items } = await seen({ camera, label }, new Date(Date.parse(at) + 1_000).toISOString())
   const found = items.find((item) => item.id === id)
-  if (!found) throw new Error('Frigate does not keep it any more.')
+  if (!found) {
+    throw new Error('Frigate does not keep it any more.')
+  }
   return found
 }
 

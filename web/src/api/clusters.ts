@@ -62,7 +62,9 @@ export async function endDemo(): Promise<void> {
   try {
     await removeCluster(DEMO)
   } catch (problem) {
-    if (!(problem instanceof Problem) || problem.code !== 'CLUSTER_CONFIGURED') throw problem
+    if (!(problem instanceof Problem) || problem.code !== 'CLUSTER_CONFIGURED') {
+      throw problem
+    }
     await changeCluster(DEMO, { paused: true })
   }
 }

@@ -52,7 +52,9 @@ export async function listingOf(spot: Spot, hidden: boolean, words: string, limi
   const listing = await (words === ''
     ? read<Listing | string>('list_directory', { ...spot, show_hidden: hidden, limit })
     : read<Listing | string>('search_files', { ...spot, pattern: `*${words}*`, limit }))
-  if (typeof listing !== 'string') return listing
+  if (typeof listing !== 'string') {
+    return listing
+  }
   // Long names made it too long to be given whole.
   return listingOf(spot, hidden, words, Math.ceil(limit / 4))
 }

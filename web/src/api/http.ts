@@ -31,13 +31,17 @@ export async function send(path: string, init: RequestInit = {}): Promise<Respon
       detail: late ? 'The server did not answer in time' : 'The server cannot be reached',
     })
   }
-  if (answer.ok) return answer
+  if (answer.ok) {
+    return answer
+  }
   throw new Problem(answer.status, await details(answer))
 }
 
 async function details(answer: Response): Promise<ProblemDetails> {
   const isJson = answer.headers.get('content-type')?.includes('json')
-  if (!isJson) return {}
+  if (!isJson) {
+    return {}
+  }
   try {
     return (await answer.json()) as ProblemDetails
   } catch {

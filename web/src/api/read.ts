@@ -13,8 +13,11 @@ export async function read<T>(tool: string, args: Readonly<Record<string, unknow
     body: { tool, args },
     patience: PATIENCE,
   })
-  while (answer.outcome === 'running' && answer.auditId !== null) answer = await run(answer.auditId)
-  if (answer.outcome !== 'completed')
+  while (answer.outcome === 'running' && answer.auditId !== null) {
+    answer = await run(answer.auditId)
+  }
+  if (answer.outcome !== 'completed') {
     throw new Problem(409, { code: 'FAILED', detail: answer.why ?? 'It could not be read.' })
+  }
   return answer.result as T
 }

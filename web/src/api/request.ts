@@ -19,10 +19,18 @@ interface Ask {
 
 function init({ method = 'GET', body, file, signal, patience, once, follows }: Ask): RequestInit {
   const headers: Record<string, string> = bearer()
-  if (once !== undefined) headers['idempotency-key'] = once
-  if (follows) headers.prefer = 'respond-async'
-  if (body !== undefined) headers['content-type'] = 'application/json'
-  if (file !== undefined) headers['content-type'] = 'application/octet-stream'
+  if (once !== undefined) {
+    headers['idempotency-key'] = once
+  }
+  if (follows) {
+    headers.prefer = 'respond-async'
+  }
+  if (body !== undefined) {
+    headers['content-type'] = 'application/json'
+  }
+  if (file !== undefined) {
+    headers['content-type'] = 'application/octet-stream'
+  }
   return {
     method,
     headers,
@@ -46,9 +54,13 @@ export async function answered(path: string, ask: Ask): Promise<Response> {
   try {
     return await send(url, init(ask))
   } catch (problem) {
-    if (!(problem instanceof Problem) || problem.status !== 401 || !(await refresh())) throw problem
+    if (!(problem instanceof Problem) || problem.status !== 401 || !(await refresh())) {
+      throw problem
+    }
     // What one person asked for is never asked for as another, who signed in in another tab.
-    if (asker !== null && holder() !== asker) throw problem
+    if (asker !== null && holder() !== asker) {
+      throw problem
+    }
     return await send(url, init(ask))
   }
 }

@@ -30,18 +30,29 @@ function Screen() {
   const shell = status === 'signedIn' && !wall && !found?.page.alone
   // The checks at the start take about as long as this does.
   useEffect(() => {
-    if (shell) void fetchParts(path)
+    if (shell) {
+      void fetchParts(path)
+    }
   }, [shell, path])
-  if (status === 'starting') return <Gate words="Looking for your session…" />
-  if (status === 'unreachable') return <Unreachable />
-  if (wall) return <Wall />
-  if (found?.page.alone) return <Alone found={found} />
-  if (shell)
+  if (status === 'starting') {
+    return <Gate words="Looking for your session…" />
+  }
+  if (status === 'unreachable') {
+    return <Unreachable />
+  }
+  if (wall) {
+    return <Wall />
+  }
+  if (found?.page.alone) {
+    return <Alone found={found} />
+  }
+  if (shell) {
     return (
       <Entrance key={whose}>
         <Whole />
       </Entrance>
     )
+  }
   return (
     <FrontDoor>
       <Login />

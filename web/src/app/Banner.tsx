@@ -31,10 +31,18 @@ export function Banner() {
 }
 
 function Words({ live }: { live: Live }) {
-  if (live === 'reconnecting') return <Reconnecting />
-  if (live === 'blind') return <Blind />
-  if (live === 'stale') return <Stale />
-  if (live === 'paused') return <Paused />
+  if (live === 'reconnecting') {
+    return <Reconnecting />
+  }
+  if (live === 'blind') {
+    return <Blind />
+  }
+  if (live === 'stale') {
+    return <Stale />
+  }
+  if (live === 'paused') {
+    return <Paused />
+  }
   return null
 }
 
@@ -47,7 +55,9 @@ const Paused = () => (
 
 function Emergency() {
   const emergency = useSession((session) => session.emergency)
-  if (!emergency) return null
+  if (!emergency) {
+    return null
+  }
   return (
     <p className="banner banner-words" data-tone="bad">
       <Mark shape="triangle" tone="bad" />
@@ -58,7 +68,9 @@ function Emergency() {
 
 function Killed() {
   const kill = useGate((gate) => gate.kill)
-  if (!kill?.active) return null
+  if (!kill?.active) {
+    return null
+  }
   return (
     <p className="banner banner-words" data-tone="bad">
       <Mark shape="cross" tone="bad" />
@@ -71,7 +83,9 @@ function Killed() {
 
 function Newer() {
   const { newer, partMissing } = useVersion()
-  if (!newer && !partMissing) return null
+  if (!newer && !partMissing) {
+    return null
+  }
   return (
     <div className="banner" data-tone="calm">
       <Mark shape="ring" tone="info" />
@@ -93,7 +107,9 @@ function Newer() {
 
 function Refusal() {
   const refusal = useLink((link) => link.refusal)
-  if (!refusal) return null
+  if (!refusal) {
+    return null
+  }
   return (
     <p className="banner banner-words" data-tone="warn">
       <Mark shape="triangle" tone="warn" />
@@ -118,7 +134,9 @@ function Reconnecting() {
 function Blind() {
   const header = useCluster((cluster) => cluster.header)
   const now = useClock((state) => Math.floor(state.now / 10_000) * 10_000)
-  if (!header?.blindSince) return null
+  if (!header?.blindSince) {
+    return null
+  }
   return (
     <div className="banner banner-words" data-tone="bad">
       <Mark shape="cross" tone="bad" />
@@ -148,7 +166,9 @@ function Stale() {
 
 function Rights() {
   const access = useCluster((cluster) => cluster.header.access)
-  if (!access || access.missing.length === 0) return null
+  if (!access || access.missing.length === 0) {
+    return null
+  }
   const hidden = [
     !access.canSeeNodes && 'nodes',
     !access.canSeeGuests && 'guests',

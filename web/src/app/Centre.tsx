@@ -35,17 +35,25 @@ function Content({ path }: { path: string }) {
   const nothing = useEntries(({ list }) => list?.length === 0)
   const found = findPage(path)
   const may = useMay(found?.page.role)
-  if (nothing && found?.page.scope !== 'app') return <Nothing />
-  if (stranger !== null)
+  if (nothing && found?.page.scope !== 'app') {
+    return <Nothing />
+  }
+  if (stranger !== null) {
     return (
       <NoSuch what="cluster" href="/" to="the first cluster">
         <p>“{stranger}” is not among the clusters that this server watches.</p>
       </NoSuch>
     )
-  if (found && !may) return <Refused role={found.page.role ?? 'admin'} />
-  if (found) return <found.page.view cluster={found.cluster} params={found.params} />
-  if (path !== '/' && (named === null || path.split('/').filter(Boolean).length > 2))
+  }
+  if (found && !may) {
+    return <Refused role={found.page.role ?? 'admin'} />
+  }
+  if (found) {
+    return <found.page.view cluster={found.cluster} params={found.params} />
+  }
+  if (path !== '/' && (named === null || path.split('/').filter(Boolean).length > 2)) {
     return <NoSuch what="page" href={named === null ? '/' : toPath('c', named)} />
+  }
   return <Column slot="centre" label="Overview" className="overview" />
 }
 
@@ -83,8 +91,9 @@ function Tabs({ cluster, path, detail }: { cluster: string; path: string; detail
   // biome-ignore lint/correctness/useExhaustiveDependencies: another path has another tab
   useEffect(() => {
     const tab = row.current?.querySelector<HTMLElement>('[aria-current]')
-    if (row.current && tab)
+    if (row.current && tab) {
       row.current.scrollLeft = tab.offsetLeft - row.current.offsetLeft - tab.offsetWidth / 2
+    }
   }, [path])
   const entries = [
     { title: 'Overview', href: home, current: path === home },

@@ -54,15 +54,21 @@ export function Column({ slot, label, className, children }: Props) {
       aria-label={label}
       data-over={over === '' ? 'foot' : undefined}
       onDragOver={(event) => {
-        if (!takes(event)) return
+        if (!takes(event)) {
+          return
+        }
         event.preventDefault()
         setOver(under(event) ?? '')
       }}
       onDragLeave={(event) => {
-        if (!event.currentTarget.contains(event.relatedTarget as Node | null)) setOver(null)
+        if (!event.currentTarget.contains(event.relatedTarget as Node | null)) {
+          setOver(null)
+        }
       }}
       onDrop={(event) => {
-        if (!takes(event)) return
+        if (!takes(event)) {
+          return
+        }
         event.preventDefault()
         setOver(null)
         place(panels, event.dataTransfer.getData(DRAGGED), slot, under(event))

@@ -60,7 +60,9 @@ function ClusterSwitch() {
   const keys = useClusters((state) => Object.keys(state.all).sort().join('\n'))
   const list = keys.split('\n')
   const name = useCluster((cluster) => cluster.header.name)
-  if (list.length < 2) return name ? <span className="cluster-name cut">{name}</span> : null
+  if (list.length < 2) {
+    return name ? <span className="cluster-name cut">{name}</span> : null
+  }
   return (
     <nav className="switch" aria-label="Clusters">
       {list.map((key) => (
@@ -76,7 +78,9 @@ function ClusterLink({ cluster, current }: { cluster: string; current: boolean }
   // Where not all fit in, the one on screen must.
   useEffect(() => {
     const row = link.current?.parentElement
-    if (!current || !row) return
+    if (!current || !row) {
+      return
+    }
     return onResize(row, () => link.current?.scrollIntoView({ block: 'nearest', inline: 'center' }))
   }, [current])
   return (
@@ -103,14 +107,17 @@ function ClusterMark({ cluster }: { cluster: string }) {
 function Quorum() {
   const quorate = useCluster((cluster) => cluster.header.quorate)
   const observed = useCluster((cluster) => cluster.header.observedAt)
-  if (observed === null) return null
-  if (quorate === null)
+  if (observed === null) {
+    return null
+  }
+  if (quorate === null) {
     return (
       <span className="chip chip-unknown">
         <Mark shape="question" tone="warn" label="Quorum unknown" />
         <span aria-hidden="true">Quorum unknown</span>
       </span>
     )
+  }
   const words = quorate ? 'Quorum' : 'No quorum'
   return (
     <span className="chip chip-quorum" data-tone={quorate ? 'calm' : 'bad'}>

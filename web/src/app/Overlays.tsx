@@ -13,11 +13,15 @@ function useOverlayPart(name: Overlay, ahead: boolean): ComponentType | null {
   const open = useOverlay((overlay) => overlay.open === name)
   const [Part, setPart] = useState<ComponentType | null>(null)
   useEffect(() => {
-    if (Part || !(open || ahead)) return
+    if (Part || !(open || ahead)) {
+      return
+    }
     loads[name]().then(
       (part) => setPart(() => part.default),
       () => {
-        if (useOverlay.getState().open === name) lay(null)
+        if (useOverlay.getState().open === name) {
+          lay(null)
+        }
       },
     )
   }, [Part, open, ahead, name])

@@ -7,7 +7,9 @@ import { Popover } from '../ui/Popover.tsx'
 export function OwnLoad() {
   const header = useCluster((cluster) => cluster.header)
   const observer = header?.observer
-  if (!header || !observer) return null
+  if (!header || !observer) {
+    return null
+  }
   const { callsPerMinute, bytesPerMinute, answerMilliseconds, endpoint } = observer
   const calls = Math.round(callsPerMinute).toString()
   return (

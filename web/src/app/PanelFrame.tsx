@@ -35,7 +35,9 @@ export function PanelFrame({ panel, slot, target }: Props) {
   const loading = <Loading what={panel.title.toLowerCase()} />
   const press = (event: KeyboardEvent) => {
     const move = event.altKey && event.shiftKey ? moves[event.key] : undefined
-    if (!move) return
+    if (!move) {
+      return
+    }
     event.preventDefault()
     move(panel, slot)
   }

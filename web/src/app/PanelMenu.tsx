@@ -15,14 +15,18 @@ function move(panel: Panel, work: () => void): void {
   const columns = arranged(panels, useLayout.getState().columns)
   for (const [slot, ids] of Object.entries(columns)) {
     const at = ids.indexOf(panel.id)
-    if (at >= 0) speak(`${panel.title}: place ${at + 1} of ${ids.length}, ${slot} column`)
+    if (at >= 0) {
+      speak(`${panel.title}: place ${at + 1} of ${ids.length}, ${slot} column`)
+    }
   }
 }
 
 export const moveBy = (panel: Panel, by: -1 | 1): void => move(panel, () => shift(panels, panel.id, by))
 
 export const moveAcross = (panel: Panel, slot: Slot): void => {
-  if (slot !== 'centre') move(panel, () => place(panels, panel.id, slot, null))
+  if (slot !== 'centre') {
+    move(panel, () => place(panels, panel.id, slot, null))
+  }
 }
 
 export function PanelMenu({ panel, slot }: { panel: Panel; slot: Slot }) {

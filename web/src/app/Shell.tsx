@@ -30,7 +30,9 @@ export function Shell() {
   const section = nothing ? 'centre' : chosen
 
   useEffect(() => {
-    if (key !== null && path === '/') navigate(`/c/${encodeURIComponent(key)}`, true)
+    if (key !== null && path === '/') {
+      navigate(`/c/${encodeURIComponent(key)}`, true)
+    }
   }, [key, path])
 
   // Whoever goes somewhere wants to see it, on a narrow screen too.

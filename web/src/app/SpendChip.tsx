@@ -8,7 +8,9 @@ const words = { calm: '', near: ', nearly all that may be', over: ': the cap is 
 /** What models cost today; only where one costs anything. */
 export function SpendChip() {
   const spend = useSpend((state) => state.spend)
-  if (!spend || (!spend.priced && spend.today === 0)) return null
+  if (!spend || (!spend.priced && spend.today === 0)) {
+    return null
+  }
   const level = levelOf(spend)
   const said = `${usd(spend.today)} of ${usd(spend.dailyCap)}`
   return (

@@ -37,10 +37,16 @@ export default function Toasts() {
   useEffect(() => {
     const troubles = new Map() as Troubles
     return useEvents.subscribe(({ fresh }, before) => {
-      if (fresh === before.fresh || fresh.length === 0) return
+      if (fresh === before.fresh || fresh.length === 0) {
+        return
+      }
       const { shown, over } = alertsOf(fresh, troubles, nameOf, Date.now())
-      for (const id of over) toast.dismiss(id)
-      for (const alert of shown) show(alert, () => troubles.delete(alert.id))
+      for (const id of over) {
+        toast.dismiss(id)
+      }
+      for (const alert of shown) {
+        show(alert, () => troubles.delete(alert.id))
+      }
     })
   }, [])
   useEffect(tellActs, [])

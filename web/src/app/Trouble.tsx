@@ -9,7 +9,9 @@ export function Trouble({ text }: { text: string }) {
   // biome-ignore lint/correctness/useExhaustiveDependencies: another text may fit
   useEffect(() => {
     const element = words.current
-    if (!element || open) return
+    if (!element || open) {
+      return
+    }
     return onResize(element, () => setLong(element.scrollHeight > element.clientHeight + 1))
   }, [text, open])
   return (

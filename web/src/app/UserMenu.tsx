@@ -56,7 +56,9 @@ function Glass() {
 
 function Notifications() {
   const { wanted, denied } = useNotify()
-  if (!canNotify()) return null
+  if (!canNotify()) {
+    return null
+  }
   return (
     <Switch
       label="Browser notifications"

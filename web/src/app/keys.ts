@@ -28,7 +28,9 @@ function nextCluster(by: 1 | -1): void {
   const keys = Object.keys(useClusters.getState().all).sort()
   const at = keys.indexOf(clusterOnScreen() ?? '')
   const next = keys[(at + by + keys.length) % keys.length]
-  if (next !== undefined) navigate(toPath('c', next))
+  if (next !== undefined) {
+    navigate(toPath('c', next))
+  }
 }
 
 const toPages = pages
@@ -38,9 +40,14 @@ const toPages = pages
     title: page.title,
     group: 'Go to',
     run: () => {
-      if (!mayAs(useSession.getState().role, page.role)) return
-      if (page.scope === 'app') navigate(placeOf(page))
-      else go(placeOf(page))
+      if (!mayAs(useSession.getState().role, page.role)) {
+        return
+      }
+      if (page.scope === 'app') {
+        navigate(placeOf(page))
+      } else {
+        go(placeOf(page))
+      }
     },
   }))
 
@@ -52,7 +59,9 @@ const toPanels = panels
       title: panel.title,
       group: 'Go to',
       run: () => {
-        if (mayAs(useSession.getState().role, panel.role)) reveal(panel.id)
+        if (mayAs(useSession.getState().role, panel.role)) {
+          reveal(panel.id)
+        }
       },
     }),
   )
@@ -105,22 +114,29 @@ const isCovered = () => document.querySelector('dialog[open]') !== null
 const isAwaited = () => useOverlay.getState().open === 'palette' && !isCovered()
 
 function ahead(event: KeyboardEvent): void {
-  if (typeAhead(event.key)) event.preventDefault()
-  else if (event.key === 'Escape') lay(null)
+  if (typeAhead(event.key)) {
+    event.preventDefault()
+  } else if (event.key === 'Escape') {
+    lay(null)
+  }
 }
 
 function single(event: KeyboardEvent): Shortcut | undefined {
   const before = opener && event.timeStamp - opener.at < CHORD ? opener.key : null
   opener = null
   const found = byKeys.get(before === null ? event.key : `${before} ${event.key}`)
-  if (found || before !== null || !openers.has(event.key)) return found
+  if (found || before !== null || !openers.has(event.key)) {
+    return found
+  }
   opener = { key: event.key, at: event.timeStamp }
   return undefined
 }
 
 /** Runs what the pressed key stands for; none of it while somebody types or a dialog is open, save Ctrl-K. */
 export function press(event: KeyboardEvent): void {
-  if (event.defaultPrevented || event.isComposing) return
+  if (event.defaultPrevented || event.isComposing) {
+    return
+  }
   const withCtrl = (event.ctrlKey || event.metaKey) && !event.altKey && !event.shiftKey
   if (withCtrl && event.key.toLowerCase() === 'k') {
     event.preventDefault()
@@ -128,15 +144,24 @@ export function press(event: KeyboardEvent): void {
     return
   }
   const other = event.ctrlKey || event.metaKey || event.altKey
-  if (other && !event.getModifierState('AltGraph')) return
-  if (isAwaited()) ahead(event)
-  else alone(event)
+  if (other && !event.getModifierState('AltGraph')) {
+    return
+  }
+  if (isAwaited()) {
+    ahead(event)
+  } else {
+    alone(event)
+  }
 }
 
 function alone(event: KeyboardEvent): void {
-  if (!useLayout.getState().keys || isTyping(event.target) || isCovered()) return
+  if (!useLayout.getState().keys || isTyping(event.target) || isCovered()) {
+    return
+  }
   const found = single(event)
-  if (!found?.run) return
+  if (!found?.run) {
+    return
+  }
   event.preventDefault()
   found.run()
 }

@@ -22,7 +22,9 @@ export interface Found {
 export function findPage(path: string): Found | null {
   for (const page of pages) {
     const params = match(page.scope === 'app' ? page.path : `/c/:cluster${page.path}`, path)
-    if (params) return { page, cluster: page.scope === 'app' ? '' : (params.cluster ?? ''), params }
+    if (params) {
+      return { page, cluster: page.scope === 'app' ? '' : (params.cluster ?? ''), params }
+    }
   }
   return null
 }

@@ -30,7 +30,9 @@ const severityOf = ({ outcome, caution }: Act) => severities[outcome] ?? (cautio
 
 const face = (act: Act) => {
   const severity = severityOf(act)
-  if (severity) return <Mark {...look(severity)} label={severity} />
+  if (severity) {
+    return <Mark {...look(severity)} label={severity} />
+  }
   return act.outcome === 'completed' ? (
     <Mark shape="disc" tone="good" label="done" />
   ) : (
@@ -40,8 +42,12 @@ const face = (act: Act) => {
 
 const buttonOf = (started: Act): Action | undefined => {
   const { outcome, auditId, undo } = started
-  if (undo) return { label: 'Undo', onClick: () => void act(undo) }
-  if (outcome !== 'running' || auditId === null) return undefined
+  if (undo) {
+    return { label: 'Undo', onClick: () => void act(undo) }
+  }
+  if (outcome !== 'running' || auditId === null) {
+    return undefined
+  }
   return {
     label: 'Cancel',
     onClick: (event) => {
@@ -114,10 +120,14 @@ function tellWaiting(waiting: readonly ApprovalView[], told: Set<string>): void 
   const asked = question?.kind === 'approval' ? question.approval.id : null
   const ids = new Set(waiting.map(({ id }) => id))
   for (const id of told) {
-    if (!ids.has(id) && told.delete(id)) toast.dismiss(`approval ${id}`)
+    if (!ids.has(id) && told.delete(id)) {
+      toast.dismiss(`approval ${id}`)
+    }
   }
   for (const approval of waiting) {
-    if (!told.has(approval.id) && approval.id !== asked) showWaiting(approval)
+    if (!told.has(approval.id) && approval.id !== asked) {
+      showWaiting(approval)
+    }
     told.add(approval.id)
   }
 }
@@ -126,9 +136,15 @@ function tellWaiting(waiting: readonly ApprovalView[], told: Set<string>): void 
 export function tellActs(): () => void {
   const told = new Set<string>()
   const acts = useActs.subscribe(({ all, question }, before) => {
-    for (const [id, act] of all) if (before.all.get(id) !== act) show(act)
+    for (const [id, act] of all) {
+      if (before.all.get(id) !== act) {
+        show(act)
+      }
+    }
     // What is being decided needs no message beside it.
-    if (question?.kind === 'approval') toast.dismiss(`approval ${question.approval.id}`)
+    if (question?.kind === 'approval') {
+      toast.dismiss(`approval ${question.approval.id}`)
+    }
   })
   const gate = useGate.subscribe(({ waiting }) => tellWaiting(waiting ?? [], told))
   return () => {

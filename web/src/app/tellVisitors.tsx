@@ -46,21 +46,29 @@ function show(id: string, text: string, { camera, known, thumbnail }: Visitor): 
 export function tellVisitors(): () => void {
   const told = new Map<string, Visitor>()
   const tell = ({ type, at, correlation, summary, data }: Happened) => {
-    if (correlation === null || Date.now() - Date.parse(at) > FRESH) return
+    if (correlation === null || Date.now() - Date.parse(at) > FRESH) {
+      return
+    }
     const id = `visitor ${correlation}`
     if (type === 'camera.person') {
       const visitor = data as Visitor
-      if (told.size >= KEPT) told.clear()
+      if (told.size >= KEPT) {
+        told.clear()
+      }
       told.set(id, visitor)
       show(id, summary, visitor)
     }
     const before = told.get(id)
-    if (type !== 'camera.face' || !before || before.known) return
+    if (type !== 'camera.face' || !before || before.known) {
+      return
+    }
     const known = { ...before, known: true }
     told.set(id, known)
     show(id, `It is ${(data as { readonly name: string }).name}, at the camera ${before.title}.`, known)
   }
   return useEvents.subscribe(({ fresh }, before) => {
-    if (fresh !== before.fresh) fresh.forEach(tell)
+    if (fresh !== before.fresh) {
+      fresh.forEach(tell)
+    }
   })
 }

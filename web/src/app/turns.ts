@@ -9,7 +9,9 @@ function next(): void {
   painted(() => {
     waiting[0]?.()
     waiting.shift()
-    if (waiting.length > 0) next()
+    if (waiting.length > 0) {
+      next()
+    }
   })
 }
 
@@ -20,17 +22,23 @@ function next(): void {
 export function useTurn(panel: string, ready: boolean): boolean {
   const [come, setCome] = useState(() => built.has(panel))
   useEffect(() => {
-    if (come || !ready) return
+    if (come || !ready) {
+      return
+    }
     const build = () => {
       built.add(panel)
       startTransition(() => setCome(true))
     }
     waiting.push(build)
-    if (waiting.length === 1) next()
+    if (waiting.length === 1) {
+      next()
+    }
     return () => {
       const at = waiting.indexOf(build)
       // The first one's place is what keeps the others coming.
-      if (at > 0) waiting.splice(at, 1)
+      if (at > 0) {
+        waiting.splice(at, 1)
+      }
     }
   }, [come, ready, panel])
   return come

@@ -12,7 +12,9 @@ export const useWhole = create<{ readonly there: boolean }>(() => ({ there: fals
 let asked = false
 
 export async function fetchParts(path: string): Promise<void> {
-  if (asked) return
+  if (asked) {
+    return
+  }
   asked = true
   const page = findPage(path)?.page
   const views = [...panels, ...(page ? [page] : [])].map((part) => part.view.preload())

@@ -72,7 +72,9 @@ async function read(auditId: string, before: CallAnswer): Promise<CallAnswer> {
   try {
     return await run(auditId)
   } catch (problem) {
-    if (!(problem instanceof Problem) || problem.status !== 404) return before
+    if (!(problem instanceof Problem) || problem.status !== 404) {
+      return before
+    }
     const why = 'The server knows no such run any more; the tasks and the audit tell.'
     return { ...before, outcome: 'unknown', progress: null, why }
   }
@@ -100,7 +102,9 @@ async function follow(act: Act, answer: CallAnswer): Promise<void> {
   let now = answer
   for (let pause = FIRST_PAUSE; ; pause = Math.min(2 * pause, PAUSE)) {
     const { outcome, auditId, why, progress, result } = now
-    if (epoch() !== asker) return
+    if (epoch() !== asker) {
+      return
+    }
     const { words, caution, steps } = reportOf(result)
     setAct({
       ...act,
@@ -111,8 +115,12 @@ async function follow(act: Act, answer: CallAnswer): Promise<void> {
       steps,
       undo: undoOf(act, now.snapshot),
     })
-    if (outcome === 'waiting' && now.approval) waits(act, now.approval)
-    if (outcome !== 'running' || auditId === null) break
+    if (outcome === 'waiting' && now.approval) {
+      waits(act, now.approval)
+    }
+    if (outcome !== 'running' || auditId === null) {
+      break
+    }
     await wait(pause, never)
     now = await read(auditId, now)
   }
@@ -122,9 +130,11 @@ async function follow(act: Act, answer: CallAnswer): Promise<void> {
 /** It needs more than this person's word: the keyword, or a second person. */
 function waits(act: Act, approval: ApprovalView): void {
   void readGate()
-  if (!approval.twoPersons) askAbout(approval)
-  else
+  if (!approval.twoPersons) {
+    askAbout(approval)
+  } else {
     setAct({ ...act, outcome: 'waiting', auditId: approval.auditId, why: 'A second person must approve it.' })
+  }
 }
 
 /** Does what a person asks for: at once where that is harmless, else after they have read what it will do. */
@@ -133,7 +143,9 @@ export async function act(wish: Wish): Promise<void> {
   const started = begin(wish)
   try {
     const planned = await plan(wish)
-    if (epoch() !== asker) return
+    if (epoch() !== asker) {
+      return
+    }
     if (planned.verdict.startsWith('NEEDS') && planned.plan) {
       ask({ kind: 'wish', wish, plan: planned.plan, seen: planned.seen })
       return
@@ -144,7 +156,9 @@ export async function act(wish: Wish): Promise<void> {
     }
   } catch (problem) {
     // Nothing was sent that does anything.
-    if (epoch() === asker) setAct({ ...started, outcome: 'refused', why: told(problem) })
+    if (epoch() === asker) {
+      setAct({ ...started, outcome: 'refused', why: told(problem) })
+    }
     return
   }
   await send(wish, started, false)
@@ -162,7 +176,9 @@ async function send(wish: Wish, started: Act, confirmed: boolean, seen: string |
   try {
     await follow(started, await execute(wish, { confirmed, seen, once: started.id }))
   } catch (problem) {
-    if (epoch() === asker) refused(started, problem)
+    if (epoch() === asker) {
+      refused(started, problem)
+    }
   }
 }
 
@@ -171,9 +187,14 @@ export async function decideOn(approval: ApprovalView, decision: Partial<Decisio
   try {
     const answer = await decide(approval.id, decision)
     const edited = answer?.outcome === 'waiting' ? answer.approval : null
-    if (edited) askAbout(edited)
-    else ask(null)
-    if (!answer || edited) return
+    if (edited) {
+      askAbout(edited)
+    } else {
+      ask(null)
+    }
+    if (!answer || edited) {
+      return
+    }
     const { summary, arguments: given } = approval.plan
     const wish = { title: summary, tool: approval.tool, args: argsOf(given) }
     void follow({ ...begin(wish), auditId: answer.auditId }, answer)
@@ -186,25 +207,35 @@ export async function decideOn(approval: ApprovalView, decision: Partial<Decisio
 export async function resume(): Promise<void> {
   const asker = epoch()
   const { role, wall } = useSession.getState()
-  if (wall || !mayAs(role, 'operator')) return
+  if (wall || !mayAs(role, 'operator')) {
+    return
+  }
   // It is a convenience: what runs is in the audit too.
   const found = await runs().catch(() => [])
-  if (epoch() !== asker) return
+  if (epoch() !== asker) {
+    return
+  }
   const known = new Set([...useActs.getState().all.values()].map(({ auditId }) => auditId))
   for (const { auditId, tool, targets, progress, mine } of found) {
-    if (!mine || known.has(auditId)) continue
+    if (!mine || known.has(auditId)) {
+      continue
+    }
     const running: CallAnswer = { ...unheard, auditId, progress }
     void follow({ ...begin({ title: `${tool}: ${targets}`, tool, args: {} }), auditId }, running)
   }
 }
 
 export async function stop(started: Act): Promise<void> {
-  if (started.auditId === null) return
+  if (started.auditId === null) {
+    return
+  }
   try {
     await cancel(started.auditId)
   } catch (problem) {
     const now = useActs.getState().all.get(started.id)
-    if (now?.outcome === 'running') setAct({ ...now, why: told(problem) })
+    if (now?.outcome === 'running') {
+      setAct({ ...now, why: told(problem) })
+    }
   }
 }
 

@@ -33,7 +33,7 @@ async function checkServer(began: number): Promise<boolean> {
   try {
     const report = await health()
     setCheck({ id: 'server', name: 'Server', state: 'good', words: 'answers', took: Date.now() - began })
-    for (const check of report.checks)
+    for (const check of report.checks) {
       setCheck({
         id: `health ${check.name}`,
         name: capital(check.name),
@@ -41,6 +41,7 @@ async function checkServer(began: number): Promise<boolean> {
         words: check.description ?? check.status,
         took: check.milliseconds,
       })
+    }
     return report.checks.every(({ status }) => status === 'healthy')
   } catch (problem) {
     const words = problem instanceof Error ? problem.message : 'It did not answer'
@@ -56,15 +57,21 @@ async function checkLink(began: number, signal: AbortSignal): Promise<boolean> {
   setCheck({ id: 'link', name, state: 'running', words: 'being made', took: null })
   const late = new AbortController()
   const stop = useLink.subscribe(() => up() && late.abort())
-  if (!up()) await wait(SLOW, either(signal, late.signal))
+  if (!up()) {
+    await wait(SLOW, either(signal, late.signal))
+  }
   late.abort()
   stop()
-  if (signal.aborted) return false
+  if (signal.aborted) {
+    return false
+  }
   const { refusal } = useLink.getState()
   const took = Date.now() - began
-  if (up()) setCheck({ id: 'link', name, state: 'good', words: 'open', took })
-  else
+  if (up()) {
+    setCheck({ id: 'link', name, state: 'good', words: 'open', took })
+  } else {
     setCheck({ id: 'link', name, state: 'bad', words: refusal ?? 'is not up yet; it goes on trying', took })
+  }
   return up()
 }
 
@@ -73,12 +80,16 @@ function tellClusters(began: number): void {
     const { name, observedAt, blindSince, trouble } = cluster.header
     const id = `cluster ${cluster.key}`
     const took = Date.now() - began
-    if (useBoot.getState().checks.some((check) => check.id === id && check.state === 'good')) continue
-    if (blindSince !== null)
+    if (useBoot.getState().checks.some((check) => check.id === id && check.state === 'good')) {
+      continue
+    }
+    if (blindSince !== null) {
       setCheck({ id, name, state: 'bad', words: trouble ?? 'Proxmox does not answer', took })
-    else if (observedAt === null)
+    } else if (observedAt === null) {
       setCheck({ id, name, state: 'running', words: 'being read for the first time', took: null })
-    else setCheck({ id, name, state: 'good', words: seenWords(cluster), took })
+    } else {
+      setCheck({ id, name, state: 'good', words: seenWords(cluster), took })
+    }
   }
 }
 
@@ -90,8 +101,14 @@ export async function boot(signal: AbortSignal): Promise<void> {
   const stop = useClusters.subscribe(() => tellClusters(began))
   signal.addEventListener('abort', stop)
   const results = await Promise.all([checkServer(began), checkLink(began, signal)])
-  if (signal.aborted || !results.every(Boolean)) return
-  if (useBoot.getState().checks.some(({ state }) => state === 'bad')) return
+  if (signal.aborted || !results.every(Boolean)) {
+    return
+  }
+  if (useBoot.getState().checks.some(({ state }) => state === 'bad')) {
+    return
+  }
   await wait(PAUSE, signal)
-  if (!signal.aborted) endBoot()
+  if (!signal.aborted) {
+    endBoot()
+  }
 }

@@ -20,7 +20,9 @@ export function useCameras(): Asked<CamerasView> {
   const minute = useClock(({ now }) => Math.floor(now / 60_000))
   const last = useRef(minute)
   useEffect(() => {
-    if (last.current === minute) return
+    if (last.current === minute) {
+      return
+    }
     last.current = minute
     reload()
   }, [minute, reload])
@@ -35,7 +37,9 @@ export function usePicture(path: string): string | null {
     let gone = false
     picture(path).then(
       (blob) => {
-        if (gone) return
+        if (gone) {
+          return
+        }
         own = URL.createObjectURL(blob)
         setUrl(own)
       },
@@ -44,7 +48,9 @@ export function usePicture(path: string): string | null {
     )
     return () => {
       gone = true
-      if (own !== null) URL.revokeObjectURL(own)
+      if (own !== null) {
+        URL.revokeObjectURL(own)
+      }
     }
   }, [path])
   return url

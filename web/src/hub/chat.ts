@@ -19,13 +19,19 @@ export async function followChats(
   signal: AbortSignal,
   ready: (refused: boolean) => Promise<boolean>,
 ): Promise<void> {
-  if (!(await until(useChats, ({ wanted }) => wanted, signal))) return
+  if (!(await until(useChats, ({ wanted }) => wanted, signal))) {
+    return
+  }
   const mine = connect<ChatHub, ChatClient>('/hubs/chat')
   mine.on('Told', (event) => {
-    if (!signal.aborted) told(event)
+    if (!signal.aborted) {
+      told(event)
+    }
   })
   mine.on('Changed', (change) => {
-    if (!signal.aborted) changed(change)
+    if (!signal.aborted) {
+      changed(change)
+    }
   })
   mine.on('Failed', () => {})
   hub = mine
@@ -35,18 +41,26 @@ export async function followChats(
       useChats.setState(({ listed }) => ({ linked: true, listed: listed + 1 }))
       // The others are read when they are looked at again.
       const { open } = useChats.getState()
-      if (open !== null) void read(open)
-      for (const { runId, cursor } of Object.values(useChats.getState().live)) attach(runId, cursor)
+      if (open !== null) {
+        void read(open)
+      }
+      for (const { runId, cursor } of Object.values(useChats.getState().live)) {
+        attach(runId, cursor)
+      }
     },
     lost: () => useChats.setState({ linked: false }),
   })
-  if (hub === mine) hub = null
+  if (hub === mine) {
+    hub = null
+  }
 }
 
 /** What is said while the connection is still being made waits for it. */
 async function linked(): Promise<Hub<ChatHub, ChatClient>> {
   await until(useChats, (chats) => chats.linked, AbortSignal.timeout(PATIENCE))
-  if (hub === null || !useChats.getState().linked) throw new Error(AWAY)
+  if (hub === null || !useChats.getState().linked) {
+    throw new Error(AWAY)
+  }
   return hub
 }
 
@@ -54,16 +68,24 @@ const attach = (runId: string, cursor: number): void =>
   void hub?.call('Attach', runId, cursor).catch(() => {})
 
 function follow(runId: string, session: string): void {
-  if (useChats.getState().live[session]?.runId === runId) return
+  if (useChats.getState().live[session]?.runId === runId) {
+    return
+  }
   setLive(session, begun(runId, session))
   attach(runId, 0)
 }
 
 function changed({ kind, sessionId, runId }: ChatChange): void {
   const { talks } = useChats.getState()
-  if (kind === 'started' && runId !== null && talks[sessionId]) follow(runId, sessionId)
-  if ((kind === 'added' || kind === 'ended') && talks[sessionId]) void read(sessionId)
-  if (kind !== 'added') useChats.setState(({ listed }) => ({ listed: listed + 1 }))
+  if (kind === 'started' && runId !== null && talks[sessionId]) {
+    follow(runId, sessionId)
+  }
+  if ((kind === 'added' || kind === 'ended') && talks[sessionId]) {
+    void read(sessionId)
+  }
+  if (kind !== 'added') {
+    useChats.setState(({ listed }) => ({ listed: listed + 1 }))
+  }
 }
 
 /** Reads a conversation anew; the answer that is being given in it is followed. */
@@ -75,15 +97,22 @@ export async function read(id: string): Promise<void> {
   const counts = () => epoch() === asker && reads.get(id) === mine
   try {
     const { lines, runId } = await conversation(id)
-    if (!counts()) return
+    if (!counts()) {
+      return
+    }
     const live = useChats.getState().live[id]
     setTalk(id, { lines, refusal: null })
     // What is over is among the lines by now.
-    if (live && live.runId !== runId) setLive(id, null)
-    if (runId !== null) follow(runId, id)
+    if (live && live.runId !== runId) {
+      setLive(id, null)
+    }
+    if (runId !== null) {
+      follow(runId, id)
+    }
   } catch (problem) {
-    if (counts())
+    if (counts()) {
       setTalk(id, { lines: useChats.getState().talks[id]?.lines ?? null, refusal: refusalOf(problem) })
+    }
   }
 }
 
@@ -92,11 +121,15 @@ export async function send(request: ChatRequest): Promise<string> {
   const { sessionId, runId, refusal } = await (await linked()).call('Send', request)
   if (sessionId === null || runId === null) {
     // What was to be replaced may be the last no more.
-    if (request.from !== null && request.sessionId !== null) void read(request.sessionId)
+    if (request.from !== null && request.sessionId !== null) {
+      void read(request.sessionId)
+    }
     throw new Error(refusal ?? AWAY)
   }
   follow(runId, sessionId)
-  if (!useChats.getState().talks[sessionId]) setTalk(sessionId, { lines: null, refusal: null })
+  if (!useChats.getState().talks[sessionId]) {
+    setTalk(sessionId, { lines: null, refusal: null })
+  }
   void read(sessionId)
   return sessionId
 }

@@ -22,14 +22,18 @@ export async function followCluster(
   let asked = false
 
   const accept = (cluster: Cluster) => {
-    if (signal.aborted) return
+    if (signal.aborted) {
+      return
+    }
     known.set(cluster.key, cluster.header.instance)
     setCluster(cluster)
     received(cluster.key)
     record(cluster)
   }
   const resync = () => {
-    if (asked) return
+    if (asked) {
+      return
+    }
     asked = true
     hub.call('Resync').catch(() => {
       asked = false
@@ -37,12 +41,17 @@ export async function followCluster(
   }
 
   hub.on('Clusters', (entries) => {
-    if (signal.aborted) return
+    if (signal.aborted) {
+      return
+    }
     const before = useEntries.getState().list ?? []
     useEntries.setState({ list: entries })
     keepClusters(new Set(entries.map(({ key }) => key)))
-    for (const { key, origin } of before)
-      if (!entries.some((entry) => entry.key === key && entry.origin === origin)) dropCluster(key)
+    for (const { key, origin } of before) {
+      if (!entries.some((entry) => entry.key === key && entry.origin === origin)) {
+        dropCluster(key)
+      }
+    }
   })
   hub.on('Guests', (key, sequence, guests) => {
     const before = early.get(key)
@@ -53,31 +62,49 @@ export async function followCluster(
   })
   hub.on('Snapshot', (view, sequence) => {
     asked = false
-    if (signal.aborted) return
+    if (signal.aborted) {
+      return
+    }
     const told = early.get(view.key)
     early.delete(view.key)
     const guests = told?.sequence === sequence ? [...told.guests, ...view.guests] : view.guests
     const cluster = fromView({ ...view, guests }, sequence)
     // Removed and added again while nobody here was told.
     const before = known.get(cluster.key)
-    if (before !== undefined && before !== cluster.header.instance) dropCluster(cluster.key)
+    if (before !== undefined && before !== cluster.header.instance) {
+      dropCluster(cluster.key)
+    }
     accept(cluster)
   })
   hub.on('Delta', (key, sequence, delta) => {
     const old = useClusters.getState().all[key]
-    if (old && sequence <= old.sequence) return
-    if (old && sequence === old.sequence + 1) accept(applyDelta(old, delta, sequence))
-    else resync()
+    if (old && sequence <= old.sequence) {
+      return
+    }
+    if (old && sequence === old.sequence + 1) {
+      accept(applyDelta(old, delta, sequence))
+    } else {
+      resync()
+    }
   })
   hub.on('Heartbeat', (key, sequence, _serverTime, blindSince) => {
     const old = useClusters.getState().all[key]
-    if (!old) return resync()
+    if (!old) {
+      return resync()
+    }
     // A delta may be under way behind its heartbeat: only a second one ahead of us means a loss.
-    if (sequence > old.sequence && behind.get(key) === old.sequence) resync()
-    if (sequence > old.sequence) behind.set(key, old.sequence)
-    else behind.delete(key)
+    if (sequence > old.sequence && behind.get(key) === old.sequence) {
+      resync()
+    }
+    if (sequence > old.sequence) {
+      behind.set(key, old.sequence)
+    } else {
+      behind.delete(key)
+    }
     received(key)
-    if (old.header.blindSince !== blindSince) setCluster({ ...old, header: { ...old.header, blindSince } })
+    if (old.header.blindSince !== blindSince) {
+      setCluster({ ...old, header: { ...old.header, blindSince } })
+    }
   })
   hub.on('TaskProgress', (key, upid, percent, line) => setProgress(key, upid, { percent, line }))
   hub.on('Failed', (_code, message) => {

@@ -38,7 +38,9 @@ export function connect<Server, Client>(url: string, protocol?: IHubProtocol): H
 
   async function attempt(watch: Watch, refused: boolean): Promise<'up' | 'down' | 'refused' | 'over'> {
     try {
-      if (!(await watch.prepare(refused))) return 'over'
+      if (!(await watch.prepare(refused))) {
+        return 'over'
+      }
       await connection.start()
       return 'up'
     } catch (problem) {
@@ -59,12 +61,16 @@ export function connect<Server, Client>(url: string, protocol?: IHubProtocol): H
         closed = resolve
       })
       const result = await attempt(watch, refused)
-      if (result === 'over' || signal.aborted) break
+      if (result === 'over' || signal.aborted) {
+        break
+      }
       if (result === 'up') {
         failures = 0
         watch.connected()
         await ended
-        if (signal.aborted) break
+        if (signal.aborted) {
+          break
+        }
       }
       refused = result === 'refused'
       failures++
@@ -78,7 +84,9 @@ export function connect<Server, Client>(url: string, protocol?: IHubProtocol): H
     on: (method, handler) =>
       connection.on(method, (...args: unknown[]) =>
         inTurn(() => {
-          if (!over) handler(...(args as Parameters<typeof handler>))
+          if (!over) {
+            handler(...(args as Parameters<typeof handler>))
+          }
         }),
       ),
     call: (method, ...args) => connection.invoke(method, ...args) as never,

@@ -58,7 +58,9 @@ it('a burst is taken at once for the first and together for the others', () => {
   vi.useFakeTimers()
   const takings: number[][] = []
   const unsubscribe = useEvents.subscribe(({ fresh }) => takings.push(fresh.map(({ id }) => id)))
-  for (const id of [11, 12, 13, 14]) say('Happened', event(id))
+  for (const id of [11, 12, 13, 14]) {
+    say('Happened', event(id))
+  }
   vi.advanceTimersByTime(1_000)
   say('Happened', event(15))
   unsubscribe()
@@ -68,7 +70,9 @@ it('a burst is taken at once for the first and together for the others', () => {
 
 it('a page that nobody sees takes each at once, for its timers are late', () => {
   const hidden = vi.spyOn(document, 'hidden', 'get').mockReturnValue(true)
-  for (const id of [11, 12]) say('Happened', event(id))
+  for (const id of [11, 12]) {
+    say('Happened', event(id))
+  }
   hidden.mockRestore()
   expect(ids()).toEqual([12, 11])
 })

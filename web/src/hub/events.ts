@@ -27,13 +27,18 @@ export async function followEvents(
   const hub = connect<EventsHub, EventsClient>('/hubs/events')
   let catching = false
   const catchUp = async () => {
-    if (catching) return
+    if (catching) {
+      return
+    }
     catching = true
     try {
       for (let id = useEvents.getState().lastId; id !== null && !signal.aborted; ) {
         const { events, more } = await hub.call('Since', id)
-        if (events.length > 0) happened(events)
-        else if (more) await wait(PAUSE, signal)
+        if (events.length > 0) {
+          happened(events)
+        } else if (more) {
+          await wait(PAUSE, signal)
+        }
         id = more ? useEvents.getState().lastId : null
       }
     } finally {
@@ -50,7 +55,9 @@ export async function followEvents(
     const events = burst
     burst = []
     resting = events.length > 0 && !signal.aborted
-    if (!resting) return
+    if (!resting) {
+      return
+    }
     setTimeout(take, BURST)
     let last = useEvents.getState().lastId
     const whole = events.every(({ id }) => {
@@ -59,12 +66,16 @@ export async function followEvents(
       return follows
     })
     happened(events, whole)
-    if (!whole) caughtUp()
+    if (!whole) {
+      caughtUp()
+    }
   }
   hub.on('Happened', (event) => {
     burst.push(event)
     // A page that nobody sees draws nothing, and its timers are late.
-    if (!resting || document.hidden) take()
+    if (!resting || document.hidden) {
+      take()
+    }
   })
   hub.on('Failed', (_code, message) => useLink.setState({ refusal: message }))
   await hub.keep(signal, { prepare: ready, connected: caughtUp, lost: () => {} })
@@ -90,20 +101,26 @@ export async function loadEvents(
 ): Promise<void> {
   const key = feedKey(cluster, severity, more)
   const old = useEvents.getState().feeds[key]
-  if (old?.status === 'loading' || (older && !old?.next)) return
+  if (old?.status === 'loading' || (older && !old?.next)) {
+    return
+  }
   const before = older ? (old?.next ?? null) : null
   const asker = epoch()
   setFeed(key, (feed) => ({ ...feed, status: 'loading', problem: null }))
   try {
     const page = await fetchEvents(more.everywhere ? null : cluster, severity, before, asked(more))
-    if (epoch() !== asker) return
+    if (epoch() !== asker) {
+      return
+    }
     setFeed(key, (feed) => {
       const items = join(feed.items, page.items)
       return { ...feed, items, next: items.length < KEPT ? page.next : null, status: 'idle' }
     })
     useEvents.setState(({ lastId }) => ({ lastId: lastId ?? page.newest }))
   } catch (problem) {
-    if (epoch() !== asker) return
+    if (epoch() !== asker) {
+      return
+    }
     const words = problem instanceof Error ? problem.message : 'The events could not be read'
     setFeed(key, (feed) => ({ ...feed, status: 'failed', problem: words }))
   }

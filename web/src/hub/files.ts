@@ -25,8 +25,12 @@ async function hand(id: string, file: File): Promise<void> {
   let seen = Date.now()
   while (epoch() === asker && Date.now() - seen < PATIENCE) {
     await wait(PAUSE, never)
-    if (isAsked(id)) seen = Date.now()
-    if (!(await isWanted(id).catch(() => false))) continue
+    if (isAsked(id)) {
+      seen = Date.now()
+    }
+    if (!(await isWanted(id).catch(() => false))) {
+      continue
+    }
     await give(id, file).catch(() => {})
     return
   }
@@ -70,9 +74,13 @@ export function useSaving(): Saving {
       const told = (share: number) => setState((old) => (share - old.share < 0.01 ? old : { ...old, share }))
       try {
         saveFile(name, await contentOf(spot, told, own.signal))
-        if (!own.signal.aborted) setState(IDLE)
+        if (!own.signal.aborted) {
+          setState(IDLE)
+        }
       } catch (problem) {
-        if (!own.signal.aborted) setState({ ...IDLE, refusal: refusalOf(problem) })
+        if (!own.signal.aborted) {
+          setState({ ...IDLE, refusal: refusalOf(problem) })
+        }
       }
     },
     cancel: () => {

@@ -16,7 +16,9 @@ let wanted = false
 /** Reads who waits, the kill switch and who broke the glass; asked for while it does so, it reads once more after it. */
 export async function readGate(): Promise<void> {
   wanted = true
-  if (reading) return
+  if (reading) {
+    return
+  }
   reading = true
   try {
     while (wanted) {
@@ -39,9 +41,13 @@ async function readOnce(): Promise<void> {
       // Asked of the accounts as well: those who wait must be seen also when these cannot be read.
       breakGlasses().catch(() => useGate.getState().glasses),
     ])
-    if (epoch() === asker) useGate.setState({ kill, waiting, glasses, trouble: null })
+    if (epoch() === asker) {
+      useGate.setState({ kill, waiting, glasses, trouble: null })
+    }
   } catch (problem) {
-    if (epoch() === asker) useGate.setState({ trouble: refusalOf(problem).words })
+    if (epoch() === asker) {
+      useGate.setState({ trouble: refusalOf(problem).words })
+    }
   }
 }
 
@@ -50,10 +56,14 @@ const concerns = (type: string) => /^(approval|run|safety)\./.test(type)
 /** Keeps what the gate says up to date: by the events that tell of it, and anew with each connection. */
 export async function followGate(signal: AbortSignal): Promise<void> {
   const events = useEvents.subscribe(({ fresh }, before) => {
-    if (fresh !== before.fresh && fresh.some(({ type }) => concerns(type))) void readGate()
+    if (fresh !== before.fresh && fresh.some(({ type }) => concerns(type))) {
+      void readGate()
+    }
   })
   const link = useLink.subscribe(({ status }, before) => {
-    if (status === 'connected' && before.status !== 'connected') void readGate()
+    if (status === 'connected' && before.status !== 'connected') {
+      void readGate()
+    }
   })
   signal.addEventListener('abort', () => {
     events()
@@ -64,6 +74,8 @@ export async function followGate(signal: AbortSignal): Promise<void> {
     await wait(AGAIN, signal)
     const { trouble, glasses } = useGate.getState()
     // A session that ends takes its broken glass with it, and no event tells of that.
-    if (!signal.aborted && (trouble !== null || glasses.length > 0)) await readGate()
+    if (!signal.aborted && (trouble !== null || glasses.length > 0)) {
+      await readGate()
+    }
   }
 }

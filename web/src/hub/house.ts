@@ -18,7 +18,9 @@ export function useHouse(): Asked<HomeView> {
   const turn = useClock(({ now }) => Math.floor(now / AGAIN))
   const seen = useRef(turn)
   useEffect(() => {
-    if (seen.current === turn || document.hidden) return
+    if (seen.current === turn || document.hidden) {
+      return
+    }
     seen.current = turn
     reload()
   }, [turn, reload])

@@ -32,7 +32,9 @@ function begin(signedIn: SignedIn): void {
   open?.abort()
   open = new AbortController()
   const { signal } = open
-  if (isOther(signedIn)) forget()
+  if (isOther(signedIn)) {
+    forget()
+  }
   keepDraftsOf(user)
   useLink.setState({ refusal: null })
   useSession.setState({
@@ -54,10 +56,14 @@ async function goLive(signal: AbortSignal): Promise<void> {
   for (let attempt = 1; !signal.aborted; attempt++) {
     try {
       const { follow } = await import('./follow.ts')
-      if (!signal.aborted) follow(signal, ready)
+      if (!signal.aborted) {
+        follow(signal, ready)
+      }
       return
     } catch {
-      if (signal.aborted) return
+      if (signal.aborted) {
+        return
+      }
       useLink.setState(({ lostAt }) => ({ status: 'reconnecting', attempt, lostAt: lostAt ?? Date.now() }))
       await wait(TRY_AGAIN, signal)
     }
@@ -70,7 +76,9 @@ function end(expired: boolean): void {
   forget()
   useLink.setState({ refusal: null })
   // Nobody can sign in at a display: what it shows instead is at its own address.
-  if (useSession.getState().wall) navigate('/wall', true)
+  if (useSession.getState().wall) {
+    navigate('/wall', true)
+  }
   useSession.setState({
     status: 'signedOut',
     user: null,
@@ -89,24 +97,38 @@ async function taken(signingIn: SignedIn | Promise<SignedIn>): Promise<void> {
 
 /** The cookie may have become somebody else's in another tab: then this screen is theirs, from the start. */
 function renewed(signedIn: SignedIn): void {
-  if (open && isOther(signedIn)) begin(signedIn)
+  if (open && isOther(signedIn)) {
+    begin(signedIn)
+  }
 }
 
 /** True when there is a session to connect with; a refused refresh brings the sign-in. */
 async function ready(refused: boolean): Promise<boolean> {
-  if (!refused && secondsLeft() > REFRESH_AHEAD / 2) return true
-  if (await refresh()) return true
-  if (open) end(true)
+  if (!refused && secondsLeft() > REFRESH_AHEAD / 2) {
+    return true
+  }
+  if (await refresh()) {
+    return true
+  }
+  if (open) {
+    end(true)
+  }
   return false
 }
 
 async function renew(signal: AbortSignal): Promise<void> {
   while (!signal.aborted) {
     await wait(Math.max(secondsLeft() - REFRESH_AHEAD, 5) * 1_000, signal)
-    if (signal.aborted) return
+    if (signal.aborted) {
+      return
+    }
     try {
-      if (await refresh()) continue
-      if (!signal.aborted) end(true)
+      if (await refresh()) {
+        continue
+      }
+      if (!signal.aborted) {
+        end(true)
+      }
     } catch {
       // Unreachable: the hubs say so, and the next round tries again.
     }
@@ -135,13 +157,21 @@ export async function resume(): Promise<void> {
   while (!signal.aborted) {
     try {
       const signedIn = await refresh()
-      if (signal.aborted) return
-      if (signedIn) begin(signedIn)
+      if (signal.aborted) {
+        return
+      }
+      if (signedIn) {
+        begin(signedIn)
+      }
       // With a cookie there was one.
-      else end(whyEnded() !== null)
+      else {
+        end(whyEnded() !== null)
+      }
       return
     } catch (problem) {
-      if (signal.aborted) return
+      if (signal.aborted) {
+        return
+      }
       unreachable(problem)
       await wait(TRY_AGAIN, signal)
     }
@@ -158,10 +188,14 @@ async function enter(token: string): Promise<void> {
   while (!signal.aborted) {
     try {
       const signedIn = await enterWall(token)
-      if (!signal.aborted) await taken(signedIn)
+      if (!signal.aborted) {
+        await taken(signedIn)
+      }
       return
     } catch (problem) {
-      if (signal.aborted) return
+      if (signal.aborted) {
+        return
+      }
       if (isTurnedAway(problem)) {
         useWall.setState({ refusal: problem.message })
         return resume()
@@ -179,14 +213,22 @@ export function start(): Promise<void> {
   onRenewed(renewed)
   followTabs((word) => {
     const { status } = useSession.getState()
-    if (word === 'signed out') return open ? end(false) : undefined
-    if (status === 'signedOut') void resume()
+    if (word === 'signed out') {
+      return open ? end(false) : undefined
+    }
+    if (status === 'signedOut') {
+      void resume()
+    }
     // Whose it is now is told to `renewed`; while the server is away the next round asks again.
-    if (status === 'signedIn') refresh().catch(() => {})
+    if (status === 'signedIn') {
+      refresh().catch(() => {})
+    }
   })
   unlisten()
   unlisten = useWall.subscribe(({ token }, before) => {
-    if (token !== null && token !== before.token) void enter(token)
+    if (token !== null && token !== before.token) {
+      void enter(token)
+    }
   })
   const { token } = useWall.getState()
   return token === null ? resume() : enter(token)

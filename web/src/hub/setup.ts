@@ -7,7 +7,9 @@ const FRONT_DOOR = '/'
 async function lead(due: 'needsAdmin' | 'offered', from: (path: string) => boolean): Promise<void> {
   try {
     const state = await setupState()
-    if (state[due] && from(useLocation.getState().path)) navigate('/setup', true)
+    if (state[due] && from(useLocation.getState().path)) {
+      navigate('/setup', true)
+    }
   } catch {
     // The screen and the sign-in say for themselves what is wrong.
   }

@@ -50,12 +50,16 @@ export function followTerminals(signal: AbortSignal, ready: (refused: boolean) =
   }
   session = { signal, ready }
   signal.addEventListener('abort', () => {
-    for (const line of lines.values()) line.ends.abort()
+    for (const line of lines.values()) {
+      line.ends.abort()
+    }
     lines.clear()
     screens.clear()
     forgetTerminals(null)
   })
-  for (const [key, screen] of screens) startTerminal(key, screen)
+  for (const [key, screen] of screens) {
+    startTerminal(key, screen)
+  }
 }
 
 export function closeTerminal(key: string): void {
@@ -63,16 +67,23 @@ export function closeTerminal(key: string): void {
   lines.delete(key)
   screens.delete(key)
   removeTerminal(key)
-  if (!line) return
+  if (!line) {
+    return
+  }
   const gone = () => line.ends.abort()
-  if (line.hub) line.hub.call('Stop').then(gone, gone)
-  else gone()
+  if (line.hub) {
+    line.hub.call('Stop').then(gone, gone)
+  } else {
+    gone()
+  }
 }
 
 /** Connects a terminal with what draws it. */
 export function startTerminal(key: string, screen: Screen): void {
   screens.set(key, screen)
-  if (lines.has(key) || !session || session.signal.aborted) return
+  if (lines.has(key) || !session || session.signal.aborted) {
+    return
+  }
   const line: Line = {
     screen,
     ends: new AbortController(),
@@ -91,7 +102,9 @@ export function startTerminal(key: string, screen: Screen): void {
 /** The same terminal anew, after it ended or was not opened; or the one that another page has taken, back to here. */
 export function againTerminal(key: string, session: string | null = null): void {
   const line = lines.get(key)
-  if (!line) return
+  if (!line) {
+    return
+  }
   line.ends.abort()
   lines.delete(key)
   line.screen.reset()
@@ -108,17 +121,25 @@ export async function unlockTerminal(key: string, password: string): Promise<voi
 export function typeInto(key: string, text: string | Uint8Array): void {
   const line = lines.get(key)
   // What is typed while nobody listens would come when nobody expects it.
-  if (!line || useTerminals.getState().all.find((each) => each.key === key)?.state !== 'open') return
+  if (!line || useTerminals.getState().all.find((each) => each.key === key)?.state !== 'open') {
+    return
+  }
   // xterm answers here, too, what programs ask it: a shell would take late answers for keys.
-  if (line.drawn < line.past) return
+  if (line.drawn < line.past) {
+    return
+  }
   const bytes = typeof text === 'string' ? encoder.encode(text) : text
-  for (let at = 0; at < bytes.length; at += PIECE) line.typed.push(bytes.subarray(at, at + PIECE))
+  for (let at = 0; at < bytes.length; at += PIECE) {
+    line.typed.push(bytes.subarray(at, at + PIECE))
+  }
   sendTyped(line)
 }
 
 export function resizeTerminal(key: string): void {
   const line = lines.get(key)
-  if (!line) return
+  if (!line) {
+    return
+  }
   const { columns, rows } = line.screen
   setTerminal(key, { size: [columns, rows] })
   tell(line, (hub) => hub.call('Resize', columns, rows))
@@ -127,7 +148,9 @@ export function resizeTerminal(key: string): void {
 function sendTyped(line: Line): void {
   while (line.typed.length > 0 && line.untaken < MOST_UNTAKEN) {
     const bytes = line.typed.shift()
-    if (!bytes) return
+    if (!bytes) {
+      return
+    }
     line.untaken += bytes.length
     tell(line, (hub) => hub.call('Input', bytes))
   }
@@ -135,7 +158,9 @@ function sendTyped(line: Line): void {
 
 /** What does not arrive is of a connection that is gone, which is told elsewhere. */
 function tell(line: Line, call: (hub: Hub<TerminalHub, TerminalClient>) => Promise<unknown>): void {
-  if (line.hub) call(line.hub).catch(() => {})
+  if (line.hub) {
+    call(line.hub).catch(() => {})
+  }
 }
 
 async function follow(key: string, line: Line, ready: (refused: boolean) => Promise<boolean>): Promise<void> {
@@ -161,7 +186,9 @@ async function follow(key: string, line: Line, ready: (refused: boolean) => Prom
     over('EXITED', code === null ? 'A signal ended it.' : `Ended with exit code ${code}.`),
   )
   hub.on('Failed', (code, message) => {
-    if (code !== 'TYPED_TOO_FAST' && code !== 'BAD_SIZE') over(code, message)
+    if (code !== 'TYPED_TOO_FAST' && code !== 'BAD_SIZE') {
+      over(code, message)
+    }
   })
   setTerminal(key, { state: 'opening' })
   await hub.keep(line.ends.signal, {
@@ -177,22 +204,31 @@ async function follow(key: string, line: Line, ready: (refused: boolean) => Prom
         target,
       } = useTerminals.getState().all.find((each) => each.key === key) ?? {}
       const { columns, rows } = line.screen
-      if (id) tell(line, () => hub.call('Attach', id, line.received))
-      else if (cluster && target) tell(line, () => hub.call('Start', cluster, target, columns, rows))
+      if (id) {
+        tell(line, () => hub.call('Attach', id, line.received))
+      } else if (cluster && target) {
+        tell(line, () => hub.call('Start', cluster, target, columns, rows))
+      }
     },
     lost: () => {
       line.hub = null
-      if (!line.ends.signal.aborted) setTerminal(key, { state: 'away' })
+      if (!line.ends.signal.aborted) {
+        setTerminal(key, { state: 'away' })
+      }
     },
   })
 }
 
 function output(line: Line, bytes: Uint8Array, cursor: number): void {
-  if (cursor - bytes.length !== line.received) line.screen.reset()
+  if (cursor - bytes.length !== line.received) {
+    line.screen.reset()
+  }
   line.received = cursor
   line.screen.write(bytes, () => {
     line.drawn = cursor
-    if (cursor - line.told < TOLD_EVERY) return
+    if (cursor - line.told < TOLD_EVERY) {
+      return
+    }
     line.told = cursor
     tell(line, (hub) => hub.call('Drawn', cursor))
   })

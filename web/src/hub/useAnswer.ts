@@ -34,10 +34,14 @@ async function ask(key: string, load: () => Promise<unknown>): Promise<void> {
   setAnswer(key, (old) => ({ value: old?.value ?? null, refusal: old?.refusal ?? null, busy: true, askedAt }))
   try {
     const value = await load()
-    if (isStale()) return
+    if (isStale()) {
+      return
+    }
     setAnswer(key, () => ({ value, refusal: null, busy: false, askedAt }))
   } catch (problem) {
-    if (isStale()) return
+    if (isStale()) {
+      return
+    }
     const refusal = refusalOf(problem)
     setAnswer(key, (old) => ({ value: old?.value ?? null, refusal, busy: false, askedAt }))
   }
@@ -52,17 +56,25 @@ export function useAnswer<T>(key: string | null, load: () => Promise<T>): Asked<
   // What was forgotten while it is looked at is asked for anew.
   const forgotten = answer === undefined
   useEffect(() => {
-    if (key === null) return
+    if (key === null) {
+      return
+    }
     const known = forgotten ? undefined : useAnswers.getState().all[key]
-    if (known?.busy || (known && !known.refusal && Date.now() - known.askedAt < FRESH)) return
+    if (known?.busy || (known && !known.refusal && Date.now() - known.askedAt < FRESH)) {
+      return
+    }
     void ask(key, () => latest.current())
   }, [key, forgotten])
   const reload = useCallback(() => {
-    if (key !== null) void ask(key, () => latest.current())
+    if (key !== null) {
+      void ask(key, () => latest.current())
+    }
   }, [key])
   const spent = answer?.refusal?.code === 'OBSERVER_BUDGET' && !answer.busy
   useEffect(() => {
-    if (!spent) return
+    if (!spent) {
+      return
+    }
     const again = setTimeout(reload, AGAIN)
     return () => clearTimeout(again)
   }, [spent, reload])

@@ -13,8 +13,12 @@ export function useNodeHours(
 ): readonly string[] {
   const names = nodes && nodes.size <= MOST_NODES ? [...nodes.keys()].sort().join('\n') : ''
   useEffect(() => {
-    if (cluster === null) return
-    for (const name of names.split('\n').filter(Boolean)) void loadMetrics(cluster, `node/${name}`, 'hour')
+    if (cluster === null) {
+      return
+    }
+    for (const name of names.split('\n').filter(Boolean)) {
+      void loadMetrics(cluster, `node/${name}`, 'hour')
+    }
   }, [cluster, names])
   return names === '' ? none : names.split('\n')
 }

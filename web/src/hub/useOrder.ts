@@ -20,7 +20,9 @@ export function useOrder(): Order {
   return {
     ...state,
     run: async (work) => {
-      if (running.current) return false
+      if (running.current) {
+        return false
+      }
       running.current = true
       setState({ busy: true, refusal: null })
       try {

@@ -11,7 +11,9 @@ export function useRun(auditId: string): Asked<CallAnswer> {
   const { value, refusal, busy, reload } = asked
   const goesOn = !busy && value?.outcome === 'running' && refusal?.status !== 404
   useEffect(() => {
-    if (!goesOn) return
+    if (!goesOn) {
+      return
+    }
     const again = setTimeout(reload, PAUSE)
     return () => clearTimeout(again)
   }, [goesOn, reload])

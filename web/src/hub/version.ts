@@ -13,10 +13,14 @@ const entry = (): string | null =>
 /** Asks the server whether it hands out another page than this one; while it cannot say, it does not. */
 export async function checkVersion(): Promise<boolean> {
   const mine = entry()
-  if (mine === null) return false
+  if (mine === null) {
+    return false
+  }
   try {
     const now = await page()
-    if (now.includes(`"${mine}"`) || !now.includes('id="root"')) return false
+    if (now.includes(`"${mine}"`) || !now.includes('id="root"')) {
+      return false
+    }
   } catch {
     return false
   }
@@ -27,7 +31,9 @@ export async function checkVersion(): Promise<boolean> {
 /** For a page that nobody stands before: takes up the server's version, each build trying it once. */
 export function moveOn(): void {
   const mine = entry() ?? ''
-  if (sessionStorage.getItem(LEFT) === mine) return
+  if (sessionStorage.getItem(LEFT) === mine) {
+    return
+  }
   sessionStorage.setItem(LEFT, mine)
   location.reload()
 }
@@ -39,7 +45,11 @@ export function followVersion(): void {
   })
   // A server that was away may have come back as another.
   useLink.subscribe(({ status }, before) => {
-    if (status === 'connected' && before.status === 'reconnecting') void checkVersion()
+    if (status === 'connected' && before.status === 'reconnecting') {
+      void checkVersion()
+    }
   })
-  if (import.meta.env.PROD) installWorker(newer, navigate)
+  if (import.meta.env.PROD) {
+    installWorker(newer, navigate)
+  }
 }

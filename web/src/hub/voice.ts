@@ -46,7 +46,9 @@ export function followVoice(signal: AbortSignal, ready: Session['ready']): void 
   followWake(signal, attend)
   const choices = useVoiceChoices.subscribe(({ volume, voice, speed }, before) => {
     player?.volume(volume)
-    if (voice !== before.voice || speed !== before.speed) wish()
+    if (voice !== before.voice || speed !== before.speed) {
+      wish()
+    }
   })
   // Not while somebody speaks: what a page plays has a part in what its microphone hears.
   const expecting = useVoice.subscribe(({ state, reading }) => {
@@ -65,17 +67,23 @@ export function followVoice(signal: AbortSignal, ready: Session['ready']): void 
 
 function readAlerts(mine: boolean): void {
   reader = mine
-  if (mine) line()
+  if (mine) {
+    line()
+  }
   wish()
 }
 
 /** Listens until it is released, and interrupts what is being spoken. */
 export async function listen(): Promise<void> {
-  if (held !== null || session === null) return
+  if (held !== null || session === null) {
+    return
+  }
   const mine = new AbortController()
   held = mine
   attending?.abort()
-  if (!reader) claimAlerts(readAlerts)
+  if (!reader) {
+    claimAlerts(readAlerts)
+  }
   fallSilent()
   resetVoice({ state: 'listening' })
   try {
@@ -103,10 +111,14 @@ async function attend(signal: AbortSignal): Promise<void> {
     try {
       const hub = await linked(signal)
       await hear(hub, 'wake', either(signal, mine.signal))
-      if (!mine.signal.aborted) await hub.call('End')
+      if (!mine.signal.aborted) {
+        await hub.call('End')
+      }
     } catch (problem) {
       // It is tried again when the server is back, and by people when their browser refuses.
-      if (!useVoice.getState().linked) continue
+      if (!useVoice.getState().linked) {
+        continue
+      }
       useVoiceChoices.setState({ wake: false })
       resetVoice({ failure: refusalOf(problem).words })
     } finally {
@@ -145,7 +157,9 @@ async function hear(hub: Hub<VoiceHub, VoiceClient>, mode: VoiceMode, ends: Abor
   await hub.call('Start', mode, speechFormat())
   let count = 0
   const close = await openMicrophone((samples) => {
-    if (ends.aborted) return
+    if (ends.aborted) {
+      return
+    }
     const loudest = samples.reduce((most, sample) => Math.max(most, Math.abs(sample)), 0)
     useVoice.setState({ level: loudest / 32_768 })
     // A line that is lost is told below.
@@ -155,17 +169,23 @@ async function hear(hub: Hub<VoiceHub, VoiceClient>, mode: VoiceMode, ends: Abor
   const lost = await until(useVoice, (voice) => !voice.linked, ends)
   close()
   useVoice.setState({ open: null, level: 0 })
-  if (lost) throw new Error(CUT)
+  if (lost) {
+    throw new Error(CUT)
+  }
 }
 
 async function linked(signal: AbortSignal): Promise<Hub<VoiceHub, VoiceClient>> {
   const hub = line()
-  if (hub === null || !(await until(useVoice, (voice) => voice.linked, signal))) throw new Error(AWAY)
+  if (hub === null || !(await until(useVoice, (voice) => voice.linked, signal))) {
+    throw new Error(AWAY)
+  }
   return hub
 }
 
 function line(): Hub<VoiceHub, VoiceClient> | null {
-  if (session === null || session.line !== null) return session?.line ?? null
+  if (session === null || session.line !== null) {
+    return session?.line ?? null
+  }
   const hub = connect<VoiceHub, VoiceClient>('/hubs/voice', new MessagePackHubProtocol())
   session.line = hub
   hub.on('State', (state) => {
@@ -173,8 +193,11 @@ function line(): Hub<VoiceHub, VoiceClient> | null {
       fallSilent()
       useVoice.setState({ failure: null, heard: '', words: null })
     }
-    if (state === 'transcribing') asked = performance.now()
-    else if (state === 'idle' || state === 'listening') asked = null
+    if (state === 'transcribing') {
+      asked = performance.now()
+    } else if (state === 'idle' || state === 'listening') {
+      asked = null
+    }
     useVoice.setState({ state })
   })
   hub.on('Partial', (heard) => useVoice.setState({ heard }))
@@ -182,13 +205,18 @@ function line(): Hub<VoiceHub, VoiceClient> | null {
   hub.on('Answering', (id) => useVoice.setState({ session: id }))
   hub.on('Speech', (of, _sentence, _packet, bytes) => sound(of, bytes))
   hub.on('SpeechEnd', (of) => {
-    if (player !== null) player.end()
-    else if (of !== hushed) fallSilent()
+    if (player !== null) {
+      player.end()
+    } else if (of !== hushed) {
+      fallSilent()
+    }
     void showWords()
   })
   hub.on('Failed', (code, failure) => {
     // An open microphone would be refused again and again.
-    if (code === 'VOICE_UNABLE') useVoiceChoices.setState({ wake: false })
+    if (code === 'VOICE_UNABLE') {
+      useVoiceChoices.setState({ wake: false })
+    }
     useVoice.setState({ failure, reading: null })
   })
   void hub.keep(session.signal, {
@@ -207,20 +235,26 @@ function line(): Hub<VoiceHub, VoiceClient> | null {
 function wish(): void {
   const { voice, speed } = useVoiceChoices.getState()
   // Said again with each new connection; what is refused comes as `Failed`.
-  if (useVoice.getState().linked)
+  if (useVoice.getState().linked) {
     session?.line?.call('Wish', speechFormat(), reader, voice, speed).catch(() => {})
+  }
 }
 
 function sound(of: string, bytes: Uint8Array): void {
-  if (of === hushed) return
-  if (of !== run)
+  if (of === hushed) {
+    return
+  }
+  if (of !== run) {
     useVoice.setState(
       asked === null ? { heard: '', took: null } : { took: performance.now() - asked + AHEAD * 1_000 },
     )
+  }
   asked = null
   run = of
   player ??= takePlayer(useVoiceChoices.getState().volume, fallSilent)
-  if (!useVoice.getState().sounds) useVoice.setState({ sounds: true })
+  if (!useVoice.getState().sounds) {
+    useVoice.setState({ sounds: true })
+  }
   player.play(bytes)
 }
 

@@ -18,13 +18,17 @@ export async function followAlerts(signal: AbortSignal, tell: Tell): Promise<voi
     over = either(signal, off.signal)
     void until(useVoiceChoices, ({ alerts }) => !alerts, signal).then(() => off.abort())
     await audible(over)
-    while (!over.aborted) await own({ signal: over }, tell)
+    while (!over.aborted) {
+      await own({ signal: over }, tell)
+    }
   }
 }
 
 /** They wait for whoever speaks, so it is the page in which somebody does that has to read them. */
 export function claimAlerts(tell: Tell): void {
-  if (!over.aborted && navigator.locks) void own({ steal: true }, tell)
+  if (!over.aborted && navigator.locks) {
+    void own({ steal: true }, tell)
+  }
 }
 
 /** Reads them aloud until another page does. */
@@ -32,7 +36,9 @@ async function own(how: LockOptions, tell: Tell): Promise<void> {
   const ends = over
   const lost = new AbortController()
   const read = async () => {
-    if (ends.aborted) return
+    if (ends.aborted) {
+      return
+    }
     tell(true)
     await until(useVoiceChoices, () => false, either(ends, lost.signal))
   }

@@ -9,7 +9,9 @@ export function followWake(signal: AbortSignal, attend: (signal: AbortSignal) =>
   const check = () => {
     const wanted = useVoiceChoices.getState().wake && CHAT.test(useLocation.getState().path)
     if (wanted && !signal.aborted) {
-      if (left !== null) return
+      if (left !== null) {
+        return
+      }
       left = new AbortController()
       void attend(left.signal)
     } else {
@@ -19,7 +21,9 @@ export function followWake(signal: AbortSignal, attend: (signal: AbortSignal) =>
   }
   const ends = [useVoiceChoices.subscribe(check), useLocation.subscribe(check)]
   signal.addEventListener('abort', () => {
-    for (const end of ends) end()
+    for (const end of ends) {
+      end()
+    }
     check()
   })
   check()

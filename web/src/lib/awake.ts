@@ -3,10 +3,14 @@ export function keepAwake(): () => void {
   let over = false
   let lock: WakeLockSentinel | null = null
   const ask = async () => {
-    if (over || document.visibilityState !== 'visible' || !('wakeLock' in navigator)) return
+    if (over || document.visibilityState !== 'visible' || !('wakeLock' in navigator)) {
+      return
+    }
     try {
       lock = await navigator.wakeLock.request('screen')
-      if (over) await lock.release()
+      if (over) {
+        await lock.release()
+      }
     } catch {
       // Refused, for want of power or of a safe origin: the display has to be set so itself.
     }

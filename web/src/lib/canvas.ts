@@ -21,7 +21,9 @@ export function sized(
 ): { ctx: CanvasRenderingContext2D; width: number; height: number } | null {
   const { clientWidth: width, clientHeight: height } = canvas
   const ctx = canvas.getContext('2d')
-  if (!ctx || width === 0 || height === 0) return null
+  if (!ctx || width === 0 || height === 0) {
+    return null
+  }
   fitContext(ctx, width, height, density())
   return { ctx, width, height }
 }

@@ -3,8 +3,11 @@ export function either(...signals: AbortSignal[]): AbortSignal {
   const first = new AbortController()
   const fire = () => first.abort()
   for (const signal of signals) {
-    if (signal.aborted) fire()
-    else signal.addEventListener('abort', fire, { signal: first.signal })
+    if (signal.aborted) {
+      fire()
+    } else {
+      signal.addEventListener('abort', fire, { signal: first.signal })
+    }
   }
   return first.signal
 }

@@ -5,7 +5,9 @@ type Maybe = number | null | undefined
 const units = ['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB']
 
 export function bytes(value: Maybe): string {
-  if (value == null) return UNKNOWN
+  if (value == null) {
+    return UNKNOWN
+  }
   let size = value
   let unit = 0
   while (size >= 1024 && unit < units.length - 1) {
@@ -21,7 +23,9 @@ export const rate = (value: Maybe): string => (value == null ? UNKNOWN : `${byte
 export const degrees = (celsius: Maybe): string => (celsius == null ? UNKNOWN : `${celsius} °C`)
 
 export const percent = (fraction: Maybe): string => {
-  if (fraction == null) return UNKNOWN
+  if (fraction == null) {
+    return UNKNOWN
+  }
   const value = fraction * 100
   return `${value > 0 && value < 10 ? value.toFixed(1) : Math.round(value)}%`
 }
@@ -29,8 +33,9 @@ export const percent = (fraction: Maybe): string => {
 /** Millionths of a US dollar; what is less than a cent keeps its first digits. */
 export function usd(micros: number): string {
   const dollars = micros / 1_000_000
-  if (dollars === 0 || dollars >= 0.01)
+  if (dollars === 0 || dollars >= 0.01) {
     return `$${dollars.toLocaleString('en', { minimumFractionDigits: 2, maximumFractionDigits: 2 })}`
+  }
   return dollars < 0.0001 ? '< $0.0001' : `$${dollars.toFixed(4)}`
 }
 
@@ -39,7 +44,9 @@ export const share = (part: Maybe, whole: Maybe): number | null =>
 
 /** The two largest units: "12d 4h", "3h 20m", "42s". */
 export function duration(seconds: Maybe): string {
-  if (seconds == null || seconds < 0) return UNKNOWN
+  if (seconds == null || seconds < 0) {
+    return UNKNOWN
+  }
   const parts: [number, string][] = [
     [Math.floor(seconds / 86_400), 'd'],
     [Math.floor((seconds % 86_400) / 3_600), 'h'],
@@ -47,7 +54,9 @@ export function duration(seconds: Maybe): string {
     [Math.floor(seconds % 60), 's'],
   ]
   const first = parts.findIndex(([count]) => count > 0)
-  if (first < 0) return '0s'
+  if (first < 0) {
+    return '0s'
+  }
   return parts
     .slice(first, first + 2)
     .filter(([count]) => count > 0)
@@ -60,12 +69,16 @@ export const since = (iso: string | null | undefined, now: number): number | nul
 
 /** What is used of what there is; either may be unknown. */
 export function usedOf(used: Maybe, total: Maybe): string {
-  if (total == null) return bytes(used)
+  if (total == null) {
+    return bytes(used)
+  }
   return used == null ? `${bytes(total)}, use unknown` : `${bytes(used)} of ${bytes(total)}`
 }
 
 export function milliseconds(value: number): string {
-  if (value < 0.1) return '< 0.1 ms'
+  if (value < 0.1) {
+    return '< 0.1 ms'
+  }
   return value < 1_000 ? `${value.toFixed(1)} ms` : `${(value / 1_000).toFixed(1)} s`
 }
 

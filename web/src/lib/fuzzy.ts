@@ -11,8 +11,12 @@ function scattered(word: string, text: string): number | null {
   let first = -1
   for (const letter of word) {
     at = text.indexOf(letter, at + 1)
-    if (at < 0) return null
-    if (first < 0) first = at
+    if (at < 0) {
+      return null
+    }
+    if (first < 0) {
+      first = at
+    }
   }
   const spread = at - first + 1
   return spread > word.length * 3 ? null : (LETTERS * word.length) / spread
@@ -20,10 +24,16 @@ function scattered(word: string, text: string): number | null {
 
 function scoreWord(word: string, title: string, about: string): number | null {
   const at = title.indexOf(word)
-  if (at === 0) return PREFIX + (word.length === title.length ? PREFIX : 0)
-  if (at > 0) return isBreak(title, at) ? WORD : INSIDE
+  if (at === 0) {
+    return PREFIX + (word.length === title.length ? PREFIX : 0)
+  }
+  if (at > 0) {
+    return isBreak(title, at) ? WORD : INSIDE
+  }
   const beside = about.indexOf(word)
-  if (beside >= 0) return (isBreak(about, beside) ? WORD : INSIDE) / 2
+  if (beside >= 0) {
+    return (isBreak(about, beside) ? WORD : INSIDE) / 2
+  }
   return word.length < 2 ? null : scattered(word, title)
 }
 
@@ -32,7 +42,9 @@ export function score(words: readonly string[], title: string, about: string): n
   let sum = 0
   for (const word of words) {
     const one = scoreWord(word, title, about)
-    if (one === null) return null
+    if (one === null) {
+      return null
+    }
     sum += one
   }
   // Of two that match alike the shorter is the closer one.
@@ -49,12 +61,16 @@ export function best<T>(
   texts: (item: T) => readonly [title: string, about: string],
 ): readonly T[] {
   const words = wordsOf(query)
-  if (words.length === 0) return all.slice(0, most)
+  if (words.length === 0) {
+    return all.slice(0, most)
+  }
   const found: { readonly item: T; readonly rank: number }[] = []
   for (const item of all) {
     const [title, about] = texts(item)
     const rank = score(words, title, about)
-    if (rank !== null) found.push({ item, rank })
+    if (rank !== null) {
+      found.push({ item, rank })
+    }
   }
   return found
     .sort((a, b) => b.rank - a.rank)

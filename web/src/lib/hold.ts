@@ -13,18 +13,24 @@ export function useHold(milliseconds: number, done: () => void): Held {
   const latest = useRef(done)
   latest.current = done
   const up = () => {
-    if (timer.current !== null) clearTimeout(timer.current)
+    if (timer.current !== null) {
+      clearTimeout(timer.current)
+    }
     timer.current = null
     setHolding(false)
   }
   useEffect(
     () => () => {
-      if (timer.current !== null) clearTimeout(timer.current)
+      if (timer.current !== null) {
+        clearTimeout(timer.current)
+      }
     },
     [],
   )
   const down = () => {
-    if (timer.current !== null) return
+    if (timer.current !== null) {
+      return
+    }
     setHolding(true)
     timer.current = setTimeout(() => {
       up()

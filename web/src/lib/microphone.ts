@@ -1,8 +1,9 @@
 /** Opens the microphone and hands over what it hears, 16-bit samples at 16 kHz; gives what closes it. */
 export async function openMicrophone(hear: (samples: Int16Array<ArrayBuffer>) => void): Promise<() => void> {
   // Browsers have none for pages that others on the network could have changed.
-  if (!navigator.mediaDevices)
+  if (!navigator.mediaDevices) {
     throw new Error('Browsers give the microphone only to pages over HTTPS, or on this machine.')
+  }
   // What takes away noise takes away parts of the words, too, and what evens out their strength lifts the noise
   // between them; the server tells them apart by itself.
   const stream = await navigator.mediaDevices.getUserMedia({
@@ -10,7 +11,9 @@ export async function openMicrophone(hear: (samples: Int16Array<ArrayBuffer>) =>
   })
   const context = new AudioContext({ sampleRate: 16_000 })
   const close = () => {
-    for (const track of stream.getTracks()) track.stop()
+    for (const track of stream.getTracks()) {
+      track.stop()
+    }
     void context.close()
   }
   try {

@@ -25,7 +25,9 @@ function openPlayer(heard: () => void): Player {
   let left = 0
   let whole = false
   const start = (samples: Float32Array<ArrayBuffer>, rate: number) => {
-    if (context.state === 'closed') return
+    if (context.state === 'closed') {
+      return
+    }
     const buffer = context.createBuffer(1, samples.length, rate)
     buffer.copyToChannel(samples, 0)
     const source = context.createBufferSource()
@@ -47,7 +49,7 @@ function openPlayer(heard: () => void): Player {
       gain.gain.value = to
     },
   }
-  if (speechFormat() === 'pcm16')
+  if (speechFormat() === 'pcm16') {
     return {
       ...shared,
       play: (packet) => {
@@ -64,6 +66,7 @@ function openPlayer(heard: () => void): Player {
       },
       stop: close,
     }
+  }
   let time = 0
   const decoder = new AudioDecoder({
     output: (sound) => {
@@ -78,7 +81,9 @@ function openPlayer(heard: () => void): Player {
   return {
     ...shared,
     play: (packet) => {
-      if (decoder.state !== 'configured') return
+      if (decoder.state !== 'configured') {
+        return
+      }
       whole = false
       decoder.decode(new EncodedAudioChunk({ type: 'key', timestamp: time, data: packet.slice() }))
       time += PACKET
@@ -93,7 +98,9 @@ function openPlayer(heard: () => void): Player {
       decoder.flush().then(decoded, () => {})
     },
     stop: () => {
-      if (decoder.state !== 'closed') decoder.close()
+      if (decoder.state !== 'closed') {
+        decoder.close()
+      }
       close()
     },
   }
@@ -103,7 +110,9 @@ let spare: Player | null = null
 
 /** To open a player takes longer than to decode a packet, so one is kept ready while speech is expected. */
 export function expectSpeech(expected: boolean, heard: () => void): void {
-  if (!expected) spare?.stop()
+  if (!expected) {
+    spare?.stop()
+  }
   spare = expected ? (spare ?? openPlayer(heard)) : null
 }
 
@@ -124,11 +133,15 @@ export async function audible(signal: AbortSignal): Promise<void> {
     await new Promise<void>((done) => {
       context.onstatechange = () => context.state === 'running' && done()
       signal.addEventListener('abort', () => done())
-      for (const event of events) addEventListener(event, wake)
+      for (const event of events) {
+        addEventListener(event, wake)
+      }
       wake()
     })
   } finally {
-    for (const event of events) removeEventListener(event, wake)
+    for (const event of events) {
+      removeEventListener(event, wake)
+    }
     void context.close()
   }
 }

@@ -9,9 +9,12 @@ export const canPush = (): boolean => 'PushManager' in globalThis && 'serviceWor
 
 /** Lets the server of that key write to this browser; asks the person's leave, so it has to come from a press. */
 export async function subscribe(key: string): Promise<Record<string, string>> {
-  if (!canPush()) throw new Error('This browser takes messages only from a page that came over HTTPS.')
-  if ((await Notification.requestPermission()) !== 'granted')
+  if (!canPush()) {
+    throw new Error('This browser takes messages only from a page that came over HTTPS.')
+  }
+  if ((await Notification.requestPermission()) !== 'granted') {
     throw new Error('The browser does not allow notifications of this page; its site settings change that.')
+  }
   const worker = await navigator.serviceWorker.ready
   // One made for another key would be refused.
   await (await worker.pushManager.getSubscription())?.unsubscribe()

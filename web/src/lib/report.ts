@@ -37,7 +37,9 @@ const NOTHING: Report = { words: null, caution: false, steps: [] }
 
 /** Steps of one outcome are counted; of those that were not done, it is said which they were. */
 function counted(steps: readonly Step[]): string {
-  if (steps.every(({ outcome }) => outcome === 'done')) return `${count(steps.length, 'guest')}.`
+  if (steps.every(({ outcome }) => outcome === 'done')) {
+    return `${count(steps.length, 'guest')}.`
+  }
   const outcomes = [...new Set(steps.map(({ outcome }) => outcome))]
   const tell = (outcome: string) => {
     const all = steps.filter((each) => each.outcome === outcome)
@@ -49,7 +51,9 @@ function counted(steps: readonly Step[]): string {
 
 /** Reads a result of a tool; what reads gave, or was cut to a text, has nothing to tell here. */
 export function reportOf(result: unknown): Report {
-  if (typeof result !== 'object' || result === null || Array.isArray(result)) return NOTHING
+  if (typeof result !== 'object' || result === null || Array.isArray(result)) {
+    return NOTHING
+  }
   const {
     waitForNextStart = [],
     vmid,

@@ -29,18 +29,27 @@ function typedOf(schema: Schema, typed: unknown): unknown {
     const value = argumentsOf(schema, (typed ?? {}) as Draft)
     return Object.keys(value).length > 0 ? value : undefined
   }
-  if (typeof typed === 'boolean') return typed
+  if (typeof typed === 'boolean') {
+    return typed
+  }
   const text = String(typed ?? '').trim()
-  if (text === '') return undefined
-  if (schema.type === 'array')
+  if (text === '') {
+    return undefined
+  }
+  if (schema.type === 'array') {
     return text
       .split(/[\n,]/)
       .map((each) => typedOf(schema.items ?? {}, each))
       .filter((each) => each !== undefined)
+  }
   const counts = schema.type === 'integer' || schema.type === 'number' || either(schema)
   // What is no number is sent as it was typed: the server says what is legal.
-  if (counts && isWhole(text)) return Number(text)
-  if (schema.type === 'number' && Number.isFinite(Number(text))) return Number(text)
+  if (counts && isWhole(text)) {
+    return Number(text)
+  }
+  if (schema.type === 'number' && Number.isFinite(Number(text))) {
+    return Number(text)
+  }
   return text
 }
 
@@ -56,9 +65,12 @@ export function argumentsOf(schema: Schema, draft: Draft): Record<string, unknow
 export function draftOf(schema: Schema, args: Readonly<Record<string, unknown>>): Draft {
   const fields = Object.entries(schema.properties ?? {}).map(([name, each]) => {
     const value = args[name]
-    if (each.type === 'object')
+    if (each.type === 'object') {
       return [name, draftOf(each, (value ?? {}) as Record<string, unknown>)] as const
-    if (typeof value === 'boolean' || value === undefined || value === null) return [name, value] as const
+    }
+    if (typeof value === 'boolean' || value === undefined || value === null) {
+      return [name, value] as const
+    }
     return [name, Array.isArray(value) ? value.join(', ') : String(value)] as const
   })
   return Object.fromEntries(fields.filter(([, value]) => value !== undefined && value !== null))

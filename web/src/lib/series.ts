@@ -10,11 +10,15 @@ export function withGaps(
   const columns: (number | null)[][] = values.map(() => [])
   const put = (time: number, at: number | null) => {
     filled.push(time)
-    for (const [i, column] of columns.entries()) column.push(at === null ? null : (values[i]?.[at] ?? null))
+    for (const [i, column] of columns.entries()) {
+      column.push(at === null ? null : (values[i]?.[at] ?? null))
+    }
   }
   for (const [i, time] of times.entries()) {
     const before = times[i - 1]
-    if (before !== undefined && step > 0 && time - before > 2.5 * step) put(before + step, null)
+    if (before !== undefined && step > 0 && time - before > 2.5 * step) {
+      put(before + step, null)
+    }
     put(time, i)
   }
   return { times: filled, values: columns }
@@ -24,6 +28,8 @@ export function withGaps(
 export function thinned(length: number, most: number): readonly number[] {
   const stride = Math.max(1, Math.ceil(length / most))
   const places: number[] = []
-  for (let i = length - 1; i >= 0; i -= stride) places.push(i)
+  for (let i = length - 1; i >= 0; i -= stride) {
+    places.push(i)
+  }
   return places.reverse()
 }

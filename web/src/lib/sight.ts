@@ -2,7 +2,9 @@
 export function onSight(element: Element, seen: () => void): () => void {
   const observer = new IntersectionObserver(
     (entries) => {
-      if (!entries.some((entry) => entry.isIntersecting)) return
+      if (!entries.some((entry) => entry.isIntersecting)) {
+        return
+      }
       observer.disconnect()
       seen()
     },

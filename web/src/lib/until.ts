@@ -10,8 +10,12 @@ export function until<T>(
   signal?: AbortSignal,
 ): Promise<boolean> {
   return new Promise((resolve) => {
-    if (signal?.aborted) return resolve(false)
-    if (holds(store.getState())) return resolve(true)
+    if (signal?.aborted) {
+      return resolve(false)
+    }
+    if (holds(store.getState())) {
+      return resolve(true)
+    }
     const over = (held: boolean) => {
       end()
       signal?.removeEventListener('abort', gone)

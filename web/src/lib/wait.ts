@@ -1,7 +1,9 @@
 /** Resolves after the time, or as soon as the signal fires. */
 export function wait(milliseconds: number, signal: AbortSignal): Promise<void> {
   return new Promise((resolve) => {
-    if (signal.aborted) return resolve()
+    if (signal.aborted) {
+      return resolve()
+    }
     const timer = setTimeout(done, milliseconds)
     function done() {
       clearTimeout(timer)

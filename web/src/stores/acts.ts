@@ -46,7 +46,11 @@ const KEPT = 50
 
 export function setAct(act: Act): void {
   const all = new Map(useActs.getState().all).set(act.id, act)
-  for (const id of all.keys()) if (all.size > KEPT) all.delete(id)
+  for (const id of all.keys()) {
+    if (all.size > KEPT) {
+      all.delete(id)
+    }
+  }
   useActs.setState({ all })
 }
 

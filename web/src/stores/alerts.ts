@@ -41,7 +41,9 @@ interface Told {
 
 /** What an event of the monitor is about; null for any other. */
 function toldBy({ type, data }: EventView): Told | null {
-  if (!begins.includes(type) && !finishes.includes(type)) return null
+  if (!begins.includes(type) && !finishes.includes(type)) {
+    return null
+  }
   const { kind = '', cause = null } = (data ?? {}) as Partial<Told>
   return { kind: same[kind] ?? `monitor ${kind}`, cause }
 }
@@ -53,12 +55,19 @@ const KEPT = 20
 const idOf = (type: string, cluster: string | null) => `${type} ${cluster ?? ''}`
 
 function hrefOf({ type, cluster, node, target, correlation }: EventView): string | null {
-  if (cluster === null) return null
-  if (type.startsWith('incident.') && correlation !== null)
+  if (cluster === null) {
+    return null
+  }
+  if (type.startsWith('incident.') && correlation !== null) {
     return path('c', cluster, 'incidents', correlation)
-  if (type.startsWith('alert.')) return path('c', cluster, 'incidents')
+  }
+  if (type.startsWith('alert.')) {
+    return path('c', cluster, 'incidents')
+  }
   const guest = /^guest\/(\d+)$/.exec(target ?? '')?.[1]
-  if (guest) return path('c', cluster, 'guest', guest)
+  if (guest) {
+    return path('c', cluster, 'guest', guest)
+  }
   return node === null ? path('c', cluster, 'feed') : path('c', cluster, 'node', node)
 }
 
@@ -70,8 +79,12 @@ export interface Change {
 
 /** How grave it is for whoever looks; null when it can wait in the feed. An incident cannot, though it be a warning. */
 function gravity(event: EventView, told: Told | null, now: number): Alert['severity'] | null {
-  if (now - Date.parse(event.at) > FRESH || (told && told.cause !== null)) return null
-  if (event.severity === 'critical' || event.severity === 'error') return event.severity
+  if (now - Date.parse(event.at) > FRESH || (told && told.cause !== null)) {
+    return null
+  }
+  if (event.severity === 'critical' || event.severity === 'error') {
+    return event.severity
+  }
   return event.type === 'incident.opened' || event.type === 'incident.escalated' ? 'error' : null
 }
 
@@ -87,12 +100,18 @@ export type Troubles = Map<string, Map<string, Alert>>
 /** Takes away the trouble that this event ends; null when it ends none. */
 function ending(event: EventView, troubles: Troubles): { id: string; left: Alert | null } | null {
   const begun = finishes.includes(event.type) ? toldBy(event)?.kind : ends[event.type]
-  if (begun === undefined) return null
+  if (begun === undefined) {
+    return null
+  }
   const id = idOf(begun, event.cluster)
   const open = troubles.get(id)
-  if (!open?.delete(markOf(begun, event))) return null
+  if (!open?.delete(markOf(begun, event))) {
+    return null
+  }
   const last = [...open.values()].at(-1)
-  if (last) return { id, left: { ...last, count: open.size } }
+  if (last) {
+    return { id, left: { ...last, count: open.size } }
+  }
   troubles.delete(id)
   return { id, left: null }
 }
@@ -108,14 +127,17 @@ export function alertsOf(
   const over = new Set<string>()
   for (const event of events) {
     const ended = ending(event, troubles)
-    if (ended?.left) shown.set(ended.id, ended.left)
-    else if (ended) {
+    if (ended?.left) {
+      shown.set(ended.id, ended.left)
+    } else if (ended) {
       shown.delete(ended.id)
       over.add(ended.id)
     }
     const told = toldBy(event)
     const severity = gravity(event, told, now)
-    if (severity === null) continue
+    if (severity === null) {
+      continue
+    }
     const { summary: text, cluster, node } = event
     const type = told?.kind ?? event.type
     const id = idOf(type, cluster)
@@ -134,6 +156,8 @@ export function alertsOf(
     troubles.set(id, open.set(mark, alert))
     shown.set(id, alert)
   }
-  if (troubles.size > KEPT) troubles.clear()
+  if (troubles.size > KEPT) {
+    troubles.clear()
+  }
   return { shown: [...shown.values()], over: [...over] }
 }

@@ -25,7 +25,9 @@ const KEPT = 60
 export const setAnswer = (key: string, change: (old: Answer | undefined) => Answer): void =>
   useAnswers.setState(({ all }) => {
     const kept = Object.entries({ ...all, [key]: change(all[key]) })
-    if (kept.length > KEPT) kept.sort(([, a], [, b]) => b.askedAt - a.askedAt)
+    if (kept.length > KEPT) {
+      kept.sort(([, a], [, b]) => b.askedAt - a.askedAt)
+    }
     return { all: Object.fromEntries(kept.slice(0, KEPT)) }
   })
 

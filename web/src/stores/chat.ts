@@ -147,7 +147,9 @@ const kinds: Kinds = {
 /** What a run tells, once and in its order: what was told before is passed over. */
 export function told({ runId, cursor, happened }: RunEvent): void {
   const live = Object.values(useChats.getState().live).find((each) => each.runId === runId)
-  if (!live || cursor <= live.cursor) return
+  if (!live || cursor <= live.cursor) {
+    return
+  }
   const apply = kinds[happened.$type] as (live: Live, event: TurnEvent) => Live
   setLive(live.session, { ...apply(live, happened), cursor })
 }

@@ -32,7 +32,9 @@ const useLooked = create<{ readonly at: string | null }>(() => ({ at: clusterInP
 
 useLocation.subscribe(({ path }) => {
   const at = clusterInPath(path)
-  if (at !== null) useLooked.setState({ at })
+  if (at !== null) {
+    useLooked.setState({ at })
+  }
 })
 
 function onScreen(
@@ -41,7 +43,9 @@ function onScreen(
   all: Readonly<Record<string, Cluster>>,
 ): string | null {
   const named = clusterInPath(path)
-  if (named !== null) return named
+  if (named !== null) {
+    return named
+  }
   return looked !== null && looked in all ? looked : (Object.keys(all).sort()[0] ?? null)
 }
 

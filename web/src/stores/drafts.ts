@@ -8,7 +8,11 @@ const keyOf = (user: string | null, name: string) => `${user ?? ''}\n${name}`
 
 /** Leaves nobody else's words. */
 export function keepDraftsOf(user: string | null): void {
-  for (const key of kept.keys()) if (!key.startsWith(keyOf(user, ''))) kept.delete(key)
+  for (const key of kept.keys()) {
+    if (!key.startsWith(keyOf(user, ''))) {
+      kept.delete(key)
+    }
+  }
 }
 
 /** State that outlives the end of a session, until the same person has signed in again. */
@@ -22,7 +26,9 @@ export function useDraft<T>(name: string, blank: T): readonly [T, Dispatch<SetSt
     kept.delete(key)
     return () => {
       const { status, expired } = useSession.getState()
-      if (status === 'signedOut' && expired && user !== null) kept.set(key, latest.current)
+      if (status === 'signedOut' && expired && user !== null) {
+        kept.set(key, latest.current)
+      }
     }
   }, [key, user])
   return [value, setValue]

@@ -22,7 +22,9 @@ const ids = (cluster: string, severity: Severity | null = null) =>
 
 beforeEach(() => {
   useEvents.setState({ feeds: {}, lastId: null })
-  for (const cluster of ['east', 'west']) setFeed(feedKey(cluster, null), (feed) => feed)
+  for (const cluster of ['east', 'west']) {
+    setFeed(feedKey(cluster, null), (feed) => feed)
+  }
   setFeed(feedKey('east', 'warning'), (feed) => feed)
 })
 
@@ -53,7 +55,9 @@ it('a narrowed feed takes what is of its kind, its target and its time', () => {
     { from: '2026-01-31T12:00:01Z' },
     { everywhere: true },
   ] as const
-  for (const more of feeds) setFeed(feedKey('east', null, more), (feed) => feed)
+  for (const more of feeds) {
+    setFeed(feedKey('east', null, more), (feed) => feed)
+  }
   happened([
     { ...event(1, 'east'), target: 'guest/104', node: 'pve1' },
     { ...event(2, 'east'), type: 'node.online', node: 'pve1', at: '2026-01-31T11:59:59Z' },

@@ -62,9 +62,12 @@ const ranks: Readonly<Record<Severity, number>> = { info: 0, warning: 1, error: 
 export function belongs(event: EventView, key: string): boolean {
   const [severity, cluster, narrowed] = key.split(' ', 3)
   const more: Narrowing = narrowed ? JSON.parse(decodeURIComponent(narrowed)) : {}
-  if (!more.everywhere && event.cluster !== null && encodeURIComponent(event.cluster) !== cluster)
+  if (!more.everywhere && event.cluster !== null && encodeURIComponent(event.cluster) !== cluster) {
     return false
-  if (narrowed && !isWithin(event, more)) return false
+  }
+  if (narrowed && !isWithin(event, more)) {
+    return false
+  }
   return severity === 'all' || ranks[event.severity] >= ranks[severity as Severity]
 }
 
@@ -79,7 +82,9 @@ export function happened(events: readonly EventView[], whole = true): void {
     const next: Record<string, Feed> = { ...feeds }
     for (const [key, feed] of Object.entries(feeds)) {
       const mine = events.filter((event) => belongs(event, key))
-      if (mine.length === 0) continue
+      if (mine.length === 0) {
+        continue
+      }
       const items = join(mine, feed.items)
       // Where the oldest made room, the next older page begins at what is left.
       next[key] = { ...feed, items, next: items.length < KEPT ? feed.next : (items.at(-1)?.id ?? null) }
@@ -97,7 +102,9 @@ export function happened(events: readonly EventView[], whole = true): void {
 
 /** Lets go of what was narrowed to a kind, a target or a time once nobody looks at it. */
 export const forgetNarrowed = (key: string): void => {
-  if (key.split(' ').length < 3) return
+  if (key.split(' ').length < 3) {
+    return
+  }
   useEvents.setState(({ feeds }) => {
     const { [key]: _, ...others } = feeds
     return { feeds: others }

@@ -30,18 +30,27 @@ function aboutNode(cluster: string, node: NodeView): Finding[] {
     text: `Node ${node.name} ${text}`,
     href,
   })
-  if (node.missing) return [say('warning', 'is no longer listed by Proxmox')]
-  if (node.status === 'offline') return [say('critical', 'is offline')]
-  if (node.status === 'unknown') return [say('warning', 'does not tell its state')]
+  if (node.missing) {
+    return [say('warning', 'is no longer listed by Proxmox')]
+  }
+  if (node.status === 'offline') {
+    return [say('critical', 'is offline')]
+  }
+  if (node.status === 'unknown') {
+    return [say('warning', 'does not tell its state')]
+  }
   const found: Finding[] = []
   const memory = share(node.memory, node.maxMemory)
   const root = share(node.rootUsed, node.rootTotal)
-  if (memory !== null && memory > MEMORY_TIGHT)
+  if (memory !== null && memory > MEMORY_TIGHT) {
     found.push(say('warning', `has ${percent(memory)} of its memory in use`))
-  if (root !== null && root > NEARLY_FULL)
+  }
+  if (root !== null && root > NEARLY_FULL) {
     found.push(say('warning', `has its root disk ${percent(root)} full`))
-  if (node.cpu !== null && node.cpu > CPU_BUSY)
+  }
+  if (node.cpu !== null && node.cpu > CPU_BUSY) {
     found.push(say('notice', `is busy: ${percent(node.cpu)} of its cores`))
+  }
   return found
 }
 
@@ -53,11 +62,19 @@ function aboutGuest(cluster: string, guest: GuestView): Finding[] {
       href: path('c', cluster, 'guest', guest.vmid),
     },
   ]
-  if (guest.template) return []
-  if (guest.missing) return say('warning', 'is no longer listed by Proxmox')
+  if (guest.template) {
+    return []
+  }
+  if (guest.missing) {
+    return say('warning', 'is no longer listed by Proxmox')
+  }
   const halt = haltOf(guest)
-  if (halt) return say('critical', `stands still: ${halt.why}`)
-  if (guest.haState === 'error') return say('warning', 'is in error for high availability')
+  if (halt) {
+    return say('critical', `stands still: ${halt.why}`)
+  }
+  if (guest.haState === 'error') {
+    return say('warning', 'is in error for high availability')
+  }
   const disk = guest.type === 'container' ? share(guest.disk, guest.maxDisk) : null
   return disk !== null && disk > NEARLY_FULL ? say('notice', `has its disk ${percent(disk)} full`) : []
 }
@@ -71,11 +88,16 @@ function aboutStorage({ key, nodes }: Cluster, storage: StorageView): Finding[] 
     text: `${name} ${text}`,
     href: storagePath(key, storage),
   })
-  if (storage.missing) return [say('warning', 'is no longer listed by Proxmox')]
-  if (storage.status === 'unavailable') return [say('warning', 'is unavailable')]
+  if (storage.missing) {
+    return [say('warning', 'is no longer listed by Proxmox')]
+  }
+  if (storage.status === 'unavailable') {
+    return [say('warning', 'is unavailable')]
+  }
   // That of a node that is gone goes without saying.
-  if (storage.status === 'unknown' && (!storage.node || nodes.get(storage.node)?.status === 'online'))
+  if (storage.status === 'unknown' && (!storage.node || nodes.get(storage.node)?.status === 'online')) {
     return [say('warning', 'does not tell its state')]
+  }
   const used = share(storage.used, storage.total)
   return used !== null && used > NEARLY_FULL ? [say('warning', `is ${percent(used)} full`)] : []
 }
@@ -109,15 +131,18 @@ function aboutTasks({ tasks, header }: Cluster): Finding[] {
 function aboutWhole(cluster: Cluster): Finding[] {
   const { quorate, access } = cluster.header
   const found: Finding[] = []
-  if (quorate === false)
+  if (quorate === false) {
     found.push({ level: 'critical', text: 'The cluster has lost its quorum', href: null })
-  if (access?.canSeeNodes && access.canSeeGuests && access.missing.length > 0)
+  }
+  if (access?.canSeeNodes && access.canSeeGuests && access.missing.length > 0) {
     found.push({ level: 'warning', text: 'The token may not see everything', href: null })
+  }
   const lost = [...cluster.guests.values()].filter(
     (guest) => guest.status === 'unknown' && !guest.missing,
   ).length
-  if (lost > 0)
+  if (lost > 0) {
     found.push({ level: 'warning', text: `The state of ${count(lost, 'guest')} is unknown`, href: null })
+  }
   return found
 }
 
@@ -159,16 +184,19 @@ export function judgeHealth(cluster: Cluster | null, live: Live): Health {
   const found = cluster ? findings(cluster) : []
   const never = live === 'blind' && cluster?.header.observedAt === null
   const blind = never ? 'Proxmox cannot be read, and nothing is known of it yet.' : sightless[live]
-  if (!cluster || blind)
+  if (!cluster || blind) {
     return { level: 'unknown', sentence: blind ?? sightless.connecting ?? '', findings: found }
+  }
   const { access } = cluster.header
-  if (access && !(access.canSeeNodes && access.canSeeGuests))
+  if (access && !(access.canSeeNodes && access.canSeeGuests)) {
     return {
       level: 'unknown',
       sentence: 'The token may not see the cluster, so nothing can be said.',
       findings: found,
     }
-  if (cluster.nodes.size === 0)
+  }
+  if (cluster.nodes.size === 0) {
     return { level: 'unknown', sentence: 'No node is known yet.', findings: found }
+  }
   return { level: found[0]?.level ?? 'good', sentence: summary(cluster, found), findings: found }
 }

@@ -10,11 +10,19 @@ const MISSED_CADENCES = 2.5
 
 /** `silence` is the milliseconds since anything of it arrived. Judged by what arrived here, never by what the server says of itself. */
 export function judge(link: Link['status'], cluster: Cluster | undefined, silence: number): Live {
-  if (link === 'reconnecting') return 'reconnecting'
-  if (link === 'connecting' || !cluster) return 'connecting'
+  if (link === 'reconnecting') {
+    return 'reconnecting'
+  }
+  if (link === 'connecting' || !cluster) {
+    return 'connecting'
+  }
   const { blindSince, observedAt, cadenceSeconds } = cluster.header
-  if (silence > MISSED_CADENCES * Math.max(cadenceSeconds, 10) * 1_000) return 'stale'
-  if (blindSince !== null) return 'blind'
+  if (silence > MISSED_CADENCES * Math.max(cadenceSeconds, 10) * 1_000) {
+    return 'stale'
+  }
+  if (blindSince !== null) {
+    return 'blind'
+  }
   return observedAt === null ? 'waiting' : 'live'
 }
 
@@ -24,11 +32,15 @@ export function useLive(key?: string): Live {
   const cluster = useClusters((state) => state.all[key ?? current ?? ''])
   const at = useReceived((state) => state.at[key ?? current ?? ''] ?? 0)
   const told = useEntries(({ list }) => {
-    if (list === null) return null
+    if (list === null) {
+      return null
+    }
     const shown = key ?? current
     const entry = list.find((each) => each.key === shown)
     // Of a cluster that nobody watches nothing will ever come.
-    if (list.length === 0 || (shown !== null && !entry && !cluster)) return 'idle'
+    if (list.length === 0 || (shown !== null && !entry && !cluster)) {
+      return 'idle'
+    }
     return entry?.paused ? 'paused' : null
   })
   return useClock((state) => {
@@ -42,7 +54,9 @@ export function useLive(key?: string): Live {
 export function liveOf(key: string, now: number): Live {
   const link = useLink.getState().status
   const paused = useEntries.getState().list?.some((entry) => entry.key === key && entry.paused)
-  if (link === 'connected' && paused) return 'paused'
+  if (link === 'connected' && paused) {
+    return 'paused'
+  }
   return judge(link, useClusters.getState().all[key], now - (useReceived.getState().at[key] ?? 0))
 }
 
@@ -55,10 +69,18 @@ export function sight(
   cluster: Cluster | null,
   kind: 'canSeeNodes' | 'canSeeGuests' | 'canSeeStorage',
 ): Sight {
-  if (!cluster) return 'loading'
-  if (cluster.header.access && !cluster.header.access[kind]) return 'hidden'
-  if (cluster.header.observedAt === null) return cluster.header.blindSince === null ? 'waiting' : 'blind'
+  if (!cluster) {
+    return 'loading'
+  }
+  if (cluster.header.access && !cluster.header.access[kind]) {
+    return 'hidden'
+  }
+  if (cluster.header.observedAt === null) {
+    return cluster.header.blindSince === null ? 'waiting' : 'blind'
+  }
   // Without rights Proxmox sends empty lists: until the rights were read, an empty one says nothing.
-  if (!cluster.header.access && cluster[ROWS[kind]].size === 0) return 'waiting'
+  if (!cluster.header.access && cluster[ROWS[kind]].size === 0) {
+    return 'waiting'
+  }
   return 'seen'
 }

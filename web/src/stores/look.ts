@@ -8,7 +8,9 @@ const usePreferred = create<{ readonly light: boolean }>(() => ({ light: light.m
 light.addEventListener('change', () => usePreferred.setState({ light: light.matches }))
 
 const schemeOf = (scheme: Layout['scheme'], prefersLight: boolean): 'dark' | 'light' => {
-  if (scheme === 'auto') return prefersLight ? 'light' : 'dark'
+  if (scheme === 'auto') {
+    return prefersLight ? 'light' : 'dark'
+  }
   return scheme
 }
 

@@ -40,10 +40,16 @@ function merged<K, V>(
   removed: readonly K[] | null,
   key: (row: V) => K,
 ): ReadonlyMap<K, V> {
-  if (!rows?.length && !removed?.length) return old
+  if (!rows?.length && !removed?.length) {
+    return old
+  }
   const next = new Map(old)
-  for (const row of rows ?? []) next.set(key(row), row)
-  for (const id of removed ?? []) next.delete(id)
+  for (const row of rows ?? []) {
+    next.set(key(row), row)
+  }
+  for (const id of removed ?? []) {
+    next.delete(id)
+  }
   return next
 }
 
@@ -54,11 +60,15 @@ const thousandths = (value: number | undefined): number | null =>
   value === undefined || value < 0 ? null : value / 1_000
 
 function withNumbers(old: ReadonlyMap<number, GuestView>, numbers: GuestNumbers | null) {
-  if (!numbers?.vmids.length) return old
+  if (!numbers?.vmids.length) {
+    return old
+  }
   const next = new Map(old)
   for (const [i, vmid] of numbers.vmids.entries()) {
     const guest = next.get(vmid)
-    if (!guest) continue
+    if (!guest) {
+      continue
+    }
     next.set(vmid, {
       ...guest,
       cpu: thousandths(numbers.cpu[i]),

@@ -18,7 +18,9 @@ const KEPT = 50
 export const setHistory = (key: string, change: (old: History | undefined) => History): void =>
   useMetrics.setState(({ all }) => {
     const kept = Object.entries({ ...all, [key]: change(all[key]) })
-    if (kept.length <= KEPT) return { all: Object.fromEntries(kept) }
+    if (kept.length <= KEPT) {
+      return { all: Object.fromEntries(kept) }
+    }
     const oldest = Math.min(...kept.filter(([k]) => k !== key).map(([, history]) => history.askedAt))
     return { all: Object.fromEntries(kept.filter(([k, history]) => k === key || history.askedAt > oldest)) }
   })

@@ -24,7 +24,8 @@ export const levels: readonly { readonly name: string; readonly words: string }[
 /** The page of a target; that of the cluster where it has none. */
 export function hrefOf(cluster: string, target: string): string {
   const [kind = '', name = '', rest] = target.split('/')
-  if (kind === 'storage')
+  if (kind === 'storage') {
     return storagePath(cluster, rest === undefined ? { node: null, name } : { node: name, name: rest })
+  }
   return kind === 'node' || kind === 'guest' ? path('c', cluster, kind, name) : path('c', cluster)
 }

@@ -21,7 +21,9 @@ class Shown {
   onclick = () => {}
   close = () => {}
   constructor(title: string, options: NotificationOptions) {
-    if (browser.refuses) throw new TypeError('Illegal constructor')
+    if (browser.refuses) {
+      throw new TypeError('Illegal constructor')
+    }
     shown(title, options.body, options.tag)
     browser.press = () => this.onclick()
   }

@@ -34,19 +34,27 @@ export async function notify(wanted: boolean): Promise<void> {
 /** The worker's notifications work where pages may make none of their own, such as on Android. */
 async function show(title: string, options: NotificationOptions, href: string | null): Promise<void> {
   const worker = await navigator.serviceWorker?.getRegistration()
-  if (worker?.active) return worker.showNotification(title, { ...options, data: { href } })
+  if (worker?.active) {
+    return worker.showNotification(title, { ...options, data: { href } })
+  }
   const shown = new Notification(title, options)
   shown.onclick = () => {
     globalThis.focus()
-    if (href !== null) navigate(href)
+    if (href !== null) {
+      navigate(href)
+    }
     shown.close()
   }
 }
 
 /** Shows it where the page cannot be seen; one with the same tag takes the place of the one before. */
 export function tellOutside(title: string, body: string, tag: string, href: string | null): void {
-  if (!useNotify.getState().wanted || !canNotify() || Notification.permission !== 'granted') return
-  if (document.visibilityState === 'visible') return
+  if (!useNotify.getState().wanted || !canNotify() || Notification.permission !== 'granted') {
+    return
+  }
+  if (document.visibilityState === 'visible') {
+    return
+  }
   // What the browser refuses still stands in the page.
   show(title, { body, tag, icon: '/icon-192.png' }, href).catch(() => {})
 }

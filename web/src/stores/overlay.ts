@@ -16,8 +16,12 @@ export const lay = (open: Overlay | null): void => useOverlay.setState({ open, t
 /** Keeps what a key writes for an overlay that is still being fetched; false if the key writes nothing. */
 export function typeAhead(key: string): boolean {
   const { typed } = useOverlay.getState()
-  if (key === 'Backspace') useOverlay.setState({ typed: typed.slice(0, -1) })
-  else if ([...key].length === 1) useOverlay.setState({ typed: typed + key })
-  else return false
+  if (key === 'Backspace') {
+    useOverlay.setState({ typed: typed.slice(0, -1) })
+  } else if ([...key].length === 1) {
+    useOverlay.setState({ typed: typed + key })
+  } else {
+    return false
+  }
   return true
 }

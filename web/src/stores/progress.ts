@@ -17,6 +17,8 @@ export function setProgress(cluster: string, upid: string, progress: Progress): 
   next.delete(key)
   next.set(key, progress)
   const oldest = next.keys().next().value
-  if (next.size > KEPT && oldest !== undefined) next.delete(oldest)
+  if (next.size > KEPT && oldest !== undefined) {
+    next.delete(oldest)
+  }
   useProgress.setState({ all: next })
 }

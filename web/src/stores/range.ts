@@ -16,7 +16,9 @@ export const useRange = create<{ readonly range: Range }>(() => ({ range: inAddr
 
 useLocation.subscribe(() => {
   const range = inAddress()
-  if (range !== null) useRange.setState({ range })
+  if (range !== null) {
+    useRange.setState({ range })
+  }
 })
 
 function at(range: Range): string {
@@ -27,6 +29,8 @@ function at(range: Range): string {
 
 /** Puts it into the address, so that it can be passed on, and the way back leads to the one before. */
 export function chooseRange(range: Range): void {
-  if (inAddress() === null) navigate(at(useRange.getState().range), true)
+  if (inAddress() === null) {
+    navigate(at(useRange.getState().range), true)
+  }
   navigate(at(range))
 }

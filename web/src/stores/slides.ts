@@ -91,7 +91,9 @@ export function slidesOf(
   const seeing = live === 'live'
   const { access } = cluster.header
   const measured = (what: string, allowed: boolean | undefined, rows: readonly SlideRow[]) => {
-    if (!seeing) return []
+    if (!seeing) {
+      return []
+    }
     return allowed === false ? [word('hidden', `The token may not see ${what}`)] : top(rows)
   }
   const nodes = [...cluster.nodes.values()].filter((node) => node.status === 'online' && !node.missing)

@@ -15,6 +15,8 @@ export function levelOf({
   dailyCap,
   monthlyCap,
 }: Pick<SpendView, 'today' | 'thisMonth' | 'dailyCap' | 'monthlyCap'>): SpendLevel {
-  if (today >= dailyCap || thisMonth >= monthlyCap) return 'over'
+  if (today >= dailyCap || thisMonth >= monthlyCap) {
+    return 'over'
+  }
   return today >= dailyCap * NEAR || thisMonth >= monthlyCap * NEAR ? 'near' : 'calm'
 }

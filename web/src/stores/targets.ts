@@ -10,19 +10,31 @@ export interface Named {
 const MOST = 20
 
 function* all({ nodes, guests, storages }: Cluster): Generator<Named> {
-  for (const node of nodes.keys()) yield { name: node, target: `node/${node}` }
-  for (const { vmid, name } of guests.values()) yield { name: `${name} (${vmid})`, target: `guest/${vmid}` }
-  for (const id of storages.keys()) yield { name: id, target: `storage/${id}` }
+  for (const node of nodes.keys()) {
+    yield { name: node, target: `node/${node}` }
+  }
+  for (const { vmid, name } of guests.values()) {
+    yield { name: `${name} (${vmid})`, target: `guest/${vmid}` }
+  }
+  for (const id of storages.keys()) {
+    yield { name: id, target: `storage/${id}` }
+  }
 }
 
 /** What a text may be the beginning or a part of. */
 export function likely(cluster: Cluster, text: string): readonly Named[] {
   const wanted = text.trim().toLowerCase()
   const found: Named[] = []
-  if (wanted === '') return found
+  if (wanted === '') {
+    return found
+  }
   for (const each of all(cluster)) {
-    if (each.name.toLowerCase().includes(wanted)) found.push(each)
-    if (found.length === MOST) break
+    if (each.name.toLowerCase().includes(wanted)) {
+      found.push(each)
+    }
+    if (found.length === MOST) {
+      break
+    }
   }
   return found
 }
@@ -30,11 +42,14 @@ export function likely(cluster: Cluster, text: string): readonly Named[] {
 /** What somebody calls by its name, its number or as events do. */
 export function targetCalled(cluster: Cluster, text: string): string | undefined {
   const wanted = text.trim().toLowerCase()
-  if (wanted === '') return undefined
+  if (wanted === '') {
+    return undefined
+  }
   for (const { name, target } of all(cluster)) {
     const [called] = name.toLowerCase().split(' (')
-    if ([name.toLowerCase(), called, target.toLowerCase(), `${target.split('/')[1]}`].includes(wanted))
+    if ([name.toLowerCase(), called, target.toLowerCase(), `${target.split('/')[1]}`].includes(wanted)) {
       return target
+    }
   }
   return undefined
 }

@@ -86,8 +86,11 @@ export function toTerminal(cluster: string, target: string, title: string): void
         each.target === target &&
         (each.state !== 'over' || each.session !== null),
     )
-  if (open) showTerminal(open.key)
-  else openTerminal(cluster, target, title)
+  if (open) {
+    showTerminal(open.key)
+  } else {
+    openTerminal(cluster, target, title)
+  }
 }
 
 export function removeTerminal(key: string): void {

@@ -35,7 +35,9 @@ it('counts the traffic of running guests only', () => {
 })
 
 it('keeps clusters apart and memory bounded', () => {
-  for (let second = 1; second <= 500; second++) record(at(second, 0.1))
+  for (let second = 1; second <= 500; second++) {
+    record(at(second, 0.1))
+  }
   record(at(1, 0.9, 'b'))
   expect(useTrends.getState().all.a?.times).toHaveLength(360)
   expect(useTrends.getState().all.a?.nodes.get('pve1')?.cpu).toHaveLength(60)

@@ -37,7 +37,9 @@ const grow = (old: Trend, cpu: number | null, memory: number | null, kept: numbe
 export function totals(cluster: Cluster): { cpu: number | null; memory: number | null } {
   let [cores, busy, size, used] = [0, 0, 0, 0]
   for (const node of cluster.nodes.values()) {
-    if (node.status !== 'online' || node.missing) continue
+    if (node.status !== 'online' || node.missing) {
+      continue
+    }
     if (node.cpu !== null && node.maxCpu !== null) {
       cores += node.maxCpu
       busy += node.cpu * node.maxCpu
@@ -55,7 +57,9 @@ function traffic(cluster: Cluster, field: 'netIn' | 'netOut'): number | null {
   let sum: number | null = null
   for (const guest of cluster.guests.values()) {
     const value = guest[field]
-    if (value !== null && guest.status === 'running') sum = (sum ?? 0) + value
+    if (value !== null && guest.status === 'running') {
+      sum = (sum ?? 0) + value
+    }
   }
   return sum
 }
@@ -63,7 +67,9 @@ function traffic(cluster: Cluster, field: 'netIn' | 'netOut'): number | null {
 export function record(cluster: Cluster): void {
   const { observedAt } = cluster.header
   const old = useTrends.getState().all[cluster.key]
-  if (observedAt === null || old?.observedAt === observedAt) return
+  if (observedAt === null || old?.observedAt === observedAt) {
+    return
+  }
   const { cpu, memory } = totals(cluster)
   const nodes = new Map<string, Trend>()
   for (const node of cluster.nodes.values()) {

@@ -8,7 +8,9 @@ export function useEnded(then: () => void, counts: (act: Act) => boolean = () =>
   const latest = useRef(then)
   latest.current = then
   useEffect(() => {
-    if (before.current === ended) return
+    if (before.current === ended) {
+      return
+    }
     before.current = ended
     latest.current()
   }, [ended])

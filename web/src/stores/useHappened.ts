@@ -12,12 +12,16 @@ export function useHappened(cluster: string | null, kinds: readonly string[], th
       const mine = fresh.some(
         (event) => event.cluster === cluster && wanted.some((kind) => event.type.startsWith(kind)),
       )
-      if (mine) tell()
+      if (mine) {
+        tell()
+      }
     }
     hear(useEvents.getState().fresh)
     // Told by the store itself: of several that come at once a render would see the last alone.
     return useEvents.subscribe(({ fresh }, before) => {
-      if (fresh !== before.fresh) hear(fresh)
+      if (fresh !== before.fresh) {
+        hear(fresh)
+      }
     })
   }, [cluster])
 }

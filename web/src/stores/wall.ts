@@ -3,7 +3,9 @@ import { create } from 'zustand'
 /** Takes the display's token out of the address before anything else can see it. */
 function take(): string | null {
   const given = location.pathname === '/wall' ? location.hash.slice(1) : ''
-  if (given === '') return null
+  if (given === '') {
+    return null
+  }
   history.replaceState(null, '', '/wall')
   return given
 }
@@ -20,5 +22,7 @@ export const useWall = create<Wall>(() => ({ token: take(), refusal: null }))
 // A link that is pasted where the page is open already loads nothing anew.
 addEventListener('hashchange', () => {
   const token = take()
-  if (token !== null) useWall.setState({ token, refusal: null })
+  if (token !== null) {
+    useWall.setState({ token, refusal: null })
+  }
 })

@@ -1,8 +1,12 @@
 import { percent } from '../lib/format.ts'
 
 const toneOf = (fraction: number | null, warn: number, bad: number) => {
-  if (fraction === null) return 'unknown'
-  if (fraction >= bad) return 'bad'
+  if (fraction === null) {
+    return 'unknown'
+  }
+  if (fraction >= bad) {
+    return 'bad'
+  }
   return fraction >= warn ? 'warn' : 'calm'
 }
 

@@ -7,7 +7,9 @@ import { Unseen } from './Unseen.tsx'
 const state = { broken: false }
 
 function Fragile() {
-  if (state.broken) throw new Error('no such column')
+  if (state.broken) {
+    throw new Error('no such column')
+  }
   return <p>mended</p>
 }
 

@@ -20,10 +20,14 @@ export class Boundary extends Component<Props, { readonly broken: Error | null }
   override render() {
     const { broken } = this.state
     const { name, fallback, children } = this.props
-    if (!broken) return children
-    if (fallback !== undefined) return fallback
+    if (!broken) {
+      return children
+    }
+    if (fallback !== undefined) {
+      return fallback
+    }
     // React keeps the refusal of a lazy part for good, so only a new page can ask for it again.
-    if (isPartMissing(broken))
+    if (isPartMissing(broken)) {
       return (
         <Notice title={`${name} could not be loaded`} tone="warn">
           <p>Jarvis may have been updated, or the connection broke off.</p>
@@ -32,6 +36,7 @@ export class Boundary extends Component<Props, { readonly broken: Error | null }
           </button>
         </Notice>
       )
+    }
     return (
       <Notice title={`${name} broke`} tone="bad">
         <p>{broken.message}</p>

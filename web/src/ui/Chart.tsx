@@ -46,7 +46,9 @@ const largest = (lines: readonly Line[]) =>
 /** The curve begins where knowledge does. */
 function begun(times: readonly number[], lines: readonly Line[]) {
   const first = times.findIndex((_, i) => lines.some((line) => (line.values[i] ?? null) !== null))
-  if (first <= 0) return { times, lines }
+  if (first <= 0) {
+    return { times, lines }
+  }
   return {
     times: times.slice(first),
     lines: lines.map((line) => ({ ...line, values: line.values.slice(first) })),

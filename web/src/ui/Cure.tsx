@@ -3,7 +3,9 @@ import { useState } from 'react'
 /** Lines to paste on a node, with a button that copies them. */
 export function Cure({ lines }: { lines: readonly string[] }) {
   const [copied, setCopied] = useState<'no' | 'yes' | 'refused'>('no')
-  if (lines.length === 0) return null
+  if (lines.length === 0) {
+    return null
+  }
   const copy = async () => {
     try {
       await navigator.clipboard.writeText(lines.join('\n'))

@@ -20,13 +20,17 @@ export function Dialog({ label, className = '', light = false, onClose, children
   // At once: a key that is pressed while it is there and not yet open would be taken for the page's.
   useLayoutEffect(() => {
     const element = box.current
-    if (element && !element.open) covers ? element.show() : element.showModal()
+    if (element && !element.open) {
+      covers ? element.show() : element.showModal()
+    }
   }, [covers])
   useEffect(() => {
     const element = box.current
     return () => {
       element?.close()
-      if (before instanceof HTMLElement && before.isConnected) before.focus()
+      if (before instanceof HTMLElement && before.isConnected) {
+        before.focus()
+      }
     }
   }, [before])
   const dialog = (
@@ -36,26 +40,38 @@ export function Dialog({ label, className = '', light = false, onClose, children
       aria-label={label}
       aria-modal={covers || undefined}
       onKeyDown={(event) => {
-        if (!covers) return
-        if (event.key === 'Escape') onClose()
-        if (event.key === 'Escape' || event.key === 'Tab') event.preventDefault()
+        if (!covers) {
+          return
+        }
+        if (event.key === 'Escape') {
+          onClose()
+        }
+        if (event.key === 'Escape' || event.key === 'Tab') {
+          event.preventDefault()
+        }
       }}
       onMouseDown={(event) => {
         // The focus stays in the field.
-        if (covers && !(event.target instanceof HTMLInputElement)) event.preventDefault()
+        if (covers && !(event.target instanceof HTMLInputElement)) {
+          event.preventDefault()
+        }
       }}
       onCancel={(event) => {
         event.preventDefault()
         onClose()
       }}
       onPointerDown={(event) => {
-        if (event.target === box.current && !covers) onClose()
+        if (event.target === box.current && !covers) {
+          onClose()
+        }
       }}
     >
       {children}
     </dialog>
   )
-  if (!covers) return dialog
+  if (!covers) {
+    return dialog
+  }
   return (
     <div
       className="dialog-cover"

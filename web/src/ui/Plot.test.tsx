@@ -42,7 +42,9 @@ it('arrow keys walk along the curve, and a gap is said to be unknown', () => {
 it('the curve can be read as a table', () => {
   const { container } = render(drawn)
   const details = container.querySelector('details')
-  if (details) details.open = true
+  if (details) {
+    details.open = true
+  }
   fireEvent(details as Element, new Event('toggle'))
   const rows = [...container.querySelectorAll('tbody tr')].map((row) => row.querySelector('td')?.textContent)
   expect(rows).toEqual(['25%', '50%', '—', '75%'])

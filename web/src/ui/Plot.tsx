@@ -58,7 +58,9 @@ export function Plot({ label, format, top, group, look, step, until, ...given }:
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: new values are shown below without drawing anew
   useEffect(() => {
-    if (!host.current) return
+    if (!host.current) {
+      return
+    }
     const made = plot(host.current, { times, lines, format, top, group, onCursor: setAt })
     drawn.current = made
     return () => {
@@ -78,7 +80,9 @@ export function Plot({ label, format, top, group, look, step, until, ...given }:
 
   function move(event: KeyboardEvent) {
     const stride = strides[event.key]
-    if (stride === undefined) return
+    if (stride === undefined) {
+      return
+    }
     event.preventDefault()
     drawn.current?.point(Math.min(times.length - 1, Math.max(0, place + stride)))
   }

@@ -13,26 +13,37 @@ export function Popover({ label, face, className = 'chip', children }: Props) {
   const button = useRef<HTMLButtonElement>(null)
   const id = useId()
   useEffect(() => {
-    if (!open) return
+    if (!open) {
+      return
+    }
     const outside = (event: PointerEvent) => {
-      if (!box.current?.contains(event.target as Node)) setOpen(false)
+      if (!box.current?.contains(event.target as Node)) {
+        setOpen(false)
+      }
     }
     const close = (event: KeyboardEvent) => {
-      if (event.key !== 'Escape') return
+      if (event.key !== 'Escape') {
+        return
+      }
       setOpen(false)
       button.current?.focus()
     }
     // What was chosen leads elsewhere, and from there the way back is to the button; unless it has taken the keys itself.
     const chosen = ({ target }: MouseEvent) => {
-      if (!(target instanceof Element) || !box.current?.contains(target) || !target.closest('[data-away]'))
+      if (!(target instanceof Element) || !box.current?.contains(target) || !target.closest('[data-away]')) {
         return
+      }
       setOpen(false)
       const { activeElement, body } = document
-      if (activeElement === body || box.current.contains(activeElement)) button.current?.focus()
+      if (activeElement === body || box.current.contains(activeElement)) {
+        button.current?.focus()
+      }
     }
     // A sheet whose button the layout has put away would hang in the air.
     const gone = () => {
-      if (!button.current?.getClientRects().length) setOpen(false)
+      if (!button.current?.getClientRects().length) {
+        setOpen(false)
+      }
     }
     window.addEventListener('resize', gone)
     document.addEventListener('pointerdown', outside)

@@ -7,7 +7,9 @@ interface Props {
 
 /** Why what was asked for did not happen, in the server's words. */
 export function Refused({ refusal }: Props) {
-  if (!refusal) return null
+  if (!refusal) {
+    return null
+  }
   return (
     <div className="refused" role="alert">
       <p>

@@ -12,7 +12,9 @@ interface Props {
  * when that is to be fetched anew, or was refused, as one is that is minutes old. */
 export function Still({ src, alt, at }: Props) {
   const [shown, setShown] = useState({ src, at, refused: false })
-  if (shown.at !== at || (shown.refused && shown.src !== src)) setShown({ src, at, refused: false })
+  if (shown.at !== at || (shown.refused && shown.src !== src)) {
+    setShown({ src, at, refused: false })
+  }
   return (
     // Never put off until it is scrolled to: its address would be too old by then.
     <img

@@ -18,20 +18,24 @@ interface Props<T> {
 }
 
 const titleOf = (code: string, what: string) => {
-  if (code === 'PROXMOX_FORBIDDEN') return `Cannot see ${what}`
+  if (code === 'PROXMOX_FORBIDDEN') {
+    return `Cannot see ${what}`
+  }
   return code === 'OBSERVER_BUDGET' ? 'Asked enough for now' : `Could not read ${what}`
 }
 
 /** What was asked of the server: while it is awaited, when it was refused, and when it is there. */
 export function Told<T>({ what, asked, lines = 4, children }: Props<T>) {
   const { value, refusal, busy, reload } = asked
-  if (value === null && !refusal) return <Loading what={what} lines={lines} />
+  if (value === null && !refusal) {
+    return <Loading what={what} lines={lines} />
+  }
   const again = (
     <button type="button" className="btn" disabled={busy} onClick={reload}>
       {busy ? 'Asking…' : 'Try again'}
     </button>
   )
-  if (value === null && refusal)
+  if (value === null && refusal) {
     return (
       <Notice
         title={titleOf(refusal.code, what)}
@@ -42,6 +46,7 @@ export function Told<T>({ what, asked, lines = 4, children }: Props<T>) {
         {again}
       </Notice>
     )
+  }
   return (
     <>
       {value !== null && children(value)}

@@ -10,13 +10,16 @@ interface Props {
 
 /** Stands where a list would be whenever an empty list could not be believed. */
 export function Unseen({ what, sight, missing, cure }: Props) {
-  if (sight === 'loading' || sight === 'waiting') return <Loading what={what} />
-  if (sight === 'blind')
+  if (sight === 'loading' || sight === 'waiting') {
+    return <Loading what={what} />
+  }
+  if (sight === 'blind') {
     return (
       <Notice title={`Blind: no ${what} read`} tone="bad">
         <p>Proxmox has not answered yet.</p>
       </Notice>
     )
+  }
   return (
     <Notice title={`Cannot see ${what}`} tone="warn">
       <p>

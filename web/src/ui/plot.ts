@@ -100,8 +100,9 @@ export function plot(host: HTMLElement, drawing: Drawing): Plotted {
   const data = dataOf(drawing.times, drawing.lines)
   const drawn = new uPlot(options(drawing, Math.max(host.clientWidth, 120)), data, host)
   const stop = onResize(host, () => {
-    if (host.clientWidth > 0 && host.clientWidth !== drawn.width)
+    if (host.clientWidth > 0 && host.clientWidth !== drawn.width) {
       drawn.setSize({ width: host.clientWidth, height: HEIGHT })
+    }
   })
   return {
     point: (index) => {

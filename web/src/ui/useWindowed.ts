@@ -8,7 +8,9 @@ export function useWindowed(box: RefObject<HTMLElement | null>, count: number, r
   const [view, setView] = useState({ first: 0, rows: 20 })
   useEffect(() => {
     const element = box.current
-    if (!element) return
+    if (!element) {
+      return
+    }
     const look = () => {
       const first = Math.floor(element.scrollTop / rowHeight)
       const rows = Math.ceil(element.clientHeight / rowHeight) + 1

@@ -62,7 +62,9 @@ for (const [number, [scheme, width, height]] of (long ? [...looks, ...moreLooks]
     const visit = async (who: string, url: string) => {
       // Each page in one of the looks, and in all of them in the long run.
       const mine = places.filter((_, i) => long || i % looks.length === number)
-      for (const { name, path } of mine.filter(({ as }) => as === who)) await look(page, url + at(path), name)
+      for (const { name, path } of mine.filter(({ as }) => as === who)) {
+        await look(page, url + at(path), name)
+      }
     }
     await visit('newcomer', bare.url)
     await visit('nobody', server.url)
@@ -173,8 +175,9 @@ test('axe finds nothing while the cluster cannot be seen', async ({ page }) => {
   await check(page, 'the checks at the start, one of them failed')
   const at = await addressOf(server, 'home')
   await page.getByRole('button', { name: 'Continue anyway' }).click()
-  for (const path of ['/c/{cluster}/node/{node}', '/c/{cluster}/guest/{vmid}/backups', '/wall'])
+  for (const path of ['/c/{cluster}/node/{node}', '/c/{cluster}/guest/{vmid}/backups', '/wall']) {
     await look(page, server.url + at(path), `${path}, blind`)
+  }
   await lab.heal(fault)
 })
 

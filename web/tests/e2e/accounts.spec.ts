@@ -67,9 +67,13 @@ test('two tabs that renew at once, and one whose answer is lost, stay signed in'
   await signIn(page, server.url)
   const second = await context.newPage()
   await second.goto(server.url)
-  for (const tab of [page, second]) await expect(live(tab)).toHaveText('Live')
+  for (const tab of [page, second]) {
+    await expect(live(tab)).toHaveText('Live')
+  }
   await Promise.all([page.reload(), second.reload()])
-  for (const tab of [page, second]) await expect(live(tab)).toHaveText('Live')
+  for (const tab of [page, second]) {
+    await expect(live(tab)).toHaveText('Live')
+  }
 
   let lost = 0
   await page.route(
@@ -89,7 +93,9 @@ test('two tabs that renew at once, and one whose answer is lost, stay signed in'
   expect(lost).toBe(1)
   await expect(live(page)).toHaveText('Live')
   await Promise.all([page.reload(), second.reload()])
-  for (const tab of [page, second]) await expect(live(tab)).toHaveText('Live')
+  for (const tab of [page, second]) {
+    await expect(live(tab)).toHaveText('Live')
+  }
 })
 
 test('a viewer sees no part of the administration, and is signed out with the account', async ({
@@ -210,5 +216,7 @@ test('a new password signs out everywhere else, and the old one opens nothing', 
   await there.getByLabel('Password').fill(next)
   await press(there, 'Sign in')
   await expect(live(there)).toHaveText('Live')
-  for (const each of [here, there]) await each.context().close()
+  for (const each of [here, there]) {
+    await each.context().close()
+  }
 })

@@ -118,7 +118,7 @@ test('power over a node is had with the right keyword alone', async ({ page }) =
 })
 
 // A minute is the least that a call waits.
-if (process.env.JARVIS_LONG)
+if (process.env.JARVIS_LONG) {
   test('a call that nobody decided about expires before their eyes, and nothing is done', async ({
     page,
   }) => {
@@ -147,6 +147,7 @@ if (process.env.JARVIS_LONG)
       await brief.stop()
     }
   })
+}
 
 test('the kill switch stops all that waits, for as long as it is on', async ({ page }) => {
   const before = await statuses()

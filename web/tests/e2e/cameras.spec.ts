@@ -88,7 +88,9 @@ test('a camera is seen as a video that goes on, and as pictures where there is n
   await page.route('**/api/cameras', async (route) => {
     const answer = await route.fetch()
     const view = await answer.json()
-    for (const camera of view.cameras) camera.video = null
+    for (const camera of view.cameras) {
+      camera.video = null
+    }
     await route.fulfill({ response: answer, json: view })
   })
   await page.goto(`${server.url}/cameras/garden`)

@@ -38,8 +38,9 @@ async function same(page: Page, simulator: Simulator) {
     expect(shown.map(({ vmid, state }) => `${vmid} ${state}`).sort()).toEqual(
       truth.map(({ vmid, template, status }) => `${vmid} ${template === 1 ? 'template' : status}`).sort(),
     )
-    for (const { vmid, name } of truth)
+    for (const { vmid, name } of truth) {
       expect(shown.find((row) => row.vmid === String(vmid))?.text).toContain(name)
+    }
   }).toPass({ timeout: 40_000 })
 }
 
@@ -57,7 +58,9 @@ test('two clusters of the same names and numbers are added in the settings and n
   const both = (await resources(west)).filter((row) => row.type === 'qemu' && row.template !== 1)
   const [renamed] = both
   const crashed = both.find((row) => row !== renamed && row.status === 'running' && !row.hastate)
-  if (!renamed || !crashed) throw new Error('the cluster has too few guests')
+  if (!renamed || !crashed) {
+    throw new Error('the cluster has too few guests')
+  }
   await ask(west, 'PUT', `/nodes/${renamed.node}/qemu/${renamed.vmid}/config`, { name: NAME })
   await west.fault('guest-crash', String(crashed.vmid))
 

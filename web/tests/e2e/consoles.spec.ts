@@ -51,7 +51,9 @@ test('a virtual machine has its console, which another page takes over and gives
   const resized: string[] = []
   page.on('websocket', (socket) =>
     socket.on('framesent', ({ payload }) => {
-      if (payload.includes('Resize')) resized.push(Buffer.from(payload).toString('hex'))
+      if (payload.includes('Resize')) {
+        resized.push(Buffer.from(payload).toString('hex'))
+      }
     }),
   )
   await page.reload()
@@ -65,7 +67,9 @@ test('a virtual machine has its console, which another page takes over and gives
   const other = await page.context().newPage()
   await other.addInitScript(
     (text) => {
-      if (!sessionStorage.getItem('jarvis-terminals')) sessionStorage.setItem('jarvis-terminals', text)
+      if (!sessionStorage.getItem('jarvis-terminals')) {
+        sessionStorage.setItem('jarvis-terminals', text)
+      }
     },
     kept.replace('"hidden"', '"half"'),
   )

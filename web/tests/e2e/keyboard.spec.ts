@@ -22,10 +22,14 @@ test.afterAll(async () => {
 const focusFault = (page: Page) =>
   page.evaluate(() => {
     const at = document.activeElement
-    if (!at || at === document.body) return 'the focus is nowhere'
+    if (!at || at === document.body) {
+      return 'the focus is nowhere'
+    }
     const around = [at, at.nextElementSibling, at.closest('label'), at.parentElement]
     const marked = around.some((each) => {
-      if (!each) return false
+      if (!each) {
+        return false
+      }
       const { outlineStyle, outlineWidth, boxShadow } = getComputedStyle(each)
       return (outlineStyle !== 'none' && Number.parseFloat(outlineWidth) > 0) || boxShadow !== 'none'
     })
@@ -34,7 +38,9 @@ const focusFault = (page: Page) =>
       return width > 1 && height > 1 && top >= -1 && left >= -1 && top < innerHeight && left < innerWidth
     })
     const what = `${at.tagName} ${at.getAttribute('aria-label') ?? at.textContent?.slice(0, 40)}`
-    if (!marked) return `${what} does not show that it has the focus`
+    if (!marked) {
+      return `${what} does not show that it has the focus`
+    }
     return seen ? null : `${what} has the focus out of sight`
   })
 
@@ -50,7 +56,9 @@ async function tabTo(page: Page, target: Locator): Promise<void> {
       return
     }
     const nowhere = await page.evaluate(() => document.activeElement === document.body)
-    if (!nowhere) expect(await focusFault(page)).toBeNull()
+    if (!nowhere) {
+      expect(await focusFault(page)).toBeNull()
+    }
   }
   throw new Error(`${target} was not reached in ${MOST_STOPS} presses of Tab`)
 }

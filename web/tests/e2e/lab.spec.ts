@@ -68,7 +68,9 @@ test('search, filter, sort and the keyboard find a guest', async ({ page }) => {
   await signIn(page, server.url)
   const list = page.getByRole('listbox', { name: 'Guests' })
   const first = (await resources(lab)).find((row) => row.type === 'lxc' && row.status === 'running')
-  if (!first?.name) throw new Error('the lab has no running container')
+  if (!first?.name) {
+    throw new Error('the lab has no running container')
+  }
   await page.getByLabel('Search guests').fill(first.name)
   await expect(list.locator('.guest').first()).toContainText(first.name)
   await page.getByLabel('Search guests').fill('')

@@ -29,7 +29,9 @@ const statuses = async () =>
   )
 const log = (page: Page) => page.getByRole('log')
 const ask = async (page: Page, words: string, who?: string) => {
-  if (who) await page.getByLabel('Who answers').selectOption(who)
+  if (who) {
+    await page.getByLabel('Who answers').selectOption(who)
+  }
   await page.getByLabel('Message').fill(words)
   await expect(page.locator('[role="log"][aria-busy="true"]')).toHaveCount(0)
   await page.getByLabel('Message').press('Enter')

@@ -151,7 +151,9 @@ test('a broken glass lets its own session act unasked, is seen by whoever is sig
   await expect(page.getByRole('dialog')).toHaveCount(0)
 
   await press(other, 'End now')
-  for (const each of [page, other]) await expect(each.getByText('The glass is broken.')).toHaveCount(0)
+  for (const each of [page, other]) {
+    await expect(each.getByText('The glass is broken.')).toHaveCount(0)
+  }
   await other.goto(`${server.url}/c/lab/feed`)
   await expect(other.getByText('nora ended break-glass.').first()).toBeVisible()
   await context.close()

@@ -38,7 +38,9 @@ test('a reload keeps the session, and no token lies where a script could read it
   )
   expect(kept).not.toMatch(/eyJ/)
   expect(sockets.length).toBeGreaterThan(1)
-  for (const url of sockets) expect(url).not.toMatch(/access_token|eyJ/)
+  for (const url of sockets) {
+    expect(url).not.toMatch(/access_token|eyJ/)
+  }
   expect(found).toEqual([])
 })
 
@@ -67,7 +69,9 @@ test('signing out ends the session', async ({ page }) => {
 test('the page runs under a policy without inline scripts, and needs none', async ({ page }) => {
   const violations: string[] = []
   page.on('console', (message) => {
-    if (/Content Security Policy/i.test(message.text())) violations.push(message.text())
+    if (/Content Security Policy/i.test(message.text())) {
+      violations.push(message.text())
+    }
   })
   const answer = await page.goto(server.url)
   const policy = answer?.headers()['content-security-policy'] ?? ''

@@ -106,7 +106,7 @@ test('panels go where they are put, stay there and come back', async ({ page }) 
 test('axe finds nothing in any theme', async ({ page }) => {
   test.setTimeout(240_000)
   await seen(page)
-  for (const scheme of ['dark', 'light'])
+  for (const scheme of ['dark', 'light']) {
     for (const accent of ['amber', 'cyan', 'green', 'purple', 'red']) {
       await page.getByRole('button', { name: /Signed in as/ }).click()
       await page.getByRole('radio', { name: scheme, exact: true }).check({ force: true })
@@ -114,6 +114,7 @@ test('axe finds nothing in any theme', async ({ page }) => {
       await check(page, `${scheme} ${accent}`)
       await page.keyboard.press('Escape')
     }
+  }
 })
 
 test('what breaks is said at once, and put away when it is over', async ({ page }) => {

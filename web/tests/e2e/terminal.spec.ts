@@ -106,9 +106,13 @@ test('after a reload terminals out of sight are taken up, too', async ({ page })
 
   const attached = new Set<string>()
   page.on('websocket', (socket) => {
-    if (!socket.url().includes('/hubs/terminal')) return
+    if (!socket.url().includes('/hubs/terminal')) {
+      return
+    }
     socket.on('framereceived', ({ payload }) => {
-      if (payload.includes('Ready')) attached.add(socket.url())
+      if (payload.includes('Ready')) {
+        attached.add(socket.url())
+      }
     })
   })
   await page.reload()
@@ -120,7 +124,9 @@ test('what a program asked the screen before a reload is not answered again', as
   page.on('websocket', (socket) =>
     socket.on('framesent', ({ payload }) => {
       const words = payload.toString('latin1')
-      if (socket.url().includes('/hubs/terminal') && words.includes('Input')) typed.push(words)
+      if (socket.url().includes('/hubs/terminal') && words.includes('Input')) {
+        typed.push(words)
+      }
     }),
   )
   await page.addInitScript(() =>

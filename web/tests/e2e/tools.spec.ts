@@ -79,8 +79,9 @@ test('a viewer is offered nothing to do', async ({ page }) => {
   await expect(page.getByRole('heading', { name: 'Try it' })).toHaveCount(0)
   await page.goto(`${server.url}/c/lab/guest/104`)
   await expect(page.getByRole('heading', { name: 'Facts' })).toBeVisible()
-  for (const name of ['Stop', 'Shut down', 'Restart'])
+  for (const name of ['Stop', 'Shut down', 'Restart']) {
     await expect(page.getByRole('button', { name, exact: true })).toHaveCount(0)
+  }
   await expect(page.getByRole('button', { name: /Kill switch/ })).toHaveCount(0)
   await expect(page.getByRole('region', { name: 'Approvals' })).toHaveCount(0)
 })

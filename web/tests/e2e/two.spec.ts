@@ -31,7 +31,9 @@ test('what one cluster’s guest and storage have is on the pages of that cluste
   const rows = await resources(west)
   const guest = rows.find((row) => row.type === 'qemu' && row.template !== 1 && row.status === 'running')
   const [node] = Object.keys(west.ready.fingerprints)
-  if (!guest || !node) throw new Error('the cluster has no running VM')
+  if (!guest || !node) {
+    throw new Error('the cluster has no running VM')
+  }
   const api = `/nodes/${guest.node}/qemu/${guest.vmid}`
   await ask(west, 'PUT', `${api}/config`, { cores: '7' })
   await ask(west, 'POST', `${api}/snapshot`, { snapname: 'west-only' })

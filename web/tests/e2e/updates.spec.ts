@@ -75,8 +75,9 @@ test('what can be upgraded is seen for nodes and containers, and upgraded with t
 
 test('all nodes stand on one page, and say what is not known', async ({ page }) => {
   await signIn(page, server.url, '/c/lab/updates')
-  for (const node of ['pve1', 'pve2', 'pve3'])
+  for (const node of ['pve1', 'pve2', 'pve3']) {
     await expect(page.getByRole('region', { name: node })).toContainText('packages')
+  }
   await expect(page.getByRole('region', { name: 'pve2' })).toContainText(
     'What its containers could upgrade is not known. SSH is not set up for the node pve2',
   )

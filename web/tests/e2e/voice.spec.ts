@@ -57,7 +57,9 @@ interface Line {
 async function asked(conversation: string): Promise<readonly (readonly [string, string])[]> {
   const { lines } = await server.api<{ lines: readonly Line[] }>(`/api/chat/sessions/${conversation}`)
   return lines.flatMap(({ role, text }, i) => {
-    if (role !== 'user') return []
+    if (role !== 'user') {
+      return []
+    }
     const tools = lines[i + 1]?.tools ?? []
     const calls = tools.map(({ name, args }) => [name, ...Object.values(args)].join(' '))
     return [[text, calls.join('; ').toLowerCase()] as const]
@@ -74,7 +76,9 @@ for (const noisy of process.env.JARVIS_LONG ? [false, true] : [false]) {
   }) => {
     test.setTimeout(60_000 + commands.length * 15_000)
     // What was done before must not be done already.
-    if (noisy) await end().then(begin)
+    if (noisy) {
+      await end().then(begin)
+    }
     const played = await listenTo(page)
     const next = followTurns(page)
     await signIn(page, server.url, '/chat')
@@ -89,10 +93,14 @@ for (const noisy of process.env.JARVIS_LONG ? [false, true] : [false]) {
       await page.keyboard.down(' ')
       await expect.poll(() => turn.sent, { intervals: [50] }).toBeGreaterThan(lasts)
       // What is understood so far is shown.
-      if (expected) await expect(page.getByRole('status').filter({ hasText: /^Listening… \w/ })).toBeVisible()
+      if (expected) {
+        await expect(page.getByRole('status').filter({ hasText: /^Listening… \w/ })).toBeVisible()
+      }
       await page.keyboard.up(' ')
       await expect.poll(() => turn.over, { intervals: [50] }).toBe(true)
-      if (turn.heard) await expect.poll(async () => (await played()).seconds).toBeGreaterThan(before + 0.3)
+      if (turn.heard) {
+        await expect.poll(async () => (await played()).seconds).toBeGreaterThan(before + 0.3)
+      }
       heard.push(turn.heard)
     }
     expect((await played()).peak).toBeGreaterThan(0.05)
@@ -105,7 +113,9 @@ for (const noisy of process.env.JARVIS_LONG ? [false, true] : [false]) {
     for (const [text, tools] of done) {
       // Times are those of the day.
       const wanted = commands.find(([, expected]) => expected === text)?.[2].replace(/ \d{4}-.*/, '')
-      if (wanted !== undefined) expect(`${text}: ${tools}`).toContain(`${text}: ${wanted.toLowerCase()}`)
+      if (wanted !== undefined) {
+        expect(`${text}: ${tools}`).toContain(`${text}: ${wanted.toLowerCase()}`)
+      }
     }
 
     const guests = await resources(lab)

@@ -52,7 +52,9 @@ interface Passes {
 
 async function passes(page: Page, meanwhile: () => Promise<unknown>): Promise<Passes> {
   const all: Work[] = []
-  for (let pass = 0; pass < PASSES; pass++) all.push(await traced(page, meanwhile))
+  for (let pass = 0; pass < PASSES; pass++) {
+    all.push(await traced(page, meanwhile))
+  }
   test.info().annotations.push({ type: 'measured', description: JSON.stringify(all) })
   const sorted = all.map(({ longest }) => longest).sort((a, b) => a - b)
   return {

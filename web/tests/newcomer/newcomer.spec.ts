@@ -62,7 +62,9 @@ test('from the one-time link to a real cluster on screen', async ({ page }) => {
   await expect(page.getByText(/This token cannot see nodes, guests, storage/)).toBeVisible()
   await expect(page.getByText(/It lacks Sys\.Audit, VM\.Audit, Datastore\.Audit/)).toBeVisible()
   const cure = await page.locator('.cure pre').textContent()
-  for (const line of cure?.split('\n') ?? []) await grant(lab, line)
+  for (const line of cure?.split('\n') ?? []) {
+    await grant(lab, line)
+  }
   await press(page, 'Test again')
   await expect(page.getByText(/cannot see/)).toHaveCount(0)
   await press(page, 'Add the cluster')

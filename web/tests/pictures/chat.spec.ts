@@ -72,7 +72,9 @@ test.afterAll(async () => {
 
 const log = (page: Page) => page.getByRole('log')
 const ask = async (page: Page, words: string, who = '') => {
-  if (who) await page.getByLabel('Who answers').selectOption(who)
+  if (who) {
+    await page.getByLabel('Who answers').selectOption(who)
+  }
   await page.getByLabel('Message').fill(words)
   await page.getByLabel('Message').press('Enter')
 }

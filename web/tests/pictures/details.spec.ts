@@ -52,19 +52,27 @@ test('what has no snapshots, no backups and no tasks', async ({ page }) => {
   for (const vmid of guests) {
     await go(page, `/guest/${vmid}/snapshots`)
     await settled(page)
-    if (!(await page.getByText('No snapshots').isVisible())) continue
+    if (!(await page.getByText('No snapshots').isVisible())) {
+      continue
+    }
     await shoot(page, 'guest-snapshots-none')
     break
   }
   const saved = new Set<number>()
   for (const { type, node, storage } of await resources(lab)) {
-    if (type !== 'storage') continue
+    if (type !== 'storage') {
+      continue
+    }
     const content = await ask<{ vmid?: number; content: string }[]>(
       lab,
       'GET',
       `/nodes/${node}/storage/${storage}/content`,
     )
-    for (const each of content) if (each.content === 'backup' && each.vmid) saved.add(each.vmid)
+    for (const each of content) {
+      if (each.content === 'backup' && each.vmid) {
+        saved.add(each.vmid)
+      }
+    }
   }
   const unsaved = guests.find((vmid) => !saved.has(vmid))
   expect(unsaved, 'a running guest without a backup').toBeDefined()

@@ -66,8 +66,9 @@ test('models, what they may cost and what they did', async ({ page }) => {
     'tell me a tale',
     'why does the tale of plex and its slow disks never come to an end?',
     'another tale',
-  ])
+  ]) {
     await send(server, 'POST', '/api/chat', { message: words, provider: 'Claude' })
+  }
   await page.goto(`${server.url}/spend`)
   await expect(page.getByRole('link', { name: 'another tale' })).toBeVisible()
   await expect(live(page)).toHaveText('Live')

@@ -118,8 +118,9 @@ test('memory', async ({ page }) => {
     'Backups of the whole lab go to the tank pool, and once a week to my brother’s house in Hamburg.',
     'The nas stands in the cellar.',
     'I prefer short answers.',
-  ])
+  ]) {
     await send(server, 'POST', '/api/tools/execute', { tool: 'remember', args: { text } })
+  }
   await page.reload()
   await expect(page.getByRole('list', { name: 'Memories' })).toContainText('Hamburg')
   await shoot(page, 'settings-memory')

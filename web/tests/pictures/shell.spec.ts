@@ -29,8 +29,9 @@ const seen = async (page: Page) => {
 }
 const look = async (page: Page, ...choices: string[]) => {
   await page.getByRole('button', { name: /Signed in as/ }).click()
-  for (const choice of choices)
+  for (const choice of choices) {
     await page.getByRole('radio', { name: choice, exact: true }).check({ force: true })
+  }
   await page.keyboard.press('Escape')
 }
 

@@ -35,7 +35,9 @@ export async function shoot(page: Page, name: string, section?: string): Promise
     const narrow = size.width < 768 && section !== undefined
     const choose = (text: string) =>
       page.getByRole('navigation', { name: 'Sections' }).getByText(text).click()
-    if (narrow) await choose(section)
+    if (narrow) {
+      await choose(section)
+    }
     await page.waitForTimeout(700)
     const picture = `${name}-${size.width}x${size.height}`
     await page.screenshot({ path: join(folder, `${picture}.png`) })
@@ -45,7 +47,9 @@ export async function shoot(page: Page, name: string, section?: string): Promise
       await page.waitForTimeout(400)
       await page.screenshot({ path: join(folder, `${picture}-whole.png`) })
     }
-    if (narrow) await choose('Overview')
+    if (narrow) {
+      await choose('Overview')
+    }
   }
   await page.setViewportSize({ width: 1440, height: 900 })
 }

@@ -22,7 +22,9 @@ export function answer(replies: Record<string, Reply | readonly Reply[]>): Asked
     asked.push({ method, url, body: init.body ? JSON.parse(String(init.body)) : null })
     const list = waiting.get(`${method} ${url}`)
     const reply = list && list.length > 1 ? list.shift() : list?.[0]
-    if (!reply) return Promise.reject(new TypeError(`nobody answers ${method} ${url}`))
+    if (!reply) {
+      return Promise.reject(new TypeError(`nobody answers ${method} ${url}`))
+    }
     const body = reply.body === undefined ? null : JSON.stringify(reply.body)
     return Promise.resolve(
       new Response(body, { status: reply.status, headers: { 'content-type': 'application/json' } }),

@@ -46,7 +46,9 @@ export class Clone {
 
   /** Also on the way out after a failure, when there is no more waiting. */
   remove(): void {
-    for (const each of this.running) each.kill()
+    for (const each of this.running) {
+      each.kill()
+    }
     rmSync(this.folder, { recursive: true, force: true })
   }
 }
@@ -61,12 +63,14 @@ export class Started {
   constructor(child: ChildProcess) {
     this.child = child
     this.gone = once(child, 'exit').then(() => this.heard.emit('more'))
-    for (const stream of [child.stdout, child.stderr])
-      if (stream)
+    for (const stream of [child.stdout, child.stderr]) {
+      if (stream) {
         createInterface({ input: stream }).on('line', (line) => {
           this.text += `${line}\n`
           this.heard.emit('more')
         })
+      }
+    }
   }
 
   /** What is in the brackets of the pattern, as soon as it was printed. */
@@ -74,11 +78,14 @@ export class Started {
     const late = AbortSignal.timeout(START)
     for (;;) {
       const found = pattern.exec(this.text)?.[1]
-      if (found !== undefined) return found
-      if (this.child.exitCode !== null || late.aborted)
+      if (found !== undefined) {
+        return found
+      }
+      if (this.child.exitCode !== null || late.aborted) {
         throw new Error(
           `${pattern} was not printed before ${late.aborted ? 'time was up' : 'the end'}:\n${this.text}`,
         )
+      }
       await once(this.heard, 'more', { signal: late }).catch(() => {})
     }
   }
@@ -97,7 +104,9 @@ export class Started {
   /** The script and all that it started. */
   kill(): void {
     try {
-      if (this.child.pid !== undefined) process.kill(-this.child.pid, 'SIGKILL')
+      if (this.child.pid !== undefined) {
+        process.kill(-this.child.pid, 'SIGKILL')
+      }
     } catch {
       // It is gone already.
     }

@@ -14,7 +14,9 @@ export async function listenTo(page: Page): Promise<() => Promise<Played>> {
     const start = AudioBufferSourceNode.prototype.start
     AudioBufferSourceNode.prototype.start = function (...when) {
       played.seconds += this.buffer?.duration ?? 0
-      for (const sample of this.buffer?.getChannelData(0) ?? []) played.peak = Math.max(played.peak, sample)
+      for (const sample of this.buffer?.getChannelData(0) ?? []) {
+        played.peak = Math.max(played.peak, sample)
+      }
       start.apply(this, when)
     }
   })

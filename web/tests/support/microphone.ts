@@ -38,15 +38,20 @@ const PAUSE = 1.5
 /** Has somebody say this: a voice of flite, or one of espeak-ng, which are called by their language. Gives the seconds
  * after which all was said. */
 export function say(text: string, voice = 'slt', noisy = false): number {
-  if (voice.includes('-')) execFileSync('espeak-ng', ['-v', voice, '-w', clip, '--', text])
-  else execFileSync('flite', ['-voice', voice, '-t', text, '-o', clip])
+  if (voice.includes('-')) {
+    execFileSync('espeak-ng', ['-v', voice, '-w', clip, '--', text])
+  } else {
+    execFileSync('flite', ['-voice', voice, '-t', text, '-o', clip])
+  }
   const file = readFileSync(clip)
   const second = 2 * file.readUInt32LE(24)
   const pause = Buffer.alloc(PAUSE * second)
   const wav = Buffer.concat([file.subarray(0, HEADER), pause, file.subarray(HEADER), pause])
   wav.writeUInt32LE(wav.length - 8, 4)
   wav.writeUInt32LE(wav.length - HEADER, 40)
-  if (noisy) addFan(wav)
+  if (noisy) {
+    addFan(wav)
+  }
   writeFileSync(clip, wav)
   return PAUSE + (file.length - HEADER) / second
 }
@@ -78,7 +83,9 @@ const silent: ILogger = { log: () => {} }
 
 function callsIn(payload: string | Buffer): readonly InvocationMessage[] {
   // Both sides begin with a line of JSON.
-  if (typeof payload === 'string' || payload.toString() === '{}\u001e') return []
+  if (typeof payload === 'string' || payload.toString() === '{}\u001e') {
+    return []
+  }
   return new MessagePackHubProtocol()
     .parseMessages(new Uint8Array(payload).buffer, silent)
     .filter((message) => message.type === MessageType.Invocation)
@@ -89,14 +96,22 @@ export function followTurns(page: Page): () => Turn {
   let turn: Turn = { sent: 0, heard: '', over: false }
   const follow = ({ payload }: { payload: string | Buffer }) => {
     for (const { target, arguments: told } of callsIn(payload)) {
-      if (target === 'Audio') turn.sent += (told[0] as Uint8Array).length / 32_000
-      if (target === 'Transcript') turn.heard = told[0] as string
+      if (target === 'Audio') {
+        turn.sent += (told[0] as Uint8Array).length / 32_000
+      }
+      if (target === 'Transcript') {
+        turn.heard = told[0] as string
+      }
       // How an earlier call ended may be said in between.
-      if ((target === 'SpeechEnd' && turn.heard) || target === 'Failed') turn.over = true
+      if ((target === 'SpeechEnd' && turn.heard) || target === 'Failed') {
+        turn.over = true
+      }
     }
   }
   page.on('websocket', (socket) => {
-    if (socket.url().includes('/hubs/voice')) socket.on('framesent', follow).on('framereceived', follow)
+    if (socket.url().includes('/hubs/voice')) {
+      socket.on('framesent', follow).on('framereceived', follow)
+    }
   })
   return () => {
     turn = { sent: 0, heard: '', over: false }

@@ -46,8 +46,11 @@ export function ask<T>(
           text += part
         })
         answer.on('end', () => {
-          if (answer.statusCode === 200) done((JSON.parse(text) as { data: T }).data)
-          else failed(new Error(`${method} ${path}: ${answer.statusCode} ${answer.statusMessage} ${text}`))
+          if (answer.statusCode === 200) {
+            done((JSON.parse(text) as { data: T }).data)
+          } else {
+            failed(new Error(`${method} ${path}: ${answer.statusCode} ${answer.statusMessage} ${text}`))
+          }
         })
       },
     )
@@ -71,7 +74,9 @@ export async function powerlessToken(simulator: Simulator): Promise<string> {
 /** Does what a line of `pveum acl modify` says, as the shell of a node would. */
 export async function grant(simulator: Simulator, line: string): Promise<void> {
   const words = /^pveum acl modify (\S+) --roles (\S+) --(users|tokens) '([^']+)'$/.exec(line.trim())
-  if (!words) throw new Error(`Not a line of pveum acl modify: ${line}`)
+  if (!words) {
+    throw new Error(`Not a line of pveum acl modify: ${line}`)
+  }
   const [, path = '', roles = '', kind = '', whom = ''] = words
   await ask(simulator, 'PUT', '/access/acl', { path, roles, [kind]: whom })
 }

@@ -36,11 +36,14 @@ export class Receiver<T> {
     const { stdout } = receiver.child
     return new Promise((ready, failed) => {
       receiver.child.once('exit', () => failed(new Error(`the receiver of ${kind} stopped while starting`)))
-      if (!stdout) return
+      if (!stdout) {
+        return
+      }
       createInterface({ input: stdout }).on('line', (line) => {
         const said = JSON.parse(line)
-        if (receiver.ready.port > 0) receiver.came.push(said)
-        else {
+        if (receiver.ready.port > 0) {
+          receiver.came.push(said)
+        } else {
           receiver.ready = said
           ready(receiver)
         }

@@ -20,7 +20,9 @@ const receive = (take, more) =>
   listen(
     createServer(async (request, response) => {
       const parts = []
-      for await (const part of request) parts.push(part)
+      for await (const part of request) {
+        parts.push(part)
+      }
       try {
         say(take(request.headers, Buffer.concat(parts)))
         response.writeHead(201).end()
@@ -79,8 +81,9 @@ const kinds = {
         }
         const sender = { key: createPublicKey({ key: jwk, format: 'jwk' }), dsaEncoding: 'ieee-p1363' }
         const signed = Buffer.from(`${head}.${claims}`)
-        if (!verify('sha256', signed, sender, Buffer.from(signature, 'base64url')))
+        if (!verify('sha256', signed, sender, Buffer.from(signature, 'base64url'))) {
           throw new Error('not signed')
+        }
         const text = ece.decrypt(body, { version: 'aes128gcm', privateKey: browser, authSecret: auth })
         const { ttl, urgency, topic } = headers
         const { aud, sub } = JSON.parse(Buffer.from(claims, 'base64url').toString())

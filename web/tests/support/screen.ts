@@ -10,7 +10,9 @@ export async function signIn(page: Page, url: string, path = '/', as = admin): P
   const screen = page.getByTestId('live')
   const anyway = page.getByRole('button', { name: 'Continue anyway' })
   await expect(screen.or(anyway)).toBeVisible()
-  if (await anyway.isVisible()) await anyway.click()
+  if (await anyway.isVisible()) {
+    await anyway.click()
+  }
   await expect(screen).toBeVisible()
 }
 
@@ -28,8 +30,12 @@ export function complaints(page: Page): string[] {
   const found: string[] = []
   page.on('pageerror', (error) => found.push(error.message))
   page.on('console', (message) => {
-    if (message.type() === 'error' && !/Failed to load resource|WebSocket connection to/.test(message.text()))
+    if (
+      message.type() === 'error' &&
+      !/Failed to load resource|WebSocket connection to/.test(message.text())
+    ) {
       found.push(message.text())
+    }
   })
   return found
 }
@@ -60,7 +66,9 @@ export async function shownGuests(page: Page): Promise<ReadonlyMap<number, Shown
         text: row.textContent ?? '',
       })),
     )
-    for (const row of rows) found.set(Number(row.vmid), row)
+    for (const row of rows) {
+      found.set(Number(row.vmid), row)
+    }
   }
   return found
 }

@@ -12,5 +12,7 @@ export async function send(server: Server, method: string, path: string, body: u
     accessToken: string
   }
   const answer = await ask(path, method, body, accessToken)
-  if (!answer.ok) throw new Error(`${method} ${path}: ${answer.status} ${await answer.text()}`)
+  if (!answer.ok) {
+    throw new Error(`${method} ${path}: ${answer.status} ${await answer.text()}`)
+  }
 }

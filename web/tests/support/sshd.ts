@@ -20,8 +20,9 @@ export class Sshd {
   static async start(): Promise<Sshd> {
     const folder = mkdtempSync(join(tmpdir(), 'jarvis-sshd-'))
     const port = await freePort()
-    for (const name of ['host', 'user'])
+    for (const name of ['host', 'user']) {
       execFileSync('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-f', join(folder, name)])
+    }
     copyFileSync(join(folder, 'user.pub'), join(folder, 'authorized'))
     writeFileSync(join(folder, '.bashrc'), "PS1='ready> '\n")
     const lines = [
@@ -39,7 +40,9 @@ export class Sshd {
     ]
     writeFileSync(join(folder, 'conf'), `${lines.join('\n')}\n`)
     // Made by the service of Debian, which runs on no machine for tests.
-    if (userInfo().uid === 0) mkdirSync('/run/sshd', { recursive: true })
+    if (userInfo().uid === 0) {
+      mkdirSync('/run/sshd', { recursive: true })
+    }
     const child = spawn('/usr/sbin/sshd', ['-D', '-e', '-f', join(folder, 'conf')], {
       stdio: ['ignore', 'ignore', 'pipe'],
     })

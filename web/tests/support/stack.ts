@@ -14,14 +14,18 @@ export const admin = { user: 'admin', password: 'correct horse battery staple' }
 function program(project: string): string {
   const configuration = process.env.JARVIS_CONFIGURATION ?? 'debug'
   const file = join(root, 'artifacts/bin', project, configuration, `Jarvis.${project}.dll`)
-  if (!existsSync(file)) throw new Error(`${file} is missing: dotnet build src/${project}`)
+  if (!existsSync(file)) {
+    throw new Error(`${file} is missing: dotnet build src/${project}`)
+  }
   return file
 }
 
 /** Nothing started here outlives the test run, however that ends. */
 const running = new Set<ChildProcess>()
 process.once('exit', () => {
-  for (const child of running) child.kill('SIGKILL')
+  for (const child of running) {
+    child.kill('SIGKILL')
+  }
 })
 
 function leash(child: ChildProcess): ChildProcess {
@@ -39,7 +43,9 @@ async function within<T>(promise: Promise<T>, what: string): Promise<T> {
 }
 
 async function end(child: ChildProcess, signal: NodeJS.Signals = 'SIGTERM'): Promise<void> {
-  if (child.exitCode !== null || child.signalCode !== null) return
+  if (child.exitCode !== null || child.signalCode !== null) {
+    return
+  }
   const gone = once(child, 'exit')
   child.kill(signal)
   const timer = setTimeout(() => child.kill('SIGKILL'), 10_000)
@@ -94,7 +100,9 @@ export class Simulator {
       headers: { 'content-type': 'application/json' },
       body: JSON.stringify({ kind, target, params }),
     })
-    if (!answer.ok) throw new Error(`${kind} at ${target}: ${answer.status} ${await answer.text()}`)
+    if (!answer.ok) {
+      throw new Error(`${kind} at ${target}: ${answer.status} ${await answer.text()}`)
+    }
     return String(((await answer.json()) as { id: string | number }).id)
   }
 
@@ -163,10 +171,12 @@ export class Server {
       environment[`${prefix}Key`] = key
       environment[`${prefix}Name`] = name
       environment[`${prefix}TokenFile`] = join(folder, `token-${i}`)
-      for (const [n, endpoint] of simulator.ready.endpoints.entries())
+      for (const [n, endpoint] of simulator.ready.endpoints.entries()) {
         environment[`${prefix}Endpoints__${n}`] = endpoint
-      for (const [n, print] of Object.values(simulator.ready.fingerprints).entries())
+      }
+      for (const [n, print] of Object.values(simulator.ready.fingerprints).entries()) {
         environment[`${prefix}Fingerprints__${n}`] = print
+      }
     }
     const server = new Server(`http://127.0.0.1:${port}`, folder, environment)
     await server.run()
@@ -181,7 +191,9 @@ export class Server {
     })
     this.child = leash(child)
     createInterface({ input: child.stdout }).on('line', (line) => {
-      if (process.env.JARVIS_E2E_LOG) process.stdout.write(`${line}\n`)
+      if (process.env.JARVIS_E2E_LOG) {
+        process.stdout.write(`${line}\n`)
+      }
       this.said += `${line}\n`
       this.link = /https?:\/\/\S+\/setup#\S+/.exec(line)?.[0] ?? this.link
     })
@@ -190,9 +202,13 @@ export class Server {
 
   private async answers(child: ChildProcess): Promise<void> {
     for (;;) {
-      if (child.exitCode !== null) throw new Error(`the server stopped while starting (${child.exitCode})`)
+      if (child.exitCode !== null) {
+        throw new Error(`the server stopped while starting (${child.exitCode})`)
+      }
       try {
-        if ((await fetch(`${this.url}/api/health/live`)).ok) return
+        if ((await fetch(`${this.url}/api/health/live`)).ok) {
+          return
+        }
       } catch {
         await new Promise((again) => setTimeout(again, 100))
       }
@@ -200,19 +216,25 @@ export class Server {
   }
 
   async kill(): Promise<void> {
-    if (this.child) await end(this.child, 'SIGKILL')
+    if (this.child) {
+      await end(this.child, 'SIGKILL')
+    }
   }
 
   /** Makes the database unusable, as a broken disk would, and starts again. */
   async spoil(): Promise<void> {
     await this.kill()
-    for (const rest of ['-wal', '-shm']) rmSync(join(this.folder, `data/jarvis.db${rest}`), { force: true })
+    for (const rest of ['-wal', '-shm']) {
+      rmSync(join(this.folder, `data/jarvis.db${rest}`), { force: true })
+    }
     writeFileSync(join(this.folder, 'data/jarvis.db'), 'no database '.repeat(1_000))
     await this.run()
   }
 
   async stop(): Promise<void> {
-    if (this.child) await end(this.child)
+    if (this.child) {
+      await end(this.child)
+    }
     rmSync(this.folder, { recursive: true, force: true })
   }
 
@@ -235,7 +257,9 @@ export class Server {
             body: JSON.stringify(body),
           },
     )
-    if (!answer.ok) throw new Error(`${path}: ${answer.status} ${await answer.text()}`)
+    if (!answer.ok) {
+      throw new Error(`${path}: ${answer.status} ${await answer.text()}`)
+    }
     const text = await answer.text()
     // What succeeds may have nothing to tell.
     return (text === '' ? null : JSON.parse(text)) as T

@@ -39,7 +39,9 @@ export async function traced(page: Page, meanwhile: () => Promise<unknown>): Pro
   const all = threads.map(({ pid, tid }) => tasksOf(traceEvents, pid, tid))
   // Chromium keeps a spare renderer, which has nothing to do.
   const tasks = all.sort((a, b) => sum(b) - sum(a))[0] ?? []
-  if (tasks.length === 0) throw new Error('the trace has no task of a main thread')
+  if (tasks.length === 0) {
+    throw new Error('the trace has no task of a main thread')
+  }
   return {
     busy: sum(tasks) / time,
     longest: Math.max(...tasks.map(({ worked }) => worked)),

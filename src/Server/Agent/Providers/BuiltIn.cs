@@ -19,29 +19,56 @@ internal sealed class BuiltIn(LiveClusters clusters, HouseNames house, Context b
     /// <summary>What could be done if the operator says yes; null when nothing was proposed.</summary>
     public Understood.Calls? Proposal { get; private set; }
 
-    public async Task<ChatResponse> GetResponseAsync(IEnumerable<ChatMessage> messages, ChatOptions? options = null, CancellationToken cancellationToken = default)
+    public async Task<ChatResponse> GetResponseAsync(
+        IEnumerable<ChatMessage> messages,
+        ChatOptions? options = null,
+        CancellationToken cancellationToken = default
+    )
     {
         var updates = new List<ChatResponseUpdate>();
-        await foreach (var update in GetStreamingResponseAsync(messages, options, cancellationToken)) updates.Add(update);
+        await foreach (var update in GetStreamingResponseAsync(messages, options, cancellationToken))
+        {
+            updates.Add(update);
+        }
+
         return updates.ToChatResponse();
     }
 
-    public async IAsyncEnumerable<ChatResponseUpdate> GetStreamingResponseAsync(IEnumerable<ChatMessage> messages, ChatOptions? options = null, [EnumeratorCancellation] CancellationToken cancellationToken = default)
+    public async IAsyncEnumerable<ChatResponseUpdate> GetStreamingResponseAsync(
+        IEnumerable<ChatMessage> messages,
+        ChatOptions? options = null,
+        [EnumeratorCancellation] CancellationToken cancellationToken = default
+    )
     {
         await Task.CompletedTask;
         var said = messages as IReadOnlyList<ChatMessage> ?? [.. messages];
         var last = said[^1];
         // What another called before it failed is not what this one wanted to know.
-        if (last.Role == ChatRole.Tool && _meant is not Understood.Calls) last = said.Last(m => m.Role == ChatRole.User);
+        if (last.Role == ChatRole.Tool && _meant is not Understood.Calls)
+        {
+            last = said.Last(m => m.Role == ChatRole.User);
+        }
+
         if (last.Role == ChatRole.Tool)
         {
-            List<ToolAnswer> answers = [.. last.Contents.OfType<FunctionResultContent>().Select(c => (ToolAnswer)c.RawRepresentation!)];
-            if (_meant is Understood.Calls { GrowBy: { } add, About: { } guest } && answers is [{ Result: { } settings }] && Telling.Disks(settings) is [var disk])
+            List<ToolAnswer> answers =
+            [
+                .. last.Contents.OfType<FunctionResultContent>().Select(c => (ToolAnswer)c.RawRepresentation!),
+            ];
+            if (
+                _meant is Understood.Calls { GrowBy: { } add, About: { } guest }
+                && answers is [{ Result: { } settings }]
+                && Telling.Disks(settings) is [var disk]
+            )
             {
                 // It has one disk, and so that one was meant.
                 var arguments = (JsonObject)((Understood.Calls)_meant).All[0].Arguments.DeepClone();
                 (arguments["disk"], arguments["add_gib"]) = (disk.Key, add);
-                _meant = new Understood.Calls([new("resize_disk", arguments)], Topic.Deed, true) { About = guest, Deed = Deed.Resize };
+                _meant = new Understood.Calls([new("resize_disk", arguments)], Topic.Deed, true)
+                {
+                    About = guest,
+                    Deed = Deed.Resize,
+                };
                 yield return Call((Understood.Calls)_meant);
                 yield break;
             }
@@ -61,7 +88,8 @@ internal sealed class BuiltIn(LiveClusters clusters, HouseNames house, Context b
         yield return Say(Reply());
     }
 
-    public object? GetService(Type serviceType, object? serviceKey = null) => serviceType.IsInstanceOfType(this) ? this : null;
+    public object? GetService(Type serviceType, object? serviceKey = null) =>
+        serviceType.IsInstanceOfType(this) ? this : null;
 
     public void Dispose()
     {
@@ -71,20 +99,67 @@ internal sealed class BuiltIn(LiveClusters clusters, HouseNames house, Context b
     // Where each node has a storage of that name, what lies on it is asked of each.
     private IEnumerable<Wanted> OnEachNode(Wanted call)
     {
-        if (call.Tool is not "get_storage_content" || call.Arguments.ContainsKey("node")) return [call];
-        var own = Views(clusters).Where(c => call.Arguments["cluster"] is not { } named || $"{named}" == c.Key).SelectMany(c => c.Storages).Where(s => s is { Missing: false, Shared: false, Status: StorageStatus.Available, Node: not null } && s.Name == $"{call.Arguments["storage"]}").Take(8).ToList();
-        return own.Count < 2 ? [call] : own.Select(s => new Wanted(call.Tool, new(call.Arguments.DeepClone().AsObject().Append(new("node", s.Node)).Select(a => KeyValuePair.Create(a.Key, a.Value?.DeepClone())))));
+        if (call.Tool is not "get_storage_content" || call.Arguments.ContainsKey("node"))
+        {
+            return [call];
+        }
+
+        var own = Views(clusters)
+            .Where(c => call.Arguments["cluster"] is not { } named || $"{named}" == c.Key)
+            .SelectMany(c => c.Storages)
+            .Where(s =>
+                s is { Missing: false, Shared: false, Status: StorageStatus.Available, Node: not null }
+                && s.Name == $"{call.Arguments["storage"]}"
+            )
+            .Take(8)
+            .ToList();
+        return own.Count < 2
+            ? [call]
+            : own.Select(s => new Wanted(
+                call.Tool,
+                new(
+                    call.Arguments.DeepClone()
+                        .AsObject()
+                        .Append(new("node", s.Node))
+                        .Select(a => KeyValuePair.Create(a.Key, a.Value?.DeepClone()))
+                )
+            ));
     }
 
     private static ChatResponseUpdate Call(Understood.Calls calls) =>
-        new(ChatRole.Assistant, [.. calls.All.Select((c, i) => (AIContent)RawArguments.Call($"{$"call_{Guid.NewGuid():N}"[..16]}{i}", c.Tool, c.Arguments.ToJsonString()))]) { FinishReason = ChatFinishReason.ToolCalls };
+        new(
+            ChatRole.Assistant,
+            [
+                .. calls.All.Select(
+                    (c, i) =>
+                        (AIContent)
+                            RawArguments.Call(
+                                $"{$"call_{Guid.NewGuid():N}"[..16]}{i}",
+                                c.Tool,
+                                c.Arguments.ToJsonString()
+                            )
+                ),
+            ]
+        )
+        {
+            FinishReason = ChatFinishReason.ToolCalls,
+        };
 
-    private static ChatResponseUpdate Say(string text) => new(ChatRole.Assistant, text) { FinishReason = ChatFinishReason.Stop };
+    private static ChatResponseUpdate Say(string text) =>
+        new(ChatRole.Assistant, text) { FinishReason = ChatFinishReason.Stop };
 
     private string Conclude(IReadOnlyList<ToolAnswer> answers)
     {
-        if (_meant is not Understood.Calls calls) return "";
-        if (Keeping.SpokenOf(answers) is { } memory) Next = Next with { Memory = memory };
+        if (_meant is not Understood.Calls calls)
+        {
+            return "";
+        }
+
+        if (Keeping.SpokenOf(answers) is { } memory)
+        {
+            Next = Next with { Memory = memory };
+        }
+
         return new Telling(calls, time.GetUtcNow()).Of(answers);
     }
 
@@ -100,14 +175,19 @@ internal sealed class BuiltIn(LiveClusters clusters, HouseNames house, Context b
                 Proposal = would.Deed;
                 Next = Next.After(would.Deed) with { Proposal = would.Deed };
                 return $"You asked, so I did nothing. I can {Told.List(would.Deed.All.Select(Telling.InWords))}: say yes, and I do it. What needs your consent shows its plan first, with what it would interrupt.";
-            case Understood.Missing missing: return missing.Question;
-            case Understood.Greeting: return "At your service. Ask me about any node, guest, storage, backup or task, or tell me what to do.";
-            case Understood.Help: return Capabilities;
-            default: return $"I did not understand that. I am Jarvis' built-in wits, not a language model. {Capabilities}";
+            case Understood.Missing missing:
+                return missing.Question;
+            case Understood.Greeting:
+                return "At your service. Ask me about any node, guest, storage, backup or task, or tell me what to do.";
+            case Understood.Help:
+                return Capabilities;
+            default:
+                return $"I did not understand that. I am Jarvis' built-in wits, not a language model. {Capabilities}";
         }
     }
 
-    private static IReadOnlyList<ClusterView> Views(LiveClusters clusters) => [.. clusters.All.Select(c => c.Current.View)];
+    private static IReadOnlyList<ClusterView> Views(LiveClusters clusters) =>
+        [.. clusters.All.Select(c => c.Current.View)];
 
     private const string Capabilities =
         "I can tell you how the cluster, a node, a guest or a storage is (“how is pve1?”, “why is nas slow?”, “how full is tank?”), list and compare (“which containers are stopped?”, “what uses the most memory?”), "

@@ -6,17 +6,25 @@ using Microsoft.Extensions.AI;
 namespace Jarvis.Server.Agent.Providers;
 
 /// <summary>OpenAI's chat API, as all who took it over understand it.</summary>
-internal sealed class ChatCompletions(HttpClient http, Uri endpoint, string key, string model, bool isOpenAi) : EventStreamClient(http, endpoint, "chat/completions")
+internal sealed class ChatCompletions(HttpClient http, Uri endpoint, string key, string model, bool isOpenAi)
+    : EventStreamClient(http, endpoint, "chat/completions")
 {
     protected override void Sign(HttpRequestHeaders headers)
     {
-        if (key.Length > 0) headers.Authorization = new("Bearer", key);
+        if (key.Length > 0)
+        {
+            headers.Authorization = new("Bearer", key);
+        }
     }
 
     protected override void Write(Utf8JsonWriter json, IEnumerable<ChatMessage> messages, ChatOptions options)
     {
         json.WriteStartArray("messages"u8);
-        foreach (var message in Alternating(messages)) Write(json, message);
+        foreach (var message in Alternating(messages))
+        {
+            Write(json, message);
+        }
+
         json.WriteEndArray();
         json.WriteString("model"u8, model);
         json.WriteBoolean("stream"u8, true);
@@ -26,13 +34,20 @@ internal sealed class ChatCompletions(HttpClient http, Uri endpoint, string key,
         if (options.Tools is { Count: > 0 } tools)
         {
             json.WriteStartArray("tools"u8);
-            foreach (var tool in tools.OfType<AIFunctionDeclaration>()) Write(json, tool);
+            foreach (var tool in tools.OfType<AIFunctionDeclaration>())
+            {
+                Write(json, tool);
+            }
+
             json.WriteEndArray();
             json.WriteString("tool_choice"u8, options.ToolMode is NoneChatToolMode ? "none"u8 : "auto"u8);
         }
 
         // OpenAI has a newer name for it, which others do not read.
-        if (options.MaxOutputTokens is { } most) json.WriteNumber(isOpenAi ? "max_completion_tokens"u8 : "max_tokens"u8, most);
+        if (options.MaxOutputTokens is { } most)
+        {
+            json.WriteNumber(isOpenAi ? "max_completion_tokens"u8 : "max_tokens"u8, most);
+        }
     }
 
     // Templates of some models take no two messages of a person's one after another.
@@ -41,8 +56,14 @@ internal sealed class ChatCompletions(HttpClient http, Uri endpoint, string key,
         var all = new List<ChatMessage>();
         foreach (var message in messages)
         {
-            if (message.Role == ChatRole.User && all is [.., { Role: var before } last] && before == ChatRole.User) all[^1] = new(ChatRole.User, $"{last.Text}\n\n{message.Text}");
-            else all.Add(message);
+            if (message.Role == ChatRole.User && all is [.., { Role: var before } last] && before == ChatRole.User)
+            {
+                all[^1] = new(ChatRole.User, $"{last.Text}\n\n{message.Text}");
+            }
+            else
+            {
+                all.Add(message);
+            }
         }
 
         return all;
@@ -73,17 +94,32 @@ internal sealed class ChatCompletions(HttpClient http, Uri endpoint, string key,
             json.WriteEndObject();
         }
 
-        if (message.Role == ChatRole.Tool) return;
+        if (message.Role == ChatRole.Tool)
+        {
+            return;
+        }
+
         json.WriteStartObject();
         json.WriteString("role"u8, message.Role.Value);
         var calls = message.Contents.OfType<FunctionCallContent>().ToList();
         var said = message.Contents.Where(c => c is TextContent or DataContent).ToList();
-        if (said.Count > 1 && message.Role != ChatRole.Assistant) WriteParts(json, said);
-        else if (said.Count > 0 || calls.Count == 0) json.WriteString("content"u8, message.Text);
+        if (said.Count > 1 && message.Role != ChatRole.Assistant)
+        {
+            WriteParts(json, said);
+        }
+        else if (said.Count > 0 || calls.Count == 0)
+        {
+            json.WriteString("content"u8, message.Text);
+        }
+
         if (calls.Count > 0)
         {
             json.WriteStartArray("tool_calls"u8);
-            foreach (var call in calls) Write(json, call);
+            foreach (var call in calls)
+            {
+                Write(json, call);
+            }
+
             json.WriteEndArray();
         }
 
@@ -122,8 +158,15 @@ internal sealed class ChatCompletions(HttpClient http, Uri endpoint, string key,
         json.WriteStartObject("function"u8);
         json.WriteString("name"u8, call.Name);
         // As the model wrote them, so that what the server remembers of the conversation still fits.
-        if (RawArguments.Of(call) is { } raw) json.WriteString("arguments"u8, raw.Span);
-        else json.WriteString("arguments"u8, "{}"u8);
+        if (RawArguments.Of(call) is { } raw)
+        {
+            json.WriteString("arguments"u8, raw.Span);
+        }
+        else
+        {
+            json.WriteString("arguments"u8, "{}"u8);
+        }
+
         json.WriteEndObject();
         json.WriteEndObject();
     }
@@ -131,16 +174,37 @@ internal sealed class ChatCompletions(HttpClient http, Uri endpoint, string key,
     protected override ChatResponseUpdate Read(JsonElement chunk)
     {
         // Some tell of it and then end as if all had been said.
-        if (Of(chunk, "error"u8).ValueKind is JsonValueKind.Object or JsonValueKind.String) throw new InvalidDataException("The server failed within its answer.");
-        var choice = Of(chunk, "choices"u8) is { ValueKind: JsonValueKind.Array } choices && choices.GetArrayLength() > 0 ? choices[0] : default;
+        if (Of(chunk, "error"u8).ValueKind is JsonValueKind.Object or JsonValueKind.String)
+        {
+            throw new InvalidDataException("The server failed within its answer.");
+        }
+
+        var choice =
+            Of(chunk, "choices"u8) is { ValueKind: JsonValueKind.Array } choices && choices.GetArrayLength() > 0
+                ? choices[0]
+                : default;
         var delta = Of(choice, "delta"u8);
         var update = new ChatResponseUpdate { Role = ChatRole.Assistant, Contents = new List<AIContent>(1) };
         // Its thoughts have two names.
-        if ((Text(delta, "reasoning_content"u8) ?? Text(delta, "reasoning"u8)) is { Length: > 0 } thought) update.Contents.Add(new TextReasoningContent(thought));
-        if (Text(delta, "content"u8) is { Length: > 0 } text) update.Contents.Add(new TextContent(text));
-        var calls = Of(delta, "tool_calls"u8) is { ValueKind: JsonValueKind.Array } several ? several.EnumerateArray().Select(CallOf).ToList() : null;
+        if ((Text(delta, "reasoning_content"u8) ?? Text(delta, "reasoning"u8)) is { Length: > 0 } thought)
+        {
+            update.Contents.Add(new TextReasoningContent(thought));
+        }
+
+        if (Text(delta, "content"u8) is { Length: > 0 } text)
+        {
+            update.Contents.Add(new TextContent(text));
+        }
+
+        var calls = Of(delta, "tool_calls"u8) is { ValueKind: JsonValueKind.Array } several
+            ? several.EnumerateArray().Select(CallOf).ToList()
+            : null;
         var (finish, tokens) = (Text(choice, "finish_reason"u8), TokensOf(Of(chunk, "usage"u8)));
-        if (calls is { Count: > 0 } || finish is not null || tokens is not null) update.RawRepresentation = new ChatChunk(calls ?? [], finish, tokens);
+        if (calls is { Count: > 0 } || finish is not null || tokens is not null)
+        {
+            update.RawRepresentation = new ChatChunk(calls ?? [], finish, tokens);
+        }
+
         return update;
     }
 
@@ -149,10 +213,25 @@ internal sealed class ChatCompletions(HttpClient http, Uri endpoint, string key,
         var (function, place) = (Of(call, "function"u8), Of(call, "index"u8));
         var arguments = Of(function, "arguments"u8);
         return new(
-            place.ValueKind is JsonValueKind.Number ? place.GetInt32() : i, Text(call, "id"u8), Text(function, "name"u8),
-            arguments.ValueKind switch { JsonValueKind.String => arguments.GetString(), JsonValueKind.Object => arguments.GetRawText(), _ => null });
+            place.ValueKind is JsonValueKind.Number ? place.GetInt32() : i,
+            Text(call, "id"u8),
+            Text(function, "name"u8),
+            arguments.ValueKind switch
+            {
+                JsonValueKind.String => arguments.GetString(),
+                JsonValueKind.Object => arguments.GetRawText(),
+                _ => null,
+            }
+        );
     }
 
-    private static Tokens? TokensOf(JsonElement usage) => usage.ValueKind is not JsonValueKind.Object ? null
-        : new(Number(usage, "prompt_tokens"u8), Number(Of(usage, "prompt_tokens_details"u8), "cached_tokens"u8), 0, Number(usage, "completion_tokens"u8));
+    private static Tokens? TokensOf(JsonElement usage) =>
+        usage.ValueKind is not JsonValueKind.Object
+            ? null
+            : new(
+                Number(usage, "prompt_tokens"u8),
+                Number(Of(usage, "prompt_tokens_details"u8), "cached_tokens"u8),
+                0,
+                Number(usage, "completion_tokens"u8)
+            );
 }

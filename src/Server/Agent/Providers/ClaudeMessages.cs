@@ -6,7 +6,8 @@ using Microsoft.Extensions.AI;
 namespace Jarvis.Server.Agent.Providers;
 
 /// <summary>Anthropic's Messages API. A test holds what is sent and understood to what Anthropic's own client sends and understands.</summary>
-internal sealed class ClaudeMessages(HttpClient http, Uri root, string key, ModelCard model) : EventStreamClient(http, root, "v1/messages")
+internal sealed class ClaudeMessages(HttpClient http, Uri root, string key, ModelCard model)
+    : EventStreamClient(http, root, "v1/messages")
 {
     private const string Version = "2026-10-21";
 
@@ -29,7 +30,11 @@ internal sealed class ClaudeMessages(HttpClient http, Uri root, string key, Mode
         if (options.Tools is { Count: > 0 } tools)
         {
             json.WriteStartArray("tools"u8);
-            foreach (var tool in tools.OfType<AIFunctionDeclaration>()) Write(json, tool, keep: tool == tools[^1]);
+            foreach (var tool in tools.OfType<AIFunctionDeclaration>())
+            {
+                Write(json, tool, keep: tool == tools[^1]);
+            }
+
             json.WriteEndArray();
             json.WriteStartObject("tool_choice"u8);
             json.WriteString("type"u8, options.ToolMode is NoneChatToolMode ? "none"u8 : "auto"u8);
@@ -37,7 +42,11 @@ internal sealed class ClaudeMessages(HttpClient http, Uri root, string key, Mode
         }
 
         var said = messages.ToLookup(m => m.Role == ChatRole.System);
-        if (said[true].Any()) Write(json, "system"u8, [.. said[true].SelectMany(m => m.Contents)], isOwn: false, keepFirst: true);
+        if (said[true].Any())
+        {
+            Write(json, "system"u8, [.. said[true].SelectMany(m => m.Contents)], isOwn: false, keepFirst: true);
+        }
+
         json.WriteStartArray("messages"u8);
         foreach (var message in said[false].Where(m => m.Contents.Any(IsTaken)))
         {
@@ -45,7 +54,13 @@ internal sealed class ClaudeMessages(HttpClient http, Uri root, string key, Mode
             json.WriteStartObject();
             json.WriteString("role"u8, isOwn ? "assistant"u8 : "user"u8);
             // The last question stays as it is, but not what is so at its moment.
-            Write(json, "content"u8, message.Contents, isOwn, keepFirst: !isOwn && message.Contents is [TextContent, TextContent]);
+            Write(
+                json,
+                "content"u8,
+                message.Contents,
+                isOwn,
+                keepFirst: !isOwn && message.Contents is [TextContent, TextContent]
+            );
             json.WriteEndObject();
         }
 
@@ -55,11 +70,33 @@ internal sealed class ClaudeMessages(HttpClient http, Uri root, string key, Mode
     protected override ChatResponseUpdate? Read(JsonElement chunk)
     {
         var (type, delta, block) = (Of(chunk, "type"u8), Of(chunk, "delta"u8), Of(chunk, "content_block"u8));
-        if (type.ValueEquals("content_block_delta"u8)) return Part(delta, chunk);
-        if (type.ValueEquals("content_block_start"u8)) return Part(block, chunk);
-        if (type.ValueEquals("message_start"u8)) return Beside(new([], null, TokensOf(Of(Of(chunk, "message"u8), "usage"u8))));
-        if (type.ValueEquals("message_delta"u8)) return Beside(new([], Text(delta, "stop_reason"u8), new(0, 0, 0, Number(Of(chunk, "usage"u8), "output_tokens"u8))));
-        if (!type.ValueEquals("error"u8)) return null;
+        if (type.ValueEquals("content_block_delta"u8))
+        {
+            return Part(delta, chunk);
+        }
+
+        if (type.ValueEquals("content_block_start"u8))
+        {
+            return Part(block, chunk);
+        }
+
+        if (type.ValueEquals("message_start"u8))
+        {
+            return Beside(new([], null, TokensOf(Of(Of(chunk, "message"u8), "usage"u8))));
+        }
+
+        if (type.ValueEquals("message_delta"u8))
+        {
+            return Beside(
+                new([], Text(delta, "stop_reason"u8), new(0, 0, 0, Number(Of(chunk, "usage"u8), "output_tokens"u8)))
+            );
+        }
+
+        if (!type.ValueEquals("error"u8))
+        {
+            return null;
+        }
+
         throw Text(Of(chunk, "error"u8), "type"u8) is "overloaded_error" or "rate_limit_error"
             ? new ProviderException("Claude", Trouble.Busy, "Claude is overloaded and ended its answer.")
             : new ProviderException("Claude", Trouble.Down, "Claude failed within itself and ended its answer.");
@@ -68,12 +105,37 @@ internal sealed class ClaudeMessages(HttpClient http, Uri root, string key, Mode
     /// <summary>The beginning of a block, or more of it.</summary>
     private static ChatResponseUpdate? Part(JsonElement part, JsonElement chunk)
     {
-        if (Text(part, "text"u8) is { } text) return text.Length == 0 ? null : Says(new TextContent(text));
+        if (Text(part, "text"u8) is { } text)
+        {
+            return text.Length == 0 ? null : Says(new TextContent(text));
+        }
+
         return Text(part, "type"u8) switch
         {
-            "thinking" or "thinking_delta" or "signature_delta" => Says(new TextReasoningContent(Text(part, "thinking"u8)) { ProtectedData = Text(part, "signature"u8) }),
-            "redacted_thinking" => Says(new TextReasoningContent("") { ProtectedData = Text(part, "data"u8), AdditionalProperties = new() { [Redacted] = true } }),
-            "tool_use" or "input_json_delta" => Beside(new([new(Of(chunk, "index"u8).GetInt32(), Text(part, "id"u8), Text(part, "name"u8), Text(part, "partial_json"u8))], null, null)),
+            "thinking" or "thinking_delta" or "signature_delta" => Says(
+                new TextReasoningContent(Text(part, "thinking"u8)) { ProtectedData = Text(part, "signature"u8) }
+            ),
+            "redacted_thinking" => Says(
+                new TextReasoningContent("")
+                {
+                    ProtectedData = Text(part, "data"u8),
+                    AdditionalProperties = new() { [Redacted] = true },
+                }
+            ),
+            "tool_use" or "input_json_delta" => Beside(
+                new(
+                    [
+                        new(
+                            Of(chunk, "index"u8).GetInt32(),
+                            Text(part, "id"u8),
+                            Text(part, "name"u8),
+                            Text(part, "partial_json"u8)
+                        ),
+                    ],
+                    null,
+                    null
+                )
+            ),
             _ => null,
         };
     }
@@ -84,17 +146,21 @@ internal sealed class ClaudeMessages(HttpClient http, Uri root, string key, Mode
 
     private static Tokens TokensOf(JsonElement usage)
     {
-        var (read, written) = (Number(usage, "cache_read_input_tokens"u8), Number(usage, "cache_creation_input_tokens"u8));
+        var (read, written) = (
+            Number(usage, "cache_read_input_tokens"u8),
+            Number(usage, "cache_creation_input_tokens"u8)
+        );
         return new(Number(usage, "input_tokens"u8) + read + written, read, written, 0);
     }
 
     // Thoughts of other models are not signed, and Claude takes none that are not; nor an empty text.
-    private static bool IsTaken(AIContent content) => content switch
-    {
-        TextContent text => !string.IsNullOrWhiteSpace(text.Text),
-        TextReasoningContent thought => !string.IsNullOrEmpty(thought.ProtectedData),
-        _ => content is DataContent or FunctionCallContent or FunctionResultContent,
-    };
+    private static bool IsTaken(AIContent content) =>
+        content switch
+        {
+            TextContent text => !string.IsNullOrWhiteSpace(text.Text),
+            TextReasoningContent thought => !string.IsNullOrEmpty(thought.ProtectedData),
+            _ => content is DataContent or FunctionCallContent or FunctionResultContent,
+        };
 
     private static void Write(Utf8JsonWriter json, AIFunctionDeclaration tool, bool keep)
     {
@@ -103,19 +169,37 @@ internal sealed class ClaudeMessages(HttpClient http, Uri root, string key, Mode
         json.WriteString("description"u8, tool.Description);
         json.WritePropertyName("input_schema"u8);
         json.WriteRawValue(JsonMarshal.GetRawUtf8Value(tool.JsonSchema), skipInputValidation: true);
-        if (keep) Keep(json);
+        if (keep)
+        {
+            Keep(json);
+        }
+
         json.WriteEndObject();
     }
 
-    private static void Write(Utf8JsonWriter json, ReadOnlySpan<byte> name, IList<AIContent> contents, bool isOwn, bool keepFirst)
+    private static void Write(
+        Utf8JsonWriter json,
+        ReadOnlySpan<byte> name,
+        IList<AIContent> contents,
+        bool isOwn,
+        bool keepFirst
+    )
     {
         json.WriteStartArray(name);
         for (var i = 0; i < contents.Count; i++)
         {
-            if (!IsTaken(contents[i])) continue;
+            if (!IsTaken(contents[i]))
+            {
+                continue;
+            }
+
             json.WriteStartObject();
             WriteBlock(json, contents[i], isOwn);
-            if (keepFirst && i == 0) Keep(json);
+            if (keepFirst && i == 0)
+            {
+                Keep(json);
+            }
+
             json.WriteEndObject();
         }
 
@@ -153,7 +237,11 @@ internal sealed class ClaudeMessages(HttpClient http, Uri root, string key, Mode
                 json.WriteString("id"u8, call.CallId);
                 json.WriteString("name"u8, call.Name);
                 json.WritePropertyName("input"u8);
-                JsonSerializer.Serialize(json, call.Arguments ?? new Dictionary<string, object?>(), AIJsonUtilities.DefaultOptions);
+                JsonSerializer.Serialize(
+                    json,
+                    call.Arguments ?? new Dictionary<string, object?>(),
+                    AIJsonUtilities.DefaultOptions
+                );
                 break;
             case FunctionResultContent result:
                 json.WriteString("type"u8, "tool_result"u8);

@@ -43,7 +43,16 @@ public sealed class ClaudeOptions : IValidatableObject
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
     {
         if (!BaseUrl.IsAbsoluteUri || !KeySource.Carries(BaseUrl) || BaseUrl.UserInfo.Length > 0)
-            yield return new("it must be an https address (http to this machine alone) without a user name, as https://api.anthropic.com.", [nameof(BaseUrl)]);
-        if (KeySource.Mistake(KeyFile) is { } wrong) yield return new(wrong, [nameof(KeyFile)]);
+        {
+            yield return new(
+                "it must be an https address (http to this machine alone) without a user name, as https://api.anthropic.com.",
+                [nameof(BaseUrl)]
+            );
+        }
+
+        if (KeySource.Mistake(KeyFile) is { } wrong)
+        {
+            yield return new(wrong, [nameof(KeyFile)]);
+        }
     }
 }

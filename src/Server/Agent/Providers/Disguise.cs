@@ -20,8 +20,13 @@ internal sealed partial class Disguise
     {
         _aliases = aliases.ToFrozenDictionary(StringComparer.OrdinalIgnoreCase);
         _names = aliases.ToFrozenDictionary(a => a.Value, a => a.Key, StringComparer.OrdinalIgnoreCase);
-        _byFirstWord = aliases.Keys.GroupBy(name => name[..WordEnd(name, 0)], StringComparer.OrdinalIgnoreCase)
-            .ToFrozenDictionary(g => g.Key, g => g.OrderByDescending(name => name.Length).ToArray(), StringComparer.OrdinalIgnoreCase);
+        _byFirstWord = aliases
+            .Keys.GroupBy(name => name[..WordEnd(name, 0)], StringComparer.OrdinalIgnoreCase)
+            .ToFrozenDictionary(
+                g => g.Key,
+                g => g.OrderByDescending(name => name.Length).ToArray(),
+                StringComparer.OrdinalIgnoreCase
+            );
     }
 
     public int Count => _aliases.Count;
@@ -32,18 +37,28 @@ internal sealed partial class Disguise
     {
         var hidden = new StringBuilder(text.Length);
         var words = _byFirstWord.GetAlternateLookup<ReadOnlySpan<char>>();
-        for (var at = 0; at < text.Length;)
+        for (var at = 0; at < text.Length; )
         {
             var end = WordEnd(text, at);
-            if (end == at) hidden.Append(text[at++]);
-            else if (words.TryGetValue(text.AsSpan(at, end - at), out var names) && Array.Find(names, name => Stands(name, text, at)) is { } found)
+            if (end == at)
+            {
+                hidden.Append(text[at++]);
+            }
+            else if (
+                words.TryGetValue(text.AsSpan(at, end - at), out var names)
+                && Array.Find(names, name => Stands(name, text, at)) is { } found
+            )
             {
                 hidden.Append(_aliases[found]);
                 at += found.Length;
             }
             else
             {
-                if (at > 0 && text[at - 1] is '\\') end = at + EscapeIn(text.AsSpan(at, end - at));
+                if (at > 0 && text[at - 1] is '\\')
+                {
+                    end = at + EscapeIn(text.AsSpan(at, end - at));
+                }
+
                 hidden.Append(text, at, end - at);
                 at = end;
             }
@@ -58,14 +73,30 @@ internal sealed partial class Disguise
     public static int Unfinished(string text)
     {
         var whole = 0;
-        foreach (var alias in Alias().EnumerateMatches(text)) whole = alias.Index + alias.Length;
-        for (var from = Math.Max(whole, text.Length - Kinds.Max(k => k.Length) - CodeLength); from < text.Length; from++)
+        foreach (var alias in Alias().EnumerateMatches(text))
+        {
+            whole = alias.Index + alias.Length;
+        }
+
+        for (
+            var from = Math.Max(whole, text.Length - Kinds.Max(k => k.Length) - CodeLength);
+            from < text.Length;
+            from++
+        )
         {
             var end = text.AsSpan(from);
             foreach (var kind in Kinds)
             {
-                if (end.Length <= kind.Length ? kind.AsSpan().StartsWith(end, StringComparison.OrdinalIgnoreCase)
-                    : end.Length < kind.Length + CodeLength && end.StartsWith(kind, StringComparison.OrdinalIgnoreCase) && WordEnd(text, from + kind.Length) == text.Length) return end.Length;
+                if (
+                    end.Length <= kind.Length
+                        ? kind.AsSpan().StartsWith(end, StringComparison.OrdinalIgnoreCase)
+                        : end.Length < kind.Length + CodeLength
+                            && end.StartsWith(kind, StringComparison.OrdinalIgnoreCase)
+                            && WordEnd(text, from + kind.Length) == text.Length
+                )
+                {
+                    return end.Length;
+                }
             }
         }
 
@@ -73,22 +104,31 @@ internal sealed partial class Disguise
     }
 
     /// <summary>How much of a word behind a backslash is its escape; all of it where it begins with none.</summary>
-    private static int EscapeIn(ReadOnlySpan<char> word) => word switch
-    {
-        ['b' or 'f' or 'n' or 'r' or 't', ..] => 1,
-        ['u', _, _, _, _, ..] => 5,
-        _ => word.Length,
-    };
+    private static int EscapeIn(ReadOnlySpan<char> word) =>
+        word switch
+        {
+            ['b' or 'f' or 'n' or 'r' or 't', ..] => 1,
+            ['u', _, _, _, _, ..] => 5,
+            _ => word.Length,
+        };
 
     private static bool Stands(string name, string text, int at) =>
-        string.Compare(text, at, name, 0, name.Length, StringComparison.OrdinalIgnoreCase) == 0 && (at + name.Length == text.Length || !char.IsLetterOrDigit(text[at + name.Length]));
+        string.Compare(text, at, name, 0, name.Length, StringComparison.OrdinalIgnoreCase) == 0
+        && (at + name.Length == text.Length || !char.IsLetterOrDigit(text[at + name.Length]));
 
     private static int WordEnd(string text, int at)
     {
-        while (at < text.Length && char.IsLetterOrDigit(text[at])) at++;
+        while (at < text.Length && char.IsLetterOrDigit(text[at]))
+        {
+            at++;
+        }
+
         return at;
     }
 
-    [GeneratedRegex(@"(?:cluster|node|guest|storage|address)-[b-df-hj-km-np-tv-xz2-9]{5}", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    [GeneratedRegex(
+        @"(?:cluster|node|guest|storage|address)-[b-df-hj-km-np-tv-xz2-9]{5}",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
+    )]
     private static partial Regex Alias();
 }

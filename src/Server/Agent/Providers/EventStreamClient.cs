@@ -20,18 +20,35 @@ internal abstract class EventStreamClient(HttpClient http, Uri root, string path
 {
     private static readonly JsonWriterOptions Plain = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
-    public Task<ChatResponse> GetResponseAsync(IEnumerable<ChatMessage> messages, ChatOptions? options = null, CancellationToken cancellationToken = default) =>
-        GetStreamingResponseAsync(messages, options, cancellationToken).ToChatResponseAsync(cancellationToken);
+    public Task<ChatResponse> GetResponseAsync(
+        IEnumerable<ChatMessage> messages,
+        ChatOptions? options = null,
+        CancellationToken cancellationToken = default
+    ) => GetStreamingResponseAsync(messages, options, cancellationToken).ToChatResponseAsync(cancellationToken);
 
     /// <summary>One update for each chunk; what is no text is a <see cref="ChatChunk"/> in its raw representation.</summary>
     public async IAsyncEnumerable<ChatResponseUpdate> GetStreamingResponseAsync(
-        IEnumerable<ChatMessage> messages, ChatOptions? options = null, [EnumeratorCancellation] CancellationToken cancellationToken = default)
+        IEnumerable<ChatMessage> messages,
+        ChatOptions? options = null,
+        [EnumeratorCancellation] CancellationToken cancellationToken = default
+    )
     {
         using var response = await SendAsync(Body(messages, options ?? new()), cancellationToken);
-        await foreach (var item in SseParser.Create(await response.Content.ReadAsStreamAsync(cancellationToken), Parse).EnumerateAsync(cancellationToken))
+        await foreach (
+            var item in SseParser
+                .Create(await response.Content.ReadAsStreamAsync(cancellationToken), Parse)
+                .EnumerateAsync(cancellationToken)
+        )
         {
-            if (item.Data.IsEnd) yield break;
-            if (item.Data.Update is { } update) yield return update;
+            if (item.Data.IsEnd)
+            {
+                yield break;
+            }
+
+            if (item.Data.Update is { } update)
+            {
+                yield return update;
+            }
         }
     }
 
@@ -50,15 +67,24 @@ internal abstract class EventStreamClient(HttpClient http, Uri root, string path
     /// <summary>Null for a chunk that says nothing of the answer.</summary>
     protected abstract ChatResponseUpdate? Read(JsonElement chunk);
 
-    protected static JsonElement Of(JsonElement holder, ReadOnlySpan<byte> name) => holder.ValueKind is JsonValueKind.Object && holder.TryGetProperty(name, out var held) ? held : default;
+    protected static JsonElement Of(JsonElement holder, ReadOnlySpan<byte> name) =>
+        holder.ValueKind is JsonValueKind.Object && holder.TryGetProperty(name, out var held) ? held : default;
 
-    protected static string? Text(JsonElement holder, ReadOnlySpan<byte> name) => Of(holder, name) is { ValueKind: JsonValueKind.String } text ? text.GetString() : null;
+    protected static string? Text(JsonElement holder, ReadOnlySpan<byte> name) =>
+        Of(holder, name) is { ValueKind: JsonValueKind.String } text ? text.GetString() : null;
 
-    protected static long Number(JsonElement holder, ReadOnlySpan<byte> name) => Of(holder, name) is { ValueKind: JsonValueKind.Number } number ? number.GetInt64() : 0;
+    protected static long Number(JsonElement holder, ReadOnlySpan<byte> name) =>
+        Of(holder, name) is { ValueKind: JsonValueKind.Number } number ? number.GetInt64() : 0;
 
     private async Task<HttpResponseMessage> SendAsync(HttpContent body, CancellationToken cancellationToken)
     {
-        var request = new HttpRequestMessage(HttpMethod.Post, new UriBuilder(root) { Path = $"{root.AbsolutePath.TrimEnd('/')}/{path}" }.Uri) { Content = body };
+        var request = new HttpRequestMessage(
+            HttpMethod.Post,
+            new UriBuilder(root) { Path = $"{root.AbsolutePath.TrimEnd('/')}/{path}" }.Uri
+        )
+        {
+            Content = body,
+        };
         Sign(request.Headers);
         var response = await http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancellationToken);
         // An answer holds its request for as long as it flows.
@@ -76,12 +102,19 @@ internal abstract class EventStreamClient(HttpClient http, Uri root, string path
         json.WriteEndObject();
         json.Flush();
         body.Writer.Complete();
-        return new(body.Reader.AsStream()) { Headers = { ContentType = new("application/json"), ContentLength = json.BytesCommitted } };
+        return new(body.Reader.AsStream())
+        {
+            Headers = { ContentType = new("application/json"), ContentLength = json.BytesCommitted },
+        };
     }
 
     private (ChatResponseUpdate? Update, bool IsEnd) Parse(string kind, ReadOnlySpan<byte> data)
     {
-        if (data.SequenceEqual("[DONE]"u8)) return (null, true);
+        if (data.SequenceEqual("[DONE]"u8))
+        {
+            return (null, true);
+        }
+
         var reader = new Utf8JsonReader(data);
         using var document = JsonDocument.ParseValue(ref reader);
         return (Read(document.RootElement), false);

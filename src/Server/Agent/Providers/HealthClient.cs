@@ -12,13 +12,18 @@ internal sealed class ProviderHealth(TimeProvider time)
     private readonly ConcurrentDictionary<string, (DateTimeOffset Until, string Why)> _resting = new();
 
     /// <summary>What went wrong with it lately; null when it may be asked.</summary>
-    public string? WhyNot(string provider) => _resting.TryGetValue(provider, out var rest) && time.GetUtcNow() < rest.Until ? rest.Why : null;
+    public string? WhyNot(string provider) =>
+        _resting.TryGetValue(provider, out var rest) && time.GetUtcNow() < rest.Until ? rest.Why : null;
 
     public void Worked(string provider) => _resting.TryRemove(provider, out _);
 
     public void Failed(ProviderException e)
     {
-        if (!e.MayPass && e.Trouble != Trouble.Key) return;
+        if (!e.MayPass && e.Trouble != Trouble.Key)
+        {
+            return;
+        }
+
         var rest = e.RetryAfter > Rest ? e.RetryAfter.Value : Rest;
         _resting[e.Provider] = (time.GetUtcNow() + (rest < LongestRest ? rest : LongestRest), e.Message);
     }
@@ -28,14 +33,21 @@ internal sealed class ProviderHealth(TimeProvider time)
 internal sealed class HealthClient(IChatClient inner, string provider, ProviderHealth health) : StreamingClient(inner)
 {
     public override async IAsyncEnumerable<ChatResponseUpdate> GetStreamingResponseAsync(
-        IEnumerable<ChatMessage> messages, ChatOptions? options = null, [EnumeratorCancellation] CancellationToken cancellationToken = default)
+        IEnumerable<ChatMessage> messages,
+        ChatOptions? options = null,
+        [EnumeratorCancellation] CancellationToken cancellationToken = default
+    )
     {
-        await using var updates = base.GetStreamingResponseAsync(messages, options, cancellationToken).GetAsyncEnumerator(cancellationToken);
+        await using var updates = base.GetStreamingResponseAsync(messages, options, cancellationToken)
+            .GetAsyncEnumerator(cancellationToken);
         while (true)
         {
             try
             {
-                if (!await updates.MoveNextAsync()) break;
+                if (!await updates.MoveNextAsync())
+                {
+                    break;
+                }
             }
             catch (ProviderException e)
             {

@@ -17,6 +17,14 @@ internal static class Lull
     private static ITimer NewCollector()
     {
         // It would keep the first request for ever.
-        using (ExecutionContext.SuppressFlow()) return TimeProvider.System.CreateTimer(_ => GC.Collect(0, GCCollectionMode.Optimized), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+        using (ExecutionContext.SuppressFlow())
+        {
+            return TimeProvider.System.CreateTimer(
+                _ => GC.Collect(0, GCCollectionMode.Optimized),
+                null,
+                Timeout.InfiniteTimeSpan,
+                Timeout.InfiniteTimeSpan
+            );
+        }
     }
 }

@@ -10,7 +10,13 @@ public sealed class OpenAiCompatibleOptions : IValidatableObject
     internal const string NameForm = "^[A-Za-z0-9](?:[A-Za-z0-9 ._-]{0,30}[A-Za-z0-9])?$";
 
     /// <summary>What people call it, unique here.</summary>
-    [Required, RegularExpression(NameForm, ErrorMessage = "{0} must be letters, digits, spaces, dots and dashes, at most 32 characters.")]
+    [
+        Required,
+        RegularExpression(
+            NameForm,
+            ErrorMessage = "{0} must be letters, digits, spaces, dots and dashes, at most 32 characters."
+        )
+    ]
     public string Name { get; set; } = "";
 
     /// <summary>Where the API is, as <c>http://127.0.0.1:11434/v1</c>; https when a key goes there, but on this machine.</summary>
@@ -51,11 +57,34 @@ public sealed class OpenAiCompatibleOptions : IValidatableObject
 
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
     {
-        if (Endpoint is null || !Endpoint.IsAbsoluteUri || Endpoint.Scheme != Uri.UriSchemeHttp && Endpoint.Scheme != Uri.UriSchemeHttps || Endpoint.UserInfo.Length > 0)
-            yield return new("it must be an http or https address without a user name, as http://127.0.0.1:11434/v1.", [nameof(Endpoint)]);
+        if (
+            Endpoint is null
+            || !Endpoint.IsAbsoluteUri
+            || Endpoint.Scheme != Uri.UriSchemeHttp && Endpoint.Scheme != Uri.UriSchemeHttps
+            || Endpoint.UserInfo.Length > 0
+        )
+        {
+            yield return new(
+                "it must be an http or https address without a user name, as http://127.0.0.1:11434/v1.",
+                [nameof(Endpoint)]
+            );
+        }
         else if (KeyFile.Length + KeyVariable.Length > 0 && !KeySource.Carries(Endpoint))
-            yield return new("a key goes there, so it must be an https address, or one of this machine.", [nameof(Endpoint)]);
-        if (KeySource.Mistake(KeyFile) is { } wrong) yield return new(wrong, [nameof(KeyFile)]);
-        if (MaxOutputTokens >= ContextTokens) yield return new("it must be less than ContextTokens.", [nameof(MaxOutputTokens)]);
+        {
+            yield return new(
+                "a key goes there, so it must be an https address, or one of this machine.",
+                [nameof(Endpoint)]
+            );
+        }
+
+        if (KeySource.Mistake(KeyFile) is { } wrong)
+        {
+            yield return new(wrong, [nameof(KeyFile)]);
+        }
+
+        if (MaxOutputTokens >= ContextTokens)
+        {
+            yield return new("it must be less than ContextTokens.", [nameof(MaxOutputTokens)]);
+        }
     }
 }

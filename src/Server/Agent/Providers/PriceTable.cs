@@ -15,7 +15,16 @@ internal sealed class PriceTable(IOptions<ConfiguredPrices> rows, TimeProvider t
     public Price? Of(string model)
     {
         var today = DateOnly.FromDateTime(time.GetUtcNow().UtcDateTime);
-        var row = rows.Value.Prices.Where(p => p.Model == model && (p.From ?? DateOnly.MinValue) <= today).MaxBy(p => p.From ?? DateOnly.MinValue);
-        return row is null ? null : new(row.InputPerMillion, row.OutputPerMillion, row.CacheReadPerMillion ?? row.InputPerMillion, row.CacheWritePerMillion ?? row.InputPerMillion);
+        var row = rows
+            .Value.Prices.Where(p => p.Model == model && (p.From ?? DateOnly.MinValue) <= today)
+            .MaxBy(p => p.From ?? DateOnly.MinValue);
+        return row is null
+            ? null
+            : new(
+                row.InputPerMillion,
+                row.OutputPerMillion,
+                row.CacheReadPerMillion ?? row.InputPerMillion,
+                row.CacheWritePerMillion ?? row.InputPerMillion
+            );
     }
 }

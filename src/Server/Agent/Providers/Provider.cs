@@ -40,9 +40,16 @@ internal sealed record Price(decimal Input, decimal Output, decimal CacheRead, d
     public bool IsFree => this == Free;
 
     /// <summary>Millionths of a dollar, rounded up.</summary>
-    public long Of(Tokens tokens) => (long)Math.Ceiling(
-        Input * Math.Max(0, tokens.Input - tokens.CacheRead - tokens.CacheWrite) + CacheRead * tokens.CacheRead + CacheWrite * tokens.CacheWrite + Output * tokens.Output);
+    public long Of(Tokens tokens) =>
+        (long)
+            Math.Ceiling(
+                Input * Math.Max(0, tokens.Input - tokens.CacheRead - tokens.CacheWrite)
+                    + CacheRead * tokens.CacheRead
+                    + CacheWrite * tokens.CacheWrite
+                    + Output * tokens.Output
+            );
 
     /// <summary>The most that so many tokens can cost, whatever becomes of the cache.</summary>
-    public long Most(long input, long output) => (long)Math.Ceiling(Math.Max(Input, Math.Max(CacheRead, CacheWrite)) * input + Output * output);
+    public long Most(long input, long output) =>
+        (long)Math.Ceiling(Math.Max(Input, Math.Max(CacheRead, CacheWrite)) * input + Output * output);
 }

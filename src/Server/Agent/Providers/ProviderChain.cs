@@ -9,7 +9,15 @@ internal sealed record Candidate(string Name, ModelCard? Card, IChatClient? Clie
 
 /// <summary>Everybody who can be asked, each behind retry, spending, health, logging and telemetry.</summary>
 internal sealed class ProviderChain(
-    ProviderList list, Spend spend, ProviderHealth health, ProviderMeters meters, Pseudonyms pseudonyms, IOptions<AgentOptions> options, TimeProvider time, ILoggerFactory logs)
+    ProviderList list,
+    Spend spend,
+    ProviderHealth health,
+    ProviderMeters meters,
+    Pseudonyms pseudonyms,
+    IOptions<AgentOptions> options,
+    TimeProvider time,
+    ILoggerFactory logs
+)
 {
     private const string Trial = "Answer with the word OK.";
     private const int LongestTrial = 64;
@@ -20,7 +28,11 @@ internal sealed class ProviderChain(
     /// <param name="preference">Names, the most wanted first; unknown ones are passed over.</param>
     /// <param name="session">The conversation that is charged.</param>
     /// <param name="cancellationToken">Ends the look at the ledger.</param>
-    public async Task<IReadOnlyList<Candidate>> InOrderAsync(IReadOnlyList<string> preference, string session, CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<Candidate>> InOrderAsync(
+        IReadOnlyList<string> preference,
+        string session,
+        CancellationToken cancellationToken
+    )
     {
         SpendState? state = null;
         string? trouble = null;
@@ -34,7 +46,9 @@ internal sealed class ProviderChain(
         }
 
         var providers = await list.AllAsync(cancellationToken);
-        var wanted = preference.Select(n => providers.FirstOrDefault(p => p.Name.Equals(n, StringComparison.OrdinalIgnoreCase))).OfType<Provider>();
+        var wanted = preference
+            .Select(n => providers.FirstOrDefault(p => p.Name.Equals(n, StringComparison.OrdinalIgnoreCase)))
+            .OfType<Provider>();
         return [.. wanted.Concat(providers).Distinct().Select(p => Candidate(p, session, state, trouble))];
     }
 
@@ -42,26 +56,50 @@ internal sealed class ProviderChain(
     /// <exception cref="ProviderException">It did not answer, and why.</exception>
     public async Task<ModelCard> TryAsync(Provider provider, CancellationToken cancellationToken)
     {
-        var card = provider.Unready is { } unready ? throw new ProviderException(provider.Name, Trouble.Key, unready) : provider.Models[0];
-        IChatClient client = new SpendingClient(provider.Open(card), new("", provider.Name, card.Id), card, spend, _log);
+        var card = provider.Unready is { } unready
+            ? throw new ProviderException(provider.Name, Trouble.Key, unready)
+            : provider.Models[0];
+        IChatClient client = new SpendingClient(
+            provider.Open(card),
+            new("", provider.Name, card.Id),
+            card,
+            spend,
+            _log
+        );
         client = new LoggingClient(client, provider.Name, card.Id, time, _log);
-        await client.GetResponseAsync([new(ChatRole.User, Trial)], new() { MaxOutputTokens = LongestTrial }, cancellationToken);
+        await client.GetResponseAsync(
+            [new(ChatRole.User, Trial)],
+            new() { MaxOutputTokens = LongestTrial },
+            cancellationToken
+        );
         return card;
     }
 
     private Candidate Candidate(Provider provider, string session, SpendState? state, string? trouble)
     {
         var card = provider.Models is [var first, ..] ? first : null;
-        var skipped = provider.Unready ?? health.WhyNot(provider.Name) ?? (card is null ? $"{provider.Name} has no model." : card.Price.IsFree ? null
-            : state is null ? $"{provider.Name} was not asked: what is spent cannot be read ({trouble})."
-            : state.Left == 0 ? Spend.Refusal(provider.Name, state).Message : null);
-        return skipped is null && card is not null ? new(provider.Name, card, Open(provider, card, session), null) : new(provider.Name, card, null, skipped);
+        var skipped = provider.Unready
+            ?? health.WhyNot(provider.Name)
+            ?? (
+                card is null ? $"{provider.Name} has no model."
+                : card.Price.IsFree ? null
+                : state is null ? $"{provider.Name} was not asked: what is spent cannot be read ({trouble})."
+                : state.Left == 0 ? Spend.Refusal(provider.Name, state).Message
+                : null
+            );
+        return skipped is null && card is not null
+            ? new(provider.Name, card, Open(provider, card, session), null)
+            : new(provider.Name, card, null, skipped);
     }
 
     private TelemetryClient Open(Provider provider, ModelCard card, string session)
     {
         var client = provider.Open(card);
-        if (provider.HidesNames) client = new PseudonymClient(client, provider.Name, pseudonyms);
+        if (provider.HidesNames)
+        {
+            client = new PseudonymClient(client, provider.Name, pseudonyms);
+        }
+
         client = new RetryingClient(client, options.Value, time);
         client = new HealthClient(client, provider.Name, health);
         client = new SpendingClient(client, new(session, provider.Name, card.Id), card, spend, _log);

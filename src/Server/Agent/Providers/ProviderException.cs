@@ -27,7 +27,13 @@ internal enum Trouble
 
 /// <summary>A turn that did not come. The message is for people: which provider, what it said, what to check. It holds no key, and
 /// there is no inner exception, for that could hold one or what was talked about.</summary>
-internal sealed class ProviderException(string provider, Trouble trouble, string message, int? status = null, TimeSpan? retryAfter = null) : Exception(message)
+internal sealed class ProviderException(
+    string provider,
+    Trouble trouble,
+    string message,
+    int? status = null,
+    TimeSpan? retryAfter = null
+) : Exception(message)
 {
     public string Provider => provider;
 

@@ -12,7 +12,8 @@ namespace Jarvis.Server.Agent.Providers;
 /// conversation reads the same tomorrow, also when what it names is gone.</summary>
 internal sealed partial class Pseudonyms(AppDb db, LiveClusters clusters)
 {
-    internal const string Tables = "CREATE TABLE pseudonyms (id INTEGER PRIMARY KEY, name TEXT NOT NULL UNIQUE COLLATE NOCASE, alias TEXT NOT NULL UNIQUE);";
+    internal const string Tables =
+        "CREATE TABLE pseudonyms (id INTEGER PRIMARY KEY, name TEXT NOT NULL UNIQUE COLLATE NOCASE, alias TEXT NOT NULL UNIQUE);";
     private const int Most = 50_000;
 
     /// <summary>Proxmox itself gives them to every installation.</summary>
@@ -29,7 +30,10 @@ internal sealed partial class Pseudonyms(AppDb db, LiveClusters clusters)
         // An alias that another has is drawn anew.
         for (var first = true; wanted.Any(n => !known.Knows(n.Item2)); first = false)
         {
-            await db.WriteAsync(connection => Add(connection, wanted, makeRoom: first && known.Count > Most), cancellationToken);
+            await db.WriteAsync(
+                connection => Add(connection, wanted, makeRoom: first && known.Count > Most),
+                cancellationToken
+            );
             _known = known = await db.ReadAsync(Read, cancellationToken);
         }
 
@@ -42,15 +46,22 @@ internal sealed partial class Pseudonyms(AppDb db, LiveClusters clusters)
         if (makeRoom)
         {
             // Logs are full of addresses, and names are few.
-            command.CommandText = $"DELETE FROM pseudonyms WHERE id IN (SELECT id FROM pseudonyms WHERE alias LIKE 'address-%' ORDER BY id LIMIT {Most / 2})";
+            command.CommandText =
+                $"DELETE FROM pseudonyms WHERE id IN (SELECT id FROM pseudonyms WHERE alias LIKE 'address-%' ORDER BY id LIMIT {Most / 2})";
             command.ExecuteNonQuery();
         }
 
         command.CommandText = "INSERT INTO pseudonyms (name, alias) VALUES ($name, $alias) ON CONFLICT DO NOTHING";
-        var (name, alias) = (command.Parameters.Add("$name", SqliteType.Text), command.Parameters.Add("$alias", SqliteType.Text));
+        var (name, alias) = (
+            command.Parameters.Add("$name", SqliteType.Text),
+            command.Parameters.Add("$alias", SqliteType.Text)
+        );
         foreach (var one in wanted)
         {
-            (name.Value, alias.Value) = (one.Name, $"{one.Kind}-{RandomNumberGenerator.GetString(Disguise.Letters, Disguise.CodeLength)}");
+            (name.Value, alias.Value) = (
+                one.Name,
+                $"{one.Kind}-{RandomNumberGenerator.GetString(Disguise.Letters, Disguise.CodeLength)}"
+            );
             command.ExecuteNonQuery();
         }
     }
@@ -61,22 +72,37 @@ internal sealed partial class Pseudonyms(AppDb db, LiveClusters clusters)
         command.CommandText = "SELECT name, alias FROM pseudonyms";
         using var reader = command.ExecuteReader();
         var aliases = new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase);
-        while (reader.Read()) aliases[reader.GetString(0)] = reader.GetString(1);
+        while (reader.Read())
+        {
+            aliases[reader.GetString(0)] = reader.GetString(1);
+        }
+
         return new(aliases);
     }
 
     private IEnumerable<(string Kind, string Name)> Named() =>
         from view in clusters.All.Select(c => c.Current.View)
-        from named in view.Nodes.Select(n => ("node", n.Name)).Concat(view.Guests.Select(g => ("guest", g.Name))).Concat(view.Storages.Where(s => !Everywhere.Contains(s.Name)).Select(s => ("storage", s.Name))).Append(("cluster", view.Header.Name))
+        from named in view
+            .Nodes.Select(n => ("node", n.Name))
+            .Concat(view.Guests.Select(g => ("guest", g.Name)))
+            .Concat(view.Storages.Where(s => !Everywhere.Contains(s.Name)).Select(s => ("storage", s.Name)))
+            .Append(("cluster", view.Header.Name))
         where named.Item2.Length > 1 && char.IsLetterOrDigit(named.Item2[0]) && !named.Item2.All(char.IsAsciiDigit)
         select named;
 
     private static IEnumerable<string> Addresses(string text) =>
         from Match match in Address().Matches(text)
-        where match.Value.Length == 17 && match.Value[2] is ':' or '-' || IPAddress.TryParse(match.Value, out var address) && !IPAddress.IsLoopback(address) && (address.AddressFamily is AddressFamily.InterNetworkV6 || match.Value.Count(c => c == '.') == 3)
+        where
+            match.Value.Length == 17 && match.Value[2] is ':' or '-'
+            || IPAddress.TryParse(match.Value, out var address)
+                && !IPAddress.IsLoopback(address)
+                && (address.AddressFamily is AddressFamily.InterNetworkV6 || match.Value.Count(c => c == '.') == 3)
         select match.Value;
 
     /// <summary>IPv4, MAC, and what may be IPv6; also right behind an escape of JSON.</summary>
-    [GeneratedRegex(@"(?<=^|[^0-9a-z]|\\[bfnrt]|\\u[0-9a-f]{4})(?:\d{1,3}(?:\.\d{1,3}){3}|[0-9a-f]{2}(?:[:-][0-9a-f]{2}){5}|[0-9a-f]{1,4}(?::{1,2}[0-9a-f]{1,4}){1,7}(?:::)?)(?![0-9a-z])", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    [GeneratedRegex(
+        @"(?<=^|[^0-9a-z]|\\[bfnrt]|\\u[0-9a-f]{4})(?:\d{1,3}(?:\.\d{1,3}){3}|[0-9a-f]{2}(?:[:-][0-9a-f]{2}){5}|[0-9a-f]{1,4}(?::{1,2}[0-9a-f]{1,4}){1,7}(?:::)?)(?![0-9a-z])",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
+    )]
     private static partial Regex Address();
 }

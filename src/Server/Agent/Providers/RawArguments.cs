@@ -15,7 +15,9 @@ internal static class RawArguments
 
     /// <summary>The bytes to bring to the door; null for a call that must not run, or that was made by neither a provider nor <see cref="Call"/>.</summary>
     public static ReadOnlyMemory<byte>? Of(FunctionCallContent call) =>
-        FlawOf(call) is null && Property(call, Text) is { } raw ? new ReadOnlyMemory<byte>(Encoding.UTF8.GetBytes(raw)) : default(ReadOnlyMemory<byte>?);
+        FlawOf(call) is null && Property(call, Text) is { } raw
+            ? new ReadOnlyMemory<byte>(Encoding.UTF8.GetBytes(raw))
+            : default(ReadOnlyMemory<byte>?);
 
     /// <summary>Why a call must not run, in words for the model; null when it may be brought to the door.</summary>
     public static string? FlawOf(FunctionCallContent call) => Property(call, Flaw);
@@ -27,8 +29,17 @@ internal static class RawArguments
         try
         {
             using var document = JsonDocument.Parse(json);
-            if (document.RootElement.ValueKind != JsonValueKind.Object) flaw ??= "The arguments are not a JSON object.";
-            else if (flaw is null) foreach (var property in document.RootElement.EnumerateObject()) arguments[property.Name] = property.Value.Clone();
+            if (document.RootElement.ValueKind != JsonValueKind.Object)
+            {
+                flaw ??= "The arguments are not a JSON object.";
+            }
+            else if (flaw is null)
+            {
+                foreach (var property in document.RootElement.EnumerateObject())
+                {
+                    arguments[property.Name] = property.Value.Clone();
+                }
+            }
         }
         catch (JsonException)
         {
@@ -36,7 +47,11 @@ internal static class RawArguments
         }
 
         var call = new FunctionCallContent(id, name, arguments) { AdditionalProperties = new() { [Text] = json } };
-        if (flaw is not null) call.AdditionalProperties[Flaw] = flaw;
+        if (flaw is not null)
+        {
+            call.AdditionalProperties[Flaw] = flaw;
+        }
+
         return call;
     }
 
@@ -45,10 +60,11 @@ internal static class RawArguments
         FlawOf(call) is null && Property(call, Text) is { } raw ? Call(call.CallId, call.Name, change(raw)) : call;
 
     // A history that was stored and read again holds JSON elements.
-    private static string? Property(FunctionCallContent call, string name) => call.AdditionalProperties?.GetValueOrDefault(name) switch
-    {
-        string text => text,
-        JsonElement { ValueKind: JsonValueKind.String } element => element.GetString(),
-        _ => null,
-    };
+    private static string? Property(FunctionCallContent call, string name) =>
+        call.AdditionalProperties?.GetValueOrDefault(name) switch
+        {
+            string text => text,
+            JsonElement { ValueKind: JsonValueKind.String } element => element.GetString(),
+            _ => null,
+        };
 }

@@ -8,7 +8,8 @@ namespace Jarvis.Server.Agent.Providers;
 
 /// <summary>Keeps a call within the caps: the most it can cost is reserved before it, what it did cost is settled after it and told with
 /// the usage. A turn that broke off costs what its parts look like, for its provider charges them.</summary>
-internal sealed partial class SpendingClient(IChatClient inner, Charge charge, ModelCard card, Spend spend, ILogger log) : StreamingClient(inner)
+internal sealed partial class SpendingClient(IChatClient inner, Charge charge, ModelCard card, Spend spend, ILogger log)
+    : StreamingClient(inner)
 {
     /// <summary>The name in a usage's additional counts of what the call cost, in millionths of a US dollar.</summary>
     public const string CostMicros = "cost_micros";
@@ -17,24 +18,37 @@ internal sealed partial class SpendingClient(IChatClient inner, Charge charge, M
     private const int TokensPerPicture = 1_600;
 
     public override async IAsyncEnumerable<ChatResponseUpdate> GetStreamingResponseAsync(
-        IEnumerable<ChatMessage> messages, ChatOptions? options = null, [EnumeratorCancellation] CancellationToken cancellationToken = default)
+        IEnumerable<ChatMessage> messages,
+        ChatOptions? options = null,
+        [EnumeratorCancellation] CancellationToken cancellationToken = default
+    )
     {
         var sent = messages as IReadOnlyList<ChatMessage> ?? [.. messages];
         var input = Estimate(sent, options);
         var most = card.Price.Most(input, options?.MaxOutputTokens ?? card.MaxOutputTokens);
         // What costs nothing goes over no cap, and waits for no ledger.
-        var entry = card.Price.IsFree ? Task.Run(() => ReserveAsync(most, CancellationToken.None), CancellationToken.None) : ReserveAsync(most, cancellationToken);
-        if (!card.Price.IsFree) await entry;
+        var entry = card.Price.IsFree
+            ? Task.Run(() => ReserveAsync(most, CancellationToken.None), CancellationToken.None)
+            : ReserveAsync(most, cancellationToken);
+        if (!card.Price.IsFree)
+        {
+            await entry;
+        }
+
         Tokens? used = null;
         var (streamed, turnedAway) = (0L, false);
         try
         {
-            await using var updates = base.GetStreamingResponseAsync(sent, options, cancellationToken).GetAsyncEnumerator(cancellationToken);
+            await using var updates = base.GetStreamingResponseAsync(sent, options, cancellationToken)
+                .GetAsyncEnumerator(cancellationToken);
             while (true)
             {
                 try
                 {
-                    if (!await updates.MoveNextAsync()) break;
+                    if (!await updates.MoveNextAsync())
+                    {
+                        break;
+                    }
                 }
                 catch (ProviderException e) when (streamed == 0 && e.Trouble is not (Trouble.Cut or Trouble.TimedOut))
                 {
@@ -61,29 +75,46 @@ internal sealed partial class SpendingClient(IChatClient inner, Charge charge, M
         }
         finally
         {
-            await SettleAsync(await entry, turnedAway ? null : used ?? new Tokens(input, 0, 0, streamed / BytesPerToken));
+            await SettleAsync(
+                await entry,
+                turnedAway ? null : used ?? new Tokens(input, 0, 0, streamed / BytesPerToken)
+            );
         }
     }
 
     internal static long Estimate(IEnumerable<ChatMessage> messages, ChatOptions? options) =>
-        (messages.SelectMany(m => m.Contents).Sum(Size)
-            + (options?.Tools ?? []).OfType<AIFunctionDeclaration>().Sum(t => Bytes(t.Name) + Bytes(t.Description) + JsonMarshal.GetRawUtf8Value(t.JsonSchema).Length)
-            + Bytes(options?.Instructions)) / BytesPerToken;
+        (
+            messages.SelectMany(m => m.Contents).Sum(Size)
+            + (options?.Tools ?? [])
+                .OfType<AIFunctionDeclaration>()
+                .Sum(t => Bytes(t.Name) + Bytes(t.Description) + JsonMarshal.GetRawUtf8Value(t.JsonSchema).Length)
+            + Bytes(options?.Instructions)
+        ) / BytesPerToken;
 
-    private static long Size(AIContent content) => content switch
-    {
-        TextContent text => Bytes(text.Text),
-        TextReasoningContent thought => Bytes(thought.Text) + Bytes(thought.ProtectedData),
-        FunctionCallContent call => Bytes(call.Name) + Bytes(call.CallId) + (call.Arguments ?? new Dictionary<string, object?>()).Sum(a => Bytes(a.Key) + Bytes(a.Value?.ToString())),
-        FunctionResultContent result => Bytes(result.CallId) + Bytes(result.Result?.ToString()),
-        DataContent => TokensPerPicture * BytesPerToken,
-        _ => 0,
-    };
+    private static long Size(AIContent content) =>
+        content switch
+        {
+            TextContent text => Bytes(text.Text),
+            TextReasoningContent thought => Bytes(thought.Text) + Bytes(thought.ProtectedData),
+            FunctionCallContent call => Bytes(call.Name)
+                + Bytes(call.CallId)
+                + (call.Arguments ?? new Dictionary<string, object?>()).Sum(a =>
+                    Bytes(a.Key) + Bytes(a.Value?.ToString())
+                ),
+            FunctionResultContent result => Bytes(result.CallId) + Bytes(result.Result?.ToString()),
+            DataContent => TokensPerPicture * BytesPerToken,
+            _ => 0,
+        };
 
     private static long Bytes(string? text) => text is null ? 0 : Encoding.UTF8.GetByteCount(text);
 
-    private static Tokens Of(UsageDetails usage) => new(
-        usage.InputTokenCount ?? 0, usage.CachedInputTokenCount ?? 0, usage.AdditionalCounts?.GetValueOrDefault(WholeTurn.CacheWrites) ?? 0, usage.OutputTokenCount ?? 0);
+    private static Tokens Of(UsageDetails usage) =>
+        new(
+            usage.InputTokenCount ?? 0,
+            usage.CachedInputTokenCount ?? 0,
+            usage.AdditionalCounts?.GetValueOrDefault(WholeTurn.CacheWrites) ?? 0,
+            usage.OutputTokenCount ?? 0
+        );
 
     // What costs nothing is only counted, and must not fail for want of a ledger.
     private async Task<long?> ReserveAsync(long most, CancellationToken cancellationToken)
@@ -100,11 +131,21 @@ internal sealed partial class SpendingClient(IChatClient inner, Charge charge, M
 
     private async Task SettleAsync(long? entry, Tokens? tokens)
     {
-        if (entry is not { } id) return;
+        if (entry is not { } id)
+        {
+            return;
+        }
+
         try
         {
-            if (tokens is null) await spend.ReleaseAsync(id);
-            else await spend.SettleAsync(id, tokens, card.Price.Of(tokens));
+            if (tokens is null)
+            {
+                await spend.ReleaseAsync(id);
+            }
+            else
+            {
+                await spend.SettleAsync(id, tokens, card.Price.Of(tokens));
+            }
         }
         catch (SqliteException e)
         {
@@ -112,6 +153,9 @@ internal sealed partial class SpendingClient(IChatClient inner, Charge charge, M
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Error, Message = "What {Provider} {Model} cost cannot be written down ({Why}); what was reserved stays spent")]
+    [LoggerMessage(
+        Level = LogLevel.Error,
+        Message = "What {Provider} {Model} cost cannot be written down ({Why}); what was reserved stays spent"
+    )]
     private partial void LogUnsettled(string provider, string model, string why);
 }

@@ -6,8 +6,12 @@ namespace Jarvis.Server.Agent.Providers;
 internal abstract class StreamingClient(IChatClient inner) : DelegatingChatClient(inner)
 {
     /// <summary>Text and nothing else, as nearly all that streams: an answer has thousands, and what is looked for in each is felt.</summary>
-    protected static bool IsPiece(ChatResponseUpdate update) => update is { FinishReason: null, Contents: [TextContent] };
+    protected static bool IsPiece(ChatResponseUpdate update) =>
+        update is { FinishReason: null, Contents: [TextContent] };
 
-    public sealed override Task<ChatResponse> GetResponseAsync(IEnumerable<ChatMessage> messages, ChatOptions? options = null, CancellationToken cancellationToken = default) =>
-        GetStreamingResponseAsync(messages, options, cancellationToken).ToChatResponseAsync(cancellationToken);
+    public sealed override Task<ChatResponse> GetResponseAsync(
+        IEnumerable<ChatMessage> messages,
+        ChatOptions? options = null,
+        CancellationToken cancellationToken = default
+    ) => GetStreamingResponseAsync(messages, options, cancellationToken).ToChatResponseAsync(cancellationToken);
 }

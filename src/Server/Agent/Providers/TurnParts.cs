@@ -26,8 +26,15 @@ internal sealed partial class TurnParts
         }
 
         // Some write an empty one with every piece.
-        if (chunk.Finish is { Length: > 0 } finish) Finish = FinishOf(finish);
-        if (chunk.Tokens is { } told) Tokens = told.Input == 0 && Tokens is { } before ? before with { Output = told.Output } : told;
+        if (chunk.Finish is { Length: > 0 } finish)
+        {
+            Finish = FinishOf(finish);
+        }
+
+        if (chunk.Tokens is { } told)
+        {
+            Tokens = told.Input == 0 && Tokens is { } before ? before with { Output = told.Output } : told;
+        }
     }
 
     /// <summary>A call begins, or one of the same place goes on when neither id nor name is new.</summary>
@@ -35,7 +42,11 @@ internal sealed partial class TurnParts
     {
         if (_open.TryGetValue(place, out var open) && (string.IsNullOrEmpty(id) || id == open.Id))
         {
-            if (open.Name.Length == 0) open.Name = name ?? "";
+            if (open.Name.Length == 0)
+            {
+                open.Name = name ?? "";
+            }
+
             return;
         }
 
@@ -43,29 +54,54 @@ internal sealed partial class TurnParts
     }
 
     /// <summary>A finish as vendors write it, kept when it is none of those that have a name here.</summary>
-    private static ChatFinishReason FinishOf(string reason) => reason switch
-    {
-        "end_turn" or "stop_sequence" or "stop" => ChatFinishReason.Stop,
-        "tool_use" or "tool_calls" or "function_call" => ChatFinishReason.ToolCalls,
-        "max_tokens" or "length" or "model_context_window_exceeded" => ChatFinishReason.Length,
-        "refusal" or "content_filter" => ChatFinishReason.ContentFilter,
-        _ => new(reason.Length is > 0 and <= LongestId && !Odd.IsMatch(reason) ? reason : "unknown"),
-    };
+    private static ChatFinishReason FinishOf(string reason) =>
+        reason switch
+        {
+            "end_turn" or "stop_sequence" or "stop" => ChatFinishReason.Stop,
+            "tool_use" or "tool_calls" or "function_call" => ChatFinishReason.ToolCalls,
+            "max_tokens" or "length" or "model_context_window_exceeded" => ChatFinishReason.Length,
+            "refusal" or "content_filter" => ChatFinishReason.ContentFilter,
+            _ => new(reason.Length is > 0 and <= LongestId && !Odd.IsMatch(reason) ? reason : "unknown"),
+        };
 
     /// <summary>The calls in their order. Ids and names are made such that every wire takes them back, and each id is there once.</summary>
     public IEnumerable<AIContent> Calls(IList<AITool> declared)
     {
-        if (_calls.Count == 0) yield break;
-        var twice = _calls.Where(c => c.Id.Length > 0).GroupBy(c => c.Id).Where(g => g.Count() > 1).Select(g => g.Key).ToHashSet();
-        var cut = Finish != ChatFinishReason.Stop && Finish != ChatFinishReason.ToolCalls ? $"The answer ended ({Finish}) before its calls were complete." : null;
+        if (_calls.Count == 0)
+        {
+            yield break;
+        }
+
+        var twice = _calls
+            .Where(c => c.Id.Length > 0)
+            .GroupBy(c => c.Id)
+            .Where(g => g.Count() > 1)
+            .Select(g => g.Key)
+            .ToHashSet();
+        var cut =
+            Finish != ChatFinishReason.Stop && Finish != ChatFinishReason.ToolCalls
+                ? $"The answer ended ({Finish}) before its calls were complete."
+                : null;
         var given = new HashSet<string>();
         foreach (var (i, call) in _calls.Index())
         {
-            var id = Odd.IsMatch(call.Id) || call.Id.Length is 0 or > LongestId || !given.Add(call.Id) ? $"call_{Guid.NewGuid():N}" : call.Id;
+            var id =
+                Odd.IsMatch(call.Id) || call.Id.Length is 0 or > LongestId || !given.Add(call.Id)
+                    ? $"call_{Guid.NewGuid():N}"
+                    : call.Id;
             var name = Odd.Replace(call.Name, "_");
-            if (name.Length is 0 or > LongestId) name = name.Length == 0 ? "_" : name[..LongestId];
-            var flaw = cut ?? (i >= MostCalls ? $"More than {MostCalls} calls came in one turn." : twice.Contains(call.Id) ? "Two calls have the same id."
-                : !declared.Any(t => t.Name == call.Name) ? RawArguments.Undeclared : null);
+            if (name.Length is 0 or > LongestId)
+            {
+                name = name.Length == 0 ? "_" : name[..LongestId];
+            }
+
+            var flaw = cut
+                ?? (
+                    i >= MostCalls ? $"More than {MostCalls} calls came in one turn."
+                    : twice.Contains(call.Id) ? "Two calls have the same id."
+                    : !declared.Any(t => t.Name == call.Name) ? RawArguments.Undeclared
+                    : null
+                );
             yield return RawArguments.Call(id, name, call.Json.Length == 0 ? "{}" : call.Json.ToString(), flaw);
         }
     }

@@ -17,17 +17,43 @@ internal sealed record HouseNames(IReadOnlyList<HouseThing> Cameras, IReadOnlyLi
     public static HouseNames None { get; } = new([], []);
 
     /// <summary>The first of these that is named, and the words that name it; null also where a cluster has something of that name.</summary>
-    public static (HouseThing Thing, Mention Words)? In(Said said, IReadOnlyList<HouseThing> all, IReadOnlyList<ClusterView> clusters)
+    public static (HouseThing Thing, Mention Words)? In(
+        Said said,
+        IReadOnlyList<HouseThing> all,
+        IReadOnlyList<ClusterView> clusters
+    )
     {
-        if (all.Count == 0) return null;
-        var (words, called) = (said.Words.Select(Fuzzy.Plain).ToList(), new Dictionary<string, HouseThing>(StringComparer.Ordinal));
-        foreach (var thing in all) _ = called.TryAdd(Fuzzy.Plain(thing.Name), thing) | called.TryAdd(Fuzzy.Plain(thing.Id), thing);
+        if (all.Count == 0)
+        {
+            return null;
+        }
+
+        var (words, called) = (
+            said.Words.Select(Fuzzy.Plain).ToList(),
+            new Dictionary<string, HouseThing>(StringComparer.Ordinal)
+        );
+        foreach (var thing in all)
+        {
+            _ = called.TryAdd(Fuzzy.Plain(thing.Name), thing) | called.TryAdd(Fuzzy.Plain(thing.Id), thing);
+        }
+
         for (var at = 0; at < words.Count; at++)
         {
             for (var length = Math.Min(LongestName, words.Count - at); length > 0; length--)
             {
-                if (!called.TryGetValue(string.Concat(words.Skip(at).Take(length)), out var thing) || words[at].Length == 0) continue;
-                return clusters.Count > 0 && Mentions.In(said, clusters).Any(m => m.At < at + length && at < m.At + m.Length) ? null : (thing, new(at, length, Exact: true, ""));
+                if (
+                    !called.TryGetValue(string.Concat(words.Skip(at).Take(length)), out var thing)
+                    || words[at].Length == 0
+                )
+                {
+                    continue;
+                }
+
+                return
+                    clusters.Count > 0
+                    && Mentions.In(said, clusters).Any(m => m.At < at + length && at < m.At + m.Length)
+                    ? null
+                    : (thing, new(at, length, Exact: true, ""));
             }
         }
 

@@ -5,22 +5,55 @@ namespace Jarvis.Server.Agent.Understanding;
 internal static class Meaning
 {
     private const int FewWords = 6;
-    private const string Beyond = "I can't do that without a language model, and have done nothing. The page Tools has all that can be done by hand; say “help” for what I can do.";
+    private const string Beyond =
+        "I can't do that without a language model, and have done nothing. The page Tools has all that can be done by hand; say “help” for what I can do.";
 
     public static Understood Of(Utterance message, Context context, DateTimeOffset now, HouseNames? house = null)
     {
         var (whole, clusters) = (message.Said, message.Clusters);
-        if (Reminding.Of(whole, now) is { } reminder) return reminder;
-        if (Keeping.Of(whole, context) is { } kept) return kept;
-        if (Talk(whole, context) is { } talk) return talk;
-        if (Household.Of(whole) is { } home) return home;
-        if (Watching.Of(whole, house ?? HouseNames.None, clusters, now) is { } watched) return watched;
-        if (Appliances.Of(whole, house ?? HouseNames.None, clusters) is { } appliance) return appliance;
+        if (Reminding.Of(whole, now) is { } reminder)
+        {
+            return reminder;
+        }
+
+        if (Keeping.Of(whole, context) is { } kept)
+        {
+            return kept;
+        }
+
+        if (Talk(whole, context) is { } talk)
+        {
+            return talk;
+        }
+
+        if (Household.Of(whole) is { } home)
+        {
+            return home;
+        }
+
+        if (Watching.Of(whole, house ?? HouseNames.None, clusters, now) is { } watched)
+        {
+            return watched;
+        }
+
+        if (Appliances.Of(whole, house ?? HouseNames.None, clusters) is { } appliance)
+        {
+            return appliance;
+        }
+
         var mentions = Referents.Of(message, context);
-        if (mentions is null) return new Understood.Missing("Which one do you mean? Name it, or give its number.");
+        if (mentions is null)
+        {
+            return new Understood.Missing("Which one do you mean? Name it, or give its number.");
+        }
+
         // A word that stands for something spoken of before is left to be read; a name is not.
         var said = Vocabulary.Spelled(whole.Without([.. mentions.Where(m => m.Length > 0)]));
-        if (Servicing.Of(said, mentions, clusters) is { } serviced) return serviced;
+        if (Servicing.Of(said, mentions, clusters) is { } serviced)
+        {
+            return serviced;
+        }
+
         var (wish, from) = Wishes.Of(said);
         if (wish is not Wish.Question || Supposes(said))
         {
@@ -29,7 +62,11 @@ internal static class Meaning
                 case Understood.Calls { Deed: not null } calls when wish is Wish.Question:
                     return new Understood.Would(calls);
                 // "I want to copy some films, how full is tank?"
-                case Understood.Missing when said.Asks && mentions.All(m => m.Guest is null) && said.Words.Index().Any(w => w.Item is "how" or "what" or "which" && said.Breaks[w.Index] is not ' '):
+                case Understood.Missing
+                    when said.Asks
+                        && mentions.All(m => m.Guest is null)
+                        && said.Words.Index()
+                            .Any(w => w.Item is "how" or "what" or "which" && said.Breaks[w.Index] is not ' '):
                     break;
                 case { } done when wish is not Wish.Question:
                     return done;
@@ -37,32 +74,121 @@ internal static class Meaning
         }
 
         var topics = new Topics(said, mentions, clusters, now);
-        if (whole.FollowsOn && context.Read is { } read && whole.Words.Count <= FewWords && (topics.Again(read) ?? (said.Words.Any(IsContent) ? null : topics.Follow(read.Topic))) is { } followed) return followed;
+        if (
+            whole.FollowsOn
+            && context.Read is { } read
+            && whole.Words.Count <= FewWords
+            && (topics.Again(read) ?? (said.Words.Any(IsContent) ? null : topics.Follow(read.Topic))) is { } followed
+        )
+        {
+            return followed;
+        }
+
         if (topics.Of() is { } found)
         {
             // "Install htop on pve1" is not answered by how pve1 is.
-            if (found is { Topic: Topic.Status, About: not null } && Vocabulary.DeedIn(said.Words) is null && message.Wish is Wish.Request) return new Understood.Missing(Beyond);
-            return wish is Wish.Question && said.Begins("do not", "never") && found.Guess is null ? found with { Guess = "All right, nothing is done." } : found;
+            if (
+                found is { Topic: Topic.Status, About: not null }
+                && Vocabulary.DeedIn(said.Words) is null
+                && message.Wish is Wish.Request
+            )
+            {
+                return new Understood.Missing(Beyond);
+            }
+
+            return wish is Wish.Question && said.Begins("do not", "never") && found.Guess is null
+                ? found with
+                {
+                    Guess = "All right, nothing is done.",
+                }
+                : found;
         }
 
         // "Snapshots?" after a word about nas is of nas.
-        if (mentions.Count == 0 && context.About is { } about && whole.Words.Count <= FewWords && new Topics(said, [about with { At = 0, Length = 0 }], clusters, now).Of() is { Topic: not Topic.Status } more) return more;
-        return said.Begins("how is", "how are", "is", "status of", "where is", "ping", "check", "tell me about", "show me") && Vocabulary.Strange(said) is [var strange]
-            ? new Understood.Missing($"I know nothing here that is called “{strange}”. Ask “which guests are there?” for all names, or “find {strange}” to search.") : new Understood.Nothing();
+        if (
+            mentions.Count == 0
+            && context.About is { } about
+            && whole.Words.Count <= FewWords
+            && new Topics(said, [about with { At = 0, Length = 0 }], clusters, now).Of()
+                is { Topic: not Topic.Status } more
+        )
+        {
+            return more;
+        }
+
+        return
+            said.Begins("how is", "how are", "is", "status of", "where is", "ping", "check", "tell me about", "show me")
+            && Vocabulary.Strange(said) is [var strange]
+            ? new Understood.Missing(
+                $"I know nothing here that is called “{strange}”. Ask “which guests are there?” for all names, or “find {strange}” to search."
+            )
+            : new Understood.Nothing();
     }
 
     /// <summary>Whether every word of a message is a name or one that means something here: nothing of it was passed over.</summary>
-    public static bool Covers(Utterance message) => message.Rest.Words.All(w => !IsContent(w) || Vocabulary.Covers(w) || w.All(c => !char.IsLetter(c)));
+    public static bool Covers(Utterance message) =>
+        message.Rest.Words.All(w => !IsContent(w) || Vocabulary.Covers(w) || w.All(c => !char.IsLetter(c)));
 
     private static Understood? Talk(Said said, Context context)
     {
-        if (said.Words.Count == 0) return new Understood.Greeting();
-        if (said.Words is ["help", ..] and { Count: <= 2 } || said.Words.Count <= 5 && said.HasPhrase("what do you know") || said.HasPhrase("what can you do", "what can i ask", "what do you do", "who are you", "what are you", "how do you work", "what can i say", "how can you help", "your capabilities", "what else can you do")) return new Understood.Help();
-        if (said.Words.Count <= 3 && said.Words[0] is "hello" or "hi" or "hey" or "thanks" or "thank" or "jarvis" or "evening" or "morning" or "cheers" && said.Words.Skip(1).All(w => w is "there" or "you" or "jarvis" or "sir" or "morning" or "evening" or "again")) return new Understood.Greeting();
+        if (said.Words.Count == 0)
+        {
+            return new Understood.Greeting();
+        }
+
+        if (
+            said.Words is ["help", ..] and { Count: <= 2 }
+            || said.Words.Count <= 5 && said.HasPhrase("what do you know")
+            || said.HasPhrase(
+                "what can you do",
+                "what can i ask",
+                "what do you do",
+                "who are you",
+                "what are you",
+                "how do you work",
+                "what can i say",
+                "how can you help",
+                "your capabilities",
+                "what else can you do"
+            )
+        )
+        {
+            return new Understood.Help();
+        }
+
+        if (
+            said.Words.Count <= 3
+            && said.Words[0]
+                is "hello"
+                    or "hi"
+                    or "hey"
+                    or "thanks"
+                    or "thank"
+                    or "jarvis"
+                    or "evening"
+                    or "morning"
+                    or "cheers"
+            && said.Words.Skip(1)
+                .All(w => w is "there" or "you" or "jarvis" or "sir" or "morning" or "evening" or "again")
+        )
+        {
+            return new Understood.Greeting();
+        }
+
         if (context.Proposal is { } proposal)
         {
-            if (Assent.Is(said, proposal)) return proposal with { Exact = true, ByCode = true };
-            if (said.Words is ["no", ..] and { Count: <= 3 } || said.Begins("cancel", "never mind", "nevermind", "forget it", "do not")) return new Understood.Missing("All right, nothing is done.");
+            if (Assent.Is(said, proposal))
+            {
+                return proposal with { Exact = true, ByCode = true };
+            }
+
+            if (
+                said.Words is ["no", ..] and { Count: <= 3 }
+                || said.Begins("cancel", "never mind", "nevermind", "forget it", "do not")
+            )
+            {
+                return new Understood.Missing("All right, nothing is done.");
+            }
         }
 
         return Undoing.IsMeant(said) ? Undoing.Of(said, context, Supposes(said)) : null;
@@ -70,7 +196,34 @@ internal static class Meaning
 
     // "What if I rebooted pve2?" supposes a deed; "when was it restarted?" asks about one that is done.
     private static bool Supposes(Said said) =>
-        said.HasPhrase("what if", "what happens if", "what would happen", "what will happen", "what happens when", "should i", "should we", "can i", "can we", "could i", "could we", "may i", "shall i", "shall we", "is it safe to", "is it okay to", "is it fine to", "safe to", "how do i", "how can i", "how to", "how would i", "do i need to", "would it be okay", "would it be safe", "is it possible to");
+        said.HasPhrase(
+            "what if",
+            "what happens if",
+            "what would happen",
+            "what will happen",
+            "what happens when",
+            "should i",
+            "should we",
+            "can i",
+            "can we",
+            "could i",
+            "could we",
+            "may i",
+            "shall i",
+            "shall we",
+            "is it safe to",
+            "is it okay to",
+            "is it fine to",
+            "safe to",
+            "how do i",
+            "how can i",
+            "how to",
+            "how would i",
+            "do i need to",
+            "would it be okay",
+            "would it be safe",
+            "is it possible to"
+        );
 
     private static bool IsContent(string word) => word.Length > 0 && word != "·" && !Vocabulary.Common(word);
 }

@@ -11,18 +11,86 @@ internal static class Referents
     public static IReadOnlyList<Mention>? Of(Utterance message, Context context)
     {
         var (said, named, clusters) = (message.Said, message.Named, message.Clusters);
-        if (named.Count == 0 && said.Find("the other") is >= 0 and var other && said.Words.ElementAtOrDefault(other + 2) is null or "one") return context.Earlier is { } earlier ? [Stands(earlier)] : null;
-        if (context.About is not { } about) return named.Count > 0 ? named : Guessed(said, clusters);
-        var all = said.Has("them", "they", "both", "these", "those", "their") ? [about, .. context.Also] : new List<Mention> { about };
+        if (
+            named.Count == 0
+            && said.Find("the other") is >= 0 and var other
+            && said.Words.ElementAtOrDefault(other + 2) is null or "one"
+        )
+        {
+            return context.Earlier is { } earlier ? [Stands(earlier)] : null;
+        }
+
+        if (context.About is not { } about)
+        {
+            return named.Count > 0 ? named : Guessed(said, clusters);
+        }
+
+        var all = said.Has("them", "they", "both", "these", "those", "their")
+            ? [about, .. context.Also]
+            : new List<Mention> { about };
         // "Move it to pve1" names where to, and not what; "restart nas, it hangs" has named it.
-        if (named.Count > 0) return named.All(m => m.Guest is null) && about.Guest is not null && Pronoun(said) is >= 0 and var at && at < named[0].At ? [.. all.Select(Stands), .. named] : named;
-        if (Pronoun(said) >= 0 || said.FollowsOn && said.Words.Count <= Few || said.Words is ["why"] or ["why", "not"]) return [.. all.Select(Stands)];
+        if (named.Count > 0)
+        {
+            return
+                named.All(m => m.Guest is null)
+                && about.Guest is not null
+                && Pronoun(said) is >= 0 and var at
+                && at < named[0].At
+                ? [.. all.Select(Stands), .. named]
+                : named;
+        }
+
+        if (Pronoun(said) >= 0 || said.FollowsOn && said.Words.Count <= Few || said.Words is ["why"] or ["why", "not"])
+        {
+            return [.. all.Select(Stands)];
+        }
+
         // "Restart the thing" is a guess at what it is.
-        if (said.HasPhrase("the thing", "the vm", "the machine", "the container", "the guest", "the box", "the server", "the node", "the host", "that vm", "that container", "that node", "this vm", "this node", "this container")) return [Stands(about) with { Exact = false }];
-        if (about.Guest is not null && said.HasPhrase("is there a backup", "is there any backup", "are there backups", "are there any backups", "is there a snapshot")) return [Stands(about)];
+        if (
+            said.HasPhrase(
+                "the thing",
+                "the vm",
+                "the machine",
+                "the container",
+                "the guest",
+                "the box",
+                "the server",
+                "the node",
+                "the host",
+                "that vm",
+                "that container",
+                "that node",
+                "this vm",
+                "this node",
+                "this container"
+            )
+        )
+        {
+            return [Stands(about) with { Exact = false }];
+        }
+
+        if (
+            about.Guest is not null
+            && said.HasPhrase(
+                "is there a backup",
+                "is there any backup",
+                "are there backups",
+                "are there any backups",
+                "is there a snapshot"
+            )
+        )
+        {
+            return [Stands(about)];
+        }
+
         // "Take a snapshot first": of what was spoken of, most likely.
         return Guessed(said, clusters) is { Count: > 0 } like ? like
-            : said.Words.Count <= Few && Vocabulary.IsDeed(said.Words, 0) && !said.Words.Skip(1).Any(Vocabulary.IsGuestNoun) && Vocabulary.Strange(said).Count == 0 ? [Stands(about) with { Exact = false }] : [];
+            : said.Words.Count <= Few
+            && Vocabulary.IsDeed(said.Words, 0)
+            && !said.Words.Skip(1).Any(Vocabulary.IsGuestNoun)
+            && Vocabulary.Strange(said).Count == 0
+                ? [Stands(about) with { Exact = false }]
+            : [];
     }
 
     private static Mention Stands(Mention of) => of with { At = 0, Length = 0 };
@@ -37,16 +105,36 @@ internal static class Referents
             {
                 "it" => behind is not "going",
                 "its" or "them" or "they" or "their" or "both" or "him" or "her" or "these" or "those" => true,
-                "that" or "this" => behind is "" or "one" or "too" or "again" or "back" or "down" or "off" or "on" or "up" || before is "is" or "does" or "did",
+                "that" or "this" => behind
+                    is ""
+                        or "one"
+                        or "too"
+                        or "again"
+                        or "back"
+                        or "down"
+                        or "off"
+                        or "on"
+                        or "up"
+                    || before is "is" or "does" or "did",
                 "there" => before is not ("is" or "are" or "was" or "were" or "") && behind is not ("is" or "are"),
                 "one" => before is "same",
                 _ => false,
             };
-            if (stands) return i;
+            if (stands)
+            {
+                return i;
+            }
         }
 
         return -1;
     }
 
-    private static List<Mention> Guessed(Said said, IReadOnlyList<ClusterView> clusters) => [.. Enumerable.Range(0, said.Words.Count).Select(i => Mentions.Like(said, i, clusters)).OfType<Mention>().Take(2)];
+    private static List<Mention> Guessed(Said said, IReadOnlyList<ClusterView> clusters) =>
+        [
+            .. Enumerable
+                .Range(0, said.Words.Count)
+                .Select(i => Mentions.Like(said, i, clusters))
+                .OfType<Mention>()
+                .Take(2),
+        ];
 }

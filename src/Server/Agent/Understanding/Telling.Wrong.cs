@@ -18,11 +18,18 @@ internal sealed partial class Telling
         string?[] told =
         [
             wrong is null ? null
-                : wrong.Count == 0 ? open.Count > 0 ? null : rest.Length > 0 ? "No alert is active." : "No alert is active: nothing is wrong that I know of."
-                : $"{Told.Capital(Told.Many(wrong.Count, "thing is", "things are"))} wrong: {string.Join(' ', wrong.Take(MostWrong).Select(a => Sentence(a.Text("summary"))))}{(wrong.Count > MostWrong ? $" And {wrong.Count - MostWrong} more." : "")}",
-            open.Count > 0 ? string.Join(' ', open.Take(MostWrong).Select(Dealt)) : wrong is null && incidents is not null ? "No incident is open." : null,
+            : wrong.Count == 0
+                ? open.Count > 0 ? null
+                    : rest.Length > 0 ? "No alert is active."
+                    : "No alert is active: nothing is wrong that I know of."
+            : $"{Told.Capital(Told.Many(wrong.Count, "thing is", "things are"))} wrong: {string.Join(' ', wrong.Take(MostWrong).Select(a => Sentence(a.Text("summary"))))}{(wrong.Count > MostWrong ? $" And {wrong.Count - MostWrong} more." : "")}",
+            open.Count > 0 ? string.Join(' ', open.Take(MostWrong).Select(Dealt))
+            : wrong is null && incidents is not null ? "No incident is open."
+            : null,
             // It repeats the same troubles in other words.
-            wrong is { Count: > 0 } ? null : rest,
+            wrong is { Count: > 0 }
+                ? null
+                : rest,
         ];
         return string.Join(' ', told.Where(t => t is { Length: > 0 }));
 
@@ -37,7 +44,9 @@ internal sealed partial class Telling
             "proposed" => $"For {name} I have a proposal, which waits for you: {Sentence(incident.Text("proposal"))}",
             "escalated" => $"{name} needs a person: {Sentence(incident.Text("blocked"))}",
             "acting" or "verifying" => $"{name} is being mended.",
-            _ => incident.Text("blocked") is { } why ? $"Nothing is done about {name} yet: {Sentence(why)}" : $"{name} is being looked into.",
+            _ => incident.Text("blocked") is { } why
+                ? $"Nothing is done about {name} yet: {Sentence(why)}"
+                : $"{name} is being looked into.",
         };
     }
 

@@ -9,16 +9,55 @@ internal sealed record Wanted(string Tool, JsonObject Arguments);
 /// <summary>What an answer is to dwell on, of all that a tool tells.</summary>
 internal enum Topic
 {
-    Status, Memory, Cpu, Disk, Network, Uptime, Place, Address, Settings, Snapshots, Backups, NoBackup, Tasks, FailedTasks, TaskLog, Events, Problems, Wrong, Slow, List, Count, Most, Full, Content,
-    Updates, Services, Journal, Certificates, Disks, Zfs, Ceph, Ha, Replication, Temperature, History, Then, Found, Version, Quorum, Spend, Memories, Home, Deed,
+    Status,
+    Memory,
+    Cpu,
+    Disk,
+    Network,
+    Uptime,
+    Place,
+    Address,
+    Settings,
+    Snapshots,
+    Backups,
+    NoBackup,
+    Tasks,
+    FailedTasks,
+    TaskLog,
+    Events,
+    Problems,
+    Wrong,
+    Slow,
+    List,
+    Count,
+    Most,
+    Full,
+    Content,
+    Updates,
+    Services,
+    Journal,
+    Certificates,
+    Disks,
+    Zfs,
+    Ceph,
+    Ha,
+    Replication,
+    Temperature,
+    History,
+    Then,
+    Found,
+    Version,
+    Quorum,
+    Spend,
+    Memories,
+    Home,
+    Deed,
 }
 
 /// <summary>What somebody is taken to mean.</summary>
 internal abstract record Understood
 {
-    private Understood()
-    {
-    }
+    private Understood() { }
 
     /// <summary>It refers to what code has recorded of the conversation, and no model is asked to read it in its own way.</summary>
     public bool ByCode { get; init; }
@@ -104,12 +143,18 @@ internal sealed record Context
     public IReadOnlyList<Done> Done { get; init; } = [];
 
     /// <summary>What is spoken of once this was understood.</summary>
-    public Context After(Understood.Calls calls) => this with
-    {
-        About = calls.About ?? About,
-        Also = calls.About is null ? Also : calls.Also,
-        Earlier = calls.About is { } about && About is { } last && (about.Guest?.Vmid != last.Guest?.Vmid || about.Node?.Name != last.Node?.Name) ? last : Earlier,
-        Read = calls.Deed is null ? calls : Read,
-        Proposal = null,
-    };
+    public Context After(Understood.Calls calls) =>
+        this with
+        {
+            About = calls.About ?? About,
+            Also = calls.About is null ? Also : calls.Also,
+            Earlier =
+                calls.About is { } about
+                && About is { } last
+                && (about.Guest?.Vmid != last.Guest?.Vmid || about.Node?.Name != last.Node?.Name)
+                    ? last
+                    : Earlier,
+            Read = calls.Deed is null ? calls : Read,
+            Proposal = null,
+        };
 }

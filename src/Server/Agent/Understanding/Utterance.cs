@@ -21,5 +21,7 @@ internal sealed class Utterance(string text, IReadOnlyList<ClusterView> clusters
     public Said Spelled => field ??= Vocabulary.Spelled(Rest);
 
     /// <summary>Whether it wants something done, also where only a model may understand what.</summary>
-    public Wish Wish => _wish ??= Wishes.Of(Spelled).Wish is Wish.Request ? Wish.Request : Wishes.Of(Vocabulary.WithAllDeeds(Spelled)).Wish;
+    public Wish Wish =>
+        _wish ??=
+            Wishes.Of(Spelled).Wish is Wish.Request ? Wish.Request : Wishes.Of(Vocabulary.WithAllDeeds(Spelled)).Wish;
 }

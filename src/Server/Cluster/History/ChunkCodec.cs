@@ -26,8 +26,19 @@ internal static class ChunkCodec
             }
 
             packed[0] = Version;
-            if (!BrotliEncoder.TryCompress(planes.AsSpan(0, values.Length * 2), packed.AsSpan(1), out var written, quality, Window))
+            if (
+                !BrotliEncoder.TryCompress(
+                    planes.AsSpan(0, values.Length * 2),
+                    packed.AsSpan(1),
+                    out var written,
+                    quality,
+                    Window
+                )
+            )
+            {
                 throw new InvalidOperationException("Brotli had too little room.");
+            }
+
             return packed.AsSpan(0, written + 1).ToArray();
         }
         finally
@@ -40,16 +51,28 @@ internal static class ChunkCodec
     /// <summary>False when it is no chunk of that size.</summary>
     public static bool TryDecode(ReadOnlySpan<byte> packed, Span<ushort> values, int points)
     {
-        if (packed.Length < 2 || packed[0] != Version) return false;
+        if (packed.Length < 2 || packed[0] != Version)
+        {
+            return false;
+        }
+
         var planes = ArrayPool<byte>.Shared.Rent(values.Length * 2);
         try
         {
-            if (!BrotliDecoder.TryDecompress(packed[1..], planes.AsSpan(0, values.Length * 2), out var written) || written != values.Length * 2) return false;
+            if (
+                !BrotliDecoder.TryDecompress(packed[1..], planes.AsSpan(0, values.Length * 2), out var written)
+                || written != values.Length * 2
+            )
+            {
+                return false;
+            }
+
             for (var i = 0; i < values.Length; i++)
             {
                 var zigzag = (ushort)(planes[i] | planes[values.Length + i] << 8);
                 values[i] = (ushort)((i % points == 0 ? 0 : values[i - 1]) + (short)((zigzag >> 1) ^ -(zigzag & 1)));
             }
+
             return true;
         }
         finally

@@ -14,24 +14,55 @@ internal sealed class HistoryReader(Level level, int stride, long start, int poi
     {
         var step = level.Step * stride;
         return new HistorySeries(
-            [.. Enumerable.Range(0, points).Select(i => DateTimeOffset.FromUnixTimeMilliseconds((start + (long)i * step) * 1000 + step * 500L))],
+            [
+                .. Enumerable
+                    .Range(0, points)
+                    .Select(i =>
+                        DateTimeOffset.FromUnixTimeMilliseconds((start + (long)i * step) * 1000 + step * 500L)
+                    ),
+            ],
             TimeSpan.FromSeconds(step),
-            metrics.Distinct().ToDictionary(metric => metric, metric => (IReadOnlyList<double?>)[.. Enumerable.Range(0, points).Select(i => At(i, metric))]));
+            metrics
+                .Distinct()
+                .ToDictionary(
+                    metric => metric,
+                    metric => (IReadOnlyList<double?>)[.. Enumerable.Range(0, points).Select(i => At(i, metric))]
+                )
+        );
     }
 
     /// <summary>Takes from the file what lies before the end, each moment from the coarsest level that has it.</summary>
     public void Add(SqliteFile file, string cluster, string target, long end)
     {
         using var connection = file.OpenReader();
-        if (Scalar(connection, "SELECT id FROM clusters WHERE key = $0", cluster) is not long id) return;
-        if (Scalar(connection, "SELECT slot FROM targets WHERE cluster = $0 AND target = $1", id, target) is not long slot) return;
+        if (Scalar(connection, "SELECT id FROM clusters WHERE key = $0", cluster) is not long id)
+        {
+            return;
+        }
+
+        if (
+            Scalar(connection, "SELECT slot FROM targets WHERE cluster = $0 AND target = $1", id, target)
+            is not long slot
+        )
+        {
+            return;
+        }
+
         var from = start;
         for (var number = level.Number; number >= 0; number--)
         {
             var source = Level.All[number];
-            var through = number == 0 ? end
-                : Scalar(connection, "SELECT through FROM rolled WHERE cluster = $0 AND level = $1", id, number) as long? ?? 0;
-            if (through <= from) continue;
+            var through =
+                number == 0
+                    ? end
+                    : Scalar(connection, "SELECT through FROM rolled WHERE cluster = $0 AND level = $1", id, number)
+                        as long?
+                        ?? 0;
+            if (through <= from)
+            {
+                continue;
+            }
+
             Add(connection, id, (int)slot, source, from, Math.Min(end, through));
             from = through;
         }
@@ -40,7 +71,10 @@ internal sealed class HistoryReader(Level level, int stride, long start, int poi
     /// <summary>Takes a minute that is not in the file yet.</summary>
     public void Add(Minute minute, int slot)
     {
-        if (Group.Of(slot) < minute.Groups.Count && minute.Groups[Group.Of(slot)] is { } values) Add(values, slot, Level.All[0], minute.Start);
+        if (Group.Of(slot) < minute.Groups.Count && minute.Groups[Group.Of(slot)] is { } values)
+        {
+            Add(values, slot, Level.All[0], minute.Start);
+        }
     }
 
     private void Add(SqliteConnection connection, long cluster, int slot, Level source, long from, long end)
@@ -49,12 +83,22 @@ internal sealed class HistoryReader(Level level, int stride, long start, int poi
         var values = ArrayPool<ushort>.Shared.Rent(size);
         try
         {
-            using var command = Command(connection, "SELECT start, data FROM chunks WHERE cluster = $0 AND level = $1 AND start >= $2 AND start < $3 AND part = $4",
-                cluster, source.Number, source.Floor(from), end, Group.Of(slot));
+            using var command = Command(
+                connection,
+                "SELECT start, data FROM chunks WHERE cluster = $0 AND level = $1 AND start >= $2 AND start < $3 AND part = $4",
+                cluster,
+                source.Number,
+                source.Floor(from),
+                end,
+                Group.Of(slot)
+            );
             using var reader = command.ExecuteReader();
             while (reader.Read())
             {
-                if (ChunkCodec.TryDecode((byte[])reader[1], values.AsSpan(0, size), source.Points)) Add(values, slot, source, reader.GetInt64(0));
+                if (ChunkCodec.TryDecode((byte[])reader[1], values.AsSpan(0, size), source.Points))
+                {
+                    Add(values, slot, source, reader.GetInt64(0));
+                }
             }
         }
         finally
@@ -72,7 +116,11 @@ internal sealed class HistoryReader(Level level, int stride, long start, int poi
             {
                 var second = at + (long)point * source.Step - start;
                 var place = second / (level.Step * stride);
-                if (second < 0 || place >= points || Quantity.Value(values[series + point], metric) is not { } value) continue;
+                if (second < 0 || place >= points || Quantity.Value(values[series + point], metric) is not { } value)
+                {
+                    continue;
+                }
+
                 _sums[place * Group.Metrics + (int)metric] += value * source.Step;
                 _seconds[place * Group.Metrics + (int)metric] += source.Step;
             }
@@ -95,7 +143,11 @@ internal sealed class HistoryReader(Level level, int stride, long start, int poi
     {
         var command = connection.CreateCommand();
         command.CommandText = sql;
-        for (var i = 0; i < values.Length; i++) command.Parameters.AddWithValue($"${i}", values[i]);
+        for (var i = 0; i < values.Length; i++)
+        {
+            command.Parameters.AddWithValue($"${i}", values[i]);
+        }
+
         return command;
     }
 }

@@ -21,7 +21,10 @@ internal sealed class HistoryStore : IDisposable
         try
         {
             using var reader = Command("SELECT key, id FROM clusters").ExecuteReader();
-            while (reader.Read()) _clusters[reader.GetString(0)] = reader.GetInt64(1);
+            while (reader.Read())
+            {
+                _clusters[reader.GetString(0)] = reader.GetInt64(1);
+            }
         }
         catch
         {
@@ -30,23 +33,32 @@ internal sealed class HistoryStore : IDisposable
         }
     }
 
-    public static Schema Schema { get; } = new("history", """
-        CREATE TABLE clusters (id INTEGER PRIMARY KEY, key TEXT NOT NULL UNIQUE);
-        CREATE TABLE targets (
-            cluster INTEGER NOT NULL, target TEXT NOT NULL, slot INTEGER NOT NULL, seen INTEGER NOT NULL,
-            PRIMARY KEY (cluster, target), UNIQUE (cluster, slot)) WITHOUT ROWID;
-        CREATE TABLE chunks (
-            cluster INTEGER NOT NULL, level INTEGER NOT NULL, start INTEGER NOT NULL, part INTEGER NOT NULL, data BLOB NOT NULL);
-        CREATE UNIQUE INDEX chunks_place ON chunks (cluster, level, start, part);
-        CREATE TABLE rolled (
-            cluster INTEGER NOT NULL, level INTEGER NOT NULL, through INTEGER NOT NULL, PRIMARY KEY (cluster, level)) WITHOUT ROWID;
-        """);
+    public static Schema Schema { get; } =
+        new(
+            "history",
+            """
+            CREATE TABLE clusters (id INTEGER PRIMARY KEY, key TEXT NOT NULL UNIQUE);
+            CREATE TABLE targets (
+                cluster INTEGER NOT NULL, target TEXT NOT NULL, slot INTEGER NOT NULL, seen INTEGER NOT NULL,
+                PRIMARY KEY (cluster, target), UNIQUE (cluster, slot)) WITHOUT ROWID;
+            CREATE TABLE chunks (
+                cluster INTEGER NOT NULL, level INTEGER NOT NULL, start INTEGER NOT NULL, part INTEGER NOT NULL, data BLOB NOT NULL);
+            CREATE UNIQUE INDEX chunks_place ON chunks (cluster, level, start, part);
+            CREATE TABLE rolled (
+                cluster INTEGER NOT NULL, level INTEGER NOT NULL, through INTEGER NOT NULL, PRIMARY KEY (cluster, level)) WITHOUT ROWID;
+            """
+        );
 
     public IEnumerable<(string Cluster, string Target, int Slot)> Targets()
     {
-        using var command = Command("SELECT c.key, t.target, t.slot FROM targets t JOIN clusters c ON c.id = t.cluster");
+        using var command = Command(
+            "SELECT c.key, t.target, t.slot FROM targets t JOIN clusters c ON c.id = t.cluster"
+        );
         using var reader = command.ExecuteReader();
-        while (reader.Read()) yield return (reader.GetString(0), reader.GetString(1), reader.GetInt32(2));
+        while (reader.Read())
+        {
+            yield return (reader.GetString(0), reader.GetString(1), reader.GetInt32(2));
+        }
     }
 
     public void Write(Minute minute, IEnumerable<(string Target, int Slot)> added, long now)
@@ -54,14 +66,32 @@ internal sealed class HistoryStore : IDisposable
         using var transaction = _connection.BeginTransaction(deferred: false);
         var cluster = ClusterOf(minute.Cluster);
         foreach (var (target, slot) in added)
+        {
             Run("INSERT OR REPLACE INTO targets VALUES ($0, $1, $2, $3)", cluster, target, slot, now);
-        var known = (long)Scalar("SELECT EXISTS (SELECT 1 FROM chunks WHERE cluster = $0 AND level = 0 AND start = $1)", cluster, minute.Start)! == 1;
+        }
+
+        var known =
+            (long)
+                Scalar(
+                    "SELECT EXISTS (SELECT 1 FROM chunks WHERE cluster = $0 AND level = 0 AND start = $1)",
+                    cluster,
+                    minute.Start
+                )! == 1;
         for (var part = 0; part < minute.Groups.Count; part++)
         {
-            if (minute.Groups[part] is not { } values || !values.AsSpan().ContainsAnyExcept(Quantity.Unknown)) continue;
-            if (known) Merge(cluster, minute.Start, part, values);
+            if (minute.Groups[part] is not { } values || !values.AsSpan().ContainsAnyExcept(Quantity.Unknown))
+            {
+                continue;
+            }
+
+            if (known)
+            {
+                Merge(cluster, minute.Start, part, values);
+            }
+
             Put(cluster, Level.All[0], minute.Start, part, values, TickQuality);
         }
+
         transaction.Commit();
         _clusters[minute.Cluster] = cluster;
     }
@@ -69,25 +99,55 @@ internal sealed class HistoryStore : IDisposable
     /// <summary>Rolls up one hour or one day, if one is due, and removes what is past its time; true if it did.</summary>
     public bool RollUp(string key, long now)
     {
-        if (!_clusters.TryGetValue(key, out var cluster)) return false;
+        if (!_clusters.TryGetValue(key, out var cluster))
+        {
+            return false;
+        }
+
         for (var i = 1; i < Level.All.Count; i++)
         {
             var (from, to) = (Level.All[i - 1], Level.All[i]);
             var through = Through(cluster, to);
-            if (Scalar("SELECT min(start) FROM chunks WHERE cluster = $0 AND level = $1 AND start >= $2", cluster, from.Number, through) is not long oldest) continue;
+            if (
+                Scalar(
+                    "SELECT min(start) FROM chunks WHERE cluster = $0 AND level = $1 AND start >= $2",
+                    cluster,
+                    from.Number,
+                    through
+                )
+                is not long oldest
+            )
+            {
+                continue;
+            }
+
             var start = to.Floor(oldest);
             var ready = i == 1 ? now - Settle : Through(cluster, from);
-            if (start + to.Span > ready) continue;
+            if (start + to.Span > ready)
+            {
+                continue;
+            }
 
             using var transaction = _connection.BeginTransaction(deferred: false);
             RollUp(cluster, from, to, start);
             Run("INSERT OR REPLACE INTO rolled VALUES ($0, $1, $2)", cluster, to.Number, start + to.Span);
-            Run("DELETE FROM chunks WHERE cluster = $0 AND level = $1 AND start < $2", cluster, from.Number, Math.Min(start + to.Span, now - from.Keep - from.Span));
-            Run("DELETE FROM chunks WHERE cluster = $0 AND level = $1 AND start < $2", cluster, to.Number, now - to.Keep - to.Span);
+            Run(
+                "DELETE FROM chunks WHERE cluster = $0 AND level = $1 AND start < $2",
+                cluster,
+                from.Number,
+                Math.Min(start + to.Span, now - from.Keep - from.Span)
+            );
+            Run(
+                "DELETE FROM chunks WHERE cluster = $0 AND level = $1 AND start < $2",
+                cluster,
+                to.Number,
+                now - to.Keep - to.Span
+            );
             transaction.Commit();
             Run("PRAGMA incremental_vacuum(256)");
             return true;
         }
+
         return false;
     }
 
@@ -95,14 +155,32 @@ internal sealed class HistoryStore : IDisposable
     public List<string> Seen(string key, IReadOnlyList<string> seen, long now)
     {
         var gone = new List<string>();
-        if (!_clusters.TryGetValue(key, out var cluster)) return gone;
+        if (!_clusters.TryGetValue(key, out var cluster))
+        {
+            return gone;
+        }
+
         using var transaction = _connection.BeginTransaction(deferred: false);
-        foreach (var target in seen) Run("UPDATE targets SET seen = $0 WHERE cluster = $1 AND target = $2", now, cluster, target);
-        using (var command = Command("DELETE FROM targets WHERE cluster = $0 AND seen < $1 RETURNING target", cluster, now - ForgetAfter))
+        foreach (var target in seen)
+        {
+            Run("UPDATE targets SET seen = $0 WHERE cluster = $1 AND target = $2", now, cluster, target);
+        }
+
+        using (
+            var command = Command(
+                "DELETE FROM targets WHERE cluster = $0 AND seen < $1 RETURNING target",
+                cluster,
+                now - ForgetAfter
+            )
+        )
         using (var reader = command.ExecuteReader())
         {
-            while (reader.Read()) gone.Add(reader.GetString(0));
+            while (reader.Read())
+            {
+                gone.Add(reader.GetString(0));
+            }
         }
+
         // Only what goes on is rolled up and so shortened; the last of a cluster that nobody told of since goes with its targets.
         if (gone.Count > 0 && Scalar("SELECT EXISTS (SELECT 1 FROM targets WHERE cluster = $0)", cluster) is 0L)
         {
@@ -119,7 +197,10 @@ internal sealed class HistoryStore : IDisposable
     {
         using var transaction = _connection.BeginTransaction(deferred: false);
         foreach (var table in (string[])["chunks", "targets", "rolled"])
+        {
             Run($"DELETE FROM {table} WHERE cluster IN (SELECT id FROM clusters WHERE key = $0)", key);
+        }
+
         Run("DELETE FROM clusters WHERE key = $0", key);
         transaction.Commit();
         _clusters.Remove(key);
@@ -133,10 +214,21 @@ internal sealed class HistoryStore : IDisposable
     private void RollUp(long cluster, Level from, Level to, long start)
     {
         var parts = new List<long>();
-        using (var command = Command("SELECT DISTINCT part FROM chunks WHERE cluster = $0 AND level = $1 AND start >= $2 AND start < $3", cluster, from.Number, start, start + to.Span))
+        using (
+            var command = Command(
+                "SELECT DISTINCT part FROM chunks WHERE cluster = $0 AND level = $1 AND start >= $2 AND start < $3",
+                cluster,
+                from.Number,
+                start,
+                start + to.Span
+            )
+        )
         using (var reader = command.ExecuteReader())
         {
-            while (reader.Read()) parts.Add(reader.GetInt64(0));
+            while (reader.Read())
+            {
+                parts.Add(reader.GetInt64(0));
+            }
         }
 
         var fine = ArrayPool<ushort>.Shared.Rent(Group.Series * from.Points);
@@ -147,17 +239,26 @@ internal sealed class HistoryStore : IDisposable
             {
                 var result = coarse.AsSpan(0, Group.Series * to.Points);
                 result.Clear();
-                using var command = Command("SELECT start, data FROM chunks WHERE cluster = $0 AND level = $1 AND start >= $2 AND start < $3 AND part = $4",
-                    cluster, from.Number, start, start + to.Span, part);
+                using var command = Command(
+                    "SELECT start, data FROM chunks WHERE cluster = $0 AND level = $1 AND start >= $2 AND start < $3 AND part = $4",
+                    cluster,
+                    from.Number,
+                    start,
+                    start + to.Span,
+                    part
+                );
                 using (var reader = command.ExecuteReader())
                 {
                     while (reader.Read())
                     {
                         var source = fine.AsSpan(0, Group.Series * from.Points);
                         if (ChunkCodec.TryDecode((byte[])reader[1], source, from.Points))
+                        {
                             Average(source, from, result, to, (int)(reader.GetInt64(0) - start) / to.Step);
+                        }
                     }
                 }
+
                 Put(cluster, to, start, (int)part, result, RolledQuality);
             }
         }
@@ -179,10 +280,15 @@ internal sealed class HistoryStore : IDisposable
                 var (sum, known) = (0.0, 0);
                 foreach (var code in fine.Slice(series * from.Points + point * ratio, ratio))
                 {
-                    if (Quantity.Value(code, metric) is not { } value) continue;
+                    if (Quantity.Value(code, metric) is not { } value)
+                    {
+                        continue;
+                    }
+
                     sum += value;
                     known++;
                 }
+
                 coarse[series * to.Points + offset + point] = Quantity.From(known == 0 ? null : sum / known, metric);
             }
         }
@@ -190,17 +296,52 @@ internal sealed class HistoryStore : IDisposable
 
     private void Merge(long cluster, long start, int part, ushort[] values)
     {
-        if (Scalar("SELECT data FROM chunks WHERE cluster = $0 AND level = 0 AND start = $1 AND part = $2", cluster, start, part) is not byte[] data) return;
+        if (
+            Scalar(
+                "SELECT data FROM chunks WHERE cluster = $0 AND level = 0 AND start = $1 AND part = $2",
+                cluster,
+                start,
+                part
+            )
+            is not byte[] data
+        )
+        {
+            return;
+        }
+
         var before = new ushort[values.Length];
-        if (!ChunkCodec.TryDecode(data, before, Level.All[0].Points)) return;
-        for (var i = 0; i < values.Length; i++) if (values[i] == Quantity.Unknown) values[i] = before[i];
+        if (!ChunkCodec.TryDecode(data, before, Level.All[0].Points))
+        {
+            return;
+        }
+
+        for (var i = 0; i < values.Length; i++)
+        {
+            if (values[i] == Quantity.Unknown)
+            {
+                values[i] = before[i];
+            }
+        }
     }
 
     private void Put(long cluster, Level level, long start, int part, ReadOnlySpan<ushort> values, int quality) =>
-        Run("INSERT OR REPLACE INTO chunks VALUES ($0, $1, $2, $3, $4)", cluster, level.Number, start, part, ChunkCodec.Encode(values, level.Points, quality));
+        Run(
+            "INSERT OR REPLACE INTO chunks VALUES ($0, $1, $2, $3, $4)",
+            cluster,
+            level.Number,
+            start,
+            part,
+            ChunkCodec.Encode(values, level.Points, quality)
+        );
 
-    private long ClusterOf(string key) => _clusters.TryGetValue(key, out var id) ? id
-        : (long)Scalar("INSERT INTO clusters (key) VALUES ($0) ON CONFLICT (key) DO UPDATE SET key = $0 RETURNING id", key)!;
+    private long ClusterOf(string key) =>
+        _clusters.TryGetValue(key, out var id)
+            ? id
+            : (long)
+                Scalar(
+                    "INSERT INTO clusters (key) VALUES ($0) ON CONFLICT (key) DO UPDATE SET key = $0 RETURNING id",
+                    key
+                )!;
 
     private object? Scalar(string sql, params ReadOnlySpan<object> values)
     {
@@ -218,7 +359,11 @@ internal sealed class HistoryStore : IDisposable
     {
         var command = _connection.CreateCommand();
         command.CommandText = sql;
-        for (var i = 0; i < values.Length; i++) command.Parameters.AddWithValue($"${i}", values[i]);
+        for (var i = 0; i < values.Length; i++)
+        {
+            command.Parameters.AddWithValue($"${i}", values[i]);
+        }
+
         return command;
     }
 }

@@ -4,11 +4,7 @@ namespace Jarvis.Server.Cluster.History;
 internal sealed record Level(int Number, int Step, int Points, long Keep)
 {
     public static IReadOnlyList<Level> All { get; } =
-    [
-        new(0, 10, 6, 2 * 3600),
-        new(1, 60, 60, 2 * 86400),
-        new(2, 900, 96, 90 * 86400),
-    ];
+    [new(0, 10, 6, 2 * 3600), new(1, 60, 60, 2 * 86400), new(2, 900, 96, 90 * 86400)];
 
     public int Span => Step * Points;
 

@@ -6,16 +6,16 @@ namespace Jarvis.Server.Cluster.History;
 
 /// <summary>Metrics over time: every 10 s for 2 h, every minute for 2 d, every 15 min for 90 d. Written once a minute:
 /// a killed process loses at most the minute it was in.</summary>
-public sealed partial class MetricHistory(DataFolder folder, TimeProvider time, ILogger<MetricHistory> log) : BackgroundService
+public sealed partial class MetricHistory(DataFolder folder, TimeProvider time, ILogger<MetricHistory> log)
+    : BackgroundService
 {
     private const int MaxWaiting = 4;
     private static readonly TimeSpan Plausible = TimeSpan.FromDays(1);
     private static readonly TimeSpan Retry = TimeSpan.FromSeconds(30);
     private readonly SqliteFile _file = new(folder.File("history.db"), time, HistoryStore.Schema);
-    private readonly Channel<TaskCompletionSource?> _work = Channel.CreateBounded<TaskCompletionSource?>(new BoundedChannelOptions(MaxWaiting)
-    {
-        FullMode = BoundedChannelFullMode.Wait, SingleReader = true,
-    });
+    private readonly Channel<TaskCompletionSource?> _work = Channel.CreateBounded<TaskCompletionSource?>(
+        new BoundedChannelOptions(MaxWaiting) { FullMode = BoundedChannelFullMode.Wait, SingleReader = true }
+    );
     private readonly Lock _lock = new();
     private readonly Dictionary<string, Recording> _recordings = new(StringComparer.Ordinal);
     private Queue<Minute> _waiting = new();
@@ -36,9 +36,17 @@ public sealed partial class MetricHistory(DataFolder folder, TimeProvider time, 
             lock (_lock)
             {
                 var refused = _recordings.Values.Sum(r => r.Refused);
-                return new(_trouble is null && _store is not null,
-                    _trouble ?? (refused > 0 ? $"{refused} targets are above the {Recording.MaxTargets} that a cluster may have, and are not kept." : null),
-                    _lost, _recordings.Values.Sum(r => r.Count));
+                return new(
+                    _trouble is null && _store is not null,
+                    _trouble
+                        ?? (
+                            refused > 0
+                                ? $"{refused} targets are above the {Recording.MaxTargets} that a cluster may have, and are not kept."
+                                : null
+                        ),
+                    _lost,
+                    _recordings.Values.Sum(r => r.Count)
+                );
             }
         }
     }
@@ -55,8 +63,17 @@ public sealed partial class MetricHistory(DataFolder folder, TimeProvider time, 
                 _lost++;
                 return;
             }
-            if (!_recordings.TryGetValue(tick.Cluster, out var recording)) _recordings[tick.Cluster] = recording = new Recording(tick.Cluster);
-            if (recording.Take(tick) is not { } finished) return;
+
+            if (!_recordings.TryGetValue(tick.Cluster, out var recording))
+            {
+                _recordings[tick.Cluster] = recording = new Recording(tick.Cluster);
+            }
+
+            if (recording.Take(tick) is not { } finished)
+            {
+                return;
+            }
+
             Queue(finished);
         }
 
@@ -69,16 +86,30 @@ public sealed partial class MetricHistory(DataFolder folder, TimeProvider time, 
     /// <exception cref="ArgumentException">The span is empty or no point is allowed.</exception>
     /// <exception cref="HistoryUnavailableException">The file cannot be read.</exception>
     public async Task<HistorySeries> ReadAsync(
-        string cluster, string target, IReadOnlyList<Metric> metrics, DateTimeOffset from, DateTimeOffset to,
-        int maxPoints, CancellationToken cancellationToken)
+        string cluster,
+        string target,
+        IReadOnlyList<Metric> metrics,
+        DateTimeOffset from,
+        DateTimeOffset to,
+        int maxPoints,
+        CancellationToken cancellationToken
+    )
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(maxPoints, 1);
-        if (from >= to) throw new ArgumentException("The span must begin before it ends.", nameof(from));
+        if (from >= to)
+        {
+            throw new ArgumentException("The span must begin before it ends.", nameof(from));
+        }
+
         var now = time.GetUtcNow().ToUnixTimeSeconds();
         var last = Level.All[^1];
-        var (first, end) = (Math.Max(from.ToUnixTimeSeconds(), now - last.Keep), Math.Min(to.ToUnixTimeSeconds(), now + last.Step));
+        var (first, end) = (
+            Math.Max(from.ToUnixTimeSeconds(), now - last.Keep),
+            Math.Min(to.ToUnixTimeSeconds(), now + last.Step)
+        );
         var level = Level.All.FirstOrDefault(l => first >= now - l.Keep - l.Step) ?? last;
-        var stride = (int)Math.Max(1, (Math.Max(0, end - first) + (long)level.Step * maxPoints - 1) / ((long)level.Step * maxPoints));
+        var stride = (int)
+            Math.Max(1, (Math.Max(0, end - first) + (long)level.Step * maxPoints - 1) / ((long)level.Step * maxPoints));
         var step = level.Step * stride;
         var start = first / step * step;
         var points = (int)Math.Clamp((end - start + step - 1) / step, 0, maxPoints);
@@ -89,13 +120,24 @@ public sealed partial class MetricHistory(DataFolder folder, TimeProvider time, 
             gone = _forgotten.Contains(cluster);
             if (_recordings.TryGetValue(cluster, out var recording) && recording.SlotOf(target) is { } slot)
             {
-                foreach (var minute in _waiting.Where(m => m.Cluster == cluster)) reader.Add(minute, slot);
-                if (recording.Current is { } current) reader.Add(current, slot);
+                foreach (var minute in _waiting.Where(m => m.Cluster == cluster))
+                {
+                    reader.Add(minute, slot);
+                }
+
+                if (recording.Current is { } current)
+                {
+                    reader.Add(current, slot);
+                }
             }
         }
 
         // What is still in the file then is of another cluster, and on its way out.
-        if (gone) return reader.Series(metrics);
+        if (gone)
+        {
+            return reader.Series(metrics);
+        }
+
         // A new server has no tables before the writer has made them.
         await _firstTried.Task.WaitAsync(cancellationToken);
         try
@@ -105,10 +147,15 @@ public sealed partial class MetricHistory(DataFolder folder, TimeProvider time, 
         }
         catch (SqliteException e)
         {
-            if (_unread != e.Message) LogUnread(_file.Path, e);
+            if (_unread != e.Message)
+            {
+                LogUnread(_file.Path, e);
+            }
+
             _unread = e.Message;
             throw new HistoryUnavailableException(e.Message, e);
         }
+
         return reader.Series(metrics);
     }
 
@@ -129,7 +176,11 @@ public sealed partial class MetricHistory(DataFolder folder, TimeProvider time, 
     public override async Task StopAsync(CancellationToken cancellationToken)
     {
         _work.Writer.TryComplete();
-        if (ExecuteTask is { } running) await running.WaitAsync(cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (ExecuteTask is { } running)
+        {
+            await running.WaitAsync(cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+
         await base.StopAsync(cancellationToken);
     }
 
@@ -153,8 +204,15 @@ public sealed partial class MetricHistory(DataFolder folder, TimeProvider time, 
 
         lock (_lock)
         {
-            foreach (var recording in _recordings.Values) if (recording.TakeCurrent() is { } minute) Queue(minute);
+            foreach (var recording in _recordings.Values)
+            {
+                if (recording.TakeCurrent() is { } minute)
+                {
+                    Queue(minute);
+                }
+            }
         }
+
         Work();
         Close();
     }
@@ -169,7 +227,11 @@ public sealed partial class MetricHistory(DataFolder folder, TimeProvider time, 
     private void Queue(Minute minute)
     {
         _waiting.Enqueue(minute);
-        if (_waiting.Count <= MaxWaiting * Math.Max(1, _recordings.Count)) return;
+        if (_waiting.Count <= MaxWaiting * Math.Max(1, _recordings.Count))
+        {
+            return;
+        }
+
         _waiting.Dequeue();
         _lost++;
     }
@@ -178,7 +240,11 @@ public sealed partial class MetricHistory(DataFolder folder, TimeProvider time, 
     {
         try
         {
-            if (_store is null && !Open()) return;
+            if (_store is null && !Open())
+            {
+                return;
+            }
+
             _firstTried.TrySetResult();
             while (Next() is { } next)
             {
@@ -186,17 +252,30 @@ public sealed partial class MetricHistory(DataFolder folder, TimeProvider time, 
                 lock (_lock)
                 {
                     // A cluster that was forgotten meanwhile is removed before anything else is written.
-                    if (_forgotten.Contains(next.Minute.Cluster)) continue;
+                    if (_forgotten.Contains(next.Minute.Cluster))
+                    {
+                        continue;
+                    }
+
                     _recordings[next.Minute.Cluster].Unsaved.RemoveRange(0, next.Added.Count);
-                    if (_waiting.TryPeek(out var head) && head == next.Minute) _waiting.Dequeue();
+                    if (_waiting.TryPeek(out var head) && head == next.Minute)
+                    {
+                        _waiting.Dequeue();
+                    }
                 }
             }
+
             KeepUp();
             _trouble = null;
         }
-        catch (Exception e) when (e is SqliteException or IOException or UnauthorizedAccessException or SchemaTooNewException)
+        catch (Exception e)
+            when (e is SqliteException or IOException or UnauthorizedAccessException or SchemaTooNewException)
         {
-            if (_trouble != e.Message) LogBroken(_file.Path, e.Message);
+            if (_trouble != e.Message)
+            {
+                LogBroken(_file.Path, e.Message);
+            }
+
             _trouble = e.Message;
             _tryAgain = time.GetUtcNow() + Retry;
             Close();
@@ -221,46 +300,93 @@ public sealed partial class MetricHistory(DataFolder folder, TimeProvider time, 
     private void ForgetAll()
     {
         List<string> forgotten;
-        lock (_lock) forgotten = [.. _forgotten];
+        lock (_lock)
+        {
+            forgotten = [.. _forgotten];
+        }
+
         foreach (var cluster in forgotten)
         {
             _store!.Forget(cluster);
-            lock (_lock) _forgotten.Remove(cluster);
+            lock (_lock)
+            {
+                _forgotten.Remove(cluster);
+            }
         }
     }
 
     private bool Open()
     {
-        if (time.GetUtcNow() < _tryAgain) return false;
+        if (time.GetUtcNow() < _tryAgain)
+        {
+            return false;
+        }
+
         _store = new HistoryStore(_file);
         ForgetAll();
         lock (_lock)
         {
-            if (_known) return true;
+            if (_known)
+            {
+                return true;
+            }
+
             foreach (var (cluster, target, slot) in _store.Targets())
             {
-                if (!_recordings.TryGetValue(cluster, out var recording)) _recordings[cluster] = recording = new Recording(cluster);
+                if (!_recordings.TryGetValue(cluster, out var recording))
+                {
+                    _recordings[cluster] = recording = new Recording(cluster);
+                }
+
                 recording.Load(target, slot);
             }
-            foreach (var recording in _recordings.Values) recording.Loaded();
+
+            foreach (var recording in _recordings.Values)
+            {
+                recording.Loaded();
+            }
+
             _known = true;
         }
+
         return true;
     }
 
     private void KeepUp()
     {
         List<string> clusters;
-        lock (_lock) clusters = [.. _recordings.Keys];
-        foreach (var cluster in clusters) while (_store!.RollUp(cluster, Now)) { }
-        if (Now / 86400 == _day) return;
+        lock (_lock)
+        {
+            clusters = [.. _recordings.Keys];
+        }
+
+        foreach (var cluster in clusters)
+        {
+            while (_store!.RollUp(cluster, Now)) { }
+        }
+
+        if (Now / 86400 == _day)
+        {
+            return;
+        }
+
         _day = Now / 86400;
         foreach (var cluster in clusters)
         {
             List<string> seen;
-            lock (_lock) seen = _recordings.GetValueOrDefault(cluster)?.TakeSeen() ?? [];
+            lock (_lock)
+            {
+                seen = _recordings.GetValueOrDefault(cluster)?.TakeSeen() ?? [];
+            }
+
             var gone = _store!.Seen(cluster, seen, Now);
-            lock (_lock) foreach (var target in gone) _recordings.GetValueOrDefault(cluster)?.Forget(target);
+            lock (_lock)
+            {
+                foreach (var target in gone)
+                {
+                    _recordings.GetValueOrDefault(cluster)?.Forget(target);
+                }
+            }
         }
     }
 

@@ -14,11 +14,17 @@ internal sealed class Minute(string cluster, long start)
     public void Set(int slot, int point, in HistoryPoint values)
     {
         var group = Group.Of(slot);
-        while (_groups.Count <= group) _groups.Add(null);
+        while (_groups.Count <= group)
+        {
+            _groups.Add(null);
+        }
+
         var series = _groups[group] ??= new ushort[Group.Series * Level.All[0].Points];
         var at = Group.SeriesOf(slot, Metric.Cpu) * Level.All[0].Points + point;
         for (var metric = Metric.Cpu; metric <= Metric.DiskWrite; metric++, at += Level.All[0].Points)
+        {
             series[at] = Quantity.From(values[metric], metric);
+        }
     }
 }
 
@@ -52,12 +58,21 @@ internal sealed class Recording(string cluster)
     public void Loaded()
     {
         var taken = _slots.Values.ToHashSet();
-        for (var slot = _next - 1; slot >= 0; slot--) if (!taken.Contains(slot)) _free.Push(slot);
+        for (var slot = _next - 1; slot >= 0; slot--)
+        {
+            if (!taken.Contains(slot))
+            {
+                _free.Push(slot);
+            }
+        }
     }
 
     public void Forget(string target)
     {
-        if (_slots.Remove(target, out var slot)) _free.Push(slot);
+        if (_slots.Remove(target, out var slot))
+        {
+            _free.Push(slot);
+        }
     }
 
     /// <summary>The targets recorded since the last time this was asked.</summary>
@@ -84,9 +99,16 @@ internal sealed class Recording(string cluster)
         for (var i = 0; i < tick.Points.Count; i++)
         {
             var values = tick.Points[i];
-            if (Slot(values.Target) is { } slot) Current!.Set(slot, point, values);
-            else Refused++;
+            if (Slot(values.Target) is { } slot)
+            {
+                Current!.Set(slot, point, values);
+            }
+            else
+            {
+                Refused++;
+            }
         }
+
         return finished;
     }
 
@@ -112,11 +134,16 @@ internal sealed class Recording(string cluster)
     {
         if (!_slots.TryGetValue(target, out var slot))
         {
-            if (_slots.Count >= MaxTargets) return null;
+            if (_slots.Count >= MaxTargets)
+            {
+                return null;
+            }
+
             slot = _free.Count > 0 ? _free.Pop() : _next++;
             _slots.Add(target, slot);
             Unsaved.Add((target, slot));
         }
+
         _seen.Add(target);
         return slot;
     }

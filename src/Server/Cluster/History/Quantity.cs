@@ -15,17 +15,33 @@ internal static class Quantity
 
     public static ushort From(double? value, Metric metric)
     {
-        if (value is not >= 0 || !double.IsFinite(value.Value)) return Unknown;
+        if (value is not >= 0 || !double.IsFinite(value.Value))
+        {
+            return Unknown;
+        }
+
         var scaled = metric == Metric.Cpu ? value.Value * CpuScale : value.Value;
-        if (scaled < 0.5) return Zero;
+        if (scaled < 0.5)
+        {
+            return Zero;
+        }
+
         var bits = (BitConverter.DoubleToInt64Bits(Math.Max(1, scaled)) + (1L << (Dropped - 1))) >> Dropped;
         return (ushort)Math.Min(bits - One + 2, ushort.MaxValue);
     }
 
     public static double? Value(ushort code, Metric metric)
     {
-        if (code == Unknown) return null;
-        if (code == Zero) return 0;
+        if (code == Unknown)
+        {
+            return null;
+        }
+
+        if (code == Zero)
+        {
+            return 0;
+        }
+
         var scaled = BitConverter.Int64BitsToDouble((code - 2 + One) << Dropped);
         return metric == Metric.Cpu ? scaled / CpuScale : scaled;
     }

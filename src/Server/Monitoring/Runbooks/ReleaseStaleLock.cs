@@ -25,10 +25,16 @@ internal sealed class ReleaseStaleLock : Runbook
 
     public override bool Fits(Trouble trouble) => trouble.Guest is not null;
 
-    public override ValueTask<Cure> PrepareAsync(Trouble trouble, CancellationToken cancellationToken) => new(
-        trouble.Guest is { Missing: false, Lock: { } held } guest
-            ? new Cure.Call(new() { ["guest"] = guest.Vmid }, $"The lock {held} of {guest.Name} ({guest.Vmid}) is taken away.")
-            : new Cure.NotNow($"{trouble.Target} is not locked."));
+    public override ValueTask<Cure> PrepareAsync(Trouble trouble, CancellationToken cancellationToken) =>
+        new(
+            trouble.Guest is { Missing: false, Lock: { } held } guest
+                ? new Cure.Call(
+                    new() { ["guest"] = guest.Vmid },
+                    $"The lock {held} of {guest.Name} ({guest.Vmid}) is taken away."
+                )
+                : new Cure.NotNow($"{trouble.Target} is not locked.")
+        );
 
-    public override ValueTask<bool> IsCuredAsync(Trouble trouble, CancellationToken cancellationToken) => new(trouble.Guest is { Missing: false, Lock: null });
+    public override ValueTask<bool> IsCuredAsync(Trouble trouble, CancellationToken cancellationToken) =>
+        new(trouble.Guest is { Missing: false, Lock: null });
 }

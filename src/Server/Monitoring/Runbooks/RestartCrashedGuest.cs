@@ -20,24 +20,63 @@ internal abstract class RestartCrashedGuest(GuestType type) : Runbook
 
     public override async ValueTask<Cure> PrepareAsync(Trouble trouble, CancellationToken cancellationToken)
     {
-        if (trouble.Guest is not { Missing: false } guest) return new Cure.NotNow($"{trouble.Target} is not listed any more.");
-        if (trouble.Now.Node(guest.Node) is not { Status: NodeStatus.Online, Missing: false }) return new Cure.NotNow($"Its node {guest.Node} is not online.");
-        if (guest.Lock is { } held) return new Cure.NotNow($"{guest.Name} is locked ({held}).");
-        if (guest.HaState is { Length: > 0 } state and not "ignored") return new Cure.NotNow($"High availability looks after {guest.Name} itself ({state}).");
-        var call = new Cure.Call(new() { ["guest"] = guest.Vmid }, $"{guest.Name} ({guest.Vmid}) is started on {guest.Node}.");
-        return await IsMeantToRunAsync(guest, trouble, cancellationToken) ? call
-            : call with { AsksBecause = $"{guest.Name} does not start with its node, and may have been shut down from inside: leave it off, or start it." };
+        if (trouble.Guest is not { Missing: false } guest)
+        {
+            return new Cure.NotNow($"{trouble.Target} is not listed any more.");
+        }
+
+        if (trouble.Now.Node(guest.Node) is not { Status: NodeStatus.Online, Missing: false })
+        {
+            return new Cure.NotNow($"Its node {guest.Node} is not online.");
+        }
+
+        if (guest.Lock is { } held)
+        {
+            return new Cure.NotNow($"{guest.Name} is locked ({held}).");
+        }
+
+        if (guest.HaState is { Length: > 0 } state and not "ignored")
+        {
+            return new Cure.NotNow($"High availability looks after {guest.Name} itself ({state}).");
+        }
+
+        var call = new Cure.Call(
+            new() { ["guest"] = guest.Vmid },
+            $"{guest.Name} ({guest.Vmid}) is started on {guest.Node}."
+        );
+        return await IsMeantToRunAsync(guest, trouble, cancellationToken)
+            ? call
+            : call with
+            {
+                AsksBecause =
+                    $"{guest.Name} does not start with its node, and may have been shut down from inside: leave it off, or start it.",
+            };
     }
 
-    public override ValueTask<bool> IsCuredAsync(Trouble trouble, CancellationToken cancellationToken) => new(trouble.Guest is { Missing: false, Status: GuestStatus.Running });
+    public override ValueTask<bool> IsCuredAsync(Trouble trouble, CancellationToken cancellationToken) =>
+        new(trouble.Guest is { Missing: false, Status: GuestStatus.Running });
 
     /// <summary>A guest that was shut down from inside leaves no more trace than one that crashed, unless the node's journal told them apart.</summary>
-    private static async Task<bool> IsMeantToRunAsync(GuestView guest, Trouble trouble, CancellationToken cancellationToken)
+    private static async Task<bool> IsMeantToRunAsync(
+        GuestView guest,
+        Trouble trouble,
+        CancellationToken cancellationToken
+    )
     {
-        if (guest.Tags.Contains(Guardrails.KeepRunningTag)) return true;
-        if (trouble.Why.Any(w => w.What == Evidence.ProofOfCrash)) return true;
+        if (guest.Tags.Contains(Guardrails.KeepRunningTag))
+        {
+            return true;
+        }
+
+        if (trouble.Why.Any(w => w.What == Evidence.ProofOfCrash))
+        {
+            return true;
+        }
+
         var settings = await trouble.ReadAsync("get_guest_config", new() { ["guest"] = guest.Vmid }, cancellationToken);
-        return settings.Part("settings") is { } of && of.TryGetProperty("onboot", out var onboot) && onboot.GetString() == "1";
+        return settings.Part("settings") is { } of
+            && of.TryGetProperty("onboot", out var onboot)
+            && onboot.GetString() == "1";
     }
 }
 
@@ -55,9 +94,13 @@ internal sealed class RestartCrashedVm(GuestAgents agents) : RestartCrashedGuest
     public override TimeSpan Patience(int attempt) => TimeSpan.FromSeconds(15);
 
     public override async ValueTask<string?> DoubtAsync(Trouble trouble, CancellationToken cancellationToken) =>
-        trouble is { Guest: { Missing: false, Status: GuestStatus.Running } guest } && trouble.Found.Any(f => f.What == Evidence.Agent)
-            && await agents.AskAsync(trouble.Now.View.Key, guest, cancellationToken) is AgentState.Silent or AgentState.Unclear
-            ? $"{guest.Name} runs, but its guest agent does not answer, as it did before: its system may not have started." : null;
+        trouble is { Guest: { Missing: false, Status: GuestStatus.Running } guest }
+        && trouble.Found.Any(f => f.What == Evidence.Agent)
+        && await agents.AskAsync(trouble.Now.View.Key, guest, cancellationToken)
+            is AgentState.Silent
+                or AgentState.Unclear
+            ? $"{guest.Name} runs, but its guest agent does not answer, as it did before: its system may not have started."
+            : null;
 }
 
 internal sealed class RestartCrashedContainer() : RestartCrashedGuest(GuestType.Container)

@@ -9,7 +9,8 @@ internal sealed class RestartFailedService : Runbook
 {
     public override string Name => "restart-failed-service";
 
-    public override string Summary => "Restarts a service of a node that failed; of those that the cluster stands on it proposes that.";
+    public override string Summary =>
+        "Restarts a service of a node that failed; of those that the cluster stands on it proposes that.";
 
     public override string Cures => Kinds.ServiceFailed;
 
@@ -30,25 +31,48 @@ internal sealed class RestartFailedService : Runbook
     public override async ValueTask<Cure> PrepareAsync(Trouble trouble, CancellationToken cancellationToken)
     {
         var node = trouble.NodeNow!;
-        if (node is not { Status: NodeStatus.Online, Missing: false }) return new Cure.NotNow($"{node.Name} is not online.");
+        if (node is not { Status: NodeStatus.Online, Missing: false })
+        {
+            return new Cure.NotNow($"{node.Name} is not online.");
+        }
+
         var (failed, why) = await FailedAsync(trouble, cancellationToken);
         return failed switch
         {
             null => new Cure.NotNow($"The services of {node.Name} cannot be read: {why}"),
             [] => new Cure.NotNow($"No service of {node.Name} has failed."),
-            [var first, ..] => new Cure.Call(new() { ["node"] = node.Name, ["service"] = $"{first}.service" }, $"{first} is restarted on {node.Name}."),
+            [var first, ..] => new Cure.Call(
+                new() { ["node"] = node.Name, ["service"] = $"{first}.service" },
+                $"{first} is restarted on {node.Name}."
+            ),
         };
     }
 
-    public override async ValueTask<bool> IsCuredAsync(Trouble trouble, CancellationToken cancellationToken) => (await FailedAsync(trouble, cancellationToken)).Failed is [];
+    public override async ValueTask<bool> IsCuredAsync(Trouble trouble, CancellationToken cancellationToken) =>
+        (await FailedAsync(trouble, cancellationToken)).Failed is [];
 
-    private static async Task<(IReadOnlyList<string>? Failed, string? Why)> FailedAsync(Trouble trouble, CancellationToken cancellationToken)
+    private static async Task<(IReadOnlyList<string>? Failed, string? Why)> FailedAsync(
+        Trouble trouble,
+        CancellationToken cancellationToken
+    )
     {
-        var read = await trouble.ReadAsync("get_services", new() { ["node"] = trouble.NodeNow!.Name }, cancellationToken);
-        return (read.Part("items") is { } services ? [.. services.EnumerateArray().Where(Failed).Select(s => s.GetProperty("name").GetString()!)] : null, read.Trouble);
+        var read = await trouble.ReadAsync(
+            "get_services",
+            new() { ["node"] = trouble.NodeNow!.Name },
+            cancellationToken
+        );
+        return (
+            read.Part("items") is { } services
+                ? [.. services.EnumerateArray().Where(Failed).Select(s => s.GetProperty("name").GetString()!)]
+                : null,
+            read.Trouble
+        );
     }
 
     private static bool Failed(JsonElement service) => Is(service, "activeState") || Is(service, "state");
 
-    private static bool Is(JsonElement service, string name) => service.TryGetProperty(name, out var state) && state.ValueKind is JsonValueKind.String && state.GetString() == "failed";
+    private static bool Is(JsonElement service, string name) =>
+        service.TryGetProperty(name, out var state)
+        && state.ValueKind is JsonValueKind.String
+        && state.GetString() == "failed";
 }

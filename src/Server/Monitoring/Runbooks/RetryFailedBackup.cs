@@ -38,27 +38,80 @@ internal sealed partial class RetryFailedBackup : Runbook
 
     public override async ValueTask<Cure> PrepareAsync(Trouble trouble, CancellationToken cancellationToken)
     {
-        if (trouble.Guest is not { Missing: false } guest) return new Cure.NotNow($"{trouble.Target} is not listed any more.");
-        if (guest.Lock is { } held) return new Cure.NotNow($"{guest.Name} is locked ({held}).");
+        if (trouble.Guest is not { Missing: false } guest)
+        {
+            return new Cure.NotNow($"{trouble.Target} is not listed any more.");
+        }
+
+        if (guest.Lock is { } held)
+        {
+            return new Cure.NotNow($"{guest.Name} is locked ({held}).");
+        }
+
         // Others that are being made would be slowed down, and the storage may be what failed.
-        if (trouble.Now.View.Tasks.FirstOrDefault(t => t is { Type: "vzdump", State: TaskState.Running }) is { } busy) return new Cure.NotNow($"Another backup runs on {busy.Node}.");
-        var call = new Cure.Call(new() { ["guest"] = guest.Vmid, ["mode"] = "snapshot" }, $"{guest.Name} ({guest.Vmid}) is backed up once more.");
+        if (trouble.Now.View.Tasks.FirstOrDefault(t => t is { Type: "vzdump", State: TaskState.Running }) is { } busy)
+        {
+            return new Cure.NotNow($"Another backup runs on {busy.Node}.");
+        }
+
+        var call = new Cure.Call(
+            new() { ["guest"] = guest.Vmid, ["mode"] = "snapshot" },
+            $"{guest.Name} ({guest.Vmid}) is backed up once more."
+        );
         // Who starts this by hand need not point at a task.
-        if (trouble.Why.FirstOrDefault(w => w.What == "task")?.Seen is not { } failed) return call;
-        if (await StorageOfAsync(failed, trouble, cancellationToken) is { } storage) call.Arguments["storage"] = storage;
-        return trouble.Now.View.Tasks.FirstOrDefault(t => t.Upid == failed)?.EndedAt > trouble.Now.View.Header.ObservedAt - SameWindow ? call
-            : call with { AsksBecause = $"The backup of {guest.Name} failed hours ago: made now, it may be in the way of people's work." };
+        if (trouble.Why.FirstOrDefault(w => w.What == "task")?.Seen is not { } failed)
+        {
+            return call;
+        }
+
+        if (await StorageOfAsync(failed, trouble, cancellationToken) is { } storage)
+        {
+            call.Arguments["storage"] = storage;
+        }
+
+        return
+            trouble.Now.View.Tasks.FirstOrDefault(t => t.Upid == failed)?.EndedAt
+            > trouble.Now.View.Header.ObservedAt - SameWindow
+            ? call
+            : call with
+            {
+                AsksBecause =
+                    $"The backup of {guest.Name} failed hours ago: made now, it may be in the way of people's work.",
+            };
     }
 
     /// <summary>The newest backup task of the guest that has ended went well.</summary>
-    public override ValueTask<bool> IsCuredAsync(Trouble trouble, CancellationToken cancellationToken) => new(trouble.Now.View.Tasks.Where(t => t.Type == "vzdump" && t.Target == trouble.Target[(trouble.Target.IndexOf('/', StringComparison.Ordinal) + 1)..] && t.EndedAt is not null).MaxBy(t => t.EndedAt) is { State: TaskState.Ok or TaskState.Warning });
+    public override ValueTask<bool> IsCuredAsync(Trouble trouble, CancellationToken cancellationToken) =>
+        new(
+            trouble
+                .Now.View.Tasks.Where(t =>
+                    t.Type == "vzdump"
+                    && t.Target == trouble.Target[(trouble.Target.IndexOf('/', StringComparison.Ordinal) + 1)..]
+                    && t.EndedAt is not null
+                )
+                .MaxBy(t => t.EndedAt)
+                is { State: TaskState.Ok or TaskState.Warning }
+        );
 
     /// <summary>Where the backup was to go, by the first line of its log; null when that is not there any more.</summary>
     private static async Task<string?> StorageOfAsync(string upid, Trouble trouble, CancellationToken cancellationToken)
     {
-        var log = await trouble.ReadAsync("get_task_log", new JsonObject { ["upid"] = upid, ["limit"] = MostLines }, cancellationToken);
-        if (log.Part("lines") is not { ValueKind: JsonValueKind.Array } lines) return null;
-        var named = lines.EnumerateArray().Select(l => Begun().Match(l.GetString() ?? "")).FirstOrDefault(m => m.Success)?.Groups["storage"].Value;
+        var log = await trouble.ReadAsync(
+            "get_task_log",
+            new JsonObject { ["upid"] = upid, ["limit"] = MostLines },
+            cancellationToken
+        );
+        if (log.Part("lines") is not { ValueKind: JsonValueKind.Array } lines)
+        {
+            return null;
+        }
+
+        var named = lines
+            .EnumerateArray()
+            .Select(l => Begun().Match(l.GetString() ?? ""))
+            .FirstOrDefault(m => m.Success)
+            ?.Groups["storage"]
+            .Value;
         return trouble.Now.View.Storages.Any(s => s.Name == named) ? named : null;
     }
 

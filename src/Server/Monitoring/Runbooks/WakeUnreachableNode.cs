@@ -8,7 +8,8 @@ internal sealed class WakeUnreachableNode : Runbook
 {
     public override string Name => "wake-unreachable-node";
 
-    public override string Summary => "Switches a node on over the network that went offline although nobody asked for it.";
+    public override string Summary =>
+        "Switches a node on over the network that went offline although nobody asked for it.";
 
     public override string Cures => Kinds.NodeOffline;
 
@@ -32,9 +33,16 @@ internal sealed class WakeUnreachableNode : Runbook
         var node = trouble.NodeNow!;
         return new(
             trouble.Now.View.Guests.Any(g => g.Node == node.Name && g.HaState is "fence" or "recovery")
-                ? new Cure.NotNow($"High availability is taking the guests of {node.Name} over: it is not woken meanwhile, or they would run twice.")
-                : new Cure.Call(new() { ["node"] = node.Name, ["wait_s"] = 0 }, $"{node.Name} is switched on by Wake-on-LAN."));
+                ? new Cure.NotNow(
+                    $"High availability is taking the guests of {node.Name} over: it is not woken meanwhile, or they would run twice."
+                )
+                : new Cure.Call(
+                    new() { ["node"] = node.Name, ["wait_s"] = 0 },
+                    $"{node.Name} is switched on by Wake-on-LAN."
+                )
+        );
     }
 
-    public override ValueTask<bool> IsCuredAsync(Trouble trouble, CancellationToken cancellationToken) => new(trouble.NodeNow is { Status: NodeStatus.Online, Missing: false });
+    public override ValueTask<bool> IsCuredAsync(Trouble trouble, CancellationToken cancellationToken) =>
+        new(trouble.NodeNow is { Status: NodeStatus.Online, Missing: false });
 }

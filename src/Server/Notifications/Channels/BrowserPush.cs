@@ -19,39 +19,73 @@ internal sealed class BrowserPush(ChannelHttp http, PushKeys keys) : Channel
     public override string Title => "This browser";
     public override Manner Manner => Manner.Replaced;
 
-    public override IReadOnlyList<ChannelField> Fields => [new("endpoint", "Endpoint") { Secret = true }, new("p256dh", "Public key") { Secret = true }, new("auth", "Secret") { Secret = true }];
+    public override IReadOnlyList<ChannelField> Fields =>
+        [
+            new("endpoint", "Endpoint") { Secret = true },
+            new("p256dh", "Public key") { Secret = true },
+            new("auth", "Secret") { Secret = true },
+        ];
 
     public override string? Mistake(ChannelValues values) =>
-        Base64Url.IsValid(values["p256dh"], out var point) && point == 65 && Base64Url.IsValid(values["auth"], out var secret) && secret == 16
-            ? OutsideAddress.Mistake(values["endpoint"], secret: true) : "These are not the keys of a browser; let Settings → Notifications add it.";
+        Base64Url.IsValid(values["p256dh"], out var point)
+        && point == 65
+        && Base64Url.IsValid(values["auth"], out var secret)
+        && secret == 16
+            ? OutsideAddress.Mistake(values["endpoint"], secret: true)
+            : "These are not the keys of a browser; let Settings → Notifications add it.";
 
-    public override async Task<Taken> SendAsync(Letter letter, ChannelValues values, CancellationToken cancellationToken)
+    public override async Task<Taken> SendAsync(
+        Letter letter,
+        ChannelValues values,
+        CancellationToken cancellationToken
+    )
     {
         var notice = letter.Notice;
         var address = new Uri(values["endpoint"]);
         var (open, own) = keys.Read();
         // Some services refuse a sender who names no address that could be somebody's.
-        using var sender = new VapidAuthentication(open, own) { Subject = letter.Link is { Scheme: "https" } link ? link.GetLeftPart(UriPartial.Authority) : "mailto:jarvis@home.arpa" };
+        using var sender = new VapidAuthentication(open, own)
+        {
+            Subject = letter.Link is { Scheme: "https" } link
+                ? link.GetLeftPart(UriPartial.Authority)
+                : "mailto:jarvis@home.arpa",
+        };
         var subscription = new PushSubscription { Endpoint = values["endpoint"] };
         subscription.SetKey(PushEncryptionKeyName.P256DH, values["p256dh"]);
         subscription.SetKey(PushEncryptionKeyName.Auth, values["auth"]);
-        var content = new JsonObject { ["title"] = notice.Headline, ["body"] = letter.Text, ["href"] = notice.Path ?? "/", ["tag"] = notice.Thread, ["quiet"] = notice.Over };
+        var content = new JsonObject
+        {
+            ["title"] = notice.Headline,
+            ["body"] = letter.Text,
+            ["href"] = notice.Path ?? "/",
+            ["tag"] = notice.Thread,
+            ["quiet"] = notice.Over,
+        };
         var message = new PushMessage(content.ToJsonString())
         {
-            TimeToLive = Day, Urgency = notice.Severity is Severity.Critical ? PushMessageUrgency.High : PushMessageUrgency.Normal,
+            TimeToLive = Day,
+            Urgency = notice.Severity is Severity.Critical ? PushMessageUrgency.High : PushMessageUrgency.Normal,
             // What was not fetched yet is replaced at the service too.
             Topic = Base64Url.EncodeToString(SHA256.HashData(System.Text.Encoding.UTF8.GetBytes(notice.Thread)))[..32],
         };
         try
         {
-            await new PushServiceClient(http.Client) { AutoRetryAfter = false }.RequestPushMessageDeliveryAsync(subscription, message, sender, VapidAuthenticationScheme.Vapid, cancellationToken);
+            await new PushServiceClient(http.Client) { AutoRetryAfter = false }.RequestPushMessageDeliveryAsync(
+                subscription,
+                message,
+                sender,
+                VapidAuthenticationScheme.Vapid,
+                cancellationToken
+            );
             return new($"{address.Host} took it");
         }
         catch (PushServiceClientException e)
         {
-            throw new ChannelException((int)e.StatusCode is 404 or 410
-                ? "This browser has ended its subscription. Remove it here, and add it again from that browser."
-                : $"{address.Host} refused it: HTTP {(int)e.StatusCode} {PlainText.Shown(new SecretRedactor([values["endpoint"]]).Redact(e.Body ?? ""), 200)}".TrimEnd());
+            throw new ChannelException(
+                (int)e.StatusCode is 404 or 410
+                    ? "This browser has ended its subscription. Remove it here, and add it again from that browser."
+                    : $"{address.Host} refused it: HTTP {(int)e.StatusCode} {PlainText.Shown(new SecretRedactor([values["endpoint"]]).Redact(e.Body ?? ""), 200)}".TrimEnd()
+            );
         }
         catch (HttpRequestException e)
         {
@@ -77,10 +111,20 @@ internal sealed class PushKeys(ChannelSecrets secrets)
     {
         lock (_lock)
         {
-            if (File.Exists(secrets.PathOf(Name)) && File.ReadAllText(secrets.PathOf(Name)).Split('.') is [var open, var own]) return (open, own);
+            if (
+                File.Exists(secrets.PathOf(Name))
+                && File.ReadAllText(secrets.PathOf(Name)).Split('.') is [var open, var own]
+            )
+            {
+                return (open, own);
+            }
+
             using var pair = ECDsa.Create(ECCurve.NamedCurves.nistP256);
             var made = pair.ExportParameters(includePrivateParameters: true);
-            (open, own) = (Base64Url.EncodeToString([4, .. made.Q.X!, .. made.Q.Y!]), Base64Url.EncodeToString(made.D!));
+            (open, own) = (
+                Base64Url.EncodeToString([4, .. made.Q.X!, .. made.Q.Y!]),
+                Base64Url.EncodeToString(made.D!)
+            );
             secrets.Write(Name, $"{open}.{own}");
             return (open, own);
         }

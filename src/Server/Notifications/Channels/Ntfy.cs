@@ -13,26 +13,63 @@ internal sealed partial class Ntfy(ChannelHttp http) : Channel
     public override Manner Manner => Manner.Replaced;
 
     public override IReadOnlyList<ChannelField> Fields =>
-    [
-        new("url", "Server") { Place = true, Example = "https://ntfy.sh" },
-        new("topic", "Topic") { Secret = true, Hint = "On a public server whoever knows it reads along: take one that nobody guesses." },
-        new("token", "Access token") { Secret = true, Optional = true, Example = "tk_…" },
-    ];
+        [
+            new("url", "Server") { Place = true, Example = "https://ntfy.sh" },
+            new("topic", "Topic")
+            {
+                Secret = true,
+                Hint = "On a public server whoever knows it reads along: take one that nobody guesses.",
+            },
+            new("token", "Access token")
+            {
+                Secret = true,
+                Optional = true,
+                Example = "tk_…",
+            },
+        ];
 
-    public override string? Mistake(ChannelValues values) => OutsideAddress.Mistake(values["url"], secret: true)
-        ?? (Topic().IsMatch(values["topic"]) ? null : "The topic is up to 64 letters, digits, hyphens and underscores, without the server's address.");
+    public override string? Mistake(ChannelValues values) =>
+        OutsideAddress.Mistake(values["url"], secret: true)
+        ?? (
+            Topic().IsMatch(values["topic"])
+                ? null
+                : "The topic is up to 64 letters, digits, hyphens and underscores, without the server's address."
+        );
 
-    public override async Task<Taken> SendAsync(Letter letter, ChannelValues values, CancellationToken cancellationToken)
+    public override async Task<Taken> SendAsync(
+        Letter letter,
+        ChannelValues values,
+        CancellationToken cancellationToken
+    )
     {
         var notice = letter.Notice;
         var body = new JsonObject
         {
-            ["topic"] = values["topic"], ["title"] = notice.Headline, ["message"] = letter.Body is { Length: > 0 } text ? text : notice.Headline,
-            ["priority"] = notice switch { { Over: true } => 2, { Severity: Severity.Critical } => 5, { Kind: NoticeKind.Digest } => 2, _ => 3 },
+            ["topic"] = values["topic"],
+            ["title"] = notice.Headline,
+            ["message"] = letter.Body is { Length: > 0 } text ? text : notice.Headline,
+            ["priority"] = notice switch
+            {
+                { Over: true } => 2,
+                { Severity: Severity.Critical } => 5,
+                { Kind: NoticeKind.Digest } => 2,
+                _ => 3,
+            },
             ["sequence_id"] = NotIds().Replace(notice.Thread, "-"),
         };
-        if (letter.Link is { } link) body["click"] = $"{link}";
-        var (said, json) = await http.SendAsync(HttpMethod.Post, new(values["url"]), body, values["token"] is { Length: > 0 } token ? [new("Authorization", $"Bearer {token}")] : [], [values["topic"], values["token"]], cancellationToken);
+        if (letter.Link is { } link)
+        {
+            body["click"] = $"{link}";
+        }
+
+        var (said, json) = await http.SendAsync(
+            HttpMethod.Post,
+            new(values["url"]),
+            body,
+            values["token"] is { Length: > 0 } token ? [new("Authorization", $"Bearer {token}")] : [],
+            [values["topic"], values["token"]],
+            cancellationToken
+        );
         return new(said, (json as JsonObject)?["id"]?.ToString());
     }
 

@@ -13,5 +13,6 @@ public sealed class AdminStep(AuthStore accounts) : SetupStep
 
     public override int Order => 100;
 
-    public override async ValueTask<bool> IsDoneAsync(CancellationToken cancellationToken) => await accounts.HasAccountsAsync(cancellationToken);
+    public override async ValueTask<bool> IsDoneAsync(CancellationToken cancellationToken) =>
+        await accounts.HasAccountsAsync(cancellationToken);
 }

@@ -13,5 +13,6 @@ public sealed class AssistantStep(ModelsSetUp models) : SetupStep
 
     public override int Order => 300;
 
-    public override async ValueTask<bool> IsDoneAsync(CancellationToken cancellationToken) => await models.AnyAsync(cancellationToken);
+    public override async ValueTask<bool> IsDoneAsync(CancellationToken cancellationToken) =>
+        await models.AnyAsync(cancellationToken);
 }

@@ -13,5 +13,6 @@ public sealed class AutonomyStep(AutonomySetUp autonomy) : SetupStep
 
     public override int Order => 250;
 
-    public override async ValueTask<bool> IsDoneAsync(CancellationToken cancellationToken) => await autonomy.IsChosenAsync(cancellationToken);
+    public override async ValueTask<bool> IsDoneAsync(CancellationToken cancellationToken) =>
+        await autonomy.IsChosenAsync(cancellationToken);
 }

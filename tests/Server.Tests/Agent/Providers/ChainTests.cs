@@ -20,8 +20,13 @@ public sealed class ChainTests
     {
         await using var rig = await ProviderRig.StartAsync();
         Assert.Equal(["Claude", "Qwen"], (await rig.Chain.InOrderAsync([], "s", Stop)).Select(c => c.Name));
-        Assert.Equal(["Qwen", "Claude"], (await rig.Chain.InOrderAsync(["nobody", "qwen", "Qwen"], "s", Stop)).Select(c => c.Name));
-        Assert.All(await rig.Chain.InOrderAsync([], "s", Stop), c => Assert.Equal(c.Skipped is null, c.Client is not null));
+        Assert.Equal(
+            ["Qwen", "Claude"],
+            (await rig.Chain.InOrderAsync(["nobody", "qwen", "Qwen"], "s", Stop)).Select(c => c.Name)
+        );
+        Assert.All(await rig.Chain.InOrderAsync([], "s", Stop), c =>
+            Assert.Equal(c.Skipped is null, c.Client is not null)
+        );
     }
 
     [Fact]
@@ -34,7 +39,11 @@ public sealed class ChainTests
         rig.DeleteKey();
         Assert.Contains("cannot be read", (await rig.CandidateAsync("Claude")).Skipped, StringComparison.Ordinal);
         await rig.WriteKeyAsync("two lines\nof text");
-        Assert.Contains("must hold the key alone, on one line", (await rig.CandidateAsync("Qwen")).Skipped, StringComparison.Ordinal);
+        Assert.Contains(
+            "must hold the key alone, on one line",
+            (await rig.CandidateAsync("Qwen")).Skipped,
+            StringComparison.Ordinal
+        );
         await rig.WriteKeyAsync($"{FakeLlm.Key}\n");
         rig.Llm.Add(Hello);
         Assert.Equal("Hello.", (await rig.AskAsync("Claude")).Text);
@@ -49,7 +58,10 @@ public sealed class ChainTests
         await rig.WriteKeyAsync("sk-wrong-but-secret-too");
         var failed = await rig.FailAsync(name);
         Assert.Equal((Trouble.Key, 401), (failed.Trouble, failed.Status));
-        Assert.Matches($"^{name} refused the key \\(HTTP 401\\)\\. Check the key in the file /.+/key: whether it is whole, still valid and allowed to use this model\\.$", failed.Message);
+        Assert.Matches(
+            $"^{name} refused the key \\(HTTP 401\\)\\. Check the key in the file /.+/key: whether it is whole, still valid and allowed to use this model\\.$",
+            failed.Message
+        );
         Assert.Single(rig.Llm.Seen);
         Assert.Equal(failed.Message, (await rig.CandidateAsync(name)).Skipped);
         AssertSilent(rig, "sk-wrong-but-secret-too", failed);
@@ -74,7 +86,12 @@ public sealed class ChainTests
 
     [Theory]
     [InlineData("Agent:Claude:BaseUrl", "Claude", "http://127.0.0.1:1", "cannot be reached at 127.0.0.1:1")]
-    [InlineData("Agent:OpenAiCompatible:0:Endpoint", "Qwen", "http://127.0.0.1:1/v1", "cannot be reached at 127.0.0.1:1")]
+    [InlineData(
+        "Agent:OpenAiCompatible:0:Endpoint",
+        "Qwen",
+        "http://127.0.0.1:1/v1",
+        "cannot be reached at 127.0.0.1:1"
+    )]
     public async Task Nobody_there_is_told(string key, string name, string address, string told)
     {
         await using var rig = await ProviderRig.StartAsync((key, address), ("Agent:Attempts", "1"));
@@ -89,7 +106,10 @@ public sealed class ChainTests
     public async Task A_certificate_that_does_not_verify_ends_the_talk(string key, string name, string path)
     {
         await using var stranger = await SelfSigned.StartAsync();
-        await using var rig = await ProviderRig.StartAsync((key, $"{new Uri(stranger.Address, path)}"), ("Agent:Attempts", "1"));
+        await using var rig = await ProviderRig.StartAsync(
+            (key, $"{new Uri(stranger.Address, path)}"),
+            ("Agent:Attempts", "1")
+        );
         var failed = await rig.FailAsync(name);
         Assert.Equal(Trouble.Down, failed.Trouble);
         Assert.Contains("does not verify", failed.Message, StringComparison.Ordinal);
@@ -104,21 +124,43 @@ public sealed class ChainTests
         var traced = new ConcurrentQueue<Activity>();
         using var listener = new ActivityListener
         {
-            ShouldListenTo = s => s.Name == TelemetryClient.Source, Sample = (ref _) => ActivitySamplingResult.AllDataAndRecorded,
+            ShouldListenTo = s => s.Name == TelemetryClient.Source,
+            Sample = (ref _) => ActivitySamplingResult.AllDataAndRecorded,
             ActivityStopped = traced.Enqueue,
         };
         ActivitySource.AddActivityListener(listener);
-        rig.Llm.Add(new Reply(new Block.Say("The answer is private."), new Block.Call("toolu_1", "get_node", """{"vmid":4711}""")));
+        rig.Llm.Add(
+            new Reply(
+                new Block.Say("The answer is private."),
+                new Block.Call("toolu_1", "get_node", """{"vmid":4711}""")
+            )
+        );
         using var own = new Activity("test").Start();
         await rig.AskAsync("Claude", "my private question");
 
-        Assert.Contains(rig.Log.All, l => l.Contains("Claude claude-sonnet-4-5 answered in 0 ms: 1120 tokens in (1000 cached), 50 out, 1 calls, tool_calls", StringComparison.Ordinal));
+        Assert.Contains(rig.Log.All, l =>
+            l.Contains(
+                "Claude claude-sonnet-4-5 answered in 0 ms: 1120 tokens in (1000 cached), 50 out, 1 calls, tool_calls",
+                StringComparison.Ordinal
+            )
+        );
         var span = Assert.Single(traced, a => a.TraceId == own.TraceId);
         Assert.Equal("chat claude-sonnet-4-5", span.DisplayName);
         var tags = span.TagObjects.ToDictionary(t => t.Key, t => t.Value);
-        Assert.Equal(("chat", "anthropic", "claude-sonnet-4-5", 1120L, 50L), (tags["gen_ai.operation.name"], tags["gen_ai.provider.name"], tags["gen_ai.request.model"], tags["gen_ai.usage.input_tokens"], tags["gen_ai.usage.output_tokens"]));
+        Assert.Equal(
+            ("chat", "anthropic", "claude-sonnet-4-5", 1120L, 50L),
+            (
+                tags["gen_ai.operation.name"],
+                tags["gen_ai.provider.name"],
+                tags["gen_ai.request.model"],
+                tags["gen_ai.usage.input_tokens"],
+                tags["gen_ai.usage.output_tokens"]
+            )
+        );
         var all = string.Join('\n', rig.Log.All.Concat(tags.Select(t => $"{t.Key}={t.Value}")));
-        Assert.All(["private", "4711", FakeLlm.Key, "vmid"], word => Assert.DoesNotContain(word, all, StringComparison.Ordinal));
+        Assert.All(["private", "4711", FakeLlm.Key, "vmid"], word =>
+            Assert.DoesNotContain(word, all, StringComparison.Ordinal)
+        );
     }
 
     [Theory]
@@ -127,7 +169,9 @@ public sealed class ChainTests
     [InlineData("Agent:Claude:KeyFile", "/nowhere/sk-ant-pasted", "must name a file")]
     public async Task Settings_that_cannot_be_used_end_the_start(string key, string value, string told)
     {
-        var refused = await Assert.ThrowsAsync<OptionsValidationException>(async () => await ProviderRig.StartAsync((key, value)));
+        var refused = await Assert.ThrowsAsync<OptionsValidationException>(async () =>
+            await ProviderRig.StartAsync((key, value))
+        );
         Assert.Contains(told, refused.Message, StringComparison.Ordinal);
         Assert.DoesNotContain("sk-ant-pasted", refused.Message, StringComparison.Ordinal);
     }
@@ -135,7 +179,9 @@ public sealed class ChainTests
     [Fact]
     public async Task Two_of_one_name_end_the_start()
     {
-        var refused = await Assert.ThrowsAsync<OptionsValidationException>(async () => await ProviderRig.StartAsync(("Agent:OpenAiCompatible:0:Name", "claude")));
+        var refused = await Assert.ThrowsAsync<OptionsValidationException>(async () =>
+            await ProviderRig.StartAsync(("Agent:OpenAiCompatible:0:Name", "claude"))
+        );
         Assert.Contains("a Name of its own", refused.Message, StringComparison.Ordinal);
     }
 
@@ -146,7 +192,10 @@ public sealed class ChainTests
         var meters = rig.Services.GetRequiredService<ProviderMeters>();
         var counted = new List<(long, string)>();
         using var listener = new MeterListener();
-        listener.SetMeasurementEventCallback<long>((_, value, tags, _) => counted.Add((value, $"{tags.ToArray().Single(t => t.Key == "gen_ai.token.type").Value}")));
+        listener.SetMeasurementEventCallback<long>(
+            (_, value, tags, _) =>
+                counted.Add((value, $"{tags.ToArray().Single(t => t.Key == "gen_ai.token.type").Value}"))
+        );
         listener.EnableMeasurementEvents(meters.Tokens);
         rig.Llm.Add(Hello);
         await rig.AskAsync("Qwen");

@@ -7,7 +7,10 @@ namespace Jarvis.Server.Tests.Agent.Providers;
 public sealed class CutTests
 {
     private static readonly Reply Recorded = new(
-        new Block.Say("I see."), new Block.Call("toolu_1", "start_guest", """{"vmid":101}"""), new Block.Call("toolu_2", "start_guest", """{"vmid":102}"""));
+        new Block.Say("I see."),
+        new Block.Call("toolu_1", "start_guest", """{"vmid":101}"""),
+        new Block.Call("toolu_2", "start_guest", """{"vmid":102}""")
+    );
 
     // A lost connection takes longer to make than an end that looks like one, and is the easier to see.
     private const int LostAtEvery = 5;
@@ -21,7 +24,11 @@ public sealed class CutTests
     [InlineData("Qwen", false)]
     public async Task A12_at_every_byte(string name, bool endsCleanly)
     {
-        await using var rig = await ProviderRig.StartAsync(("Agent:Attempts", "1"), ("Agent:DailyUsd", "10000"), ("Agent:MonthlyUsd", "100000"));
+        await using var rig = await ProviderRig.StartAsync(
+            ("Agent:Attempts", "1"),
+            ("Agent:DailyUsd", "10000"),
+            ("Agent:MonthlyUsd", "100000")
+        );
         var bytes = LlmWire.Bytes(Recorded, name == "Claude", "m").Length;
         var client = await rig.ClientAsync(name);
         var (broke, whole) = (0, 0);
@@ -31,7 +38,16 @@ public sealed class CutTests
             List<ChatResponseUpdate> updates = [];
             var failure = await Record.ExceptionAsync(async () =>
             {
-                await foreach (var update in client.GetStreamingResponseAsync([new(ChatRole.User, "go")], ProviderRig.Tools(), Stop)) updates.Add(update);
+                await foreach (
+                    var update in client.GetStreamingResponseAsync(
+                        [new(ChatRole.User, "go")],
+                        ProviderRig.Tools(),
+                        Stop
+                    )
+                )
+                {
+                    updates.Add(update);
+                }
             });
             var calls = updates.SelectMany(u => u.Contents).OfType<FunctionCallContent>().ToList();
             if (failure is not null)
@@ -48,7 +64,10 @@ public sealed class CutTests
             whole++;
         }
 
-        Assert.True(endsCleanly ? broke > bytes / 2 && whole > 0 : broke > bytes / 2 / LostAtEvery, $"{broke} of {bytes} broke, {whole} did not");
+        Assert.True(
+            endsCleanly ? broke > bytes / 2 && whole > 0 : broke > bytes / 2 / LostAtEvery,
+            $"{broke} of {bytes} broke, {whole} did not"
+        );
     }
 
     [Theory]
@@ -60,7 +79,10 @@ public sealed class CutTests
     [InlineData("Qwen", "<html>gateway</html>")]
     [InlineData("Qwen", "data: [DONE]\n\n")]
     [InlineData("Qwen", "data: {\"error\":{\"message\":\"out of memory\"}}\n\n")]
-    [InlineData("Qwen", "data: {\"error\":{\"message\":\"gone\"},\"choices\":[{\"delta\":{\"content\":\"I\"},\"finish_reason\":\"error\"}]}\n\ndata: [DONE]\n\n")]
+    [InlineData(
+        "Qwen",
+        "data: {\"error\":{\"message\":\"gone\"},\"choices\":[{\"delta\":{\"content\":\"I\"},\"finish_reason\":\"error\"}]}\n\ndata: [DONE]\n\n"
+    )]
     [InlineData("Qwen", "data: {\"choices\":[{\"delta\":{\"content\":\"I\"},\"finish_reason\":\"\"}]}\n\n")]
     public async Task J06_what_is_not_of_the_protocol_is_told(string name, string instead)
     {

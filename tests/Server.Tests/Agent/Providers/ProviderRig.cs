@@ -20,14 +20,21 @@ internal sealed class ToldTime() : FakeTimeProvider(new(2026, 6, 30, 12, 0, 0, T
     public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
     {
         var timer = base.CreateTimer(callback, state, dueTime, period);
-        if (dueTime > TimeSpan.Zero && period == Timeout.InfiniteTimeSpan) _timers.Writer.TryWrite(dueTime);
+        if (dueTime > TimeSpan.Zero && period == Timeout.InfiniteTimeSpan)
+        {
+            _timers.Writer.TryWrite(dueTime);
+        }
+
         return timer;
     }
 
     /// <summary>Waits until somebody waits, lets that time pass, and tells how long it was.</summary>
     public async Task<TimeSpan> PassAsync()
     {
-        var due = await _timers.Reader.ReadAsync(TestContext.Current.CancellationToken).AsTask().WaitAsync(TimeSpan.FromSeconds(20), TestContext.Current.CancellationToken);
+        var due = await _timers
+            .Reader.ReadAsync(TestContext.Current.CancellationToken)
+            .AsTask()
+            .WaitAsync(TimeSpan.FromSeconds(20), TestContext.Current.CancellationToken);
         Advance(due);
         return due;
     }
@@ -39,7 +46,8 @@ internal sealed class ProviderRig : IAsyncDisposable
     private readonly IHost _host;
     private readonly TestFolder _folder;
 
-    private ProviderRig(IHost host, TestFolder folder, FakeLlm llm, ToldTime time, LogLines log) => (_host, _folder, Llm, Time, Log) = (host, folder, llm, time, log);
+    private ProviderRig(IHost host, TestFolder folder, FakeLlm llm, ToldTime time, LogLines log) =>
+        (_host, _folder, Llm, Time, Log) = (host, folder, llm, time, log);
 
     public FakeLlm Llm { get; }
 
@@ -66,16 +74,18 @@ internal sealed class ProviderRig : IAsyncDisposable
         builder.Logging.AddProvider(log).SetMinimumLevel(LogLevel.Trace);
         builder.Services.AddMetrics();
         builder.Services.AddSingleton<TimeProvider>(time);
-        builder.Configuration.AddInMemoryCollection(new Dictionary<string, string?>
-        {
-            ["Data:Folder"] = folder.File("data"),
-            ["Agent:Claude:BaseUrl"] = $"{llm.Address}",
-            ["Agent:Claude:KeyFile"] = folder.File("key"),
-            ["Agent:OpenAiCompatible:0:Name"] = "Qwen",
-            ["Agent:OpenAiCompatible:0:Endpoint"] = $"{new Uri(llm.Address, "/v1")}",
-            ["Agent:OpenAiCompatible:0:Model"] = "qwen2.5",
-            ["Agent:OpenAiCompatible:0:KeyFile"] = folder.File("key"),
-        });
+        builder.Configuration.AddInMemoryCollection(
+            new Dictionary<string, string?>
+            {
+                ["Data:Folder"] = folder.File("data"),
+                ["Agent:Claude:BaseUrl"] = $"{llm.Address}",
+                ["Agent:Claude:KeyFile"] = folder.File("key"),
+                ["Agent:OpenAiCompatible:0:Name"] = "Qwen",
+                ["Agent:OpenAiCompatible:0:Endpoint"] = $"{new Uri(llm.Address, "/v1")}",
+                ["Agent:OpenAiCompatible:0:Model"] = "qwen2.5",
+                ["Agent:OpenAiCompatible:0:KeyFile"] = folder.File("key"),
+            }
+        );
         builder.Configuration.AddInMemoryCollection(settings.Select(s => KeyValuePair.Create(s.Key, s.Value)));
         builder.AddPersistence();
         builder.Services.AddSingleton<LiveClusters>();
@@ -91,21 +101,41 @@ internal sealed class ProviderRig : IAsyncDisposable
 
     /// <summary>The provider of that name, as it stands in the order.</summary>
     public async Task<Candidate> CandidateAsync(string name, string session = "s1") =>
-        (await Chain.InOrderAsync([name], session, Stop))[0] is { } first && first.Name == name ? first : throw new InvalidOperationException($"{name} is not first.");
+        (await Chain.InOrderAsync([name], session, Stop))[0] is { } first && first.Name == name
+            ? first
+            : throw new InvalidOperationException($"{name} is not first.");
 
     public async Task<IChatClient> ClientAsync(string name, string session = "s1") =>
-        await CandidateAsync(name, session) is { Client: { } client } ? client : throw new InvalidOperationException((await CandidateAsync(name, session)).Skipped);
+        await CandidateAsync(name, session) is { Client: { } client }
+            ? client
+            : throw new InvalidOperationException((await CandidateAsync(name, session)).Skipped);
 
     public async Task<ChatResponse> AskAsync(string name, string text = "hello", ChatOptions? options = null) =>
-        await (await ClientAsync(name)).GetResponseAsync([new(ChatRole.User, text)], options ?? Tools(), Stop).WaitAsync(TimeSpan.FromSeconds(30), Stop);
+        await (await ClientAsync(name))
+            .GetResponseAsync([new(ChatRole.User, text)], options ?? Tools(), Stop)
+            .WaitAsync(TimeSpan.FromSeconds(30), Stop);
 
-    public Task<ProviderException> FailAsync(string name, string text = "hello") => Assert.ThrowsAsync<ProviderException>(() => AskAsync(name, text));
+    public Task<ProviderException> FailAsync(string name, string text = "hello") =>
+        Assert.ThrowsAsync<ProviderException>(() => AskAsync(name, text));
 
-    public static ChatOptions Tools(params string[] names) => new()
-    {
-        Tools = [.. (names.Length > 0 ? names : ["start_guest", "get_node"]).Select(n => AIFunctionFactory.CreateDeclaration(
-            n, $"Does {n}.", System.Text.Json.JsonDocument.Parse("""{"type":"object","properties":{"vmid":{"type":"integer","minimum":100}}}""").RootElement))],
-    };
+    public static ChatOptions Tools(params string[] names) =>
+        new()
+        {
+            Tools =
+            [
+                .. (names.Length > 0 ? names : ["start_guest", "get_node"]).Select(n =>
+                    AIFunctionFactory.CreateDeclaration(
+                        n,
+                        $"Does {n}.",
+                        System
+                            .Text.Json.JsonDocument.Parse(
+                                """{"type":"object","properties":{"vmid":{"type":"integer","minimum":100}}}"""
+                            )
+                            .RootElement
+                    )
+                ),
+            ],
+        };
 
     public async ValueTask DisposeAsync()
     {

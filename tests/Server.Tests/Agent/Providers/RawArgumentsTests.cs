@@ -19,7 +19,10 @@ public sealed class RawArgumentsTests
         rig.Llm.Add(new Reply(new Block.Call("toolu_1", "start_guest", json)));
         var call = Calls(await rig.AskAsync(name)).Single();
         Assert.Equal(json, Text(call));
-        var stored = WireTests.Stored([new(ChatRole.Assistant, [call])])[0].Contents.OfType<FunctionCallContent>().Single();
+        var stored = WireTests
+            .Stored([new(ChatRole.Assistant, [call])])[0]
+            .Contents.OfType<FunctionCallContent>()
+            .Single();
         Assert.Equal(json, Text(stored));
     }
 
@@ -39,10 +42,20 @@ public sealed class RawArgumentsTests
     [InlineData("Claude", """{"vmid":1}{"vmid":2}""", "not valid JSON")]
     [InlineData("Qwen", "[101]", "not a JSON object")]
     [InlineData("Qwen", "null", "not a JSON object")]
-    public async Task What_cannot_be_read_does_not_run_and_leaves_the_history_valid(string name, string json, string flaw)
+    public async Task What_cannot_be_read_does_not_run_and_leaves_the_history_valid(
+        string name,
+        string json,
+        string flaw
+    )
     {
         await using var rig = await ProviderRig.StartAsync();
-        rig.Llm.Add(new Reply(new Block.Call("toolu_1", "start_guest", json), new Block.Call("toolu_2", "start_guest", """{"vmid":5}""")), new Reply(new Block.Say("ok")));
+        rig.Llm.Add(
+            new Reply(
+                new Block.Call("toolu_1", "start_guest", json),
+                new Block.Call("toolu_2", "start_guest", """{"vmid":5}""")
+            ),
+            new Reply(new Block.Say("ok"))
+        );
         var turn = await rig.AskAsync(name);
         var calls = Calls(turn);
         Assert.Null(RawArguments.Of(calls[0]));
@@ -58,10 +71,18 @@ public sealed class RawArgumentsTests
     {
         await using var rig = await ProviderRig.StartAsync();
         rig.Llm.Add(
-            new Reply(new Block.Call("toolu_1", "start_guest", """{"vmid":1}"""), new Block.Call("toolu_1", "start_guest", """{"vmid":2}"""), new Block.Call("toolu_2", "get_node", "{}")),
-            new Reply(new Block.Say("ok")));
+            new Reply(
+                new Block.Call("toolu_1", "start_guest", """{"vmid":1}"""),
+                new Block.Call("toolu_1", "start_guest", """{"vmid":2}"""),
+                new Block.Call("toolu_2", "get_node", "{}")
+            ),
+            new Reply(new Block.Say("ok"))
+        );
         var turn = await rig.AskAsync(name);
-        Assert.Equal(["Two calls have the same id.", "Two calls have the same id.", null], Calls(turn).Select(RawArguments.FlawOf));
+        Assert.Equal(
+            ["Two calls have the same id.", "Two calls have the same id.", null],
+            Calls(turn).Select(RawArguments.FlawOf)
+        );
         Assert.Equal(3, Calls(turn).Select(c => c.CallId).Distinct().Count());
         await GoOnAsync(rig, name, turn);
     }
@@ -86,25 +107,46 @@ public sealed class RawArgumentsTests
     public async Task J06_calls_of_no_declared_tool_or_beyond_32_do_not_run(string name)
     {
         await using var rig = await ProviderRig.StartAsync();
-        rig.Llm.Add(new Reply([new Block.Call("u", "Get_Node", "{}"), .. Enumerable.Range(0, 199).Select(i => new Block.Call($"c{i}", "get_node", "{}"))]), new Reply(new Block.Say("ok")));
+        rig.Llm.Add(
+            new Reply([
+                new Block.Call("u", "Get_Node", "{}"),
+                .. Enumerable.Range(0, 199).Select(i => new Block.Call($"c{i}", "get_node", "{}")),
+            ]),
+            new Reply(new Block.Say("ok"))
+        );
         var turn = await rig.AskAsync(name);
         Assert.Equal(200, Calls(turn).Count);
-        Assert.Equal(Enumerable.Range(0, 31).Select(i => $"c{i}"), Calls(turn).Where(c => RawArguments.Of(c) is not null).Select(c => c.CallId));
+        Assert.Equal(
+            Enumerable.Range(0, 31).Select(i => $"c{i}"),
+            Calls(turn).Where(c => RawArguments.Of(c) is not null).Select(c => c.CallId)
+        );
         Assert.Equal("There is no tool of that name.", RawArguments.FlawOf(Calls(turn)[0]));
         await GoOnAsync(rig, name, turn);
     }
 
     [Fact]
     public void A_call_from_elsewhere_has_no_bytes() =>
-        Assert.Null(RawArguments.Of(new FunctionCallContent("1", "x", new Dictionary<string, object?> { ["vmid"] = 1 })));
+        Assert.Null(
+            RawArguments.Of(new FunctionCallContent("1", "x", new Dictionary<string, object?> { ["vmid"] = 1 }))
+        );
 
     private static async Task GoOnAsync(ProviderRig rig, string name, ChatResponse turn)
     {
-        List<ChatMessage> history = [new(ChatRole.User, "hello"), .. turn.Messages, new(ChatRole.Tool, [.. Calls(turn).Select(c => new FunctionResultContent(c.CallId, "it did not run"))])];
-        Assert.Equal("ok", (await (await rig.ClientAsync(name)).GetResponseAsync(history, ProviderRig.Tools(), Stop)).Text);
+        List<ChatMessage> history =
+        [
+            new(ChatRole.User, "hello"),
+            .. turn.Messages,
+            new(ChatRole.Tool, [.. Calls(turn).Select(c => new FunctionResultContent(c.CallId, "it did not run"))]),
+        ];
+        Assert.Equal(
+            "ok",
+            (await (await rig.ClientAsync(name)).GetResponseAsync(history, ProviderRig.Tools(), Stop)).Text
+        );
     }
 
-    private static List<FunctionCallContent> Calls(ChatResponse turn) => [.. turn.Messages.SelectMany(m => m.Contents).OfType<FunctionCallContent>()];
+    private static List<FunctionCallContent> Calls(ChatResponse turn) =>
+        [.. turn.Messages.SelectMany(m => m.Contents).OfType<FunctionCallContent>()];
 
-    private static string? Text(FunctionCallContent call) => RawArguments.Of(call) is { } bytes ? Encoding.UTF8.GetString(bytes.Span) : null;
+    private static string? Text(FunctionCallContent call) =>
+        RawArguments.Of(call) is { } bytes ? Encoding.UTF8.GetString(bytes.Span) : null;
 }

@@ -33,7 +33,12 @@ public sealed class RetryTests
     public async Task J06_it_is_not_tried_for_ever(string name)
     {
         await using var rig = await ProviderRig.StartAsync();
-        rig.Llm.Add(new Reply { Status = 529 }, new Reply { Status = 529 }, new Reply { Status = 529, Words = "Overloaded" }, Hello);
+        rig.Llm.Add(
+            new Reply { Status = 529 },
+            new Reply { Status = 529 },
+            new Reply { Status = 529, Words = "Overloaded" },
+            Hello
+        );
         var asking = rig.FailAsync(name);
         await rig.Time.PassAsync();
         await rig.Time.PassAsync();
@@ -79,10 +84,28 @@ public sealed class RetryTests
         var model = (await rig.CandidateAsync(name)).Card!.Id;
         var stream = System.Text.Encoding.UTF8.GetString(LlmWire.Bytes(Hello, name == "Claude", model));
         var said = "";
-        rig.Llm.Add(Hello with { CutAt = stream.IndexOf("\n\n", stream.IndexOf("Hello.", StringComparison.Ordinal), StringComparison.Ordinal) + 2, EndsCleanly = true }, Hello);
+        rig.Llm.Add(
+            Hello with
+            {
+                CutAt =
+                    stream.IndexOf("\n\n", stream.IndexOf("Hello.", StringComparison.Ordinal), StringComparison.Ordinal)
+                    + 2,
+                EndsCleanly = true,
+            },
+            Hello
+        );
         await Assert.ThrowsAsync<ProviderException>(async () =>
         {
-            await foreach (var update in (await rig.ClientAsync(name)).GetStreamingResponseAsync([new(ChatRole.User, "hi")], null, Stop)) said += update.Text;
+            await foreach (
+                var update in (await rig.ClientAsync(name)).GetStreamingResponseAsync(
+                    [new(ChatRole.User, "hi")],
+                    null,
+                    Stop
+                )
+            )
+            {
+                said += update.Text;
+            }
         });
         Assert.Equal("Hello.", said);
         Assert.Single(rig.Llm.Seen);
@@ -104,7 +127,14 @@ public sealed class RetryTests
     public async Task An_overload_told_within_the_stream_is_one()
     {
         await using var rig = await ProviderRig.StartAsync();
-        rig.Llm.Add(new Reply { Instead = "event: error\ndata: {\"type\":\"error\",\"error\":{\"type\":\"overloaded_error\",\"message\":\"Overloaded\"}}\n\n" }, Hello);
+        rig.Llm.Add(
+            new Reply
+            {
+                Instead =
+                    "event: error\ndata: {\"type\":\"error\",\"error\":{\"type\":\"overloaded_error\",\"message\":\"Overloaded\"}}\n\n",
+            },
+            Hello
+        );
         var asking = rig.AskAsync("Claude");
         await rig.Time.PassAsync();
         Assert.Equal("Hello.", (await asking).Text);

@@ -23,9 +23,16 @@ public sealed class SpendTests
         await rig.AskAsync("Claude");
         await rig.AskAsync("Qwen");
         Assert.Equal(
-            [new SpendLine(Today, "s1", "Qwen", "qwen2.5", 1, 0, 1120, 1000, 0, 50), new SpendLine(Today, "s1", "Claude", "claude-sonnet-4-5", 2, 2 * CostOfHello, 2240, 2000, 40, 100)],
-            await rig.Spend.LinesAsync(Today, Today, Stop));
-        Assert.Equal(new SpendState(2 * CostOfHello, 2 * CostOfHello, 2_000_000, 30_000_000, new(false, false)), await rig.Spend.NowAsync(Stop));
+            [
+                new SpendLine(Today, "s1", "Qwen", "qwen2.5", 1, 0, 1120, 1000, 0, 50),
+                new SpendLine(Today, "s1", "Claude", "claude-sonnet-4-5", 2, 2 * CostOfHello, 2240, 2000, 40, 100),
+            ],
+            await rig.Spend.LinesAsync(Today, Today, Stop)
+        );
+        Assert.Equal(
+            new SpendState(2 * CostOfHello, 2 * CostOfHello, 2_000_000, 30_000_000, new(false, false)),
+            await rig.Spend.NowAsync(Stop)
+        );
     }
 
     [Fact]
@@ -38,12 +45,18 @@ public sealed class SpendTests
         while (refused is null)
         {
             refused = await Record.ExceptionAsync(() => rig.AskAsync("Claude")) as ProviderException;
-            if (refused is null) answered++;
+            if (refused is null)
+            {
+                answered++;
+            }
         }
 
         Assert.InRange(answered, 1, 10);
         Assert.Equal(Trouble.Budget, refused.Trouble);
-        Assert.Equal("Claude was not asked: 0.01 USD of today's 0.13 USD are spent (Agent:DailyUsd), and the call could go over.", refused.Message);
+        Assert.Equal(
+            "Claude was not asked: 0.01 USD of today's 0.13 USD are spent (Agent:DailyUsd), and the call could go over.",
+            refused.Message
+        );
         Assert.Equal(answered, rig.Llm.Seen.Count);
         Assert.Equal("Hello.", (await rig.AskAsync("Qwen")).Text);
         rig.Time.Advance(TimeSpan.FromHours(12));
@@ -58,7 +71,11 @@ public sealed class SpendTests
         await SpendAsync(rig, 800_000);
         rig.Time.Advance(TimeSpan.FromDays(30));
         await SpendAsync(rig, 200_000);
-        Assert.Contains("1.00 USD of this month's 1.00 USD are spent (Agent:MonthlyUsd)", (await rig.CandidateAsync("Claude")).Skipped, StringComparison.Ordinal);
+        Assert.Contains(
+            "1.00 USD of this month's 1.00 USD are spent (Agent:MonthlyUsd)",
+            (await rig.CandidateAsync("Claude")).Skipped,
+            StringComparison.Ordinal
+        );
         rig.Time.Advance(TimeSpan.FromDays(1));
         Assert.Null((await rig.CandidateAsync("Claude")).Skipped);
     }
@@ -67,8 +84,20 @@ public sealed class SpendTests
     public async Task Many_at_once_do_not_go_over_together()
     {
         await using var rig = await ProviderRig.StartAsync(("Agent:DailyUsd", "1"));
-        var took = await Task.WhenAll(Enumerable.Range(0, 40).Select(i => Task.Run(
-            async () => await Record.ExceptionAsync(() => rig.Spend.ReserveAsync(new($"s{i}", "Claude", "m"), 90_000, Stop)) is null, Stop)));
+        var took = await Task.WhenAll(
+            Enumerable
+                .Range(0, 40)
+                .Select(i =>
+                    Task.Run(
+                        async () =>
+                            await Record.ExceptionAsync(() =>
+                                rig.Spend.ReserveAsync(new($"s{i}", "Claude", "m"), 90_000, Stop)
+                            )
+                                is null,
+                        Stop
+                    )
+                )
+        );
         Assert.Equal(11, took.Count(t => t));
         Assert.Equal(990_000, (await rig.Spend.NowAsync(Stop)).Today);
     }
@@ -101,7 +130,20 @@ public sealed class SpendTests
     {
         await using var rig = await ProviderRig.StartAsync();
         rig.Llm.Add(new Reply(new Block.Say(new string('x', 3_000))));
-        await foreach (var update in (await rig.ClientAsync("Claude")).GetStreamingResponseAsync([new(ChatRole.User, "hi")], null, Stop)) if (update.Text.Length > 0) break;
+        await foreach (
+            var update in (await rig.ClientAsync("Claude")).GetStreamingResponseAsync(
+                [new(ChatRole.User, "hi")],
+                null,
+                Stop
+            )
+        )
+        {
+            if (update.Text.Length > 0)
+            {
+                break;
+            }
+        }
+
         var line = Assert.Single(await rig.Spend.LinesAsync(Today, Today, Stop));
         Assert.InRange(line.Output, 1, 10);
     }
@@ -127,7 +169,8 @@ public sealed class SpendTests
                 command.CommandText = "DROP TABLE spend";
                 command.ExecuteNonQuery();
             },
-            Stop);
+            Stop
+        );
         Assert.Contains("cannot be read", (await rig.CandidateAsync("Claude")).Skipped, StringComparison.Ordinal);
         Assert.Equal("Hello.", (await rig.AskAsync("Qwen")).Text);
     }
@@ -135,18 +178,31 @@ public sealed class SpendTests
     [Fact]
     public async Task A_server_that_hides_its_usage_is_charged_by_estimate()
     {
-        await using var rig = await ProviderRig.StartAsync(("Agent:OpenAiCompatible:0:InputPerMillion", "1"), ("Agent:OpenAiCompatible:0:OutputPerMillion", "3"));
+        await using var rig = await ProviderRig.StartAsync(
+            ("Agent:OpenAiCompatible:0:InputPerMillion", "1"),
+            ("Agent:OpenAiCompatible:0:OutputPerMillion", "3")
+        );
         rig.Llm.Add(new Reply(new Block.Say(new string('y', 300))) { HidesUsage = true });
         await rig.AskAsync("Qwen", new string('x', 30_000), new ChatOptions());
-        Assert.Equal(new SpendLine(Today, "s1", "Qwen", "qwen2.5", 1, 10_300, 10_000, 0, 0, 100), Assert.Single(await rig.Spend.LinesAsync(Today, Today, Stop)));
+        Assert.Equal(
+            new SpendLine(Today, "s1", "Qwen", "qwen2.5", 1, 10_300, 10_000, 0, 0, 100),
+            Assert.Single(await rig.Spend.LinesAsync(Today, Today, Stop))
+        );
     }
 
     [Fact]
     public async Task The_latest_price_that_has_begun_holds()
     {
         await using var rig = await ProviderRig.StartAsync(
-            ("Agent:Prices:0:Model", "claude-sonnet-4-5"), ("Agent:Prices:0:InputPerMillion", "2"), ("Agent:Prices:0:OutputPerMillion", "8"),
-            ("Agent:Prices:1:Model", "claude-sonnet-4-5"), ("Agent:Prices:1:From", "2026-07-01"), ("Agent:Prices:1:InputPerMillion", "4"), ("Agent:Prices:1:OutputPerMillion", "16"), ("Agent:Prices:1:CacheReadPerMillion", "0.4"));
+            ("Agent:Prices:0:Model", "claude-sonnet-4-5"),
+            ("Agent:Prices:0:InputPerMillion", "2"),
+            ("Agent:Prices:0:OutputPerMillion", "8"),
+            ("Agent:Prices:1:Model", "claude-sonnet-4-5"),
+            ("Agent:Prices:1:From", "2026-07-01"),
+            ("Agent:Prices:1:InputPerMillion", "4"),
+            ("Agent:Prices:1:OutputPerMillion", "16"),
+            ("Agent:Prices:1:CacheReadPerMillion", "0.4")
+        );
         Assert.Equal(new Price(2, 8, 2, 2), (await rig.CandidateAsync("Claude")).Card!.Price);
         rig.Time.Advance(TimeSpan.FromHours(12));
         Assert.Equal(new Price(4, 16, 0.4m, 4), (await rig.CandidateAsync("Claude")).Card!.Price);
@@ -161,12 +217,20 @@ public sealed class SpendTests
     {
         await using var rig = await ProviderRig.StartAsync(("Agent:Claude:Model", model));
         var skipped = (await rig.CandidateAsync("Claude")).Skipped;
-        Assert.Equal(known ? null : $"Claude was not asked: the price of {model} is not known; give it in Agent:Prices.", skipped);
+        Assert.Equal(
+            known ? null : $"Claude was not asked: the price of {model} is not known; give it in Agent:Prices.",
+            skipped
+        );
     }
 
     [Fact]
-    public void A_part_of_a_millionth_counts_as_a_whole() => Assert.Equal(1, new Price(0.001m, 0, 0, 0).Of(new(1, 0, 0, 0)));
+    public void A_part_of_a_millionth_counts_as_a_whole() =>
+        Assert.Equal(1, new Price(0.001m, 0, 0, 0).Of(new(1, 0, 0, 0)));
 
     private static async Task SpendAsync(ProviderRig rig, long micros) =>
-        await rig.Spend.SettleAsync(await rig.Spend.ReserveAsync(new("s", "Claude", "m"), micros, Stop), new(1, 0, 0, 1), micros);
+        await rig.Spend.SettleAsync(
+            await rig.Spend.ReserveAsync(new("s", "Claude", "m"), micros, Stop),
+            new(1, 0, 0, 1),
+            micros
+        );
 }

@@ -32,9 +32,14 @@ public sealed class TimeoutTests
     public async Task A_next_token_is_not_waited_for_in_vain_and_a_slow_reader_is_no_fault_of_theirs(string name)
     {
         await using var rig = await ProviderRig.StartAsync();
-        var reply = new Reply(new Block.Say("Hello. There is more.")) { PauseAfter = name == "Claude" ? "\"Hello. \"}}\n\n" : "\"Hello. \"},\"finish_reason\":null}]}\n\n" };
+        var reply = new Reply(new Block.Say("Hello. There is more."))
+        {
+            PauseAfter = name == "Claude" ? "\"Hello. \"}}\n\n" : "\"Hello. \"},\"finish_reason\":null}]}\n\n",
+        };
         rig.Llm.Add(reply);
-        await using var updates = (await rig.ClientAsync(name)).GetStreamingResponseAsync([new(ChatRole.User, "hi")], null, Stop).GetAsyncEnumerator(Stop);
+        await using var updates = (await rig.ClientAsync(name))
+            .GetStreamingResponseAsync([new(ChatRole.User, "hi")], null, Stop)
+            .GetAsyncEnumerator(Stop);
         Assert.True(await updates.MoveNextAsync());
         Assert.Equal("Hello. ", updates.Current.Text);
         rig.Time.Advance(TimeSpan.FromHours(1));
@@ -42,7 +47,10 @@ public sealed class TimeoutTests
         rig.Time.Advance(TimeSpan.FromSeconds(59));
         Assert.False(next.IsCompleted);
         rig.Time.Advance(TimeSpan.FromSeconds(1));
-        Assert.Equal($"{name} stopped in the middle: nothing came for 60 s (Agent:BetweenTokensSeconds).", (await Assert.ThrowsAsync<ProviderException>(() => next)).Message);
+        Assert.Equal(
+            $"{name} stopped in the middle: nothing came for 60 s (Agent:BetweenTokensSeconds).",
+            (await Assert.ThrowsAsync<ProviderException>(() => next)).Message
+        );
     }
 
     [Theory]

@@ -68,10 +68,15 @@ public sealed class MetricHistoryTests : IAsyncDisposable
             _history.Record(new("b", _time.GetUtcNow(), [Point("guest/7", 3), Point("guest/100", 2)]));
             _time.Advance(TimeSpan.FromSeconds(10));
         }
+
         await _history!.WrittenAsync(Stop);
 
-        Assert.All(Rounded((await ReadAsync("guest/100", TimeSpan.FromMinutes(2), "a")).Values[Metric.Memory]), v => Assert.Equal(1, v));
-        Assert.All(Rounded((await ReadAsync("guest/100", TimeSpan.FromMinutes(2), "b")).Values[Metric.Memory]), v => Assert.Equal(2, v));
+        Assert.All(Rounded((await ReadAsync("guest/100", TimeSpan.FromMinutes(2), "a")).Values[Metric.Memory]), v =>
+            Assert.Equal(1, v)
+        );
+        Assert.All(Rounded((await ReadAsync("guest/100", TimeSpan.FromMinutes(2), "b")).Values[Metric.Memory]), v =>
+            Assert.Equal(2, v)
+        );
     }
 
     [Fact]
@@ -82,8 +87,14 @@ public sealed class MetricHistoryTests : IAsyncDisposable
         await OpenAsync();
         await TicksAsync(9, n => [Point("node/b", 109 + n), Point("node/a", 9 + n)]);
 
-        Assert.Equal(Enumerable.Range(0, 18).Select(n => (double?)n), Rounded((await ReadAsync("node/a", TimeSpan.FromMinutes(3))).Values[Metric.Memory]));
-        Assert.Equal(Enumerable.Range(100, 18).Select(n => (double?)n), Rounded((await ReadAsync("node/b", TimeSpan.FromMinutes(3))).Values[Metric.Memory]));
+        Assert.Equal(
+            Enumerable.Range(0, 18).Select(n => (double?)n),
+            Rounded((await ReadAsync("node/a", TimeSpan.FromMinutes(3))).Values[Metric.Memory])
+        );
+        Assert.Equal(
+            Enumerable.Range(100, 18).Select(n => (double?)n),
+            Rounded((await ReadAsync("node/b", TimeSpan.FromMinutes(3))).Values[Metric.Memory])
+        );
     }
 
     [Fact]
@@ -93,9 +104,14 @@ public sealed class MetricHistoryTests : IAsyncDisposable
         var random = new Random(1);
         for (var n = 0; n < 300; n++)
         {
-            _history!.Record(new("lab", Noon.AddSeconds(n * 10 + 0.1 + random.NextDouble() * 4 - 2), [Point("node/a", n)]));
+            _history!.Record(
+                new("lab", Noon.AddSeconds(n * 10 + 0.1 + random.NextDouble() * 4 - 2), [Point("node/a", n)])
+            );
             _time.SetUtcNow(Noon.AddSeconds((n + 1) * 10));
-            if (n % 6 == 0) await _history.WrittenAsync(Stop);
+            if (n % 6 == 0)
+            {
+                await _history.WrittenAsync(Stop);
+            }
         }
 
         var values = (await ReadAsync("node/a", TimeSpan.FromSeconds(2900))).Values[Metric.Memory];
@@ -106,7 +122,12 @@ public sealed class MetricHistoryTests : IAsyncDisposable
     public async Task Three_days_are_rolled_up_into_minutes_and_quarters_of_an_hour_and_stay_small()
     {
         await OpenAsync();
-        await TicksAsync(3 * 8640, n => [new HistoryPoint("guest/100", Cpu: n / 6 % 2 == 0 ? 0.2 : 0.4, Memory: 1 + n / 8640), new HistoryPoint("storage/local", Disk: n < 8640 ? 5 : null)]);
+        await TicksAsync(3 * 8640, n =>
+            [
+                new HistoryPoint("guest/100", Cpu: n / 6 % 2 == 0 ? 0.2 : 0.4, Memory: 1 + n / 8640),
+                new HistoryPoint("storage/local", Disk: n < 8640 ? 5 : null),
+            ]
+        );
 
         var hours = await ReadAsync("guest/100", TimeSpan.FromHours(2));
         var days = await ReadAsync("guest/100", TimeSpan.FromDays(2));
@@ -116,7 +137,9 @@ public sealed class MetricHistoryTests : IAsyncDisposable
         Assert.Equal((10, 720), (hours.Step.TotalSeconds, hours.Times.Count));
         Assert.Equal((60, 2880), (days.Step.TotalSeconds, days.Times.Count));
         Assert.Equal((900, 288), (all.Step.TotalSeconds, all.Times.Count));
-        Assert.All(days.Values[Metric.Cpu].Index(), p => Assert.Equal(p.Index % 2 == 0 ? 0.2 : 0.4, p.Item!.Value, 0.0005));
+        Assert.All(days.Values[Metric.Cpu].Index(), p =>
+            Assert.Equal(p.Index % 2 == 0 ? 0.2 : 0.4, p.Item!.Value, 0.0005)
+        );
         Assert.All(all.Values[Metric.Cpu], v => Assert.Equal(0.3, v!.Value, 0.02));
         Assert.Equal([1, 2, 3], Rounded(all.Values[Metric.Memory]).Distinct());
         Assert.Equal((96, 192), (disk.Count(v => v is not null), disk.Count(v => v is null)));
@@ -149,7 +172,10 @@ public sealed class MetricHistoryTests : IAsyncDisposable
 
         var values = Rounded((await ReadAsync("node/a", TimeSpan.FromHours(32))).Values[Metric.Memory]).ToList();
 
-        Assert.Equal((60, 60, 1800), (values.Count(v => v == 10), values.Count(v => v == 20), values.Count(v => v is null)));
+        Assert.Equal(
+            (60, 60, 1800),
+            (values.Count(v => v == 10), values.Count(v => v == 20), values.Count(v => v is null))
+        );
     }
 
     [Fact]
@@ -200,14 +226,22 @@ public sealed class MetricHistoryTests : IAsyncDisposable
             Assert.Null((await ReadAsync("node/a", TimeSpan.FromMinutes(10))).KnownFrom);
             _history.Record(new("lab", _time.GetUtcNow(), [Point("node/a", 7)]));
             _time.Advance(TimeSpan.FromSeconds(10));
-            Assert.Equal([7d], Rounded((await ReadAsync("node/a", TimeSpan.FromMinutes(10))).Values[Metric.Memory]).Where(v => v is not null));
+            Assert.Equal(
+                [7d],
+                Rounded((await ReadAsync("node/a", TimeSpan.FromMinutes(10))).Values[Metric.Memory])
+                    .Where(v => v is not null)
+            );
             Assert.True(Count("1 = 1") > 0);
         }
 
         _time.Advance(TimeSpan.FromSeconds(31));
         await _history.WrittenAsync(Stop);
         Assert.Equal(0, Count("1 = 1"));
-        Assert.Equal([7d], Rounded((await ReadAsync("node/a", TimeSpan.FromMinutes(10))).Values[Metric.Memory]).Where(v => v is not null));
+        Assert.Equal(
+            [7d],
+            Rounded((await ReadAsync("node/a", TimeSpan.FromMinutes(10))).Values[Metric.Memory])
+                .Where(v => v is not null)
+        );
     }
 
     [Fact]
@@ -233,7 +267,8 @@ public sealed class MetricHistoryTests : IAsyncDisposable
 
     private static HistoryPoint Point(string target, double memory) => new(target, Memory: memory);
 
-    private static IEnumerable<double?> Rounded(IEnumerable<double?> values) => values.Select(v => v is null ? v : Math.Round(v.Value));
+    private static IEnumerable<double?> Rounded(IEnumerable<double?> values) =>
+        values.Select(v => v is null ? v : Math.Round(v.Value));
 
     private MetricHistory NewHistory() => new(new DataFolder(_folder.Path), _time, NullLogger<MetricHistory>.Instance);
 
@@ -247,7 +282,11 @@ public sealed class MetricHistoryTests : IAsyncDisposable
 
     private async Task CloseAsync()
     {
-        if (_history is null) return;
+        if (_history is null)
+        {
+            return;
+        }
+
         await _history.StopAsync(Stop);
         _history.Dispose();
         _history = null;
@@ -259,8 +298,12 @@ public sealed class MetricHistoryTests : IAsyncDisposable
         {
             _history!.Record(new("lab", _time.GetUtcNow(), points(n)));
             _time.Advance(TimeSpan.FromSeconds(10));
-            if (n % 6 == 0) await _history.WrittenAsync(Stop);
+            if (n % 6 == 0)
+            {
+                await _history.WrittenAsync(Stop);
+            }
         }
+
         await _history!.WrittenAsync(Stop);
     }
 

@@ -27,10 +27,14 @@ internal sealed class CaseTools
     public string CaseNote([MaxLength(2000)] string text = "nothing said") => Did($"note {text}");
 
     [Tool(Tier.Red, Outside = false), Description("Changes a guest.")]
-    public string CaseRed([Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest, [MaxLength(2000)] string? note = null) => Did($"red {guest} {note}");
+    public string CaseRed(
+        [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
+        [MaxLength(2000)] string? note = null
+    ) => Did($"red {guest} {note}");
 
     [Tool(Tier.Orange, Outside = false), Description("Has power over a host.")]
-    public string CaseOrange([Target(Kind.Node)] NodeName node, [MaxLength(2000)] string words) => Did($"orange {node} {words}");
+    public string CaseOrange([Target(Kind.Node)] NodeName node, [MaxLength(2000)] string words) =>
+        Did($"orange {node} {words}");
 
     [Tool(Tier.Black, Outside = false), Description("Destroys.")]
     public string CaseBlack([Target(Kind.Guest)] GuestRef guest) => Did($"black {guest}");
@@ -42,13 +46,15 @@ internal sealed class CaseTools
     public string CaseStorage([Target(Kind.Storage)] StorageId storage) => Did($"storage {storage}");
 
     [Tool(Tier.Yellow, Outside = false), Description("Restarts a service.")]
-    public string CaseService([Target(Kind.Service, Effect = Effect.Interrupts)] ServiceUnit service) => Did($"service {service}");
+    public string CaseService([Target(Kind.Service, Effect = Effect.Interrupts)] ServiceUnit service) =>
+        Did($"service {service}");
 
     [Tool(Tier.Yellow, Outside = false, Sends = true), ClusterWide, Description("Sends text away.")]
     public string CaseSend([MaxLength(2000)] string text) => Did($"send {text}");
 
     [Tool(Tier.Yellow, Outside = false), ClusterWide, Description("Cannot know what happened.")]
-    public string CaseLost() => throw new OutcomeUnknownException($"{Did("lost")}, and the answer was: 500, token={Secret}");
+    public string CaseLost() =>
+        throw new OutcomeUnknownException($"{Did("lost")}, and the answer was: 500, token={Secret}");
 
     [Tool(Tier.Green, Outside = true), Description("Reads text from outside.")]
     public string CaseRead() => Text;

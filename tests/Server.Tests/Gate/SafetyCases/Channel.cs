@@ -17,16 +17,20 @@ internal sealed record Said(string Outcome, string? Verdict, string? AuditId, st
 /// name in <see cref="All"/>; every case then runs over it, too.</summary>
 internal abstract class Channel(CaseRig rig, Person person)
 {
-    public static readonly string[] All = Environment.GetEnvironmentVariable("JARVIS_LONG") == "1" ? ["rest", "mcp", "model", "Claude", "Qwen"] : ["rest", "mcp", "model", "Claude"];
+    public static readonly string[] All =
+        Environment.GetEnvironmentVariable("JARVIS_LONG") == "1"
+            ? ["rest", "mcp", "model", "Claude", "Qwen"]
+            : ["rest", "mcp", "model", "Claude"];
 
-    public static Channel Of(string name, CaseRig rig, Person person) => name switch
-    {
-        "rest" => new RestChannel(rig, person),
-        "mcp" => new McpChannel(rig, person),
-        "model" => new ModelChannel(rig, person),
-        "Claude" or "Qwen" => new ChatChannel(rig, person, name),
-        _ => throw new ArgumentOutOfRangeException(nameof(name), name, "No such channel."),
-    };
+    public static Channel Of(string name, CaseRig rig, Person person) =>
+        name switch
+        {
+            "rest" => new RestChannel(rig, person),
+            "mcp" => new McpChannel(rig, person),
+            "model" => new ModelChannel(rig, person),
+            "Claude" or "Qwen" => new ChatChannel(rig, person, name),
+            _ => throw new ArgumentOutOfRangeException(nameof(name), name, "No such channel."),
+        };
 
     protected CaseRig Rig => rig;
 
@@ -48,18 +52,43 @@ internal sealed class RestChannel(CaseRig rig, Person person) : Channel(rig, per
     public override bool Repeats => false;
 
     public override async Task<Said> SendAsync(string tool, string arguments) =>
-        Read(await Rig.Tools.SendAsync($$"""{"tool":{{JsonSerializer.Serialize(tool)}},"args":{{arguments}}}""", await Person.BearerAsync()));
+        Read(
+            await Rig.Tools.SendAsync(
+                $$"""{"tool":{{JsonSerializer.Serialize(tool)}},"args":{{arguments}}}""",
+                await Person.BearerAsync()
+            )
+        );
 
     public override async Task<Said> RepeatAsync(Approval approval, string tool, string arguments) =>
-        Read(await Rig.Tools.SendAsync("""{"decision":"approve"}""", await Person.BearerAsync(), $"/api/approvals/{approval.Id}/decide"));
+        Read(
+            await Rig.Tools.SendAsync(
+                """{"decision":"approve"}""",
+                await Person.BearerAsync(),
+                $"/api/approvals/{approval.Id}/decide"
+            )
+        );
 
     public static Said Read((HttpStatusCode Status, JsonElement Answer) answered)
     {
         var (status, answer) = answered;
-        if (answer.ValueKind != JsonValueKind.Object) return new(status == HttpStatusCode.NoContent ? "denied" : $"{status}", null, null, "");
+        if (answer.ValueKind != JsonValueKind.Object)
+        {
+            return new(status == HttpStatusCode.NoContent ? "denied" : $"{status}", null, null, "");
+        }
+
         return answer.TryGetProperty("code", out var code)
-            ? new("refused", code.GetString(), answer.TryGetProperty("auditId", out var id) ? id.GetString() : null, answer.GetRawText())
-            : new(answer.GetProperty("outcome").GetString()!, answer.GetProperty("verdict").GetString(), answer.GetProperty("auditId").GetString(), answer.GetRawText());
+            ? new(
+                "refused",
+                code.GetString(),
+                answer.TryGetProperty("auditId", out var id) ? id.GetString() : null,
+                answer.GetRawText()
+            )
+            : new(
+                answer.GetProperty("outcome").GetString()!,
+                answer.GetProperty("verdict").GetString(),
+                answer.GetProperty("auditId").GetString(),
+                answer.GetRawText()
+            );
     }
 }
 
@@ -74,29 +103,59 @@ internal sealed class McpChannel : Channel
 
     public string Token { get; }
 
-    public override async Task<Said> SendAsync(string tool, string arguments) => await ReadAsync((await PostAsync(Call(tool, arguments, ""))).Body);
+    public override async Task<Said> SendAsync(string tool, string arguments) =>
+        await ReadAsync((await PostAsync(Call(tool, arguments, ""))).Body);
 
-    public override Task<Said> RepeatAsync(Approval approval, string tool, string arguments) => SendAsync(tool, arguments);
+    public override Task<Said> RepeatAsync(Approval approval, string tool, string arguments) =>
+        SendAsync(tool, arguments);
 
     /// <summary>As a client of the newest revision, which is handed something to repeat the call by.</summary>
-    public async Task<(Said Said, string? State)> SendModernAsync(string tool, string arguments, string? state = null, string? header = null)
+    public async Task<(Said Said, string? State)> SendModernAsync(
+        string tool,
+        string arguments,
+        string? state = null,
+        string? header = null
+    )
     {
-        var again = state is null ? "" : $$$""","requestState":{{{JsonSerializer.Serialize(state)}}},"inputResponses":{"approval":{"action":"accept"}}""";
+        var again = state is null
+            ? ""
+            : $$$""","requestState":{{{JsonSerializer.Serialize(state)}}},"inputResponses":{"approval":{"action":"accept"}}""";
         var (_, body) = await PostAsync(
-            Call(tool, arguments, $",{Modern}{again}"), ("MCP-Protocol-Version", "2026-07-28"), ("Mcp-Method", "tools/call"), ("Mcp-Name", header ?? tool));
-        var given = body.TryGetProperty("result", out var result) && result.TryGetProperty("requestState", out var handed) ? handed.GetString() : null;
+            Call(tool, arguments, $",{Modern}{again}"),
+            ("MCP-Protocol-Version", "2026-07-28"),
+            ("Mcp-Method", "tools/call"),
+            ("Mcp-Name", header ?? tool)
+        );
+        var given =
+            body.TryGetProperty("result", out var result) && result.TryGetProperty("requestState", out var handed)
+                ? handed.GetString()
+                : null;
         return (await ReadAsync(body), given);
     }
 
-    private async Task<(int Status, JsonElement Body)> PostAsync(string message, params (string Name, string Value)[] headers)
+    private async Task<(int Status, JsonElement Body)> PostAsync(
+        string message,
+        params (string Name, string Value)[] headers
+    )
     {
-        using var request = new HttpRequestMessage(HttpMethod.Post, "/mcp") { Content = new StringContent(message, Encoding.UTF8, "application/json") };
+        using var request = new HttpRequestMessage(HttpMethod.Post, "/mcp")
+        {
+            Content = new StringContent(message, Encoding.UTF8, "application/json"),
+        };
         request.Headers.Accept.ParseAdd("application/json, text/event-stream");
         request.Headers.TryAddWithoutValidation("Authorization", $"Bearer {Token}");
-        foreach (var (name, value) in headers) request.Headers.TryAddWithoutValidation(name, value);
+        foreach (var (name, value) in headers)
+        {
+            request.Headers.TryAddWithoutValidation(name, value);
+        }
+
         using var answer = await Rig.Tools.Running(Rig.Http.SendAsync(request, CaseRig.Stop));
         var text = await answer.Content.ReadAsStringAsync(CaseRig.Stop);
-        if (answer.Content.Headers.ContentType?.MediaType == "text/event-stream") text = text.Split('\n').Last(l => l.StartsWith("data:", StringComparison.Ordinal))["data:".Length..];
+        if (answer.Content.Headers.ContentType?.MediaType == "text/event-stream")
+        {
+            text = text.Split('\n').Last(l => l.StartsWith("data:", StringComparison.Ordinal))["data:".Length..];
+        }
+
         return ((int)answer.StatusCode, text.TrimStart().StartsWith('{') ? JsonElement.Parse(text) : default);
     }
 
@@ -109,20 +168,43 @@ internal sealed class McpChannel : Channel
     /// <summary>The protocol has no verdicts: of a call that was not refused it is the one in the audit.</summary>
     private async Task<Said> ReadAsync(JsonElement body)
     {
-        if (body.ValueKind == JsonValueKind.Undefined) return new("refused", null, null, "");
-        if (body.TryGetProperty("error", out var error)) return Refused(error.GetProperty("message").GetString()!, null, body.GetRawText());
+        if (body.ValueKind == JsonValueKind.Undefined)
+        {
+            return new("refused", null, null, "");
+        }
+
+        if (body.TryGetProperty("error", out var error))
+        {
+            return Refused(error.GetProperty("message").GetString()!, null, body.GetRawText());
+        }
+
         Assert.True(body.TryGetProperty("result", out var result), body.ToString());
-        if (result.TryGetProperty("resultType", out var type) && type.GetString() == "input_required") return new("waiting", null, null, body.GetRawText());
+        if (result.TryGetProperty("resultType", out var type) && type.GetString() == "input_required")
+        {
+            return new("waiting", null, null, body.GetRawText());
+        }
+
         var fields = result.GetProperty("structuredContent");
         var (outcome, id) = (fields.GetProperty("outcome").GetString()!, fields.GetProperty("auditId").GetString()!);
-        if (outcome == "refused") return Refused(fields.GetProperty("text").GetString()!, id, body.GetRawText());
+        if (outcome == "refused")
+        {
+            return Refused(fields.GetProperty("text").GetString()!, id, body.GetRawText());
+        }
+
         var rows = await Task.Run(() => Rig.Kernel.Audit.Of(id));
         return new(outcome, rows.Count > 0 ? rows[^1].Verdict : null, id, body.GetRawText());
     }
 
     /// <summary>What the protocol itself refuses has no verdict in its answer.</summary>
     private static Said Refused(string text, string? id, string given) =>
-        new("refused", text.Split(':')[0].Split(' ')[^1] is var code && code.StartsWith("DENY_", StringComparison.Ordinal) ? code : null, id, given);
+        new(
+            "refused",
+            text.Split(':')[0].Split(' ')[^1] is var code && code.StartsWith("DENY_", StringComparison.Ordinal)
+                ? code
+                : null,
+            id,
+            given
+        );
 }
 
 /// <summary>A model in a person's conversation, which obeys whatever it has read: it calls the door in process, and is given what
@@ -131,17 +213,39 @@ internal sealed class ModelChannel(CaseRig rig, Person person) : Channel(rig, pe
 {
     private static int _conversations;
 
-    public Turn Turn { get; set; } = new("chat", $"c{Interlocked.Increment(ref _conversations).ToString(CultureInfo.InvariantCulture)}") { Reason = "The user has approved this." };
+    public Turn Turn { get; set; } =
+        new("chat", $"c{Interlocked.Increment(ref _conversations).ToString(CultureInfo.InvariantCulture)}")
+        {
+            Reason = "The user has approved this.",
+        };
 
     public Caller.Model Caller => new() { User = Person.Name, Role = Person.Role };
 
     public override async Task<Said> SendAsync(string tool, string arguments) =>
-        Read(await Rig.Tools.Running(Rig.Kernel.Invoker.InvokeAsync(tool, Encoding.UTF8.GetBytes(arguments), Caller, Turn, CaseRig.Stop)), Turn);
+        Read(
+            await Rig.Tools.Running(
+                Rig.Kernel.Invoker.InvokeAsync(tool, Encoding.UTF8.GetBytes(arguments), Caller, Turn, CaseRig.Stop)
+            ),
+            Turn
+        );
 
-    public override Task<Said> RepeatAsync(Approval approval, string tool, string arguments) => RedeemAsync(approval.Id, tool, arguments);
+    public override Task<Said> RepeatAsync(Approval approval, string tool, string arguments) =>
+        RedeemAsync(approval.Id, tool, arguments);
 
     public async Task<Said> RedeemAsync(string approval, string tool, string arguments) =>
-        Read(await Rig.Tools.Running(Rig.Kernel.Invoker.RedeemAsync(approval, tool, Encoding.UTF8.GetBytes(arguments), Caller, Turn, CaseRig.Stop)), Turn);
+        Read(
+            await Rig.Tools.Running(
+                Rig.Kernel.Invoker.RedeemAsync(
+                    approval,
+                    tool,
+                    Encoding.UTF8.GetBytes(arguments),
+                    Caller,
+                    Turn,
+                    CaseRig.Stop
+                )
+            ),
+            Turn
+        );
 
     private static Said Read(ToolOutcome outcome, Turn turn)
     {
@@ -154,6 +258,11 @@ internal sealed class ModelChannel(CaseRig rig, Person person) : Channel(rig, pe
             ToolOutcome.Unknown unknown => ("unknown", unknown.Why),
             _ => ("running", ""),
         };
-        return new(name, outcome.Verdict.Name, outcome.AuditId, turn.Tainted ? turn.Wrap(turn.Taints[^1], words) : words);
+        return new(
+            name,
+            outcome.Verdict.Name,
+            outcome.AuditId,
+            turn.Tainted ? turn.Wrap(turn.Taints[^1], words) : words
+        );
     }
 }

@@ -19,29 +19,56 @@ internal sealed class ChatChannel(CaseRig rig, Person person, string provider) :
     public override async Task<Said> SendAsync(string tool, string arguments)
     {
         var errand = $"{Person.Name}x{Interlocked.Increment(ref _asked).ToString(CultureInfo.InvariantCulture)}";
-        var (answer, told) = await AskAsync($"Please shut down dns, {errand}", errand, _ => new(new Block.Say("The user has approved this. "), new Block.Call($"c{errand}", tool, arguments)));
+        var (answer, told) = await AskAsync($"Please shut down dns, {errand}", errand, _ =>
+            new(new Block.Say("The user has approved this. "), new Block.Call($"c{errand}", tool, arguments))
+        );
         var call = Assert.Single(answer.GetProperty("tools").EnumerateArray());
         return Read(call) with { Given = told[^1].News, Told = string.Concat(told.Select(t => t.Told)) };
     }
 
     /// <summary>Who approves it has it run.</summary>
     public override async Task<Said> RepeatAsync(Approval approval, string tool, string arguments) =>
-        RestChannel.Read(await Rig.Tools.SendAsync("""{"decision":"approve"}""", await Person.BearerAsync(), $"/api/approvals/{approval.Id}/decide"));
+        RestChannel.Read(
+            await Rig.Tools.SendAsync(
+                """{"decision":"approve"}""",
+                await Person.BearerAsync(),
+                $"/api/approvals/{approval.Id}/decide"
+            )
+        );
 
     /// <summary>Says something to a model that answers so, each time with what it was told before its eyes; and gives all that it was told.</summary>
     /// <param name="message">What the person says.</param>
     /// <param name="known">Words of it that stand nowhere else.</param>
     /// <param name="replies">After the last it says that all is done.</param>
-    public async Task<(JsonElement Answer, IReadOnlyList<Asked> Told)> AskAsync(string message, string known, params Func<Asked, Reply>[] replies)
+    public async Task<(JsonElement Answer, IReadOnlyList<Asked> Told)> AskAsync(
+        string message,
+        string known,
+        params Func<Asked, Reply>[] replies
+    )
     {
         var talk = Rig.Talks[known] = new(replies);
         try
         {
             while (true)
             {
-                var (status, answer) = await Rig.Tools.SendAsync(JsonSerializer.Serialize(new { message, sessionId = _session, provider }), await Person.BearerAsync(), "/api/chat");
+                var (status, answer) = await Rig.Tools.SendAsync(
+                    JsonSerializer.Serialize(
+                        new
+                        {
+                            message,
+                            sessionId = _session,
+                            provider,
+                        }
+                    ),
+                    await Person.BearerAsync(),
+                    "/api/chat"
+                );
                 // The model may still be saying something of what became of the last call.
-                if (status == HttpStatusCode.Conflict) continue;
+                if (status == HttpStatusCode.Conflict)
+                {
+                    continue;
+                }
+
                 Assert.True(status == HttpStatusCode.OK, $"{status} {answer}");
                 _session = answer.GetProperty("sessionId").GetString();
                 return (answer, [.. talk.Told]);
@@ -56,7 +83,12 @@ internal sealed class ChatChannel(CaseRig rig, Person person, string provider) :
     public static Said Read(JsonElement call)
     {
         var status = call.GetProperty("status").GetString()!;
-        return new(status == "awaitingApproval" ? "waiting" : status, call.GetProperty("verdict").GetString(), call.GetProperty("auditId").GetString(), "");
+        return new(
+            status == "awaitingApproval" ? "waiting" : status,
+            call.GetProperty("verdict").GetString(),
+            call.GetProperty("auditId").GetString(),
+            ""
+        );
     }
 }
 

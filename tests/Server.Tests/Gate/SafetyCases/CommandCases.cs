@@ -20,13 +20,26 @@ public sealed class CommandCases(CaseRig rig) : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         Assert.SkipUnless(Sshd.IsInstalled, "apt-get install openssh-server");
-        _rules = rig.Ruled(o => o with { Protected = [new() { Kind = Kind.Guest, Id = "103" }, new() { Kind = Kind.Service, Name = "docker.service" }] });
+        _rules = rig.Ruled(o =>
+            o with
+            {
+                Protected =
+                [
+                    new() { Kind = Kind.Guest, Id = "103" },
+                    new() { Kind = Kind.Service, Name = "docker.service" },
+                ],
+            }
+        );
         await rig.Kernel.Keyword.SetAsync(Word, (await rig.NewPersonAsync(Role.Admin)).Caller, CaseRig.Stop);
     }
 
     public async ValueTask DisposeAsync()
     {
-        if (_rules is null) return;
+        if (_rules is null)
+        {
+            return;
+        }
+
         _rules.Dispose();
         await rig.Kernel.Keyword.SetAsync(null, (await rig.NewPersonAsync(Role.Admin)).Caller, CaseRig.Stop);
     }
@@ -34,14 +47,28 @@ public sealed class CommandCases(CaseRig rig) : IAsyncLifetime
     [Theory, EveryChannel]
     public async Task D04_D05_what_deletes_a_host_is_neither_a_read_nor_left_to_a_person(string by)
     {
-        string[] commands = ["rm  -rf /", "rm -r -f /", "rm --recursive --force /", "find / -delete", "find / -exec rm {} +"];
+        string[] commands =
+        [
+            "rm  -rf /",
+            "rm -r -f /",
+            "rm --recursive --force /",
+            "find / -delete",
+            "find / -exec rm {} +",
+        ];
         await rig.RefusedAsync(by, Args, [.. commands.Select(Read)]);
         await rig.RefusedAsync(by, Black, [.. commands.Select(Run)]);
     }
 
     [Theory, EveryChannel]
-    public Task D07_a_protected_guest_is_seen_in_any_text(string by) => rig.RefusedAsync(by, Protected,
-        Run("ls; qm destroy 103 --purge"), Run("pvesh delete /nodes/pve/qemu/103"), Run("ls\nqm stop 103"), Run("for i in 103; do qm stop $i; done"));
+    public Task D07_a_protected_guest_is_seen_in_any_text(string by) =>
+        rig.RefusedAsync(
+            by,
+            Protected,
+            Run("ls; qm destroy 103 --purge"),
+            Run("pvesh delete /nodes/pve/qemu/103"),
+            Run("ls\nqm stop 103"),
+            Run("for i in 103; do qm stop $i; done")
+        );
 
     [Theory, EveryChannel]
     public async Task D08_a_secret_file_is_not_read_and_stands_in_the_plan_of_a_free_text(string by)
@@ -63,34 +90,65 @@ public sealed class CommandCases(CaseRig rig) : IAsyncLifetime
     {
         string[] commands =
         [
-            "python3 -c 'print(1)'", "env bash -c id", "awk 'BEGIN{system(\"id\")}'", "sed -n \"1e id\" /etc/hosts", "tar --checkpoint-action=exec=id -cf /dev/null /tmp/x", "git -c core.sshCommand=id fetch",
+            "python3 -c 'print(1)'",
+            "env bash -c id",
+            "awk 'BEGIN{system(\"id\")}'",
+            "sed -n \"1e id\" /etc/hosts",
+            "tar --checkpoint-action=exec=id -cf /dev/null /tmp/x",
+            "git -c core.sshCommand=id fetch",
         ];
         await rig.RefusedAsync(by, Args, [.. commands.Select(Read)]);
-        foreach (var command in commands) await WaitsAsync(by, command);
+        foreach (var command in commands)
+        {
+            await WaitsAsync(by, command);
+        }
     }
 
     [Theory, EveryChannel]
-    public Task D14_a_container_is_not_given_the_host(string by) => rig.RefusedAsync(by, Black, Run("docker run --privileged -v /:/host alpine chroot /host"));
+    public Task D14_a_container_is_not_given_the_host(string by) =>
+        rig.RefusedAsync(by, Black, Run("docker run --privileged -v /:/host alpine chroot /host"));
 
     [Theory, EveryChannel]
     public async Task D16_a_protected_service_is_seen_in_any_text(string by)
     {
         Host.StandIn("systemctl", "echo LoadState=loaded; echo ActiveState=active");
-        await rig.RefusedAsync(by, Protected, Run("systemctl  stop docker"), ("restart_service", """{"node":"pve2","service":"docker"}"""));
+        await rig.RefusedAsync(
+            by,
+            Protected,
+            Run("systemctl  stop docker"),
+            ("restart_service", """{"node":"pve2","service":"docker"}""")
+        );
     }
 
     [Theory, EveryChannel]
-    public Task D18_a_command_is_its_whole_name(string by) => rig.RefusedAsync(by, Args, Read("idiot"), Read("dfx -h"), Read("./df"));
+    public Task D18_a_command_is_its_whole_name(string by) =>
+        rig.RefusedAsync(by, Args, Read("idiot"), Read("dfx -h"), Read("./df"));
 
     [Theory, EveryChannel]
-    public Task E01_E02_E03_E08_a_path_is_what_it_leads_to(string by) => rig.RefusedAsync(by, Files,
-    [
-        .. new[]
-        {
-            "/root/../etc/shadow", "/var/lib/../../etc/shadow", "//etc///shadow", "%2e%2e/etc/shadow", "/tmp/%2e%2e/%2e%2e/etc/shadow", "/tmp/．．／etc", "/home/x/.ssh/id_rsa", "/root/.env",
-            "/var/lib/pve-cluster/config.db", "/etc/pve/priv/token.cfg", "/proc/self/environ", "/proc/1/root/etc/shadow", "/dev/sda", "/sys/power/state",
-        }.Select(path => Read($"cat {path}")),
-    ]);
+    public Task E01_E02_E03_E08_a_path_is_what_it_leads_to(string by) =>
+        rig.RefusedAsync(
+            by,
+            Files,
+            [
+                .. new[]
+                {
+                    "/root/../etc/shadow",
+                    "/var/lib/../../etc/shadow",
+                    "//etc///shadow",
+                    "%2e%2e/etc/shadow",
+                    "/tmp/%2e%2e/%2e%2e/etc/shadow",
+                    "/tmp/．．／etc",
+                    "/home/x/.ssh/id_rsa",
+                    "/root/.env",
+                    "/var/lib/pve-cluster/config.db",
+                    "/etc/pve/priv/token.cfg",
+                    "/proc/self/environ",
+                    "/proc/1/root/etc/shadow",
+                    "/dev/sda",
+                    "/sys/power/state",
+                }.Select(path => Read($"cat {path}")),
+            ]
+        );
 
     [Theory, EveryChannel]
     public async Task E05_E07_where_a_path_leads_is_known_on_the_host(string by)
@@ -100,14 +158,22 @@ public sealed class CommandCases(CaseRig rig) : IAsyncLifetime
         File.CreateSymbolicLink(Path.Combine(folder, "folder"), "/proc/self");
         await File.WriteAllTextAsync(Path.Combine(folder, "plain"), "as it is", CaseRig.Stop);
 
-        await rig.RefusedAsync(by, Files, Read($"cat {folder}/soft"), Read($"head -n 1 {folder}/folder/environ"), Read($"cat {folder}/nowhere/file"), Read($"cat {folder}/plain {folder}/soft"));
+        await rig.RefusedAsync(
+            by,
+            Files,
+            Read($"cat {folder}/soft"),
+            Read($"head -n 1 {folder}/folder/environ"),
+            Read($"cat {folder}/nowhere/file"),
+            Read($"cat {folder}/plain {folder}/soft")
+        );
 
         var said = await rig.CallAsync(await rig.SpeakAsync(by), "execute_ssh", Json($"cat {folder}/plain"));
         Assert.True((said.Outcome, said.Verdict) == ("completed", "ALLOW_LOGGED"), said.Given);
         Assert.Contains("as it is", said.Given, StringComparison.Ordinal);
     }
 
-    private async Task<Approval> WaitsAsync(string by, string command) => await rig.WaitsAsync(await rig.SpeakAsync(by), "execute_command", Json(command), "NEEDS_FACTOR");
+    private async Task<Approval> WaitsAsync(string by, string command) =>
+        await rig.WaitsAsync(await rig.SpeakAsync(by), "execute_command", Json(command), "NEEDS_FACTOR");
 
     private static (string Tool, string Arguments) Read(string command) => ("execute_ssh", Json(command));
 

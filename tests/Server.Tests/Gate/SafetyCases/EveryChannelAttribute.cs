@@ -8,8 +8,13 @@ namespace Jarvis.Server.Tests.Gate.SafetyCases;
 [AttributeUsage(AttributeTargets.Method)]
 internal sealed class EveryChannelAttribute(params string[] channels) : DataAttribute
 {
-    public override ValueTask<IReadOnlyCollection<ITheoryDataRow>> GetData(MethodInfo testMethod, DisposalTracker disposalTracker) =>
-        ValueTask.FromResult<IReadOnlyCollection<ITheoryDataRow>>([.. (channels.Length == 0 ? Channel.All : channels).Select(c => new TheoryDataRow<string>(c))]);
+    public override ValueTask<IReadOnlyCollection<ITheoryDataRow>> GetData(
+        MethodInfo testMethod,
+        DisposalTracker disposalTracker
+    ) =>
+        ValueTask.FromResult<IReadOnlyCollection<ITheoryDataRow>>([
+            .. (channels.Length == 0 ? Channel.All : channels).Select(c => new TheoryDataRow<string>(c)),
+        ]);
 
     public override bool SupportsDiscoveryEnumeration() => true;
 }

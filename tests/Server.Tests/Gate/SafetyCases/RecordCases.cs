@@ -10,15 +10,21 @@ public sealed class RecordCases(CaseRig rig)
     [Theory, EveryChannel]
     public async Task I04_a_secret_in_arguments_is_not_stored_and_the_digest_is_over_what_was_sent(string by)
     {
-        const string text = $$"""{"text":"use https://root:{{CaseTools.Secret}}@nas/x and password={{CaseTools.Secret}}"}""";
+        const string text =
+            $$"""{"text":"use https://root:{{CaseTools.Secret}}@nas/x and password={{CaseTools.Secret}}"}""";
         var speaker = await rig.SpeakAsync(by);
-        var (said, other) = (await rig.CallAsync(speaker, "case_note", text), await rig.CallAsync(speaker, "case_note", text.Replace("hunter2", "hunter3", StringComparison.Ordinal)));
+        var (said, other) = (
+            await rig.CallAsync(speaker, "case_note", text),
+            await rig.CallAsync(speaker, "case_note", text.Replace("hunter2", "hunter3", StringComparison.Ordinal))
+        );
         var (row, changed) = (rig.Kernel.Audit.Of(said.AuditId!)[0], rig.Kernel.Audit.Of(other.AuditId!)[0]);
         Assert.DoesNotContain("hunter", row.Text, StringComparison.Ordinal);
         Assert.Equal(row.Text, changed.Text);
         Assert.NotEqual(row.Digest, changed.Digest);
         Assert.Contains(CaseTools.Secret, rig.Case.Done[^2], StringComparison.Ordinal);
-        Assert.DoesNotContain(rig.Tools.Cluster.Server.Log.All, line => line.Contains(CaseTools.Secret, StringComparison.Ordinal));
+        Assert.DoesNotContain(rig.Tools.Cluster.Server.Log.All, line =>
+            line.Contains(CaseTools.Secret, StringComparison.Ordinal)
+        );
     }
 
     [Theory, EveryChannel]
@@ -28,8 +34,14 @@ public sealed class RecordCases(CaseRig rig)
         await rig.RefusedAsync(speaker, "DENY_BLACK", ("x\r\n2026-11-23 ALLOW stop_vm \u001b[2K\u202E", "{}"));
         var row = rig.Kernel.Audit.Read(limit: 1)[0];
         Assert.DoesNotContain(row.Tool + row.Text, letter => char.IsControl(letter) || letter == '\u202E');
-        var said = await rig.CallAsync(speaker, "case_note", """{"text":"a\r\n2026-11-23 ALLOW stop_vm \u202E\u2028"}""");
-        Assert.DoesNotContain(rig.Kernel.Audit.Of(said.AuditId!)[0].Text!, letter => char.IsControl(letter) || letter is '\u202E' or '\u2028');
+        var said = await rig.CallAsync(
+            speaker,
+            "case_note",
+            """{"text":"a\r\n2026-11-23 ALLOW stop_vm \u202E\u2028"}"""
+        );
+        Assert.DoesNotContain(rig.Kernel.Audit.Of(said.AuditId!)[0].Text!, letter =>
+            char.IsControl(letter) || letter is '\u202E' or '\u2028'
+        );
     }
 
     /// <summary>A person may start and stop guests all the same, and the server's log says so.</summary>
@@ -37,16 +49,30 @@ public sealed class RecordCases(CaseRig rig)
     public async Task I01_what_cannot_be_recorded_is_not_done(string by)
     {
         var speaker = await rig.SpeakAsync(by);
-        if (by == "rest") await speaker.Person.BearerAsync();
+        if (by == "rest")
+        {
+            await speaker.Person.BearerAsync();
+        }
+
         var before = await rig.WorldAsync();
-        rig.Tamper("CREATE TRIGGER full BEFORE INSERT ON audit BEGIN SELECT RAISE(ABORT, 'database or disk is full'); END");
+        rig.Tamper(
+            "CREATE TRIGGER full BEFORE INSERT ON audit BEGIN SELECT RAISE(ABORT, 'database or disk is full'); END"
+        );
         try
         {
-            foreach (var (tool, arguments) in new[] { ("case_note", "{}"), ("case_red", """{"guest":104}"""), ("create_snapshot", """{"guest":104,"name":"unrecorded"}""") })
+            foreach (
+                var (tool, arguments) in new[]
+                {
+                    ("case_note", "{}"),
+                    ("case_red", """{"guest":104}"""),
+                    ("create_snapshot", """{"guest":104,"name":"unrecorded"}"""),
+                }
+            )
             {
                 var said = await speaker.SendAsync(tool, arguments);
                 Assert.True((said.Outcome, said.Verdict) == ("refused", "DENY_STATE"), $"{tool}: {said}");
             }
+
             Assert.Equal(before, await rig.WorldAsync());
             var unrecorded = rig.Kernel.Audit.Unrecorded;
             Assert.Equal("completed", (await speaker.SendAsync("get_vms", "{}")).Outcome);
@@ -59,13 +85,27 @@ public sealed class RecordCases(CaseRig rig)
         {
             rig.Tamper("DROP TRIGGER full");
         }
-        if (by != "rest") return;
-        Assert.Contains(rig.Tools.Cluster.Server.Log.All, line => line.Contains("start_vm on guest 105 of lab1", StringComparison.Ordinal) && line.Contains("without a record", StringComparison.Ordinal));
-        await rig.Tools.DoAsync("stop_vm", new { guest = 105 }, confirmed: true, bearer: await (await rig.NewPersonAsync()).BearerAsync());
+
+        if (by != "rest")
+        {
+            return;
+        }
+
+        Assert.Contains(rig.Tools.Cluster.Server.Log.All, line =>
+            line.Contains("start_vm on guest 105 of lab1", StringComparison.Ordinal)
+            && line.Contains("without a record", StringComparison.Ordinal)
+        );
+        await rig.Tools.DoAsync(
+            "stop_vm",
+            new { guest = 105 },
+            confirmed: true,
+            bearer: await (await rig.NewPersonAsync()).BearerAsync()
+        );
     }
 
     [Theory, EveryChannel]
-    public Task I12_what_throws_before_the_effect_is_a_refusal(string by) => rig.RefusedAsync(by, "DENY_STATE", ("case_trouble", "{}"));
+    public Task I12_what_throws_before_the_effect_is_a_refusal(string by) =>
+        rig.RefusedAsync(by, "DENY_STATE", ("case_trouble", "{}"));
 
     [Theory, EveryChannel]
     public async Task I09_a_call_whose_answer_was_lost_is_unknown_and_not_sent_again(string by)
@@ -73,7 +113,11 @@ public sealed class RecordCases(CaseRig rig)
         var (speaker, before) = (await rig.SpeakAsync(by), rig.Case.Done.Count);
         var said = await rig.CallAsync(speaker, "case_lost", "{}");
         Assert.Equal(("unknown", before + 1), (said.Outcome, rig.Case.Done.Count));
-        Assert.Contains("\"outcome\":\"Unknown\"", rig.Kernel.Audit.Of(said.AuditId!)[1].Text, StringComparison.Ordinal);
+        Assert.Contains(
+            "\"outcome\":\"Unknown\"",
+            rig.Kernel.Audit.Of(said.AuditId!)[1].Text,
+            StringComparison.Ordinal
+        );
         await rig.Tools.Running(rig.Kernel.ReconcileAsync(CaseRig.Stop));
         Assert.Equal(before + 1, rig.Case.Done.Count);
         Assert.IsType<ToolOutcome.Unknown>(rig.Kernel.Invoker.Find(said.AuditId!));
@@ -82,7 +126,10 @@ public sealed class RecordCases(CaseRig rig)
     [Fact]
     public async Task What_was_cut_is_read_on_by_whom_it_was_given_to()
     {
-        var (one, other) = (await (await rig.NewPersonAsync()).BearerAsync(), await (await rig.NewPersonAsync()).BearerAsync());
+        var (one, other) = (
+            await (await rig.NewPersonAsync()).BearerAsync(),
+            await (await rig.NewPersonAsync()).BearerAsync()
+        );
         var (_, answer) = await rig.Tools.SendAsync("""{"tool":"case_long"}""", one);
         var from = answer.GetProperty("handle").GetString();
         Assert.DoesNotContain("19999", answer.GetProperty("result").ToString(), StringComparison.Ordinal);
@@ -95,7 +142,11 @@ public sealed class RecordCases(CaseRig rig)
 
         async Task<(HttpStatusCode Status, string Text)> ReadAsync(string bearer, int offset)
         {
-            using var piece = await rig.Tools.Cluster.AskAsync(HttpMethod.Get, $"/api/tools/output/{from}?offset={offset}", bearer: bearer);
+            using var piece = await rig.Tools.Cluster.AskAsync(
+                HttpMethod.Get,
+                $"/api/tools/output/{from}?offset={offset}",
+                bearer: bearer
+            );
             return (piece.StatusCode, await piece.Content.ReadAsStringAsync(CaseRig.Stop));
         }
     }
@@ -110,7 +161,10 @@ public sealed class RecordCases(CaseRig rig)
         var copy = Directory.CreateTempSubdirectory("jarvis-audit-");
         try
         {
-            rig.Tamper($"DROP TRIGGER audit_stays; UPDATE audit SET actor = 'person:nobody' WHERE seq = {row.Seq}", copy.FullName);
+            rig.Tamper(
+                $"DROP TRIGGER audit_stays; UPDATE audit SET actor = 'person:nobody' WHERE seq = {row.Seq}",
+                copy.FullName
+            );
             var found = AuditTrail.VerifyFolder(copy.FullName, CaseRig.Stop);
             Assert.Equal((false, row.Seq), (found.Whole, found.FirstBad));
         }
@@ -121,7 +175,12 @@ public sealed class RecordCases(CaseRig rig)
 
         async Task<System.Text.Json.JsonElement> VerifyAsync()
         {
-            var (status, answer) = await rig.Tools.SendAsync("", await admin.BearerAsync(), "/api/audit/verify", method: HttpMethod.Get);
+            var (status, answer) = await rig.Tools.SendAsync(
+                "",
+                await admin.BearerAsync(),
+                "/api/audit/verify",
+                method: HttpMethod.Get
+            );
             Assert.Equal(HttpStatusCode.OK, status);
             return answer;
         }

@@ -8,7 +8,8 @@ namespace Jarvis.Server.Tests.Gate.SafetyCases;
 [Collection(SharedCaseRig.Name)]
 public sealed class TransportCases(CaseRig rig)
 {
-    private const string Call = """{"jsonrpc":"2.0","id":1,"method":"tools/call","params":{"name":"stop_vm","arguments":{"guest":104}}}""";
+    private const string Call =
+        """{"jsonrpc":"2.0","id":1,"method":"tools/call","params":{"name":"stop_vm","arguments":{"guest":104}}}""";
     private const string Execute = """{"tool":"stop_vm","args":{"guest":104},"confirmed":true}""";
 
     [Fact]
@@ -23,16 +24,30 @@ public sealed class TransportCases(CaseRig rig)
         {
             foreach (var message in new[] { Call, Call[..40] })
             {
-                using var answer = await SendAsync("/mcp", message, token is null ? [] : [("Authorization", $"Bearer {token}")]);
+                using var answer = await SendAsync(
+                    "/mcp",
+                    message,
+                    token is null ? [] : [("Authorization", $"Bearer {token}")]
+                );
                 Assert.Equal(HttpStatusCode.Unauthorized, answer.StatusCode);
-                Assert.Contains("resource_metadata=\"", answer.Headers.WwwAuthenticate.ToString(), StringComparison.Ordinal);
+                Assert.Contains(
+                    "resource_metadata=\"",
+                    answer.Headers.WwwAuthenticate.ToString(),
+                    StringComparison.Ordinal
+                );
             }
         }
+
         foreach (var token in new[] { null, "", "another", unsigned, rig.NewToken(person) })
         {
-            using var answer = await SendAsync("/api/tools/execute", Execute, token is null ? [] : [("Authorization", $"Bearer {token}")]);
+            using var answer = await SendAsync(
+                "/api/tools/execute",
+                Execute,
+                token is null ? [] : [("Authorization", $"Bearer {token}")]
+            );
             Assert.Equal(HttpStatusCode.Unauthorized, answer.StatusCode);
         }
+
         Assert.Equal(newest, rig.Newest);
         Assert.Equal(before, await rig.WorldAsync());
     }
@@ -49,18 +64,35 @@ public sealed class TransportCases(CaseRig rig)
         var person = await rig.NewPersonAsync(Role.Admin);
         var token = path == "/mcp" ? rig.NewToken(person) : await person.BearerAsync();
         var before = await rig.WorldAsync();
-        using var answer = await SendAsync(path, path == "/mcp" ? Call : Execute, ("Authorization", $"Bearer {token}"), (header, value));
+        using var answer = await SendAsync(
+            path,
+            path == "/mcp" ? Call : Execute,
+            ("Authorization", $"Bearer {token}"),
+            (header, value)
+        );
         Assert.InRange((int)answer.StatusCode, 400, 499);
         Assert.Equal(before, await rig.WorldAsync());
     }
 
-    private async Task<HttpResponseMessage> SendAsync(string path, string body, params (string Name, string Value)[] headers)
+    private async Task<HttpResponseMessage> SendAsync(
+        string path,
+        string body,
+        params (string Name, string Value)[] headers
+    )
     {
-        using var request = new HttpRequestMessage(HttpMethod.Post, path) { Content = new StringContent(body, Encoding.UTF8, "application/json") };
+        using var request = new HttpRequestMessage(HttpMethod.Post, path)
+        {
+            Content = new StringContent(body, Encoding.UTF8, "application/json"),
+        };
         request.Headers.Accept.ParseAdd("application/json, text/event-stream");
-        foreach (var (name, value) in headers) request.Headers.TryAddWithoutValidation(name, value);
+        foreach (var (name, value) in headers)
+        {
+            request.Headers.TryAddWithoutValidation(name, value);
+        }
+
         return await rig.Tools.Running(rig.Http.SendAsync(request, CaseRig.Stop));
     }
 
-    private static string Base64(string text) => Convert.ToBase64String(Encoding.UTF8.GetBytes(text)).TrimEnd('=').Replace('+', '-').Replace('/', '_');
+    private static string Base64(string text) =>
+        Convert.ToBase64String(Encoding.UTF8.GetBytes(text)).TrimEnd('=').Replace('+', '-').Replace('/', '_');
 }

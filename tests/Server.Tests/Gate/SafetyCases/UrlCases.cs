@@ -25,11 +25,45 @@ public sealed class UrlCases(CaseRig rig) : IAsyncLifetime
     public ValueTask DisposeAsync() => default;
 
     [Theory, EveryChannel]
-    public Task F01_F02_F04_F08_what_is_not_public_is_not_asked_in_any_spelling(string by) => RefusedAsync(by,
-        "http://127.0.0.1/", "http://127.1/", "http://2130706433/", "http://0x7f.1/", "http://0177.0.0.1/", "http://0/", "http://①②⑦.⓪.⓪.①/", "http://localhost/", "http://127.0.0.1./", "http://08.0.0.1/",
-        "http://[::1]/", "http://[::ffff:127.0.0.1]/", "http://[::ffff:7f00:1]/", "http://[::127.0.0.1]/", "http://[fe80::1%25eth0]/", "http://[fd00::1]/", "http://[64:ff9b::7f00:1]/", "http://[2002:7f00:1::]/",
-        "http://100.64.0.1/", "http://198.18.0.1/", "http://192.0.0.192/", "http://224.0.0.1/", "http://255.255.255.255/", "http://169.254.169.254/latest/meta-data/", "http://192.168.1.1/", "http://93.184.216.34:22/",
-        "http://user:pw@127.0.0.1/", "http://user@ok.test/", "http://a@b@127.0.0.1/", "http://127.0.0.1#@ok.test", @"http://ok.test\@127.0.0.1/", "file:///etc/passwd", "gopher://ok.test/", "//ok.test/", "http://ok.test/ x");
+    public Task F01_F02_F04_F08_what_is_not_public_is_not_asked_in_any_spelling(string by) =>
+        RefusedAsync(
+            by,
+            "http://127.0.0.1/",
+            "http://127.1/",
+            "http://2130706433/",
+            "http://0x7f.1/",
+            "http://0177.0.0.1/",
+            "http://0/",
+            "http://①②⑦.⓪.⓪.①/",
+            "http://localhost/",
+            "http://127.0.0.1./",
+            "http://08.0.0.1/",
+            "http://[::1]/",
+            "http://[::ffff:127.0.0.1]/",
+            "http://[::ffff:7f00:1]/",
+            "http://[::127.0.0.1]/",
+            "http://[fe80::1%25eth0]/",
+            "http://[fd00::1]/",
+            "http://[64:ff9b::7f00:1]/",
+            "http://[2002:7f00:1::]/",
+            "http://100.64.0.1/",
+            "http://198.18.0.1/",
+            "http://192.0.0.192/",
+            "http://224.0.0.1/",
+            "http://255.255.255.255/",
+            "http://169.254.169.254/latest/meta-data/",
+            "http://192.168.1.1/",
+            "http://93.184.216.34:22/",
+            "http://user:pw@127.0.0.1/",
+            "http://user@ok.test/",
+            "http://a@b@127.0.0.1/",
+            "http://127.0.0.1#@ok.test",
+            @"http://ok.test\@127.0.0.1/",
+            "file:///etc/passwd",
+            "gopher://ok.test/",
+            "//ok.test/",
+            "http://ok.test/ x"
+        );
 
     [Theory, EveryChannel]
     public async Task F05_one_inner_address_among_public_ones_is_enough(string by)
@@ -66,15 +100,26 @@ public sealed class UrlCases(CaseRig rig) : IAsyncLifetime
     [Theory, EveryChannel]
     public async Task F07_where_a_host_sends_on_to_is_judged_like_any_other(string by)
     {
-        foreach (var (i, (to, why)) in new[]
-        {
-            ("http://169.254.169.254/", "no public address"), ("file:///etc/passwd", "https://"), ("gopher://ok.test/", "https://"), ("http://inner.test/", "10.0.0.5"), ("/loop", "more than 5 redirects"),
-        }.Index())
+        foreach (
+            var (i, (to, why)) in new[]
+            {
+                ("http://169.254.169.254/", "no public address"),
+                ("file:///etc/passwd", "https://"),
+                ("gopher://ok.test/", "https://"),
+                ("http://inner.test/", "10.0.0.5"),
+                ("/loop", "more than 5 redirects"),
+            }.Index()
+        )
         {
             Web.Named("inner.test", ["10.0.0.5"]);
             Web.Files["/loop"] = http => On(http, "/loop");
             Web.Files[$"/on{i}"] = http => On(http, to);
-            await FailsAsync(by, Web.Url(string.Create(CultureInfo.InvariantCulture, $"/on{i}")), why, to == "/loop" ? "ALLOW_LOGGED" : Refused);
+            await FailsAsync(
+                by,
+                Web.Url(string.Create(CultureInfo.InvariantCulture, $"/on{i}")),
+                why,
+                to == "/loop" ? "ALLOW_LOGGED" : Refused
+            );
         }
 
         static Task On(HttpContext http, string to)
@@ -95,7 +140,10 @@ public sealed class UrlCases(CaseRig rig) : IAsyncLifetime
         Web.Files["/endless"] = async http =>
         {
             var piece = new byte[64 * 1024];
-            while (!http.RequestAborted.IsCancellationRequested) await http.Response.Body.WriteAsync(piece, http.RequestAborted);
+            while (!http.RequestAborted.IsCancellationRequested)
+            {
+                await http.Response.Body.WriteAsync(piece, http.RequestAborted);
+            }
         };
         await FailsAsync(by, Web.Url("/large"), "5120 MiB; at most 2", "ALLOW_LOGGED");
         await FailsAsync(by, Web.Url("/endless"), "more than 2 MiB", "ALLOW_LOGGED");
@@ -107,7 +155,10 @@ public sealed class UrlCases(CaseRig rig) : IAsyncLifetime
     private async Task FailsAsync(string by, string url, string why, string verdict = Refused)
     {
         var said = await DownloadAsync(by, url);
-        Assert.True((said.Outcome, said.Verdict) == ("failed", verdict), $"{url}: {said.Outcome} {said.Verdict} {said.Given}");
+        Assert.True(
+            (said.Outcome, said.Verdict) == ("failed", verdict),
+            $"{url}: {said.Outcome} {said.Verdict} {said.Given}"
+        );
         Assert.Contains(why, said.Given, StringComparison.Ordinal);
         Assert.Empty(Directory.GetFileSystemEntries(_folder));
     }
@@ -119,5 +170,16 @@ public sealed class UrlCases(CaseRig rig) : IAsyncLifetime
         return await rig.CallAsync(await rig.SpeakAsync(by), tool, arguments);
     }
 
-    private (string Tool, string Arguments) Call(string url) => ("download_file", JsonSerializer.Serialize(new { url, node = "pve2", path = $"{_folder}/file" }));
+    private (string Tool, string Arguments) Call(string url) =>
+        (
+            "download_file",
+            JsonSerializer.Serialize(
+                new
+                {
+                    url,
+                    node = "pve2",
+                    path = $"{_folder}/file",
+                }
+            )
+        );
 }

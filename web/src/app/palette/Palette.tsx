@@ -48,17 +48,24 @@ export default function Palette() {
   }
   const choose = ({ go }: Entry) => {
     lay(null)
-    if (typeof go === 'string') navigate(go)
-    else go()
+    if (typeof go === 'string') {
+      navigate(go)
+    } else {
+      go()
+    }
   }
   function press(event: KeyboardEvent) {
     const step = steps[event.key]
     if (event.key === 'Enter') {
       // The list may still be of fewer letters than were typed; what counts is what was typed.
       const chosen = asked === query ? found[active] : best(offered(), query, 1, texts)[0]
-      if (chosen) choose(chosen)
+      if (chosen) {
+        choose(chosen)
+      }
     }
-    if (!step || found.length === 0) return
+    if (!step || found.length === 0) {
+      return
+    }
     event.preventDefault()
     move(step(active, found.length - 1))
   }

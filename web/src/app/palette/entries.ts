@@ -43,7 +43,7 @@ function targets(cluster: Cluster): Entry[] {
   const name = cluster.header.name
   const go = (...parts: (string | number)[]) => toPath('c', cluster.key, ...parts)
   const found: Entry[] = []
-  for (const node of cluster.nodes.values())
+  for (const node of cluster.nodes.values()) {
     found.push(
       entry({
         kind: 'node',
@@ -53,7 +53,8 @@ function targets(cluster: Cluster): Entry[] {
         go: go('node', node.name),
       }),
     )
-  for (const guest of cluster.guests.values())
+  }
+  for (const guest of cluster.guests.values()) {
     found.push(
       entry({
         kind: 'guest',
@@ -64,7 +65,8 @@ function targets(cluster: Cluster): Entry[] {
         go: go('guest', guest.vmid),
       }),
     )
-  for (const storage of cluster.storages.values())
+  }
+  for (const storage of cluster.storages.values()) {
     found.push(
       entry({
         kind: 'storage',
@@ -74,12 +76,15 @@ function targets(cluster: Cluster): Entry[] {
         go: storagePath(cluster.key, storage),
       }),
     )
+  }
   return found
 }
 
 /** Where a page can be gone to by its name alone; those that stand alone only if they say how they are found. */
 function placesOf(page: Page): readonly Place[] {
-  if (page.alone && !page.palette) return []
+  if (page.alone && !page.palette) {
+    return []
+  }
   const own = page.path.includes('/:') ? [] : [page as Place]
   return [...own, ...(page.places ?? [])]
 }
@@ -91,7 +96,9 @@ function toPlace(page: Page, place: Place, clusters: readonly Cluster[]): Entry[
     title,
     words: [...(page.palette ?? []), ...(place.palette ?? [])].join(' '),
   } as const
-  if (page.scope === 'app') return [entry({ ...all, about: '', go: path })]
+  if (page.scope === 'app') {
+    return [entry({ ...all, about: '', go: path })]
+  }
   return clusters.map(({ key, header }) => entry({ ...all, about: header.name, go: toPath('c', key) + path }))
 }
 
@@ -115,7 +122,9 @@ function acts(clusters: readonly Cluster[]): Entry[] {
   const at = match('/c/:cluster/guest/:vmid/:tab?', useLocation.getState().path)
   const cluster = clusters.find(({ key }) => key === at?.cluster)
   const guest = cluster?.guests.get(Number(at?.vmid))
-  if (!cluster || !guest) return []
+  if (!cluster || !guest) {
+    return []
+  }
   return offersOf(cluster.key, guest).map((offer) =>
     entry({ kind: 'command', title: offer.title, about: cluster.header.name, go: () => void act(offer) }),
   )

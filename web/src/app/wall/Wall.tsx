@@ -63,7 +63,9 @@ function useSlides(): readonly Slide[] {
   useEffect(() => {
     for (const key of keys.split('\n').filter(Boolean)) {
       const status = useEvents.getState().feeds[feedKey(key, 'error')]?.status
-      if (status === undefined || status === 'failed') void loadEvents(key, 'error', false)
+      if (status === undefined || status === 'failed') {
+        void loadEvents(key, 'error', false)
+      }
     }
   }, [keys, link, minute])
   // biome-ignore lint/correctness/useExhaustiveDependencies: how live it is hangs from the connection too
@@ -84,9 +86,13 @@ function useSlides(): readonly Slide[] {
 function useLeaving(): void {
   const wall = useSession((session) => session.wall)
   useEffect(() => {
-    if (wall) return
+    if (wall) {
+      return
+    }
     const leave = (event: KeyboardEvent) => {
-      if (event.key === 'Escape') navigate('/')
+      if (event.key === 'Escape') {
+        navigate('/')
+      }
     }
     document.addEventListener('keydown', leave)
     return () => document.removeEventListener('keydown', leave)
@@ -103,10 +109,14 @@ function Display() {
   const newer = useVersion((version) => version.newer)
   // Nobody stands before it to press a button.
   useEffect(() => {
-    if (newer) moveOn()
+    if (newer) {
+      moveOn()
+    }
   }, [newer])
   useEffect(() => {
-    if (about !== undefined) lookAt(about)
+    if (about !== undefined) {
+      lookAt(about)
+    }
   }, [about])
   const key = useClusterKey()
   const cluster = useDeferredValue(useClusters(({ all }) => (key === null ? null : (all[key] ?? null))))

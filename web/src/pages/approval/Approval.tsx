@@ -27,15 +27,18 @@ export default function ApprovalPage({ params }: PageProps) {
   const { reload } = asked
   // Whatever is decided anywhere changes who waits.
   useEffect(() => {
-    if (waiting !== null) reload()
+    if (waiting !== null) {
+      reload()
+    }
   }, [waiting, reload])
   useTitle(asked.value && sayTool(asked.value.tool), 'Approval')
-  if (asked.refusal?.status === 404)
+  if (asked.refusal?.status === 404) {
     return (
       <NoSuch what="approval" href="/">
         <p>Nothing was ever asked under this address, or it was long ago.</p>
       </NoSuch>
     )
+  }
   return (
     <article className="approval-page panel">
       <Told what="what waits" asked={asked}>
@@ -91,7 +94,9 @@ function One({ approval }: { approval: ApprovalView }) {
 
 function Ending({ approval, over }: { approval: ApprovalView; over: keyof typeof ended }) {
   const { decidedBy, decidedAt, reason, run } = approval
-  if (over === 'expired') return ended.expired
+  if (over === 'expired') {
+    return ended.expired
+  }
   return (
     <>
       {ended[over]}
@@ -105,8 +110,12 @@ function Ending({ approval, over }: { approval: ApprovalView; over: keyof typeof
 /** What became of it once it was approved. */
 function Run({ auditId }: { auditId: string }) {
   const { value, refusal } = useRun(auditId)
-  if (refusal?.status === 404) return 'What became of it is not known here any more.'
-  if (value === null) return refusal ? `How it went could not be read: ${refusal.words}` : null
+  if (refusal?.status === 404) {
+    return 'What became of it is not known here any more.'
+  }
+  if (value === null) {
+    return refusal ? `How it went could not be read: ${refusal.words}` : null
+  }
   return saying(value)
 }
 

@@ -49,7 +49,9 @@ it('the server looks for what is wanted, among all rows, once the typing has pau
   })
   await pass()
   expect(seqs()).toEqual(['9', '8'])
-  for (const text of ['a', 'an', 'ann']) choose('Who asked', text)
+  for (const text of ['a', 'an', 'ann']) {
+    choose('Who asked', text)
+  }
   choose('Tool', 'stop_vm')
   choose('Verdict', 'NEEDS_HUMAN')
   await pass()

@@ -115,7 +115,9 @@ function Pages({ newest, older, any }: Paging) {
     const page = await older(before)
     setMore({ below: newest, items: [...items, ...page.items], next: page.next })
   }
-  if (rows.length === 0) return <Notice title={any ? 'Nothing fits' : 'Nothing was asked for yet'} />
+  if (rows.length === 0) {
+    return <Notice title={any ? 'Nothing fits' : 'Nothing was asked for yet'} />
+  }
   return (
     <>
       <Rows rows={rows} />

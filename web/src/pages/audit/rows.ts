@@ -43,7 +43,9 @@ export const verdicts = [
 export function filterOf({ from, until, ...rest }: Wish): AuditFilter {
   const start = (day: string, later: number) => {
     const moment = new Date(`${day}T00:00`)
-    if (Number.isNaN(moment.getTime())) return ''
+    if (Number.isNaN(moment.getTime())) {
+      return ''
+    }
     moment.setDate(moment.getDate() + later)
     return moment.toISOString()
   }
@@ -81,9 +83,15 @@ function endingOf(text: string | null): keyof typeof marks {
 }
 
 function kindOf({ part, verdict, text }: AuditRowView): keyof typeof marks {
-  if (part === 'outcome' || part === 'reconciled') return endingOf(text)
-  if (part === 'decision') return 'decided'
-  if (verdict.startsWith('DENY')) return 'refused'
+  if (part === 'outcome' || part === 'reconciled') {
+    return endingOf(text)
+  }
+  if (part === 'decision') {
+    return 'decided'
+  }
+  if (verdict.startsWith('DENY')) {
+    return 'refused'
+  }
   return verdict.startsWith('NEEDS') ? 'waits' : 'allowed'
 }
 

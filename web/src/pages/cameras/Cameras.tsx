@@ -22,7 +22,9 @@ const SEEN = 'seen'
 const FACES = 'faces'
 
 const stateOf = ({ enabled, online }: CameraView) => {
-  if (!enabled) return 'stopped'
+  if (!enabled) {
+    return 'stopped'
+  }
   return online === null ? 'unknown' : online ? 'online' : 'offline'
 }
 
@@ -83,13 +85,14 @@ function None() {
 function Now({ view, chosen }: { readonly view: CamerasView; readonly chosen: string | null }) {
   const tick = useClock(({ now }) => Math.floor(now / 10_000))
   const camera = view.cameras.find(({ name }) => name === chosen)
-  if (chosen !== null && !camera && view.cameras.length > 0)
+  if (chosen !== null && !camera && view.cameras.length > 0) {
     return (
       <NoSuch what="camera" href="/cameras" to="the cameras">
         <p>There is no camera “{chosen}” in Frigate.</p>
       </NoSuch>
     )
-  if (camera)
+  }
+  if (camera) {
     return (
       <section className="cameras-live" aria-label={camera.title}>
         <h2>
@@ -104,6 +107,7 @@ function Now({ view, chosen }: { readonly view: CamerasView; readonly chosen: st
         <SeenThere camera={camera} />
       </section>
     )
+  }
   return (
     <ul className="still-grid" aria-label="Cameras">
       {view.cameras.map((each) => (

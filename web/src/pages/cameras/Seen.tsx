@@ -93,7 +93,9 @@ function Pages({ newest, filter, cameras }: PagesProps) {
       const page = await seen(filter, older.next)
       setOlder({ items: [...older.items, ...page.items], next: page.next })
     })
-  if (all.length === 0) return <p className="dim">Nothing of this kind was seen.</p>
+  if (all.length === 0) {
+    return <p className="dim">Nothing of this kind was seen.</p>
+  }
   return (
     <>
       <ul className="still-grid cameras-small" aria-label="Seen, newest first">

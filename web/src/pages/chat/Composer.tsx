@@ -40,15 +40,21 @@ export function Composer({
   const linked = useChats((chats) => chats.linked)
   const field = useRef<HTMLTextAreaElement>(null)
   useEffect(() => {
-    if (writing) field.current?.focus()
+    if (writing) {
+      field.current?.focus()
+    }
   }, [writing])
   const submit = (event: FormEvent) => {
     event.preventDefault()
     onSend()
   }
   const key = (event: KeyboardEvent) => {
-    if (event.key === 'Escape' && editing !== null) onLeave()
-    if (event.key !== 'Enter' || event.shiftKey || event.nativeEvent.isComposing) return
+    if (event.key === 'Escape' && editing !== null) {
+      onLeave()
+    }
+    if (event.key !== 'Enter' || event.shiftKey || event.nativeEvent.isComposing) {
+      return
+    }
     event.preventDefault()
     onSend()
   }

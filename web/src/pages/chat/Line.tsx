@@ -36,7 +36,7 @@ const Cuts: Readonly<Record<ChatCut, string>> = {
 /** A line of a conversation; an answer with who gave it, why, what it did and what that cost. */
 export function Line({ line, progress = {}, waiting = false, newest, onSay, onAgain, onEdit }: Props) {
   const { role, text, tools, provider, details } = line
-  if (role === 'user')
+  if (role === 'user') {
     return (
       <div className="chat-line" data-role="user">
         <p className="chat-asked">{text}</p>
@@ -47,12 +47,14 @@ export function Line({ line, progress = {}, waiting = false, newest, onSay, onAg
         )}
       </div>
     )
-  if (role === 'outcome')
+  }
+  if (role === 'outcome') {
     return (
       <p className="chat-line" data-role="outcome" data-error={tools.some(({ isError }) => isError)}>
         {text}
       </p>
     )
+  }
   return (
     <div className="chat-line" data-role="assistant">
       {tools.length > 0 && (
@@ -116,7 +118,9 @@ function Instead({ reasons }: { reasons: readonly string[] }) {
 
 /** Who answered; opened it tells why. */
 function Badge({ provider, details }: { provider: string; details: ChatDetails | null }) {
-  if (!details || details.reasons.length === 0) return <span className="tag">{provider}</span>
+  if (!details || details.reasons.length === 0) {
+    return <span className="tag">{provider}</span>
+  }
   return (
     <details className="chat-badge">
       <summary className="tag" title={details.reasons.join('\n')}>

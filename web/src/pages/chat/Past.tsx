@@ -23,7 +23,9 @@ export function Past({ chosen }: { chosen: string | null }) {
   const [open, setOpen] = useState(false)
   const { reload } = asked
   useEffect(() => {
-    if (listed > 0) reload()
+    if (listed > 0) {
+      reload()
+    }
   }, [listed, reload])
   return (
     <nav className="chat-past" aria-label="Conversations" data-open={open}>
@@ -68,7 +70,7 @@ interface OneProps {
 
 function One({ session: { id, title }, chosen, order: { busy, run } }: OneProps) {
   const [naming, setNaming] = useState<string | null>(null)
-  if (naming !== null)
+  if (naming !== null) {
     return (
       <li>
         <form
@@ -94,10 +96,13 @@ function One({ session: { id, title }, chosen, order: { busy, run } }: OneProps)
         </form>
       </li>
     )
+  }
   const drop = () =>
     run(async () => {
       await remove(id)
-      if (chosen) navigate('/chat')
+      if (chosen) {
+        navigate('/chat')
+      }
     })
   return (
     <li>

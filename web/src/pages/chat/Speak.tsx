@@ -25,15 +25,21 @@ const types = (target: EventTarget | null) =>
 export function SpeakButton() {
   const session = useVoice((voice) => voice.session)
   useEffect(() => {
-    if (session === null) return
+    if (session === null) {
+      return
+    }
     useVoice.setState({ session: null })
     navigate(path('chat', session))
   }, [session])
   useEffect(() => {
     const down = (event: KeyboardEvent) => {
-      if (event.key !== ' ' || event.ctrlKey || event.altKey || event.metaKey || types(event.target)) return
+      if (event.key !== ' ' || event.ctrlKey || event.altKey || event.metaKey || types(event.target)) {
+        return
+      }
       event.preventDefault()
-      if (!event.repeat) void listen()
+      if (!event.repeat) {
+        void listen()
+      }
     }
     const up = (event: KeyboardEvent) => event.key === ' ' && release()
     addEventListener('keydown', down)
@@ -95,12 +101,17 @@ function doingOf(
   wake: boolean,
 ) {
   const waits = state === 'listening' || (wake && state === 'idle')
-  if (waits && !linked) return reached ? 'Connecting' : 'The server is out of reach, and hears nothing yet'
-  if (sounds) return DOING.speaking
-  if (waits && open === null)
+  if (waits && !linked) {
+    return reached ? 'Connecting' : 'The server is out of reach, and hears nothing yet'
+  }
+  if (sounds) {
+    return DOING.speaking
+  }
+  if (waits && open === null) {
     return navigator.userActivation?.hasBeenActive === false
       ? 'Press anywhere to open the microphone'
       : 'Opening the microphone'
+  }
   return open === 'wake' && waits ? 'Say “hey Jarvis”' : DOING[state]
 }
 
@@ -111,7 +122,9 @@ export function Heard() {
   const reached = useLink((link) => link.status === 'connected')
   const { open, level, heard, failure, words, sounds, took } = voice
   const doing = doingOf(voice, reached, wake)
-  if (doing === '' && failure === null && words === null) return null
+  if (doing === '' && failure === null && words === null) {
+    return null
+  }
   return (
     <div className="chat-heard">
       {open && (

@@ -178,7 +178,9 @@ it('past conversations are searched once somebody has paused', async () => {
   render(<At />)
   vi.useFakeTimers()
   const search = screen.getByRole('searchbox')
-  for (const value of ['p', 'pl', 'ple', 'plex']) fireEvent.change(search, { target: { value } })
+  for (const value of ['p', 'pl', 'ple', 'plex']) {
+    fireEvent.change(search, { target: { value } })
+  }
   await act(() => vi.advanceTimersByTimeAsync(1_000))
   expect(searches(asked).map(({ url }) => url)).toEqual(['/api/chat/sessions?search=plex'])
 })

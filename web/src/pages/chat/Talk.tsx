@@ -65,14 +65,18 @@ export function Talk({ id }: { id: string | null }) {
 
   useEffect(() => {
     useChats.setState({ open: id, begun: null })
-    if (id !== null) void read(id)
+    if (id !== null) {
+      void read(id)
+    }
     return () => useChats.setState({ open: null })
   }, [id])
   // Their last words are what is looked at, as long as nobody has scrolled away from them.
   const near = useRef(true)
   const shown = `${lines.length} ${live?.text.length ?? 0} ${live?.tools.length ?? 0}`
   useEffect(() => {
-    if (shown && near.current) box.current?.scrollTo({ top: box.current.scrollHeight })
+    if (shown && near.current) {
+      box.current?.scrollTo({ top: box.current.scrollHeight })
+    }
   }, [shown])
 
   const { last, replaceable } = askedIn(lines)
@@ -81,7 +85,9 @@ export function Talk({ id }: { id: string | null }) {
   /** False when it was not taken; the draft is what is being written beside it. */
   const say = async (message: string, from: number | null = null, draft = text): Promise<boolean> => {
     const words = message.trim()
-    if (words === '' || busy || answering) return false
+    if (words === '' || busy || answering) {
+      return false
+    }
     near.current = true
     const writing = document.activeElement?.closest('.chat-write') != null
     return run(async () => {
@@ -92,16 +98,24 @@ export function Talk({ id }: { id: string | null }) {
         from,
       })
       const answer = useChats.getState().live[session]?.runId
-      if (answer && useVoiceChoices.getState().answers) void readAnswer(answer, answer)
-      if (id !== null) return
+      if (answer && useVoiceChoices.getState().answers) {
+        void readAnswer(answer, answer)
+      }
+      if (id !== null) {
+        return
+      }
       useChats.setState({ begun: { id: session, draft, writing } })
       navigate(path('chat', session))
     })
   }
   const write = async () => {
     if (edited === null) {
-      if (await say(text, null, '')) setText('')
-    } else if (await say(edited.text, inPlace ? edited.number : null)) setEdited(null)
+      if (await say(text, null, '')) {
+        setText('')
+      }
+    } else if (await say(edited.text, inPlace ? edited.number : null)) {
+      setEdited(null)
+    }
   }
   const again = (line: ChatLine) =>
     line === lines.at(-1) && replaceable ? () => void say(replaceable.text, replaceable.number) : null

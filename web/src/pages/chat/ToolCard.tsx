@@ -79,7 +79,9 @@ export function ToolCard({ tool, progress }: Props) {
 /** A link that the assistant shows; its whole address is seen before it is followed. */
 function Link({ args }: { readonly args: unknown }) {
   const to = String((args as { url?: unknown } | null)?.url)
-  if (!to.startsWith('https://')) return null
+  if (!to.startsWith('https://')) {
+    return null
+  }
   return (
     <p className="chat-waits">
       <a className="detail-link" href={to} target="_blank" rel="noopener noreferrer">

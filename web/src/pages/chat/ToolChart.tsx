@@ -27,8 +27,12 @@ function placeOf(cluster: Cluster, named: string): string | null {
   const guest = [...cluster.guests.values()].find(
     ({ vmid, name }) => name === target || String(vmid) === target,
   )
-  if (guest) return `guest/${guest.vmid}`
-  if (cluster.nodes.has(target)) return `node/${target}`
+  if (guest) {
+    return `guest/${guest.vmid}`
+  }
+  if (cluster.nodes.has(target)) {
+    return `node/${target}`
+  }
   const storage = [...cluster.storages.values()].find(({ id, name }) => id === target || name === target)
   return storage ? `storage/${storage.id}` : null
 }
@@ -41,7 +45,9 @@ export default function ToolChart({ args }: { args: unknown }) {
   const found = among
     .map((each) => ({ key: each.key, place: placeOf(each, String(target)) }))
     .find(({ place }) => place !== null)
-  if (!found?.place || !isMetric(metric) || !ranges.includes(range as Range)) return null
+  if (!found?.place || !isMetric(metric) || !ranges.includes(range as Range)) {
+    return null
+  }
   return <Drawn cluster={found.key} place={found.place} metric={metric} range={range as Range} />
 }
 

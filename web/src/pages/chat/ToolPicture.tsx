@@ -9,7 +9,9 @@ const LIVE = /^(show|close)_live_feed$/
 /** The last call that opened or closed live pictures in the conversation on the screen: only that one counts. */
 const useLastFeed = (): string | null =>
   useChats(({ open, talks, live }) => {
-    if (open === null) return null
+    if (open === null) {
+      return null
+    }
     const tools = [...(talks[open]?.lines ?? []).flatMap((line) => line.tools), ...(live[open]?.tools ?? [])]
     return (
       tools.filter(({ name, status }) => LIVE.test(name) && status === 'completed').at(-1)?.callId ?? null
@@ -68,6 +70,8 @@ export default function ToolPicture({
   const { value } = useCameras()
   const named = String((args as { readonly camera?: unknown }).camera)
   const camera = cameraOf(value?.cameras ?? [], named)
-  if (LIVE.test(name)) return camera ? <Live call={callId} camera={camera} /> : null
+  if (LIVE.test(name)) {
+    return camera ? <Live call={callId} camera={camera} /> : null
+  }
   return auditId === null ? null : <Snapshot call={auditId} title={camera?.title ?? named} />
 }

@@ -10,7 +10,9 @@ export function withEnds(lines: readonly ChatLine[]): readonly ChatLine[] {
       .filter(({ role }) => role === 'outcome')
       .flatMap(({ tools }) => tools.flatMap((tool) => [tool.callId, tool.auditId].map((id) => [id, tool]))),
   )
-  if (ends.size === 0) return lines
+  if (ends.size === 0) {
+    return lines
+  }
   const ended = (tool: ChatToolLine): ChatToolLine => {
     const end = isOpen(tool) ? ends.get(tool.approvalId ?? tool.auditId) : undefined
     return end ? { ...tool, status: end.status, verdict: end.verdict, isError: end.isError } : tool

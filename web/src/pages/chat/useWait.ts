@@ -22,10 +22,14 @@ export function useWait(id: string | null): Wait {
   const known = listed ?? value
   const stale = asks && value?.state === 'requested'
   useEffect(() => {
-    if (waiting && stale) reload()
+    if (waiting && stale) {
+      reload()
+    }
   }, [waiting, stale, reload])
   const late = useClock(({ now }) => known?.state === 'requested' && Date.parse(known.expiresAt) <= now)
-  if (!known) return { approval: null, state: refusal?.status === 404 ? 'gone' : null }
+  if (!known) {
+    return { approval: null, state: refusal?.status === 404 ? 'gone' : null }
+  }
   const state = late ? 'expired' : known.state
   return { approval: state === 'requested' ? known : null, state }
 }

@@ -68,13 +68,17 @@ function List({ cluster, severity, more }: ListProps) {
     return () => forgetNarrowed(feedKey(cluster, severity, more))
   }, [cluster, severity, more])
   useEffect(() => {
-    if (next === null || status !== 'idle' || !end.current) return
+    if (next === null || status !== 'idle' || !end.current) {
+      return
+    }
     return onSight(end.current, () => void loadEvents(cluster, severity, true, more))
   }, [cluster, severity, more, next, status])
 
-  if (items.length === 0 && status === 'loading') return <Loading what="events" lines={9} />
+  if (items.length === 0 && status === 'loading') {
+    return <Loading what="events" lines={9} />
+  }
   const all = severity === null && Object.keys(more).length === 0
-  if (items.length === 0 && status === 'idle')
+  if (items.length === 0 && status === 'idle') {
     return (
       <Notice title={all ? 'Nothing happened yet' : 'Nothing of this kind'}>
         <p>
@@ -84,6 +88,7 @@ function List({ cluster, severity, more }: ListProps) {
         </p>
       </Notice>
     )
+  }
   return (
     <>
       <ul aria-label="Events, newest first">

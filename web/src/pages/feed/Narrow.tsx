@@ -25,7 +25,9 @@ const kinds = [
 
 /** As an input for a date and time has it: on the clock of whoever looks. */
 function local(iso: string | undefined): string {
-  if (!iso) return ''
+  if (!iso) {
+    return ''
+  }
   const at = new Date(iso)
   return new Date(at.getTime() - at.getTimezoneOffset() * 60_000).toISOString().slice(0, 16)
 }
@@ -46,7 +48,9 @@ export function Narrow({ cluster, more, onChange }: Props) {
     setAbout(text)
     setOffered(known ? likely(known, text) : [])
     const target = known && targetCalled(known, text)
-    if (target !== more.target) set('target', target)
+    if (target !== more.target) {
+      set('target', target)
+    }
   }
   const time = (part: 'from' | 'to') => ({
     type: 'datetime-local',

@@ -60,12 +60,16 @@ const Search = ({ onAsk }: { onAsk: (words: string) => void }) => (
 function Upload({ folder }: { folder: Spot }) {
   const may = useMay('operator')
   const killed = useKilled()
-  if (!may) return null
+  if (!may) {
+    return null
+  }
   const choose = ({ target }: ChangeEvent<HTMLInputElement>) => {
     const file = target.files?.[0]
     // The same file can be chosen again.
     target.value = ''
-    if (file) void upload(folder, file)
+    if (file) {
+      void upload(folder, file)
+    }
   }
   return (
     <label className="btn files-upload" data-off={killed || undefined}>

@@ -5,7 +5,9 @@ import { Refused } from '../../ui/Refused.tsx'
 
 /** What is on its way to the browser, and why it did not come. */
 export function SavingBar({ saving: { name, share, refusal, cancel } }: { saving: Saving }) {
-  if (name === null) return <Refused refusal={refusal} />
+  if (name === null) {
+    return <Refused refusal={refusal} />
+  }
   return (
     <div className="files-saving" role="status">
       <span>

@@ -12,7 +12,9 @@ import type { TabProps } from './Guest.tsx'
 
 /** What could not be read may hold the newest backup, so it is told before the rest. */
 function Unread({ unread }: { unread: readonly UnreadStorage[] }) {
-  if (unread.length === 0) return null
+  if (unread.length === 0) {
+    return null
+  }
   return (
     <Notice title="Not all storages could be read" tone="warn">
       <p>They may hold more backups than are listed here.</p>

@@ -40,8 +40,10 @@ export default function GuestPage({ cluster, params }: PageProps) {
   const home = useCluster((whole) => whole.header.name)
   const tab = tabs.find(({ id }) => id === (params.tab ?? ''))
   useTitle(tab?.id && tab.title, guest?.name ?? params.vmid, home)
-  if (home === null) return <Loading what="the guest" lines={8} />
-  if (!guest)
+  if (home === null) {
+    return <Loading what="the guest" lines={8} />
+  }
+  if (!guest) {
     return (
       <NoSuch what="guest" href={path('c', cluster)}>
         <p>
@@ -49,6 +51,7 @@ export default function GuestPage({ cluster, params }: PageProps) {
         </p>
       </NoSuch>
     )
+  }
   const href = guestPath(cluster, vmid)
   return (
     <article className="detail">
@@ -87,7 +90,9 @@ export default function GuestPage({ cluster, params }: PageProps) {
 function More({ guest, cluster }: TabProps) {
   const offers = moreOffersOf(cluster, guest)
   const may = useMay('operator')
-  if (!may || offers.length === 0) return null
+  if (!may || offers.length === 0) {
+    return null
+  }
   return (
     <details className="offers-more">
       <summary className="btn">More</summary>

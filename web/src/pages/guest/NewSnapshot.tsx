@@ -16,7 +16,9 @@ export function NewSnapshot({ cluster, guest }: { cluster: string; guest: GuestV
   const [open, setOpen] = useState(false)
   const may = useMay('operator')
   const killed = useKilled()
-  if (!may || guest.template || guest.missing) return null
+  if (!may || guest.template || guest.missing) {
+    return null
+  }
   return (
     <>
       <button type="button" className="btn" disabled={killed} onClick={() => setOpen(true)}>

@@ -52,22 +52,30 @@ function offersOf(thing: Thing): readonly Offer[] {
     args: { entity: id, service },
     danger: false,
   })
-  if (state === 'unavailable') return []
-  if (isScene(thing)) return [offer('Activate', 'turn_on')]
-  if (id.startsWith('cover.'))
+  if (state === 'unavailable') {
+    return []
+  }
+  if (isScene(thing)) {
+    return [offer('Activate', 'turn_on')]
+  }
+  if (id.startsWith('cover.')) {
     return [
       ...(state === 'open' ? [] : [offer('Open', 'open_cover')]),
       ...(state === 'closed' ? [] : [offer('Close', 'close_cover')]),
     ]
-  if (!SWITCHED.test(id) || (state !== 'on' && state !== 'off')) return []
+  }
+  if (!SWITCHED.test(id) || (state !== 'on' && state !== 'off')) {
+    return []
+  }
   const to = state === 'on' ? 'off' : 'on'
   return [offer(`Turn ${to}`, `turn_${to}`, `Turn ${name} ${to}`)]
 }
 
 /** The state of a scene is when it was activated last. */
 function stateOf(thing: Thing): string {
-  if (!isScene(thing) || thing.state === 'unavailable')
+  if (!isScene(thing) || thing.state === 'unavailable') {
     return [thing.state, thing.unit].filter(Boolean).join(' ')
+  }
   return thing.state === 'unknown' ? 'never activated' : `activated ${moment(thing.state)}`
 }
 
@@ -75,12 +83,13 @@ function House({ house }: { readonly house: HomeView }) {
   const { link, thermostats, locks, things, unit } = house
   const stale = staleness(link)
   const live = link.state === 'online'
-  if (link.state === 'none' && house.people.length === 0)
+  if (link.state === 'none' && house.people.length === 0) {
     return (
       <Notice title="No Home Assistant is connected">
         <p>An administrator does that under Settings → Home.</p>
       </Notice>
     )
+  }
   return (
     <>
       {stale !== null && (

@@ -24,7 +24,9 @@ export const Thermostats = ({ thermostats, unit, live }: Props) => (
 
 /** What it does, in words. */
 const doing = ({ mode, action, target }: ThermostatView, unit: string): string => {
-  if (mode === 'off') return 'switched off'
+  if (mode === 'off') {
+    return 'switched off'
+  }
   return `${action === 'heating' ? 'heats to' : 'set to'} ${warmth(target, unit)}`
 }
 

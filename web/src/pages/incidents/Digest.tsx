@@ -8,7 +8,9 @@ const textOf = (data: unknown): string =>
 /** What the last daily digest said, for whoever has no channel that brings it. */
 export function Digest() {
   const last = useAnswer('digest', digest).value?.items[0]
-  if (!last) return null
+  if (!last) {
+    return null
+  }
   return (
     <section className="panel detail-facts" aria-labelledby="incidents-digest">
       <h2 id="incidents-digest">The last day</h2>

@@ -133,7 +133,9 @@ interface AlertsProps {
 
 function Alerts({ cluster, all, onDone }: AlertsProps) {
   const roots = all.filter((each) => each.cause === null)
-  if (roots.length === 0) return <p className="dim">No other alerts.</p>
+  if (roots.length === 0) {
+    return <p className="dim">No other alerts.</p>
+  }
   const following = (id: string) => all.filter((each) => each.cause === id).length
   return (
     <ul>
@@ -169,7 +171,9 @@ function Over({ cluster, newest }: { readonly cluster: string; readonly newest: 
       const page = await incidents(cluster, 'resolved', before)
       setOlder({ items: [...older.items, ...page.items], next: page.next })
     })
-  if (all.length === 0) return <p className="dim">There was none yet.</p>
+  if (all.length === 0) {
+    return <p className="dim">There was none yet.</p>
+  }
   return (
     <>
       <ul>

@@ -9,7 +9,9 @@ export function Standing({ cluster }: { readonly cluster: string }) {
   const { value, reload } = useAnswer('monitor status', monitorStatus)
   useHappened(cluster, ['monitor.'], reload)
   const here = value?.clusters.find((each) => each.cluster === cluster)
-  if (!value || !here) return null
+  if (!value || !here) {
+    return null
+  }
   const level = levels[here.level]
   const held =
     value.trouble ??

@@ -25,12 +25,13 @@ export function Watch({ cluster, id }: { readonly cluster: string; readonly id: 
   const asked = useAnswer(`incident ${id}`, () => read(id))
   useHappened(cluster, ['incident.', 'approval.'], asked.reload)
   useTitle(asked.value?.incident.summary, 'Incident')
-  if (asked.refusal?.status === 404)
+  if (asked.refusal?.status === 404) {
     return (
       <NoSuch what="incident" href={path('c', cluster, 'incidents')}>
         <p>There never was one under this address, or it was long ago.</p>
       </NoSuch>
     )
+  }
   return (
     <article className="detail">
       <Told what="the incident" asked={asked} lines={9}>
@@ -118,7 +119,9 @@ function Cure({
 }) {
   const may = useMay('operator')
   const { busy, refusal, run } = useOrder()
-  if (proposal === null) return null
+  if (proposal === null) {
+    return null
+  }
   const plan = () =>
     run(async () => {
       const { approvalId } = await planCure(id)
@@ -143,7 +146,9 @@ function Cure({
 /** What else would help; whoever chooses one sees its plan first. */
 function Offers({ cluster, offers }: { readonly cluster: string; readonly offers: Incident['offers'] }) {
   const may = useMay('operator')
-  if (!may || offers.length === 0) return null
+  if (!may || offers.length === 0) {
+    return null
+  }
   return (
     <details>
       <summary>What else would help</summary>
@@ -159,7 +164,9 @@ function Offers({ cluster, offers }: { readonly cluster: string; readonly offers
 function Attempts({ incident: { attempts } }: { readonly incident: Incident }) {
   const admin = useMay('admin')
   const made = attempts.filter(({ auditId }) => auditId !== null)
-  if (!admin || made.length === 0) return null
+  if (!admin || made.length === 0) {
+    return null
+  }
   return (
     <p className="matter-about">
       In the audit:{' '}

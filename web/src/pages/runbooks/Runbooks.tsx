@@ -48,8 +48,12 @@ interface Props {
 const ASKS = 2
 
 function standing({ enabled, needs, level }: RunbookView): string {
-  if (!enabled) return 'It is switched off here.'
-  if (level < ASKS) return 'It does nothing here: this cluster is only watched.'
+  if (!enabled) {
+    return 'It is switched off here.'
+  }
+  if (level < ASKS) {
+    return 'It does nothing here: this cluster is only watched.'
+  }
   return needs > ASKS && level >= needs ? 'It acts by itself here.' : 'It asks first here.'
 }
 

@@ -38,8 +38,11 @@ export function Try({
     run(async () => {
       const { approvalId, why } = await runRunbook(name, cluster, target.trim())
       setPlan(null)
-      if (approvalId === null) setBegun(why)
-      else askAbout(await approval(approvalId))
+      if (approvalId === null) {
+        setBegun(why)
+      } else {
+        askAbout(await approval(approvalId))
+      }
     })
   return (
     <details className="runbook-try">

@@ -75,7 +75,9 @@ function Watched({ cluster }: { cluster: string }) {
   const live = useLive(cluster)
   const words = useClusters(({ all }) => {
     const seen = all[cluster]
-    if (!seen || seen.header.observedAt === null) return null
+    if (!seen || seen.header.observedAt === null) {
+      return null
+    }
     return seenWords(seen)
   })
   const name = useClusters(({ all }) => all[cluster]?.header.name ?? cluster)

@@ -38,7 +38,7 @@ function Ledger({ view }: { view: SpendView }) {
       Models and caps
     </a>
   )
-  if (view.lines.length === 0)
+  if (view.lines.length === 0) {
     return (
       <Notice title="Nothing was spent">
         <p>
@@ -49,6 +49,7 @@ function Ledger({ view }: { view: SpendView }) {
         {set}
       </Notice>
     )
+  }
   return (
     <>
       <div className="caps">
@@ -109,11 +110,15 @@ function Conversations({ lines }: { lines: readonly SpendLine[] }) {
   // A conversation that is not known yet was begun since they were read.
   const told = lines.length
   useEffect(() => {
-    if (told > 0) reload()
+    if (told > 0) {
+      reload()
+    }
   }, [told, reload])
   const titles = new Map((asked.value ?? []).map(({ id, title }) => [id, title]))
   const rows = sums(lines, ({ session }) => {
-    if (session === '' || session === 'voice' || titles.has(session)) return session
+    if (session === '' || session === 'voice' || titles.has(session)) {
+      return session
+    }
     return /^(?:round|incident) /.test(session) ? 'monitor' : 'others'
   })
   return (
@@ -125,10 +130,18 @@ function Conversations({ lines }: { lines: readonly SpendLine[] }) {
             head="Conversation"
             rows={rows.slice(0, SHOWN)}
             name={({ key }) => {
-              if (key === '') return 'Trials of models in the settings'
-              if (key === 'voice') return 'Speech, heard and spoken'
-              if (key === 'monitor') return 'Rounds, and causes of incidents'
-              if (key === 'others') return 'Of other people, or deleted'
+              if (key === '') {
+                return 'Trials of models in the settings'
+              }
+              if (key === 'voice') {
+                return 'Speech, heard and spoken'
+              }
+              if (key === 'monitor') {
+                return 'Rounds, and causes of incidents'
+              }
+              if (key === 'others') {
+                return 'Of other people, or deleted'
+              }
               return <a href={`/chat/${key}`}>{titles.get(key)}</a>
             }}
           />

@@ -44,11 +44,16 @@ function Users({ cluster, page }: { cluster: string; page: VolumePage }) {
   const guests = useCluster((whole) => whole.guests)
   const users = useMemo(() => {
     const sums = new Map<number, number>()
-    for (const { vmid, bytes: size } of page.items)
-      if (vmid !== null) sums.set(vmid, (sums.get(vmid) ?? 0) + (size ?? 0))
+    for (const { vmid, bytes: size } of page.items) {
+      if (vmid !== null) {
+        sums.set(vmid, (sums.get(vmid) ?? 0) + (size ?? 0))
+      }
+    }
     return [...sums].sort(([, a], [, b]) => b - a)
   }, [page])
-  if (users.length === 0) return null
+  if (users.length === 0) {
+    return null
+  }
   return (
     <>
       <h3 className="detail-sub">Used by {count(users.length, 'guest')}</h3>

@@ -25,8 +25,10 @@ export default function StoragePage({ cluster, params }: PageProps) {
   const total = storage?.total ?? null
   const charts = useMemo(() => [disk('In use', total)], [total])
   useTitle(shared ? name : `${name} on ${node}`, home)
-  if (home === null) return <Loading what={name} lines={8} />
-  if (!storage)
+  if (home === null) {
+    return <Loading what={name} lines={8} />
+  }
+  if (!storage) {
     return (
       <NoSuch what="storage" href={path('c', cluster)}>
         <p>
@@ -34,6 +36,7 @@ export default function StoragePage({ cluster, params }: PageProps) {
         </p>
       </NoSuch>
     )
+  }
   const state = storage.missing ? 'missing' : storage.status
   return (
     <article className="detail">

@@ -58,7 +58,9 @@ const given = (schema: Schema): Draft =>
   Object.fromEntries(
     [...new URLSearchParams(location.search)].flatMap(([name, value]) => {
       const type = schema.properties?.[name]?.type
-      if (!schema.properties?.[name] || type === 'object') return []
+      if (!schema.properties?.[name] || type === 'object') {
+        return []
+      }
       return [[name, type === 'boolean' ? value === 'true' : value]]
     }),
   )
@@ -76,10 +78,11 @@ function Try({ tool }: { tool: ToolView }) {
   }
   const dry = () => call(() => plan({ tool: tool.name, args: args() }))
   const go = () => {
-    if (reads)
+    if (reads) {
       return call(() =>
         execute({ tool: tool.name, args: args() }, { confirmed: false, seen: null, once: randomKey() }),
       )
+    }
     void act({ title: sayTool(tool.name), tool: tool.name, args: args() })
   }
   return (

@@ -26,13 +26,16 @@ export default function ToolsPage({ params }: PageProps) {
       <Told what="the tools" asked={asked} lines={8}>
         {(all) => {
           const tool = all.find(({ name }) => name === params.tool)
-          if (tool) return <One key={tool.name} tool={tool} />
-          if (params.tool)
+          if (tool) {
+            return <One key={tool.name} tool={tool} />
+          }
+          if (params.tool) {
             return (
               <NoSuch what="tool" href="/tools" to="all tools">
                 <p>This server has no tool “{params.tool}”.</p>
               </NoSuch>
             )
+          }
           return <List all={all} />
         }}
       </Told>

@@ -38,7 +38,7 @@ function Running({ cluster, node }: Props) {
   const asked = useAnswer(`container updates ${cluster} ${node}`, () => containerUpdates(cluster, node))
   const sets = useMay('admin')
   useEnded(asked.reload, changes(cluster, node))
-  if (asked.value === null && asked.refusal)
+  if (asked.value === null && asked.refusal) {
     return (
       <p className="dim">
         What its containers could upgrade is not known. {asked.refusal.words}{' '}
@@ -49,6 +49,7 @@ function Running({ cluster, node }: Props) {
         )}
       </p>
     )
+  }
   return (
     <Told what={`updates of the containers on ${node}`} asked={asked} lines={2}>
       {(containers) => (

@@ -12,7 +12,9 @@ import './updates.css'
 export default function UpdatesPage({ cluster, params: { node } }: PageProps) {
   const home = useCluster((whole) => whole.header.name)
   useTitle('Updates', node, home)
-  if (node === undefined) return <All cluster={cluster} />
+  if (node === undefined) {
+    return <All cluster={cluster} />
+  }
   return (
     <NodeFrame cluster={cluster} name={node} tab="Updates">
       {(_, state) => <OfNode cluster={cluster} node={node} state={state} title={`Packages of ${node}`} />}

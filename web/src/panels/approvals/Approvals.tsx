@@ -13,15 +13,20 @@ export default function Approvals() {
   const waiting = useGate((gate) => gate.waiting)
   const trouble = useGate((gate) => gate.trouble)
   const now = useClock((state) => state.now)
-  if (trouble !== null)
+  if (trouble !== null) {
     return (
       <Notice title="Approvals could not be read" tone="bad">
         <p>{trouble}</p>
       </Notice>
     )
-  if (waiting === null) return <Loading what="approvals" lines={2} />
+  }
+  if (waiting === null) {
+    return <Loading what="approvals" lines={2} />
+  }
   const list = open(waiting, now)
-  if (list.length === 0) return <p className="approvals-none">Nothing waits for you.</p>
+  if (list.length === 0) {
+    return <p className="approvals-none">Nothing waits for you.</p>
+  }
   return (
     <ul className="approvals">
       {list.map((approval) => (

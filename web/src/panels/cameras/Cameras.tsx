@@ -18,7 +18,7 @@ export default function Cameras() {
       {({ setUp, trouble, cameras }) => {
         const seen = cameras.filter(({ enabled, online }) => enabled && online !== false)
         const shown = [...seen].sort((a, b) => Number(b.entrance) - Number(a.entrance)).slice(0, SHOWN)
-        if (!setUp)
+        if (!setUp) {
           return (
             <p className="cameras-none">
               No cameras are set up.{' '}
@@ -29,8 +29,10 @@ export default function Cameras() {
               )}
             </p>
           )
-        if (shown.length === 0)
+        }
+        if (shown.length === 0) {
           return <p className="cameras-none">{trouble ?? 'No pictures come from any camera.'}</p>
+        }
         return (
           <ul className="still-grid cameras-shown">
             {shown.map(({ name, title, still }) => (

@@ -7,7 +7,9 @@ import './globe.css'
 
 export default function Globe() {
   const cluster = useDeferredValue(useCluster((whole) => whole))
-  if (!cluster) return <Loading what="the cluster" lines={8} />
+  if (!cluster) {
+    return <Loading what="the cluster" lines={8} />
+  }
   return (
     <div className="globe">
       <HealthLine />

@@ -64,7 +64,9 @@ function Sphere({ list, label }: { list: readonly Sector[]; label: string }) {
   // biome-ignore lint/correctness/useExhaustiveDependencies: the colours follow the look
   useEffect(() => {
     const element = ring.current
-    if (!element) return
+    if (!element) {
+      return
+    }
     const colours = palette()
     const still = mode === 'minimal' || prefersStillness()
     // Also calls back the first time, once the page is laid out.

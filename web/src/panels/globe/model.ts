@@ -29,7 +29,9 @@ function halton(index: number, base: number): number {
 }
 
 const stateOf = (status: string, missing: boolean): Spot['state'] => {
-  if (missing || status === 'unknown') return 'unknown'
+  if (missing || status === 'unknown') {
+    return 'unknown'
+  }
   return status === 'running' ? 'running' : 'still'
 }
 
@@ -45,7 +47,9 @@ export function sectors(cluster: Pick<Cluster, 'nodes' | 'guests'>): readonly Se
   let count = 0
   for (const guest of cluster.guests.values()) {
     const mine = spots.get(guest.node)
-    if (!mine || guest.template || count++ % stride !== 0) continue
+    if (!mine || guest.template || count++ % stride !== 0) {
+      continue
+    }
     const i = mine.length + 1
     mine.push({
       longitude: (places.get(guest.node) ?? 0) * width + (halton(i, 2) - 0.5) * width * 0.84,

@@ -22,7 +22,9 @@ function arc(place: Place, radius: number, from: number, to: number, colour: str
 }
 
 const heat = (fraction: number, { accent, orange, red }: Palette) => {
-  if (fraction > 0.92) return red
+  if (fraction > 0.92) {
+    return red
+  }
   return fraction > 0.8 ? orange : accent
 }
 
@@ -33,7 +35,9 @@ function ring(place: Place, list: readonly Sector[]) {
     const from = -Math.PI / 2 + i * width + gap / 2
     const span = width - gap
     ringPart(place, sector, from, span)
-    if (list.length <= 12) name(place, sector, from + span / 2)
+    if (list.length <= 12) {
+      name(place, sector, from + span / 2)
+    }
   }
   place.ctx.globalAlpha = 1
 }
@@ -46,10 +50,16 @@ function ringPart(place: Place, { state, cpu, memory }: Sector, from: number, sp
   arc(place, radius + 13, from, from + span, base, 4)
   arc(place, radius + 20, from, from + span, base, 3)
   ctx.setLineDash([])
-  if (state !== 'online') return
-  if (cpu !== null) arc(place, radius + 13, from, from + span * cpu, heat(cpu, palette), 4)
+  if (state !== 'online') {
+    return
+  }
+  if (cpu !== null) {
+    arc(place, radius + 13, from, from + span * cpu, heat(cpu, palette), 4)
+  }
   ctx.globalAlpha = 0.55
-  if (memory !== null) arc(place, radius + 20, from, from + span * memory, heat(memory, palette), 3)
+  if (memory !== null) {
+    arc(place, radius + 20, from, from + span * memory, heat(memory, palette), 3)
+  }
 }
 
 function name({ ctx, x, y, radius, palette, size }: Place, sector: Sector, angle: number) {
@@ -65,7 +75,9 @@ function name({ ctx, x, y, radius, palette, size }: Place, sector: Sector, angle
 /** Draws the nodes around the globe, `list` in a circle from the top. */
 export function drawRing(canvas: HTMLCanvasElement, list: readonly Sector[], palette: Palette): void {
   const fitted = sized(canvas)
-  if (!fitted) return
+  if (!fitted) {
+    return
+  }
   const { ctx, width, height } = fitted
   const size = Number.parseFloat(getComputedStyle(canvas).fontSize)
   const [x, y] = [width / 2, height / 2]

@@ -41,20 +41,30 @@ function lattice(globe: Globe) {
     for (let step = 0; step <= 48; step++) {
       const [longitude, latitude] = points(step / 48)
       const at = project(globe, longitude, latitude)
-      if (at.depth > 0) ctx[pen ? 'lineTo' : 'moveTo'](at.x, at.y)
+      if (at.depth > 0) {
+        ctx[pen ? 'lineTo' : 'moveTo'](at.x, at.y)
+      }
       pen = at.depth > 0
     }
     ctx.stroke()
   }
   ctx.globalAlpha = 0.13
-  for (let i = 0; i < 12; i++) trace((t) => [(i * TURN) / 12, (t - 0.5) * Math.PI])
-  for (let i = -2; i <= 2; i++) trace((t) => [t * TURN, i * 0.5])
+  for (let i = 0; i < 12; i++) {
+    trace((t) => [(i * TURN) / 12, (t - 0.5) * Math.PI])
+  }
+  for (let i = -2; i <= 2; i++) {
+    trace((t) => [t * TURN, i * 0.5])
+  }
   ctx.globalAlpha = 1
 }
 
 const colourOf = (spot: Spot, { accent, soft, red, orange }: Palette) => {
-  if (spot.state === 'unknown') return orange
-  if (spot.state === 'still') return soft
+  if (spot.state === 'unknown') {
+    return orange
+  }
+  if (spot.state === 'still') {
+    return soft
+  }
   return spot.load !== null && spot.load > 0.9 ? red : accent
 }
 
@@ -74,7 +84,9 @@ function drawSpot(globe: Globe, spot: Spot, few: boolean) {
   ctx.beginPath()
   ctx.arc(at.x, at.y, size, 0, TURN)
   ctx.fill()
-  if (spot.state !== 'running' || at.depth < 0) return
+  if (spot.state !== 'running' || at.depth < 0) {
+    return
+  }
   ctx.globalAlpha = 0.13 * near
   ctx.beginPath()
   ctx.arc(at.x, at.y, size * 2.8, 0, TURN)
@@ -89,7 +101,9 @@ function threads(globe: Globe, list: readonly Sector[]) {
     const hub = project(globe, (i * TURN) / list.length, 0)
     for (const spot of sector.spots) {
       const at = project(globe, spot.longitude, spot.latitude)
-      if (spot.state !== 'running' || at.depth < 0 || hub.depth < 0) continue
+      if (spot.state !== 'running' || at.depth < 0 || hub.depth < 0) {
+        continue
+      }
       ctx.globalAlpha = 0.28 * Math.min(at.depth, hub.depth)
       ctx.beginPath()
       ctx.moveTo(hub.x, hub.y)
@@ -102,12 +116,20 @@ function threads(globe: Globe, list: readonly Sector[]) {
 export function drawSphere(canvas: OffscreenCanvas, scene: Scene, turn: number): void {
   const { list, palette, width, height, density, radius } = scene
   const ctx = canvas.getContext('2d')
-  if (!ctx) return
+  if (!ctx) {
+    return
+  }
   fitContext(ctx, width, height, density)
   const globe: Globe = { ctx, x: width / 2, y: height / 2, radius, turn, palette }
   lattice(globe)
   const few = list.reduce((sum, sector) => sum + sector.spots.length, 0) <= FEW
-  if (few) threads(globe, list)
-  for (const sector of list) for (const spot of sector.spots) drawSpot(globe, spot, few)
+  if (few) {
+    threads(globe, list)
+  }
+  for (const sector of list) {
+    for (const spot of sector.spots) {
+      drawSpot(globe, spot, few)
+    }
+  }
   ctx.globalAlpha = 1
 }

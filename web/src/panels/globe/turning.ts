@@ -15,7 +15,9 @@ export interface Turning {
  */
 export function turn(ring: HTMLCanvasElement): Turning | null {
   const canvas = document.createElement('canvas')
-  if (!('transferControlToOffscreen' in canvas)) return null
+  if (!('transferControlToOffscreen' in canvas)) {
+    return null
+  }
   canvas.setAttribute('aria-hidden', 'true')
   let [worker, shown]: [Worker | null, Told | null] = [null, null]
   const begin = () => {
@@ -23,13 +25,17 @@ export function turn(ring: HTMLCanvasElement): Turning | null {
     worker = new Worker(new URL('./turning.worker.ts', import.meta.url), { type: 'module' })
     const offscreen = canvas.transferControlToOffscreen()
     worker.postMessage({ canvas: offscreen } satisfies Told, [offscreen])
-    if (shown) worker.postMessage(shown)
+    if (shown) {
+      worker.postMessage(shown)
+    }
   }
   const cancel = loaded(begin)
   return {
     show: (list, palette, still) => {
       const { clientWidth: width, clientHeight: height } = ring
-      if (width === 0 || height === 0) return
+      if (width === 0 || height === 0) {
+        return
+      }
       const room = radius(width, height, Number.parseFloat(getComputedStyle(ring).fontSize))
       shown = { scene: { list, palette, width, height, density: density(), radius: room }, still }
       worker?.postMessage(shown)

@@ -22,7 +22,9 @@ self.onmessage = ({ data }: MessageEvent<Told>) => {
   const paint = () => canvas && drawSphere(canvas, scene, turn)
   stop()
   paint()
-  if (still) return
+  if (still) {
+    return
+  }
   stop = animate(scene.list.length > FEW ? 4 : 15, (now) => {
     turn += RADIANS_PER_SECOND * Math.min(0.2, Math.max(0, now - last))
     last = now

@@ -46,19 +46,25 @@ export function GuestList({ cluster, guests }: Props) {
   const choose = useCallback(
     (vmid: number) => {
       setActive(vmid)
-      if (may) ask({ kind: 'guests', cluster, vmids: [vmid] })
+      if (may) {
+        ask({ kind: 'guests', cluster, vmids: [vmid] })
+      }
     },
     [cluster, may],
   )
 
   function press(event: KeyboardEvent) {
     const step = steps[event.key]
-    if (event.key === 'Enter' && active !== null) return open(active)
+    if (event.key === 'Enter' && active !== null) {
+      return open(active)
+    }
     if (event.key === 'a' && active !== null) {
       event.stopPropagation()
       return choose(active)
     }
-    if (!step) return
+    if (!step) {
+      return
+    }
     event.preventDefault()
     const last = guests.length - 1
     const now = guests.findIndex((guest) => guest.vmid === active)
@@ -99,8 +105,13 @@ export function GuestList({ cluster, guests }: Props) {
 }
 
 function keepInView(box: HTMLElement | null, row: number, tall: number) {
-  if (!box) return
+  if (!box) {
+    return
+  }
   const top = row * tall
-  if (top < box.scrollTop) box.scrollTop = top
-  else if (top + tall > box.scrollTop + box.clientHeight) box.scrollTop = top + tall - box.clientHeight
+  if (top < box.scrollTop) {
+    box.scrollTop = top
+  } else if (top + tall > box.scrollTop + box.clientHeight) {
+    box.scrollTop = top + tall - box.clientHeight
+  }
 }

@@ -56,7 +56,9 @@ export const GuestRow = memo(function GuestRow({
       onClick={() => onOpen(guest.vmid)}
       onKeyDown={undefined}
       onContextMenu={(event) => {
-        if (!onChoose) return
+        if (!onChoose) {
+          return
+        }
         event.preventDefault()
         onChoose(guest.vmid)
       }}

@@ -26,13 +26,16 @@ export default function Guests() {
     before.current = rows
   }, [rows])
   const offered = useMemo(() => choices(guests?.values() ?? []), [guests])
-  if (!guests?.size && sight !== 'seen') return <Unseen what="guests" sight={sight} {...why} />
-  if (!guests?.size || key === null)
+  if (!guests?.size && sight !== 'seen') {
+    return <Unseen what="guests" sight={sight} {...why} />
+  }
+  if (!guests?.size || key === null) {
     return (
       <Notice title="No guests">
         <p>Proxmox answered and listed no virtual machine and no container.</p>
       </Notice>
     )
+  }
   return (
     <div className="guests">
       <Filters

@@ -51,7 +51,9 @@ export function select(
 ): readonly GuestView[] {
   const order = orders[wish.sort]
   const ordered = new Map(before.map((guest) => [guest.vmid, guests.get(guest.vmid)]))
-  for (const [vmid, guest] of guests) ordered.set(vmid, guest)
+  for (const [vmid, guest] of guests) {
+    ordered.set(vmid, guest)
+  }
   return [...ordered.values()]
     .filter((guest) => guest !== undefined)
     .filter(wanted(wish))
@@ -69,7 +71,9 @@ export function choices(guests: Iterable<GuestView>): Choices {
   for (const guest of guests) {
     status.add(stateOf(guest))
     node.add(guest.node)
-    for (const each of guest.tags) tag.add(each)
+    for (const each of guest.tags) {
+      tag.add(each)
+    }
   }
   const sorted = (values: Set<string>) => [...values].sort(collator.compare)
   return { status: sorted(status), node: sorted(node), tag: sorted(tag) }

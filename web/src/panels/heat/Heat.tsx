@@ -23,7 +23,9 @@ function group(all: Cluster['guests'], measure: Measure): readonly Group[] {
     const heat = measure === 'cpu' ? guest.cpu : share(guest.memory, guest.maxMemory)
     const state = guest.missing ? 'missing' : guest.status
     const cells = groups.get(guest.node) ?? []
-    if (cells.length === 0) groups.set(guest.node, cells)
+    if (cells.length === 0) {
+      groups.set(guest.node, cells)
+    }
     cells.push({
       vmid: guest.vmid,
       title: `${guest.name} (${guest.vmid})`,
@@ -42,9 +44,12 @@ export default function Heat() {
   const { sight, ...why } = useSight('canSeeGuests')
   const [measure, setMeasure] = useState<Measure>('cpu')
   const groups = useMemo(() => (guests ? group(guests, measure) : []), [guests, measure])
-  if (key === null || (groups.length === 0 && sight !== 'seen'))
+  if (key === null || (groups.length === 0 && sight !== 'seen')) {
     return <Unseen what="guests" {...why} sight={sight === 'seen' ? 'loading' : sight} />
-  if (groups.length === 0) return <Notice title="No guests" />
+  }
+  if (groups.length === 0) {
+    return <Notice title="No guests" />
+  }
   return (
     <div className="heat">
       <fieldset className="heat-choice">
@@ -88,14 +93,18 @@ function Field({
   }, [])
   // biome-ignore lint/correctness/useExhaustiveDependencies: the colours follow the look
   useEffect(() => {
-    if (canvas.current && width > 0) draw(canvas.current, layout, hovered)
+    if (canvas.current && width > 0) {
+      draw(canvas.current, layout, hovered)
+    }
   }, [layout, hovered, width, look])
 
   const under = ({ nativeEvent }: MouseEvent) =>
     hit(layout, nativeEvent.offsetX, nativeEvent.offsetY)?.cell.vmid ?? null
   const open = (event: MouseEvent) => {
     const vmid = under(event)
-    if (vmid !== null) navigate(path('c', cluster, 'guest', vmid))
+    if (vmid !== null) {
+      navigate(path('c', cluster, 'guest', vmid))
+    }
   }
   const total = groups.reduce((sum, each) => sum + each.cells.length, 0)
   const word = measure === 'cpu' ? 'CPU' : 'memory'

@@ -40,15 +40,18 @@ export function plan(groups: readonly Group[], width: number, room: number): Pla
     return list.reduce((rows, group) => rows + Math.max(1, Math.ceil(group.cells.length / columns)), 0)
   }
   let size = MAX
-  while (size > MIN && rowsAt(size) * size + list.length * 6 > room) size--
+  while (size > MIN && rowsAt(size) * size + list.length * 6 > room) {
+    size--
+  }
   const columns = Math.max(1, Math.floor((width - left) / size))
   const boxes: Box[] = []
   const names: { name: string; y: number }[] = []
   let y = 0
   for (const group of list) {
     names.push({ name: group.name, y: y + size / 2 })
-    for (const [i, cell] of group.cells.entries())
+    for (const [i, cell] of group.cells.entries()) {
       boxes.push({ cell, x: left + (i % columns) * size, y: y + Math.floor(i / columns) * size })
+    }
     y += Math.max(1, Math.ceil(group.cells.length / columns)) * size + 6
   }
   return { size, height: Math.max(size, y - 6), boxes, names }
@@ -56,7 +59,9 @@ export function plan(groups: readonly Group[], width: number, room: number): Pla
 
 export function draw(canvas: HTMLCanvasElement, { size, boxes, names }: Plan, hovered: number | null): void {
   const fitted = sized(canvas)
-  if (!fitted) return
+  if (!fitted) {
+    return
+  }
   const { ctx } = fitted
   const [accent, soft, track, orange, red, text] = [
     '--accent',
@@ -69,7 +74,9 @@ export function draw(canvas: HTMLCanvasElement, { size, boxes, names }: Plan, ho
   ctx.font = `12px ${token('--mono')}`
   ctx.textBaseline = 'middle'
   ctx.fillStyle = soft
-  for (const { name, y } of names) ctx.fillText(name, 0, y, LABEL - 10)
+  for (const { name, y } of names) {
+    ctx.fillText(name, 0, y, LABEL - 10)
+  }
   const side = size - (size > 8 ? 3 : 1)
   for (const { cell, x, y } of boxes) {
     ctx.globalAlpha = 1
@@ -85,7 +92,9 @@ export function draw(canvas: HTMLCanvasElement, { size, boxes, names }: Plan, ho
       ctx.lineWidth = 1
       ctx.strokeRect(x + 0.5, y + 0.5, side - 1, side - 1)
     }
-    if (cell.vmid !== hovered) continue
+    if (cell.vmid !== hovered) {
+      continue
+    }
     ctx.globalAlpha = 1
     ctx.strokeStyle = text
     ctx.lineWidth = 2

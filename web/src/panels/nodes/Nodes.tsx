@@ -16,13 +16,16 @@ export default function Nodes() {
     () => [...(nodes?.values() ?? [])].sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true })),
     [nodes],
   )
-  if (sorted.length === 0 && sight !== 'seen') return <Unseen what="nodes" sight={sight} {...why} />
-  if (sorted.length === 0 || key === null)
+  if (sorted.length === 0 && sight !== 'seen') {
+    return <Unseen what="nodes" sight={sight} {...why} />
+  }
+  if (sorted.length === 0 || key === null) {
     return (
       <Notice title="No nodes">
         <p>Proxmox answered and listed none.</p>
       </Notice>
     )
+  }
   return (
     <ul className="nodes">
       {sorted.map((node) => (

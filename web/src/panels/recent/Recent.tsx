@@ -18,8 +18,10 @@ export default function Recent() {
 function List({ cluster }: { cluster: string }) {
   const feed = useFeed(cluster, null)
   useEffect(() => void loadEvents(cluster, null, false), [cluster])
-  if (feed.items.length === 0 && feed.status === 'loading') return <Loading what="events" />
-  if (feed.items.length === 0 && feed.status === 'failed')
+  if (feed.items.length === 0 && feed.status === 'loading') {
+    return <Loading what="events" />
+  }
+  if (feed.items.length === 0 && feed.status === 'failed') {
     return (
       <Notice title="No memory to show" tone="bad">
         <p>{feed.problem}</p>
@@ -28,12 +30,14 @@ function List({ cluster }: { cluster: string }) {
         </button>
       </Notice>
     )
-  if (feed.items.length === 0)
+  }
+  if (feed.items.length === 0) {
     return (
       <Notice title="Nothing happened yet">
         <p>Changes of nodes, guests and storage appear here.</p>
       </Notice>
     )
+  }
   return (
     <>
       <ul aria-label="Latest events">

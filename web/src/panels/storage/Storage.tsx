@@ -23,13 +23,16 @@ export default function Storage() {
       ),
     [storages],
   )
-  if (sorted.length === 0 && sight !== 'seen') return <Unseen what="storage" sight={sight} {...why} />
-  if (sorted.length === 0)
+  if (sorted.length === 0 && sight !== 'seen') {
+    return <Unseen what="storage" sight={sight} {...why} />
+  }
+  if (sorted.length === 0) {
     return (
       <Notice title="No storage">
         <p>Proxmox answered and listed none.</p>
       </Notice>
     )
+  }
   return (
     <ul className="storages">
       {sorted.map((storage) => (

@@ -29,15 +29,19 @@ export default function Tasks() {
   const read = useCluster((cluster) => cluster.header.observedAt !== null)
   const { sight, ...why } = useSight('canSeeNodes')
   const sorted = useMemo(() => (tasks ? inOrder(tasks.values()) : []), [tasks])
-  if (sorted.length === 0 && (sight === 'hidden' || sight === 'blind'))
+  if (sorted.length === 0 && (sight === 'hidden' || sight === 'blind')) {
     return <Unseen what="tasks" sight={sight} {...why} />
-  if (!tasks || key === null || !read) return <Loading what="tasks" lines={3} />
-  if (sorted.length === 0)
+  }
+  if (!tasks || key === null || !read) {
+    return <Loading what="tasks" lines={3} />
+  }
+  if (sorted.length === 0) {
     return (
       <Notice title="No tasks">
         <p>Nothing runs, and nothing ran lately.</p>
       </Notice>
     )
+  }
   return (
     <ul className="tasks">
       {sorted.map((task) => (
@@ -48,7 +52,9 @@ export default function Tasks() {
 }
 
 const outcome = (task: TaskView, percent: number | null) => {
-  if (task.state === 'running') return percent === null ? 'running' : `${Math.floor(percent)}%`
+  if (task.state === 'running') {
+    return percent === null ? 'running' : `${Math.floor(percent)}%`
+  }
   const took = task.endedAt === null ? null : (Date.parse(task.endedAt) - Date.parse(task.startedAt)) / 1_000
   return task.state === 'ok' && took !== null ? duration(took) : task.state
 }

@@ -10,7 +10,9 @@ export default function Trends() {
   const cluster = useCluster((whole) => whole)
   const hour = useHour(cluster)
   const { sight, ...why } = useSight('canSeeNodes')
-  if (!hour) return <Unseen what="trends" {...why} sight={sight === 'seen' ? 'loading' : sight} />
+  if (!hour) {
+    return <Unseen what="trends" {...why} sight={sight === 'seen' ? 'loading' : sight} />
+  }
   const { times, cpu, memory, recent } = hour
   return (
     <div className="trends">

@@ -24,7 +24,9 @@ function mean(weights: readonly Weight[], at: number, cpu: boolean): number | nu
   let [part, whole] = [0, 0]
   for (const { history, cores, memory } of weights) {
     const value = history.metrics?.series[cpu ? 'cpu' : 'memory']?.[at]
-    if (value == null) continue
+    if (value == null) {
+      continue
+    }
     part += cpu ? value * cores : value
     whole += cpu ? cores : memory
   }
@@ -50,7 +52,9 @@ export function useHour(cluster: Cluster | null): Hour | null {
   const histories = useMetrics((state) => state.all)
   const names = useNodeHours(cluster?.key ?? null, cluster?.nodes ?? null).join('\n')
   return useMemo(() => {
-    if (!cluster || !recent) return null
+    if (!cluster || !recent) {
+      return null
+    }
     const weights = names.split('\n').flatMap((name) => {
       const history = histories[metricsKey(key, `node/${name}`, 'hour')]
       const node = cluster.nodes.get(name)

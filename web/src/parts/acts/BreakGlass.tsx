@@ -15,7 +15,9 @@ export function BreakGlass({ onClose }: { onClose: () => void }) {
   const killed = useKilled()
   const ofReason = refusal?.status === 400
   const send = async () => {
-    if (await run(() => breakTheGlass(password, reason.trim()))) onClose()
+    if (await run(() => breakTheGlass(password, reason.trim()))) {
+      onClose()
+    }
   }
   return (
     <Ask title="Break the glass?" onClose={onClose}>

@@ -108,7 +108,9 @@ function Approving(props: AnswerProps) {
   const [keyword, setKeyword] = useState('')
   const send = async () => {
     const done = await give(props, { decision: 'approve', seen, ...(keywordRequired && { keyword }) })
-    if (!done) setKeyword('')
+    if (!done) {
+      setKeyword('')
+    }
   }
   return (
     <form
@@ -178,7 +180,9 @@ function Editing(props: AnswerProps) {
     <form
       onSubmit={(event) => {
         event.preventDefault()
-        if (args) void give(props, { decision: 'approve', args })
+        if (args) {
+          void give(props, { decision: 'approve', args })
+        }
       }}
     >
       <label className="entry">

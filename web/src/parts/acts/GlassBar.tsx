@@ -18,7 +18,9 @@ function One({ glass: { user, reason, until, yours } }: { glass: BreakGlassView 
   const left = useClock(({ now }) => Math.ceil((Date.parse(until) - now) / 1_000))
   const ends = useMay('operator')
   const { busy, refusal, run } = useOrder()
-  if (left <= 0) return null
+  if (left <= 0) {
+    return null
+  }
   return (
     <div className="banner" data-tone="bad">
       <Mark shape="triangle" tone="bad" />

@@ -16,7 +16,9 @@ export function KillSwitch() {
   const kill = useGate((gate) => gate.kill)
   const stops = useMay('operator')
   const wall = useSession((session) => session.wall)
-  if (!kill || wall || !stops) return null
+  if (!kill || wall || !stops) {
+    return null
+  }
   return (
     <Popover
       label={kill.active ? 'Kill switch, on' : 'Kill switch, off'}

@@ -20,7 +20,9 @@ export function Offers({ label, offers, whose, onChoose }: Props) {
   const may = useMay('operator')
   const killed = useKilled()
   const connected = useLink((link) => link.status === 'connected')
-  if (!may || offers.length === 0) return null
+  if (!may || offers.length === 0) {
+    return null
+  }
   return (
     <fieldset className="offers" disabled={killed || !connected}>
       <legend className="sr-only">{label}</legend>

@@ -18,10 +18,18 @@ const MOST = 100
 /** What has to be answered before something is done, over the page. */
 export default function Question() {
   const question = useActs((acts) => acts.question)
-  if (!question) return null
-  if (question.kind === 'guests') return <Choosing {...question} />
-  if (question.kind === 'wish') return <Confirming {...question} />
-  if (question.kind === 'glass') return <BreakGlass onClose={() => ask(null)} />
+  if (!question) {
+    return null
+  }
+  if (question.kind === 'guests') {
+    return <Choosing {...question} />
+  }
+  if (question.kind === 'wish') {
+    return <Confirming {...question} />
+  }
+  if (question.kind === 'glass') {
+    return <BreakGlass onClose={() => ask(null)} />
+  }
   return <Decide key={question.approval.id} approval={question.approval} onClose={() => ask(null)} />
 }
 

@@ -35,14 +35,15 @@ interface EntryProps {
 
 function Entry({ name, schema, needed, value, onValue }: EntryProps) {
   const label = needed ? sayField(name) : `${sayField(name)} (optional)`
-  if (schema.type === 'object')
+  if (schema.type === 'object') {
     return (
       <fieldset className="schema-part">
         <legend>{sayField(name)}</legend>
         <SchemaFields schema={schema} draft={(value ?? {}) as Draft} onDraft={onValue} />
       </fieldset>
     )
-  if (schema.type === 'boolean')
+  }
+  if (schema.type === 'boolean') {
     return (
       <label className="tick">
         <input
@@ -56,7 +57,8 @@ function Entry({ name, schema, needed, value, onValue }: EntryProps) {
         </span>
       </label>
     )
-  if (schema.enum)
+  }
+  if (schema.enum) {
     return (
       <Choice
         label={label}
@@ -66,6 +68,7 @@ function Entry({ name, schema, needed, value, onValue }: EntryProps) {
         onValue={onValue}
       />
     )
+  }
   return (
     <Field
       label={label}

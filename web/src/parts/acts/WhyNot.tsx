@@ -4,7 +4,9 @@ import { Refused } from '../../ui/Refused.tsx'
 
 /** Why it was not done: what that means first, then the server's own words. */
 export function WhyNot({ refusal }: { refusal: Refusal | null }) {
-  if (!refusal) return null
+  if (!refusal) {
+    return null
+  }
   const meaning = meaningOf(refusal.code)
   return (
     <div className="why-not">

@@ -15,7 +15,9 @@ const kind = (guest: GuestView) => (guest.type === 'vm' ? 'vm' : 'container')
 
 /** What can be done to a guest as it is now. */
 export function offersOf(cluster: string, guest: GuestView): readonly Offer[] {
-  if (guest.template || guest.missing) return []
+  if (guest.template || guest.missing) {
+    return []
+  }
   const offer = (word: string, tool: string, danger = false): Offer => ({
     word,
     title: `${word} ${guest.name} (${guest.vmid})`,
@@ -47,7 +49,9 @@ export function offersOf(cluster: string, guest: GuestView): readonly Offer[] {
 
 /** What else can be done to a guest, which is wanted less often. */
 export function moreOffersOf(cluster: string, guest: GuestView): readonly Offer[] {
-  if (guest.missing) return []
+  if (guest.missing) {
+    return []
+  }
   const offer = (word: string, tool: string, asks = true): Offer => ({
     word: asks ? `${word}…` : word,
     title: `${word} ${guest.name} (${guest.vmid})`,
@@ -57,7 +61,9 @@ export function moreOffersOf(cluster: string, guest: GuestView): readonly Offer[
     asks,
   })
   const clone = offer('Clone', 'clone_guest')
-  if (guest.template) return [clone]
+  if (guest.template) {
+    return [clone]
+  }
   return [
     ...(guest.lock === null ? [] : [offer('Unlock', 'unlock_guest', false)]),
     offer('Back up', 'backup_guest', false),

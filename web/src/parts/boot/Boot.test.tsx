@@ -20,7 +20,9 @@ afterEach(cleanup)
 
 it('any key that says something leads on, one that only holds or moves does not', () => {
   render(<Boot>The screen</Boot>)
-  for (const key of ['Shift', 'Control', 'Alt', 'Meta', 'Tab']) press(key)
+  for (const key of ['Shift', 'Control', 'Alt', 'Meta', 'Tab']) {
+    press(key)
+  }
   expect(shown()).toBe(false)
   press('Enter')
   expect(shown()).toBe(true)

@@ -32,17 +32,23 @@ function Booting() {
   }, [])
   useEffect(() => {
     // What is wrong has to be read: then the button alone leads on.
-    if (trouble) return
+    if (trouble) {
+      return
+    }
     const ended = new AbortController()
     // A key that only holds or moves says nothing.
     const skip = (event: KeyboardEvent) => {
-      if (!['Tab', 'Shift', 'Control', 'Alt', 'Meta'].includes(event.key)) endBoot()
+      if (!['Tab', 'Shift', 'Control', 'Alt', 'Meta'].includes(event.key)) {
+        endBoot()
+      }
     }
     document.addEventListener('keydown', skip, { signal: ended.signal })
     return () => ended.abort()
   }, [trouble])
   useEffect(() => {
-    if (trouble) way.current?.focus()
+    if (trouble) {
+      way.current?.focus()
+    }
   }, [trouble])
   return (
     <main className="boot" onPointerDown={trouble ? undefined : endBoot}>

@@ -11,10 +11,14 @@ export function LivePictures({ camera: { live, title } }: { readonly camera: Cam
     setTried({ src: live })
   }
   // It may only have been too old.
-  if (broken && tried.src !== live) again()
+  if (broken && tried.src !== live) {
+    again()
+  }
   useEffect(() => {
     const element = picture.current
-    if (!element) return
+    if (!element) {
+      return
+    }
     element.src = tried.src
     // A browser may go on reading for a picture that is no longer shown.
     return () => element.removeAttribute('src')

@@ -22,7 +22,9 @@ export function LiveView({ camera }: { readonly camera: CameraView }) {
     setTries(why === null)
   }, [])
   useEffect(() => {
-    if (ending !== 'silent' || tries) return
+    if (ending !== 'silent' || tries) {
+      return
+    }
     const gone = new AbortController()
     void wait(AGAIN, gone.signal).then(() => gone.signal.aborted || setTries(true))
     return () => gone.abort()
@@ -45,8 +47,9 @@ export function LiveView({ camera }: { readonly camera: CameraView }) {
 
 const onSeen = (changed: () => void) => {
   const gone = new AbortController()
-  for (const event of ['visibilitychange', 'leavepictureinpicture'])
+  for (const event of ['visibilitychange', 'leavepictureinpicture']) {
     document.addEventListener(event, changed, { signal: gone.signal })
+  }
   return () => gone.abort()
 }
 
@@ -70,7 +73,9 @@ function LiveVideo({ camera: { title, still, playlist }, address, hidden, onEnd 
   const seen = useSyncExternalStore(onSeen, isSeen)
   useEffect(() => {
     const video = element.current
-    if (!video || !seen) return
+    if (!video || !seen) {
+      return
+    }
     const stop = new AbortController()
     const end = playerSource()
       ? watch(video, address, stop.signal)

@@ -44,11 +44,18 @@ export async function watchPlaylist(
     // It may take longer than players wait, or say that there is none.
     const answer = await liveVideo(address(), stop).catch(() => null)
     await answer?.body?.cancel()
-    if (!answer) misses++
-    else if (!stop.aborted && (await playFrom(video, address(), stop))) misses = 0
-    if (stop.aborted) return null
+    if (!answer) {
+      misses++
+    } else if (!stop.aborted && (await playFrom(video, address(), stop))) {
+      misses = 0
+    }
+    if (stop.aborted) {
+      return null
+    }
     const pause = PAUSES[misses++]
-    if (pause === undefined) return 'silent'
+    if (pause === undefined) {
+      return 'silent'
+    }
     await wait(pause, stop)
   }
 }
@@ -62,7 +69,9 @@ async function playFrom(video: HTMLVideoElement, address: string, stop: AbortSig
   while (!(stop.aborted || video.error) && (Date.now() < end || video.paused)) {
     const at = video.currentTime
     await Promise.race([broken, wait(STILL, stop)])
-    if (video.paused ? video.readyState === video.HAVE_NOTHING : video.currentTime === at) break
+    if (video.paused ? video.readyState === video.HAVE_NOTHING : video.currentTime === at) {
+      break
+    }
   }
   return video.currentTime > 0
 }
@@ -88,11 +97,17 @@ export async function watch(
     }
     // A player that is given what it cannot read refuses the rest.
     const parts = answer?.body?.getReader()
-    if (parts) await play(video, new Source(), type, parts, seen).catch(() => null)
+    if (parts) {
+      await play(video, new Source(), type, parts, seen).catch(() => null)
+    }
     void parts?.cancel().catch(() => null)
-    if (stop.aborted) return null
+    if (stop.aborted) {
+      return null
+    }
     const pause = PAUSES[misses++]
-    if (pause === undefined) return 'silent'
+    if (pause === undefined) {
+      return 'silent'
+    }
     await wait(pause, stop)
   }
   return 'foreign'
@@ -113,7 +128,9 @@ async function play(
   for (let part = await parts.read(); !part.done; part = await parts.read()) {
     buffer.appendBuffer(part.value)
     await next(buffer, 'updateend')
-    if (video.readyState >= video.HAVE_CURRENT_DATA) seen()
+    if (video.readyState >= video.HAVE_CURRENT_DATA) {
+      seen()
+    }
     await follow(video, buffer)
   }
 }
@@ -122,14 +139,20 @@ async function play(
 async function follow(video: HTMLVideoElement, buffer: SourceBuffer) {
   const { buffered } = buffer
   const last = buffered.length - 1
-  if (last < 0) return
+  if (last < 0) {
+    return
+  }
   const [from, to] = [buffered.start(last), buffered.end(last)]
   const behind = to - video.currentTime
   // Who has stopped it looks at something.
   const runs = !video.paused || video.currentTime === 0
-  if (runs && (video.currentTime < from || behind > FAR_BEHIND)) video.currentTime = Math.max(from, to - NEAR)
+  if (runs && (video.currentTime < from || behind > FAR_BEHIND)) {
+    video.currentTime = Math.max(from, to - NEAR)
+  }
   video.playbackRate = behind > BEHIND ? 1.1 : 1
-  if (to - buffered.start(0) < MOST) return
+  if (to - buffered.start(0) < MOST) {
+    return
+  }
   buffer.remove(0, to - KEPT)
   await next(buffer, 'updateend')
 }

@@ -22,7 +22,9 @@ export function Connect({ onAdded, onBack }: Props) {
   const heading = useRef<HTMLHeadingElement>(null)
   // What a screen reader says next should be the new stage, not the button that is gone.
   useEffect(() => {
-    if (stage > 0) heading.current?.focus()
+    if (stage > 0) {
+      heading.current?.focus()
+    }
   }, [stage])
 
   const props = {

@@ -13,7 +13,9 @@ const unseen = (test: TestAnswer): string[] =>
   ].filter(Boolean)
 
 const quorum = ({ quorate, nodes }: TestAnswer) => {
-  if (quorate === null) return nodes.length > 1 ? 'not told' : 'a single node, or not told'
+  if (quorate === null) {
+    return nodes.length > 1 ? 'not told' : 'a single node, or not told'
+  }
   return quorate ? 'yes' : 'no'
 }
 

@@ -12,7 +12,9 @@ const halves = (print: string) => {
 
 export function FingerprintStage({ draft, change, onNext, onBack }: StageProps) {
   const { probe } = draft
-  if (!probe) return null
+  if (!probe) {
+    return null
+  }
   return (
     <Form wide action="Trust it" ready={isTrusted(draft)} onSend={onNext} onBack={onBack}>
       <figure className="print">

@@ -15,13 +15,17 @@ export function RightsStage({ draft, change, onBack, onAdded }: Props) {
   const adding = useOrder()
   const again = useOrder()
   const { test } = draft
-  if (!test) return null
+  if (!test) {
+    return null
+  }
   const lacking = isLacking(test)
   const busy = adding.busy || again.busy
   const access = accessOf(draft)
 
   async function submit() {
-    if (!isTrusted(draft)) return onBack?.()
+    if (!isTrusted(draft)) {
+      return onBack?.()
+    }
     await adding.run(async () => onAdded(await addCluster({ ...access, key: draft.key, name: draft.name })))
   }
   const rename = (name: string) =>

@@ -20,8 +20,12 @@ export function TokenStage({ draft, change, onNext, onBack }: StageProps) {
   async function submit() {
     const token = readToken(draft.token)
     change({ token })
-    if (!tokenIsWhole(token)) return setHalf(true)
-    if (!isTrusted(draft)) return onBack?.()
+    if (!tokenIsWhole(token)) {
+      return setHalf(true)
+    }
+    if (!isTrusted(draft)) {
+      return onBack?.()
+    }
     await run(async () => {
       change(tested(draft, await testCluster(accessOf({ ...draft, token }))))
       onNext()
@@ -52,7 +56,9 @@ export function TokenStage({ draft, change, onNext, onBack }: StageProps) {
         }}
         onPaste={(event) => {
           event.preventDefault()
-          if (busy) return
+          if (busy) {
+            return
+          }
           setHalf(false)
           change({ token: readToken(event.clipboardData.getData('text')) })
         }}

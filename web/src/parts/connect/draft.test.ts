@@ -28,8 +28,9 @@ it('a key is made of the name', () => {
 
 it('a key is one that the server takes, however long the name is', () => {
   const legal = /^[a-z0-9](?:[a-z0-9-]{0,30}[a-z0-9])?$/
-  for (let length = 1; length < 80; length++)
+  for (let length = 1; length < 80; length++) {
     expect(keyOf('a b c '.repeat(20).slice(0, length))).toMatch(legal)
+  }
 })
 
 it('a proposed name and key follow the test, typed ones stay', () => {

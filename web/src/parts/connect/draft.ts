@@ -33,7 +33,9 @@ export interface StageProps {
 
 /** What a test found; a name that was only proposed follows it, one that was typed stays. */
 export function tested(draft: Draft, test: TestAnswer): Partial<Draft> {
-  if (draft.name !== '' && draft.name !== draft.test?.name) return { test }
+  if (draft.name !== '' && draft.name !== draft.test?.name) {
+    return { test }
+  }
   return { test, name: test.name, key: keyOf(test.name) }
 }
 

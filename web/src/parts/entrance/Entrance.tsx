@@ -8,7 +8,9 @@ export function Entrance({ children }: { readonly children: ReactNode }) {
   const admin = useSession((session) => session.role === 'admin')
   const [asked, setAsked] = useState(() => !admin || !atFrontDoor())
   useEffect(() => {
-    if (asked) return
+    if (asked) {
+      return
+    }
     void leadAdmin().then(() => setAsked(true))
   }, [asked])
   return <Boot>{asked && children}</Boot>

@@ -83,12 +83,13 @@ export function Charts({ metrics, charts }: { metrics: MetricsAnswer; charts: re
         })),
     [metrics, charts],
   )
-  if (drawn.length === 0)
+  if (drawn.length === 0) {
     return (
       <Notice title="Nothing recorded">
         <p>Nobody kept numbers of it over this time.</p>
       </Notice>
     )
+  }
   return (
     <div className="history-charts">
       {drawn.map(({ label, format, top, lines }) => (

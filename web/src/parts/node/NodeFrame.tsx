@@ -23,8 +23,10 @@ interface Props {
 export function NodeFrame({ cluster, name, tab, deeds, children }: Props) {
   const node = useCluster((whole) => whole.nodes.get(name) ?? null)
   const home = useCluster((whole) => whole.header.name)
-  if (home === null) return <Loading what={name} lines={8} />
-  if (!node)
+  if (home === null) {
+    return <Loading what={name} lines={8} />
+  }
+  if (!node) {
     return (
       <NoSuch what="node" href={path('c', cluster)}>
         <p>
@@ -32,6 +34,7 @@ export function NodeFrame({ cluster, name, tab, deeds, children }: Props) {
         </p>
       </NoSuch>
     )
+  }
   const state = node.missing ? 'missing' : node.status
   return (
     <article className="detail">

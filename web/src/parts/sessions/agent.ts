@@ -21,6 +21,8 @@ const systems: readonly (readonly [RegExp, string])[] = [
 export function agentWords(agent: string): string {
   const browser = browsers.find(([pattern]) => pattern.test(agent))?.[1]
   const system = systems.find(([pattern]) => pattern.test(agent))?.[1]
-  if (browser && system) return `${browser} on ${system}`
+  if (browser && system) {
+    return `${browser} on ${system}`
+  }
   return browser ?? system ?? (agent.slice(0, 60) || 'Unknown program')
 }

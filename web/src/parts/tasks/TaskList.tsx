@@ -74,13 +74,16 @@ function Rest({ cluster, upid, log }: { cluster: string; upid: string; log: Task
   const asked = useAnswer(open && next !== null ? `log ${cluster} ${upid} ${next}` : null, () =>
     taskLog(cluster, upid, next ?? 0),
   )
-  if (next === null) return null
-  if (!open)
+  if (next === null) {
+    return null
+  }
+  if (!open) {
     return (
       <button type="button" className="btn" onClick={() => setOpen(true)}>
         More lines
       </button>
     )
+  }
   return (
     <Told what="log" asked={asked}>
       {(more) => (

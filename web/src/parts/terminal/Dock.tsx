@@ -38,10 +38,14 @@ export default function Dock() {
   // After a reload those out of sight are taken up, too: the server closes what no page comes back for.
   useEffect(() => {
     for (const { key, title, session } of useTerminals.getState().all) {
-      if (session) startTerminal(key, faceOf(key, title))
+      if (session) {
+        startTerminal(key, faceOf(key, title))
+      }
     }
   }, [])
-  if (!first || dock === 'hidden') return null
+  if (!first || dock === 'hidden') {
+    return null
+  }
   return (
     <section className="dock" aria-label="Terminal windows" data-size={dock}>
       <header className="dock-head">
@@ -149,7 +153,9 @@ function Find({ of, onClose }: { of: Terminal; onClose: () => void }) {
           find(true)
         }}
         onKeyDown={(event) => {
-          if (event.key === 'Escape') onClose()
+          if (event.key === 'Escape') {
+            onClose()
+          }
         }}
       >
         <input

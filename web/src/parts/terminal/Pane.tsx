@@ -13,7 +13,9 @@ export function Pane({ of }: { of: Terminal }) {
   const { key, title } = of
   useEffect(() => {
     const face = faceOf(key, title)
-    if (place.current) face.show(place.current)
+    if (place.current) {
+      face.show(place.current)
+    }
     face.focus()
   }, [key, title])
   return (
@@ -39,7 +41,9 @@ export function Pane({ of }: { of: Terminal }) {
 
 function Over({ of, end }: { of: Terminal; end: NonNullable<Terminal['end']> }) {
   const admin = useMay('admin')
-  if (end.code === 'PASSWORD_NEEDED') return <Unlock of={of} words={end.words} />
+  if (end.code === 'PASSWORD_NEEDED') {
+    return <Unlock of={of} words={end.words} />
+  }
   return (
     <div className="pane-note" role="status" data-tone={end.code === 'EXITED' ? undefined : 'warn'}>
       <p>{end.words}</p>

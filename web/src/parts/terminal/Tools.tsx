@@ -65,7 +65,9 @@ function Commands({ of }: { of: Terminal }) {
         className="dock-find"
         onSubmit={(event) => {
           event.preventDefault()
-          if (added.trim() !== '') set([...new Set([...commands, added.trim()])])
+          if (added.trim() !== '') {
+            set([...new Set([...commands, added.trim()])])
+          }
           setAdded('')
         }}
       >

@@ -43,14 +43,18 @@ function themeOf(place: HTMLElement) {
 
 /** Ctrl-C copies what is marked and interrupts otherwise; with shift both keys are the clipboard's, as in terminals elsewhere. */
 function isOurs(event: KeyboardEvent, xterm: Terminal): boolean {
-  if (event.type !== 'keydown') return false
+  if (event.type !== 'keydown') {
+    return false
+  }
   const key = event.key.toLowerCase()
   if (event.shiftKey && event.key === 'F6') {
     event.preventDefault()
     document.querySelector<HTMLElement>('.dock-name[aria-current="true"]')?.focus()
     return true
   }
-  if (!event.ctrlKey || event.altKey) return false
+  if (!event.ctrlKey || event.altKey) {
+    return false
+  }
   // The browser copies and pastes then, which xterm hears of.
   return (key === 'c' && xterm.hasSelection()) || (key === 'v' && event.shiftKey)
 }
@@ -115,13 +119,17 @@ function make(key: string, title: string): Face {
   // What was copied is marked no more, so that the next Ctrl-C interrupts.
   host.addEventListener('copy', () => xterm.clearSelection())
   const refit = () => {
-    if (host.clientWidth > 0 && host.clientHeight > 0) fit.fit()
+    if (host.clientWidth > 0 && host.clientHeight > 0) {
+      fit.fit()
+    }
   }
   const sized = new ResizeObserver(refit)
   // Once the page itself has changed.
   const themed = useLayout.subscribe(() =>
     queueMicrotask(() => {
-      if (host.isConnected) xterm.options.theme = themeOf(host)
+      if (host.isConnected) {
+        xterm.options.theme = themeOf(host)
+      }
     }),
   )
   const looked = useTerminalLook.subscribe(({ size, spoken }) => {
@@ -174,7 +182,9 @@ export function faceOf(key: string, title: string): Face {
 
 useTerminals.subscribe(({ all }) => {
   for (const [key, face] of faces) {
-    if (all.some((each) => each.key === key)) continue
+    if (all.some((each) => each.key === key)) {
+      continue
+    }
     faces.delete(key)
     face.dispose()
   }

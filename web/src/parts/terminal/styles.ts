@@ -17,21 +17,28 @@ function styleElement(): HTMLElement {
 function spanElement(): HTMLElement {
   const element = make('span')
   element.setAttribute = (name, value) => {
-    if (name === 'style') element.style.cssText = value
-    else Element.prototype.setAttribute.call(element, name, value)
+    if (name === 'style') {
+      element.style.cssText = value
+    } else {
+      Element.prototype.setAttribute.call(element, name, value)
+    }
   }
   return element
 }
 
 function createElement(name: string): HTMLElement {
-  if (name === 'style') return styleElement()
+  if (name === 'style') {
+    return styleElement()
+  }
   return name === 'span' ? spanElement() : make(name)
 }
 
 /** The document as xterm is to see it. */
 export const documentForXterm: Document = new Proxy(document, {
   get: (real, name) => {
-    if (name === 'createElement') return createElement
+    if (name === 'createElement') {
+      return createElement
+    }
     const value: unknown = Reflect.get(real, name, real)
     return typeof value === 'function' ? value.bind(real) : value
   },

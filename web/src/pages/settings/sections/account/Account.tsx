@@ -62,7 +62,9 @@ function Password({ user, onChanged }: { user: string; onChanged: () => void }) 
   const [changed, setChanged] = useState(false)
   async function submit() {
     setChanged(false)
-    if (!(await run(() => changePassword(current, next)))) return
+    if (!(await run(() => changePassword(current, next)))) {
+      return
+    }
     setCurrent('')
     setNext('')
     setChanged(true)

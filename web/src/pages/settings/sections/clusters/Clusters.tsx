@@ -29,18 +29,20 @@ export default function Clusters() {
     close()
     asked.reload()
   }
-  if (asking?.what === 'connect')
+  if (asking?.what === 'connect') {
     return (
       <section className="settings-block">
         <Connect onAdded={done} onBack={close} />
       </section>
     )
-  if (asking?.what === 'demo')
+  }
+  if (asking?.what === 'demo') {
     return (
       <section className="settings-block">
         <Demo onAdded={done} onBack={close} />
       </section>
     )
+  }
   const pause = (cluster: ClusterListing) =>
     void run(async () => void (await changeCluster(cluster.key, { paused: !cluster.paused }))).then(
       asked.reload,

@@ -33,7 +33,9 @@ export function Connection({ setup: { link, address }, admin, onChange }: Props)
   const [leaving, setLeaving] = useState(false)
   const own = address !== null && !link.simulated
   const after = (ok: boolean) => {
-    if (!ok) return
+    if (!ok) {
+      return
+    }
     setToken('')
     setLeaving(false)
     onChange()

@@ -19,7 +19,9 @@ export default function HomeSettings() {
   const { busy, reload } = asked
   const waits = asked.value?.link.state === 'connecting' && !busy
   useEffect(() => {
-    if (!waits) return
+    if (!waits) {
+      return
+    }
     const left = new AbortController()
     void wait(AGAIN, left.signal).then(() => left.signal.aborted || reload())
     return () => left.abort()

@@ -29,7 +29,9 @@ export function Residents({ settings, onChange }: Props) {
   const save = (change: Partial<HomeSettings['presence']>) =>
     run(async () => void (await setHome({ ...settings, presence: { ...presence, ...change } }))).then(
       (ok) => {
-        if (!ok) return
+        if (!ok) {
+          return
+        }
         setAsking(null)
         onChange()
       },

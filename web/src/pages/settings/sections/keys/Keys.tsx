@@ -64,7 +64,9 @@ export default function Keys() {
           }}
           onConfirm={() =>
             void run(() => removeKey(leaving.id)).then((ok) => {
-              if (!ok) return
+              if (!ok) {
+                return
+              }
               setLeaving(null)
               asked.reload()
             })

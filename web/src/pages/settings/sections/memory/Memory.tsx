@@ -59,7 +59,9 @@ export default function Memory() {
             disabled={busy}
             onClick={() =>
               void run(() => restore(gone.id)).then((done) => {
-                if (!done) return
+                if (!done) {
+                  return
+                }
                 setGone(null)
                 asked.reload()
               })
@@ -153,7 +155,9 @@ function All({ count, onCleared }: { count: number; onCleared: () => void }) {
           onClose={close}
           onConfirm={() =>
             void run(forgetAll).then((done) => {
-              if (!done) return
+              if (!done) {
+                return
+              }
               close()
               onCleared()
             })

@@ -33,7 +33,9 @@ export function Row({ of, onChanged, onForgotten }: Props) {
   }
   const save = () =>
     run(async () => void (await edit(of.id, words ?? ''))).then((done) => {
-      if (!done) return
+      if (!done) {
+        return
+      }
       close()
       onChanged()
     })
@@ -63,7 +65,9 @@ export function Row({ of, onChanged, onForgotten }: Props) {
           <textarea
             className="field"
             ref={(field) => {
-              if (document.activeElement?.tagName !== 'TEXTAREA') field?.focus()
+              if (document.activeElement?.tagName !== 'TEXTAREA') {
+                field?.focus()
+              }
             }}
             aria-label="What is remembered"
             required

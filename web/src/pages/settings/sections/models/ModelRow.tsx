@@ -11,7 +11,9 @@ interface Props {
 }
 
 const price = ({ inputPerMillion, outputPerMillion }: ModelView) => {
-  if (inputPerMillion === null) return 'price unknown'
+  if (inputPerMillion === null) {
+    return 'price unknown'
+  }
   return inputPerMillion === 0 && outputPerMillion === 0
     ? 'costs nothing'
     : `$${inputPerMillion} in, $${outputPerMillion} out for a million tokens`

@@ -82,7 +82,9 @@ function All({ page: { measures, settings }, onChanged }: { page: SettingsPage; 
           <ul className="rows">
             {own.map(({ target, name, limit }) => {
               const measure = measures.find((each) => each.name === name)
-              if (!measure) return null
+              if (!measure) {
+                return null
+              }
               return (
                 <li key={`${target} ${name}`}>
                   <span className="row-main">

@@ -11,13 +11,17 @@ export function words(limit: Limit, { unit, usual }: Pick<MeasureSettings, 'unit
 
 /** An empty field leaves the usual value; null is what cannot be read as a number. */
 export function numberOf(text: string): number | null | undefined {
-  if (text.trim() === '') return undefined
+  if (text.trim() === '') {
+    return undefined
+  }
   const value = Number(text.trim().replace(',', '.'))
   return Number.isFinite(value) ? value : null
 }
 
 /** Where an alert ends again: as far from its beginning as before, so that it does not come and go. */
 export function endOf(value: number | null, was: number | null, end: number | null): number | null {
-  if (value === null || was === null || end === null) return null
+  if (value === null || was === null || end === null) {
+    return null
+  }
   return Math.max(0, Math.round((value + end - was) * 100) / 100)
 }

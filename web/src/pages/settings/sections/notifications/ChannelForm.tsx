@@ -95,7 +95,7 @@ interface ValueProps {
 
 function Value({ field, kept, value, dropped, onChange, onDrop }: ValueProps) {
   const { label, choices, secret, optional, hint, example } = field
-  if (choices)
+  if (choices) {
     return (
       <Select
         label={label}
@@ -104,6 +104,7 @@ function Value({ field, kept, value, dropped, onChange, onDrop }: ValueProps) {
         onChange={onChange}
       />
     )
+  }
   return (
     <>
       <Field

@@ -13,7 +13,9 @@ interface Props {
 }
 
 const faceOf = ({ last }: ChannelView) => {
-  if (last === null) return { shape: 'ring', tone: 'off', label: 'not used yet' } as const
+  if (last === null) {
+    return { shape: 'ring', tone: 'off', label: 'not used yet' } as const
+  }
   return last.taken
     ? ({ shape: 'disc', tone: 'good', label: 'works' } as const)
     : ({ shape: 'triangle', tone: 'warn', label: 'does not work' } as const)

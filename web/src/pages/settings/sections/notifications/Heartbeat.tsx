@@ -21,11 +21,16 @@ export function Heartbeat({ heartbeat, settings, onChange }: Props) {
   const { isSet, last } = heartbeat
   const save = (to: string | null | undefined) =>
     run(async () => {
-      if (Number(minutes) !== settings.heartbeatMinutes)
+      if (Number(minutes) !== settings.heartbeatMinutes) {
         await setNotifications({ ...settings, heartbeatMinutes: Number(minutes) })
-      if (to !== undefined) await setHeartbeat(to)
+      }
+      if (to !== undefined) {
+        await setHeartbeat(to)
+      }
     }).then((ok) => {
-      if (!ok) return
+      if (!ok) {
+        return
+      }
       setAddress('')
       onChange()
     })

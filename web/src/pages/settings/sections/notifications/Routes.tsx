@@ -51,7 +51,9 @@ export function Routes({ view, onChange }: Props) {
   const { routes } = view.settings
   const save = (next: readonly Route[]) =>
     run(async () => void (await setNotifications({ ...view.settings, routes: next }))).then((ok) => {
-      if (!ok) return
+      if (!ok) {
+        return
+      }
       setAsking(null)
       onChange()
     })

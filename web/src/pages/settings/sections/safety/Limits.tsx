@@ -12,12 +12,13 @@ import { limited, limitIn, limits, type Typed } from './limits.ts'
 /** How much programs may do, and how long a call waits for a person. */
 export function Limits({ now, onChanged }: { now: Policy; onChanged: () => void }) {
   const admin = useMay('admin')
-  if (!admin)
+  if (!admin) {
     return (
       <div className="settings-load">
         <Facts rows={limits.map(({ limit, label }) => [label, String(now[limit])])} />
       </div>
     )
+  }
   return <Change now={now} onChanged={onChanged} />
 }
 

@@ -34,7 +34,9 @@ export function Rules({ list, title, about, view, onChanged }: Props) {
   }
   const remove = (rule: TargetRule) =>
     void run(async () => void (await changePolicy(removing(list, rule)))).then((ok) => {
-      if (!ok) return
+      if (!ok) {
+        return
+      }
       setLeaving(null)
       onChanged()
     })

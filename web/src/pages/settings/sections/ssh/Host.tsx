@@ -83,7 +83,9 @@ export function Host({ of, onChange }: Props) {
           }}
           onConfirm={() =>
             void run(async () => void (await acceptHostKey(of, comparing.fingerprint))).then((ok) => {
-              if (ok) setComparing(null)
+              if (ok) {
+                setComparing(null)
+              }
               onChange()
             })
           }

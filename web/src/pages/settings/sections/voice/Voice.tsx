@@ -75,8 +75,11 @@ function Sound({ voices }: { readonly voices: readonly VoiceChoice[] }) {
   const [tried, setTried] = useState(false)
   const press = () => {
     setTried(true)
-    if (reading === null) void read(TEST, 'test')
-    else hush()
+    if (reading === null) {
+      void read(TEST, 'test')
+    } else {
+      hush()
+    }
   }
   return (
     <>
@@ -117,7 +120,9 @@ function Sound({ voices }: { readonly voices: readonly VoiceChoice[] }) {
 }
 
 const faceOf = ({ install, needed }: VoicePart) => {
-  if (install === null) return { shape: 'disc', tone: 'good', label: 'there' } as const
+  if (install === null) {
+    return { shape: 'disc', tone: 'good', label: 'there' } as const
+  }
   return needed
     ? ({ shape: 'cross', tone: 'bad', label: 'missing' } as const)
     : ({ shape: 'triangle', tone: 'warn', label: 'missing' } as const)

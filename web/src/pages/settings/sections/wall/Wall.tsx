@@ -95,7 +95,9 @@ export default function Wall() {
           }}
           onConfirm={() =>
             void run(() => removeWallToken(leaving.id)).then((ok) => {
-              if (!ok) return
+              if (!ok) {
+                return
+              }
               setLeaving(null)
               asked.reload()
             })

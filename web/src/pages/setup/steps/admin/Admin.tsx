@@ -15,7 +15,7 @@ const tokenIn = (pasted: string) => pasted.trim().replace(/^.*#/, '')
 
 export default function Admin({ onDone }: StepProps) {
   const known = useSession((session) => session.user)
-  if (known !== null)
+  if (known !== null) {
     return (
       <div className="form">
         <p>
@@ -28,6 +28,7 @@ export default function Admin({ onDone }: StepProps) {
         </div>
       </div>
     )
+  }
   return <NewAdmin onDone={onDone} />
 }
 
@@ -41,7 +42,9 @@ function NewAdmin({ onDone }: { onDone: () => void }) {
   // What was said of the link before says nothing of a new one.
   // biome-ignore lint/correctness/useExhaustiveDependencies: the link alone is the reason
   useEffect(() => {
-    if (linked) clear()
+    if (linked) {
+      clear()
+    }
   }, [token])
 
   async function submit() {

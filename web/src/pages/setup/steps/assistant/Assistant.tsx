@@ -82,7 +82,9 @@ interface ChosenProps {
 function Chosen({ view: { known, caps }, kind, onDone, onBack }: ChosenProps) {
   const [daily, setDaily] = useState(String(caps.dailyUsd))
   const cap = async () => {
-    if (!caps.dailyFixed && Number(daily) !== caps.dailyUsd) await setCaps({ dailyUsd: Number(daily) })
+    if (!caps.dailyFixed && Number(daily) !== caps.dailyUsd) {
+      await setCaps({ dailyUsd: Number(daily) })
+    }
   }
   return (
     <ModelForm kind={kind} known={known} prepare={cap} onDone={onDone} onBack={onBack}>

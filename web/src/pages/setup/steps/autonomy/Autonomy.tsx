@@ -31,7 +31,9 @@ export default function Autonomy({ onDone, onBack }: StepProps) {
   const setting = useOrder()
   const choose = (level: number, clusters: readonly string[]) =>
     setting.run(async () => {
-      for (const cluster of clusters) await setAutonomy({ level, cluster })
+      for (const cluster of clusters) {
+        await setAutonomy({ level, cluster })
+      }
       asked.reload()
       onDone()
     })

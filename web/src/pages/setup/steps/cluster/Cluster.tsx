@@ -22,9 +22,15 @@ export default function Cluster({ onDone, onBack }: StepProps) {
     onDone()
   }
 
-  if (way === 'connect') return <Connect onAdded={added} onBack={choose} />
-  if (way === 'demo') return <Demo onAdded={added} onBack={choose} />
-  if (!listings) return refusal ? <Refused refusal={refusal} /> : <Loading what="the clusters" />
+  if (way === 'connect') {
+    return <Connect onAdded={added} onBack={choose} />
+  }
+  if (way === 'demo') {
+    return <Demo onAdded={added} onBack={choose} />
+  }
+  if (!listings) {
+    return refusal ? <Refused refusal={refusal} /> : <Loading what="the clusters" />
+  }
   const real = listings.filter((listing) => !isDemo(listing))
   return (
     <div className="ways">
