@@ -1,8 +1,10 @@
 namespace Jarvis.Server.Cluster;
 
-/// <summary>Keeps what watching costs Proxmox, and what people look at, within max(5, 2 + nodes) calls per 10 s, in the mean of a
-/// minute. The fixed reads are counted as they happen. What nobody waits for asks first, leaves people their part, and gives way to
-/// them. What somebody wants done costs what it must, and is not counted.</summary>
+/// <summary>
+/// Limits background polling to max(5, 2 + nodes) Proxmox calls per 10 s, averaged over a minute. The fixed polls are
+/// counted as they happen, and background checks get what is left. Calls for a user request or an action are never
+/// counted or refused.
+/// </summary>
 internal sealed class CallBudget(TimeProvider clock)
 {
     /// <summary>Calls of one cadence that are made in any case.</summary>
@@ -11,37 +13,48 @@ internal sealed class CallBudget(TimeProvider clock)
     private const int Slots = 6;
     private const int SlotSeconds = 10;
 
-    /// <summary>One of so many calls is kept for people: a page takes up to six.</summary>
-    private const int PartForPeople = 5;
-
     private readonly AsyncLocal<Purpose> _purpose = new();
     private readonly (long Slot, int Calls, int Background)[] _window = new (long, int, int)[Slots];
     private readonly Lock _gate = new();
-    private long _personRefused = -Slots;
     private long _checkRefused = -Slots;
 
     private enum Purpose
     {
-        Looking,
+        /// <summary>The poller's fixed reads, or a lookup that has not been classified yet.</summary>
+        Default,
         Background,
-        Acting,
+        UserRequest,
+        Action,
     }
 
-    /// <summary>The calls of this async method, and of those that it calls, are for what somebody wants done.</summary>
-    public void Act() => _purpose.Value = Purpose.Acting;
+    /// <summary>Marks the calls of this async method, and of the methods it calls, as part of an action.</summary>
+    public void Act() => _purpose.Value = Purpose.Action;
 
-    /// <summary>The calls of this async method, and of those that it calls, are for nobody who waits.</summary>
+    /// <summary>Marks the calls of this async method as background work, unless they are part of an action.</summary>
     public void StayInBackground()
     {
-        if (_purpose.Value is Purpose.Looking)
+        if (_purpose.Value is Purpose.Default)
         {
             _purpose.Value = Purpose.Background;
         }
     }
 
+    /// <summary>Marks the calls of this async method as a user request.</summary>
+    /// <returns>False when they are already marked as background work or as part of an action.</returns>
+    public bool TryMarkAsUserRequest()
+    {
+        if (_purpose.Value is not Purpose.Default)
+        {
+            return false;
+        }
+
+        _purpose.Value = Purpose.UserRequest;
+        return true;
+    }
+
     public void Count()
     {
-        if (_purpose.Value is Purpose.Acting)
+        if (_purpose.Value is Purpose.Action or Purpose.UserRequest)
         {
             return;
         }
@@ -65,45 +78,31 @@ internal sealed class CallBudget(TimeProvider clock)
 
     public int LastMinute => Within(e => e.Calls);
 
-    /// <summary>How many calls for who watches a task fit beside the fixed ones, for the next 10 s.</summary>
+    /// <summary>How many task log reads fit beside the fixed polls in the next 10 s.</summary>
     public int Spare(int nodes) =>
-        IsLately(Volatile.Read(ref _personRefused))
-            ? 0
-            : Math.Clamp(Most(nodes) - LastMinute - Fixed, 0, Most(nodes) / Slots - Fixed);
+        Math.Clamp(MaxPerMinute(nodes) - LastMinute - Fixed, 0, MaxPerMinute(nodes) / Slots - Fixed);
 
-    /// <summary>How many calls that nobody waits for there is room for now, beside checks that wait for room.</summary>
+    /// <summary>How many optional background calls fit now. Zero while a health check is waiting for room.</summary>
     public int SpareInBackground(int nodes) =>
-        IsLately(Volatile.Read(ref _personRefused)) || IsLately(Volatile.Read(ref _checkRefused))
-            ? 0
-            : RoomInBackground(nodes);
+        Now() - Volatile.Read(ref _checkRefused) < Slots ? 0 : RoomInBackground(nodes);
 
-    /// <summary>Whether this may be asked now, beside all that was asked within the minute; whoever acts always may. After a refusal what can wait does, for a minute.</summary>
+    /// <summary>Whether the calls may be made now. Only background work is ever refused.</summary>
     public bool MayAsk(int nodes, int calls = 1)
     {
-        switch (_purpose.Value)
+        if (_purpose.Value is not Purpose.Background || calls <= RoomInBackground(nodes))
         {
-            case Purpose.Looking when LastMinute + calls > Most(nodes):
-                Volatile.Write(ref _personRefused, Now());
-                return false;
-            case Purpose.Background when calls > RoomInBackground(nodes):
-                Volatile.Write(ref _checkRefused, Now());
-                return false;
-            default:
-                return true;
+            return true;
         }
+
+        Volatile.Write(ref _checkRefused, Now());
+        return false;
     }
 
-    /// <summary>Fixed reads to come count as if they had been made: a quiet minute is no room for a burst that people pay for.</summary>
+    /// <summary>Reserves a full minute of fixed polls, even if fewer have been made so far.</summary>
     private int RoomInBackground(int nodes) =>
-        Math.Max(
-            0,
-            Math.Min(
-                Most(nodes) - LastMinute,
-                Most(nodes) - (Most(nodes) / PartForPeople) - (Fixed * Slots) - Within(e => e.Background)
-            )
-        );
+        Math.Max(0, MaxPerMinute(nodes) - Math.Max(LastMinute, (Fixed * Slots) + Within(e => e.Background)));
 
-    private static int Most(int nodes) => Math.Max(5, 2 + nodes) * Slots;
+    private static int MaxPerMinute(int nodes) => Math.Max(5, 2 + nodes) * Slots;
 
     private int Within(Func<(long Slot, int Calls, int Background), int> count)
     {
@@ -113,8 +112,6 @@ internal sealed class CallBudget(TimeProvider clock)
             return _window.Sum(e => e.Slot > slot - Slots ? count(e) : 0);
         }
     }
-
-    private bool IsLately(long slot) => Now() - slot < Slots;
 
     private long Now() => (long)clock.GetElapsedTime(0).TotalSeconds / SlotSeconds;
 }

@@ -4,7 +4,13 @@ using Jarvis.Proxmox;
 namespace Jarvis.Server.Cluster;
 
 /// <summary>How a cluster is asked: as set up, and within what it may cost.</summary>
-internal sealed record ClusterConnection(ClusterOptions Options, ProxmoxClient Client, CallBudget Budget);
+internal sealed record ClusterConnection(ClusterOptions Options, ProxmoxClient Client, CallBudget Budget)
+{
+    /// <summary>Further requests queue, so that a burst of page loads cannot take every connection from the poller.</summary>
+    public const int MaxConcurrentUserRequests = 4;
+
+    public SemaphoreSlim UserRequestSlots { get; } = new(MaxConcurrentUserRequests);
+}
 
 /// <summary>The connections to the clusters, opened and closed as these come and go.</summary>
 internal sealed class ClusterClients(ClusterMeters meters, TimeProvider clock) : IDisposable

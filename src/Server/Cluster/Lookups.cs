@@ -2,7 +2,10 @@ using Jarvis.Proxmox;
 
 namespace Jarvis.Server.Cluster;
 
-/// <summary>Asks Proxmox for what somebody looks at: within the budget, shared by all who look, and kept for a while.</summary>
+/// <summary>
+/// On-demand reads from Proxmox, de-duplicated and briefly cached. User requests are always served, a few at a time;
+/// background checks wait for room in the call budget.
+/// </summary>
 internal sealed class Lookups(ClusterClients clients, TimeProvider clock)
 {
     private const string OverBudget = "OBSERVER_BUDGET";
@@ -55,7 +58,7 @@ internal sealed class Lookups(ClusterClients clients, TimeProvider clock)
                 return new Refusal(
                     StatusCodes.Status429TooManyRequests,
                     OverBudget,
-                    "Proxmox has been asked as much as it should be within a minute; try again in a few seconds."
+                    "The budget for background calls is used up for this minute."
                 );
             }
             else
@@ -65,7 +68,7 @@ internal sealed class Lookups(ClusterClients clients, TimeProvider clock)
                     MakeRoom();
                 }
 
-                answer = Task.Run(() => ask(connection.Client), CancellationToken.None);
+                answer = Task.Run(() => FetchAsync(connection, ask), CancellationToken.None);
                 _kept[(cluster, what)] = (answer, Freshness.FromNow(clock));
             }
         }
@@ -91,7 +94,7 @@ internal sealed class Lookups(ClusterClients clients, TimeProvider clock)
         }
     }
 
-    /// <summary>Asks for what nobody waits for: within what is not kept for people, however long that takes.</summary>
+    /// <summary>Runs a background lookup, waiting as long as it takes for room in the call budget.</summary>
     public async Task<Outcome<T>> CheckAsync<T>(
         LiveCluster cluster,
         Func<Task<Outcome<T>>> ask,
@@ -126,6 +129,24 @@ internal sealed class Lookups(ClusterClients clients, TimeProvider clock)
             {
                 _kept.Remove(key);
             }
+        }
+    }
+
+    private static async Task<T> FetchAsync<T>(ClusterConnection connection, Func<ProxmoxClient, Task<T>> ask)
+    {
+        if (!connection.Budget.TryMarkAsUserRequest())
+        {
+            return await ask(connection.Client);
+        }
+
+        await connection.UserRequestSlots.WaitAsync();
+        try
+        {
+            return await ask(connection.Client);
+        }
+        finally
+        {
+            connection.UserRequestSlots.Release();
         }
     }
 

@@ -9,10 +9,9 @@ internal sealed record OwnPlace(string? Node, int? Guest, bool Whole)
 }
 
 /// <summary>Finds this machine in a cluster: a node by its address, a guest by that of its network card or the id of its firmware.</summary>
-internal sealed class OwnPlaces(OwnMachine machine, Lookups lookups, TimeProvider time)
+internal sealed class OwnPlaces(OwnMachine machine, Lookups lookups)
 {
     private static readonly TimeSpan Keep = TimeSpan.FromSeconds(5);
-    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(15);
 
     public async Task<OwnPlace> FindAsync(LiveCluster cluster, CancellationToken cancellationToken)
     {
@@ -73,15 +72,11 @@ internal sealed class OwnPlaces(OwnMachine machine, Lookups lookups, TimeProvide
     )
         where T : class
     {
-        while (true)
-        {
-            var asked = await lookups.AskAsync(cluster, what, Keep, 1, ask, cancellationToken);
-            if (asked.Refused is not { Code: "OBSERVER_BUDGET" })
-            {
-                return asked.Value;
-            }
-
-            await Task.Delay(Pause, time, cancellationToken);
-        }
+        var outcome = await lookups.CheckAsync(
+            cluster,
+            () => lookups.AskAsync(cluster, what, Keep, 1, ask, cancellationToken),
+            cancellationToken
+        );
+        return outcome.Value;
     }
 }

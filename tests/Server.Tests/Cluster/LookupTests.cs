@@ -262,7 +262,7 @@ public sealed class LookupTests
     }
 
     [Fact]
-    public async Task Looking_stays_within_the_budget()
+    public async Task User_requests_are_never_refused_by_the_call_budget()
     {
         await using var rig = await ClusterRig.StartAsync(1);
         List<HttpStatusCode> answers = [];
@@ -275,8 +275,51 @@ public sealed class LookupTests
             }
         }
 
-        Assert.Contains(HttpStatusCode.OK, answers);
-        Assert.Contains(HttpStatusCode.TooManyRequests, answers);
+        Assert.Equal(Enumerable.Repeat(HttpStatusCode.OK, 24), answers);
+    }
+
+    [Fact]
+    public async Task User_requests_run_a_few_at_a_time_and_all_complete()
+    {
+        const int Limit = ClusterConnection.MaxConcurrentUserRequests;
+        await using var rig = await ClusterRig.StartAsync(1);
+        var lookups = rig.Server.Services.GetRequiredService<Lookups>();
+        var release = new TaskCompletionSource();
+        var saturated = new TaskCompletionSource();
+        var started = 0;
+
+        var requests = Enumerable
+            .Range(0, 60)
+            .Select(i =>
+                lookups.AskAsync(
+                    rig.Clusters.Only!,
+                    $"tab {i}",
+                    TimeSpan.Zero,
+                    1,
+                    async _ =>
+                    {
+                        if (Interlocked.Increment(ref started) == Limit)
+                        {
+                            saturated.SetResult();
+                        }
+
+                        await release.Task;
+                        return $"result {i}";
+                    },
+                    Stop
+                )
+            )
+            .ToList();
+        await saturated.Task.WaitAsync(Stop);
+        var before = rig.Clusters.Only!.Current.View.Header.ObservedAt;
+        await rig.SeesAsync(rig.Clusters.Only!, view => view.Header.ObservedAt > before);
+
+        Assert.Equal(Limit, Volatile.Read(ref started));
+        release.SetResult();
+        Assert.Equal(
+            Enumerable.Range(0, 60).Select(i => $"result {i}"),
+            (await Task.WhenAll(requests)).Select(r => r.Value)
+        );
     }
 
     [Fact]

@@ -235,7 +235,7 @@ public sealed class WatchTests
     }
 
     [Fact]
-    public async Task Looking_at_history_stays_within_the_budget_too()
+    public async Task History_requests_are_never_refused_by_the_call_budget()
     {
         await using var rig = await ClusterRig.StartAsync(1);
         List<HttpStatusCode> answers = [];
@@ -252,11 +252,11 @@ public sealed class WatchTests
             }
         }
 
-        Assert.Contains(HttpStatusCode.OK, answers);
-        Assert.Contains(HttpStatusCode.TooManyRequests, answers);
+        Assert.Equal(Enumerable.Repeat(HttpStatusCode.OK, 40), answers);
         using var observed = await rig.Server.SendAsync(HttpMethod.Get, "/api/observer", rig.Signed.Access);
         var page = JsonDocument.Parse(await observed.Content.ReadAsStringAsync(Stop)).RootElement;
-        Assert.InRange(page.GetProperty("calls").GetInt32(), 1, page.GetProperty("budgetPerMinute").GetInt32() + 3);
+        Assert.True(page.GetProperty("calls").GetInt32() > answers.Count, "The load figure includes user requests.");
+        Assert.Equal(30, page.GetProperty("budgetPerMinute").GetInt32());
     }
 
     [Fact]

@@ -42,24 +42,10 @@ public sealed class BackupToolsTests
             await rig.Running(Task.Delay(TimeSpan.FromMilliseconds(10), TimeProvider.System, ToolRig.Stop));
         }
 
-        var refusals = 0;
-        for (var asked = time.GetUtcNow(); ; )
-        {
-            using var answer = await rig.Running(
-                rig.Cluster.AskAsync(HttpMethod.Get, "/api/clusters/lab1/guests/104/backups")
-            );
-            Assert.False(doing.IsCompleted, $"{refusals} refusals until it was over");
-            if (answer.StatusCode is HttpStatusCode.OK)
-            {
-                break;
-            }
+        using var answer = await rig.Cluster.AskAsync(HttpMethod.Get, "/api/clusters/lab1/guests/104/backups");
 
-            Assert.Equal(HttpStatusCode.TooManyRequests, answer.StatusCode);
-            refusals++;
-            Assert.True(time.GetUtcNow() - asked < TimeSpan.FromSeconds(70), "a minute is enough to make room");
-            await rig.Running(Task.Delay(TimeSpan.FromMilliseconds(10), TimeProvider.System, ToolRig.Stop));
-        }
-
+        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
+        Assert.False(doing.IsCompleted, "The backup should still be running.");
         await doing;
     }
 

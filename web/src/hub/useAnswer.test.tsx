@@ -44,18 +44,3 @@ it('a late answer does not take the place of a newer one', async () => {
   await settle(0, 'older')
   expect(result.current.value).toBe('newer')
 })
-
-it('a budget that is spent is asked again by itself, and only as long as somebody looks', async () => {
-  vi.useFakeTimers()
-  const spent = vi.fn(() =>
-    Promise.reject(new Problem(429, { code: 'OBSERVER_BUDGET', detail: 'In a while.' })),
-  )
-  const { unmount } = renderHook(() => useAnswer('sessions', spent))
-  await act(() => vi.advanceTimersByTimeAsync(0))
-  expect(spent).toHaveBeenCalledTimes(1)
-  await act(() => vi.advanceTimersByTimeAsync(10_000))
-  expect(spent).toHaveBeenCalledTimes(2)
-  unmount()
-  await vi.advanceTimersByTimeAsync(60_000)
-  expect(spent).toHaveBeenCalledTimes(2)
-})

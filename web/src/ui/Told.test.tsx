@@ -19,10 +19,10 @@ it('a refusal is never an empty list', () => {
   expect(screen.queryByText('0 backups')).toBeNull()
 })
 
-it('a budget that is spent can be tried again', () => {
+it('a failed request can be retried', () => {
   const reload = vi.fn()
-  render(told({ refusal: { code: 'OBSERVER_BUDGET', words: 'In a few seconds.', cure: [] }, reload }))
-  expect(screen.getByText('Asked enough for now')).toBeTruthy()
+  render(told({ refusal: { code: 'PROXMOX_FAILED', words: 'The node timed out.', cure: [] }, reload }))
+  expect(screen.getByText('The node timed out.')).toBeTruthy()
   fireEvent.click(screen.getByRole('button', { name: 'Try again' }))
   expect(reload).toHaveBeenCalledOnce()
 })

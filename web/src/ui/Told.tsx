@@ -21,7 +21,7 @@ const titleOf = (code: string, what: string) => {
   if (code === 'PROXMOX_FORBIDDEN') {
     return `Cannot see ${what}`
   }
-  return code === 'OBSERVER_BUDGET' ? 'Asked enough for now' : `Could not read ${what}`
+  return `Could not read ${what}`
 }
 
 /** What was asked of the server: while it is awaited, when it was refused, and when it is there. */
@@ -39,7 +39,7 @@ export function Told<T>({ what, asked, lines = 4, children }: Props<T>) {
     return (
       <Notice
         title={titleOf(refusal.code, what)}
-        tone={refusal.code === 'OBSERVER_BUDGET' || refusal.code === 'PROXMOX_FORBIDDEN' ? 'warn' : 'bad'}
+        tone={refusal.code === 'PROXMOX_FORBIDDEN' ? 'warn' : 'bad'}
       >
         <p>{refusal.words}</p>
         <Cure lines={refusal.cure} />
