@@ -45,6 +45,9 @@ public sealed record SimulatorOptions
     /// <summary>How long a 401 is held back.</summary>
     public TimeSpan UnauthorizedDelay { get; init; } = TimeSpan.FromSeconds(3);
 
+    /// <summary>Times delayed responses. These follow real time, however fast the cluster's own clock runs.</summary>
+    public TimeProvider TransportClock { get; init; } = TimeProvider.System;
+
     /// <summary>How long a node waits for another one that accepts and never answers, before it says 596.</summary>
     public TimeSpan ProxyTimeout { get; init; } = TimeSpan.FromSeconds(30);
 

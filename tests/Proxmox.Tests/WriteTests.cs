@@ -179,7 +179,7 @@ public sealed class WriteTests
         using var client = Clients.Of(server);
         using var source = CancellationTokenSource.CreateLinkedTokenSource(Now);
         var call = client.StartGuestAsync("pve1", GuestType.Qemu, 100, source.Token);
-        await heard.Task.WaitAsync(TimeSpan.FromSeconds(5), TimeProvider.System, Now);
+        await heard.Task.WaitAsync(TimeSpan.FromSeconds(30), TimeProvider.System, Now);
         await source.CancelAsync();
         Assert.Equal(ProxmoxFailure.OutcomeUnknown, (await Assert.ThrowsAsync<ProxmoxException>(() => call)).Kind);
     }

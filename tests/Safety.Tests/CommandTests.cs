@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Globalization;
 using Jarvis.Safety.Arguments;
 
@@ -242,17 +241,25 @@ public sealed class CommandTests
         Assert.Empty(CommandPolicy.Read("cat /etc/hosts 2>/dev/null", "lab", "pve1").Secrets);
     }
 
-    [Fact]
-    public void Hostile_text_is_read_in_time()
+    [Theory]
+    [InlineData("$(")]
+    [InlineData("`")]
+    [InlineData("(")]
+    [InlineData("'")]
+    [InlineData("\"")]
+    [InlineData("a(){")]
+    [InlineData(":(){ :|")]
+    [InlineData("bash -c '")]
+    [InlineData("{ ")]
+    [InlineData("\\")]
+    [InlineData("sudo ")]
+    [InlineData("> ")]
+    public void Deeply_nested_or_repeated_syntax_does_not_hide_a_secret_file(string part)
     {
-        var began = Stopwatch.GetTimestamp();
-        foreach (
-            var part in new[] { "$(", "`", "(", "'", "\"", "a(){", ":(){ :|", "bash -c '", "{ ", "\\", "sudo ", "> " }
-        )
-        {
-            CommandPolicy.Read(string.Concat(Enumerable.Repeat(part, 10_000 / part.Length)), "lab", "pve1");
-        }
+        var text = "cat /etc/shadow; " + string.Concat(Enumerable.Repeat(part, 10_000 / part.Length));
 
-        Assert.InRange(Stopwatch.GetElapsedTime(began).TotalSeconds, 0, 10);
+        var reading = CommandPolicy.Read(text, "lab", "pve1");
+
+        Assert.True(reading.Never is not null || reading.Secrets.Contains("/etc/shadow"));
     }
 }

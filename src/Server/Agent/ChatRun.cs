@@ -7,7 +7,8 @@ namespace Jarvis.Server.Agent;
 public sealed record RunEvent(string RunId, long Cursor, TurnEvent Happened);
 
 /// <summary>An answer that is being given. It belongs to the server: whoever reads it comes and goes, and reads all of it.</summary>
-internal sealed class ChatRun(string id, string session, string person) : IDisposable
+/// <remarks><c>paceClock</c> spaces out text updates. It follows real time even when the server runs on a faster demo clock.</remarks>
+internal sealed class ChatRun(string id, string session, string person, TimeProvider paceClock) : IDisposable
 {
     private const int MostCharacters = 2_000_000;
 
@@ -146,15 +147,9 @@ internal sealed class ChatRun(string id, string session, string person) : IDispo
                     continue;
                 }
 
-                if (
-                    isText.Value
-                    && !over
-                    && spoke != 0
-                    && TimeProvider.System.GetElapsedTime(spoke) is var since
-                    && since < Pace
-                )
+                if (isText.Value && !over && spoke != 0 && paceClock.GetElapsedTime(spoke) is var since && since < Pace)
                 {
-                    await Task.Delay(Pace - since, TimeProvider.System, cancellationToken);
+                    await Task.Delay(Pace - since, paceClock, cancellationToken);
                 }
 
                 Take(next, fresh);
@@ -162,7 +157,7 @@ internal sealed class ChatRun(string id, string session, string person) : IDispo
                 {
                     if (told.Happened is TurnEvent.Token)
                     {
-                        spoke = TimeProvider.System.GetTimestamp();
+                        spoke = paceClock.GetTimestamp();
                     }
 
                     next = told.Cursor;

@@ -75,7 +75,12 @@ internal sealed partial class ChatRuns(TimeProvider time, ILogger<ChatRuns> log)
             );
         }
 
-        var run = new ChatRun(Guid.CreateVersion7(time.GetUtcNow()).ToString("N"), session, person);
+        var run = new ChatRun(
+            Guid.CreateVersion7(time.GetUtcNow()).ToString("N"),
+            session,
+            person,
+            TimeProvider.System
+        );
         if (!_running.TryAdd(session, run))
         {
             throw new ChatBusyException("This conversation is being answered; ask again when that is done.");

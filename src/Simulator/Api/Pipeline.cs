@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Jarvis.Simulator.Hosting;
 using Microsoft.AspNetCore.Http.Features;
 
@@ -19,7 +18,7 @@ internal sealed class Pipeline(
 
     public async Task ServeAsync(HttpContext http, NodeConnection connection)
     {
-        var started = Stopwatch.GetTimestamp();
+        var started = options.TransportClock.GetTimestamp();
         var aborted = http.RequestAborted;
         connection.Requests++;
         var local = connection.Node();
@@ -49,10 +48,11 @@ internal sealed class Pipeline(
             return;
         }
 
-        var wait = answer.Status == 401 ? options.UnauthorizedDelay - Stopwatch.GetElapsedTime(started) : pause;
+        var wait =
+            answer.Status == 401 ? options.UnauthorizedDelay - options.TransportClock.GetElapsedTime(started) : pause;
         if (wait > TimeSpan.Zero)
         {
-            await Task.Delay(wait, TimeProvider.System, aborted);
+            await Task.Delay(wait, options.TransportClock, aborted);
         }
 
         answer = hit.Garble(answer);

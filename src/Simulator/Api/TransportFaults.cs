@@ -3,7 +3,7 @@ using System.Globalization;
 namespace Jarvis.Simulator.Api;
 
 /// <summary>Applies the faults of the wire: slow, errors, truncate, garble, reset, and nodes that cannot be reached.</summary>
-internal sealed class TransportFaults(VirtualCluster cluster)
+internal sealed class TransportFaults(VirtualCluster cluster, TimeProvider clock)
 {
     private readonly Random random = new(cluster.Seed);
     private readonly Dictionary<string, int> calls = new(StringComparer.Ordinal);
@@ -63,7 +63,7 @@ internal sealed class TransportFaults(VirtualCluster cluster)
             }
         }
 
-        await Task.Delay(hung ? Timeout.InfiniteTimeSpan : delay, TimeProvider.System, cancellationToken);
+        await Task.Delay(hung ? Timeout.InfiniteTimeSpan : delay, clock, cancellationToken);
         return hit;
     }
 

@@ -72,7 +72,7 @@ internal sealed partial class ApiServer : IAsyncDisposable
             Context,
             new Routes(EndpointTable.All()),
             counts,
-            new TransportFaults(Cluster),
+            new TransportFaults(Cluster, options.TransportClock),
             sockets,
             options
         );

@@ -1,5 +1,4 @@
 using System.Buffers;
-using System.Diagnostics;
 using System.Globalization;
 using System.Text;
 using System.Text.Json;
@@ -7,6 +6,7 @@ using System.Threading.Channels;
 using Jarvis.Safety;
 using Jarvis.Server.Agent;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Jarvis.Server.Tests.Agent;
 
@@ -19,7 +19,7 @@ public sealed class ChatRunTests
     [Fact]
     public async Task Whoever_reads_from_wherever_reads_all_of_the_rest_once_and_in_its_order()
     {
-        using var run = new ChatRun("r1", "s1", "ann");
+        using var run = new ChatRun("r1", "s1", "ann", TimeProvider.System);
         var early = Enumerable.Range(0, 20).Select(_ => Task.Run(() => ReadAsync(run, 0), Stop)).ToList();
         for (var i = 0; i < Pieces; i++)
         {
@@ -65,19 +65,21 @@ public sealed class ChatRunTests
     [Fact]
     public async Task Pieces_of_text_come_no_faster_than_a_screen_draws()
     {
-        using var run = new ChatRun("r1", "s1", "ann");
-        var began = Stopwatch.GetTimestamp();
-        var reading = Task.Run(() => ReadAsync(run, 0), Stop);
-        for (var i = 0; i < 50_000 && Stopwatch.GetElapsedTime(began).TotalMilliseconds < 200; i++)
-        {
-            run.Tell(new TurnEvent.Token("x"));
-            await Task.Yield();
-        }
+        var clock = new FakeTimeProvider();
+        using var run = new ChatRun("r1", "s1", "ann", clock);
+        await using var reader = run.ReadAsync(0, Stop).GetAsyncEnumerator(Stop);
+        run.Tell(new TurnEvent.Token("a"));
+        Assert.True(await reader.MoveNextAsync());
 
-        run.End();
-        var told = await reading;
+        run.Tell(new TurnEvent.Token("b"));
+        var next = reader.MoveNextAsync().AsTask();
+        clock.Advance(TimeSpan.FromMilliseconds(15));
+        run.Tell(new TurnEvent.Token("c"));
+        Assert.False(next.IsCompleted);
+        clock.Advance(TimeSpan.FromMilliseconds(1));
 
-        Assert.InRange(told.Count, 1, Stopwatch.GetElapsedTime(began).TotalMilliseconds / 15 + 2);
+        Assert.True(await next);
+        Assert.Equal(new TurnEvent.Token("bc"), reader.Current.Happened);
     }
 
     [Fact]

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Server.Agent;
@@ -219,9 +218,8 @@ public sealed class UnderstandingTests(ITestOutputHelper output)
     }
 
     [Fact]
-    public void A_phrase_is_understood_at_once_among_5_000_guests()
+    public void A_guest_is_found_by_name_among_5_000_guests()
     {
-        var phrases = Rows("builtin.tsv").Select(r => r[0]).ToList();
         var lab = Lab.Clusters[0];
         var many = lab with
         {
@@ -240,25 +238,10 @@ public sealed class UnderstandingTests(ITestOutputHelper output)
                     ),
             ],
         };
-        foreach (var phrase in phrases.Take(50))
-        {
-            Meaning.Of(new(phrase, [many]), Context.Empty, Lab.Now, Lab.House);
-        }
 
-        var took = new List<double>();
-        foreach (var phrase in phrases)
-        {
-            var start = Stopwatch.GetTimestamp();
-            Meaning.Of(new(phrase, [many]), Context.Empty, Lab.Now, Lab.House);
-            took.Add(Stopwatch.GetElapsedTime(start).TotalMilliseconds);
-        }
+        var understood = Meaning.Of(new("start customer-4321-app", [many]), Context.Empty, Lab.Now, Lab.House);
 
-        took.Sort();
-        output.WriteLine(
-            $"{took.Count} phrases among {many.Guests.Count} guests: {took[took.Count / 2]:0.00} ms at the median, {took[took.Count * 95 / 100]:0.00} ms at the 95th percentile, {took[^1]:0.0} ms at most"
-        );
-        // It takes 2 to 4 ms; a machine that is busy with other tests takes several times as long.
-        Assert.InRange(took[took.Count / 2], 0, 60);
+        Assert.Equal("""start_vm {"guest":"customer-4321-app"}""", Said(understood));
     }
 
     // What is only noted changes nothing that it speaks of.

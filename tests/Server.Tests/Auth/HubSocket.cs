@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Net.WebSockets;
 using System.Text;
 
@@ -32,9 +31,9 @@ internal sealed class HubSocket : IAsyncDisposable
         return hub;
     }
 
-    public async Task ClosesWithinASecondAsync()
+    /// <summary>The server's clock stands still meanwhile, so no timer or periodic check can have closed the socket.</summary>
+    public async Task ClosesImmediatelyAsync()
     {
-        var watch = Stopwatch.StartNew();
         var buffer = new byte[4096];
         try
         {
@@ -51,7 +50,7 @@ internal sealed class HubSocket : IAsyncDisposable
             // An aborted connection ends without a closing frame.
         }
 
-        Assert.InRange(watch.Elapsed, TimeSpan.Zero, TimeSpan.FromSeconds(1));
+        Assert.NotEqual(WebSocketState.Open, _socket.State);
     }
 
     public ValueTask DisposeAsync()

@@ -45,7 +45,7 @@ public sealed class SessionListTests
             here.Access
         );
         Assert.Equal(HttpStatusCode.NoContent, ended.StatusCode);
-        await hub.ClosesWithinASecondAsync();
+        await hub.ClosesImmediatelyAsync();
         Assert.Equal(1, (await UsersTests.GetAsync(server, "/api/auth/sessions", here)).GetArrayLength());
         await UsersTests.SeesAsync(server, "session.revoked", "admin", "admin ended a session of admin from 127.0.0.1");
     }

@@ -138,7 +138,7 @@ public sealed class UsersTests
     [InlineData("PATCH", "{\"role\":\"operator\"}")]
     [InlineData("PATCH", "{\"password\":\"another password\"}")]
     [InlineData("DELETE", null)]
-    public async Task A_change_of_an_account_ends_its_sessions_and_closes_its_hubs_within_a_second(
+    public async Task A_change_of_an_account_ends_its_sessions_and_closes_its_hubs_immediately(
         string method,
         string? body
     )
@@ -161,7 +161,7 @@ public sealed class UsersTests
                 admin.Access
             );
         Assert.True(changed.IsSuccessStatusCode);
-        await hub.ClosesWithinASecondAsync();
+        await hub.ClosesImmediatelyAsync();
         foreach (var signed in (Signed[])[one, two])
         {
             using var me = await server.SendAsync(HttpMethod.Get, "/api/auth/me", signed.Access);
@@ -234,7 +234,7 @@ public sealed class UsersTests
             here.Access
         );
         Assert.Equal(HttpStatusCode.NoContent, changed.StatusCode);
-        await hub.ClosesWithinASecondAsync();
+        await hub.ClosesImmediatelyAsync();
         await GetAsync(server, "/api/auth/me", here);
         using var me = await server.SendAsync(HttpMethod.Get, "/api/auth/me", there.Access);
         await Problem.Is(HttpStatusCode.Unauthorized, "NOT_SIGNED_IN", me);

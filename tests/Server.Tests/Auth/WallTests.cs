@@ -74,7 +74,7 @@ public sealed class WallTests
     }
 
     [Fact]
-    public async Task A_removed_token_closes_its_screens_within_a_second_and_opens_none()
+    public async Task A_removed_token_closes_its_screens_immediately_and_opens_none()
     {
         await using var server = await TestServer.StartAsync();
         var admin = await server.SignInAsync();
@@ -85,7 +85,7 @@ public sealed class WallTests
 
         using var removed = await server.SendAsync(HttpMethod.Delete, $"/api/wall/{id}", admin.Access);
         Assert.Equal(HttpStatusCode.NoContent, removed.StatusCode);
-        await hub.ClosesWithinASecondAsync();
+        await hub.ClosesImmediatelyAsync();
         using var refreshed = await server.SendAsync(HttpMethod.Post, "/api/auth/refresh", cookie: wall.RefreshCookie);
         await Problem.Is(HttpStatusCode.Unauthorized, "SESSION_ENDED", refreshed);
         using var again = await server.SendAsync(HttpMethod.Post, "/api/auth/wall", new { token });

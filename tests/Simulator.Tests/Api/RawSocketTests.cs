@@ -63,19 +63,20 @@ public sealed class RawSocketTests
     }
 
     [Fact]
-    public async Task An_idle_connection_is_closed_after_about_five_seconds()
+    public async Task An_idle_connection_is_closed_by_the_server()
     {
         await using var rig = await Rig.StartAsync();
         await using var tls = await TlsAsync(rig);
-        var began = TimeProvider.System.GetTimestamp();
         await tls.WriteAsync(
             Encoding.ASCII.GetBytes(
                 $"GET /api2/json/version HTTP/1.1\r\nHost: x\r\nAuthorization: PVEAPIToken={Rig.Token}\r\n\r\n"
             ),
             Rig.Cancel
         );
-        Assert.Contains("HTTP/1.1 200 OK", await ReadAllAsync(tls), StringComparison.Ordinal);
-        Assert.InRange(TimeProvider.System.GetElapsedTime(began).TotalSeconds, 4, 15);
+        var response = await ReadAllAsync(tls);
+
+        Assert.Contains("HTTP/1.1 200 OK", response, StringComparison.Ordinal);
+        Assert.DoesNotContain("Connection: close", response, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -264,13 +264,12 @@ public sealed class TransportTests
     [Fact]
     public async Task A_401_is_held_back()
     {
-        await using var rig = await Rig.StartAsync(
-            new SimulatorOptions { UnauthorizedDelay = TimeSpan.FromSeconds(.5) }
-        );
+        var delays = new RecordedDelays();
+        await using var rig = await Rig.StartAsync(new SimulatorOptions { TransportClock = delays });
         rig.Authorization = null;
-        var began = TimeProvider.System.GetTimestamp();
+
         Assert.Equal((401, "No ticket", ""), await Brief(rig));
-        Assert.InRange(TimeProvider.System.GetElapsedTime(began).TotalSeconds, .45, 5);
+        Assert.Equal([TimeSpan.FromSeconds(3)], delays.All);
     }
 
     private static async Task<(int, string, string)> Brief(Rig rig)

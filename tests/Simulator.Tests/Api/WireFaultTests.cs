@@ -81,11 +81,12 @@ public sealed class WireFaultTests
     [Fact]
     public async Task A_slow_answer_takes_the_time_it_was_given()
     {
-        await using var rig = await Rig.StartAsync();
+        var delays = new RecordedDelays();
+        await using var rig = await Rig.StartAsync(new SimulatorOptions { TransportClock = delays });
         await rig.FaultAsync("slow", "*", ("seconds", "0.4"));
-        var began = TimeProvider.System.GetTimestamp();
+
         Assert.Equal(200, (await rig.GetAsync("/version")).Status);
-        Assert.InRange(TimeProvider.System.GetElapsedTime(began).TotalSeconds, .38, 5);
+        Assert.Equal([TimeSpan.FromSeconds(0.4)], delays.All);
     }
 
     [Fact]

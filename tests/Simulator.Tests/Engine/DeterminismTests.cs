@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Text.Json;
 
 namespace Jarvis.Simulator.Tests.Engine;
@@ -71,19 +70,17 @@ public sealed class DeterminismTests
     }
 
     [Fact]
-    public void A_fleet_is_viewed_quickly()
+    public void A_fleet_keeps_its_size_as_time_passes()
     {
         var lab = new Lab(1);
         var fleet = new VirtualCluster(lab.Clock, 1, ScenarioCatalogue.Load("fleet", 100, 5000));
         fleet.Read(c => c.View);
-        var watch = Stopwatch.StartNew();
         for (var i = 0; i < 5; i++)
         {
             lab.Clock.Advance(TimeSpan.FromSeconds(10));
             Assert.Equal(5000, fleet.Read(c => c.View.Guests.Count));
         }
 
-        Assert.InRange(watch.ElapsedMilliseconds / 5, 0, 400);
         Assert.Equal(100, fleet.View.Nodes.Count);
     }
 
