@@ -1,4 +1,4 @@
-.PHONY: run test gen lint bench shots mutate
+.PHONY: run test gen lint format bench shots mutate
 
 run:
 	./run.sh
@@ -11,9 +11,12 @@ gen:
 	UPDATE_GOLDEN=1 dotnet run --project tests/Architecture
 
 lint:
-	dotnet format Jarvis.slnx --verify-no-changes
-	cd web && npm run check
-	shellcheck run.sh test.sh bench/*.sh .ci/run
+	eng/lint.sh
+
+format:
+	dotnet tool restore
+	dotnet csharpier format .
+	cd web && npx biome check --write
 
 bench:
 	bench/run.sh

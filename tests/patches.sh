@@ -77,7 +77,7 @@ export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 MSBUILDDISABLENODEREUSE=1
 # the samples of the ordinary run are enough to notice
 unset JARVIS_LONG
 mkdir "$work/whole/tests"
-cp -r tests/Safety.Tests "$work/whole/tests"
+cp -r tests/Directory.Build.props tests/Testing tests/Safety.Tests "$work/whole/tests"
 
 # build LOG PROJECT…: what a patch leaves unused, or unread, is no reason not to build it
 build() {

@@ -4,6 +4,7 @@ using ModelContextProtocol.AspNetCore;
 namespace Jarvis.McpHost;
 
 /// <summary>The official conformance suite, with what each revision of the protocol requires.</summary>
+[Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class ConformanceTests
 {
     [Theory]

@@ -4,6 +4,7 @@ using Jarvis.Safety;
 namespace Jarvis.McpHost;
 
 /// <summary>Clients that others wrote.</summary>
+[Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class PeerTests
 {
     private const string Inspector = "node_modules/@modelcontextprotocol/inspector/clients/launcher/build/index.js";

@@ -1,4 +1,6 @@
 #!/bin/sh
+# The inner shells expand the single-quoted expressions.
+# shellcheck disable=SC2016
 # A node of the simulated cluster: a corner of this machine with files, processes and a network of its own, which sees nothing else of the
 # machine than the programs in /usr, and cannot change those.
 #

@@ -7,6 +7,7 @@ namespace Jarvis.Server.Tests.Cluster;
 public sealed class TemperaturesTests
 {
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task A_node_with_SSH_tells_how_warm_it_is_for_as_long_as_that_is_true()
     {
         await using var rig = await HostRig.StartAsync();

@@ -1,5 +1,6 @@
 namespace Jarvis.Server.Tests.Gate;
 
+[Trait(TestLevel.Name, TestLevel.Long)]
 public sealed class KillTests
 {
     [Fact]

@@ -6,6 +6,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Monitoring;
 
 /// <summary>Half an hour in which things go wrong at random, and people do things beside.</summary>
+[Trait(TestLevel.Name, TestLevel.Long)]
 public sealed class ChaosTests
 {
     private static readonly int[] Guests = [101, 102, 104];

@@ -80,6 +80,7 @@ public sealed class LimitStoryTests
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task A_processor_that_is_hot_is_told_of_until_it_has_cooled_down()
     {
         await using var host = await Sshd.StartAsync();

@@ -261,6 +261,7 @@ public sealed class RunbookTests
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task A_harmless_service_that_failed_is_restarted_and_one_that_the_cluster_stands_on_is_proposed()
     {
         await using var host = await Jarvis.Server.Tests.Ssh.Sshd.StartAsync();

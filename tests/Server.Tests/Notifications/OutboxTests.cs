@@ -139,6 +139,7 @@ public sealed class OutboxTests
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task A_broker_that_was_down_for_ten_minutes_gets_each_message_once()
     {
         await using var broker = await Mosquitto.StartAsync(encrypted: false);

@@ -8,6 +8,7 @@ using Jarvis.Server.Auth;
 namespace Jarvis.Server.Tests.Notifications;
 
 /// <summary>The product as a process of its own, on a machine whose administrator has installed an authority.</summary>
+[Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class TrustTests
 {
     private const string Password = "correct horse battery staple";

@@ -12,6 +12,7 @@ namespace Jarvis.Server.Tests.SmartHome;
 
 /// <summary>What Frigate tells by a real broker, with TLS and a password, and how soon.</summary>
 [Collection(nameof(Undisturbed))]
+[Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class BrokerTests
 {
     private static CancellationToken Stop => TestContext.Current.CancellationToken;

@@ -415,6 +415,7 @@ public sealed class HomeToolsTests
 
     [Fact]
     [Drives("scan_network_devices")]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task The_neighbours_of_a_node_are_those_that_it_knows()
     {
         await using var rig = await HostRig.StartAsync();

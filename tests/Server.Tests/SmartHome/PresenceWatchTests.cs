@@ -13,6 +13,7 @@ namespace Jarvis.Server.Tests.SmartHome;
 public sealed class PresenceWatchTests
 {
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task A_phone_is_there_while_it_answers_or_its_address_is_known_and_for_five_minutes_more()
     {
         await using var rig = await HostRig.StartAsync();

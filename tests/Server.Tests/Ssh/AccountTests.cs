@@ -9,6 +9,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Ssh;
 
 /// <summary>The account that the line of Settings → SSH makes: it has no rights but its own, and does by <c>sudo</c> what the tools need.</summary>
+[Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class AccountTests
 {
     private static readonly TimeSpan Look = TimeSpan.FromMilliseconds(20);

@@ -7,6 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Ssh;
 
+[Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class CommandTests
 {
     private static CancellationToken Stop => TestContext.Current.CancellationToken;

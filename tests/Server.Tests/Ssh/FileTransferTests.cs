@@ -4,6 +4,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Ssh;
 
+[Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class FileTransferTests
 {
     private const long Long = 4L << 30;

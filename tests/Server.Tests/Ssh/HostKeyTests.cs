@@ -6,6 +6,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Ssh;
 
+[Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class HostKeyTests
 {
     private static CancellationToken Stop => TestContext.Current.CancellationToken;

@@ -6,6 +6,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Ssh;
 
 /// <summary>Names and arguments that mean something to a shell, to a terminal or to a program, sent to a real host.</summary>
+[Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class HostileNameTests
 {
     private const int Batch = 200;

@@ -163,7 +163,8 @@ internal sealed class Sshd : IAsyncDisposable
     private async Task KeyAsync(string name, string passphrase)
     {
         File.Delete(_folder.File(name));
-        await RunAsync("ssh-keygen", "-q", "-t", "ed25519", "-N", passphrase, "-f", _folder.File(name));
+        // One KDF round instead of 16: the key is decrypted for every connection.
+        await RunAsync("ssh-keygen", "-q", "-a", "1", "-t", "ed25519", "-N", passphrase, "-f", _folder.File(name));
     }
 
     /// <summary>What a program of this machine says, which has to succeed.</summary>

@@ -107,6 +107,7 @@ public sealed class ConsoleTests
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task A_container_that_SSH_reaches_has_a_console_too()
     {
         await using var rig = await HostRig.StartAsync();

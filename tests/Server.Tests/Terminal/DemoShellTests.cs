@@ -8,6 +8,7 @@ using Renci.SshNet.Common;
 
 namespace Jarvis.Server.Tests.Terminal;
 
+[Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class DemoShellTests
 {
     private const string Word = "planted for nobody on a simulated node";

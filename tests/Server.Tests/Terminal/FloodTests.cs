@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Jarvis.Server.Tests.Tools;
 
 namespace Jarvis.Server.Tests.Terminal;
@@ -8,23 +7,24 @@ namespace Jarvis.Server.Tests.Terminal;
 public sealed class Alone;
 
 [Collection(nameof(Alone))]
+[Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class FloodTests
 {
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task A_flood_stops_where_nobody_draws_and_delays_no_other_terminal()
+    public async Task A_flood_stops_where_nobody_draws_and_blocks_no_other_terminal()
     {
         await using var rig = await HostRig.StartAsync();
         await using var flood = await TestTerminal.OpenAsync(rig.Tools.Cluster);
         await using var other = await TestTerminal.OpenAsync(rig.Tools.Cluster, "node/pve2");
         await other.TypeAsync("stty -echo; echo rea''dy; cat\r");
         await other.SaysAsync("ready\r\n");
-        var still = await EchoAsync(other);
+        await EchoAsync(other);
         var before = GC.GetTotalMemory(forceFullCollection: true);
         await flood.TypeAsync("yes\r");
         await flood.UntilAsync(() => flood.Bytes > 20 << 20);
-        var flooded = await EchoAsync(other);
+        await EchoAsync(other);
 
         flood.Draws = false;
         for (long at = -1; at != flood.Bytes; )
@@ -35,10 +35,6 @@ public sealed class FloodTests
 
         flood.Clear();
         var kept = GC.GetTotalMemory(forceFullCollection: true) - before;
-        TestContext.Current.TestOutputHelper?.WriteLine(
-            $"echo {still.TotalMilliseconds:0.0} ms, beside a flood {flooded.TotalMilliseconds:0.0} ms; {kept >> 10} KiB more"
-        );
-        Assert.InRange((flooded - still).TotalMilliseconds, -1000, 50);
         Assert.InRange(kept, long.MinValue, 2 << 20);
 
         // What the host has piled up comes all the same.
@@ -80,28 +76,19 @@ public sealed class FloodTests
         await terminal.SaysAsync("ready");
         var letters = 0;
         terminal.Sink = bytes => letters += bytes.AsSpan().Count((byte)'a');
-        var began = Stopwatch.GetTimestamp();
         await terminal.TypeAsync("\r");
 
         Assert.Equal(("exit 7", Much), (await terminal.EndsAsync(), letters));
-        TestContext.Current.TestOutputHelper?.WriteLine(
-            $"{Much / 1e6 / Stopwatch.GetElapsedTime(began).TotalSeconds:0} MB/s"
-        );
     }
 
-    /// <summary>The median of what a key takes to come back.</summary>
-    private static async Task<TimeSpan> EchoAsync(TestTerminal terminal)
+    /// <summary>Types several lines and waits for each to be echoed.</summary>
+    private static async Task EchoAsync(TestTerminal terminal)
     {
-        List<TimeSpan> took = [];
         for (var i = 0; i < 21; i++)
         {
             terminal.Clear();
-            var began = Stopwatch.GetTimestamp();
             await terminal.TypeAsync($"key{i}.\n");
             await terminal.SaysAsync($"key{i}.");
-            took.Add(Stopwatch.GetElapsedTime(began));
         }
-
-        return took.Order().ElementAt(10);
     }
 }

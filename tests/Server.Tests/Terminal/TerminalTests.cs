@@ -8,6 +8,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Terminal;
 
+[Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class TerminalTests
 {
     private static CancellationToken Stop => TestContext.Current.CancellationToken;

@@ -6,6 +6,7 @@ using System.Text.Json;
 namespace Jarvis.Server.Tests.Tools;
 
 /// <summary>Files between a person's browser and a real host.</summary>
+[Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class BrowserFileTests
 {
     private const string Id = "0123456789abcdef0123456789abcdef";

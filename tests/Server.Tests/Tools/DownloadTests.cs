@@ -5,6 +5,7 @@ using Microsoft.AspNetCore.Http;
 namespace Jarvis.Server.Tests.Tools;
 
 /// <summary>Files that come from a real web server to a real host.</summary>
+[Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class DownloadTests
 {
     private static readonly byte[] Image = RandomNumberGenerator.GetBytes(1_500_001);

@@ -5,6 +5,7 @@ using Jarvis.Server.Tests.Ssh;
 
 namespace Jarvis.Server.Tests.Tools;
 
+[Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class FileToolsTests
 {
     private const UnixFileMode Private = UnixFileMode.UserRead | UnixFileMode.UserWrite;

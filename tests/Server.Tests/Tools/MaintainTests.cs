@@ -8,6 +8,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Tools;
 
+[Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class MaintainTests
 {
     private static readonly TimeSpan Quick = TimeSpan.FromSeconds(5);

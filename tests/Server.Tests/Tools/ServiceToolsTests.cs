@@ -2,6 +2,7 @@ using System.Net;
 
 namespace Jarvis.Server.Tests.Tools;
 
+[Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class ServiceToolsTests
 {
     /// <summary>A systemd of two services, whose states are files.</summary>

@@ -7,6 +7,7 @@ public sealed class ShellToolsTests
 {
     [Fact]
     [Drives("execute_ssh")]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task A_command_that_reads_says_what_the_host_says()
     {
         await using var rig = await HostRig.StartAsync();
@@ -59,6 +60,7 @@ public sealed class ShellToolsTests
 
     [Fact]
     [Drives("execute_command")]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task Free_text_runs_as_it_was_shown_once_the_keyword_was_typed()
     {
         await using var rig = await HostRig.StartAsync();
@@ -75,6 +77,7 @@ public sealed class ShellToolsTests
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task A_text_that_takes_too_long_is_ended_on_the_host_and_has_failed()
     {
         await using var rig = await HostRig.StartAsync();
@@ -93,6 +96,7 @@ public sealed class ShellToolsTests
 
     [Fact]
     [Drives("get_node_temperature")]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task The_temperatures_are_the_sensors_of_the_host()
     {
         await using var rig = await HostRig.StartAsync();
@@ -132,6 +136,7 @@ public sealed class ShellToolsTests
 
     [Fact]
     [Drives("inspect_guest", "execute_in_guest")]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task Inside_a_container_commands_run_through_its_node_and_inside_a_VM_through_its_agent()
     {
         await using var rig = await HostRig.StartAsync();

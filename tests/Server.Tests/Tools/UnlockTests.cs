@@ -40,6 +40,7 @@ public sealed class UnlockTests
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task Where_ssh_is_set_up_the_node_itself_takes_the_lock_away()
     {
         await using var rig = await HostRig.StartAsync();

@@ -3,6 +3,7 @@ using System.Text.Json;
 
 namespace Jarvis.Server.Tests.Tools;
 
+[Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class UpgradeTests
 {
     private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);

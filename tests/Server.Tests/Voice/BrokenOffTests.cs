@@ -7,6 +7,7 @@ namespace Jarvis.Server.Tests.Voice;
 
 /// <summary>What is counted is that of the whole process.</summary>
 [Collection(nameof(Alone))]
+[Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class BrokenOffTests
 {
     [Fact]

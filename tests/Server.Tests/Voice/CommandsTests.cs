@@ -3,6 +3,7 @@ using Jarvis.Server.Tests.Tools;
 namespace Jarvis.Server.Tests.Voice;
 
 /// <summary>What people say, from the sound to what becomes of it in the simulated cluster.</summary>
+[Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class CommandsTests(ITestOutputHelper output)
 {
     [Fact]

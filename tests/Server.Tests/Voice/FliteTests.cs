@@ -4,6 +4,7 @@ using Jarvis.Simulator;
 
 namespace Jarvis.Server.Tests.Voice;
 
+[Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class FliteTests
 {
     /// <summary>Which flite says in three parts.</summary>

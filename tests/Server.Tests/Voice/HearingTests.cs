@@ -5,6 +5,7 @@ using Jarvis.Server.Voice;
 
 namespace Jarvis.Server.Tests.Voice;
 
+[Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class HearingTests
 {
     private static readonly string[] Voices = Bench.Long

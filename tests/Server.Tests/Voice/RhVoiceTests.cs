@@ -3,6 +3,7 @@ using Jarvis.Server.Voice;
 
 namespace Jarvis.Server.Tests.Voice;
 
+[Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class RhVoiceTests
 {
     private static CancellationToken Stop => TestContext.Current.CancellationToken;

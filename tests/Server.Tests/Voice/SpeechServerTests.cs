@@ -29,6 +29,7 @@ public sealed class SpeechServerTests
 
     [Theory]
     [MemberData(nameof(Hearing))]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task A_server_has_the_last_word_on_what_was_said_when_it_answers(
         TranscriptionContract contract,
         Manner manner
@@ -63,6 +64,7 @@ public sealed class SpeechServerTests
 
     [Theory]
     [MemberData(nameof(Speaking))]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task A_server_speaks_and_the_next_takes_over_when_it_does_not(SpeechContract contract, Manner manner)
     {
         await using var server = await SpeechDouble.StartAsync(manner);
@@ -154,6 +156,7 @@ public sealed class SpeechServerTests
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task What_is_taken_back_while_a_server_listens_to_it_is_not_asked()
     {
         await using var server = await SpeechDouble.StartAsync(Manner.Slow);

@@ -42,6 +42,7 @@ public sealed class SpokenAlertsTests
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task Who_asked_for_it_hears_of_what_is_wrong_once_and_of_nothing_while_speaking()
     {
         await using var rig = await TestDevice.RigAsync();

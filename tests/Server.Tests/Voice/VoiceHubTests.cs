@@ -7,6 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Voice;
 
+[Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class VoiceHubTests
 {
     [Fact]

@@ -6,6 +6,7 @@ using Jarvis.Server.Voice;
 
 namespace Jarvis.Server.Tests.Voice;
 
+[Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class WakeServerTests
 {
     private const string Called =

@@ -2,6 +2,7 @@ using System.Text.Json;
 
 namespace Jarvis.Simulator.Tests.Clients;
 
+[Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class ClientTests
 {
     private const string Proxmoxer = "apt install python3-proxmoxer";

@@ -1,0 +1,12 @@
+#!/usr/bin/env bash
+# Checks formatting, TypeScript types and shell scripts. The C# analyzers run as part of the build.
+set -uo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")/.." || exit 1
+
+status=0
+{ dotnet tool restore -v quiet && dotnet csharpier check .; } || status=1
+npm --prefix web run --silent check || status=1
+
+mapfile -t scripts < <(find . \( -name node_modules -o -name artifacts -o -name .git \) -prune -o -name '*.sh' -print)
+shellcheck --external-sources jarvis .ci/run "${scripts[@]}" || status=1
+exit "$status"

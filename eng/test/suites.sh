@@ -1,0 +1,89 @@
+# shellcheck shell=bash
+# Sourced by test.sh: one function per kind of test suite. Each logs to $results and records its counts.
+: "${results:?}" "${level:?}" "${pattern?}"
+
+# Only there to end a suite that hangs.
+suite_timeout=1500
+if [[ $level == long ]]; then suite_timeout=5400; fi
+
+matches_pattern() {
+  [[ ${1,,} == *"${pattern,,}"* ]]
+}
+
+# run_logged NAME COMMAND...
+run_logged() {
+  local name=$1
+  shift
+  timeout --foreground --kill-after=10 "$suite_timeout" "$@" </dev/null >"$results/$name.log" 2>&1
+}
+
+# read_counts FILE EXPRESSION...: prints sums of fields of a JSON report, such as "stats.unexpected+stats.flaky".
+read_counts() {
+  node -e '
+    const [file, ...sums] = process.argv.slice(1);
+    const report = JSON.parse(require("fs").readFileSync(file, "utf8"));
+    const field = (path) => path.split(".").reduce((value, key) => value[key], report) ?? 0;
+    console.log(sums.map((sum) => sum.split("+").reduce((total, path) => total + field(path), 0)).join(" "));
+  ' "$@" 2>/dev/null || echo "0 0 0"
+}
+
+run_dotnet_tests() {
+  local name=$1 log="$results/$1.log" started=$SECONDS code=0 filters=() total errors failed skipped not_run
+  if [[ $level == default ]]; then filters+=(-trait- Level=Full); fi
+  if [[ $level != long ]]; then filters+=(-trait- Level=Long); fi
+  if [[ -n $pattern ]]; then filters+=(-method "*${pattern// /_}*"); fi
+
+  # More tests than cores run at once, because integration tests spend much of their time waiting.
+  run_logged "$name" "artifacts/bin/$name/debug/Jarvis.$name" -noColor -noLogo -maxThreads "$((3 * $(nproc)))" \
+    -longRunning 120 -result-trx "$results/$name.trx" "${filters[@]}" || code=$?
+
+  read -r total errors failed skipped not_run < <(
+    sed -n 's/^ *Jarvis\.[^ ]* *Total: \([0-9]*\), Errors: \([0-9]*\), Failed: \([0-9]*\), Skipped: \([0-9]*\), Not Run: \([0-9]*\).*/\1 \2 \3 \4 \5/p' "$log"
+    echo 0 0 0 0 0
+  )
+  if ((code != 0)); then
+    grep -A 25 '\[FAIL\]$' "$log" | tail -200 || true
+    tail -20 "$log"
+  fi
+  record_suite "$name" "$started" "$code" "$((total - failed - skipped - not_run))" "$((failed + errors))" "$((skipped + not_run))"
+}
+
+run_vitest() {
+  local started=$SECONDS code=0 passed failed skipped
+  (cd web && run_logged vitest npx --no-install vitest run --passWithNoTests --reporter=default --reporter=json \
+    --outputFile.json="$results/vitest.json" ${pattern:+"$pattern"}) || code=$?
+  if ((code != 0)); then tail -80 "$results/vitest.log"; fi
+  read -r passed failed skipped < <(read_counts "$results/vitest.json" numPassedTests numFailedTests numPendingTests+numTodoTests)
+  record_suite vitest "$started" "$code" "$passed" "$failed" "$skipped"
+}
+
+# run_playwright PROJECT: a project of web/playwright.config.ts
+run_playwright() {
+  local project=$1 started=$SECONDS code=0 filters=() passed failed skipped
+  if [[ -n $pattern ]]; then filters=(--grep "${pattern//./\\.}" --pass-with-no-tests); fi
+  (cd web && PLAYWRIGHT_JSON_OUTPUT_NAME="$results/$project.json" run_logged "$project" npx --no-install playwright test \
+    --project="$project" --reporter=list,json --output="test-results/$project" "${filters[@]}") || code=$?
+  if ((code != 0)); then tail -120 "$results/$project.log"; fi
+  read -r passed failed skipped < <(read_counts "$results/$project.json" stats.expected stats.unexpected+stats.flaky stats.skipped)
+  record_suite "$project" "$started" "$code" "$passed" "$failed" "$skipped"
+}
+
+# Removes one check from the safety gate at a time, and expects the gate's tests to fail.
+run_gate_patches() {
+  local started=$SECONDS code=0 caught missed
+  run_logged patches tests/patches.sh || code=$?
+  if ((code != 0)); then grep -v '^caught ' "$results/patches.log" | tail -60; fi
+  read -r caught missed < <(
+    sed -n 's/^\([0-9]*\) caught, \([0-9]*\) not caught$/\1 \2/p' "$results/patches.log"
+    echo 0 0
+  )
+  record_suite patches "$started" "$code" "$caught" "$missed" 0
+}
+
+# The server against the simulator with injected faults: a simulated day in ten minutes.
+run_soak() {
+  local started=$SECONDS code=0
+  run_logged soak artifacts/bin/Bench/debug/Jarvis.Bench --soak --built debug --minutes 10 || code=$?
+  if ((code != 0)); then tail -60 "$results/soak.log"; fi
+  record_suite soak "$started" "$code" "$((code == 0))" "$((code != 0))" 0
+}

@@ -1,0 +1,13 @@
+namespace Jarvis.Testing;
+
+/// <summary>Values for <c>[Trait(TestLevel.Name, …)]</c>. A test without the trait runs in every <c>./test.sh</c>.</summary>
+internal static class TestLevel
+{
+    public const string Name = "Level";
+
+    /// <summary>Runs with <c>--full</c> and <c>--long</c>: tests against real third-party programs.</summary>
+    public const string Full = "Full";
+
+    /// <summary>Runs only with <c>--long</c>: chaos tests and kill loops.</summary>
+    public const string Long = "Long";
+}
