@@ -137,10 +137,6 @@ internal sealed class ServerProcess : IAsyncDisposable
         environment["JARVIS_ADMIN_PASSWORD_FILE"] = password;
         environment["Jarvis__Web__Root"] = rig.WebRoot;
         // As ./jarvis starts it.
-        environment["DOTNET_GCGen0MaxBudget"] = Environment.GetEnvironmentVariable("DOTNET_GCGen0MaxBudget")
-            ?? "0x200000";
-        environment["DOTNET_GCGen1MaxBudget"] = Environment.GetEnvironmentVariable("DOTNET_GCGen1MaxBudget")
-            ?? "0x100000";
         environment["MALLOC_ARENA_MAX"] = "2";
         var address = new Uri($"http://127.0.0.1:{FreePort()}");
         var child = Child.Start(

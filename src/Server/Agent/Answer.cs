@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
@@ -39,12 +40,12 @@ public enum ChatCut
 }
 
 /// <summary>What an answer has come to so far, gathered from its events.</summary>
-internal sealed class Answer(ChatRun? run, TimeProvider time) : IDisposable
+internal sealed class Answer(ChatRun? run, TimeProvider time)
 {
     public const string Question = "DENY_QUESTION";
     private static readonly TimeSpan Pace = TimeSpan.FromMilliseconds(250);
 
-    private readonly GrowingText _text = new();
+    private readonly StringBuilder _text = new();
     private readonly List<ChatToolLine> _tools = [];
     private readonly List<ChatProposal> _proposals = [];
     private readonly List<string> _reasons = [];
@@ -126,7 +127,7 @@ internal sealed class Answer(ChatRun? run, TimeProvider time) : IDisposable
                 break;
             case TurnEvent.ToolStarted started:
                 // What was said before a call and what is said after it are paragraphs of their own.
-                if (_text.Length > 0 && !_text.EndsWith('\n'))
+                if (_text.Length > 0 && _text[^1] != '\n')
                 {
                     _text.Append("\n\n");
                 }
@@ -200,8 +201,6 @@ internal sealed class Answer(ChatRun? run, TimeProvider time) : IDisposable
 
         return happened;
     }
-
-    public void Dispose() => _text.Clear();
 
     /// <summary>What is told of progress from here on is of this call.</summary>
     public void Writes(string callId) => _writing = callId;

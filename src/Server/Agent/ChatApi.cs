@@ -141,7 +141,7 @@ internal static class ChatApi
 
     private static async Task<ChatAnswer> WholeAsync(ChatRun run, CancellationToken cancellationToken)
     {
-        using var answer = new Answer(null, TimeProvider.System);
+        var answer = new Answer(null, TimeProvider.System);
         await foreach (var happened in run.ReadAsync(0, cancellationToken))
         {
             answer.Noted(happened.Happened);

@@ -1,6 +1,5 @@
 using System.Security.Claims;
 using Jarvis.Safety;
-using Jarvis.Server.Agent.Providers;
 
 namespace Jarvis.Server.Agent;
 
@@ -34,7 +33,6 @@ internal sealed class ChatDesk(
         CancellationToken cancellationToken
     )
     {
-        Lull.End();
         if (people.Of(user) is not { } caller)
         {
             return (null, new(403, "CHAT_PERSON", "Only a signed-in person can chat."));

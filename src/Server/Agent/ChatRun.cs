@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using System.Text;
 using System.Threading.Channels;
 
 namespace Jarvis.Server.Agent;
@@ -17,9 +18,9 @@ internal sealed class ChatRun(string id, string session, string person, TimeProv
 
     private readonly Lock _lock = new();
 
-    /// <summary>What happened, each with its cursor and how much text was there before it; null for the text that comes there. Pieces have no objects of their own: of thousands the collector takes so long that others wait for their answers.</summary>
+    /// <summary>What happened, each with its cursor and how much text was there before it; null for the text that comes there.</summary>
     private readonly List<(long At, int Said, TurnEvent? Happened)> _parts = [];
-    private readonly GrowingText _text = new();
+    private readonly StringBuilder _text = new();
     private readonly CancellationTokenSource _stop = new();
 
     /// <summary>Each character counts as one, and so does each other event.</summary>
@@ -101,7 +102,6 @@ internal sealed class ChatRun(string id, string session, string person, TimeProv
         lock (_lock)
         {
             (IsOver, OverAt) = (true, Environment.TickCount64);
-            _text.Settle();
             Wake();
         }
     }
@@ -196,7 +196,7 @@ internal sealed class ChatRun(string id, string session, string person, TimeProv
                 var (at, said, happened) = _parts[i];
                 var (from, end) = ((int)Math.Max(0, next - at), i + 1 < _parts.Count ? _parts[i + 1].At : _end);
                 fresh.Add(
-                    new(id, end, happened ?? new TurnEvent.Token(_text.From(said + from, (int)(end - at) - from)))
+                    new(id, end, happened ?? new TurnEvent.Token(_text.ToString(said + from, (int)(end - at) - from)))
                 );
             }
         }

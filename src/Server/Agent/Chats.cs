@@ -134,7 +134,7 @@ internal sealed class Chats(
             // Whoever has something noted wants nothing else done.
             var acts = exact && meant is Understood.Calls { Deed: not (Deed.Remember or Deed.Forget) };
             using var builtIn = new BuiltIn(clusters, house, context, time);
-            using var answer = new Answer(run, time);
+            var answer = new Answer(run, time);
             var turn = new Turn(asked.Channel, id)
             {
                 IsQuestion = !acts && message.Wish is not Wish.Request,
@@ -220,7 +220,7 @@ internal sealed class Chats(
             yield break;
         }
 
-        using var answer = new Answer(run, time);
+        var answer = new Answer(run, time);
         var turn = new Turn(channel, id) { IsQuestion = true, Progress = answer.Progress };
         if (kept.Tainted)
         {

@@ -73,7 +73,6 @@ internal sealed class Reply(AgentTurn turn, Speaker speaker, bool last)
         }
     }
 
-    [AsyncMethodBuilder(typeof(PoolingAsyncValueTaskMethodBuilder<>))]
     private async ValueTask<bool> MoveAsync(IAsyncEnumerator<ChatResponseUpdate> stream)
     {
         try

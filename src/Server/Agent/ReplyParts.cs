@@ -1,3 +1,4 @@
+using System.Text;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Agent;
@@ -7,7 +8,7 @@ namespace Jarvis.Server.Agent;
 internal sealed class ReplyParts
 {
     private readonly List<ChatResponseUpdate> _all = [];
-    private readonly GrowingText _text = new();
+    private readonly StringBuilder _text = new();
     private ChatResponseUpdate? _open;
 
     public bool HasText => _text.Length > 0 || _all.Any(u => u.Text.Length > 0);
@@ -51,7 +52,8 @@ internal sealed class ReplyParts
 
     private void Close()
     {
-        _open?.Contents.Add(new TextContent(_text.Take()));
+        _open?.Contents.Add(new TextContent(_text.ToString()));
+        _text.Clear();
         _open = null;
     }
 }

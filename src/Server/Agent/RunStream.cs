@@ -7,8 +7,7 @@ using Microsoft.AspNetCore.Http.Metadata;
 
 namespace Jarvis.Server.Agent;
 
-/// <summary>An answer as Server-Sent Events while it is given, from a cursor on. Nearly all are pieces of text: those are written without
-/// leaving anything behind, for whoever asks next waits for the collector.</summary>
+/// <summary>Streams the events of a chat run as Server-Sent Events, starting after a cursor.</summary>
 internal sealed class RunStream(ChatRun run, long cursor) : IResult, IEndpointMetadataProvider
 {
     private const string Form = "text/event-stream";
@@ -42,22 +41,7 @@ internal sealed class RunStream(ChatRun run, long cursor) : IResult, IEndpointMe
         to.Advance(digits);
         to.Write("\ndata: "u8);
         json.Reset(to);
-        if (told.Happened is TurnEvent.Token(var piece))
-        {
-            json.WriteStartObject();
-            json.WriteString("runId"u8, told.RunId);
-            json.WriteNumber("cursor"u8, told.Cursor);
-            json.WriteStartObject("happened"u8);
-            json.WriteString("$type"u8, "token"u8);
-            json.WriteString("text"u8, piece);
-            json.WriteEndObject();
-            json.WriteEndObject();
-        }
-        else
-        {
-            JsonSerializer.Serialize(json, told, AgentJson.Default.RunEvent);
-        }
-
+        JsonSerializer.Serialize(json, told, AgentJson.Default.RunEvent);
         json.Flush();
         to.Write("\n\n"u8);
     }

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Runtime.CompilerServices;
 using System.Text.Json;
 
 namespace Jarvis.Server.Agent.Providers;
@@ -41,7 +40,6 @@ internal sealed class ProviderHttp(string provider, Func<string> keyPlace, HttpM
         HttpResponseMessage response;
         try
         {
-            Lull.Begin();
             response = await base.SendAsync(request, cancellationToken);
         }
         catch (OperationCanceledException e) when (e.InnerException is TimeoutException)
@@ -186,7 +184,6 @@ internal sealed class ProviderHttp(string provider, Func<string> keyPlace, HttpM
             set => throw new NotSupportedException();
         }
 
-        [AsyncMethodBuilder(typeof(PoolingAsyncValueTaskMethodBuilder<>))]
         public override async ValueTask<int> ReadAsync(
             Memory<byte> buffer,
             CancellationToken cancellationToken = default
