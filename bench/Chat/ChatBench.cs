@@ -5,7 +5,6 @@ using System.Net.Http.Json;
 using System.Net.ServerSentEvents;
 using System.Text;
 using System.Text.Json;
-using Jarvis.Server.Memory;
 using Jarvis.Server.Persistence;
 using Microsoft.Data.Sqlite;
 
@@ -14,7 +13,10 @@ namespace Jarvis.Bench.Chat;
 /// <summary>What the server adds to a model's own time, with many conversations streaming at once.</summary>
 internal static class ChatBench
 {
-    private const int Conversations = 100;
+    private const int Conversations = 10;
+
+    /// <summary>Keeps each conversation short enough that the server never asks the model for a summary.</summary>
+    private const int QuestionsPerSession = 7;
     private const string Compatible = "Scripted";
     private const string Claude = "Claude";
     private static readonly string[] Kinds = ["first-p99", "first-p50", "piece-p99", "through-p99", "direct-p99"];
@@ -91,12 +93,7 @@ internal static class ChatBench
             await RememberAsync(server, setting.Memories, cancellationToken);
         }
 
-        if (setting.Memories > 0)
-        {
-            await PreparedAsync(server, model, setting.Provider, cancellationToken);
-        }
-
-        var rounds = rig.Quick ? 2 : 6;
+        var rounds = rig.Quick ? 10 : 30;
         // What client, model and machine need without the server between them is not the server's.
         var direct = await ConverseAsync(
             rounds,
@@ -117,8 +114,7 @@ internal static class ChatBench
         );
         if (setting.Memories > 0)
         {
-            note +=
-                $"; a memory changes every {BetweenChanges.Seconds} s; not while the meanings of pieces are first made";
+            note += $"; a memory changes every {BetweenChanges.Seconds} s";
         }
 
         return
@@ -181,33 +177,6 @@ internal static class ChatBench
         }
     }
 
-    /// <summary>The first question of an installation has the meanings of all pieces of words reckoned, which is not counted.</summary>
-    private static async Task PreparedAsync(
-        ServerProcess server,
-        ScriptedModel model,
-        string provider,
-        CancellationToken cancellationToken
-    )
-    {
-        await AskAsync(server, model, provider, "is anybody there to help me out?", null, cancellationToken);
-        var file = new FileInfo(Path.Combine(server.Data.FullName, PieceMeanings.Name));
-        var whole =
-            (
-                SentencePieces
-                    .Read(await File.ReadAllBytesAsync(Path.Combine(ModelFolder, "vocab.json"), cancellationToken))
-                    .Ids.Last() + 1L
-            ) * PieceMeanings.RowBytes;
-        for (var seconds = 0; !file.Exists || file.Length < whole; seconds++, file.Refresh())
-        {
-            if (seconds > 120)
-            {
-                throw new TimeoutException($"{PieceMeanings.Name} is not whole after two minutes.");
-            }
-
-            await Rig.PauseAsync(TimeSpan.FromSeconds(1), cancellationToken);
-        }
-    }
-
     /// <summary>As deeds and summaries do, while others ask.</summary>
     private static async Task ChangeAsync(
         ServerProcess server,
@@ -249,7 +218,7 @@ internal static class ChatBench
                     for (var round = 0; round <= rounds; round++)
                     {
                         var answer = await ask(Question(1 + conversation * (rounds + 1) + round), session);
-                        session = answer.Session;
+                        session = (round + 1) % QuestionsPerSession == 0 ? null : answer.Session;
                         if (round == 0)
                         {
                             continue;

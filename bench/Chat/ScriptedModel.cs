@@ -12,7 +12,7 @@ namespace Jarvis.Bench.Chat;
 /// <summary>OpenAI's chat API and Anthropic's Messages API, whose every piece tells its number and when it was sent.</summary>
 internal sealed class ScriptedModel : IAsyncDisposable
 {
-    public const int Pieces = 120;
+    public const int Pieces = 40;
     private static readonly TimeSpan Thinks = TimeSpan.FromMilliseconds(300);
     private static readonly TimeSpan Between = TimeSpan.FromMilliseconds(30);
 
@@ -31,7 +31,7 @@ internal sealed class ScriptedModel : IAsyncDisposable
         Event("content_block_stop", """ "index":0""")
             + Event(
                 "message_delta",
-                """ "delta":{"stop_reason":"end_turn","stop_sequence":null},"usage":{"output_tokens":120}"""
+                """ "delta":{"stop_reason":"end_turn","stop_sequence":null},"usage":{"output_tokens":40}"""
             )
             + "event: message_stop\ndata: {\"type\":\"message_stop\"}\n\n"
     );

@@ -6,7 +6,7 @@ using Jarvis.Server.Memory;
 namespace Jarvis.Server.Agent;
 
 /// <summary>What is remembered of a person that may matter to a question, as a model is told of it.</summary>
-internal sealed class Recollection(Recall recall, Readiness readiness)
+internal sealed class Recollection(Recall recall)
 {
     private const int MostTokens = 600;
     private const int OfMarks = 60;
@@ -25,12 +25,7 @@ internal sealed class Recollection(Recall recall, Readiness readiness)
             .OfType<string>()
             .ToHashSet(StringComparer.OrdinalIgnoreCase);
         var (own, outside, left) = (new List<string>(), new List<string>(), MostTokens - OfMarks);
-        var all = await recall.FindQuicklyAsync(person, question.Said.Text, names, MostRows, cancellationToken);
-        if (all.Count > 0)
-        {
-            readiness.Want();
-        }
-
+        var all = await recall.FindAsync(person, question.Said.Text, names, MostRows, cancellationToken);
         foreach (var found in all)
         {
             // Facts and wishes matter also where the question is not like them; they are few, and there is room.

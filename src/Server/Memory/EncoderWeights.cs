@@ -28,10 +28,18 @@ internal sealed class EncoderWeights : IDisposable
         }
 
         var end = 0L;
-        foreach (var path in group.GetProperty("paths").EnumerateArray())
+        try
         {
-            var file = File.OpenHandle(Path.Combine(folder, path.GetString()!), options: FileOptions.RandomAccess);
-            _parts.Add((file, end, end += RandomAccess.GetLength(file)));
+            foreach (var path in group.GetProperty("paths").EnumerateArray())
+            {
+                var file = File.OpenHandle(Path.Combine(folder, path.GetString()!), options: FileOptions.RandomAccess);
+                _parts.Add((file, end, end += RandomAccess.GetLength(file)));
+            }
+        }
+        catch
+        {
+            Dispose();
+            throw;
         }
 
         if (end == start)
@@ -57,7 +65,7 @@ internal sealed class EncoderWeights : IDisposable
                 var read = RandomAccess.Read(file, bytes[..(int)Math.Min(bytes.Length, end - at)], at - start);
                 if (read == 0)
                 {
-                    throw new EndOfStreamException("A file of weights has become shorter.");
+                    throw new EndOfStreamException("A weights file was truncated after it was opened.");
                 }
 
                 bytes = bytes[read..];

@@ -55,9 +55,6 @@ public sealed class Memories(AppDb db, IOptions<MemoryOptions> options, TimeProv
         StringComparer.Ordinal
     );
 
-    /// <summary>A text was remembered or changed. Must not block.</summary>
-    internal event Action? Written;
-
     /// <summary>The text without what must not be remembered, and no longer than it may be: for what code writes, which cannot be asked again.</summary>
     public static string Fit(string text, MemoryTier tier)
     {
@@ -128,7 +125,6 @@ public sealed class Memories(AppDb db, IOptions<MemoryOptions> options, TimeProv
             },
             cancellationToken
         );
-        Written?.Invoke();
         return kept!;
     }
 
@@ -202,7 +198,6 @@ public sealed class Memories(AppDb db, IOptions<MemoryOptions> options, TimeProv
             },
             cancellationToken
         );
-        Written?.Invoke();
         return edited;
     }
 

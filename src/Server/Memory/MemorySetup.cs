@@ -18,9 +18,6 @@ internal static class MemorySetup
             .AddSingleton<Meanings>()
             .AddSingleton<Recall>()
             .AddHostedService<Upkeep>();
-        builder
-            .Services.AddSingleton<Readiness>()
-            .AddHostedService(services => services.GetRequiredService<Readiness>());
         builder.Services.ConfigureHttpJsonOptions(o =>
             o.SerializerOptions.TypeInfoResolverChain.Insert(0, MemoryJson.Default)
         );

@@ -24,9 +24,6 @@ internal sealed class Recall(Memories memories, Meanings meanings, TimeProvider 
     private const int MostWords = 40;
 
     private const double LeastByMeaning = 0.4;
-
-    /// <summary>Less, for pieces lack what all sentences have in common.</summary>
-    private const double LeastByPieces = 0.25;
     private const double LeastByWords = 0.15;
     private const double LeastOfBest = 0.6;
 
@@ -62,26 +59,8 @@ internal sealed class Recall(Memories memories, Meanings meanings, TimeProvider 
             rows = await memories.AcceptedAsync(person, cancellationToken);
         }
 
-        return await WeighAsync(rows, question, names, most, hurried: false, cancellationToken);
+        return await WeighAsync(rows, question, names, most, cancellationToken);
     }
-
-    /// <summary>The same without waiting for the encoder, which finds a little less: the question means what its words mean, and what was
-    /// remembered a moment ago is found by its words alone. Only a question of nothing but common words waits.</summary>
-    public async Task<IReadOnlyList<Recalled>> FindQuicklyAsync(
-        string person,
-        string question,
-        IReadOnlyCollection<string> names,
-        int most,
-        CancellationToken cancellationToken
-    ) =>
-        await WeighAsync(
-            await memories.AcceptedAsync(person, cancellationToken),
-            question,
-            names,
-            most,
-            hurried: true,
-            cancellationToken
-        );
 
     /// <summary>Measures what was written since, and all of it once the weights are installed.</summary>
     public async Task MeasureAsync(CancellationToken cancellationToken)
@@ -97,7 +76,6 @@ internal sealed class Recall(Memories memories, Meanings meanings, TimeProvider 
         string question,
         IReadOnlyCollection<string> names,
         int most,
-        bool hurried,
         CancellationToken cancellationToken
     )
     {
@@ -111,10 +89,8 @@ internal sealed class Recall(Memories memories, Meanings meanings, TimeProvider 
             question = question[..LongestQuestion];
         }
 
-        var said = Words(question);
-        // "Who am I?" has no word to go by.
-        var near = hurried && said.Count > 0 ? meanings.Near(said) : null;
-        var (words, asked) = (Expressions(said), near ?? meanings.Of(question));
+        var words = Expressions(Words(question));
+        var asked = meanings.Of(question);
         var found = await memories.MatchesAsync(words.Select(w => w.Expression), cancellationToken);
         var (now, fit) = (time.GetUtcNow(), new Dictionary<long, double>(rows.Count));
         foreach (var (memory, meaning) in rows)
@@ -136,10 +112,7 @@ internal sealed class Recall(Memories memories, Meanings meanings, TimeProvider 
             }
         }
 
-        var least =
-            asked?.AsSpan().ContainsAnyExcept(0) is not true ? LeastByWords
-            : near is null ? LeastByMeaning
-            : LeastByPieces;
+        var least = asked?.AsSpan().ContainsAnyExcept(0) is true ? LeastByMeaning : LeastByWords;
         var ofBest = fit.Values.Max() * LeastOfBest;
         return
         [
@@ -175,7 +148,7 @@ internal sealed class Recall(Memories memories, Meanings meanings, TimeProvider 
     }
 
     /// <summary>The words that say something.</summary>
-    internal static List<string> Words(string question) =>
+    private static List<string> Words(string question) =>
         [
             .. question
                 .Split(

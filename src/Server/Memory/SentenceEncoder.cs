@@ -26,8 +26,13 @@ internal sealed class SentenceEncoder(EncoderWeights weights, SentencePieces pie
         var encoder = new SentenceEncoder(new(folder), pieces);
         try
         {
-            // Any piece asks for every tensor, so that no later text finds one missing.
-            encoder.Encode([0]);
+            // Encoding reads every tensor, so a missing one is detected here. Zeroed or invalid weights give
+            // unrelated words the same embedding, or NaN.
+            if (TensorPrimitives.Dot<float>(encoder.Encode("backup"), encoder.Encode("dog")) is not < 0.99f)
+            {
+                throw new InvalidDataException($"The weights in {folder} are corrupt.");
+            }
+
             return encoder;
         }
         catch (KeyNotFoundException e)
@@ -38,15 +43,18 @@ internal sealed class SentenceEncoder(EncoderWeights weights, SentencePieces pie
                 e
             );
         }
+        catch
+        {
+            encoder.Dispose();
+            throw;
+        }
     }
-
-    public SentencePieces Pieces => pieces;
 
     /// <summary>A vector of length 1; all zeros for no text.</summary>
     public float[] Encode(string text) => Encode(pieces.Split(text));
 
     /// <summary>The same for a text that is cut into pieces.</summary>
-    public float[] Encode(List<int> ids)
+    private float[] Encode(List<int> ids)
     {
         var meaning = new float[Size];
         if (ids.Count > MostPieces)
@@ -259,7 +267,7 @@ internal sealed class SentenceEncoder(EncoderWeights weights, SentencePieces pie
 
     private static Span<float> Row(Span<float> of, int at, int size) => of.Slice(at * size, size);
 
-    /// <summary>Memory for one sentence that is used again: a megabyte left behind by each would have all answers wait for the collector.</summary>
+    /// <summary>Pooled scratch buffers for encoding one sentence (about 1 MB).</summary>
     private sealed class Room : IDisposable
     {
         private readonly List<float[]> _rented = [ArrayPool<float>.Shared.Rent(Block)];

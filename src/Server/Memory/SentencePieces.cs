@@ -9,26 +9,13 @@ internal sealed class SentencePieces
     private const char Blank = '\u2581';
     private const int Reserved = 6;
     private readonly Dictionary<string, (int Id, float Score)>.AlternateLookup<ReadOnlySpan<char>> _pieces;
-    private readonly (int Letters, float Score)[] _byId;
     private readonly int _longest;
 
     private SentencePieces(Dictionary<string, (int Id, float Score)> pieces)
     {
-        _byId = new (int, float)[pieces.Values.Max(p => p.Id) + 1];
-        foreach (var (text, (id, score)) in pieces)
-        {
-            _byId[id] = (text.AsSpan().Trim(Blank).Length, score);
-        }
-
         _pieces = pieces.GetAlternateLookup<ReadOnlySpan<char>>();
         _longest = pieces.Keys.Max(p => p.Length);
     }
-
-    /// <summary>The numbers of all pieces, rising.</summary>
-    public IEnumerable<int> Ids => Enumerable.Range(Reserved, _byId.Length - Reserved);
-
-    /// <summary>How long a piece is, and the logarithm of how likely.</summary>
-    public (int Letters, float Score) this[int id] => _byId[id];
 
     /// <param name="utf8">A list of pairs, a piece and the logarithm of how likely it is; the first six stand for what is no piece.</param>
     public static SentencePieces Read(ReadOnlyMemory<byte> utf8)

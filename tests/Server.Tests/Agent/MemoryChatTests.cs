@@ -3,7 +3,6 @@ using Jarvis.Server.Agent;
 using Jarvis.Server.Agent.Providers;
 using Jarvis.Server.Events;
 using Jarvis.Server.Memory;
-using Jarvis.Server.Persistence;
 using Jarvis.Server.Tests.Tools;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -123,43 +122,19 @@ public sealed class MemoryChatTests
     }
 
     [Fact]
-    public async Task A_question_does_not_wait_until_a_new_memory_is_measured_and_the_next_finds_it()
+    public async Task The_prompt_includes_a_new_memory_that_matches_only_by_meaning()
     {
         await using var rig = await LlmRig.StartAsync(Memory.Models.Setting);
         var memories = rig.Tools.Cluster.Server.Services.GetRequiredService<Memories>();
-        rig.Llm.Add(new Reply(new Block.Say("I don't know.")), new Reply(new Block.Say("No.")));
+        rig.Llm.Add(new Reply(new Block.Say("No.")));
         await memories.AddAsync(
             new("admin", MemoryTier.Episodic, "The puppy barked at a kitten.", "test"),
             ToolRig.Stop
         );
 
         await rig.AskAsync("does the dog like cats?", provider: "Claude");
-        await MeasuredAsync(memories);
-        await rig.AskAsync("does the dog like cats?", provider: "Claude");
 
-        Assert.DoesNotContain("puppy", System(rig, 0)[1], StringComparison.Ordinal);
-        Assert.Contains("The puppy barked at a kitten.", System(rig, 1)[1], StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public async Task Where_a_model_was_told_of_memories_before_this_start_they_are_measured_as_they_are_written()
-    {
-        await using var rig = await LlmRig.StartAsync(Memory.Models.Setting);
-        var services = rig.Tools.Cluster.Server.Services;
-        var memories = services.GetRequiredService<Memories>();
-        await File.WriteAllBytesAsync(
-            services.GetRequiredService<DataFolder>().File(PieceMeanings.Name),
-            [],
-            ToolRig.Stop
-        );
-
-        var added = await memories.AddAsync(
-            new("admin", MemoryTier.Semantic, "The nas stands in the cellar.", "test"),
-            ToolRig.Stop
-        );
-        await MeasuredAsync(memories);
-        await memories.EditAsync("admin", added.Id, "The nas stands in the attic.", ToolRig.Stop);
-        await MeasuredAsync(memories);
+        Assert.Contains("The puppy barked at a kitten.", System(rig, 0)[1], StringComparison.Ordinal);
     }
 
     [Fact]
@@ -354,15 +329,6 @@ public sealed class MemoryChatTests
                 rig.Tools.Cluster.Server.Time.Advance(TimeSpan.FromMinutes(1));
             }
 
-            await Task.Delay(TimeSpan.FromMilliseconds(25), TimeProvider.System, ToolRig.Stop);
-        }
-    }
-
-    private static async Task MeasuredAsync(Memories memories)
-    {
-        for (var i = 0; (await memories.UnmeasuredAsync(1, ToolRig.Stop)).Count > 0; i++)
-        {
-            Assert.True(i < 400, "Nobody measures what is new.");
             await Task.Delay(TimeSpan.FromMilliseconds(25), TimeProvider.System, ToolRig.Stop);
         }
     }

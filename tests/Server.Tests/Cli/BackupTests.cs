@@ -94,7 +94,7 @@ public sealed class BackupTests : IDisposable
     public async Task What_can_be_reckoned_anew_is_left_out()
     {
         await (await TestServer.StartAsync(data: Data)).DisposeAsync();
-        await File.WriteAllTextAsync(Path.Combine(Data, Server.Memory.PieceMeanings.Name), "numbers", Stop);
+        await File.WriteAllTextAsync(Path.Combine(Data, "piece-meanings.cache"), "numbers", Stop);
 
         Assert.Equal(0, (await Run.Of("backup", Archive, "--data", Data)).Code);
 

@@ -22,7 +22,7 @@ internal sealed class MemoryRig : IDisposable
             Time,
             NullLogger<AppDb>.Instance
         );
-        _meanings = new(Options.Create(options), Data, NullLogger<Meanings>.Instance);
+        _meanings = new(Options.Create(options), NullLogger<Meanings>.Instance);
         Memories = new(_db, Options.Create(options), Time);
         Recall = new(Memories, _meanings, Time);
     }
@@ -34,6 +34,8 @@ internal sealed class MemoryRig : IDisposable
     public Memories Memories { get; }
 
     public Recall Recall { get; }
+
+    public bool EncoderAvailable => _meanings.Installed;
 
     public static CancellationToken Stop => TestContext.Current.CancellationToken;
 

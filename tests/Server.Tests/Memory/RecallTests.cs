@@ -9,17 +9,13 @@ public sealed class RecallTests(ITestOutputHelper output)
 {
     private const int Enough = 5;
 
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task Nine_of_ten_questions_find_their_memory_among_the_first_five_and_most_others_are_not_related(
-        bool hurried
-    )
+    [Fact]
+    public async Task Nine_of_ten_questions_find_their_memory_among_the_first_five_and_most_others_are_not_related()
     {
-        var (found, missed, related, told) = await AskedAsync(Models.Folder, hurried);
-        var (words, _, _, _) = await AskedAsync("/nowhere", hurried);
+        var (found, missed, related, told) = await AskedAsync(Models.Folder);
+        var (words, _, _, _) = await AskedAsync("/nowhere");
         output.WriteLine(
-            $"recall@{Enough}{(hurried ? " in a hurry" : "")}: {found:0.000} by meaning and words, {words:0.000} by words alone; missed: {string.Join(" | ", missed)}"
+            $"recall@{Enough}: {found:0.000} by meaning and words, {words:0.000} by words alone; missed: {string.Join(" | ", missed)}"
         );
 
         Assert.True(
@@ -56,43 +52,23 @@ public sealed class RecallTests(ITestOutputHelper output)
                 .Order(StringComparer.Ordinal);
     }
 
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task In_a_hurry_the_whole_question_is_measured_while_the_file_of_pieces_is_empty_or_cannot_be_made(
-        bool isFolder
-    )
+    [Fact]
+    public async Task An_edited_memory_gets_a_new_embedding_at_the_next_search()
     {
         using var rig = await MemoryRig.StartAsync(Models.Folder);
-        if (isFolder)
-        {
-            Directory.CreateDirectory(rig.Data.File(PieceMeanings.Name));
-        }
+        var memory = await rig.AddAsync("The invoice was paid by bank transfer.", MemoryTier.Episodic);
+        Assert.False(await IsRelatedAsync());
 
-        await rig.AddAsync("The NAS stands in the cellar");
-        var calm = await rig.Recall.FindAsync("tom", "What is in the basement?", [], 1, MemoryRig.Stop);
+        await rig.Memories.EditAsync("tom", memory.Id, "The puppy barked at a kitten.", MemoryRig.Stop);
 
-        Assert.Equal(
-            Assert.Single(calm),
-            Assert.Single(await rig.Recall.FindQuicklyAsync("tom", "What is in the basement?", [], 1, MemoryRig.Stop))
-        );
+        Assert.True(await IsRelatedAsync());
+
+        async Task<bool> IsRelatedAsync() =>
+            Assert.Single(await rig.Recall.FindAsync("tom", "does the dog like cats?", [], 1, MemoryRig.Stop)).Related;
     }
 
     [Fact]
-    public async Task In_a_hurry_what_is_not_measured_yet_is_related_by_a_word()
-    {
-        using var rig = await MemoryRig.StartAsync(Models.Folder);
-        await rig.AddAsync("Start frobnitz: done.", MemoryTier.Episodic);
-
-        Assert.True(
-            Assert
-                .Single(await rig.Recall.FindQuicklyAsync("tom", "what about frobnitz?", [], 1, MemoryRig.Stop))
-                .Related
-        );
-    }
-
-    [Fact]
-    public async Task In_a_hurry_a_question_of_common_words_alone_finds_by_meaning()
+    public async Task A_question_of_common_words_alone_finds_by_meaning()
     {
         using var rig = await MemoryRig.StartAsync(Models.Folder);
         foreach (var fact in (string[])["Backups run at night", "My name is Tom", "The nas stands in the cellar"])
@@ -105,7 +81,7 @@ public sealed class RecallTests(ITestOutputHelper output)
 
         Assert.Equal(
             "My name is Tom",
-            Assert.Single(await rig.Recall.FindQuicklyAsync("tom", "who am I?", [], 1, MemoryRig.Stop)).Memory.Text
+            Assert.Single(await rig.Recall.FindAsync("tom", "who am I?", [], 1, MemoryRig.Stop)).Memory.Text
         );
     }
 
@@ -120,17 +96,12 @@ public sealed class RecallTests(ITestOutputHelper output)
         }
 
         await rig.Recall.MeasureAsync(MemoryRig.Stop);
-        Prepare(rig, [.. odd]);
 
         Assert.Empty(await rig.Memories.UnmeasuredAsync(1, MemoryRig.Stop));
         // The last is cut within a character.
         foreach (var question in odd.Append($"{new string('x', 1_999)}😀"))
         {
             Assert.Equal(odd.Length, (await rig.Recall.FindAsync("tom", question, [], 10, MemoryRig.Stop)).Count);
-            Assert.Equal(
-                odd.Length,
-                (await rig.Recall.FindQuicklyAsync("tom", question, [], 10, MemoryRig.Stop)).Count
-            );
         }
     }
 
@@ -155,13 +126,9 @@ public sealed class RecallTests(ITestOutputHelper output)
         await rig.Recall.MeasureAsync(MemoryRig.Stop);
 
         Assert.True(Assert.Single(await rig.Recall.FindAsync("tom", "nas", [], 1, MemoryRig.Stop)).Related);
-        Assert.True(Assert.Single(await rig.Recall.FindQuicklyAsync("tom", "nas", [], 1, MemoryRig.Stop)).Related);
     }
 
-    private async Task<(double Share, List<string> Missed, double Related, double Told)> AskedAsync(
-        string modelFolder,
-        bool hurried
-    )
+    private async Task<(double Share, List<string> Missed, double Related, double Told)> AskedAsync(string modelFolder)
     {
         using var rig = await MemoryRig.StartAsync(modelFolder);
         var rows = Rows();
@@ -179,20 +146,11 @@ public sealed class RecallTests(ITestOutputHelper output)
             TimeSpan.Zero
         );
         var told = 0;
-        if (hurried && modelFolder == Models.Folder)
-        {
-            Prepare(rig, [.. questions.Select(q => q.Question)]);
-        }
-
         Assert.True(ids.Count >= 100 && questions.Count >= 60);
         foreach (var (number, question, _) in questions)
         {
             var began = Stopwatch.GetTimestamp();
-            var all = await (
-                hurried
-                    ? rig.Recall.FindQuicklyAsync("tom", question, [], ids.Count, MemoryRig.Stop)
-                    : rig.Recall.FindAsync("tom", question, [], ids.Count, MemoryRig.Stop)
-            );
+            var all = await rig.Recall.FindAsync("tom", question, [], ids.Count, MemoryRig.Stop);
             took += Stopwatch.GetElapsedTime(began);
             related += all.Count(r => r.Related);
             told += all.Count(r => r.Related && r.Memory.Id == ids[number]);
@@ -212,24 +170,6 @@ public sealed class RecallTests(ITestOutputHelper output)
             (double)related / questions.Count,
             (double)told / questions.Count
         );
-    }
-
-    // Only the pieces of these questions: code that is not optimised takes minutes for all.
-    private static void Prepare(MemoryRig rig, List<string> questions)
-    {
-        using var encoder = SentenceEncoder.Open(Models.Folder);
-        using var pieces = new PieceMeanings(encoder, rig.Data.File(PieceMeanings.Name));
-        var words = questions.SelectMany(Recall.Words).ToList();
-        // What a damaged disk left: no number at all, in each row.
-        File.WriteAllBytes(
-            rig.Data.File(PieceMeanings.Name),
-            [.. Enumerable.Repeat((byte)0xFF, (encoder.Pieces.Ids.Last() + 1) * PieceMeanings.RowBytes)]
-        );
-
-        pieces.Complete(words.SelectMany(w => encoder.Pieces.Split(w.ToLowerInvariant())), MemoryRig.Stop);
-
-        Assert.NotNull(pieces.Of(words));
-        Assert.Null(pieces.Of(["president"]));
     }
 
     /// <summary>Memories by their number, and questions with the number of the one that answers them.</summary>
