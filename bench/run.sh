@@ -11,6 +11,7 @@ Prints a table of figures beside their bounds (bench/bounds.tsv) and fails beyon
 
   --check         measure everything in full and write docs/performance.md
   --only NAME     one scenario or figure; --list names them
+                  --only browser runs the timed Playwright specs in web/bench, which hold their own bounds
   --quick         shorter: 40 s a cell instead of 2 min, three repetitions instead of five
   --soak          a day in ten minutes, with faults, instead of the figures
   --lighthouse    measure the screen instead: Lighthouse on every page, the main thread at 5 000 guests;
@@ -25,6 +26,8 @@ USAGE
 
 build=yes
 lighthouse=
+only=
+mode=figures
 phone=()
 arguments=()
 while (($#)); do
@@ -36,9 +39,14 @@ while (($#)); do
     --no-build) build=no ;;
     --lighthouse) lighthouse=yes ;;
     --phone) phone=(--phone) ;;
-    --check | --quick | --soak | --list) arguments+=("$1") ;;
+    --check | --quick) arguments+=("$1") ;;
+    --soak | --list)
+      mode=${1#--}
+      arguments+=("$1")
+      ;;
     --only | --minutes)
       (($# >= 2)) || { echo "bench/run.sh: $1 needs a value" >&2; exit 2; }
+      [[ $1 != --only ]] || only=$2
       arguments+=("$1" "$2")
       shift
       ;;
@@ -50,6 +58,11 @@ while (($#)); do
   esac
   shift
 done
+
+if [[ $only == browser ]] && ((${#arguments[@]} > 2)); then
+  echo "bench/run.sh: --only browser can be combined only with --no-build" >&2
+  exit 2
+fi
 
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 MSBUILDDISABLENODEREUSE=1
 cd "$root"
@@ -66,12 +79,9 @@ if [[ $build == yes ]]; then
     dotnet publish "src/$program/$program.csproj" -c Release -r linux-x64 --self-contained false -p:PublishReadyToRun=true -p:RunAnalyzers=false \
       -o "artifacts/bench/${program,,}" -v quiet -clp:ErrorsOnly
   done
-  [[ $lighthouse == yes ]] || dotnet build bench/Bench.csproj -c Release -p:RunAnalyzers=false -v quiet -clp:ErrorsOnly
+  [[ $lighthouse == yes || $only == browser ]] || dotnet build bench/Bench.csproj -c Release -p:RunAnalyzers=false -v quiet -clp:ErrorsOnly
 fi
 
-JARVIS_COMMIT=$(git rev-parse --short HEAD 2>/dev/null || echo unknown)
-if [[ -n $(git status --porcelain --untracked-files=no 2>/dev/null) ]]; then JARVIS_COMMIT+=" with changes"; fi
-export JARVIS_COMMIT
 if [[ $lighthouse == yes ]]; then
   ((${#arguments[@]} == 0)) || { echo "bench/run.sh: --lighthouse goes with --phone and --no-build alone" >&2; exit 2; }
   # Packages of its own, so that the screen's installation stays small.
@@ -79,4 +89,27 @@ if [[ $lighthouse == yes ]]; then
   exec node bench/lighthouse/run.mjs "${phone[@]+"${phone[@]}"}"
 fi
 ((${#phone[@]} == 0)) || { echo "bench/run.sh: --phone goes with --lighthouse" >&2; exit 2; }
-exec "$bench" "${arguments[@]+"${arguments[@]}"}"
+
+run_browser_benchmarks() {
+  (cd web && JARVIS_CONFIGURATION=release_linux-x64 npx --no-install playwright test --config=bench)
+}
+
+if [[ $only == browser ]]; then
+  run_browser_benchmarks
+  exit
+fi
+if [[ $mode == list ]]; then
+  "$bench" "${arguments[@]}"
+  printf '%-16s %s\n' browser 'the Playwright specs in web/bench'
+  exit
+fi
+if [[ $mode == soak || -n $only ]]; then
+  exec "$bench" "${arguments[@]}"
+fi
+
+# Exit code 1 means that a figure exceeded its bound; the browser benchmarks still run.
+status=0
+"$bench" "${arguments[@]+"${arguments[@]}"}" || status=$?
+((status <= 1)) || exit "$status"
+run_browser_benchmarks || status=1
+exit "$status"

@@ -1,5 +1,4 @@
 // The page of figures, written where docs/performance.md lies.
-import { execFileSync } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { availableParallelism, totalmem } from 'node:os'
 import { join } from 'node:path'
@@ -12,15 +11,14 @@ const seconds = (milliseconds) => (milliseconds / 1_000).toFixed(2)
 const table = (head, rows) => [head, head.map((_, i) => (i === 0 ? '---' : '--:')), ...rows].map((row) => `| ${row.join(' | ')} |`).join('\n')
 
 export function writePage({ desktop, mobile, fleet, chromium, lighthouse, load }) {
-  const commit = process.env.JARVIS_COMMIT ?? execFileSync('git', ['rev-parse', '--short', 'HEAD'], { cwd: root, encoding: 'utf8' }).trim()
-  const text = `# How the screen performs
+  const text = `# Web UI performance
 
 Written by \`bench/run.sh --lighthouse\` alone, which measures every figure anew and fails beyond a bound. Lighthouse
 looks at every page of the production build, handed out by the published server with its simulated cluster, the cache
 empty. Work of others on the machine only ever adds, so a page that falls short is looked at up to three times and the
 best look counts.
 
-- Commit: ${commit}, ${new Date().toISOString().slice(0, 10)}
+- Date: ${new Date().toISOString().slice(0, 10)}
 - Processor: ${field('/proc/cpuinfo', 'model name', 'unknown')}, ${availableParallelism()} cores
 - Memory: ${(totalmem() / 1e9).toFixed(1)} GB
 - System: ${field('/etc/os-release', 'PRETTY_NAME', process.platform)}, ${chromium}, Lighthouse ${lighthouse}
@@ -47,7 +45,8 @@ ${table(
 
 ## 5 000 guests
 
-Read from Chromium's trace by \`web/tests/measured/fleet.spec.ts\`, which holds the bounds; a long task is one of 50 ms or more.
+Read from Chromium's trace by \`web/bench/fleet.spec.ts\`, which holds the bounds. A long task takes 50 ms or more.
+\`bench/run.sh --only browser\` runs the browser benchmarks without Lighthouse.
 
 ${table(['', '', 'bound'], fleet)}
 `

@@ -1,7 +1,7 @@
 import { expect, type Page, test } from '@playwright/test'
-import { live, signIn } from '../support/screen.ts'
-import { Server, Simulator } from '../support/stack.ts'
-import { traced, type Work } from '../support/trace.ts'
+import { live, signIn } from '../tests/support/screen.ts'
+import { Server, Simulator } from '../tests/support/stack.ts'
+import { traced, type Work } from '../tests/support/trace.ts'
 
 const GUESTS = 5_000
 /** Deltas come every 10 s, so each pass sees at least one. */
