@@ -11,5 +11,7 @@ internal sealed record Scenario(
 )
 {
     public bool Yields(string wanted) =>
-        Name == wanted || Figures.Any(f => f == wanted || f.StartsWith(wanted + ".", StringComparison.Ordinal));
+        Name == wanted
+        || Name.StartsWith(wanted + ".", StringComparison.Ordinal)
+        || Figures.Any(f => f == wanted || f.StartsWith(wanted + ".", StringComparison.Ordinal));
 }

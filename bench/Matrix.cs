@@ -9,25 +9,25 @@ internal static class Matrix
     private static readonly int[] ScreenCounts = [0, 1, 25];
 
     public static IEnumerable<Scenario> Scenarios =>
-        from size in Sizes
-        from screens in ScreenCounts
-        let cell = $"{size.Guests}.{screens}"
-        select new Scenario(
-            "matrix." + cell,
-            [
-                .. from figure in (string[])
-                    [
-                        "calls",
-                        "cadence",
-                        "cpu",
-                        "private",
-                        "rss",
-                        .. screens > 0 ? ["snapshot", "delta"] : Array.Empty<string>(),
-                    ]
-                select $"{figure}.{cell}",
-            ],
-            (rig, ct) => CellAsync(rig, size.Nodes, size.Guests, screens, cell, ct)
+        [
+            .. from size in Sizes from screens in ScreenCounts select Cell("matrix", size.Nodes, size.Guests, screens),
+            // A group of its own: scenarios in one group run concurrently, and this one would disturb the others.
+            Cell("large", nodes: 250, guests: 50_000, screens: 1),
+        ];
+
+    private static Scenario Cell(string group, int nodes, int guests, int screens)
+    {
+        var cell = $"{guests}.{screens}";
+        List<string> figures = ["calls", "cadence", "cpu", "private", "rss"];
+        if (screens > 0)
+        {
+            figures.AddRange(["snapshot", "delta"]);
+        }
+
+        return new($"{group}.{cell}", [.. figures.Select(figure => $"{figure}.{cell}")], (rig, cancellationToken) =>
+            CellAsync(rig, nodes, guests, screens, cell, cancellationToken)
         );
+    }
 
     private static async Task<IReadOnlyList<Figure>> CellAsync(
         Rig rig,

@@ -116,15 +116,10 @@ var expected = options.Check ? bounds.Select(b => b.Name) : chosen.SelectMany(s 
 failures.AddRange(report.Failures(expected.ToHashSet()));
 if (options.Check)
 {
-    var commit = Environment.GetEnvironmentVariable("JARVIS_COMMIT") ?? "unknown";
     var date = TimeProvider
         .System.GetUtcNow()
         .ToString("yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture);
-    await File.WriteAllTextAsync(
-        Path.Combine(Rig.Root, "docs", "performance.md"),
-        report.Page(commit, date),
-        stop.Token
-    );
+    await File.WriteAllTextAsync(Path.Combine(Rig.Root, "docs", "performance.md"), report.Page(date), stop.Token);
 }
 
 Console.WriteLine();

@@ -38,24 +38,32 @@ internal sealed class Report(IReadOnlyList<Bound> bounds, IReadOnlyList<Figure> 
         return text.ToString();
     }
 
-    public string Page(string commit, string date) =>
+    public string Page(string date) =>
         $"""
             # Performance
 
-            Written by `bench/run.sh --check` alone, which measures every figure anew and fails beyond a bound.
-            Server and simulator are separate processes on one machine and share its cores; the server is published with
-            ReadyToRun. Each cell of the matrix is watched for two minutes after 30 s; all cells run at the same time,
-            all else one after another; what else the machine did meanwhile is in the figures. Latencies and times to start are medians of five. Figures in the column *Pulse 6.3.0* were measured by us on a like machine against a like cluster.
+            `bench/run.sh --check` measures every figure, writes this page and fails if a figure exceeds its bound in
+            `bench/bounds.tsv`. `--only NAME` runs one scenario, and `--list` lists the names. Browser figures are in
+            [Web UI performance](screen-performance.md).
 
-            - Commit: {commit}, {date}
-            - Processor: {Machine.Processor}, {Environment.ProcessorCount} cores
-            - Memory: {Machine.MemoryGigabytes:0.#} GB
-            - System: {RuntimeInformation.OSDescription}, {RuntimeInformation.FrameworkDescription}
+            ## Method
 
-            "Acknowledged" events are safe from a killed process. What a loss of power costs depends on the disk and is not
-            measured: the log is synchronised at checkpoints, not at every commit.
+            - Machine: {Machine.Processor}, {Environment.ProcessorCount} cores, {Machine.MemoryGigabytes:0.#} GB, {RuntimeInformation.OSDescription}, {RuntimeInformation.FrameworkDescription}.
+            - The server (published with ReadyToRun), the simulator and the benchmark are separate processes that share the cores.
+            - Cluster sizes are nodes × guests. Each size is observed for two minutes after a 30 s warm-up. The sizes up to
+              5,000 guests run concurrently; all other scenarios run one at a time.
+            - Start times and page loads are medians of five runs.
+            - First-token latency is the time through the server minus the time of the same scripted model called directly.
+              The first answer of each conversation is a warm-up and is not counted.
+            - An acknowledged event survives a killed process. Power loss is not measured: the log is synced to disk at
+              checkpoints, not at every commit.
+            - The *Pulse 6.3.0* column was measured on a comparable machine and cluster.
 
-            | | | bound | Pulse 6.3.0 | |
+            ## Results
+
+            Measured on {date}.
+
+            | Figure | Result | Bound | Pulse 6.3.0 | Notes |
             |---|--:|--:|--:|---|
             {string.Join('\n', figures.OrderBy(Place).Select(Row))}
 

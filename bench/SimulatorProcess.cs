@@ -10,6 +10,9 @@ namespace Jarvis.Bench;
 internal sealed class SimulatorProcess : IAsyncDisposable
 {
     private const string Token = "root@pam!bench=7f0c1a52-6a0e-4a7c-9d6e-1f2b3c4d5e6f";
+
+    /// <summary>Creating 50,000 guests can take more than a minute on a busy machine.</summary>
+    private static readonly TimeSpan StartTimeout = TimeSpan.FromMinutes(3);
     private readonly Child _child;
     private readonly HttpClient _admin;
     private readonly HttpClient _api;
@@ -74,7 +77,7 @@ internal sealed class SimulatorProcess : IAsyncDisposable
         );
         try
         {
-            var line = await child.FirstLine.WaitAsync(TimeSpan.FromSeconds(60), cancellationToken);
+            var line = await child.FirstLine.WaitAsync(StartTimeout, cancellationToken);
             return new(child, JsonNode.Parse(line)!);
         }
         catch

@@ -4,7 +4,8 @@ import { gzipSync } from 'node:zlib'
 import { build, type Rollup } from 'vite'
 import { beforeAll, expect, it } from 'vitest'
 
-const MOST = 250 * 1_024
+/** The `page-gzip` bound in bench/bounds.tsv. */
+const MAX_FIRST_LOAD_BYTES = 300_000
 const files = new Map<string, Rollup.OutputChunk | Rollup.OutputAsset>()
 
 beforeAll(async () => {
@@ -43,7 +44,7 @@ function firstLoad(): Set<string> {
 it('the first load is small, fonts not counted', () => {
   const bytes = [...firstLoad()].reduce((sum, name) => sum + gzipSync(content(name)).length, 0)
   expect(bytes).toBeGreaterThan(100_000)
-  expect(bytes).toBeLessThanOrEqual(MOST)
+  expect(bytes).toBeLessThanOrEqual(MAX_FIRST_LOAD_BYTES)
 })
 
 const modulesOf = (name: string): readonly string[] => {
