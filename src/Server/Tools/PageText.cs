@@ -14,7 +14,7 @@ internal sealed record PageText(string Title, string Text, IReadOnlyList<PageLin
 
     /// <summary>With each level the next costs the parser more: a page of nothing but beginnings would keep it busy for minutes.</summary>
     private const int MostElements = 20_000;
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
     private static readonly FrozenSet<string> Unread = FrozenSet.ToFrozenSet(
         ["script", "style", "noscript", "template", "svg", "iframe", "nav", "footer", "form", "button", "select"],
         StringComparer.Ordinal
