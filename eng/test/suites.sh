@@ -34,7 +34,7 @@ run_dotnet_tests() {
   if [[ -n $pattern ]]; then filters+=(-method "*${pattern// /_}*"); fi
 
   # More tests than cores run at once, because integration tests spend much of their time waiting.
-  run_logged "$name" "artifacts/bin/$name/debug/Jarvis.$name" -noColor -noLogo -maxThreads "$((3 * $(nproc)))" \
+  run_logged "$name" "artifacts/bin/$name/debug/Jarvis.$name" -noColor -noLogo -maxThreads "$((2 * $(nproc) + 1))" \
     -longRunning 120 -result-trx "$results/$name.trx" "${filters[@]}" || code=$?
 
   read -r total errors failed skipped not_run < <(

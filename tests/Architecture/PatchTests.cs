@@ -38,7 +38,7 @@ public sealed partial class PatchTests
         )!;
         var said = await check
             .StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken)
-            .WaitAsync(TimeSpan.FromSeconds(60), TestContext.Current.CancellationToken);
+            .WaitAsync(TestTimeout.Hang, TestContext.Current.CancellationToken);
         Assert.Equal($"{Patches.Count} apply, 0 do not\n", said);
     }
 

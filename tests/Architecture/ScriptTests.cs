@@ -190,7 +190,7 @@ public sealed class ScriptTests
         try
         {
             var error = process.StandardError.ReadToEndAsync(Stop);
-            await process.WaitForExitAsync(Stop).WaitAsync(TimeSpan.FromSeconds(20), Stop);
+            await process.WaitForExitAsync(Stop).WaitAsync(TestTimeout.Hang, Stop);
             return (process.ExitCode, await error);
         }
         finally

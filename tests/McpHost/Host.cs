@@ -112,7 +112,7 @@ internal sealed class Host : IAsyncDisposable
     /// <summary>A person decides the next call that waits.</summary>
     public async Task<ToolOutcome> DecideNextAsync(Decision decision) =>
         await _kernel.Approvals.DecideAsync(
-            await Lab.Asked.ReadAsync(Stop).AsTask().WaitAsync(TimeSpan.FromSeconds(60), Stop),
+            await Lab.Asked.ReadAsync(Stop).AsTask().WaitAsync(TestTimeout.Hang, Stop),
             decision,
             Otto,
             Stop

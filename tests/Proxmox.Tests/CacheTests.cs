@@ -70,7 +70,7 @@ public sealed class CacheTests
         using var leaving = CancellationTokenSource.CreateLinkedTokenSource(Now);
         var impatient = client.GetResourcesAsync(leaving.Token);
         var others = Enumerable.Range(0, 20).Select(_ => client.GetResourcesAsync(TimeSpan.Zero, Now)).ToArray();
-        await heard.Task.WaitAsync(TimeSpan.FromSeconds(30), TimeProvider.System, Now);
+        await heard.Task.WaitAsync(TestTimeout.Hang, TimeProvider.System, Now);
         await leaving.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => impatient);
         go.SetResult();
@@ -112,7 +112,7 @@ public sealed class CacheTests
         );
         using var client = new ProxmoxClient(Clients.Options(server), clock);
         var before = client.GetResourcesAsync(Now);
-        await heardFirst.Task.WaitAsync(TimeSpan.FromSeconds(30), TimeProvider.System, Now);
+        await heardFirst.Task.WaitAsync(TestTimeout.Hang, TimeProvider.System, Now);
         await client.StartGuestAsync("pve1", GuestType.Qemu, 100, Now);
         var after = await client.GetResourcesAsync(Now);
         slow.SetResult();

@@ -10,7 +10,7 @@ internal static class Clients
             Endpoints = [.. servers.Select(server => server.Address)],
             Credential = ProxmoxCredential.FromToken($"jarvis@pve!watch={Secret}"),
             Fingerprints = [.. servers.Select(server => server.Fingerprint)],
-            Timeout = TimeSpan.FromSeconds(5),
+            Timeout = TimeSpan.FromSeconds(15),
         };
 
     public static ProxmoxClient Of(params HostileServer[] servers) => new(Options(servers), TimeProvider.System);

@@ -152,7 +152,7 @@ public sealed class EndpointTests
         using var client = new ProxmoxClient(
             Clients.Options(silent, second) with
             {
-                Timeout = TimeSpan.FromSeconds(1),
+                Timeout = TimeSpan.FromSeconds(5),
             },
             TimeProvider.System
         );

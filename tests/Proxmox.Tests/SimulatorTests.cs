@@ -288,7 +288,7 @@ public sealed class SimulatorTests : IAsyncLifetime
     private static async Task<string> HearAsync(ProxmoxTerminal terminal, Func<string, bool> isEnough)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(Now);
-        limit.CancelAfter(TimeSpan.FromSeconds(10));
+        limit.CancelAfter(TestTimeout.Hang);
         var heard = new StringBuilder();
         var buffer = new byte[4096];
         while (!isEnough(heard.ToString()) && await terminal.ReadAsync(buffer, limit.Token) is var read and > 0)

@@ -155,7 +155,8 @@ public sealed class WriteTests
         using var client = new ProxmoxClient(
             Clients.Options(server) with
             {
-                Timeout = TimeSpan.FromMilliseconds(400),
+                // Long enough for the TLS handshake on a busy machine: the request has to be sent.
+                Timeout = TimeSpan.FromSeconds(5),
             },
             TimeProvider.System
         );
@@ -179,7 +180,7 @@ public sealed class WriteTests
         using var client = Clients.Of(server);
         using var source = CancellationTokenSource.CreateLinkedTokenSource(Now);
         var call = client.StartGuestAsync("pve1", GuestType.Qemu, 100, source.Token);
-        await heard.Task.WaitAsync(TimeSpan.FromSeconds(30), TimeProvider.System, Now);
+        await heard.Task.WaitAsync(TestTimeout.Hang, TimeProvider.System, Now);
         await source.CancelAsync();
         Assert.Equal(ProxmoxFailure.OutcomeUnknown, (await Assert.ThrowsAsync<ProxmoxException>(() => call)).Kind);
     }

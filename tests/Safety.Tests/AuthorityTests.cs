@@ -205,7 +205,7 @@ public sealed class AuthorityTests : IDisposable
         Assert.True((await _rig.Kernel.KillSwitch.SetAsync(true, Rig.Otto, Rig.Cancel)).Allows);
         Assert.Contains(
             "the kill switch was switched on",
-            Assert.IsType<ToolOutcome.Unknown>(await moving.WaitAsync(TimeSpan.FromSeconds(20), Rig.Cancel)).Why,
+            Assert.IsType<ToolOutcome.Unknown>(await moving.WaitAsync(TestTimeout.Hang, Rig.Cancel)).Why,
             StringComparison.Ordinal
         );
         await _rig.Refused("DENY_KILL", "start_vm", Start, Rig.Model);

@@ -17,7 +17,7 @@ internal sealed class SaidLines : TextWriter
         _texts
             .Reader.ReadAsync(TestContext.Current.CancellationToken)
             .AsTask()
-            .WaitAsync(TimeSpan.FromSeconds(10), TestContext.Current.CancellationToken);
+            .WaitAsync(TestTimeout.Hang, TestContext.Current.CancellationToken);
 
     public bool IsEmpty => _texts.Reader.Count == 0;
 }

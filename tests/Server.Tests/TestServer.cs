@@ -55,7 +55,7 @@ internal sealed class TestServer : IAsyncDisposable
     )
     {
         var own = new TestFolder();
-        time ??= new FakeTimeProvider(now ?? new(2026, 6, 1, 12, 0, 0, TimeSpan.Zero));
+        time ??= new TestClock(now ?? new(2026, 6, 1, 12, 0, 0, TimeSpan.Zero));
         List<string> args =
         [
             "--Server:Port=0",
@@ -90,7 +90,7 @@ internal sealed class TestServer : IAsyncDisposable
         new(new SocketsHttpHandler { UseCookies = false, AllowAutoRedirect = false })
         {
             BaseAddress = Address,
-            Timeout = TimeSpan.FromSeconds(20),
+            Timeout = TestTimeout.Hang,
         };
 
     public Task<HttpResponseMessage> LoginAsync(string user = "admin", string password = Password) =>

@@ -40,7 +40,7 @@ public sealed class BrokenChatTests
             Assert.Equal(HttpStatusCode.NoContent, cancelled.StatusCode);
         }
 
-        using var answer = await asking.WaitAsync(TimeSpan.FromSeconds(10), ToolRig.Stop);
+        using var answer = await asking.WaitAsync(TestTimeout.Hang, ToolRig.Stop);
         var asked = JsonElement.Parse(await answer.Content.ReadAsStringAsync(ToolRig.Stop));
         var lines = await rig.LinesAsync(asked, l => l.Count == 4);
         Assert.Equal(

@@ -130,7 +130,7 @@ internal sealed class FakeLlm : IAsyncDisposable
         _arrived
             .Reader.ReadAsync(TestContext.Current.CancellationToken)
             .AsTask()
-            .WaitAsync(TimeSpan.FromSeconds(20), TestContext.Current.CancellationToken);
+            .WaitAsync(TestTimeout.Hang, TestContext.Current.CancellationToken);
 
     public async ValueTask DisposeAsync()
     {

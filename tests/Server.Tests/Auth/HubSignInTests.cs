@@ -9,7 +9,7 @@ namespace Jarvis.Server.Tests.Auth;
 
 public sealed class HubSignInTests
 {
-    private static readonly TimeSpan Soon = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan Soon = TestTimeout.Hang;
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 

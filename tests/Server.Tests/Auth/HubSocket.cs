@@ -6,7 +6,7 @@ namespace Jarvis.Server.Tests.Auth;
 /// <summary>A screen's connection to the events hub.</summary>
 internal sealed class HubSocket : IAsyncDisposable
 {
-    private static readonly TimeSpan Soon = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan Soon = TestTimeout.Hang;
     private readonly ClientWebSocket _socket = new();
 
     private HubSocket() { }

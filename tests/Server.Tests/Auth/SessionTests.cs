@@ -9,7 +9,7 @@ namespace Jarvis.Server.Tests.Auth;
 
 public sealed class SessionTests
 {
-    private static readonly TimeSpan Soon = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan Soon = TestTimeout.Hang;
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 

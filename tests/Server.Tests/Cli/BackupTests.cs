@@ -113,10 +113,7 @@ public sealed class BackupTests : IDisposable
             await made.WaitForExitAsync(Stop);
         }
 
-        Assert.Equal(
-            0,
-            (await Run.Of("backup", Archive, "--data", Data).WaitAsync(TimeSpan.FromSeconds(30), Stop)).Code
-        );
+        Assert.Equal(0, (await Run.Of("backup", Archive, "--data", Data).WaitAsync(TestTimeout.Hang, Stop)).Code);
     }
 
     [Fact]

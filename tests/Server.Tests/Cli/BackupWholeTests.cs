@@ -44,9 +44,7 @@ public sealed class BackupWholeTests : IDisposable
                     Stop
                 );
             backup = Task.Run(() => Run.Of("backup", _folder.File("copy.tar.gz"), "--data", Data), Stop);
-            Assert.Empty(
-                Directory.EnumerateFileSystemEntries(await began.Task.WaitAsync(TimeSpan.FromSeconds(20), Stop))
-            );
+            Assert.Empty(Directory.EnumerateFileSystemEntries(await began.Task.WaitAsync(TestTimeout.Hang, Stop)));
             server.Services.GetRequiredService<TokenFiles>().Write("lab", "root@pam!lab=secret");
             Assert.False(backup.IsCompleted);
         }

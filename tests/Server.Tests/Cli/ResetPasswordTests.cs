@@ -28,7 +28,7 @@ public sealed class ResetPasswordTests : IDisposable
 
         Assert.Equal((0, ""), (run.Code, run.Error));
         Assert.DoesNotContain(Next, run.Output, StringComparison.Ordinal);
-        await ended.Task.WaitAsync(TimeSpan.FromSeconds(10), Stop);
+        await ended.Task.WaitAsync(TestTimeout.Hang, Stop);
         using var old = await server.SendAsync(HttpMethod.Post, "/api/auth/refresh", cookie: vera.RefreshCookie);
         Assert.Equal(HttpStatusCode.Unauthorized, old.StatusCode);
         using var other = await server.SendAsync(HttpMethod.Get, "/api/auth/me", admin.Access);

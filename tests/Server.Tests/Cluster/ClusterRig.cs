@@ -9,14 +9,13 @@ using MessagePack;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.SignalR.Client;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Time.Testing;
 
 namespace Jarvis.Server.Tests.Cluster;
 
 /// <summary>The whole product watching simulated clusters over HTTPS; all of them live by the server's fake clock.</summary>
 internal sealed class ClusterRig : IAsyncDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan Patience = TestTimeout.Hang;
     private readonly List<HubConnection> _connections = [];
 
     public required TestFolder Folder { get; init; }
@@ -57,7 +56,7 @@ internal sealed class ClusterRig : IAsyncDisposable
     {
         var folder = new TestFolder();
         var now = new DateTimeOffset(2026, 6, 1, 12, 0, 0, TimeSpan.Zero);
-        var clock = new FakeTimeProvider(now);
+        var clock = new TestClock(now);
         List<SimulatorHost> simulators = [];
         List<(string, string)> settings = [];
         foreach (var (i, seed) in seeds.Index())
@@ -300,7 +299,7 @@ internal sealed class TestScreen
     )
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
-        limit.CancelAfter(TimeSpan.FromSeconds(20));
+        limit.CancelAfter(TestTimeout.Hang);
         while (true)
         {
             var message = await _sent.Reader.ReadAsync(limit.Token);

@@ -328,12 +328,12 @@ public sealed class LookupTests
         await using var rig = await ClusterRig.StartAsync(1);
         var cluster = rig.Clusters.Only!;
         var checks = CheckAsync(rig.Server.Services.GetRequiredService<Checkups>(), cluster);
-        var looks = 0;
+        var started = rig.Server.Time.GetUtcNow();
         // Checks wait for room, and none is left out.
-        for (; !checks.IsCompleted; looks++)
+        for (var looks = 0; !checks.IsCompleted; looks++)
         {
             var from = cluster.Current.View.Header.ObservedAt!.Value;
-            await rig.SeesAsync(cluster, v => v.Header.ObservedAt >= from.AddMinutes(1));
+            await rig.SeesAsync(cluster, v => v.Header.ObservedAt >= from.AddSeconds(20));
             foreach (var guest in cluster.Current.View.Guests.Take(3))
             {
                 foreach (var what in (string[])["config", "snapshots"])
@@ -348,7 +348,10 @@ public sealed class LookupTests
         }
 
         await checks;
-        Assert.True(looks > 1, "The checks were not held up at all.");
+        Assert.True(
+            rig.Server.Time.GetUtcNow() - started >= TimeSpan.FromSeconds(50),
+            "The checks did not wait for the budget."
+        );
     }
 
     /// <summary>More than there is room for within a minute.</summary>

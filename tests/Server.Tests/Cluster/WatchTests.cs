@@ -336,7 +336,7 @@ public sealed class WatchTests
         );
 
         Assert.Equal(HttpStatusCode.NoContent, answer.StatusCode);
-        await screen.Closed.WaitAsync(TimeSpan.FromSeconds(30), Stop);
+        await screen.Closed.WaitAsync(TestTimeout.Hang, Stop);
     }
 
     [Fact]

@@ -18,7 +18,7 @@ namespace Jarvis.Server.Tests.Events;
 public sealed class EventsApiTests : IAsyncLifetime
 {
     private readonly TestFolder _folder = new();
-    private readonly HttpClient _http = new() { Timeout = TimeSpan.FromSeconds(20) };
+    private readonly HttpClient _http = new() { Timeout = TestTimeout.Hang };
     private WebApplication? _app;
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;

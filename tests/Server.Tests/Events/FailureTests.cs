@@ -5,7 +5,7 @@ namespace Jarvis.Server.Tests.Events;
 
 public sealed class FailureTests
 {
-    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan Limit = TestTimeout.Hang;
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 

@@ -31,7 +31,7 @@ public sealed class RetentionTests
         await using var fixture = await WithDaysAsync(1, 10);
         fixture.Time.Advance(TimeSpan.FromDays(30));
         await fixture.ReopenAsync(keepDays: 1);
-        await fixture.Log.RetainedAsync(Stop).WaitAsync(TimeSpan.FromSeconds(20), Stop);
+        await fixture.Log.RetainedAsync(Stop).WaitAsync(TestTimeout.Hang, Stop);
 
         Assert.Equal(11, await fixture.Log.AppendAsync(LogFixture.Some(), Stop));
         await fixture.ReopenAsync(keepDays: 1);
@@ -142,6 +142,6 @@ public sealed class RetentionTests
     {
         await fixture.ReopenAsync(keepDays);
         await fixture.AppendAsync(1);
-        await fixture.Log.RetainedAsync(Stop).WaitAsync(TimeSpan.FromSeconds(20), Stop);
+        await fixture.Log.RetainedAsync(Stop).WaitAsync(TestTimeout.Hang, Stop);
     }
 }

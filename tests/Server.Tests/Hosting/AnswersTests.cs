@@ -162,7 +162,7 @@ public sealed class AnswersTests
         );
         var signed = await server.SignInAsync();
         var asking = server.SendAsync(HttpMethod.Get, "/api/health", signed.Access);
-        await started.Task.WaitAsync(TimeSpan.FromSeconds(10), Stop);
+        await started.Task.WaitAsync(TestTimeout.Hang, Stop);
         server.Time.Advance(TimeSpan.FromSeconds(6));
         using var answer = await asking;
         Assert.Equal(

@@ -253,7 +253,7 @@ public sealed class SettingsTests
         {
             var error = process.StandardError.ReadToEndAsync(Stop);
             var output = process.StandardOutput.ReadToEndAsync(Stop);
-            await process.WaitForExitAsync(Stop).WaitAsync(TimeSpan.FromSeconds(30), Stop);
+            await process.WaitForExitAsync(Stop).WaitAsync(TestTimeout.Hang, Stop);
             return (process.ExitCode, await error + await output);
         }
         finally

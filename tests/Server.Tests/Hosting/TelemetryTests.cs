@@ -46,7 +46,7 @@ public sealed class TelemetryTests
             ("OTEL_METRIC_EXPORT_INTERVAL", "100"),
         ]);
         var signed = await server.SignInAsync();
-        await Task.WhenAll(kinds.Values.Select(k => k.Task)).WaitAsync(TimeSpan.FromSeconds(30), Stop);
+        await Task.WhenAll(kinds.Values.Select(k => k.Task)).WaitAsync(TestTimeout.Hang, Stop);
         foreach (var secret in (string[])[TestServer.Password, signed.Access, signed.Refresh, signed.Hub])
         {
             Assert.DoesNotContain(bodies, b => b.Contains(secret, StringComparison.Ordinal));
@@ -103,7 +103,7 @@ public sealed class TelemetryTests
 
         await server.Services.GetRequiredService<EventLog>().AppendAsync(LogFixture.Some(), Stop);
 
-        Assert.InRange(await measured.Task.WaitAsync(TimeSpan.FromSeconds(20), Stop), double.Epsilon, 20);
+        Assert.InRange(await measured.Task.WaitAsync(TestTimeout.Hang, Stop), double.Epsilon, 20);
     }
 
     [Fact]

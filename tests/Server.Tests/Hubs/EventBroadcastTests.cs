@@ -11,7 +11,7 @@ namespace Jarvis.Server.Tests.Hubs;
 
 public sealed class EventBroadcastTests
 {
-    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan Limit = TestTimeout.Hang;
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 

@@ -71,8 +71,7 @@ public sealed class ScreenTests
 
         public TaskCompletionSource Goes { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-        public Task<string> TakeAsync() =>
-            _sent.Reader.ReadAsync(Stop).AsTask().WaitAsync(TimeSpan.FromSeconds(20), Stop);
+        public Task<string> TakeAsync() => _sent.Reader.ReadAsync(Stop).AsTask().WaitAsync(TestTimeout.Hang, Stop);
 
         public Task Clusters(ClusterEntry[] clusters) => Sent("Clusters");
 

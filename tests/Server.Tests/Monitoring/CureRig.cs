@@ -20,7 +20,7 @@ namespace Jarvis.Server.Tests.Monitoring;
 internal sealed class CureRig : IAsyncDisposable
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(15);
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan Patience = TestTimeout.Hang;
     private readonly ToolRig _tools;
     private readonly int _stage;
     private readonly Dictionary<string, string> _bystanders = new(StringComparer.Ordinal);

@@ -330,7 +330,7 @@ public sealed class MonitorTests
     /// <summary>Lets the clocks run, a few seconds at a time, until something is so.</summary>
     private static async Task UntilAsync(ClusterRig rig, Func<bool> isSo)
     {
-        using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(60));
+        using var patience = new CancellationTokenSource(TestTimeout.Hang);
         while (!isSo())
         {
             Assert.False(

@@ -143,7 +143,7 @@ public sealed class RoundsTests
             Assert.Equal(HttpStatusCode.Accepted, begun.StatusCode);
         }
 
-        using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(30));
+        using var patience = new CancellationTokenSource(TestTimeout.Hang);
         while (await LastAsync(rig) == before)
         {
             Assert.False(patience.IsCancellationRequested, "The round never ended.");

@@ -10,7 +10,7 @@ namespace Jarvis.Server.Tests.Notifications;
 /// <summary>A server whose administrator sets up notifications, and the events that monitoring would write.</summary>
 internal sealed class Desk : IAsyncDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan Patience = TestTimeout.Hang;
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(10);
 
     private DateTimeOffset _signed;

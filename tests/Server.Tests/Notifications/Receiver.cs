@@ -58,10 +58,7 @@ internal sealed class Receiver : IAsyncDisposable
             ),
             text => JsonElement.Parse(text)
         );
-        receiver.Ready = await receiver._ready.Task.WaitAsync(
-            TimeSpan.FromSeconds(20),
-            TestContext.Current.CancellationToken
-        );
+        receiver.Ready = await receiver._ready.Task.WaitAsync(TestTimeout.Hang, TestContext.Current.CancellationToken);
         return receiver;
     }
 

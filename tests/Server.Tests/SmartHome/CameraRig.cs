@@ -4,7 +4,6 @@ using Jarvis.Server.Events;
 using Jarvis.Simulator.Nvr;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Time.Testing;
 
 namespace Jarvis.Server.Tests.SmartHome;
 
@@ -12,7 +11,7 @@ namespace Jarvis.Server.Tests.SmartHome;
 internal sealed class CameraRig : IAsyncDisposable
 {
     public const string Settings = "/api/cameras/settings";
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan Patience = TestTimeout.Hang;
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(10);
     private string? _bearer;
     private DateTimeOffset _signed;
@@ -38,7 +37,7 @@ internal sealed class CameraRig : IAsyncDisposable
         (string Key, string Value)[]? settings = null
     )
     {
-        var time = new FakeTimeProvider(new(2026, 6, 1, 12, 0, 0, TimeSpan.Zero));
+        var time = new TestClock(new(2026, 6, 1, 12, 0, 0, TimeSpan.Zero));
         var nvr = await NvrHost.StartAsync(options ?? new() { Deserted = true }, clock ?? time, Stop);
         var rig = new CameraRig
         {

@@ -10,7 +10,7 @@ namespace Jarvis.Server.Tests.SmartHome;
 /// <summary>The whole product with a simulated Home Assistant, which an administrator has connected.</summary>
 internal sealed class HomeRig : IAsyncDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan Patience = TestTimeout.Hang;
 
     public required ToolRig Tools { get; init; }
 

@@ -10,7 +10,7 @@ namespace Jarvis.Server.Tests.Ssh;
 internal sealed class Sshd : IAsyncDisposable
 {
     private const string Passphrase = "a word for the key";
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan Patience = TestTimeout.Hang;
     private readonly TestFolder _folder = new();
     private Process? _process;
 

@@ -9,7 +9,7 @@ namespace Jarvis.Server.Tests.Terminal;
 /// <summary>A screen with a terminal, connected as a browser is: by cookie, over MessagePack.</summary>
 internal sealed class TestTerminal : IAsyncDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan Patience = TestTimeout.Hang;
     private readonly HubConnection _connection;
     private StringBuilder _text = new();
     private readonly Decoder _decoder = Encoding.UTF8.GetDecoder();

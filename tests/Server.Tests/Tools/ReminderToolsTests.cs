@@ -46,7 +46,7 @@ public sealed class ReminderToolsTests
         Assert.Empty(Reminded());
 
         // A minute at a time, as the clock of the timetable goes; sessions end after some.
-        using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(60));
+        using var patience = new CancellationTokenSource(TestTimeout.Hang);
         while (Reminded().Count == 0)
         {
             Assert.False(patience.IsCancellationRequested, "Nobody was reminded.");

@@ -12,7 +12,7 @@ namespace Jarvis.Server.Tests.Voice;
 internal sealed class TestDevice : IAsyncDisposable
 {
     private const int Frame = 320;
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan Patience = TestTimeout.Hang;
     private readonly HubConnection _connection;
     private readonly SemaphoreSlim _news = new(0);
     private readonly List<(string Run, int Sentence, int Packet, byte[] Bytes)> _speech = [];

@@ -113,7 +113,7 @@ public sealed class ConsoleTests
     private static async Task<string> ReadUntilAsync(ClientWebSocket socket, string wanted)
     {
         using var deadline = CancellationTokenSource.CreateLinkedTokenSource(Rig.Cancel);
-        deadline.CancelAfter(TimeSpan.FromSeconds(15));
+        deadline.CancelAfter(TestTimeout.Hang);
         var text = "";
         var buffer = new byte[4096];
         while (!text.Contains(wanted, StringComparison.Ordinal))

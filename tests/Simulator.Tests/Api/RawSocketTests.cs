@@ -157,7 +157,7 @@ public sealed class RawSocketTests
     private static async Task<string> ReadAllAsync(Stream stream)
     {
         using var deadline = CancellationTokenSource.CreateLinkedTokenSource(Rig.Cancel);
-        deadline.CancelAfter(TimeSpan.FromSeconds(20));
+        deadline.CancelAfter(TestTimeout.Hang);
         var text = new StringBuilder();
         var buffer = new byte[16 * 1024];
         try

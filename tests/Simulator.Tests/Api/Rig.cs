@@ -27,7 +27,7 @@ internal sealed class Rig : IAsyncDisposable
             }
         )
         {
-            Timeout = TimeSpan.FromSeconds(20),
+            Timeout = TestTimeout.Hang,
         };
     }
 

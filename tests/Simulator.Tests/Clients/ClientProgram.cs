@@ -9,7 +9,7 @@ internal sealed class ClientProgram : IAsyncDisposable
 {
     public const string Secret = "11111111-2222-3333-4444-555555555555";
     public const string Password = "correct horse battery";
-    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan Limit = TestTimeout.Hang;
 
     private ClientProgram(SimulatorHost host) => Host = host;
 

@@ -57,7 +57,7 @@ public sealed class ScaledTimeProviderTests
         var delay = Task.Delay(TimeSpan.FromHours(2), clock, TestContext.Current.CancellationToken);
         Assert.False(delay.IsCompleted);
         clock.Advance(TimeSpan.FromHours(3));
-        await delay.WaitAsync(TimeSpan.FromSeconds(20), TimeProvider.System, TestContext.Current.CancellationToken);
+        await delay.WaitAsync(TestTimeout.Hang, TimeProvider.System, TestContext.Current.CancellationToken);
     }
 
     [Theory]

@@ -34,7 +34,7 @@ internal sealed class ToldTime() : FakeTimeProvider(new(2026, 6, 30, 12, 0, 0, T
         var due = await _timers
             .Reader.ReadAsync(TestContext.Current.CancellationToken)
             .AsTask()
-            .WaitAsync(TimeSpan.FromSeconds(20), TestContext.Current.CancellationToken);
+            .WaitAsync(TestTimeout.Hang, TestContext.Current.CancellationToken);
         Advance(due);
         return due;
     }
@@ -113,7 +113,7 @@ internal sealed class ProviderRig : IAsyncDisposable
     public async Task<ChatResponse> AskAsync(string name, string text = "hello", ChatOptions? options = null) =>
         await (await ClientAsync(name))
             .GetResponseAsync([new(ChatRole.User, text)], options ?? Tools(), Stop)
-            .WaitAsync(TimeSpan.FromSeconds(30), Stop);
+            .WaitAsync(TestTimeout.Hang, Stop);
 
     public Task<ProviderException> FailAsync(string name, string text = "hello") =>
         Assert.ThrowsAsync<ProviderException>(() => AskAsync(name, text));

@@ -64,7 +64,7 @@ public sealed class TimeoutTests
         var asking = (await rig.ClientAsync(name)).GetResponseAsync([new(ChatRole.User, "hi")], null, stop.Token);
         await rig.Llm.NextAsync();
         await stop.CancelAsync();
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => asking.WaitAsync(TimeSpan.FromSeconds(20), Stop));
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => asking.WaitAsync(TestTimeout.Hang, Stop));
         Assert.Null((await rig.CandidateAsync(name)).Skipped);
     }
 }
