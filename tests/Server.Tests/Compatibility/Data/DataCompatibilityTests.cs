@@ -1,0 +1,277 @@
+using System.Net;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using System.Text.Json.Nodes;
+using Jarvis.Server.Hosting;
+using Jarvis.Simulator;
+using Microsoft.Extensions.Time.Testing;
+
+namespace Jarvis.Server.Tests.Compatibility.Data;
+
+/// <summary>
+/// Opens data that an earlier release wrote, and uses it through the API. The clock stands at the moment the data was
+/// written, so nothing in it ever expires. See docs/compatibility.md.
+/// </summary>
+public sealed class DataCompatibilityTests : IDisposable
+{
+    private readonly TestFolder _folder = new();
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    private string DataFolder => _folder.File("data");
+
+    public void Dispose() => _folder.Dispose();
+
+    [Theory]
+    [InlineData("bfa64d9")]
+    public async Task A_released_data_folder_opens_with_all_its_data(string release)
+    {
+        var data = new ReleasedData(release);
+        data.ExtractDataFolder(DataFolder);
+
+        await VerifyAsync(data);
+    }
+
+    [Theory]
+    [InlineData("bfa64d9")]
+    public async Task A_released_backup_restores_with_all_its_data(string release)
+    {
+        var data = new ReleasedData(release);
+        (await JarvisCommand.RunAsync("restore", data.BackupArchive, "--data", DataFolder)).AssertExitCode(0);
+
+        await VerifyAsync(data);
+    }
+
+    private async Task VerifyAsync(ReleasedData data)
+    {
+        var expected = data.ReadExpected();
+        var time = new FakeTimeProvider(expected["now"]!.GetValue<DateTimeOffset>());
+        var mockAddress = new Uri($"{expected["mockAddress"]}");
+        await using var mock = await RecordingService.StartAsync(mockAddress.ToString());
+        data.ExtractSimulatorCertificates(_folder.File("simulator"));
+        await using var proxmox = await SimulatorHost.StartAsync(
+            new()
+            {
+                Scenario = "three-nodes",
+                Listen = IPEndPoint.Parse($"{expected["proxmox"]!["address"]}"),
+                Token = $"{expected["proxmox"]!["token"]}",
+                SingleEndpoint = true,
+                DataFolder = _folder.File("simulator"),
+            },
+            time,
+            Cancellation
+        );
+
+        await File.WriteAllTextAsync(_folder.File("ssh-key"), "never used to connect", Cancellation);
+
+        // Without a password file, only the stored hashes can let anyone in.
+        await using var server = await TestServer.StartAsync(
+            [
+                ("Ssh:Hosts:0:Cluster", "lab"),
+                ("Ssh:Hosts:0:Node", "pve1"),
+                ("Ssh:Hosts:0:Address", mockAddress.Host),
+                ("Ssh:Hosts:0:Port", $"{mockAddress.Port}"),
+                ("Ssh:Hosts:0:KeyFile", _folder.File("ssh-key")),
+                ("Wake:Nodes:0:Address", mockAddress.Host),
+                ("RateLimits:UserBurst", "100000"),
+            ],
+            DataFolder,
+            password: null,
+            time: time
+        );
+        var users = new Dictionary<string, JsonClient>();
+        foreach (var (name, password) in expected["passwords"]!.AsObject())
+        {
+            users[name] = await new JsonClient(server.Http).SignInAsync(name, $"{password}");
+        }
+
+        var admin = users["admin"];
+        await Polling.UntilAsync("a connection with the stored Proxmox token and fingerprint", async () =>
+            (await admin.GetAsync("/api/clusters")).AsArray().Any(c => $"{c!["key"]} {c["quorate"]}" == "lab true")
+        );
+
+        await VerifyRecordsAsync(expected, users);
+        await VerifyHistoryAsync(expected["history"]!, admin);
+        await VerifyTokensAsync(expected, new(server.Http));
+        await VerifySafetyStateAsync(expected, admin);
+        await VerifyOutgoingSecretsAsync(expected, admin, mock, time);
+        await VerifyFilesAsync(expected, admin);
+        await VerifyFindingAsync(expected["finding"]!, admin);
+        await VerifyHashChainsAsync(expected, admin);
+    }
+
+    private static async Task VerifyRecordsAsync(JsonNode expected, Dictionary<string, JsonClient> users)
+    {
+        var missing = new List<string>();
+        foreach (var read in expected["reads"]!.AsArray())
+        {
+            var path = $"{read!["path"]}";
+            missing.AddRange(
+                JsonSubset.FindMissing(path, read["expected"], await users[$"{read["user"]}"].GetAsync(path))
+            );
+        }
+
+        var reminders = await users["admin"].CallToolAsync("list_reminders", new { });
+        missing.AddRange(JsonSubset.FindMissing("list_reminders", expected["reminders"], reminders["result"]));
+        Assert.True(missing.Count == 0, $"Stored data was lost or changed:\n{string.Join('\n', missing)}");
+    }
+
+    private static async Task VerifyHistoryAsync(JsonNode expected, JsonClient admin)
+    {
+        var history = await admin.GetAsync($"{expected["path"]}");
+        var samples = history["times"]!
+            .AsArray()
+            .Zip(history["series"]![$"{expected["series"]}"]!.AsArray())
+            .Select(s => new JsonObject { ["time"] = s.First?.DeepClone(), ["value"] = s.Second?.DeepClone() });
+
+        Assert.NotEmpty(expected["samples"]!.AsArray());
+        Assert.Empty(JsonSubset.FindMissing("history", expected["samples"], new JsonArray([.. samples])));
+    }
+
+    private static async Task VerifyTokensAsync(JsonNode expected, JsonClient anonymous)
+    {
+        var reader = anonymous.WithToken(expected["apiKeys"]!["reader"]);
+        Assert.Equal("completed", $"{(await reader.CallToolAsync("get_vms", new { cluster = "lab" }))["outcome"]}");
+        Assert.NotEmpty((await reader.CallMcpAsync("tools/list"))["tools"]!.AsArray());
+
+        var revoked = anonymous.WithToken(expected["apiKeys"]!["revoked"]);
+        using var rejected = await revoked.SendAsync(HttpMethod.Get, "/api/tools");
+        Assert.Equal(HttpStatusCode.Unauthorized, rejected.StatusCode);
+
+        var wall = await anonymous.PostAsync("/api/auth/wall", new { token = expected["wallToken"] });
+        Assert.NotEmpty((await anonymous.WithToken(wall["accessToken"]).GetAsync("/api/clusters")).AsArray());
+
+        var session = await anonymous.PostAsync("/api/auth/refresh", null, ("Cookie", $"{expected["refreshCookie"]}"));
+        Assert.Equal("vik", $"{(await anonymous.WithToken(session["accessToken"]).GetAsync("/api/auth/me"))["user"]}");
+    }
+
+    private static async Task VerifySafetyStateAsync(JsonNode expected, JsonClient admin)
+    {
+        const string Execute = "/api/tools/execute";
+        await JsonClient.ReadTextAsync(
+            await admin.SendAsync(HttpMethod.Put, "/api/monitor/killswitch", new { active = false })
+        );
+
+        // A used idempotency key never runs a second call. It returns the first result, or a conflict if the tools
+        // have changed since.
+        var first = expected["idempotent"]!;
+        var writer = admin.WithToken(expected["apiKeys"]!["writer"]);
+        using var repeated = await writer.SendAsync(
+            HttpMethod.Post,
+            Execute,
+            first["body"],
+            ("Idempotency-Key", $"{first["key"]}")
+        );
+        var answer = await repeated.Content.ReadAsStringAsync(Cancellation);
+        Assert.True(
+            answer.Contains($"{first["auditId"]}", StringComparison.Ordinal)
+                || answer.Contains("DENY_REPLAY", StringComparison.Ordinal),
+            answer
+        );
+
+        // Only a denial that is still in force can be undone.
+        await JsonClient.ReadTextAsync(
+            await admin.SendAsync(HttpMethod.Post, $"/api/approvals/{expected["deniedApproval"]}/undo-denial")
+        );
+
+        // The stored keyword approves a call that needs it.
+        var approval = (
+            await admin.CallToolAsync(
+                "reboot_node",
+                new
+                {
+                    cluster = "lab",
+                    node = "pve3",
+                    delay_s = 300,
+                }
+            )
+        )["approval"]!;
+        Assert.True(approval["keywordRequired"]!.GetValue<bool>());
+        var decision = new
+        {
+            decision = "approve",
+            keyword = expected["keyword"],
+            seen = approval["seen"],
+        };
+        var decide = $"/api/approvals/{approval["id"]}/decide";
+        await JsonClient.ReadTextAsync(
+            await admin.SendAsync(HttpMethod.Post, decide, decision, ("Prefer", "respond-async"))
+        );
+    }
+
+    private static async Task VerifyOutgoingSecretsAsync(
+        JsonNode expected,
+        JsonClient admin,
+        RecordingService mock,
+        FakeTimeProvider time
+    )
+    {
+        foreach (var call in expected["outgoing"]!.AsArray())
+        {
+            // The mock rejects everything, so only the request matters.
+            using var response = await admin.SendAsync(HttpMethod.Post, $"{call!["path"]}", call["body"]);
+            Assert.All(call["sends"]!.AsArray(), text =>
+                Assert.True(mock.HasReceived($"{text}"), $"{call["path"]} did not send the stored value {text}.")
+            );
+        }
+
+        foreach (var secret in expected["sentUnprompted"]!.AsArray())
+        {
+            await Polling.UntilAsync($"a request with the stored secret {secret}", () =>
+            {
+                var received = mock.HasReceived($"{secret}");
+                time.Advance(TimeSpan.FromSeconds(received ? 0 : 2));
+                return Task.FromResult(received);
+            });
+        }
+    }
+
+    private async Task VerifyFilesAsync(JsonNode expected, JsonClient admin)
+    {
+        using var picture = await admin.SendAsync(HttpMethod.Get, $"{expected["picture"]!["path"]}");
+        Assert.Equal(
+            $"{expected["picture"]!["sha256"]}",
+            Hash(await picture.Content.ReadAsByteArrayAsync(Cancellation))
+        );
+
+        // The server uses its certificate authority only beyond loopback, where a test must not listen.
+        var tls = Path.Combine(DataFolder, "tls");
+        using var authority = X509CertificateLoader.LoadCertificateFromFile(Path.Combine(tls, "ca.pem"));
+        var clock = new FakeTimeProvider(new DateTimeOffset(authority.NotBefore.ToUniversalTime()).AddDays(2));
+        using var issued = new OwnAuthority(tls, clock).Certificate(["renamed.example"]);
+        Assert.Equal(authority.Subject, issued.Leaf.Issuer);
+
+        foreach (var (name, hash) in expected["files"]!.AsObject())
+        {
+            Assert.Equal($"{hash}", Hash(await File.ReadAllBytesAsync(Path.Combine(DataFolder, name), Cancellation)));
+        }
+
+        static string Hash(byte[] bytes) => Convert.ToHexStringLower(SHA256.HashData(bytes));
+    }
+
+    private static async Task VerifyFindingAsync(JsonNode expected, JsonClient admin)
+    {
+        // The server loads stored findings when the first health check starts.
+        await JsonClient.ReadTextAsync(await admin.SendAsync(HttpMethod.Post, "/api/findings/round"));
+        JsonArray findings = [];
+        await Polling.UntilAsync("findings", async () =>
+            (findings = (await admin.GetAsync("/api/findings"))["items"]!.AsArray()).Count > 0
+        );
+
+        Assert.Empty(JsonSubset.FindMissing("findings", new JsonArray(expected.DeepClone()), findings));
+    }
+
+    /// <summary>Runs last, so that each chain holds rows of both releases.</summary>
+    private async Task VerifyHashChainsAsync(JsonNode expected, JsonClient admin)
+    {
+        var events = await admin.GetAsync("/api/events/verify");
+        Assert.True(events["ok"]!.GetValue<bool>(), events.ToJsonString());
+        Assert.True(events["rows"]!.GetValue<int>() > expected["eventRows"]!.GetValue<int>(), events.ToJsonString());
+
+        var audit = await admin.GetAsync("/api/audit/verify");
+        Assert.True(audit["whole"]!.GetValue<bool>(), audit.ToJsonString());
+        Assert.True(audit["rows"]!.GetValue<int>() > expected["auditRows"]!.GetValue<int>(), audit.ToJsonString());
+
+        (await JarvisCommand.RunAsync("audit", "verify", "--data", DataFolder)).AssertExitCode(0);
+    }
+}

@@ -1,0 +1,31 @@
+using System.Formats.Tar;
+using System.IO.Compression;
+using System.Runtime.CompilerServices;
+using System.Text.Json.Nodes;
+
+namespace Jarvis.Server.Tests.Compatibility.Data;
+
+/// <summary>The files that <c>generate.mjs</c> created with the binaries of one release.</summary>
+internal sealed class ReleasedData(string release)
+{
+    public static ReleasedData Baseline { get; } = new("bfa64d9");
+
+    public string BackupArchive => PathOf("backup.tar.gz");
+
+    /// <summary>The credentials, and what that release itself returned for the data.</summary>
+    public JsonNode ReadExpected() => JsonNode.Parse(File.ReadAllText(PathOf("expected.json")))!;
+
+    public void ExtractDataFolder(string target) => Extract("data-folder.tar.gz", target);
+
+    public void ExtractSimulatorCertificates(string target) => Extract("simulator-certificates.tar.gz", target);
+
+    private void Extract(string archive, string target)
+    {
+        Directory.CreateDirectory(target, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
+        using var stream = new GZipStream(File.OpenRead(PathOf(archive)), CompressionMode.Decompress);
+        TarFile.ExtractToDirectory(stream, target, overwriteFiles: false);
+    }
+
+    private string PathOf(string name, [CallerFilePath] string thisFile = "") =>
+        Path.Combine(Path.GetDirectoryName(thisFile)!, release, name);
+}
