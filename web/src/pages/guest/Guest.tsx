@@ -21,7 +21,7 @@ import { Snapshots } from './Snapshots.tsx'
 import { Tasks } from './Tasks.tsx'
 import '../../ui/detail.css'
 
-const tabs = [
+export const tabs = [
   { id: '', title: 'Overview', view: Overview },
   { id: 'config', title: 'Configuration', view: Config },
   { id: 'snapshots', title: 'Snapshots', view: Snapshots },

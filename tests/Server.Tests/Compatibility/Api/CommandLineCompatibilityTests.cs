@@ -1,0 +1,210 @@
+using System.Diagnostics;
+using System.Net;
+using System.Net.Sockets;
+using System.Runtime.CompilerServices;
+using System.Text.Json.Nodes;
+using Jarvis.Server.Tests.Compatibility.Data;
+
+namespace Jarvis.Server.Tests.Compatibility.Api;
+
+/// <summary>
+/// Released command lines and their exit codes. Add a row for a new flag; never change or remove one.
+/// In a command line, <c>{dir}</c> is a temporary folder and <c>{busy}</c> a loopback port that is in use.
+/// </summary>
+public sealed class CommandLineCompatibilityTests : IDisposable
+{
+    private readonly TestFolder _folder = new();
+    private readonly TcpListener _busy = new(IPAddress.Loopback, 0);
+
+    public CommandLineCompatibilityTests() => _busy.Start();
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    public void Dispose()
+    {
+        _busy.Dispose();
+        _folder.Dispose();
+    }
+
+    // An invalid value shows that a flag is known and which setting it stands for, without starting a server.
+    [Theory]
+    [InlineData("--version", 0, "jarvis ")]
+    [InlineData("--help", 0, "")]
+    [InlineData("-h", 0, "")]
+    [InlineData("help", 0, "")]
+    [InlineData("backup --help", 0, "")]
+    [InlineData("backup -h", 0, "")]
+    [InlineData("unknown", 64, "")]
+    [InlineData("serve --unknown", 64, "")]
+    [InlineData("backup", 64, "")]
+    [InlineData("--port 70000", 78, "Server:Port")]
+    [InlineData("serve --port=70000 --data {dir}/data --web {dir} --environment Production", 78, "Server:Port")]
+    [InlineData("serve --Server:Port=70000", 78, "Server:Port")]
+    [InlineData("serve --Server:Port 70000", 78, "Server:Port")]
+    [InlineData("serve --listen invalid", 78, "--listen")]
+    [InlineData("serve --listen 127.0.0.1 --Hubs:MaxConnections=0", 78, "Hubs:MaxConnections")]
+    [InlineData("serve --listen 5443 --Hubs:MaxConnections=0", 78, "Hubs:MaxConnections")]
+    [InlineData("serve --listen [::1]:5443 --Hubs:MaxConnections=0", 78, "Hubs:MaxConnections")]
+    [InlineData("serve --behind-proxy 127.0.0.1/32,invalid", 78, "Server:KnownNetworks")]
+    [InlineData("serve --listen 127.0.0.1:{busy} --data {dir}/data --Logging:Console:LogLevel:Default=None", 69, "")]
+    [InlineData("doctor --data {dir} --port 0", 0, "")]
+    [InlineData("doctor --data {dir} --port 70000", 1, "Server:Port")]
+    [InlineData("backup {dir} --data {dir}/missing", 1, "")]
+    [InlineData("restore {dir}/missing.tar.gz --data {dir}/data", 1, "")]
+    [InlineData("audit verify --data {dir}/missing", 1, "")]
+    [InlineData("rebuild --data {dir}/missing", 1, "")]
+    [InlineData("keyword reset --data {dir}/missing", 1, "")]
+    [InlineData("admin reset-password --data {dir}/missing", 1, "")]
+    public async Task Jarvis_returns_the_released_exit_code(string commandLine, int exitCode, string mentions)
+    {
+        var result = await JarvisCommand.RunAsync(Expand(commandLine));
+
+        result.AssertExitCode(exitCode);
+        Assert.Contains(mentions, result.Output, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("backup {dir}")]
+    [InlineData("backup {dir}/copy.tar.gz")]
+    [InlineData("restore {backup} --replace")]
+    [InlineData("audit verify")]
+    [InlineData("rebuild")]
+    [InlineData("keyword reset")]
+    [InlineData("admin reset-password --user olga --password-file {dir}/password")]
+    public async Task Jarvis_verbs_succeed_on_a_released_data_folder(string commandLine)
+    {
+        ReleasedData.Baseline.ExtractDataFolder(_folder.File("data"));
+        await File.WriteAllTextAsync(_folder.File("password"), "another throwaway password", Cancellation);
+
+        var result = await JarvisCommand.RunAsync(Expand($"{commandLine} --data {{dir}}/data"));
+
+        result.AssertExitCode(0);
+    }
+
+    [Fact]
+    public async Task An_interrupted_verb_exits_with_130()
+    {
+        var args = Expand("restore {backup} --data {dir}/data");
+
+        var result = await JarvisCommand.RunWithTokenAsync(args, new CancellationToken(canceled: true));
+
+        result.AssertExitCode(130);
+    }
+
+    [Theory]
+    [InlineData("Jarvis__Tls__KeyFile")]
+    [InlineData("JARVIS_ADMIN_PASSWORD_FILE")]
+    public async Task Jarvis_reads_the_released_environment_variable(string name)
+    {
+        // A backup lists the configured files that are outside the data folder.
+        Directory.CreateDirectory(_folder.File("data"));
+        await File.WriteAllTextAsync(_folder.File("data/note"), "content", Cancellation);
+        var start = CreateStartInfo(Program("Jarvis.Server"), "backup {dir} --data {dir}/data");
+        start.Environment[name] = _folder.File("outside");
+
+        var result = await RunAsync(start);
+
+        result.AssertExitCode(0);
+        Assert.Contains(_folder.File("outside"), result.Output, StringComparison.Ordinal);
+    }
+
+    // The script runs in an empty folder, so a valid command line ends with 1: nothing is built there.
+    [Theory]
+    [InlineData("--help", 0)]
+    [InlineData("-h", 0)]
+    [InlineData("--unknown", 2)]
+    [InlineData("--no-build --port 70000", 2)]
+    [InlineData("--no-build --port 5081 --listen 127.0.0.1 --data {dir}/data --setup", 1)]
+    [InlineData("--no-build --listen [::1]:5443 --behind-proxy 127.0.0.1/32 --behind-proxy ::1/128", 1)]
+    [InlineData("--no-build --scenario homelab", 1)]
+    [InlineData("--no-build --scenario three-nodes", 1)]
+    [InlineData("--no-build --scenario fleet", 1)]
+    [InlineData("--no-build --cluster https://127.0.0.1:{busy} --token-file {dir}/run.sh --fingerprint {sha256}", 1)]
+    public async Task Run_script_returns_the_released_exit_code(string commandLine, int exitCode)
+    {
+        File.Copy(RepositoryFile("run.sh"), _folder.File("run.sh"));
+
+        var result = await RunAsync(CreateStartInfo("bash", $"{{dir}}/run.sh {commandLine}"));
+
+        result.AssertExitCode(exitCode);
+    }
+
+    [Theory]
+    [InlineData("--unknown", 2)]
+    [InlineData("--scenario homelab --listen 127.0.0.1:{busy} --single-endpoint --data {dir}", 1)]
+    public async Task Simulator_returns_the_released_exit_code(string commandLine, int exitCode)
+    {
+        var result = await RunAsync(CreateStartInfo(Program("Jarvis.Simulator"), commandLine));
+
+        result.AssertExitCode(exitCode);
+    }
+
+    [Fact]
+    public async Task Simulator_takes_every_released_flag_and_reports_its_addresses()
+    {
+        const string Flags =
+            "--scenario fleet --nodes 1 --guests 1 --listen 127.0.0.1:0 --admin-port 0 --user root@pam "
+            + "--password throwaway --token root@pam!test=00000000-0000-4000-8000-000000000001 --seed=2 --speed 2 "
+            + "--single-endpoint --data {dir} --clock-origin 2026-06-01T12:00:00Z --terminal";
+        using var process = Process.Start(CreateStartInfo(Program("Jarvis.Simulator"), Flags))!;
+        try
+        {
+            var line = await process.StandardOutput.ReadLineAsync(Cancellation);
+            if (line is null)
+            {
+                Assert.Fail(await process.StandardError.ReadToEndAsync(Cancellation));
+            }
+
+            SurfaceRecording.Named("simulator").Verify(JsonSurface.FromSample("ready line", JsonNode.Parse(line)));
+
+            (await RunAsync(CreateStartInfo("bash", "-c", $"kill -TERM {process.Id}"))).AssertExitCode(0);
+            await process.WaitForExitAsync(Cancellation);
+            Assert.Equal(0, process.ExitCode);
+        }
+        finally
+        {
+            process.Kill();
+        }
+    }
+
+    private static string Program(string name) => Path.Combine(AppContext.BaseDirectory, name);
+
+    private static string RepositoryFile(string name, [CallerFilePath] string thisFile = "") =>
+        Path.Combine(Path.GetDirectoryName(thisFile)!, "../../../..", name);
+
+    private static async Task<CommandResult> RunAsync(ProcessStartInfo start)
+    {
+        using var process = Process.Start(start)!;
+        try
+        {
+            var streams = await Task.WhenAll(
+                process.StandardOutput.ReadToEndAsync(Cancellation),
+                process.StandardError.ReadToEndAsync(Cancellation)
+            );
+            await process.WaitForExitAsync(Cancellation);
+            return new(process.ExitCode, string.Concat(streams));
+        }
+        finally
+        {
+            process.Kill();
+        }
+    }
+
+    private ProcessStartInfo CreateStartInfo(string program, string commandLine, params string[] literalArgs) =>
+        new(program, [.. Expand(commandLine), .. literalArgs])
+        {
+            WorkingDirectory = _folder.Path,
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+        };
+
+    private string[] Expand(string commandLine) =>
+        [
+            .. from argument in commandLine.Split(' ')
+            select argument
+                .Replace("{dir}", _folder.Path, StringComparison.Ordinal)
+                .Replace("{busy}", $"{((IPEndPoint)_busy.LocalEndpoint).Port}", StringComparison.Ordinal)
+                .Replace("{backup}", ReleasedData.Baseline.BackupArchive, StringComparison.Ordinal)
+                .Replace("{sha256}", new string('A', 64), StringComparison.Ordinal),
+        ];
+}

@@ -1,0 +1,99 @@
+import { afterEach, expect, it } from 'vitest'
+import { findPage } from '../src/app/pages.ts'
+import { kept } from '../src/pages/feed/kept.ts'
+import { tabs as guestTabs } from '../src/pages/guest/Guest.tsx'
+import { sections } from '../src/pages/settings/sections.ts'
+import { steps } from '../src/pages/setup/steps.ts'
+import { navigate } from '../src/stores/location.ts'
+import { useRange } from '../src/stores/range.ts'
+
+// Released URLs: they are in bookmarks and in notifications that were already sent. Add rows; never change or remove
+// one. See docs/compatibility.md.
+const urls: readonly (readonly [url: string, values: readonly string[]])[] = [
+  ['/approvals/a1', ['a1']],
+  ['/audit', []],
+  ['/audit/a1', ['a1']],
+  ['/cameras', []],
+  ['/cameras/porch', ['porch']],
+  ['/chat', []],
+  ['/chat/c1', ['c1']],
+  ['/home', []],
+  ['/settings', []],
+  ['/settings/account', ['account']],
+  ['/setup', []],
+  ['/setup/admin', ['admin']],
+  ['/spend', []],
+  ['/tools', []],
+  ['/tools/start_vm', ['start_vm']],
+  ['/wall', []],
+  ['/c/lab/feed', ['lab']],
+  ['/c/lab/guest/100', ['lab', '100']],
+  ['/c/lab/guest/100/config', ['lab', '100', 'config']],
+  ['/c/lab/incidents', ['lab']],
+  ['/c/lab/incidents/i1', ['lab', 'i1']],
+  ['/c/lab/node/pve1', ['lab', 'pve1']],
+  ['/c/lab/node/pve1/files', ['lab', 'pve1']],
+  ['/c/lab/node/pve1/files/%2Fvar%2Flog', ['lab', 'pve1', '/var/log']],
+  ['/c/lab/past', ['lab']],
+  ['/c/lab/past/2026-06-01T12:00:00Z', ['lab', '2026-06-01T12:00:00Z']],
+  ['/c/lab/runbooks', ['lab']],
+  ['/c/lab/storage/pve1/local', ['lab', 'pve1', 'local']],
+  ['/c/lab/updates', ['lab']],
+  ['/c/lab/updates/pve1', ['lab', 'pve1']],
+]
+
+const ids = (items: readonly { readonly id: string }[]) => items.map(({ id }) => id)
+
+afterEach(() => navigate('/'))
+
+it.each(urls)('%s opens a page that receives its parameters', (url, values) => {
+  const found = findPage(url)
+  expect(found).not.toBeNull()
+  expect(Object.values(found?.params ?? {})).toEqual(values)
+})
+
+it.each([
+  'about',
+  'account',
+  'appearance',
+  'cameras',
+  'clusters',
+  'home',
+  'keys',
+  'memory',
+  'models',
+  'monitoring',
+  'notifications',
+  'safety',
+  'ssh',
+  'users',
+  'voice',
+  'wall',
+])('/settings/%s is a section', (id) => {
+  expect(ids(sections)).toContain(id)
+})
+
+it.each(['admin', 'assistant', 'autonomy', 'cluster', 'keyword'])('/setup/%s is a step', (id) => {
+  expect(ids(steps)).toContain(id)
+})
+
+it.each(['config', 'snapshots', 'backups', 'tasks'])('/c/lab/guest/100/%s is a tab', (id) => {
+  expect(ids(guestTabs)).toContain(id)
+})
+
+it.each(['/cameras/seen', '/cameras/faces'])('%s is a view of the cameras page', (url) => {
+  expect(findPage(url)?.page.places?.map(({ path }) => path)).toContain(url)
+})
+
+it.each(['day', 'week', 'month', 'year', 'hour'])('?range=%s selects the range of the charts', (range) => {
+  navigate(`/c/lab/node/pve1?range=${range}`)
+  expect(useRange.getState().range).toBe(range)
+})
+
+it('the feed reads its filters from the query string', () => {
+  navigate('/c/lab/feed?severity=error&kind=guest&target=100&from=2026-06-01&to=2026-06-02&everywhere')
+  expect(kept()).toMatchObject({
+    severity: 'error',
+    more: { kind: 'guest', target: '100', from: '2026-06-01', to: '2026-06-02', everywhere: true },
+  })
+})
