@@ -94,6 +94,9 @@ const withoutStyleElements: Plugin = {
     /node_modules\/sonner\/dist\/index\.m?js/.test(id) ? code.replace(/^__insertCSS\(.*\);$/m, '') : null,
 }
 
+/** Tests that need native modules or Node's own globals, which a VM context lacks. */
+const nodeTests = ['tests/bundle.test.ts', 'src/lib/taskQueue.test.ts']
+
 export default defineConfig({
   plugins: [react(), named(), compressed(), ahead, withoutStyleElements],
   build: {
@@ -108,5 +111,25 @@ export default defineConfig({
       '/hubs': { target: server, ws: true },
     },
   },
-  test: { include: ['src/**/*.test.{ts,tsx}', 'tests/*.test.{ts,tsx}'], environment: 'happy-dom' },
+  test: {
+    maxWorkers: '100%',
+    // These timeouts only catch hangs.
+    testTimeout: 60_000,
+    hookTimeout: 60_000,
+    setupFiles: ['tests/support/setup.ts'],
+    projects: [
+      {
+        extends: true,
+        test: {
+          name: 'dom',
+          include: ['src/**/*.test.{ts,tsx}', 'tests/*.test.{ts,tsx}'],
+          exclude: nodeTests,
+          environment: 'happy-dom',
+          // Isolates each file in a VM context. A process per file spends most of its time loading happy-dom.
+          pool: 'vmThreads',
+        },
+      },
+      { extends: true, test: { name: 'node', include: nodeTests } },
+    ],
+  },
 })

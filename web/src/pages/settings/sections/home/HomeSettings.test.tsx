@@ -1,4 +1,4 @@
-import { cleanup, render, screen } from '@testing-library/react'
+import { act, cleanup, render, screen } from '@testing-library/react'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { answer } from '../../../../../tests/support/answers.ts'
 import { forgetAnswers } from '../../../../stores/answers.ts'
@@ -29,6 +29,7 @@ beforeEach(() => {
 afterEach(() => {
   cleanup()
   vi.unstubAllGlobals()
+  vi.useRealTimers()
 })
 
 it('while Home Assistant is being asked it is looked again until it answers', async () => {
@@ -39,9 +40,15 @@ it('while Home Assistant is being asked it is looked again until it answers', as
       setup('http://ha.lan/', 'online', 'Our house'),
     ],
   })
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+  const advance = (milliseconds: number) => act(() => vi.advanceTimersByTimeAsync(milliseconds))
   render(<HomeSettings />)
-  expect(await screen.findByText(/is being asked. ha.lan/)).toBeTruthy()
-  expect(await screen.findByText(/is followed. Our house/, {}, { timeout: 4_000 })).toBeTruthy()
+  await advance(0)
+  expect(screen.getByText(/is being asked. ha.lan/)).toBeTruthy()
+  await advance(1_000)
+  expect(screen.getByText(/is being asked. ha.lan/)).toBeTruthy()
+  await advance(1_000)
+  expect(screen.getByText(/is followed. Our house/)).toBeTruthy()
   expect(asked.length).toBe(3)
 })
 
