@@ -1,31 +1,24 @@
 import { defineConfig } from '@playwright/test'
+import { chromium, fullChromium } from './tests/support/chromium.ts'
+
+const journey = /@journey/
+// Without a GPU, decorative animations make the CPU repaint the whole page continuously.
+const e2e = { testDir: 'tests/e2e', use: { contextOptions: { reducedMotion: 'reduce' } } } as const
 
 export default defineConfig({
-  timeout: 120_000,
-  expect: { timeout: 20_000 },
-  workers: 2,
+  // These timeouts only catch hangs. Speed is measured in bench/.
+  timeout: 240_000,
+  expect: { timeout: 60_000 },
+  // One more than two cores, so that a test that waits for the cluster leaves no core idle.
+  workers: 3,
   forbidOnly: true,
   reporter: 'list',
-  use: {
-    viewport: { width: 1440, height: 900 },
-    launchOptions: {
-      executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium',
-      args: [
-        '--no-sandbox',
-        '--disable-gpu',
-        '--disable-background-networking',
-        '--no-first-run',
-        '--disable-sync',
-        '--disable-component-update',
-      ],
-    },
-  },
+  use: { viewport: { width: 1440, height: 900 }, launchOptions: chromium },
   projects: [
-    // What moves for its looks alone has the processor draw the whole page again and again.
-    { name: 'e2e', testDir: 'tests/e2e', use: { contextOptions: { reducedMotion: 'reduce' } } },
-    // By the clock, so with nothing of ours beside them.
-    { name: 'measured', testDir: 'tests/measured', workers: 1 },
+    // The main features. A journey needs no program other than Chromium and does not depend on another test.
+    { ...e2e, name: 'journeys', grep: journey },
+    { ...e2e, name: 'e2e', grepInvert: journey },
     { name: 'newcomer', testDir: 'tests/newcomer', workers: 1 },
-    { name: 'shots', testDir: 'tests/pictures', workers: 1 },
+    { name: 'shots', testDir: 'tests/pictures', workers: 1, use: { launchOptions: fullChromium } },
   ],
 })

@@ -1,4 +1,5 @@
 import { expect, type Page, test } from '@playwright/test'
+import { FastClock } from '../support/clock.ts'
 import { check, live, loaded, signIn } from '../support/screen.ts'
 import { admin, Server, Simulator } from '../support/stack.ts'
 import { addressOf, places } from '../support/visit.ts'
@@ -10,8 +11,9 @@ let server: Server
 let bare: Server
 
 test.beforeAll(async () => {
-  lab = await Simulator.start('--scenario', 'homelab')
-  server = await Server.start([{ key: 'home', name: 'Home lab', simulator: lab }])
+  const clock = new FastClock()
+  lab = await Simulator.start('--scenario', 'homelab', ...clock.flags)
+  server = await Server.start([{ key: 'home', name: 'Home lab', simulator: lab }], clock.settings)
   bare = await Server.bare()
   await server.api('/api/users', { name: 'somebody', role: 'viewer', password: admin.password })
   const { endpoints, fingerprints, token } = lab.ready

@@ -1,9 +1,8 @@
 import { type Browser, expect, type Page, test } from '@playwright/test'
 import { press } from '../support/connect.ts'
 import { complaints, live, signIn } from '../support/screen.ts'
+import { watchSockets } from '../support/sockets.ts'
 import { Server, Simulator } from '../support/stack.ts'
-
-const SECOND = 1_000
 
 let lab: Simulator
 let server: Server
@@ -21,37 +20,22 @@ test.afterAll(async () => {
 /** Another browser, with cookies of its own. */
 const elsewhere = async (browser: Browser) => (await browser.newContext()).newPage()
 
-/** Resolves when each of the live connections that the page opens from now on has been closed, and tells when. */
-function closed(page: Page): () => Promise<number> {
-  const ends: Promise<number>[] = []
-  page.on('websocket', (socket) =>
-    ends.push(new Promise((over) => socket.once('close', () => over(Date.now())))),
-  )
-  return async () => {
-    expect(ends.length).toBeGreaterThanOrEqual(2)
-    return Math.max(...(await Promise.all(ends)))
-  }
-}
-
 const asked = (page: Page, method: string, path: string) =>
   page.waitForResponse((answer) => answer.request().method() === method && answer.url().includes(path))
 
-test('a session that is ended from another is signed out and cut off within a second', async ({
-  page,
-  browser,
-}) => {
+test('a session that is ended from another is signed out and disconnected', async ({ page, browser }) => {
   const other = await elsewhere(browser)
-  const cut = closed(other)
+  const sockets = watchSockets(other)
   await signIn(other, server.url)
   await expect(live(other)).toHaveText('Live')
   await signIn(page, server.url, '/settings/account')
   const list = page.getByRole('list', { name: 'Sessions' })
   await expect(list.getByRole('listitem')).toHaveCount(2)
+  await sockets.open()
   const answer = asked(page, 'DELETE', '/api/auth/sessions/')
   await list.getByRole('button', { name: /^End the session/ }).click()
   expect((await answer).status()).toBe(204)
-  const ended = Date.now()
-  expect((await cut()) - ended).toBeLessThan(SECOND)
+  await sockets.closed()
   await expect(other.getByText('Your session has ended. Revoked by admin. Sign in again.')).toBeVisible()
   await expect(list.getByRole('listitem')).toHaveCount(1)
   await expect(live(page)).toHaveText('Live')
@@ -163,16 +147,16 @@ test('the link of a wall display opens the wall until it is revoked', async ({ p
   await display.goto(`${server.url}/settings/users`)
   await expect(display.locator('.wall-sentence')).toContainText(/\w+/)
   await display.goto('about:blank')
-  const cut = closed(display)
+  const sockets = watchSockets(display)
   await display.goto(`${server.url}/wall`)
   await expect(display.locator('.wall-sentence')).toContainText(/\w+/)
 
   await press(page, 'Revoke Hall')
+  await sockets.open()
   const answer = asked(page, 'DELETE', '/api/wall/')
   await page.getByRole('dialog').getByRole('button', { name: 'Revoke' }).click()
   expect((await answer).status()).toBe(204)
-  const ended = Date.now()
-  expect((await cut()) - ended).toBeLessThan(SECOND)
+  await sockets.closed()
   await expect(display.getByText('This display is not let in')).toBeVisible()
   await display.goto('about:blank')
   await display.goto(link)

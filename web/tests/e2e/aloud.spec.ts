@@ -3,8 +3,6 @@ import { listenTo } from '../support/loudspeaker.ts'
 import { check, complaints, signIn } from '../support/screen.ts'
 import { Server, Simulator } from '../support/stack.ts'
 
-const SEEN = 60_000
-
 let lab: Simulator
 let server: Server
 
@@ -39,7 +37,7 @@ test('an alert is read aloud where somebody wants that, in one of the pages that
   await second.getByTestId('live').click()
   const before = (await played()).seconds
   await lab.fault('guest-crash', '102')
-  await expect.poll(async () => (await played()).seconds, { timeout: SEEN }).toBeGreaterThan(before + 1)
+  await expect.poll(async () => (await played()).seconds).toBeGreaterThan(before + 1)
   expect((await played()).peak).toBeGreaterThan(0.05)
   expect((await playedThere()).seconds).toBe(0)
   expect(found).toEqual([])

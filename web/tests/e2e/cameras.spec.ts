@@ -3,7 +3,7 @@ import { check, complaints, signIn } from '../support/screen.ts'
 import { Server } from '../support/stack.ts'
 
 /** Somebody comes to the door of the simulated house forty seconds after it begins. */
-const VISIT = 90_000
+const VISIT = 180_000
 
 let server: Server
 
@@ -73,17 +73,12 @@ test('a camera is seen as a video that goes on, and as pictures where there is n
   const video = page.getByLabel('Front door, live')
   const state = () =>
     video.evaluate((element) => {
-      const { currentTime, videoWidth, buffered } = element as HTMLVideoElement
-      return {
-        currentTime,
-        videoWidth,
-        behind: buffered.length && buffered.end(buffered.length - 1) - currentTime,
-      }
+      const { currentTime, videoWidth } = element as HTMLVideoElement
+      return { currentTime, videoWidth }
     })
   await expect.poll(async () => (await state()).videoWidth).toBe(848)
   const { currentTime } = await state()
   await expect.poll(async () => (await state()).currentTime).toBeGreaterThan(currentTime + 3)
-  expect((await state()).behind).toBeLessThan(3)
   await check(page, 'a live video')
   await page.route('**/api/cameras', async (route) => {
     const answer = await route.fetch()

@@ -1,14 +1,19 @@
 import { expect, test } from '@playwright/test'
+import { FastClock } from '../support/clock.ts'
 import { resources } from '../support/proxmox.ts'
 import { check, signIn } from '../support/screen.ts'
-import { Server, Simulator } from '../support/stack.ts'
+import { Server, Simulator, withoutEncoder } from '../support/stack.ts'
 
 let lab: Simulator
 let server: Server
 
 test.beforeAll(async () => {
-  lab = await Simulator.start('--scenario', 'three-nodes')
-  server = await Server.start([{ key: 'lab', name: 'Lab', simulator: lab }])
+  const clock = new FastClock()
+  lab = await Simulator.start('--scenario', 'three-nodes', ...clock.flags)
+  server = await Server.start([{ key: 'lab', name: 'Lab', simulator: lab }], {
+    ...clock.settings,
+    ...withoutEncoder,
+  })
 })
 
 test.afterAll(async () => {
@@ -21,7 +26,9 @@ const statuses = async () =>
     (await resources(lab)).flatMap(({ vmid, status }) => (vmid === undefined ? [] : [[vmid, status]])),
   )
 
-test('a newcomer asks, has something started, and is shown the plan of what does harm', async ({ page }) => {
+test('a newcomer asks, has something started, and is shown the plan of what does harm', {
+  tag: '@journey',
+}, async ({ page }) => {
   const before = await statuses()
   await signIn(page, server.url, '/chat')
   const log = page.getByRole('log')
@@ -38,7 +45,7 @@ test('a newcomer asks, has something started, and is shown the plan of what does
   await expect(log).toHaveAttribute('aria-busy', 'false')
   await message.fill('yes')
   await message.press('Enter')
-  await expect.poll(statuses, { timeout: 20_000 }).toEqual({ ...before, 105: 'running' })
+  await expect.poll(statuses).toEqual({ ...before, 105: 'running' })
   await expect(log).toContainText('Done: start')
   await expect(log).toHaveAttribute('aria-busy', 'false')
 
@@ -48,15 +55,17 @@ test('a newcomer asks, has something started, and is shown the plan of what does
   expect(await statuses()).toEqual({ ...before, 105: 'running' })
   const address = page.url()
   await page.reload()
-  await expect(log).toContainText('That needs your approval', { timeout: 30_000 })
+  await expect(log).toContainText('That needs your approval')
   expect(page.url()).toBe(address)
   await log.getByRole('button', { name: 'Decide' }).click()
   await page.getByRole('dialog').getByRole('button', { name: 'Approve' }).click()
-  await expect.poll(statuses, { timeout: 30_000 }).toEqual({ ...before, 104: 'stopped', 105: 'running' })
+  await expect.poll(statuses).toEqual({ ...before, 104: 'stopped', 105: 'running' })
   await expect(log).toContainText('approved it. Done')
 })
 
-test('what is asked before the connection stands is sent once it does', async ({ page }) => {
+test('what is asked before the connection stands is sent once it does', { tag: '@journey' }, async ({
+  page,
+}) => {
   let open = () => {}
   const held = new Promise<void>((resolve) => {
     open = resolve

@@ -1,4 +1,5 @@
 import { expect, type Page, test } from '@playwright/test'
+import { FastClock } from '../support/clock.ts'
 import { connectCluster, press } from '../support/connect.ts'
 import { ask, resources } from '../support/proxmox.ts'
 import { complaints, live, shownGuests, signIn } from '../support/screen.ts'
@@ -11,9 +12,10 @@ let west: Simulator
 let server: Server
 
 test.beforeAll(async () => {
-  east = await Simulator.start('--scenario', 'three-nodes', '--seed', '1')
-  west = await Simulator.start('--scenario', 'three-nodes', '--seed', '2')
-  server = await Server.start([], { Jarvis__Setup__Offer: 'false' })
+  const clock = new FastClock()
+  east = await Simulator.start('--scenario', 'three-nodes', '--seed', '1', ...clock.flags)
+  west = await Simulator.start('--scenario', 'three-nodes', '--seed', '2', ...clock.flags)
+  server = await Server.start([], { ...clock.settings, Jarvis__Setup__Offer: 'false' })
 })
 
 test.afterAll(async () => {
@@ -41,13 +43,12 @@ async function same(page: Page, simulator: Simulator) {
     for (const { vmid, name } of truth) {
       expect(shown.find((row) => row.vmid === String(vmid))?.text).toContain(name)
     }
-  }).toPass({ timeout: 40_000 })
+  }).toPass()
 }
 
 test('two clusters of the same names and numbers are added in the settings and never mixed', async ({
   page,
 }) => {
-  test.setTimeout(180_000)
   const wrong = complaints(page)
   await signIn(page, server.url, '/settings/clusters')
   await expect(live(page)).toHaveText('Nothing watched')
@@ -65,7 +66,7 @@ test('two clusters of the same names and numbers are added in the settings and n
   await west.fault('guest-crash', String(crashed.vmid))
 
   await page.goto(`${server.url}/c/west`)
-  await expect(page.getByRole('listbox', { name: 'Guests' })).toContainText(NAME, { timeout: 40_000 })
+  await expect(page.getByRole('listbox', { name: 'Guests' })).toContainText(NAME)
   await same(page, west)
   await page.goto(`${server.url}/c/east`)
   await same(page, east)

@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test } from '@playwright/test'
+import { FastClock } from '../support/clock.ts'
 import { press } from '../support/connect.ts'
 import { check, live } from '../support/screen.ts'
 import { Server, Simulator } from '../support/stack.ts'
@@ -9,12 +10,13 @@ import { Server, Simulator } from '../support/stack.ts'
 test('with a database that cannot be opened the console lets one in, and the live view says it has no memory', async ({
   page,
 }) => {
+  const clock = new FastClock()
   const data = mkdtempSync(join(tmpdir(), 'jarvis-e2e-broken-'))
   writeFileSync(join(data, 'jarvis.db'), 'This is no database. '.repeat(1_000), { mode: 0o600 })
-  const lab = await Simulator.start('--scenario', 'three-nodes')
+  const lab = await Simulator.start('--scenario', 'three-nodes', ...clock.flags)
   const server = await Server.start(
     [{ key: 'lab', name: 'Lab', simulator: lab }],
-    { Jarvis__Data__Folder: data },
+    { ...clock.settings, Jarvis__Data__Folder: data },
     false,
   )
   await page.goto(server.url)
@@ -41,9 +43,7 @@ test('with a database that cannot be opened the console lets one in, and the liv
   const guest = page.locator('.guest[data-state="running"]').first()
   const vmid = (await guest.getAttribute('data-vmid')) ?? ''
   await lab.fault('guest-crash', vmid)
-  await expect(page.locator(`.guest[data-vmid="${vmid}"]`)).toHaveAttribute('data-state', 'stopped', {
-    timeout: 40_000,
-  })
+  await expect(page.locator(`.guest[data-vmid="${vmid}"]`)).toHaveAttribute('data-state', 'stopped')
 
   await page.getByRole('button', { name: /Signed in as/ }).click()
   await press(page, 'Sign out')

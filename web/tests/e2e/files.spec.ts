@@ -14,8 +14,7 @@ let host: Sshd
 let server: Server
 let folder: string
 
-test.beforeEach(async () => {
-  folder = mkdtempSync(join(tmpdir(), 'files-'))
+test.beforeAll(async () => {
   lab = await Simulator.start('--scenario', 'three-nodes')
   host = await Sshd.start()
   server = await Server.start([{ key: 'lab', name: 'Lab', simulator: lab }], host.settings('pve1'))
@@ -23,12 +22,17 @@ test.beforeEach(async () => {
   await send(server, 'PUT', '/api/keyword', { password: admin.password, keyword: word })
 })
 
-test.afterEach(async () => {
+test.afterAll(async () => {
   await server?.stop()
   host?.stop()
   await lab?.stop()
-  rmSync(folder, { recursive: true, force: true })
 })
+
+test.beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'files-'))
+})
+
+test.afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 const dialog = (page: Page) => page.getByRole('dialog')
 

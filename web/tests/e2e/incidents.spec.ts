@@ -1,29 +1,27 @@
 import { expect, test } from '@playwright/test'
 import type { IncidentPage, MonitorStatus, SettingsPage } from '../../src/contract/rest.gen.ts'
+import { FastClock } from '../support/clock.ts'
 import { ask } from '../support/proxmox.ts'
 import { check, complaints, signIn } from '../support/screen.ts'
 import { send } from '../support/send.ts'
 import { Server, Simulator } from '../support/stack.ts'
 
-/** Proxmox itself tells of a stopped guest up to ten seconds late, and is asked every ten. */
-const SEEN = 22_000
-
 interface Lab {
   readonly state: { readonly guests: Readonly<Record<string, { readonly status: string }>> }
 }
 
+let clock: FastClock
 let lab: Simulator
 let server: Server
 const stateOf = async (vmid: number) => (await lab.state<Lab>()).state.guests[vmid]?.status
 
 test.beforeEach(async () => {
-  lab = await Simulator.start('--scenario', 'three-nodes')
-  server = await Server.start([{ key: 'lab', name: 'Lab', simulator: lab }])
+  clock = new FastClock()
+  lab = await Simulator.start('--scenario', 'three-nodes', ...clock.flags)
+  server = await Server.start([{ key: 'lab', name: 'Lab', simulator: lab }], clock.settings)
   // A guest that was never seen running has not crashed.
   await expect
-    .poll(async () => (await server.api<MonitorStatus>('/api/monitor/status')).clusters[0]?.lookedAt, {
-      timeout: 2 * SEEN,
-    })
+    .poll(async () => (await server.api<MonitorStatus>('/api/monitor/status')).clusters[0]?.lookedAt)
     .toBeTruthy()
 })
 
@@ -32,21 +30,23 @@ test.afterEach(async () => {
   await lab?.stop()
 })
 
-test('a guest that crashes is told of, restarted and checked, and its page tells the story', async ({
-  page,
-}) => {
+test('a guest that crashes is told of, restarted and checked, and its page tells the story', {
+  tag: '@journey',
+}, async ({ page }) => {
   const found = complaints(page)
-  await send(server, 'PUT', '/api/monitor/autonomy', { level: 3 })
+  await send(server, 'PUT', '/api/monitor/autonomy', { level: 2 })
   await signIn(page, server.url, '/c/lab')
   await expect(page.getByText('Nothing is wrong that needs curing.')).toBeVisible()
   await lab.fault('guest-crash', '102')
   const toast = page.locator('[data-sonner-toast]').filter({ hasText: /stopped, and nobody asked for it/ })
-  await expect(toast).toBeVisible({ timeout: SEEN })
+  await expect(toast).toBeVisible()
   await expect(page.getByRole('region', { name: 'Open incidents' })).toContainText('(102)')
   await toast.getByText('Show').click()
   await expect(page).toHaveURL(/\/c\/lab\/incidents\/\w+/)
   await expect(page.locator('article h1')).toContainText('(102)')
-  await expect(page.locator('.detail-state')).toHaveText('over', { timeout: 60_000 })
+  // Allow the restart only now: the toast disappears as soon as the guest is running again.
+  await send(server, 'PUT', '/api/monitor/autonomy', { level: 3 })
+  await expect(page.locator('.detail-state')).toHaveText('over')
   expect(await stateOf(102)).toBe('running')
   await check(page, 'an incident that is over')
   await page.getByRole('link', { name: 'Incidents' }).first().click()
@@ -63,11 +63,11 @@ test('where it may only ask, the cure is planned afresh, approved in the page, a
   await page
     .getByRole('region', { name: 'Open' })
     .getByRole('link', { name: /stopped, and nobody asked/ })
-    .click({ timeout: SEEN })
-  await page.getByRole('button', { name: 'Look at it and decide' }).click({ timeout: SEEN })
+    .click()
+  await page.getByRole('button', { name: 'Look at it and decide' }).click()
   expect(await stateOf(102)).toBe('stopped')
   await page.getByRole('dialog').getByRole('button', { name: 'Approve' }).click()
-  await expect(page.locator('.detail-state')).toHaveText('over', { timeout: 60_000 })
+  await expect(page.locator('.detail-state')).toHaveText('over')
   expect(await stateOf(102)).toBe('running')
 })
 
@@ -81,7 +81,7 @@ test.describe('on a phone', () => {
     await lab.fault('guest-crash', '102')
     const proposed = async () =>
       (await server.api<IncidentPage>('/api/incidents?state=open')).items.find((i) => i.state === 'proposed')
-    await expect.poll(proposed, { timeout: SEEN }).toBeTruthy()
+    await expect.poll(proposed).toBeTruthy()
     const night = await proposed()
     expect(night?.proposal?.inWords).toContain('db (102)')
 
@@ -97,7 +97,7 @@ test.describe('on a phone', () => {
     expect(await stateOf(102)).toBe('stopped')
     await check(page, 'a cure to decide on, on a phone')
     await dialog.getByRole('button', { name: 'Approve' }).tap()
-    await expect(page.locator('.detail-state')).toHaveText('over', { timeout: 60_000 })
+    await expect(page.locator('.detail-state')).toHaveText('over')
     expect(await stateOf(102)).toBe('running')
   })
 })
@@ -105,10 +105,10 @@ test.describe('on a phone', () => {
 test('the cluster as it was before a guest stopped, and what a runbook would do to it', async ({ page }) => {
   await signIn(page, server.url, '/c/lab')
   await expect(page.getByText('Nothing is wrong that needs curing.')).toBeVisible()
-  const before = new Date().toISOString()
+  const before = clock.now().toISOString()
   await send(server, 'PUT', '/api/monitor/autonomy', { level: 1 })
   await lab.fault('guest-crash', '102')
-  await expect(page.locator('.panel-incidents')).toContainText(/stopped, and nobody asked/, { timeout: SEEN })
+  await expect(page.locator('.panel-incidents')).toContainText(/stopped, and nobody asked/)
   await page.goto(`${server.url}/c/lab/past/${encodeURIComponent(before)}`)
   const then = page.getByRole('link', { name: /db/ }).first()
   await expect(then.getByRole('img', { name: 'running' })).toBeVisible()

@@ -1,9 +1,8 @@
 import { expect, test } from '@playwright/test'
+import { FastClock } from '../support/clock.ts'
 import { resources } from '../support/proxmox.ts'
 import { check, complaints, live, shownGuests, signIn } from '../support/screen.ts'
 import { Server, Simulator } from '../support/stack.ts'
-
-const CADENCE = 10_000
 
 const gib = (bytes: number) =>
   bytes / 2 ** 30 >= 100 ? Math.round(bytes / 2 ** 30) : (bytes / 2 ** 30).toFixed(1)
@@ -14,8 +13,9 @@ let lab: Simulator
 let server: Server
 
 test.beforeAll(async () => {
-  lab = await Simulator.start('--scenario', 'homelab')
-  server = await Server.start([{ key: 'home', name: 'Home lab', simulator: lab }])
+  const clock = new FastClock()
+  lab = await Simulator.start('--scenario', 'homelab', ...clock.flags)
+  server = await Server.start([{ key: 'home', name: 'Home lab', simulator: lab }], clock.settings)
 })
 
 test.afterAll(async () => {
@@ -23,7 +23,9 @@ test.afterAll(async () => {
   await lab?.stop()
 })
 
-test('the nodes and guests on screen are those of the cluster, with its numbers', async ({ page }) => {
+test('the nodes and guests on screen are those of the cluster, with its numbers', {
+  tag: '@journey',
+}, async ({ page }) => {
   const found = complaints(page)
   await signIn(page, server.url)
   await expect(live(page)).toHaveText('Live')
@@ -64,7 +66,7 @@ test('the nodes and guests on screen are those of the cluster, with its numbers'
   expect(found).toEqual([])
 })
 
-test('search, filter, sort and the keyboard find a guest', async ({ page }) => {
+test('search, filter, sort and the keyboard find a guest', { tag: '@journey' }, async ({ page }) => {
   await signIn(page, server.url)
   const list = page.getByRole('listbox', { name: 'Guests' })
   const first = (await resources(lab)).find((row) => row.type === 'lxc' && row.status === 'running')
@@ -91,18 +93,15 @@ test('search, filter, sort and the keyboard find a guest', async ({ page }) => {
   await expect(page.getByTestId('health')).toBeVisible()
 })
 
-test('a node that goes off is offline on screen within a cadence and 4 s', async ({ page }) => {
+test('a node that goes off is offline on screen', { tag: '@journey' }, async ({ page }) => {
   await signIn(page, server.url)
   await expect(live(page)).toHaveText('Live')
   const node = Object.keys(lab.ready.fingerprints).at(-1) ?? ''
   await expect(page.getByRole('link', { name: `${node}, online` })).toBeVisible()
-  const off = Date.now()
   const fault = await lab.fault('node-off', node)
-  await expect(page.getByRole('link', { name: `${node}, offline` })).toBeVisible({ timeout: 60_000 })
-  const took = Date.now() - off
+  await expect(page.getByRole('link', { name: `${node}, offline` })).toBeVisible()
   await expect(page.getByTestId('health')).toContainText(`${node} is offline`, { ignoreCase: true })
   await lab.heal(fault)
-  expect(took).toBeLessThanOrEqual(CADENCE + 4_000)
 })
 
 test('a killed server is told as reconnecting, and the page goes on without a reload', async ({ page }) => {
@@ -117,7 +116,7 @@ test('a killed server is told as reconnecting, and the page goes on without a re
   await expect(page.getByText('Reconnecting to Jarvis.')).toBeVisible()
   await expect(page.getByRole('region', { name: 'Nodes' }).getByRole('listitem')).toHaveCount(3)
   await server.run()
-  await expect(live(page)).toHaveText('Live', { timeout: 30_000 })
+  await expect(live(page)).toHaveText('Live')
   expect(await page.evaluate(() => document.body.dataset.mark)).toBe('same page')
   await expect(page).toHaveURL(/\/c\/home\/feed$/)
   expect(found).toEqual([])
@@ -131,5 +130,5 @@ test('when Proxmox cannot be read the screen says blind and never that all is we
   await check(page, 'blind')
   await expect(page.getByText(/Blind since \d\d:\d\d/)).toBeVisible()
   await lab.heal(fault)
-  await expect(live(page)).toHaveText('Live', { timeout: 60_000 })
+  await expect(live(page)).toHaveText('Live')
 })

@@ -1,16 +1,22 @@
 import type { LLMock } from '@copilotkit/aimock'
 import { expect, type Page, test } from '@playwright/test'
+import { FastClock } from '../support/clock.ts'
 import { claude, NOWHERE, qwen, startModels } from '../support/models.ts'
 import { resources } from '../support/proxmox.ts'
-import { check, nextPress, signIn } from '../support/screen.ts'
-import { Server, Simulator } from '../support/stack.ts'
+import { check, signIn } from '../support/screen.ts'
+import { Server, Simulator, withoutEncoder } from '../support/stack.ts'
 
+let clock: FastClock
 let lab: Simulator
 let models: LLMock
 let server: Server
 
 test.beforeAll(async () => {
-  ;[lab, models] = await Promise.all([Simulator.start('--scenario', 'three-nodes'), startModels()])
+  clock = new FastClock()
+  ;[lab, models] = await Promise.all([
+    Simulator.start('--scenario', 'three-nodes', ...clock.flags),
+    startModels(),
+  ])
   server = await start({ ...claude(models.url), ...qwen(models.url) })
 })
 
@@ -22,7 +28,11 @@ test.afterAll(async () => {
 
 test.beforeEach(() => void models.reset())
 const start = (settings: Record<string, string>) =>
-  Server.start([{ key: 'lab', name: 'Lab', simulator: lab }], settings)
+  Server.start([{ key: 'lab', name: 'Lab', simulator: lab }], {
+    ...clock.settings,
+    ...withoutEncoder,
+    ...settings,
+  })
 const statuses = async () =>
   Object.fromEntries(
     (await resources(lab)).flatMap(({ vmid, status }) => (vmid === undefined ? [] : [[vmid, status]])),
@@ -57,7 +67,7 @@ test('a call of a model is decided in the chat, and what became of it is told', 
   await check(page, 'a call that waits in the chat')
   await log(page).getByRole('button', { name: 'Decide' }).click()
   await page.getByRole('dialog').getByRole('button', { name: 'Approve' }).click()
-  await expect.poll(statuses, { timeout: 30_000 }).toEqual({ ...before, 104: 'stopped' })
+  await expect.poll(statuses).toEqual({ ...before, 104: 'stopped' })
   await expect(log(page)).toContainText('approved it. Done')
   await expect(log(page).getByText('waits for consent')).toHaveCount(0)
   await expect(log(page)).toContainText('The machine is down; dust away.')
@@ -103,7 +113,7 @@ test('a reload in mid-answer loses nothing, two tabs see the same, and a stop en
   const tale = Array.from({ length: 40 }, (_, i) => `word${i}`).join(' ')
   models
     .onMessage('a tale', { content: tale }, { chunkSize: 7, latency: 60 })
-    .onMessage('endless', { content: `${tale} ${tale} ${tale}` }, { chunkSize: 7, latency: 100 })
+    .onMessage('endless', { content: `${tale} `.repeat(100) }, { chunkSize: 7, latency: 100 })
   await signIn(page, server.url, '/chat')
   await ask(page, 'spin me a tale', 'Claude')
   await expect(log(page)).toContainText('word3')
@@ -122,11 +132,9 @@ test('a reload in mid-answer loses nothing, two tabs see the same, and a stop en
   await ask(other, 'an endless one')
   await expect(log(page)).toContainText('an endless one')
   await expect(page.getByRole('button', { name: 'Stop' })).toBeVisible()
-  // From the press itself to the moment in which it is there; an expectation looks but once a second.
-  const pressed = nextPress(page)
+  // The answer would stream for longer than the test may run, so only the button can end it.
   await page.getByRole('button', { name: 'Stop' }).click()
-  await log(other).getByText('stopped', { exact: true }).waitFor()
-  expect(Date.now() - (await pressed)).toBeLessThan(2_000)
+  await expect(log(other).getByText('stopped', { exact: true })).toBeVisible()
   await expect(log(page).getByText('stopped', { exact: true })).toBeVisible()
   await other.close()
 })
@@ -146,7 +154,7 @@ test('what was only mused about is offered, and done by the button', async ({ pa
   await check(page, 'an offer and a claim')
   expect(await statuses()).toEqual(before)
   await page.getByRole('button', { name: 'Yes, do it' }).click()
-  await expect.poll(statuses, { timeout: 20_000 }).toEqual({ ...before, 105: 'running' })
+  await expect.poll(statuses).toEqual({ ...before, 105: 'running' })
 })
 
 test('Markdown is drawn and fetches nothing; a conversation is found, named, taken along and dropped', async ({
@@ -238,7 +246,7 @@ test('with a model of one’s own and no Claude, tools run and what waits is dec
     expect(await statuses()).toEqual(before)
     await log(page).getByRole('button', { name: 'Decide' }).click()
     await page.getByRole('dialog').getByRole('button', { name: 'Approve' }).click()
-    await expect.poll(statuses, { timeout: 30_000 }).toEqual({ ...before, 100: 'stopped' })
+    await expect.poll(statuses).toEqual({ ...before, 100: 'stopped' })
     await expect(log(page)).toContainText('Dust away.')
   })
 })

@@ -1,7 +1,10 @@
 import { expect, type Page, test } from '@playwright/test'
+import { fullChromium } from '../support/chromium.ts'
 import { type Mail, type Push, Receiver } from '../support/receiver.ts'
 import { check, complaints, signIn } from '../support/screen.ts'
 import { admin, Server, Simulator } from '../support/stack.ts'
+
+test.use({ launchOptions: fullChromium })
 
 let lab: Simulator
 let mail: Receiver<Mail>
@@ -64,7 +67,7 @@ test('a channel is added, tested, and a mail leads past the sign-in to what wait
   await page.getByRole('dialog').getByRole('button', { name: 'Cancel' }).click()
 
   await server.api('/api/tools/execute', { tool: 'stop_vm', args: { guest: 104 } })
-  await expect.poll(() => mail.came.length, { timeout: 30_000 }).toBe(2)
+  await expect.poll(() => mail.came.length).toBe(2)
   expect(mail.came[1]?.subject).toContain('Waits for you')
   const link = /https?:\S+\/approvals\/\S+/.exec(mail.came[1]?.text ?? '')?.[0] ?? ''
   await press(page, 'Look again')

@@ -23,7 +23,7 @@ test('a token without rights is told as such, with its cure, and never as an emp
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
   await signIn(page, server.url)
-  await expect(page.getByText('Cannot see guests', { exact: true }).first()).toBeVisible({ timeout: 30_000 })
+  await expect(page.getByText('Cannot see guests', { exact: true }).first()).toBeVisible()
   await expect(page.getByText('Cannot see storage', { exact: true })).toBeVisible()
   await expect(
     page

@@ -1,4 +1,5 @@
 import { expect, type Page, test } from '@playwright/test'
+import { FastClock } from '../support/clock.ts'
 import { resources } from '../support/proxmox.ts'
 import { check, complaints, signIn } from '../support/screen.ts'
 import { admin, Server, Simulator } from '../support/stack.ts'
@@ -7,8 +8,10 @@ let lab: Simulator
 let server: Server
 
 test.beforeAll(async () => {
-  lab = await Simulator.start('--scenario', 'three-nodes')
+  const clock = new FastClock()
+  lab = await Simulator.start('--scenario', 'three-nodes', ...clock.flags)
   server = await Server.start([{ key: 'lab', name: 'Lab', simulator: lab }], {
+    ...clock.settings,
     Jarvis__Safety__ProtectedGuests__0: '100',
   })
   await server.api('/api/users', { name: 'nora', role: 'operator', password: admin.password })
@@ -23,10 +26,9 @@ const press = (page: Page, name: string) => page.getByRole('button', { name, exa
 const field = (page: Page, name: string) => page.getByRole('textbox', { name, exact: true })
 const statusOf = async (vmid: number) => (await resources(lab)).find((each) => each.vmid === vmid)?.status
 
-test('the rules are set on screen, hold at once, and are seen and not changed by an operator', async ({
-  page,
-  browser,
-}) => {
+test('the rules are set on screen, hold at once, and are seen and not changed by an operator', {
+  tag: '@journey',
+}, async ({ page, browser }) => {
   const found = complaints(page)
   await signIn(page, server.url, '/settings/safety')
   await expect(page.getByText(/are refused until there is one/)).toBeVisible()
@@ -76,9 +78,9 @@ test('the rules are set on screen, hold at once, and are seen and not changed by
   expect(found).toEqual([])
 })
 
-test('a key that is made on screen works for what it was granted, and no longer once it is revoked', async ({
-  page,
-}) => {
+test('a key that is made on screen works for what it was granted, and no longer once it is revoked', {
+  tag: '@journey',
+}, async ({ page }) => {
   const found = complaints(page)
   await signIn(page, server.url, '/settings/keys')
   await expect(page.getByText('No API keys')).toBeVisible()
@@ -105,7 +107,7 @@ test('a key that is made on screen works for what it was granted, and no longer 
   expect((await ask(101)).status).toBe(202)
   expect(await statusOf(101)).toBe('running')
   expect((await ask(103)).status).toBe(200)
-  await expect.poll(() => statusOf(103), { timeout: 20_000 }).toBe('stopped')
+  await expect.poll(() => statusOf(103)).toBe('stopped')
 
   await press(page, 'Done')
   await expect(page.getByText(secret)).toHaveCount(0)
@@ -147,7 +149,7 @@ test('a broken glass lets its own session act unasked, is seen by whoever is sig
   await check(other, 'a broken glass')
 
   await page.getByRole('button', { name: 'Stop', exact: true }).click()
-  await expect.poll(() => statusOf(102), { timeout: 20_000 }).toBe('stopped')
+  await expect.poll(() => statusOf(102)).toBe('stopped')
   await expect(page.getByRole('dialog')).toHaveCount(0)
 
   await press(other, 'End now')

@@ -15,7 +15,7 @@ test.afterAll(async () => {
   await lab?.stop()
 })
 
-test('a wrong password is refused in words and can be tried again', async ({ page }) => {
+test('a wrong password is refused in words and can be tried again', { tag: '@journey' }, async ({ page }) => {
   await page.goto(server.url)
   await page.getByLabel('User').fill(admin.user)
   await page.getByLabel('Password').fill('nonsense')
@@ -26,7 +26,9 @@ test('a wrong password is refused in words and can be tried again', async ({ pag
   await expect(live(page)).toHaveText('Live')
 })
 
-test('a reload keeps the session, and no token lies where a script could read it', async ({ page }) => {
+test('a reload keeps the session, and no token lies where a script could read it', {
+  tag: '@journey',
+}, async ({ page }) => {
   const found = complaints(page)
   const sockets: string[] = []
   page.on('websocket', (socket) => sockets.push(socket.url()))
@@ -57,7 +59,7 @@ test('a session that ends brings the sign-in, and after it the same page', async
   await expect(page).toHaveURL(/\/c\/lab\/feed$/)
 })
 
-test('signing out ends the session', async ({ page }) => {
+test('signing out ends the session', { tag: '@journey' }, async ({ page }) => {
   await signIn(page, server.url)
   await page.getByRole('button', { name: /Signed in as/ }).click()
   await page.getByRole('button', { name: 'Sign out' }).click()

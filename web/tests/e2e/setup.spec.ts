@@ -35,7 +35,9 @@ async function toTheScreen(page: Page) {
   await expect(live(page)).toHaveText('Live')
 }
 
-test('a newcomer makes the account, connects a cluster and sees it live', async ({ page }) => {
+test('a newcomer makes the account, connects a cluster and sees it live', { tag: '@journey' }, async ({
+  page,
+}) => {
   const server = await Server.bare()
   const found = complaints(page)
   await page.goto(`${server.url}/c/lab/feed`)

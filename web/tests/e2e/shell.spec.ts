@@ -1,4 +1,5 @@
 import { expect, type Page, test } from '@playwright/test'
+import { FastClock } from '../support/clock.ts'
 import { resources } from '../support/proxmox.ts'
 import { check, complaints, live, signIn } from '../support/screen.ts'
 import { Server, Simulator } from '../support/stack.ts'
@@ -7,8 +8,9 @@ let lab: Simulator
 let server: Server
 
 test.beforeAll(async () => {
-  lab = await Simulator.start('--scenario', 'three-nodes')
-  server = await Server.start([{ key: 'lab', name: 'Lab', simulator: lab }])
+  const clock = new FastClock()
+  lab = await Simulator.start('--scenario', 'three-nodes', ...clock.flags)
+  server = await Server.start([{ key: 'lab', name: 'Lab', simulator: lab }], clock.settings)
 })
 
 test.afterAll(async () => {
@@ -104,7 +106,6 @@ test('panels go where they are put, stay there and come back', async ({ page }) 
 })
 
 test('axe finds nothing in any theme', async ({ page }) => {
-  test.setTimeout(240_000)
   await seen(page)
   for (const scheme of ['dark', 'light']) {
     for (const accent of ['amber', 'cyan', 'green', 'purple', 'red']) {
@@ -126,7 +127,7 @@ test('what breaks is said at once, and put away when it is over', async ({ page 
   const toast = page
     .locator('[data-sonner-toast]')
     .filter({ hasText: new RegExp(`${last} (is|went) offline`) })
-  await expect(toast).toBeVisible({ timeout: 60_000 })
+  await expect(toast).toBeVisible()
   const [worn, meant] = await toast.evaluate((box) => {
     const worn = getComputedStyle(box).backgroundColor
     const sample = document.body.appendChild(document.createElement('i'))
@@ -138,7 +139,7 @@ test('what breaks is said at once, and put away when it is over', async ({ page 
   expect(worn, 'the toast wears the theme').toBe(meant)
   await check(page, 'toast')
   await lab.heal(fault)
-  await expect(toast).toHaveCount(0, { timeout: 60_000 })
+  await expect(toast).toHaveCount(0)
 })
 
 test('a wall display shows the cluster and no controls, and nothing to whom nobody let in', async ({
@@ -151,9 +152,7 @@ test('a wall display shows the cluster and no controls, and nothing to whom nobo
   await page.setViewportSize({ width: 1920, height: 1080 })
   await page.goto(`${server.url}/wall`)
   await expect(page.locator('.wall-sentence')).toContainText(/\w+/)
-  await expect(page.getByText('Busiest nodes').or(page.getByText('Fullest storage'))).toBeVisible({
-    timeout: 40_000,
-  })
+  await expect(page.getByText('Busiest nodes').or(page.getByText('Fullest storage'))).toBeVisible()
   await expect(page.locator('.wall').locator('button, a, input')).toHaveCount(0)
   await check(page, 'wall')
   const small = await page
@@ -203,5 +202,5 @@ test('without the server a page says so, and with it again the screen comes back
   await expect(page.getByRole('heading', { name: 'Jarvis cannot be reached' })).toBeVisible()
   await check(page, 'without the server')
   await server.run()
-  await expect(live(page)).toHaveText('Live', { timeout: 60_000 })
+  await expect(live(page)).toHaveText('Live')
 })

@@ -1,4 +1,5 @@
 import { expect, type Page, test } from '@playwright/test'
+import { FastClock } from '../support/clock.ts'
 import { ask, resources } from '../support/proxmox.ts'
 import { live, shownGuests, signIn } from '../support/screen.ts'
 import { Server, Simulator } from '../support/stack.ts'
@@ -8,12 +9,16 @@ let west: Simulator
 let server: Server
 
 test.beforeAll(async () => {
-  east = await Simulator.start('--scenario', 'three-nodes', '--seed', '1')
-  west = await Simulator.start('--scenario', 'three-nodes', '--seed', '2')
-  server = await Server.start([
-    { key: 'east', name: 'East', simulator: east },
-    { key: 'west', name: 'West', simulator: west },
-  ])
+  const clock = new FastClock()
+  east = await Simulator.start('--scenario', 'three-nodes', '--seed', '1', ...clock.flags)
+  west = await Simulator.start('--scenario', 'three-nodes', '--seed', '2', ...clock.flags)
+  server = await Server.start(
+    [
+      { key: 'east', name: 'East', simulator: east },
+      { key: 'west', name: 'West', simulator: west },
+    ],
+    clock.settings,
+  )
 })
 
 test.afterAll(async () => {
@@ -37,15 +42,15 @@ test('what one cluster’s guest and storage have is on the pages of that cluste
   const api = `/nodes/${guest.node}/qemu/${guest.vmid}`
   await ask(west, 'PUT', `${api}/config`, { cores: '7' })
   await ask(west, 'POST', `${api}/snapshot`, { snapname: 'west-only' })
+  await expect
+    .poll(() => ask(west, 'GET', `${api}/snapshot`))
+    .toContainEqual(expect.objectContaining({ name: 'west-only' }))
   const offline = await west.fault('storage-offline', 'local', { node })
   const at = (cluster: string, path: string) => page.goto(`${server.url}/c/${cluster}${path}`)
 
   await signIn(page, server.url, `/c/west/guest/${guest.vmid}/snapshots`)
   const snapshots = page.getByRole('region', { name: 'Snapshots' })
-  await expect(async () => {
-    await page.reload()
-    await expect(snapshots).toContainText('west-only', { timeout: 2_000 })
-  }).toPass()
+  await expect(snapshots).toContainText('west-only')
   await at('east', `/guest/${guest.vmid}/snapshots`)
   await expect(snapshots.getByText('No snapshots')).toBeVisible()
 
@@ -64,7 +69,7 @@ test('what one cluster’s guest and storage have is on the pages of that cluste
   await expect(config).not.toContainText(/cores\s*7/i)
 
   await at('west', `/storage/${node}/local`)
-  await expect(page.locator('.detail-state')).toHaveText('unknown', { timeout: 40_000 })
+  await expect(page.locator('.detail-state')).toHaveText('unknown')
   await at('east', `/storage/${node}/local`)
   await expect(page.locator('.detail-state')).toHaveText('available')
   await west.heal(offline)
@@ -85,9 +90,9 @@ test('two clusters that share names and ids are never mixed', async ({ page }) =
   await west.fault('guest-crash', String(guest?.vmid))
   await go(page, 'West')
   await expect(page).toHaveURL(/\/c\/west$/)
-  await expect(page.getByRole('link', { name: `${node}, offline` })).toBeVisible({ timeout: 30_000 })
+  await expect(page.getByRole('link', { name: `${node}, offline` })).toBeVisible()
   await expect(page.getByTestId('health')).toContainText('offline')
-  await expect.poll(() => states(page), { timeout: 30_000 }).toContain(`${guest?.vmid} stopped`)
+  await expect.poll(() => states(page)).toContain(`${guest?.vmid} stopped`)
 
   const tab = (name: string) => page.getByRole('navigation', { name: 'Clusters' }).getByRole('link', { name })
   await expect(tab('West').getByRole('img', { name: 'critical' })).toBeVisible()

@@ -19,7 +19,7 @@ function standIn(name: string, script: string): void {
   chmodSync(join(folder, name), 0o755)
 }
 
-test.beforeEach(async () => {
+test.beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'updates-'))
   standIn('pct', 'shift 3; exec "$@"')
   standIn('apt-mark', 'exit 0')
@@ -40,7 +40,7 @@ test.beforeEach(async () => {
   await send(server, 'PUT', '/api/keyword', { password: admin.password, keyword: word })
 })
 
-test.afterEach(async () => {
+test.afterAll(async () => {
   await server?.stop()
   host?.stop()
   await lab?.stop()
@@ -68,7 +68,7 @@ test('what can be upgraded is seen for nodes and containers, and upgraded with t
   expect(existsSync(join(folder, 'done'))).toBe(false)
   await dialog.getByLabel('Approval keyword').fill(word)
   await dialog.getByRole('button', { name: 'Approve' }).click()
-  await expect(container).toContainText('up to date', { timeout: 60_000 })
+  await expect(container).toContainText('up to date')
   expect(existsSync(join(folder, 'done'))).toBe(true)
   expect(found).toEqual([])
 })

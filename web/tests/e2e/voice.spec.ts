@@ -5,7 +5,7 @@ import { listenTo } from '../support/loudspeaker.ts'
 import { clip, followTurns, models, say, withMicrophone } from '../support/microphone.ts'
 import { ask, resources } from '../support/proxmox.ts'
 import { signIn } from '../support/screen.ts'
-import { Server, Simulator } from '../support/stack.ts'
+import { Server, Simulator, withoutEncoder } from '../support/stack.ts'
 
 test.use(withMicrophone)
 
@@ -33,7 +33,7 @@ let server: Server
 
 async function begin(): Promise<void> {
   lab = await Simulator.start('--scenario', 'three-nodes')
-  server = await Server.start([{ key: 'lab', name: 'Lab', simulator: lab }], models)
+  server = await Server.start([{ key: 'lab', name: 'Lab', simulator: lab }], { ...models, ...withoutEncoder })
 }
 
 async function end(): Promise<void> {
@@ -74,7 +74,7 @@ for (const noisy of process.env.JARVIS_LONG ? [false, true] : [false]) {
   test(`${commands.length} things are said${noisy ? ' beside a fan' : ''}, heard, done and answered aloud`, async ({
     page,
   }) => {
-    test.setTimeout(60_000 + commands.length * 15_000)
+    test.setTimeout(240_000 + commands.length * 30_000)
     // What was done before must not be done already.
     if (noisy) {
       await end().then(begin)

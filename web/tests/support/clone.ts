@@ -8,8 +8,8 @@ import { freePort } from './stack.ts'
 
 const root = resolve(import.meta.dirname, '../../..')
 /** A build from nothing included. */
-const START = 170_000
-const STOP = 15_000
+const START = 600_000
+const STOP = 60_000
 
 /** Neither our settings nor processes that outlive the build, as compilers kept for the next one would. */
 function environment(): NodeJS.ProcessEnv {

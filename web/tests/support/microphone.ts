@@ -5,6 +5,7 @@ import { join, resolve } from 'node:path'
 import { type ILogger, type InvocationMessage, MessageType } from '@microsoft/signalr'
 import { MessagePackHubProtocol } from '@microsoft/signalr-protocol-msgpack'
 import type { Page } from '@playwright/test'
+import { fullChromium } from './chromium.ts'
 
 /** What the microphone of a browser hears each time that it is opened, once. */
 export const clip = join(mkdtempSync(join(tmpdir(), 'jarvis-voice-')), 'said.wav')
@@ -12,10 +13,9 @@ export const clip = join(mkdtempSync(join(tmpdir(), 'jarvis-voice-')), 'said.wav
 export const withMicrophone = {
   permissions: ['microphone'],
   launchOptions: {
-    executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium',
+    ...fullChromium,
     args: [
-      '--no-sandbox',
-      '--disable-gpu',
+      ...fullChromium.args,
       '--use-fake-ui-for-media-stream',
       '--use-fake-device-for-media-stream',
       `--use-file-for-fake-audio-capture=${clip}%noloop`,

@@ -73,13 +73,6 @@ export async function shownGuests(page: Page): Promise<ReadonlyMap<number, Shown
   return found
 }
 
-/** When something is pressed next there, in milliseconds. */
-export const nextPress = (page: Page): Promise<number> =>
-  page.evaluate(
-    () =>
-      new Promise((done) => addEventListener('click', () => done(Date.now()), { capture: true, once: true })),
-  )
-
 /** Fails with every violation that axe finds, once nothing fades in or out any more. */
 export async function check(page: Page, where: string): Promise<void> {
   await page.evaluate(async () => {

@@ -7,12 +7,38 @@ import { join, resolve } from 'node:path'
 import { createInterface } from 'node:readline'
 
 const root = resolve(import.meta.dirname, '../../..')
-const START = 60_000
+const START = 120_000
+const configuration = process.env.JARVIS_CONFIGURATION ?? 'debug'
+
+/**
+ * Debug processes live for seconds and spend most of their CPU time in the JIT compiler, so they optimize only
+ * the hottest methods. Release builds, which the benchmarks use, run with the product's own settings.
+ */
+const runtime: Readonly<Record<string, string>> =
+  configuration === 'debug'
+    ? {
+        DOTNET_TieredCompilation: '1',
+        DOTNET_TC_CallCountThreshold: '0x400',
+        DOTNET_EnableWriteXorExecute: '0',
+      }
+    : {}
+
+/** Keeps wake packets and model requests on this machine, and ignores a developer's own API key. */
+const loopbackOnly: Readonly<Record<string, string>> = {
+  ANTHROPIC_API_KEY: '',
+  Jarvis__Agent__Claude__BaseUrl: 'http://127.0.0.1:9',
+  Jarvis__Wake__Nodes__0__Address: '127.0.0.1',
+}
 
 export const admin = { user: 'admin', password: 'correct horse battery staple' }
 
+/**
+ * Server settings for chat tests that do not check memory search. With the sentence encoder, the first recalled memory
+ * starts a background job that takes at least half a minute of CPU time.
+ */
+export const withoutEncoder = { Jarvis__Memory__ModelFolder: '' }
+
 function program(project: string): string {
-  const configuration = process.env.JARVIS_CONFIGURATION ?? 'debug'
   const file = join(root, 'artifacts/bin', project, configuration, `Jarvis.${project}.dll`)
   if (!existsSync(file)) {
     throw new Error(`${file} is missing: dotnet build src/${project}`)
@@ -84,7 +110,10 @@ export class Simulator {
   static async start(...args: string[]): Promise<Simulator> {
     const token = `root@pam!screen=${crypto.randomUUID()}`
     const flags = ['--listen', '127.0.0.1:0', '--admin-port', '0', '--token', token, ...args]
-    const child = spawn('dotnet', [program('Simulator'), ...flags], { stdio: ['ignore', 'pipe', 'inherit'] })
+    const child = spawn('dotnet', [program('Simulator'), ...flags], {
+      env: { ...process.env, ...runtime },
+      stdio: ['ignore', 'pipe', 'inherit'],
+    })
     leash(child)
     const lines = createInterface({ input: child.stdout })
     const first = once(lines, 'line').then(([line]) => JSON.parse(String(line)) as Ready)
@@ -128,6 +157,7 @@ export interface Watched {
 /** The product as a process of its own, with the built page. */
 export class Server {
   private child: ChildProcess | null = null
+  private accessToken: string | null = null
 
   /** The one-time link that a server without accounts prints. */
   link: string | null = null
@@ -186,7 +216,7 @@ export class Server {
   async run(): Promise<void> {
     const child = spawn('dotnet', [program('Server')], {
       cwd: this.folder,
-      env: { ...process.env, ...this.environment },
+      env: { ...process.env, ...runtime, ...loopbackOnly, ...this.environment },
       stdio: ['ignore', 'pipe', process.env.JARVIS_E2E_LOG ? 'inherit' : 'ignore'],
     })
     this.child = leash(child)
@@ -239,29 +269,41 @@ export class Server {
   }
 
   /** Uses the API as a script would; with a body it posts that. */
-  async api<T>(path: string, body?: unknown): Promise<T> {
-    const signIn = await fetch(`${this.url}/api/auth/login`, {
+  api<T>(path: string, body?: unknown): Promise<T> {
+    return this.request(body === undefined ? 'GET' : 'POST', path, body)
+  }
+
+  /** Sends a request as the administrator. The session is reused, because each sign-in hashes the password. */
+  async request<T>(method: string, path: string, body?: unknown): Promise<T> {
+    const send = async () => {
+      this.accessToken ??= await this.signIn()
+      return fetch(this.url + path, {
+        method,
+        headers: { authorization: `Bearer ${this.accessToken}`, 'content-type': 'application/json' },
+        body: body === undefined ? null : JSON.stringify(body),
+      })
+    }
+    let response = await send()
+    if (response.status === 401) {
+      this.accessToken = null
+      response = await send()
+    }
+    const text = await response.text()
+    if (!response.ok) {
+      throw new Error(`${method} ${path}: ${response.status} ${text}`)
+    }
+    return (text === '' ? null : JSON.parse(text)) as T
+  }
+
+  private async signIn(): Promise<string> {
+    const response = await fetch(`${this.url}/api/auth/login`, {
       method: 'POST',
       headers: { 'content-type': 'application/json' },
       body: JSON.stringify(admin),
     })
-    const { accessToken } = (await signIn.json()) as { accessToken: string }
-    const authorization = `Bearer ${accessToken}`
-    const answer = await fetch(
-      this.url + path,
-      body === undefined
-        ? { headers: { authorization } }
-        : {
-            method: 'POST',
-            headers: { authorization, 'content-type': 'application/json' },
-            body: JSON.stringify(body),
-          },
-    )
-    if (!answer.ok) {
-      throw new Error(`${path}: ${answer.status} ${await answer.text()}`)
+    if (!response.ok) {
+      throw new Error(`Cannot sign in as ${admin.user}: ${response.status} ${await response.text()}`)
     }
-    const text = await answer.text()
-    // What succeeds may have nothing to tell.
-    return (text === '' ? null : JSON.parse(text)) as T
+    return ((await response.json()) as { accessToken: string }).accessToken
   }
 }

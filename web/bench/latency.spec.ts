@@ -1,0 +1,113 @@
+import type { LLMock } from '@copilotkit/aimock'
+import { expect, type Page, test } from '@playwright/test'
+import { press } from '../tests/support/connect.ts'
+import { claude, startModels } from '../tests/support/models.ts'
+import { live, signIn } from '../tests/support/screen.ts'
+import { watchSockets } from '../tests/support/sockets.ts'
+import { Server, Simulator } from '../tests/support/stack.ts'
+import { reportDuration } from './duration.ts'
+
+const POLL_INTERVAL = 10_000
+
+let lab: Simulator
+let models: LLMock
+let server: Server
+
+test.beforeEach(async () => {
+  ;[lab, models] = await Promise.all([Simulator.start('--scenario', 'three-nodes'), startModels()])
+  server = await Server.start([{ key: 'lab', name: 'Lab', simulator: lab }], claude(models.url))
+})
+
+test.afterEach(async () => {
+  await server?.stop()
+  await models?.stop()
+  await lab?.stop()
+})
+
+/** Resolves with the time at which the page's next DELETE request is answered. */
+async function nextDeletion(page: Page): Promise<number> {
+  const response = await page.waitForResponse((candidate) => candidate.request().method() === 'DELETE')
+  expect(response.status()).toBe(204)
+  return performance.now()
+}
+
+/** Resolves with the time of the next click, taken in the page so that Playwright's own checks are not counted. */
+const nextClick = (page: Page): Promise<number> =>
+  page.evaluate(
+    () =>
+      new Promise((resolve) =>
+        addEventListener('click', () => resolve(Date.now()), { capture: true, once: true }),
+      ),
+  )
+
+test('a revoked session is disconnected within a second', async ({ page, browser }) => {
+  const other = await browser.newPage()
+  const sockets = watchSockets(other)
+  await signIn(other, server.url)
+  await signIn(page, server.url, '/settings/account')
+  await sockets.open()
+  const revokedAt = nextDeletion(page)
+  await press(page, /^End the session/)
+  const delay = (await sockets.closed()) - (await revokedAt)
+  reportDuration('session revoked to sockets closed', Math.max(0, delay), 1_000)
+  await other.close()
+})
+
+test('a revoked wall display is disconnected within a second', async ({ page, browser }) => {
+  await signIn(page, server.url, '/settings/wall')
+  await page.getByLabel('Name', { exact: true }).fill('Hall')
+  await press(page, 'Make a link')
+  const link = (await page.locator('.cure pre').textContent()) ?? ''
+  await press(page, 'Done')
+  const display = await browser.newPage()
+  const sockets = watchSockets(display)
+  await display.goto(link)
+  await expect(display.locator('.wall-sentence')).toContainText(/\w+/)
+  await sockets.open()
+  await press(page, 'Revoke Hall')
+  const revokedAt = nextDeletion(page)
+  await page.getByRole('dialog').getByRole('button', { name: 'Revoke' }).click()
+  const delay = (await sockets.closed()) - (await revokedAt)
+  reportDuration('wall display revoked to sockets closed', Math.max(0, delay), 1_000)
+  await display.close()
+})
+
+test('a stopped answer ends in a second tab within two seconds', async ({ page, context }) => {
+  models.onMessage('endless', { content: 'and so on '.repeat(1_000) }, { chunkSize: 7, latency: 100 })
+  await signIn(page, server.url, '/chat')
+  await page.getByLabel('Who answers').selectOption('Claude')
+  await page.getByLabel('Message').fill('an endless one')
+  await page.getByLabel('Message').press('Enter')
+  await expect(page.getByRole('log')).toContainText('and so on')
+  const other = await context.newPage()
+  await other.goto(page.url())
+  await expect(other.getByRole('log')).toContainText('and so on')
+  const clickedAt = nextClick(page)
+  await press(page, 'Stop')
+  await other.getByRole('log').getByText('stopped', { exact: true }).waitFor()
+  reportDuration('Stop clicked to answer stopped in a second tab', Date.now() - (await clickedAt), 2_000)
+})
+
+test('a node that loses power is shown as offline within the poll interval plus 4 s', async ({ page }) => {
+  await signIn(page, server.url)
+  await expect(live(page)).toHaveText('Live')
+  const node = Object.keys(lab.ready.fingerprints).at(-1) ?? ''
+  await expect(page.getByRole('link', { name: `${node}, online` })).toBeVisible()
+  const failedAt = performance.now()
+  await lab.fault('node-off', node)
+  await page.getByRole('link', { name: `${node}, offline` }).waitFor()
+  reportDuration('node powered off to shown as offline', performance.now() - failedAt, POLL_INTERVAL + 4_000)
+})
+
+test('a crashed guest is reported within 22 s', async ({ page }) => {
+  await signIn(page, server.url)
+  await expect(page.locator('.guest[data-vmid="102"]')).toHaveAttribute('data-state', 'running')
+  const crashedAt = performance.now()
+  await lab.fault('guest-crash', '102')
+  await page
+    .locator('[data-sonner-toast]')
+    .filter({ hasText: '(102) stopped' })
+    .waitFor()
+  // Proxmox refreshes its guest list every 10 s, and the server reads that list every 10 s.
+  reportDuration('guest crashed to toast shown', performance.now() - crashedAt, 2 * POLL_INTERVAL + 2_000)
+})

@@ -1,0 +1,27 @@
+import { test } from '@playwright/test'
+import { Clone } from '../tests/support/clone.ts'
+import { setUpCluster, setUpDemo } from '../tests/support/newcomer.ts'
+import { Simulator } from '../tests/support/stack.ts'
+import { reportDuration } from './duration.ts'
+
+const BOUND = 180_000
+
+test('a new user reaches the dashboard within three minutes', async ({ page }) => {
+  test.setTimeout(900_000)
+  const clonedAt = performance.now()
+  const clone = new Clone()
+  let lab: Simulator | undefined
+  try {
+    const demo = await setUpDemo(page, clone)
+    reportDuration('clone, build, sign in, demo dashboard', performance.now() - clonedAt, BOUND)
+    await demo.stop()
+
+    const startedAt = performance.now()
+    lab = await Simulator.start('--scenario', 'three-nodes')
+    await setUpCluster(page, clone, lab)
+    reportDuration('start, create account, connect cluster, dashboard', performance.now() - startedAt, BOUND)
+  } finally {
+    clone.remove()
+    await lab?.stop()
+  }
+})
