@@ -109,6 +109,8 @@ test('the cluster as it was before a guest stopped, and what a runbook would do 
   await send(server, 'PUT', '/api/monitor/autonomy', { level: 1 })
   await lab.fault('guest-crash', '102')
   await expect(page.locator('.panel-incidents')).toContainText(/stopped, and nobody asked/)
+  // The page shows no time later than the browser's own, and the server's clock is ahead.
+  await page.clock.setSystemTime(clock.now())
   await page.goto(`${server.url}/c/lab/past/${encodeURIComponent(before)}`)
   const then = page.getByRole('link', { name: /db/ }).first()
   await expect(then.getByRole('img', { name: 'running' })).toBeVisible()

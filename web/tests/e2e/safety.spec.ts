@@ -26,9 +26,10 @@ const press = (page: Page, name: string) => page.getByRole('button', { name, exa
 const field = (page: Page, name: string) => page.getByRole('textbox', { name, exact: true })
 const statusOf = async (vmid: number) => (await resources(lab)).find((each) => each.vmid === vmid)?.status
 
-test('the rules are set on screen, hold at once, and are seen and not changed by an operator', {
-  tag: '@journey',
-}, async ({ page, browser }) => {
+test('the rules are set on screen, hold at once, and are seen and not changed by an operator', async ({
+  page,
+  browser,
+}) => {
   const found = complaints(page)
   await signIn(page, server.url, '/settings/safety')
   await expect(page.getByText(/are refused until there is one/)).toBeVisible()

@@ -46,7 +46,9 @@ test('a reload keeps the session, and no token lies where a script could read it
   expect(found).toEqual([])
 })
 
-test('a session that ends brings the sign-in, and after it the same page', async ({ page }) => {
+test('a session that ends brings the sign-in, and after it the same page', { tag: '@journey' }, async ({
+  page,
+}) => {
   await signIn(page, server.url, '/c/lab/feed')
   await expect(live(page)).toHaveText('Live')
   const status = await page.evaluate(async () => (await fetch('/api/auth/logout', { method: 'POST' })).status)
