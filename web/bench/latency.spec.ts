@@ -104,10 +104,7 @@ test('a crashed guest is reported within 22 s', async ({ page }) => {
   await expect(page.locator('.guest[data-vmid="102"]')).toHaveAttribute('data-state', 'running')
   const crashedAt = performance.now()
   await lab.fault('guest-crash', '102')
-  await page
-    .locator('[data-sonner-toast]')
-    .filter({ hasText: '(102) stopped' })
-    .waitFor()
+  await page.locator('[data-sonner-toast]').filter({ hasText: '(102) stopped' }).waitFor()
   // Proxmox refreshes its guest list every 10 s, and the server reads that list every 10 s.
   reportDuration('guest crashed to toast shown', performance.now() - crashedAt, 2 * POLL_INTERVAL + 2_000)
 })
