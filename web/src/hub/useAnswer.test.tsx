@@ -1,6 +1,5 @@
 import { act, cleanup, renderHook } from '@testing-library/react'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { Problem } from '../api/http.ts'
 import { useAnswers } from '../stores/answers.ts'
 import { forget } from './forget.ts'
 import { useAnswer } from './useAnswer.ts'
