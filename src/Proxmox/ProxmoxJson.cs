@@ -71,6 +71,7 @@ internal sealed record AgentAnswer<T>
 [JsonSerializable(typeof(Envelope<NodeStatus>))]
 [JsonSerializable(typeof(Envelope<NodeTime>))]
 [JsonSerializable(typeof(Envelope<PoolRow>))]
+[JsonSerializable(typeof(Envelope<QDeviceStatus>))]
 [JsonSerializable(typeof(Envelope<ServiceRow>))]
 [JsonSerializable(typeof(Envelope<SmartHealth>))]
 [JsonSerializable(typeof(Envelope<StorageStatus>))]

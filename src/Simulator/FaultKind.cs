@@ -17,6 +17,8 @@ internal sealed record FaultKind(string Name, string Aim, string[] Parameters)
         new("node-reboot", "node", ["seconds"]),
         new("node-hang", "node", []),
         new("quorum-lost", "cluster", []),
+        new("qdevice", "cluster", []),
+        new("qdevice-lost", "cluster", []),
         new("partition", "nodes", []),
         new("disk-fill", "storage", ["gib-per-hour", "to-percent", "node"]),
         new("storage-offline", "storage", ["node"]),

@@ -31,13 +31,14 @@ internal sealed partial class VirtualCluster
     public string HaMaster => nodes.Values.FirstOrDefault(n => n.Member && n.Answers)?.Name ?? nodes.Keys.First();
 
     /// <summary>Whether the side that no partition has cut off has quorum.</summary>
-    public bool Quorate => !Faults.Any("quorum-lost") && nodes.Values.Count(n => n.Member) * 2 > nodes.Count;
+    public bool Quorate => !Faults.Any("quorum-lost") && HasMajority(nodes.Values.Count(n => n.Member), true);
 
     /// <summary>Whether this node stands on a side with quorum.</summary>
     public bool QuorateAt(string node) =>
         !Faults.Cut(node)
             ? Quorate
-            : !Faults.Any("quorum-lost") && nodes.Values.Count(n => n.Answers && Faults.Cut(n.Name)) * 2 > nodes.Count;
+            : !Faults.Any("quorum-lost")
+                && HasMajority(nodes.Values.Count(n => n.Answers && Faults.Cut(n.Name)), false);
 
     /// <summary>Whether one node sees another as online.</summary>
     public bool Sees(string from, string other) =>

@@ -169,12 +169,6 @@ internal static class ClusterApi
             WriteMember(call, node, json);
         });
 
-    public static void NoDevice(Call call, Utf8JsonWriter json)
-    {
-        json.WriteStartObject();
-        json.WriteEndObject();
-    }
-
     public static void NoRows(Call call, Utf8JsonWriter json)
     {
         json.WriteStartArray();

@@ -61,7 +61,7 @@ internal static partial class EndpointTable
             Get("/cluster/config/join", Audit, "node?:node", ClusterApi.Join),
             Get("/pools", "all", "poolid? type?:enum(qemu|lxc|storage)", PoolsApi.List),
             Get("/pools/{poolid}", "/pool/{poolid} Pool.Audit", "type?:enum(qemu|lxc|storage)", PoolsApi.Read),
-            Get("/cluster/config/qdevice", Audit, "", ClusterApi.NoDevice),
+            Get("/cluster/config/qdevice", Audit, "", QDeviceApi.Status),
             Get("/cluster/config/nodes", Audit, "", ClusterApi.ConfigNodes),
             Get("/cluster/ha/resources/{sid}", Audit, "", HaApi.Read),
             Get("/cluster/backup/{id}", Audit, "", BackupJobsApi.Read),
