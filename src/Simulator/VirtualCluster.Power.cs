@@ -95,18 +95,42 @@ internal sealed partial class VirtualCluster
     public string Reboot(VirtualGuest guest, string user, int? timeout = null)
     {
         RequireQuorum(guest.Node);
+        if (guest.Kind == GuestKind.Qemu && guest.PausedAt is not null)
+        {
+            throw PveException.Failed("VM is paused - cannot shutdown");
+        }
+
         RequireRunning(guest);
         return Worker(guest, "reboot", user, run => run.WithLock(guest, () =>
             {
                 CheckLock(guest, false);
-                ShutDown(run, guest, timeout ?? ShutdownTimeout(guest), false, () =>
-                    run.After(dice.Seconds(.5, 1.5), () =>
-                    {
-                        PowerOn(guest);
-                        run.Done();
-                    })
-                );
+                ShutDown(run, guest, timeout ?? ShutdownTimeout(guest), false, () => StartAfterReboot(run, guest));
             }));
+    }
+
+    /// <summary>A container starts within its reboot task. A VM's task ends with the VM off, and root starts it in a second task.</summary>
+    private void StartAfterReboot(TaskRun run, VirtualGuest guest)
+    {
+        var delay = dice.Seconds(.5, 1.5);
+        if (guest.Kind == GuestKind.Lxc)
+        {
+            run.After(delay, () =>
+            {
+                PowerOn(guest);
+                run.Done();
+            });
+            return;
+        }
+
+        run.Done();
+        var node = Node(guest.Node);
+        After(delay, () =>
+        {
+            if (node.Power == NodePower.On && QuorateAt(node.Name) && Here(guest, node.Name))
+            {
+                Start(guest, Root);
+            }
+        });
     }
 
     public string Reset(VirtualGuest guest, string user, bool skiplock = false)

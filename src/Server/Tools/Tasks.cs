@@ -24,6 +24,7 @@ internal sealed class Tasks(Lookups lookups, TimeProvider time)
     private static readonly TimeSpan Longest = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan Look = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan ObeysWithin = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan RebootStartTimeout = TimeSpan.FromMinutes(2);
 
     /// <summary>Starts a task and waits for its end; somebody who cancels the run stops the task with it.</summary>
     /// <exception cref="TaskFailedException">It ended with an error.</exception>
@@ -52,7 +53,10 @@ internal sealed class Tasks(Lookups lookups, TimeProvider time)
             case "hastop":
                 await ObeyedAsync(to, what, "stopped", run, cancellationToken);
                 break;
-            case "qmstart" or "vzstart" or "qmreboot" or "vzreboot":
+            case "qmreboot":
+                await WaitForStartAfterRebootAsync(to, what, Upid.Parse(report.Upid!), run, cancellationToken);
+                break;
+            case "qmstart" or "vzstart" or "vzreboot":
                 await LastedAsync(to, what, "running", cancellationToken);
                 break;
             case "qmstop" or "vzstop" or "qmshutdown" or "vzshutdown":
@@ -61,6 +65,71 @@ internal sealed class Tasks(Lookups lookups, TimeProvider time)
         }
 
         return report;
+    }
+
+    // qmreboot only shuts the VM down. Proxmox then starts it in a separate task, or asks the HA manager to.
+    private async Task WaitForStartAfterRebootAsync(
+        Reached to,
+        string what,
+        Upid reboot,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var began = time.GetTimestamp();
+        run.Progress($"Waiting for {to.Called} to start again.");
+        while (true)
+        {
+            var now = await StillAsync(what, () =>
+                to.Client.GetGuestStatusNowAsync(to.Guest.Node, to.Type, to.Vmid, cancellationToken)
+            );
+            if (now.Status == "running")
+            {
+                break;
+            }
+
+            if (await FindStartErrorAsync(to, reboot, cancellationToken) is { } error)
+            {
+                throw new TaskFailedException($"{what}: the VM shut down but failed to start again: {error}");
+            }
+
+            if (time.GetElapsedTime(began) > RebootStartTimeout)
+            {
+                throw new TaskFailedException(
+                    $"{what}: the VM shut down and is still {now.Status} after {RebootStartTimeout.TotalMinutes:0} minutes. Check its task history, then start it."
+                );
+            }
+
+            await Task.Delay(Look, time, cancellationToken);
+        }
+
+        await SeenAsync(to.Cluster, to.Client);
+    }
+
+    private static async Task<string?> FindStartErrorAsync(Reached to, Upid reboot, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var filter = new TaskFilter
+            {
+                VmId = to.Vmid,
+                Type = "qmstart",
+                Since = reboot.StartTime,
+                Limit = 1,
+            };
+            var starts = await to.Client.GetNodeTasksAsync(to.Guest.Node, filter, cancellationToken);
+            return
+                starts is [{ IsRunning: false, Status: { } status }, ..]
+                && status != "OK"
+                && !status.StartsWith("WARNINGS", StringComparison.Ordinal)
+                ? status
+                : null;
+        }
+        catch (ProxmoxException)
+        {
+            // The task list only explains a failure sooner; the VM's status decides.
+            return null;
+        }
     }
 
     // A task that ended well tells that it was done, not that it lasted: a guest may fall over as soon as it runs.
