@@ -14,6 +14,9 @@ internal sealed record BackupOptions
     public string? Notes { get; init; }
     public bool Protected { get; init; }
     public string? Prune { get; init; }
+
+    /// <summary>Whether old backups are pruned afterwards. Without pruning, a backup beyond the retention limit fails.</summary>
+    public bool Remove { get; init; } = true;
     public string? JobId { get; init; }
 }
 

@@ -174,6 +174,15 @@ internal sealed partial class VirtualCluster
     public int AgentExec(VirtualGuest guest, IReadOnlyList<string> command, string input = "")
     {
         PingAgent(guest);
+        if (
+            guest.Os == "windows"
+            && command is [var program, ..]
+            && !program.EndsWith(".exe", StringComparison.Ordinal)
+        )
+        {
+            throw PveException.Failed("Agent error: Failed to execute child process (No such file or directory)");
+        }
+
         var pid = 900 + (guest.AgentCommands.Count * 7);
         var (exit, output, error) = new GuestShell(this, guest).Run(command, input);
         guest.AgentCommands[pid] = new AgentCommand(pid, Now + dice.Seconds(.1, .5), exit, output, error);

@@ -143,6 +143,14 @@ internal sealed record GuestDisk(string Slot, string Volume, long Size, string R
     public bool IsCloudInit => Volume.Contains("-cloudinit", StringComparison.Ordinal);
     public bool IsRoot => Slot is "rootfs" || Slot.EndsWith('0');
 
+    /// <summary>A bind mount, or a device or file of the node.</summary>
+    public bool IsHostPath => Volume.StartsWith('/');
+
+    /// <summary>A host path that is not marked as shared, or the node's physical CD drive.</summary>
+    public bool IsBoundToNode => (IsHostPath && !HasOption("shared=1")) || Volume == "cdrom";
+
+    public bool HasOption(string option) => Rest.Split(',').Contains(option);
+
     public static bool IsSlot(string key) =>
         key == "rootfs"
         || Prefixes.Any(p =>

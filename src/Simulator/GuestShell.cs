@@ -7,6 +7,11 @@ internal sealed class GuestShell(VirtualCluster cluster, VirtualGuest guest)
 {
     public (int Exit, string Out, string Err) Run(IReadOnlyList<string> command, string input)
     {
+        if (guest.Os == "windows" && command is ["powershell.exe", .., "-Command", var script])
+        {
+            command = ["sh", "-c", script];
+        }
+
         var words =
             command.Count > 2 && command[0].EndsWith("sh", StringComparison.Ordinal) && command[1] is "-c" or "-lc"
                 ? command[2].Split(' ', StringSplitOptions.RemoveEmptyEntries)

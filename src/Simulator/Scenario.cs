@@ -17,6 +17,11 @@ internal sealed record Scenario
     public IReadOnlyList<PoolSpec> Pools { get; set; } = [];
     public IReadOnlyList<BackupJobSpec> BackupJobs { get; set; } = [];
     public IReadOnlyList<ReplicationSpec> Replication { get; set; } = [];
+
+    /// <summary>Names of SDN virtual networks, which exist on every node.</summary>
+    public IReadOnlyList<string> Vnets { get; set; } = [];
+
+    public Scenario WithVersion(string? version) => this with { Version = version ?? Version };
 }
 
 internal sealed record NodeSpec

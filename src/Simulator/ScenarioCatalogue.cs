@@ -53,9 +53,9 @@ internal static class FleetScenario
 
     public static Scenario Build(int nodes, int guests)
     {
-        if (nodes is < 1 or > 500 || guests is < 0 or > 50_000)
+        if (nodes is < 1 or > 250 || guests is < 0 or > 50_000)
         {
-            throw new ArgumentException($"a fleet has 1 to 500 nodes and 0 to 50000 guests, not {nodes} and {guests}");
+            throw new ArgumentException($"a fleet has 1 to 250 nodes and 0 to 50000 guests, not {nodes} and {guests}");
         }
 
         var names = Enumerable.Range(1, nodes).Select(i => $"node{i:D3}").ToArray();

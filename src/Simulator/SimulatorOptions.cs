@@ -28,6 +28,9 @@ public sealed record SimulatorOptions
     /// <summary>A token with its owner's rights: USER@REALM!ID=UUID.</summary>
     public string? Token { get; init; }
 
+    /// <summary>The Proxmox VE version that the nodes report, such as 7.4.3; null: the scenario's.</summary>
+    public string? Version { get; init; }
+
     public int Seed { get; init; } = 1;
 
     /// <summary>How many times faster than the given clock the cluster lives.</summary>

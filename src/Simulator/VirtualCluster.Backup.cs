@@ -91,11 +91,8 @@ internal sealed partial class VirtualCluster
         run.Log($"INFO: Starting Backup of {guest.Word} {guest.VmId} ({guest.TypeName})");
         run.Log($"INFO: Backup started at {Stamp(Now)}");
         run.Log($"INFO: status = {guest.Status}");
-        var obstacle =
-            guest.Lock is { } held ? $"{guest.Word} is locked ({held})"
-            : !storage.Active(node.Name) ? $"storage '{storage.Id}' is not online"
-            : null;
-        if (obstacle is not null)
+        var retention = options.Prune ?? storage.Retention;
+        if (FindBackupError(guest, storage, options, retention) is { } obstacle)
         {
             Give(obstacle);
             return;
@@ -117,7 +114,15 @@ internal sealed partial class VirtualCluster
             run.Log($"INFO: include disk '{disk.Slot}' '{disk.Volume}' {Bytes.Suffixed(disk.Size)}");
         }
 
-        run.Log($"INFO: backup mode: {(guest.Running ? options.Mode : "stop")}");
+        var mode = guest.Running ? options.Mode : "stop";
+        if (mode == "snapshot" && NeedsSuspendMode(guest))
+        {
+            run.Log("INFO: mode failure - some volumes do not support snapshots");
+            run.Log("INFO: trying 'suspend' mode instead");
+            mode = "suspend";
+        }
+
+        run.Log($"INFO: backup mode: {mode}");
         var volid = BackupName(storage, guest, Now, options.Compress);
         run.Log(
             storage.Type == "pbs"
@@ -190,10 +195,10 @@ internal sealed partial class VirtualCluster
             run.Log(
                 string.Create(CultureInfo.InvariantCulture, $"INFO: archive file size: {size / (double)Bytes.GiB:F2}GB")
             );
-            if (options.Prune is not null)
+            if (options.Remove && retention is not null)
             {
-                var gone = Prune(storage, node.Name, guest, options.Prune);
-                run.Log($"INFO: prune older backups with retention: {options.Prune}");
+                var gone = Prune(storage, node.Name, guest, retention);
+                run.Log($"INFO: prune older backups with retention: {retention}");
                 run.Log($"INFO: pruned {gone} backup(s)");
             }
 
@@ -211,6 +216,47 @@ internal sealed partial class VirtualCluster
             BackupNext(run, node, rest, storage, options, failed + 1);
         }
     }
+
+    private string? FindBackupError(
+        VirtualGuest guest,
+        VirtualStorage storage,
+        BackupOptions options,
+        string? retention
+    )
+    {
+        if (guest.Lock is { } held)
+        {
+            return $"{guest.Word} is locked ({held})";
+        }
+
+        if (!storage.Active(guest.Node))
+        {
+            return $"storage '{storage.Id}' is not online";
+        }
+
+        if (options.Mode == "stop" && Managed(guest) is { Requested: "started" })
+        {
+            return "stop mode is not possible for a started HA resource";
+        }
+
+        var rules = Retention.Parse(retention ?? "");
+        var limit = rules.GetValueOrDefault("keep-all") > 0 ? 0 : rules.Values.Sum();
+        var count = storage
+            .On(guest.Node)
+            .Count(v =>
+                v is { Content: "backup", Protected: false } && v.VmId == guest.VmId && v.Subtype == guest.TypeName
+            );
+        return limit > 0 && count >= limit && options is { Remove: false, Protected: false }
+            ? $"There is a max backup limit of {limit} on storage '{storage.Id}'"
+            : null;
+    }
+
+    private bool NeedsSuspendMode(VirtualGuest guest) =>
+        guest.Kind == GuestKind.Lxc
+        && guest
+            .Config.Disks()
+            .Where(d => d.Slot == "rootfs" || d.HasOption("backup=1"))
+            .Any(d => storages.TryGetValue(d.Storage, out var s) && (s.IsFile || s.Type is "lvm" or "iscsi"));
 
     public string Restore(
         string nodeName,
@@ -249,9 +295,25 @@ internal sealed partial class VirtualCluster
             throw PveException.Failed($"unable to restore {old.Word} {vmid} - {old.Word} is running");
         }
 
+        // A VM's disks return to their own storages. All of a container's go to one storage, by default local.
+        storage ??= kind == GuestKind.Lxc ? "local" : null;
         var goal = storage is null ? null : StorageOn(nodeName, storage);
         return Launch(node, kind == GuestKind.Qemu ? "qmrestore" : "vzrestore", Text(vmid), user, run =>
         {
+            if (kind == GuestKind.Lxc && goal?.Holds("rootdir") is false)
+            {
+                throw PveException.Failed($"content type 'rootdir' is not available on storage '{goal.Id}'");
+            }
+
+            if (
+                kind == GuestKind.Lxc
+                && user != Root
+                && backup.SavedConfig.Disks().FirstOrDefault(d => d.IsHostPath) is { } mount
+            )
+            {
+                throw PveException.Failed($"restoring '{mount.Slot}' to bind mount is only possible for root");
+            }
+
             if (old is not null)
             {
                 Erase(old);
@@ -274,7 +336,12 @@ internal sealed partial class VirtualCluster
             }
 
             guest.Refresh();
-            var disks = saved.Disks().Where(d => !d.IsCdrom).ToArray();
+            var disks = saved.Disks().Where(d => !d.IsCdrom && !d.IsHostPath).ToArray();
+            foreach (var path in saved.Disks().Where(d => d.IsHostPath))
+            {
+                guest.Config[path.Slot] = path.Text;
+            }
+
             run.Log($"restore {(from.Type == "pbs" ? "proxmox backup image" : "vma archive")}: {archive}");
             Copy(run, Math.Max(backup.Size, 32 * Bytes.MiB), dice.Between(110.0, 260.0), () =>
             {

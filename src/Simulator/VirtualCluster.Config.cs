@@ -110,7 +110,12 @@ internal sealed partial class VirtualCluster
             throw PveException.Failed("shrinking disks is not supported");
         }
 
-        if (guest.Kind == GuestKind.Qemu && guest.Snapshots.Count > 0 && IsQcow2(disk))
+        if (
+            guest.Kind == GuestKind.Qemu
+            && guest.Snapshots.Count > 0
+            && IsQcow2(disk)
+            && Version.StartsWith("7.", StringComparison.Ordinal)
+        )
         {
             throw PveException.Failed($"can't resize volume: {slot} if snapshot exists");
         }

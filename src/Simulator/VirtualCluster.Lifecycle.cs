@@ -237,6 +237,20 @@ internal sealed partial class VirtualCluster
             .Disks()
             .Where(d => !d.IsCdrom && !d.Slot.StartsWith("unused", StringComparison.Ordinal))
             .ToArray();
+        if (Array.Find(disks, d => d.IsHostPath) is { } path)
+        {
+            throw PveException.Failed(
+                guest.Kind == GuestKind.Lxc
+                    ? $"unable to clone mountpoint '{path.Slot}' (type bind)"
+                    : $"Full clone feature is not supported for drive '{path.Slot}'"
+            );
+        }
+
+        if (whole && guest.Running && snapshot is null && source["tpmstate0"] is not null)
+        {
+            throw PveException.Failed("cannot clone TPM state while VM is running");
+        }
+
         if (target is not null && target != guest.Node)
         {
             Node(target);

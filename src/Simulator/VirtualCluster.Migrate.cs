@@ -2,6 +2,7 @@ using System.Globalization;
 
 namespace Jarvis.Simulator;
 
+/// <summary><c>MissingStorages</c> has an entry for every other node; the entry is empty for a node that is allowed.</summary>
 internal sealed record MigrationCheck(
     bool Running,
     IReadOnlyList<string> AllowedNodes,
@@ -29,20 +30,52 @@ internal sealed partial class VirtualCluster
         var disks = guest.Config.Disks().Where(d => storages.ContainsKey(d.Storage)).ToArray();
         var missing = new SortedDictionary<string, IReadOnlyList<string>>(StringComparer.Ordinal);
         var allowed = new List<string>();
-        foreach (var node in nodes.Values.Where(n => n.Name != guest.Node && n.Answers && n.Member))
+        foreach (var node in nodes.Values.Where(n => n.Name != guest.Node))
         {
             var lacking = disks.Select(d => d.Storage).Distinct().Where(s => !storages[s].Active(node.Name)).ToArray();
-            if (lacking.Length > 0)
-            {
-                missing[node.Name] = lacking;
-            }
-            else
+            missing[node.Name] = lacking;
+            if (lacking.Length == 0)
             {
                 allowed.Add(node.Name);
             }
         }
 
-        return new MigrationCheck(guest.Running, allowed, missing, [.. disks.Where(d => !storages[d.Storage].Shared)]);
+        return new MigrationCheck(
+            guest.Running,
+            allowed,
+            missing,
+            [.. disks.Where(d => !storages[d.Storage].Shared), .. guest.Config.Disks().Where(d => d.IsBoundToNode)]
+        );
+    }
+
+    /// <summary>The error for a local disk whose snapshots cannot be migrated, or null.</summary>
+    private string? FindSnapshotError(VirtualGuest guest, IEnumerable<GuestDisk> local, string target)
+    {
+        var hasJob = replicationJobs.Values.Any(r => r.VmId == guest.VmId && r.Target == target);
+        foreach (var disk in local.Where(d => !d.IsCloudInit))
+        {
+            // A replicated disk is on the target already, with its snapshots.
+            if (
+                (hasJob && !disk.HasOption("replicate=0"))
+                || !guest.Snapshots.Exists(s => s.Config.Disks().Any(d => d.Volume == disk.Volume))
+            )
+            {
+                continue;
+            }
+
+            var vm = guest.Kind == GuestKind.Qemu;
+            if (vm && guest.Running)
+            {
+                return "online storage migration not possible if snapshot exists";
+            }
+
+            if (storages[disk.Storage].Type is not ("zfspool" or "btrfs") && !(vm && IsQcow2(disk)))
+            {
+                return $"can't migrate local disk '{disk.Volume}': non-migratable snapshot exists";
+            }
+        }
+
+        return null;
     }
 
     public string Migrate(VirtualGuest guest, string target, string user, MigrationOptions options)
@@ -136,15 +169,18 @@ internal sealed partial class VirtualCluster
                     );
                 }
 
-                // What is replicated to the other node is there already, snapshots and all.
-                if (
-                    live
-                    && local.Any(d => !d.IsCloudInit)
-                    && guest.Snapshots.Count > 0
-                    && !replicationJobs.Values.Any(r => r.VmId == guest.VmId && r.Target == goal.Name)
-                )
+                if (guest.Config.Disks().FirstOrDefault(d => d.IsBoundToNode) is { } bound)
                 {
-                    throw PveException.Failed("online storage migration not possible if snapshot exists");
+                    throw PveException.Failed(
+                        guest.Kind == GuestKind.Lxc
+                            ? $"cannot migrate local bind mount point '{bound.Slot}'"
+                            : $"can't migrate local disk '{bound.Volume}': local file/device"
+                    );
+                }
+
+                if (FindSnapshotError(guest, local, goal.Name) is { } error)
+                {
+                    throw PveException.Failed(error);
                 }
 
                 guest.Lock = "migrate";

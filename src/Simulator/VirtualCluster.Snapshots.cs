@@ -135,9 +135,14 @@ internal sealed partial class VirtualCluster
                     guest.Replace(snapshot.Config.Copy());
                     guest.SnapshotParent = name;
                     guest.Lock = null;
-                    if (!start && !snapshot.WithMemory)
+                    if (!snapshot.WithMemory)
                     {
                         run.Done();
+                        if (start && QuorateAt(guest.Node))
+                        {
+                            Start(guest, user);
+                        }
+
                         return;
                     }
 
@@ -157,7 +162,9 @@ internal sealed partial class VirtualCluster
             .All(d =>
                 storages.TryGetValue(d.Storage, out var s)
                 && s.Type is not ("lvm" or "iscsi")
-                && (!s.IsFile || d.Volume.EndsWith(".qcow2", StringComparison.Ordinal))
+                && (
+                    !s.IsFile || (guest.Kind == GuestKind.Qemu && d.Volume.EndsWith(".qcow2", StringComparison.Ordinal))
+                )
             );
 
     private static GuestSnapshot FindSnapshot(VirtualGuest guest, string name) =>

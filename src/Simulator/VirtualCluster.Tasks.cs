@@ -154,7 +154,15 @@ internal sealed class TaskRun(VirtualCluster cluster, VirtualTask task)
         }
     }
 
-    public void Done() => Fail(null);
+    public void Done()
+    {
+        if (cluster.Faults.Of("task-warnings").Any(f => f.Target == "*" || f.Target == task.Upid.Node))
+        {
+            task.Warn("the task logged a warning");
+        }
+
+        Fail(null);
+    }
 
     public void Fail(string? error)
     {

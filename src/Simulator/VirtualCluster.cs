@@ -20,6 +20,7 @@ internal sealed partial class VirtualCluster
         Name = scenario.Cluster;
         Domain = scenario.Domain;
         Version = scenario.Version;
+        Vnets = scenario.Vnets;
         dice = new Dice(Noise.Key(seed, scenario.Name));
         Origin = Now = Whole(clock.GetUtcNow());
         Faults = new Faults(this);
@@ -34,6 +35,7 @@ internal sealed partial class VirtualCluster
     public string Name { get; }
     public string Domain { get; }
     public string Version { get; }
+    public IReadOnlyList<string> Vnets { get; }
 
     /// <summary>When this cluster was set up; the past before it is generated.</summary>
     public DateTimeOffset Origin { get; }

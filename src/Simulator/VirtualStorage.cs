@@ -43,8 +43,11 @@ internal sealed class VirtualStorage
     public IReadOnlyList<string> Nodes { get; init; } = [];
 
     /// <summary>path, pool, server, export, vgname, thinpool, datastore … as configured.</summary>
-    public IReadOnlyDictionary<string, string> Settings { get; init; } = new Dictionary<string, string>();
+    public IReadOnlyDictionary<string, string> Settings { get; set; } = new Dictionary<string, string>();
     public bool Enabled { get; set; } = true;
+
+    /// <summary>The storage's own <c>prune-backups</c> setting, such as keep-last=3.</summary>
+    public string? Retention => Settings.GetValueOrDefault("prune-backups");
 
     /// <summary>Total by node ("" where shared).</summary>
     public Dictionary<string, long> Total { get; } = new(StringComparer.Ordinal);

@@ -39,11 +39,42 @@ internal static class BackupApi
                     Notes = call.Optional("notes-template"),
                     Protected = call.Flag("protected"),
                     Prune = call.Optional("prune-backups"),
+                    Remove = call.Flag("remove", true),
                     JobId = call.Optional("job-id"),
                 },
                 call.User
             )
         );
+    }
+
+    public static void Defaults(Call call, Utf8JsonWriter json)
+    {
+        var id = call.Optional("storage") ?? "local";
+        call.Rights.RequireAny("/storage/" + id, "Datastore.Audit", "Datastore.AllocateSpace");
+        json.WriteStartObject();
+        json.WriteString("storage"u8, id);
+        json.WriteString("mode"u8, "snapshot");
+        json.Flag("remove"u8, true);
+        json.WriteString("prune-backups"u8, call.Cluster.StorageOn(call.Node, id).Retention ?? "keep-all=1");
+        json.WriteEndObject();
+    }
+
+    public static void ExtractConfig(Call call, Utf8JsonWriter json)
+    {
+        var volume = call.Text("volume");
+        var storage = call.Cluster.StorageOn(call.Node, volume.Split(':')[0]);
+        call.Rights.Require("/storage/" + storage.Id, "Datastore.AllocateSpace");
+        if (storage.Find(volume, call.Node) is not { SavedConfig: { } config, VmId: { } vmid })
+        {
+            throw PveException.Failed($"volume '{volume}' does not exist");
+        }
+
+        if (!call.Rights.OnGuest(vmid, Privileges.Of("VM.Backup")))
+        {
+            throw Rights.Denied(string.Create(CultureInfo.InvariantCulture, $"/vms/{vmid}"), "VM.Backup");
+        }
+
+        json.WriteStringValue(config.Render());
     }
 
     private static int[] Guests(Call call)

@@ -40,6 +40,12 @@ internal static class CephApi
         json.WriteEndObject();
         json.WriteStartObject("pgmap"u8);
         json.WriteNumber("num_pgs"u8, 128);
+        json.WritePropertyName("pgs_by_state"u8);
+        json.Objects([call.Cluster.Nodes.Values.Any(call.Cluster.IsCephDegradedOn)], degraded =>
+        {
+            json.WriteString("state_name"u8, degraded ? "active+undersized+degraded" : "active+clean");
+            json.WriteNumber("count"u8, 128);
+        });
         json.WriteNumber("bytes_used"u8, 400 * Bytes.GiB);
         json.WriteNumber("bytes_avail"u8, 1200 * Bytes.GiB);
         json.WriteNumber("bytes_total"u8, 1600 * Bytes.GiB);
@@ -51,7 +57,7 @@ internal static class CephApi
     {
         RequireInstalled(call);
         json.WriteStartObject();
-        json.WriteString("flags"u8, "sortbitwise,recovery_deletes");
+        json.WriteString("flags"u8, string.Join(',', call.Cluster.CephFlags.Append("sortbitwise,recovery_deletes")));
         json.WriteStartObject("root"u8);
         json.WriteNumber("leaf"u8, 0);
         json.WritePropertyName("children"u8);
@@ -67,7 +73,8 @@ internal static class CephApi
                 json.WriteString("name"u8, $"osd.{host.NodeId - 1}");
                 json.WriteString("type"u8, "osd");
                 json.WriteString("status"u8, host.Answers ? "up" : "down");
-                json.Flag("in"u8, host.Answers);
+                json.WriteString("host"u8, host.Name);
+                json.Flag("in"u8, host.Answers || call.Cluster.CephFlags.Contains("noout"));
                 json.WriteNumber("percent_used"u8, 25.4);
             });
         });
@@ -108,10 +115,12 @@ internal static class CephApi
         });
     }
 
-    private static void RequireInstalled(Call call)
+    internal static void RequireInstalled(Call call)
     {
         if (
-            !call.Cluster.Faults.Any("ceph-warn") && !call.Cluster.Storages.Values.Any(s => s.Type is "rbd" or "cephfs")
+            !call.Cluster.Faults.Any("ceph")
+            && !call.Cluster.Faults.Any("ceph-warn")
+            && !call.Cluster.Storages.Values.Any(s => s.Type is "rbd" or "cephfs")
         )
         {
             throw PveException.Failed("binary not installed: /usr/bin/ceph-mon");

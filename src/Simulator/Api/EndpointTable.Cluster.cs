@@ -52,6 +52,8 @@ internal static partial class EndpointTable
             Get("/cluster/backup-info/not-backed-up", Audit, "", BackupJobsApi.NotBackedUp),
             Get("/cluster/replication", "all", "", ReplicationApi.Jobs),
             Get("/cluster/ceph/status", CephSight, "", CephApi.Status),
+            Get("/cluster/ceph/flags/{flag}", Audit, "", CephMaintenanceApi.ReadFlag),
+            Put("/cluster/ceph/flags/{flag}", "/ Sys.Modify", "value:boolean", CephMaintenanceApi.UpdateFlag),
             Get(
                 "/cluster/metrics/export",
                 Audit,

@@ -72,6 +72,12 @@ internal static partial class EndpointTable
             Get("/nodes/{node}/ceph/osd", CephSight, "", CephApi.Osds),
             Get("/nodes/{node}/ceph/pool", CephSight, "", CephApi.Pools),
             Get("/nodes/{node}/ceph/mon", CephSight, "", CephApi.Monitors),
+            Get(
+                "/nodes/{node}/ceph/cmd-safety",
+                Audit,
+                "action:enum(stop|destroy) id service:enum(osd|mon|mds)",
+                CephMaintenanceApi.CheckSafety
+            ),
             Post("/nodes/{node}/services/{service}/start", NodeModify, "", ServicesApi.Act),
             Post("/nodes/{node}/services/{service}/stop", NodeModify, "", ServicesApi.Act),
             Post("/nodes/{node}/services/{service}/reload", NodeModify, "", ServicesApi.Act),

@@ -58,6 +58,8 @@ internal static partial class EndpointTable
                 ContentApi.PrunePlan
             ),
             Post("/nodes/{node}/vzdump", "all", Dump + " job-id? stdout?:boolean", BackupApi.Start),
+            Get("/nodes/{node}/vzdump/defaults", "all", "storage?:storage", BackupApi.Defaults),
+            Get("/nodes/{node}/vzdump/extractconfig", "all", "volume", BackupApi.ExtractConfig),
             Get("/nodes/{node}/storage/{storage}/content/{volume*}", "all", "", ContentApi.Read),
             Put(
                 "/nodes/{node}/storage/{storage}/content/{volume*}",
@@ -71,6 +73,7 @@ internal static partial class EndpointTable
                 "prune-backups? type?:enum(qemu|lxc) vmid?:vmid",
                 ContentApi.Prune
             ),
+            Put("/storage/{storage}", "/storage Datastore.Allocate", "prune-backups?", StorageApi.Update),
             Get("/storage/{storage}", "/storage/{storage} Datastore.Allocate", "", StorageApi.Configuration),
         ];
 }

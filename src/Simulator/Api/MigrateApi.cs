@@ -11,13 +11,27 @@ internal static class MigrateApi
         var check = call.Cluster.CheckMigration(guest);
         json.WriteStartObject();
         json.Flag("running"u8, guest.Running);
+        if (guest.Kind == GuestKind.Lxc)
+        {
+            // For a container only HA rules are checked, and the simulator has none.
+            json.Texts("allowed-nodes"u8, check.MissingStorages.Keys);
+            json.WriteStartObject("not-allowed-nodes"u8);
+            json.WriteEndObject();
+            json.WriteEndObject();
+            return;
+        }
+
         json.Flag("has-dbus-vmstate"u8, false);
         json.Texts("allowed_nodes"u8, check.AllowedNodes);
         json.WriteStartObject("not_allowed_nodes"u8);
         foreach (var (node, storages) in check.MissingStorages)
         {
             json.WriteStartObject(node);
-            json.Texts("unavailable_storages"u8, storages);
+            if (storages.Count > 0)
+            {
+                json.Texts("unavailable_storages"u8, storages);
+            }
+
             json.WriteEndObject();
         }
 

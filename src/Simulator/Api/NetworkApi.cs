@@ -11,11 +11,16 @@ internal static class NetworkApi
         var node = call.LiveNode;
         var type = call.Optional("type");
         var staged = call.Context.StagedInterfaces(node.Name);
+        // SDN networks are listed only when the type filter asks for them.
+        var vnets = type is "any_bridge" or "include_sdn" or "vnet" ? call.Cluster.Vnets : [];
         json.Objects(
             node.Interfaces.Concat(staged)
                 .Where(i =>
-                    type is null || i.Type == type || (type is "any_bridge" or "any_local_bridge" && i.Type == "bridge")
-                ),
+                    type is null or "include_sdn"
+                    || i.Type == type
+                    || (type is "any_bridge" or "any_local_bridge" && i.Type == "bridge")
+                )
+                .Concat(vnets.Select(name => new VirtualInterface(name, "vnet"))),
             item =>
             {
                 json.WriteString("iface"u8, item.Name);

@@ -206,13 +206,19 @@ internal sealed class Pipeline(
             return null;
         }
 
+        var key = target.Path switch
+        {
+            ["cluster", "ha" or "sdn"] or ["nodes", _, "apt"] => "id",
+            ["cluster"] or ["nodes", _] => "name",
+            _ => "subdir",
+        };
         return Answer.Data(json =>
         {
             json.WriteStartArray();
             foreach (var name in names)
             {
                 json.WriteStartObject();
-                json.WriteString("subdir"u8, name);
+                json.WriteString(key, name);
                 json.WriteEndObject();
             }
 

@@ -26,6 +26,22 @@ internal static class StorageApi
         json.WriteEndObject();
     }
 
+    /// <summary>Only the backup retention can be changed.</summary>
+    public static void Update(Call call, Utf8JsonWriter json)
+    {
+        call.Cluster.RequireQuorum(call.LocalNode);
+        var storage = call.Cluster.Storage(call.Path["storage"]);
+        if (call.Optional("prune-backups") is { } retention)
+        {
+            storage.Settings = new Dictionary<string, string>(storage.Settings) { ["prune-backups"] = retention };
+        }
+
+        json.WriteStartObject();
+        json.WriteString("storage"u8, storage.Id);
+        json.WriteString("type"u8, storage.Type);
+        json.WriteEndObject();
+    }
+
     public static void List(Call call, Utf8JsonWriter json)
     {
         var node = call.LiveNode.Name;

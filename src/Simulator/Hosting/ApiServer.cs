@@ -33,7 +33,9 @@ internal sealed partial class ApiServer : IAsyncDisposable
         Cluster = new VirtualCluster(
             scaled,
             options.Seed,
-            ScenarioCatalogue.Load(options.Scenario, options.Nodes ?? 10, options.Guests ?? 200)
+            ScenarioCatalogue
+                .Load(options.Scenario, options.Nodes ?? 10, options.Guests ?? 200)
+                .WithVersion(options.Version)
         );
         nodes = [.. Cluster.Nodes.Keys];
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());

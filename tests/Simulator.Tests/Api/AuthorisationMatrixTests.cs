@@ -20,6 +20,7 @@ public sealed class AuthorisationMatrixTests
         ["roleid"] = "PVEAuditor",
         ["name"] = "tank",
         ["service"] = "cron",
+        ["flag"] = "noout",
         ["iface"] = "vmbr0",
         ["volume*"] = "nfs:iso%2Fx.iso",
     };

@@ -21,7 +21,11 @@ public sealed class ReturnsTests
         var routes = new Routes(EndpointTable.All());
         var problems = new List<string>();
         var seen = new HashSet<string>(StringComparer.Ordinal);
-        var values = new Dictionary<string, string>(StringComparer.Ordinal) { ["upid"] = "" };
+        var values = new Dictionary<string, string>(StringComparer.Ordinal)
+        {
+            ["upid"] = "",
+            ["backup"] = rig.Host.Cluster.Storages["nfs"].Volumes.First(v => v.Content == "backup").VolId,
+        };
         foreach (var step in ReturnsTour.Steps)
         {
             var path = values.Aggregate(step.Path, (p, v) =>
@@ -60,6 +64,8 @@ public sealed class ReturnsTests
                     if (step.Wait)
                     {
                         problems.AddRange(await EndedBadly(rig, reply, name));
+                        // A rebooted VM is started by a second task.
+                        rig.Pass(path.EndsWith("/status/reboot", StringComparison.Ordinal) ? 10 : 0);
                     }
                 }
 

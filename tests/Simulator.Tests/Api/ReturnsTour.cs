@@ -57,6 +57,12 @@ internal static class ReturnsTour
                 /nodes/pve2/lxc/103/status/current /nodes/pve2/lxc/103/config /nodes/pve2/lxc/103/pending /nodes/pve2/lxc/103/snapshot
                 /nodes/pve2/lxc/103/migrate /nodes/pve2/lxc/103/rrddata?timeframe=month /nodes/pve2/lxc/103/firewall/options /nodes/pve2/lxc/103/interfaces
                 """.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries).Select(Get),
+            Get("/cluster/ceph/flags/noout"),
+            Put("/cluster/ceph/flags/noout", ("value", "0")),
+            Get("/nodes/pve1/ceph/cmd-safety?service=osd&id=0&action=stop"),
+            Get("/nodes/pve1/vzdump/defaults?storage=nfs"),
+            Get("/nodes/pve1/vzdump/extractconfig?volume=<backup>"),
+            Put("/storage/local", ("prune-backups", "keep-last=9")),
             Get("/cluster/ha/groups") with
             {
                 Refused = "cannot index groups: ha groups have been migrated to rules",

@@ -12,6 +12,8 @@ public sealed class ConfigTests
         Assert.Equal(("pg", 4, "8"), (guest.Name, guest.Cpus, guest.Config.Pending["cores"]));
         Assert.Contains(guest.Config.Effective(), e => e is { Key: "cores", Value: "8" });
         Assert.Equal("OK", lab.Do(c => c.Reboot(guest, Lab.Root)));
+        Assert.False(guest.Running);
+        Assert.True(lab.PassUntil(() => guest.Running, 10));
         Assert.Equal((8, 0), (guest.Cpus, guest.Config.Pending.Count));
     }
 
@@ -49,19 +51,15 @@ public sealed class ConfigTests
     }
 
     [Fact]
-    public void A_qcow2_disk_grows_only_without_snapshots()
+    public void A_qcow2_disk_grows_with_and_without_snapshots()
     {
         var guest = lab.Guest(105);
         Assert.Equal("OK", lab.Do(c => c.MoveDisk(guest, "scsi0", "nfs", Lab.Root)));
         Assert.EndsWith(".qcow2", guest.Config.Disks().Single(d => d.Slot == "scsi0").Volume, StringComparison.Ordinal);
         Assert.Equal("OK", lab.Do(c => c.Resize(guest, "scsi0", "+1G", Lab.Root)));
         Assert.Equal("OK", lab.Do(c => c.CreateSnapshot(guest, "one", Lab.Root)));
-        Assert.Equal(
-            "can't resize volume: scsi0 if snapshot exists",
-            Lab.Refused(() => lab.Cluster.Resize(guest, "scsi0", "+1G", Lab.Root)).Reason
-        );
-        Assert.Equal("OK", lab.Do(c => c.DeleteSnapshot(guest, "one", Lab.Root)));
         Assert.Equal("OK", lab.Do(c => c.Resize(guest, "scsi0", "+1G", Lab.Root)));
+        Assert.Equal(22 * Bytes.GiB, guest.MaxDisk);
     }
 
     [Fact]

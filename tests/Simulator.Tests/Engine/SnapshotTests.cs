@@ -36,7 +36,7 @@ public sealed class SnapshotTests
         Assert.Equal("OK", lab.Do(c => c.Rollback(guest, "cold", Lab.Root)));
         Assert.False(guest.Running);
         Assert.Equal("OK", lab.Do(c => c.Rollback(guest, "cold", Lab.Root, start: true)));
-        Assert.True(guest.Running);
+        Assert.True(lab.PassUntil(() => guest.Running, 10));
     }
 
     [Fact]

@@ -1,0 +1,76 @@
+using System.Globalization;
+using System.Text.Json;
+
+namespace Jarvis.Simulator.Api;
+
+/// <summary>The Ceph calls used around a node reboot: OSD flags and the ok-to-stop check.</summary>
+internal static class CephMaintenanceApi
+{
+    private static readonly string[] Flags =
+    [
+        "nobackfill",
+        "nodeep-scrub",
+        "nodown",
+        "noin",
+        "noout",
+        "norebalance",
+        "norecover",
+        "noscrub",
+        "notieragent",
+        "noup",
+        "pause",
+    ];
+
+    public static void ReadFlag(Call call, Utf8JsonWriter json) =>
+        json.WriteNumberValue(call.Cluster.CephFlags.Contains(GetFlag(call)) ? 1 : 0);
+
+    public static void UpdateFlag(Call call, Utf8JsonWriter json)
+    {
+        var flag = GetFlag(call);
+        if (call.Flag("value"))
+        {
+            call.Cluster.CephFlags.Add(flag);
+        }
+        else
+        {
+            call.Cluster.CephFlags.Remove(flag);
+        }
+    }
+
+    /// <summary>The pool has size 3 and min_size 2, so an OSD may stop only while all others are healthy.</summary>
+    public static void CheckSafety(Call call, Utf8JsonWriter json)
+    {
+        CephApi.RequireInstalled(call);
+        var (nodes, id) = (call.Cluster.Nodes.Values.ToList(), call.Text("id"));
+        var isMonitor = call.Text("service") == "mon";
+        var others = nodes.FindAll(n =>
+            id != (isMonitor ? n.Name : (n.NodeId - 1).ToString(CultureInfo.InvariantCulture))
+        );
+        var safe = isMonitor
+            ? others.Count(n => n.Answers) * 2 > nodes.Count
+            : others.Count >= 2 && !others.Exists(call.Cluster.IsCephDegradedOn);
+        json.WriteStartObject();
+        json.WriteBoolean("safe"u8, safe);
+        if (!safe)
+        {
+            json.WriteString(
+                "status"u8,
+                isMonitor ? "not enough monitors would be available" : "128 PGs would become offline"
+            );
+        }
+
+        json.WriteEndObject();
+    }
+
+    private static string GetFlag(Call call)
+    {
+        CephApi.RequireInstalled(call);
+        var flag = call.Path["flag"];
+        return Flags.Contains(flag)
+            ? flag
+            : throw PveException.Parameter(
+                "flag",
+                $"value '{flag}' does not have a value in the enumeration '{string.Join(", ", Flags)}'"
+            );
+    }
+}

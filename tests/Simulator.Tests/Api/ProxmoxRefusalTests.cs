@@ -1,0 +1,86 @@
+namespace Jarvis.Simulator.Tests.Api;
+
+/// <summary>The simulator refuses, and allows, the same writes as Proxmox.</summary>
+public sealed class ProxmoxRefusalTests
+{
+    [Fact]
+    public async Task The_migration_check_lists_an_allowed_node_with_an_empty_object()
+    {
+        await using var rig = await Rig.StartAsync();
+
+        var check = (await rig.GetAsync("/nodes/pve3/qemu/105/migrate")).Data;
+
+        Assert.Equal("""["pve1","pve2"]""", check.GetProperty("allowed_nodes").GetRawText());
+        Assert.Equal("""{"pve1":{},"pve2":{}}""", check.GetProperty("not_allowed_nodes").GetRawText());
+    }
+
+    [Fact]
+    public async Task Host_paths_and_snapshots_on_LVM_thin_fail_a_migration()
+    {
+        await using var rig = await Rig.StartAsync();
+        await rig.PutAsync("/nodes/pve3/lxc/106/config", ("mp0", "/srv/films,mp=/films"));
+        await rig.FinishAsync(await rig.PostAsync("/nodes/pve3/qemu/105/snapshot", ("snapname", "one")));
+
+        var container = await rig.FinishAsync(await rig.PostAsync("/nodes/pve3/lxc/106/migrate", ("target", "pve1")));
+        var vm = await rig.FinishAsync(await rig.PostAsync("/nodes/pve3/qemu/105/migrate", ("target", "pve1")));
+
+        Assert.Equal("cannot migrate local bind mount point 'mp0'", container);
+        Assert.EndsWith("non-migratable snapshot exists", vm, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("0", "job errors")]
+    [InlineData("1", "OK")]
+    public async Task A_backup_beyond_the_retention_limit_needs_pruning(string remove, string status)
+    {
+        await using var rig = await Rig.StartAsync();
+        await rig.PutAsync("/storage/nfs", ("prune-backups", "keep-last=1"));
+
+        var backup = await rig.PostAsync("/nodes/pve1/vzdump", ("vmid", "101"), ("storage", "nfs"), ("remove", remove));
+
+        Assert.Equal(status, await rig.FinishAsync(backup));
+    }
+
+    [Fact]
+    public async Task A_container_restored_without_a_storage_goes_to_local()
+    {
+        await using var rig = await Rig.StartAsync();
+        var backup = rig.Host.Cluster.Storages["nfs"].Volumes.First(v => v is { Content: "backup", VmId: 101 });
+
+        var restore = await rig.PostAsync(
+            "/nodes/pve1/lxc",
+            ("vmid", "140"),
+            ("ostemplate", backup.VolId),
+            ("restore", "1")
+        );
+
+        Assert.Equal("content type 'rootdir' is not available on storage 'local'", await rig.FinishAsync(restore));
+    }
+
+    [Fact]
+    public async Task Version_7_does_not_resize_a_qcow2_disk_with_snapshots()
+    {
+        await using var rig = await Rig.StartAsync(
+            new SimulatorOptions { Scenario = "three-nodes", Version = "7.4.3" }
+        );
+        await rig.FinishAsync(await rig.PostAsync("/nodes/pve1/qemu/100/snapshot", ("snapname", "one")));
+
+        var resize = await rig.PutAsync("/nodes/pve1/qemu/100/resize", ("disk", "scsi0"), ("size", "+1G"));
+
+        Assert.Equal("can't resize volume: scsi0 if snapshot exists", resize.Reason);
+    }
+
+    [Theory]
+    [InlineData("/cluster/ha", "id", "resources")]
+    [InlineData("/cluster/sdn", "id", "zones")]
+    [InlineData("/nodes/pve1/apt", "id", "update")]
+    [InlineData("/nodes/pve1", "name", "qemu")]
+    public async Task An_index_uses_the_key_of_its_schema(string path, string key, string child)
+    {
+        await using var rig = await Rig.StartAsync();
+
+        var rows = (await rig.GetAsync(path)).Data.EnumerateArray();
+
+        Assert.Contains(child, rows.Select(row => row.GetProperty(key).GetString()));
+    }
+}
