@@ -22,6 +22,16 @@ public sealed class GuestConfig
     internal GuestConfig(IReadOnlyDictionary<string, JsonElement> settings) =>
         Settings = settings.ToDictionary(setting => setting.Key, setting => TextOf(setting.Value));
 
+    /// <summary>Parses a configuration file, up to its first snapshot section.</summary>
+    internal GuestConfig(string file) =>
+        Settings = file.Split('\n')
+            .TakeWhile(line => !line.StartsWith('['))
+            .Where(line => !line.StartsWith('#'))
+            .Select(line => line.Split(':', 2, StringSplitOptions.TrimEntries))
+            .Where(pair => pair.Length == 2)
+            .DistinctBy(pair => pair[0])
+            .ToDictionary(pair => pair[0], pair => pair[1]);
+
     public IReadOnlyDictionary<string, string> Settings { get; }
 
     /// <summary>The name of a VM or the host name of a container.</summary>

@@ -26,6 +26,7 @@ internal sealed record AgentAnswer<T>
 [JsonSerializable(typeof(Envelope<AgentExecution>))]
 [JsonSerializable(typeof(Envelope<CephOsdTree>))]
 [JsonSerializable(typeof(Envelope<CephStatus>))]
+[JsonSerializable(typeof(Envelope<CephStopCheck>))]
 [JsonSerializable(typeof(Envelope<GuestStatus>))]
 [JsonSerializable(typeof(Envelope<IReadOnlyDictionary<string, IReadOnlyDictionary<string, bool>>>))]
 [JsonSerializable(typeof(Envelope<IReadOnlyDictionary<string, JsonElement>>))]

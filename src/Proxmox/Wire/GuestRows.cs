@@ -123,7 +123,7 @@ public sealed record MigrationCheck
     [JsonPropertyName("allowed_nodes")]
     public IReadOnlyList<string>? AllowedNodes { get; init; }
 
-    /// <summary>Per node, why not.</summary>
+    /// <summary>The obstacles for each other node. An allowed node is listed too, with an empty object.</summary>
     [JsonPropertyName("not_allowed_nodes")]
     public JsonElement? NotAllowedNodes { get; init; }
 
@@ -132,6 +132,14 @@ public sealed record MigrationCheck
 
     [JsonPropertyName("local_resources")]
     public IReadOnlyList<string>? LocalResources { get; init; }
+
+    /// <summary>Devices attached through a cluster-wide resource mapping. They can be in <see cref="LocalResources"/> too.</summary>
+    [JsonPropertyName("mapped-resources")]
+    public IReadOnlyList<string>? MappedResources { get; init; }
+
+    /// <summary><see cref="NotAllowedNodes"/> as the container endpoint spells it.</summary>
+    [JsonPropertyName("not-allowed-nodes")]
+    public JsonElement? NotAllowedContainerNodes { get; init; }
 }
 
 public sealed record LocalDisk
