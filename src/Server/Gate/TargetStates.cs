@@ -64,6 +64,11 @@ internal sealed class TargetStates(
             }
         }
 
+        if (query.Kind is Kind.Node && found.Count == 0)
+        {
+            RejectWrongCase(query);
+        }
+
         // What is only read is not compared with anything later, and a doubtful name is refused without asking Proxmox.
         if (query is not { Kind: Kind.Guest, Effect: > Effect.Reads } || found.Count != 1)
         {
@@ -176,6 +181,21 @@ internal sealed class TargetStates(
         catch (Exception) when (!cancellationToken.IsCancellationRequested)
         {
             return false;
+        }
+    }
+
+    // Tools receive the node name as it was typed, and Proxmox accepts only the exact spelling.
+    private void RejectWrongCase(TargetQuery query)
+    {
+        var match = clusters
+            .All.Where(c => query.Cluster is null || c.Key == query.Cluster)
+            .SelectMany(c => c.Current.View.Nodes)
+            .FirstOrDefault(n => !n.Missing && n.Name.Equals(query.Text, StringComparison.OrdinalIgnoreCase));
+        if (match is not null)
+        {
+            throw new WrongStateException(
+                $"There is no node {query.Text}. Node names are case-sensitive: use {match.Name}."
+            );
         }
     }
 

@@ -3,6 +3,7 @@ using System.Globalization;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Cluster;
+using GuestConfig = Jarvis.Proxmox.GuestConfig;
 using GuestType = Jarvis.Server.Cluster.GuestType;
 
 namespace Jarvis.Server.Tools;
@@ -27,6 +28,9 @@ internal sealed class BackupTools(Reach reach, BackupFacts backups, Tasks tasks)
 {
     private const int TwelveHours = 43_200;
 
+    /// <summary>Binds an approval to the storage that its plan chose.</summary>
+    private const string StorageBinding = "storage: ";
+
     [Tool(
         Tier.Yellow,
         Outside = true,
@@ -34,13 +38,16 @@ internal sealed class BackupTools(Reach reach, BackupFacts backups, Tasks tasks)
         Plan = nameof(PlanBackupGuestAsync),
         Raise = nameof(RaiseBackupGuest)
     )]
-    [Description("Backs a guest up. Mode snapshot goes on beside it; suspend and stop interrupt it.")]
+    [Description(
+        "Backs up a guest. In snapshot mode it keeps running; suspend and stop interrupt it. If the storage's retention limit is reached, prune is required."
+    )]
     public Task<TaskReport> BackupGuestAsync(
         [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest,
         ToolRun run,
         [Description("one for backups; chosen when left out")] StorageId? storage = null,
         BackupMode mode = BackupMode.Snapshot,
         BackupCompression compress = BackupCompression.Zstd,
+        [Description("delete the guest's old backups afterwards, by the storage's retention")] bool prune = false,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
@@ -51,6 +58,7 @@ internal sealed class BackupTools(Reach reach, BackupFacts backups, Tasks tasks)
             Storage = Onto(to, storage).Name,
             Mode = mode.ToString().ToLowerInvariant(),
             Compress = compress is BackupCompression.None ? "0" : compress.ToString().ToLowerInvariant(),
+            Prune = prune,
         };
         return tasks.RunAsync(
             to,
@@ -72,7 +80,7 @@ internal sealed class BackupTools(Reach reach, BackupFacts backups, Tasks tasks)
         [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
         ToolRun run,
         [Description("the next free one when left out")] VmId? newVmid = null,
-        [Description("for its disks; as in the backup when left out")] StorageId? storage = null,
+        [Description("for its disks; default: the storage in the backup")] StorageId? storage = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
@@ -90,12 +98,13 @@ internal sealed class BackupTools(Reach reach, BackupFacts backups, Tasks tasks)
             settings["archive"] = volume.Value;
         }
 
-        if (storage is { } disks)
+        var planned = run.Plan?.Binds.FirstOrDefault(b => b.StartsWith(StorageBinding, StringComparison.Ordinal));
+        if ((storage?.Value ?? planned?[StorageBinding.Length..]) is { } disks)
         {
-            settings["storage"] = disks.Value;
+            settings["storage"] = disks;
         }
 
-        // Two guests of one origin must not share their network addresses.
+        // The copy must not share MAC addresses with the original.
         if (Original(at, backup) is not null)
         {
             settings["unique"] = "1";
@@ -137,11 +146,12 @@ internal sealed class BackupTools(Reach reach, BackupFacts backups, Tasks tasks)
         );
     }
 
-    private static Raised? RaiseBackupGuest(BackupMode mode) =>
+    private static Raised? RaiseBackupGuest(BackupMode mode, bool prune) =>
         mode switch
         {
             BackupMode.Stop => new(Tier.Red, "mode stop shuts the guest down for the backup"),
             BackupMode.Suspend => new(Tier.Red, "mode suspend lets the guest stand still during the backup"),
+            _ when prune => new(Tier.Red, "prune deletes old backups"),
             _ => null,
         };
 
@@ -149,6 +159,7 @@ internal sealed class BackupTools(Reach reach, BackupFacts backups, Tasks tasks)
         GuestRef guest,
         StorageId? storage,
         BackupMode mode,
+        bool prune,
         ClusterKey? cluster,
         CancellationToken cancellationToken
     )
@@ -158,7 +169,26 @@ internal sealed class BackupTools(Reach reach, BackupFacts backups, Tasks tasks)
         var onto = Onto(to, storage);
         var free = onto.Total - onto.Used;
         var interrupts = mode is not BackupMode.Snapshot && now.Status == "running";
-        return new()
+        if (mode is BackupMode.Stop && to.Guest.HaState is "started")
+        {
+            throw new WrongStateException(
+                $"Cannot back up {to.Called} in stop mode: it is a started HA resource. Use snapshot mode."
+            );
+        }
+
+        // The tier depends on the arguments alone, so an interruption has to be requested explicitly.
+        if (
+            mode is BackupMode.Snapshot
+            && now.Status == "running"
+            && await BackupPreflight.FindSuspendReasonAsync(to, cancellationToken) is { } reason
+        )
+        {
+            throw new WrongStateException(
+                $"Cannot back up {to.Called} without interrupting it: {reason}. Choose mode suspend or stop, which needs approval."
+            );
+        }
+
+        var plan = new Plan
         {
             Summary =
                 $"{to.Called} is backed up onto {onto.Name}{(mode is BackupMode.Snapshot ? "" : $", in mode {mode.ToString().ToLowerInvariant()}")}.",
@@ -186,6 +216,63 @@ internal sealed class BackupTools(Reach reach, BackupFacts backups, Tasks tasks)
             ],
             Undo = "delete the backup",
         };
+        return await AddRetentionAsync(plan, to, onto, prune, cancellationToken);
+    }
+
+    /// <summary>Refuses a backup that would exceed the retention limit, or adds the backups that pruning deletes to the plan.</summary>
+    private static async Task<Plan> AddRetentionAsync(
+        Plan plan,
+        Reached to,
+        StorageView storage,
+        bool prune,
+        CancellationToken cancellationToken
+    )
+    {
+        RetentionUsage usage;
+        try
+        {
+            usage = await BackupPreflight.ReadRetentionAsync(to, storage.Name, cancellationToken);
+        }
+        catch (ProxmoxException e) when (!prune)
+        {
+            return plan with
+            {
+                Warnings =
+                [
+                    .. plan.Warnings,
+                    $"Could not check the retention of {storage.Name}: {e.Reason ?? e.Kind.ToString()}",
+                ],
+            };
+        }
+
+        if (!prune)
+        {
+            return usage.IsFull
+                ? throw new WrongStateException(
+                    $"Cannot back up {to.Called}: {usage.Describe()}. Back up with prune to delete old backups, which needs approval, or choose another storage."
+                )
+                : plan;
+        }
+
+        var pruned = usage.Retention.SelectPruned(
+            usage.Backups,
+            await to.Client.GetNodeTimeAsync(to.Guest.Node, cancellationToken)
+        );
+        return plan with
+        {
+            Summary =
+                $"{plan.Summary} Pruning ({usage.Retention}) will then delete {pruned.Count} old backup{(pruned.Count == 1 ? "" : "s")}.",
+            Changes = [.. pruned.Select(b => new Change(b.VolId, Sizes.Gib(b.Size), null))],
+            Touches =
+            [
+                .. plan.Touches,
+                .. pruned.Select(b => new PlannedTarget(
+                    new(Kind.Volume, b.VolId, to.Cluster.Key, storage.Node),
+                    Effect.Removes
+                )),
+            ],
+            Warnings = pruned.Count == 0 ? plan.Warnings : [.. plan.Warnings, "Pruned backups cannot be recovered."],
+        };
     }
 
     private async Task<Plan> PlanRestoreBackupAsync(
@@ -210,17 +297,19 @@ internal sealed class BackupTools(Reach reach, BackupFacts backups, Tasks tasks)
         }
 
         Names.CheckFree(at, newVmid);
-        if (storage is { } disks)
-        {
-            Places.For(at, node.Value, disks, backup.Type is GuestType.Container ? "rootdir" : "images");
-        }
-
+        var config = await ReadConfigAsync(client, node, volume, cancellationToken);
+        var volumes = config is null ? [] : GuestVolume.From(config);
+        var onto =
+            backup.Type is GuestType.Container
+                ? ChooseContainerStorage(at, node, storage, volume, volumes)
+                : ChooseVmStorage(at, node, storage, volumes);
         var kind = backup.Type is GuestType.Container ? "Container" : "VM";
         var number = newVmid?.Value ?? await client.GetNextIdAsync(cancellationToken);
         return new()
         {
             Summary =
-                $"{kind} {number.ToString(CultureInfo.InvariantCulture)} is made on {node} from the backup {Told(backup)}.",
+                $"{kind} {number.ToString(CultureInfo.InvariantCulture)} is made on {node} from the backup {Told(backup)}{(onto is null ? "" : $", with its disks on {onto}")}.",
+            Binds = onto is null ? [] : [StorageBinding + onto],
             Changes = [new($"{kind} {number.ToString(CultureInfo.InvariantCulture)}", null, "stopped")],
             Warnings =
             [
@@ -228,12 +317,83 @@ internal sealed class BackupTools(Reach reach, BackupFacts backups, Tasks tasks)
                 .. Original(at, backup) is { } original
                     ? (string[])
                         [
-                            $"{original.Name} ({original.Vmid}) stays as it is beside it; the new one gets network addresses of its own.",
+                            $"{original.Name} ({original.Vmid}) is not changed. The copy gets new MAC addresses, but keeps any static IP address.",
+                            .. config is null ? [] : GuestCopyWarnings.Create(config),
                         ]
+                    : [],
+                .. config is null
+                    ? (string[])["Could not read the configuration in the backup, so its disks were not checked."]
                     : [],
             ],
             Undo = "remove the new guest by hand",
         };
+    }
+
+    private static async Task<GuestConfig?> ReadConfigAsync(
+        ProxmoxClient client,
+        NodeName node,
+        VolumeId volume,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            return await client.GetBackupConfigAsync(node.Value, volume.Value, cancellationToken);
+        }
+        catch (ProxmoxException)
+        {
+            return null;
+        }
+    }
+
+    // Without a storage, Proxmox restores all of a container's volumes onto "local", which by default cannot hold them.
+    private static string ChooseContainerStorage(
+        LiveCluster at,
+        NodeName node,
+        StorageId? storage,
+        VolumeId backup,
+        IReadOnlyList<GuestVolume> volumes
+    )
+    {
+        if (volumes.FirstOrDefault(v => v.IsHostPath) is { } mount)
+        {
+            throw new WrongStateException(
+                $"Cannot restore {backup}: {mount.Slot} is the host path {mount.Source}, which only root@pam may restore. Use pct restore on {node}."
+            );
+        }
+
+        var original = volumes.FirstOrDefault(v => v.Slot == "rootfs")?.Storage;
+        return
+            storage is null && original is not null && Places.Of(at, node.Value, "rootdir").Any(s => s.Name == original)
+            ? original
+            : CreateTools.Onto(at, node, storage, "rootdir").Name;
+    }
+
+    // Without a storage, each disk of a VM returns to its own.
+    private static string? ChooseVmStorage(
+        LiveCluster at,
+        NodeName node,
+        StorageId? storage,
+        IReadOnlyList<GuestVolume> volumes
+    )
+    {
+        if (storage is { } named)
+        {
+            return Places.For(at, node.Value, named, "images").Name;
+        }
+
+        var available = Places.Of(at, node.Value, "images").Select(s => s.Name).ToList();
+        return
+            volumes.FirstOrDefault(v =>
+                v is { IsCdrom: false, IsUnused: false, Storage: { } name }
+                && v.GetFlag("backup") is not false
+                && !available.Contains(name)
+            )
+                is { } disk
+            ? throw new WrongStateException(
+                $"Cannot restore onto {node}: {disk.Slot} was on {disk.Storage}, which is not available there. Choose a storage ({string.Join(", ", available)})."
+            )
+            : null;
     }
 
     private async Task<Plan> PlanDeleteBackupAsync(

@@ -139,6 +139,10 @@ internal sealed class BulkTools(Reach reach, Tasks tasks, TimeProvider time)
 
         cancellationToken.ThrowIfCancellationRequested();
         var left = fitting.Except(todo).ToList();
+        var (backupWarnings, suspended) = await BackupPreflight.CheckManyAsync(
+            action is BulkAction.Backup ? [.. todo.Select(g => reach.Reached(at, g))] : [],
+            cancellationToken
+        );
         var managed =
             action is BulkAction.Shutdown ? todo.Where(g => g.HaState is not (null or "ignored")).ToList() : [];
         return new()
@@ -161,10 +165,14 @@ internal sealed class BulkTools(Reach reach, Tasks tasks, TimeProvider time)
             ],
             Touches =
             [
-                .. todo.Select(g => new PlannedTarget(new(Kind.Guest, Number(g.Vmid), at.Key), EffectOf(action))),
+                .. todo.Select(g => new PlannedTarget(
+                    new(Kind.Guest, Number(g.Vmid), at.Key),
+                    suspended.Contains(g.Vmid) ? Effect.Interrupts : EffectOf(action)
+                )),
             ],
             Warnings =
             [
+                .. backupWarnings,
                 .. action is BulkAction.Stop
                     ? (string[])["The plug is pulled: what the guests have not written is lost."]
                     : [],

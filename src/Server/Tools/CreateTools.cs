@@ -217,10 +217,7 @@ internal sealed partial class CreateTools(Reach reach, Tasks tasks)
             );
         }
 
-        var bridges = (await client.GetNetworkAsync(node.Value, cancellationToken))
-            .Where(n => n.Type is "bridge" or "OVSBridge" or "vnet")
-            .Select(n => n.Iface)
-            .ToList();
+        var bridges = (await client.GetBridgesAsync(node.Value, cancellationToken)).Select(n => n.Iface).ToList();
         if (!bridges.Contains(bridge))
         {
             throw new WrongStateException(
@@ -265,7 +262,7 @@ internal sealed partial class CreateTools(Reach reach, Tasks tasks)
     }
 
     /// <summary>The storage that is named, or else the first that the node has for itself, or shares.</summary>
-    private static StorageView Onto(LiveCluster at, NodeName node, StorageId? storage, string content) =>
+    internal static StorageView Onto(LiveCluster at, NodeName node, StorageId? storage, string content) =>
         storage is { } named
             ? Places.For(at, node.Value, named, content)
             : Places

@@ -343,7 +343,14 @@ internal sealed class EvacuateTools(Reach reach, Moving moving, Tasks tasks, Tim
             throw new WrongStateException("No other node is online.");
         }
 
-        var left = nodes.ToDictionary(n => n.Name, n => n.MaxMemory - n.Memory ?? 0, StringComparer.Ordinal);
+        var needed = guests.Sum(Needs);
+        var left = new ConcurrentDictionary<string, long>(StringComparer.Ordinal);
+        await Parallel.ForEachAsync(
+            nodes,
+            new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancellationToken },
+            async (node, stop) =>
+                left[node.Name] = (await MemoryHeadroom.GetAsync(at, reach.Client(at), node, needed, stop)).Bytes ?? 0
+        );
         var refused = guests.ToDictionary(g => g, _ => new Dictionary<string, string>(StringComparer.Ordinal));
         Dictionary<GuestView, Passage> passages = [];
         while (true)

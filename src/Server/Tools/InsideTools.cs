@@ -12,6 +12,9 @@ internal sealed class InsideTools(Reach reach, Shells shells, PathPolicy files, 
 {
     private static readonly TimeSpan Look = TimeSpan.FromMilliseconds(300);
 
+    /// <summary>Binds an approval to the shell that its plan named.</summary>
+    private const string PowerShellBinding = "shell: PowerShell";
+
     [Tool(Tier.Yellow, Outside = true, TimeoutSeconds = 180, Plan = nameof(PlanInspectGuestAsync))]
     [Description(
         "Runs one command that only reads inside a guest, and gives what it says: disk space, memory, processes, logs, services, network. A virtual machine needs its agent, a container SSH to its node."
@@ -33,18 +36,26 @@ internal sealed class InsideTools(Reach reach, Shells shells, PathPolicy files, 
         Tier.Orange,
         Outside = true,
         TimeoutSeconds = 660,
-        Plan = nameof(PlanExecuteInGuest),
+        Plan = nameof(PlanExecuteInGuestAsync),
         Raise = nameof(RaiseExecuteInGuest)
     )]
-    [Description("Runs any text in a shell inside a guest as its root, after a person has read it.")]
+    [Description(
+        "Runs a shell command inside a guest after a user approves it: with sh as root, or on a Windows VM with PowerShell as SYSTEM."
+    )]
     public Task<CommandOutput> ExecuteInGuestAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         [Length(1, 10_000)] string command,
+        ToolRun run,
         [Description("seconds"), Range(1, 600)] int timeoutS = 60,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    ) =>
-        RunAsync(reach.Guest(guest, cluster), ["sh", "-c", command], TimeSpan.FromSeconds(timeoutS), cancellationToken);
+    )
+    {
+        string[] arguments = run.Plan?.Binds.Contains(PowerShellBinding) is true
+            ? ["powershell.exe", "-NoProfile", "-NonInteractive", "-Command", command]
+            : ["sh", "-c", command];
+        return RunAsync(reach.Guest(guest, cluster), arguments, TimeSpan.FromSeconds(timeoutS), cancellationToken);
+    }
 
     private static Raised? RaiseExecuteInGuest(string command) => ShellTools.RaiseExecuteCommand(command);
 
@@ -56,13 +67,41 @@ internal sealed class InsideTools(Reach reach, Shells shells, PathPolicy files, 
     )
     {
         var to = Running(reach.Guest(guest, cluster));
+        if (await IsWindowsAsync(to, cancellationToken))
+        {
+            throw new WrongStateException(
+                $"Cannot inspect {to.Called}: it runs Windows, and inspect_guest supports only Linux commands. Use execute_in_guest with a PowerShell command."
+            );
+        }
+
         await CheckAsync(to, command, cancellationToken);
         return new() { Summary = $"{command} is run inside {to.Called}; it only reads." };
     }
 
-    private Plan PlanExecuteInGuest(GuestRef guest, string command, ClusterKey? cluster)
+    // Every Windows OS type starts with a w (wxp, w2k8, win11), and no other type does.
+    private static async Task<bool> IsWindowsAsync(Reached to, CancellationToken cancellationToken) =>
+        to.Type is GuestType.Qemu
+        && (await to.Client.GetGuestConfigNowAsync(to.Guest.Node, to.Type, to.Vmid, cancellationToken)).OsType
+            is ['w', ..];
+
+    private async Task<Plan> PlanExecuteInGuestAsync(
+        GuestRef guest,
+        string command,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
     {
         var to = Running(reach.Guest(guest, cluster));
+        if (await IsWindowsAsync(to, cancellationToken))
+        {
+            return new()
+            {
+                Summary = $"Run in PowerShell inside {to.Called}, as SYSTEM: {command}",
+                Warnings = ["Jarvis does not recognize dangerous Windows commands. Review the command yourself."],
+                Binds = [PowerShellBinding],
+            };
+        }
+
         return new()
         {
             Summary = $"A shell inside {to.Called} runs, as root: {command}",

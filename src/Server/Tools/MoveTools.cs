@@ -126,6 +126,20 @@ internal sealed class MoveTools(Reach reach, Tasks tasks, Moving moving)
         }
 
         var config = await to.Client.GetGuestConfigNowAsync(to.Guest.Node, to.Type, to.Vmid, cancellationToken);
+        if (GuestVolume.From(config).FirstOrDefault(v => v is { IsHostPath: true, IsCdrom: false }) is { } path)
+        {
+            throw new WrongStateException(
+                $"Cannot clone {to.Called}: {path.Slot} is the host path {path.Source}, which Proxmox cannot clone. Detach it first."
+            );
+        }
+
+        if (whole && now.Status == "running" && config["tpmstate0"] is not null)
+        {
+            throw new WrongStateException(
+                $"Cannot clone {to.Called}: Proxmox cannot copy the TPM state of a running VM. Shut it down first."
+            );
+        }
+
         var disks = config
             .Disks.Where(d => d.Value["media"] != "cdrom" && !d.Key.StartsWith("unused", StringComparison.Ordinal))
             .Select(d =>
@@ -177,6 +191,7 @@ internal sealed class MoveTools(Reach reach, Tasks tasks, Moving moving)
                 .. now.Status == "running"
                     ? (string[])["It runs: the copy is of what lies on its disks at that moment, as after a power cut."]
                     : [],
+                .. GuestCopyWarnings.Create(config),
                 .. tight.Select(s => $"{s} may have too little room for it."),
             ],
             Undo = "remove the copy by hand",

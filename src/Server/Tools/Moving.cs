@@ -1,14 +1,8 @@
 using System.Globalization;
-using System.Text.Json;
-using System.Text.RegularExpressions;
 using Jarvis.Proxmox;
-using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
-using Jarvis.Server.Cluster;
-using GuestConfig = Jarvis.Proxmox.GuestConfig;
 using GuestType = Jarvis.Proxmox.GuestType;
 using NodeStatus = Jarvis.Server.Cluster.NodeStatus;
-using StorageStatus = Jarvis.Server.Cluster.StorageStatus;
 
 namespace Jarvis.Server.Tools;
 
@@ -20,7 +14,7 @@ internal sealed record Passage(Reached To, string Target, bool Runs, bool LocalD
 }
 
 /// <summary>Moves guests between nodes.</summary>
-internal sealed partial class Moving(Tasks tasks, TimeProvider time)
+internal sealed class Moving(Tasks tasks, TimeProvider time)
 {
     private static readonly TimeSpan Look = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan BeginsWithin = TimeSpan.FromMinutes(5);
@@ -46,21 +40,17 @@ internal sealed partial class Moving(Tasks tasks, TimeProvider time)
         }
 
         var runs = now.Status == "running";
-        var config = await to.Client.GetGuestConfigNowAsync(to.Guest.Node, to.Type, to.Vmid, cancellationToken);
-        var local = Disks(to, target, config);
-        if (to.Type is GuestType.Qemu)
-        {
-            Allows(to, target, await to.Client.CheckMigrationAsync(to.Guest.Node, to.Vmid, target, cancellationToken));
-            if (runs && local.Exists(d => !d.Generated))
-            {
-                await WithoutSnapshotsAsync(to, target, cancellationToken);
-            }
-        }
-
+        var local = await MigrationRules.CheckAsync(to, target, runs, cancellationToken);
         List<string> warnings = [];
         if (runs)
         {
-            var free = node.MaxMemory - node.Memory;
+            var (free, isEstimate) = await MemoryHeadroom.GetAsync(
+                to.Cluster,
+                to.Client,
+                node,
+                to.Guest.MaxMemory,
+                cancellationToken
+            );
             if (to.Guest.Memory > free)
             {
                 throw new WrongStateException(
@@ -68,7 +58,13 @@ internal sealed partial class Moving(Tasks tasks, TimeProvider time)
                 );
             }
 
-            if (to.Guest.MaxMemory > free)
+            if (isEstimate)
+            {
+                warnings.Add(
+                    $"{target} reports {Sizes.Gib(node.MaxMemory - node.Memory)} of free memory, and {to.Guest.Name} may use {Sizes.Gib(to.Guest.MaxMemory)}. It fits only if the ZFS cache (ARC), whose size is unknown, frees enough."
+                );
+            }
+            else if (to.Guest.MaxMemory > free)
             {
                 warnings.Add(
                     $"{target} has {Sizes.Gib(free)} of memory free, and {to.Guest.Name} may use {Sizes.Gib(to.Guest.MaxMemory)}."
@@ -79,7 +75,7 @@ internal sealed partial class Moving(Tasks tasks, TimeProvider time)
         foreach (var disks in local.GroupBy(d => d.Storage.Name, StringComparer.Ordinal))
         {
             var there = Places.Find(to.Cluster, target, disks.Key);
-            var size = disks.Sum(d => d.Gib ?? 0);
+            var size = disks.Sum(d => Sizes.ParseGib(d.Volume.Options["size"]) ?? 0);
             if ((there?.Total - there?.Used) / (double)(1L << 30) < size)
             {
                 warnings.Add(
@@ -98,7 +94,7 @@ internal sealed partial class Moving(Tasks tasks, TimeProvider time)
         if (local.Count > 0)
         {
             warnings.Add(
-                $"{string.Join(", ", local.Select(d => d.Slot))} of {to.Guest.Name} {(local.Count == 1 ? "is" : "are")} copied over the network, which takes its time."
+                $"{string.Join(", ", local.Select(d => d.Volume.Slot))} of {to.Guest.Name} {(local.Count == 1 ? "is" : "are")} copied over the network, which takes its time."
             );
         }
 
@@ -169,91 +165,4 @@ internal sealed partial class Moving(Tasks tasks, TimeProvider time)
             await Task.Delay(Look, time, cancellationToken);
         }
     }
-
-    // Proxmox copies no disk of a running VM that has snapshots, unless it is replicated to the other node.
-    private static async Task WithoutSnapshotsAsync(Reached to, string target, CancellationToken cancellationToken)
-    {
-        var snapshots = (await to.Client.GetSnapshotsAsync(to.Guest.Node, to.Type, to.Vmid, cancellationToken))
-            .Where(s => s.Name != "current")
-            .Select(s => s.Name)
-            .ToList();
-        if (
-            snapshots.Count == 0
-            || (await to.Client.GetReplicationJobsAsync(cancellationToken)).Any(j =>
-                j.Guest == to.Vmid && j.Target == target
-            )
-        )
-        {
-            return;
-        }
-
-        throw new WrongStateException(
-            $"{to.Called} has disks on storages of its node alone and snapshots ({string.Join(", ", snapshots)}): with those Proxmox moves no VM that runs. Delete them, or shut it down first."
-        );
-    }
-
-    private static List<(string Slot, StorageView Storage, double? Gib, bool Generated)> Disks(
-        Reached to,
-        string target,
-        GuestConfig config
-    )
-    {
-        List<(string, StorageView, double?, bool)> local = [];
-        foreach (var (slot, disk) in config.Disks)
-        {
-            if (
-                (disk["file"] ?? disk["volume"])?.Split(':') is not [var storage, _, ..]
-                || Places.Find(to.Cluster, to.Guest.Node, storage) is not { } here
-            )
-            {
-                continue;
-            }
-
-            if (here.Shared)
-            {
-                continue;
-            }
-
-            // The drive of cloud-init is made by Proxmox itself, which takes it along as it does a disk.
-            var generated = CloudInit().IsMatch((disk["file"] ?? disk["volume"])!);
-            if (disk["media"] == "cdrom" && !generated)
-            {
-                throw new WrongStateException(
-                    $"{to.Called} has {slot} in its drive from {storage}, which other nodes do not see; take it out first."
-                );
-            }
-
-            if (Places.Find(to.Cluster, target, storage) is not { Status: StorageStatus.Available })
-            {
-                throw new WrongStateException(
-                    $"{target} has no storage {storage} that is available, on which {slot} of {to.Called} lies."
-                );
-            }
-
-            local.Add((slot, here, Sizes.ParseGib(disk["size"]), generated));
-        }
-
-        return local;
-    }
-
-    private static void Allows(Reached to, string target, MigrationCheck check)
-    {
-        if (check.LocalResources is { Count: > 0 } devices)
-        {
-            throw new WrongStateException($"{to.Called} uses devices of its node: {string.Join(", ", devices)}.");
-        }
-
-        if (
-            check.NotAllowedNodes is not { ValueKind: JsonValueKind.Object } not
-            || !not.TryGetProperty(target, out var why)
-        )
-        {
-            return;
-        }
-
-        throw new WrongStateException($"{to.Called} cannot move to {target}: {why.GetRawText()}");
-    }
-
-    [GeneratedRegex(@"vm-\d+-cloudinit")]
-    private static partial Regex CloudInit();
 }

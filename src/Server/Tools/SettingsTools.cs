@@ -186,7 +186,16 @@ internal sealed class SettingsTools(Reach reach, Tasks tasks)
             );
         }
 
-        var whole = to.Type is GuestType.Qemu && IsQcow2(known);
+        if (new GuestVolume(disk, known) is { IsHostPath: true } path)
+        {
+            throw new WrongStateException($"Cannot resize {disk} of {to.Called}: it is the host path {path.Source}.");
+        }
+
+        // From version 8, Proxmox resizes a qcow2 image that has snapshots.
+        var whole =
+            to.Type is GuestType.Qemu
+            && new GuestVolume(disk, known).IsQcow2
+            && await IsBeforeVersion8Async(to, cancellationToken);
         if (whole)
         {
             var snapshots = (await to.Client.GetSnapshotsAsync(to.Guest.Node, to.Type, to.Vmid, cancellationToken))
@@ -196,7 +205,7 @@ internal sealed class SettingsTools(Reach reach, Tasks tasks)
             if (snapshots.Count > 0)
             {
                 throw new WrongStateException(
-                    $"{disk} of {to.Called} is a qcow2 image, which Proxmox cannot make larger while the VM has snapshots; delete them first: {string.Join(", ", snapshots)}."
+                    $"{disk} of {to.Called} is a qcow2 image, which Proxmox VE 7 cannot make larger while the VM has snapshots; delete them first: {string.Join(", ", snapshots)}."
                 );
             }
         }
@@ -227,7 +236,9 @@ internal sealed class SettingsTools(Reach reach, Tasks tasks)
                     : [],
                 .. whole
                     ? (string[])
-                        ["No snapshot is made before: Proxmox cannot make a qcow2 image larger while there is one."]
+                        [
+                            "No snapshot is made before: Proxmox VE 7 cannot make a qcow2 image larger while there is one.",
+                        ]
                     : [],
                 .. free < addGib * (1L << 30) ? (string[])[$"{storage!.Name} has only {Sizes.Gib(free)} free."] : [],
             ],
@@ -236,10 +247,11 @@ internal sealed class SettingsTools(Reach reach, Tasks tasks)
         };
     }
 
-    private static bool IsQcow2(PropertyString disk) =>
-        disk["format"] == "qcow2"
-        || disk["file"]?.EndsWith(".qcow2", StringComparison.Ordinal) is true
-        || disk["volume"]?.EndsWith(".qcow2", StringComparison.Ordinal) is true;
+    private static async Task<bool> IsBeforeVersion8Async(Reached to, CancellationToken cancellationToken)
+    {
+        var version = (await to.Client.GetNodeVersionAsync(to.Guest.Node, cancellationToken)).Version;
+        return int.TryParse(version?.Split('.')[0], CultureInfo.InvariantCulture, out var major) && major < 8;
+    }
 
     private static (List<Change> Changes, bool Slow) Differences(
         GuestConfig config,

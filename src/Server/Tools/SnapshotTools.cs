@@ -48,7 +48,7 @@ internal sealed class SnapshotTools(Reach reach, Tasks tasks)
         Tool(Tier.Red, Outside = true, TimeoutSeconds = Hour, Plan = nameof(PlanRollbackAsync)),
         Description("Takes a guest back to a snapshot: what was written since is lost.")
     ]
-    public Task<TaskReport> RollbackSnapshotAsync(
+    public async Task<TaskReport> RollbackSnapshotAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
         SnapshotName name,
         ToolRun run,
@@ -58,13 +58,25 @@ internal sealed class SnapshotTools(Reach reach, Tasks tasks)
     {
         var to = reach.Guest(guest, cluster);
         var runs = to.Guest.Status is GuestStatus.Running or GuestStatus.Paused;
-        return tasks.RunAsync(
+        var report = await tasks.RunAsync(
             to,
             $"Taking {to.Called} back to {name}",
             stop => to.Client.RollBackSnapshotAsync(to.Guest.Node, to.Type, to.Vmid, name.Value, start: runs, stop),
             run,
             cancellationToken
         );
+        if (runs)
+        {
+            await tasks.WaitForRestartAsync(
+                to,
+                $"Rolled back {to.Called} to {name}",
+                Proxmox.Upid.Parse(report.Upid!),
+                run,
+                cancellationToken
+            );
+        }
+
+        return report;
     }
 
     [
@@ -103,6 +115,7 @@ internal sealed class SnapshotTools(Reach reach, Tasks tasks)
             throw new WrongStateException($"{to.Called} has a snapshot {name} already.");
         }
 
+        await SnapshotRules.CheckCreateAsync(to, cancellationToken);
         return new()
         {
             Summary = $"A snapshot {name} of {to.Called} is made{(withMemory ? ", with its memory" : "")}.",
@@ -120,6 +133,7 @@ internal sealed class SnapshotTools(Reach reach, Tasks tasks)
     {
         var (to, rows) = await ReadAsync(guest, cluster, cancellationToken);
         var row = Known(to, rows, name);
+        await SnapshotRules.CheckRollbackAsync(to, row, rows, cancellationToken);
         var made = row.SnapTime is > 0 and < 253_402_300_800
             ? DateTimeOffset
                 .FromUnixTimeSeconds(row.SnapTime.Value)

@@ -24,7 +24,7 @@ internal sealed class Tasks(Lookups lookups, TimeProvider time)
     private static readonly TimeSpan Longest = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan Look = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan ObeysWithin = TimeSpan.FromMinutes(5);
-    private static readonly TimeSpan RebootStartTimeout = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan RestartTimeout = TimeSpan.FromMinutes(2);
 
     /// <summary>Starts a task and waits for its end; somebody who cancels the run stops the task with it.</summary>
     /// <exception cref="TaskFailedException">It ended with an error.</exception>
@@ -54,7 +54,7 @@ internal sealed class Tasks(Lookups lookups, TimeProvider time)
                 await ObeyedAsync(to, what, "stopped", run, cancellationToken);
                 break;
             case "qmreboot":
-                await WaitForStartAfterRebootAsync(to, what, Upid.Parse(report.Upid!), run, cancellationToken);
+                await WaitForRestartAsync(to, what, Upid.Parse(report.Upid!), run, cancellationToken);
                 break;
             case "qmstart" or "vzstart" or "vzreboot":
                 await LastedAsync(to, what, "running", cancellationToken);
@@ -67,11 +67,12 @@ internal sealed class Tasks(Lookups lookups, TimeProvider time)
         return report;
     }
 
-    // qmreboot only shuts the VM down. Proxmox then starts it in a separate task, or asks the HA manager to.
-    private async Task WaitForStartAfterRebootAsync(
+    /// <summary>Waits until the guest runs. A VM reboot and a rollback end with the guest off; a separate task or the HA manager then starts it.</summary>
+    /// <exception cref="TaskFailedException">The guest did not start.</exception>
+    public async Task WaitForRestartAsync(
         Reached to,
         string what,
-        Upid reboot,
+        Upid stopTask,
         ToolRun run,
         CancellationToken cancellationToken
     )
@@ -88,15 +89,15 @@ internal sealed class Tasks(Lookups lookups, TimeProvider time)
                 break;
             }
 
-            if (await FindStartErrorAsync(to, reboot, cancellationToken) is { } error)
+            if (await FindStartErrorAsync(to, stopTask, cancellationToken) is { } error)
             {
-                throw new TaskFailedException($"{what}: the VM shut down but failed to start again: {error}");
+                throw new TaskFailedException($"{what}: the guest stopped but failed to start again: {error}");
             }
 
-            if (time.GetElapsedTime(began) > RebootStartTimeout)
+            if (time.GetElapsedTime(began) > RestartTimeout)
             {
                 throw new TaskFailedException(
-                    $"{what}: the VM shut down and is still {now.Status} after {RebootStartTimeout.TotalMinutes:0} minutes. Check its task history, then start it."
+                    $"{what}: the guest stopped and is still {now.Status} after {RestartTimeout.TotalMinutes:0} minutes. Check its task history, then start it."
                 );
             }
 
@@ -106,15 +107,19 @@ internal sealed class Tasks(Lookups lookups, TimeProvider time)
         await SeenAsync(to.Cluster, to.Client);
     }
 
-    private static async Task<string?> FindStartErrorAsync(Reached to, Upid reboot, CancellationToken cancellationToken)
+    private static async Task<string?> FindStartErrorAsync(
+        Reached to,
+        Upid stopTask,
+        CancellationToken cancellationToken
+    )
     {
         try
         {
             var filter = new TaskFilter
             {
                 VmId = to.Vmid,
-                Type = "qmstart",
-                Since = reboot.StartTime,
+                Type = to.Type is Proxmox.GuestType.Qemu ? "qmstart" : "vzstart",
+                Since = stopTask.StartTime,
                 Limit = 1,
             };
             var starts = await to.Client.GetNodeTasksAsync(to.Guest.Node, filter, cancellationToken);
@@ -127,7 +132,7 @@ internal sealed class Tasks(Lookups lookups, TimeProvider time)
         }
         catch (ProxmoxException)
         {
-            // The task list only explains a failure sooner; the VM's status decides.
+            // The task list only explains a failure sooner; the guest's status decides.
             return null;
         }
     }

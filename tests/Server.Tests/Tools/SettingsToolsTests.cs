@@ -161,9 +161,9 @@ public sealed class SettingsToolsTests
     }
 
     [Fact]
-    public async Task A_qcow2_disk_grows_without_a_snapshot_and_not_while_there_is_one()
+    public async Task On_version_7_a_qcow2_disk_grows_without_a_snapshot_and_not_while_there_is_one()
     {
-        await using var rig = await ToolRig.StartAsync();
+        await using var rig = await ActionTestSupport.StartAsync(new() { Scenario = "three-nodes", Version = "7.4.3" });
         Assert.Contains(
             ".qcow2",
             (await rig.ProxmoxAsync("/nodes/pve1/qemu/100/config")).GetProperty("scsi0").GetString(),

@@ -67,6 +67,8 @@ export function moreOffersOf(cluster: string, guest: GuestView): readonly Offer[
   return [
     ...(guest.lock === null ? [] : [offer('Unlock', 'unlock_guest', false)]),
     offer('Back up', 'backup_guest', false),
+    // A full retention needs `prune`, and a container without snapshots needs another `mode`.
+    offer('Custom backup', 'backup_guest'),
     offer('Migrate', 'migrate_guest'),
     clone,
     offer('Change', 'update_guest'),

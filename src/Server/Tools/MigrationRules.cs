@@ -1,0 +1,246 @@
+using System.Text.Json;
+using Jarvis.Proxmox;
+using Jarvis.Proxmox.Wire;
+using Jarvis.Safety;
+using Jarvis.Server.Cluster;
+using GuestConfig = Jarvis.Proxmox.GuestConfig;
+using GuestType = Jarvis.Proxmox.GuestType;
+using StorageStatus = Jarvis.Server.Cluster.StorageStatus;
+
+namespace Jarvis.Server.Tools;
+
+/// <summary>A volume that a migration copies to the target node.</summary>
+internal sealed record LocalVolume(GuestVolume Volume, StorageView Storage);
+
+/// <summary>Refuses, before anything is stopped or copied, the migrations that Proxmox would refuse.</summary>
+internal static class MigrationRules
+{
+    /// <summary>Returns the volumes that have to be copied.</summary>
+    /// <exception cref="WrongStateException">Proxmox would refuse the migration.</exception>
+    public static async Task<IReadOnlyList<LocalVolume>> CheckAsync(
+        Reached to,
+        string target,
+        bool running,
+        CancellationToken cancellationToken
+    )
+    {
+        var config = await to.Client.GetGuestConfigNowAsync(to.Guest.Node, to.Type, to.Vmid, cancellationToken);
+        var local = CheckVolumes(to, target, config);
+        if (
+            await GetPreconditionsAsync(to, target, cancellationToken) is { } check
+            && DescribeObstacles(check, target) is { } obstacles
+        )
+        {
+            throw new WrongStateException($"Cannot migrate {to.Called} to {target}: {obstacles}.");
+        }
+
+        await CheckSnapshotsAsync(to, target, running, local, cancellationToken);
+        return local;
+    }
+
+    /// <summary>Describes the obstacles in Proxmox's precondition answer; null if there are none.</summary>
+    internal static string? DescribeObstacles(MigrationCheck check, string target)
+    {
+        List<string> obstacles = [];
+        if (
+            (check.LocalResources ?? [])
+                .Where(r => check.Running is true || check.MappedResources?.Contains(r) is not true)
+                .ToList()
+            is [_, ..] devices
+        )
+        {
+            obstacles.Add($"it uses devices of its node ({string.Join(", ", devices)})");
+        }
+
+        // Unlike the current configuration, this list also has the volumes that only a snapshot refers to.
+        var bound = (check.LocalDisks ?? [])
+            .Where(d =>
+                d.VolId.StartsWith('/')
+                || (d.Cdrom is true && !d.VolId.Contains("-cloudinit", StringComparison.Ordinal))
+            )
+            .Select(d => d.VolId)
+            .ToList();
+        if (bound.Count > 0)
+        {
+            obstacles.Add(
+                $"it or one of its snapshots uses {string.Join(", ", bound)}, which only its node can access"
+            );
+        }
+
+        if (
+            (check.NotAllowedNodes ?? check.NotAllowedContainerNodes) is { ValueKind: JsonValueKind.Object } nodes
+            && nodes.TryGetProperty(target, out var reasons)
+            && reasons.ValueKind is JsonValueKind.Object
+        )
+        {
+            obstacles.AddRange(
+                reasons
+                    .EnumerateObject()
+                    .Where(r => r.Value.ValueKind is not JsonValueKind.Array || r.Value.GetArrayLength() > 0)
+                    .Select(DescribeReason)
+            );
+        }
+
+        return obstacles.Count == 0 ? null : string.Join("; ", obstacles);
+    }
+
+    private static string DescribeReason(JsonProperty reason)
+    {
+        var items =
+            reason.Value.ValueKind is JsonValueKind.Array
+                ? string.Join(", ", reason.Value.EnumerateArray().Select(DescribeItem))
+                : reason.Value.ToString();
+        return reason.Name switch
+        {
+            "unavailable_storages" => $"storage {items} is not available there",
+            "unavailable-resources" => $"the mapped device {items} is not available there",
+            "blocking-ha-resources" => $"an HA rule forbids it ({items})",
+            _ => $"{reason.Name}: {items}",
+        };
+    }
+
+    private static string DescribeItem(JsonElement item) =>
+        item.ValueKind is JsonValueKind.Object
+        && item.TryGetProperty("sid", out var sid)
+        && item.TryGetProperty("cause", out var cause)
+            ? $"{cause} of {sid}"
+            : item.ToString();
+
+    private static async Task<MigrationCheck?> GetPreconditionsAsync(
+        Reached to,
+        string target,
+        CancellationToken cancellationToken
+    )
+    {
+        if (to.Type is GuestType.Qemu)
+        {
+            return await to.Client.CheckMigrationAsync(to.Guest.Node, to.Vmid, target, cancellationToken);
+        }
+
+        try
+        {
+            // For a container, Proxmox checks only HA rules, which exist from version 9.
+            return to.Guest.HaState is null
+                ? null
+                : await to.Client.CheckContainerMigrationAsync(to.Guest.Node, to.Vmid, target, cancellationToken);
+        }
+        catch (ProxmoxException e) when (e.Kind is ProxmoxFailure.NotSupported)
+        {
+            return null;
+        }
+    }
+
+    private static List<LocalVolume> CheckVolumes(Reached to, string target, GuestConfig config)
+    {
+        List<LocalVolume> local = [];
+        foreach (var volume in GuestVolume.From(config))
+        {
+            if (volume.IsHostPath && volume.GetFlag("shared") is not true)
+            {
+                throw new WrongStateException(
+                    $"Cannot migrate {to.Called}: {volume.Slot} is the host path {volume.Source}. Remove it, or set shared=1 if the path has the same content on every node."
+                );
+            }
+
+            if (volume.Source == "cdrom")
+            {
+                throw new WrongStateException(
+                    $"Cannot migrate {to.Called}: {volume.Slot} is the node's physical CD drive. Detach it first."
+                );
+            }
+
+            if (
+                volume.Storage is not { } name
+                || Places.Find(to.Cluster, to.Guest.Node, name) is not { Shared: false } storage
+            )
+            {
+                continue;
+            }
+
+            // Proxmox generates the cloud-init drive and migrates it like a disk.
+            if (volume is { IsCdrom: true, IsCloudInit: false })
+            {
+                throw new WrongStateException(
+                    $"{to.Called} has {volume.Slot} in its drive from {name}, which other nodes do not see; take it out first."
+                );
+            }
+
+            if (Places.Find(to.Cluster, target, name) is not { Status: StorageStatus.Available })
+            {
+                throw new WrongStateException(
+                    $"{target} has no storage {name} that is available, on which {volume.Slot} of {to.Called} lies."
+                );
+            }
+
+            if (volume.IsLinkedClone)
+            {
+                throw new WrongStateException(
+                    $"Cannot migrate {to.Called}: {volume.Slot} is a linked clone on the local storage {name}. Move the disk to another storage first."
+                );
+            }
+
+            local.Add(new(volume, storage));
+        }
+
+        return local;
+    }
+
+    private static async Task CheckSnapshotsAsync(
+        Reached to,
+        string target,
+        bool running,
+        List<LocalVolume> local,
+        CancellationToken cancellationToken
+    )
+    {
+        var live = running && to.Type is GuestType.Qemu;
+        var affected = local.FindAll(l => !l.Volume.IsCloudInit && (live || !CanCopySnapshots(to, l)));
+        if (affected.Count == 0)
+        {
+            return;
+        }
+
+        var snapshots = (await to.Client.GetSnapshotsAsync(to.Guest.Node, to.Type, to.Vmid, cancellationToken))
+            .Select(s => s.Name)
+            .Where(name => name != "current")
+            .ToList();
+        if (snapshots.Count == 0)
+        {
+            return;
+        }
+
+        // A replicated volume is on the target already, with its snapshots.
+        if (
+            (await to.Client.GetReplicationJobsAsync(cancellationToken)).Any(j =>
+                j.Guest == to.Vmid && j.Target == target
+            )
+        )
+        {
+            affected.RemoveAll(l => l.Volume.GetFlag("replicate") is not false);
+        }
+
+        foreach (var snapshot in snapshots.TakeWhile(_ => affected.Count > 0))
+        {
+            var saved = GuestVolume.From(
+                await to.Client.GetSnapshotConfigAsync(to.Guest.Node, to.Type, to.Vmid, snapshot, cancellationToken)
+            );
+            var blocked = affected.FindAll(l => saved.Any(v => v.Source == l.Volume.Source));
+            if (blocked.Count == 0)
+            {
+                continue;
+            }
+
+            var names = string.Join(", ", snapshots);
+            throw new WrongStateException(
+                blocked.Find(l => !CanCopySnapshots(to, l)) is { } stuck
+                    ? $"Cannot migrate {to.Called}: it has snapshots ({names}) on {stuck.Storage.Name} ({stuck.Storage.Type}), which Proxmox cannot copy to another node. Delete them first."
+                    : $"Cannot migrate {to.Called} while it runs: it has snapshots ({names}) on the local storage {blocked[0].Storage.Name}. Delete them, or shut it down first."
+            );
+        }
+    }
+
+    private static bool CanCopySnapshots(Reached to, LocalVolume local) =>
+        local.Storage.Type is "zfspool" or "btrfs"
+        // qcow2 on LVM keeps each snapshot in a volume of its own, which a migration does not copy.
+        || (to.Type is GuestType.Qemu && local.Volume.IsQcow2 && local.Storage.Type != "lvm");
+}

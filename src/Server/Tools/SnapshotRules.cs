@@ -1,0 +1,101 @@
+using Jarvis.Proxmox;
+using Jarvis.Proxmox.Wire;
+using Jarvis.Safety;
+
+namespace Jarvis.Server.Tools;
+
+/// <summary>Refuses the snapshots and rollbacks that Proxmox would refuse.</summary>
+internal static class SnapshotRules
+{
+    /// <summary>Storage types on which only a VM's qcow2 image can have snapshots.</summary>
+    private static readonly string[] TypesWithoutSnapshots =
+    [
+        "dir",
+        "nfs",
+        "cifs",
+        "cephfs",
+        "glusterfs",
+        "lvm",
+        "iscsi",
+        "iscsidirect",
+    ];
+
+    /// <summary>Explains why a volume cannot have snapshots; null if it can, or if its storage type is not known.</summary>
+    public static string? FindObstacle(Reached to, GuestVolume volume)
+    {
+        if (volume.IsHostPath)
+        {
+            return $"{volume.Slot} is the host path {volume.Source}";
+        }
+
+        if (
+            volume.Storage is not { } name
+            || Places.Find(to.Cluster, to.Guest.Node, name) is not { } storage
+            || !TypesWithoutSnapshots.Contains(storage.Type)
+        )
+        {
+            return null;
+        }
+
+        if (to.Type is GuestType.Lxc)
+        {
+            return $"{volume.Slot} is on {name} ({storage.Type}), which has no container snapshots";
+        }
+
+        return volume.IsQcow2
+            ? null
+            : $"{volume.Slot} is on {name} ({storage.Type}), which has snapshots only for qcow2 images";
+    }
+
+    /// <exception cref="WrongStateException">The guest cannot have snapshots.</exception>
+    public static async Task CheckCreateAsync(Reached to, CancellationToken cancellationToken)
+    {
+        var config = await to.Client.GetGuestConfigNowAsync(to.Guest.Node, to.Type, to.Vmid, cancellationToken);
+        var obstacle = config.Template
+            ? "it is a template"
+            : GuestVolume
+                .From(config)
+                .Where(v => v is { IsCdrom: false, IsUnused: false })
+                .Select(v => FindObstacle(to, v))
+                .FirstOrDefault(o => o is not null);
+        if (obstacle is not null)
+        {
+            throw new WrongStateException($"Cannot create a snapshot of {to.Called}: {obstacle}. Back it up instead.");
+        }
+    }
+
+    /// <exception cref="WrongStateException">A newer snapshot of a ZFS volume blocks the rollback.</exception>
+    public static async Task CheckRollbackAsync(
+        Reached to,
+        Snapshot target,
+        IReadOnlyList<Snapshot> all,
+        CancellationToken cancellationToken
+    )
+    {
+        var newer = all.Where(s => s.SnapTime > target.SnapTime).Select(s => s.Name).ToList();
+        if (newer.Count == 0)
+        {
+            return;
+        }
+
+        var config = await to.Client.GetSnapshotConfigAsync(
+            to.Guest.Node,
+            to.Type,
+            to.Vmid,
+            target.Name,
+            cancellationToken
+        );
+        var onZfs = GuestVolume
+            .From(config)
+            .FirstOrDefault(v =>
+                v is { IsCdrom: false, IsUnused: false, Storage: { } name }
+                && Places.Find(to.Cluster, to.Guest.Node, name) is { Type: "zfspool" or "zfs" }
+            );
+        if (onZfs is not null)
+        {
+            throw new WrongStateException(
+                $"Cannot roll back {to.Called} to {target.Name}: {onZfs.Slot} is on ZFS, which rolls back only to the newest snapshot. Delete {string.Join(", ", newer)} first."
+            );
+        }
+    }
+}

@@ -1,0 +1,102 @@
+using System.Net;
+using System.Text.Json;
+using Jarvis.Server.Tests.Cluster;
+using Jarvis.Simulator;
+
+namespace Jarvis.Server.Tests.Tools;
+
+/// <summary>Shortcuts for tests of plans and approved actions.</summary>
+internal static class ActionTestSupport
+{
+    private const string Keyword = "correct horse";
+
+    /// <summary>Starts the product on a simulator with these options.</summary>
+    public static async Task<ToolRig> StartAsync(SimulatorOptions options)
+    {
+        var rig = new ToolRig { Cluster = await ClusterRig.StartAsync([], [("Auth:AccessMinutes", "60")]) };
+        var host = await SimulatorHost.StartAsync(
+            options with
+            {
+                Listen = new(IPAddress.Loopback, 0),
+            },
+            rig.Cluster.Server.Time,
+            ToolRig.Stop
+        );
+        rig.Cluster.Simulators.Add(host);
+        using var added = await rig.Cluster.AskAsync(
+            HttpMethod.Post,
+            "/api/clusters",
+            new
+            {
+                key = "lab",
+                address = ClusterRig.AddressOf(host),
+                fingerprint = host.Fingerprints.MinBy(f => f.Key, StringComparer.Ordinal).Value,
+                token = host.Token,
+            }
+        );
+        Assert.Equal(HttpStatusCode.Created, added.StatusCode);
+        await rig.Cluster.SeesAsync(rig.Cluster.Clusters.Only!, v => v.Header.ObservedAt is not null);
+        return rig;
+    }
+
+    public static Task<string> FaultAsync(
+        this ToolRig rig,
+        string kind,
+        string target,
+        params (string Name, string Value)[] parameters
+    ) => rig.Cluster.Simulators[0].AddFaultAsync(kind, target, parameters.ToDictionary(), ToolRig.Stop);
+
+    /// <summary>Returns the summary and the warnings of a dry run that the gate does not refuse.</summary>
+    public static async Task<string> PlanTextAsync(this ToolRig rig, string tool, object args)
+    {
+        var (_, answer) = await rig.CallAsync(tool, args, dryRun: true);
+        Assert.True(
+            answer.TryGetProperty("verdict", out var verdict)
+                && !verdict.GetString()!.StartsWith("DENY", StringComparison.Ordinal),
+            answer.ToString()
+        );
+        var plan = answer.GetProperty("plan");
+        return string.Join('\n', plan.GetProperty("warnings").EnumerateArray().Prepend(plan.GetProperty("summary")));
+    }
+
+    /// <summary>Asserts that the gate refuses the call because of the cluster's state, with this text in the reason.</summary>
+    public static async Task AssertRefusedAsync(this ToolRig rig, string tool, object args, string reason)
+    {
+        var (status, answer) = await rig.CallAsync(tool, args, confirmed: true);
+        Assert.True(status is HttpStatusCode.Conflict, $"{status} {answer}");
+        Assert.Contains(reason, answer.GetProperty("detail").GetString(), StringComparison.Ordinal);
+    }
+
+    public static Task SetKeywordAsync(this ToolRig rig) =>
+        rig.SendAsync(
+            JsonSerializer.Serialize(new { password = TestServer.Password, keyword = Keyword }),
+            path: "/api/keyword",
+            method: HttpMethod.Put
+        );
+
+    /// <summary>Calls a tool that needs approval and approves it. The run may still be in progress.</summary>
+    public static async Task<JsonElement> ApproveAsync(this ToolRig rig, string tool, object args)
+    {
+        var (status, waiting) = await rig.CallAsync(tool, args);
+        Assert.True(status is HttpStatusCode.Accepted, $"{status} {waiting}");
+        var decision = JsonSerializer.Serialize(new { decision = "approve", keyword = Keyword });
+        var id = waiting.GetProperty("approval").GetProperty("id").GetString();
+        return (await rig.SendAsync(decision, path: $"/api/approvals/{id}/decide", follows: true)).Answer;
+    }
+
+    /// <summary>Starts a task directly in the simulator and moves the clock past its end.</summary>
+    public static async Task RunInProxmoxAsync(this ToolRig rig, string path, params (string Name, string Value)[] form)
+    {
+        var upid = (await rig.PostAsync(path, form))!;
+        var status = $"/nodes/{upid.Split(':')[1]}/tasks/{Uri.EscapeDataString(upid)}/status";
+        JsonElement exit;
+        while (!(await rig.ProxmoxAsync(status)).TryGetProperty("exitstatus", out exit))
+        {
+            rig.Cluster.Server.Time.Advance(TimeSpan.FromSeconds(5));
+        }
+
+        Assert.Equal("OK", exit.GetString());
+        var next = rig.Cluster.Server.Time.GetUtcNow().AddSeconds(15);
+        await rig.Cluster.SeesAsync(rig.Cluster.Clusters.Only!, v => v.Header.ObservedAt >= next);
+    }
+}
