@@ -25,9 +25,10 @@ internal sealed class Foresight(LiveClusters clusters, GuestFacts facts, BackupF
             }
 
             found.AddRange(
-                Quorum(
+                await QuorumAsync(
                     cluster,
-                    [.. touched.Where(t => t.State.Target.Kind is Kind.Node).Select(t => t.State.Target.Id)]
+                    [.. touched.Where(t => t.State.Target.Kind is Kind.Node).Select(t => t.State.Target.Id)],
+                    cancellationToken
                 )
             );
             found.AddRange(await ReplicasAsync(cluster, [.. touched.SelectMany(Guests)], cancellationToken));
@@ -54,24 +55,33 @@ internal sealed class Foresight(LiveClusters clusters, GuestFacts facts, BackupF
             }
         ).Select(s => int.Parse(s.Target.Id, CultureInfo.InvariantCulture));
 
-    private static IEnumerable<Consequence> Quorum(LiveCluster cluster, HashSet<string> gone)
+    private async Task<IReadOnlyList<Consequence>> QuorumAsync(
+        LiveCluster cluster,
+        HashSet<string> gone,
+        CancellationToken cancellationToken
+    )
     {
-        var nodes = cluster.Current.View.Nodes.Where(n => !n.Missing).ToList();
+        var nodes = cluster.Current.View.Nodes.Count(n => !n.Missing);
         // Where it is not known whether there is quorum, it must not be lost.
-        if (gone.Count == 0 || nodes.Count < 2 || cluster.Current.View.Header.Quorate is false)
+        if (gone.Count == 0 || nodes < 2 || cluster.Current.View.Header.Quorate is false)
         {
-            yield break;
+            return [];
         }
 
-        var left = nodes.Count(n => n.Status is NodeStatus.Online && !gone.Contains(n.Name));
-        var needed = (nodes.Count / 2) + 1;
-        if (left < needed)
+        var votes = await QuorumVotes.ReadAsync(facts, cluster, gone, cancellationToken);
+        if (votes.Remaining >= votes.Needed)
         {
-            yield return new(
-                ConsequenceKind.LosesQuorum,
-                $"{cluster.Entry.Name} loses its quorum: {left} of {nodes.Count} nodes remain, {needed} are needed."
-            );
+            return [];
         }
+
+        var unit = votes.Expected == nodes ? "nodes" : "votes";
+        return
+        [
+            new(
+                ConsequenceKind.LosesQuorum,
+                $"{cluster.Entry.Name} loses its quorum: {votes.Remaining} of {votes.Expected} {unit} remain, {votes.Needed} are needed. {votes.Note}".TrimEnd()
+            ),
+        ];
     }
 
     private async Task<List<Consequence>> ReplicasAsync(

@@ -135,7 +135,9 @@ internal sealed class MaintainTools(
             EvacuateTools.Nodes(at, node, targetNodes);
         }
 
-        var reboot = await reboots.PlanRebootNodeAsync(node, 0, cluster, cancellationToken);
+        var reboot = restart
+            ? await reboots.PlanRebootNodeAsync(node, 0, cluster, cancellationToken)
+            : await reboots.PlanGuestsAsync(node, 0, cluster, cancellationToken);
         Plan? away = null;
         List<string> warnings = [];
         try
@@ -187,7 +189,7 @@ internal sealed class MaintainTools(
                 .. restart ? reboot.Warnings : [],
             ],
             Duration = "from some minutes to hours, as long as its guests take to move twice",
-            Binds = packages?.Binds ?? [],
+            Binds = [.. packages?.Binds ?? [], .. reboot.Binds],
             Undo = moved.Count > 0 ? $"return_guests to {node}" : null,
         };
 

@@ -10,9 +10,15 @@ using NodeStatus = Jarvis.Server.Cluster.NodeStatus;
 namespace Jarvis.Server.Tools;
 
 /// <summary>Restarts a node.</summary>
-internal sealed class RebootTools(Reach reach, Tasks tasks, TimeProvider time)
+internal sealed class RebootTools(
+    Reach reach,
+    Tasks tasks,
+    CephRebootGuard ceph,
+    QDeviceRebootGuard qdevice,
+    TimeProvider time
+)
 {
-    private const int Hour = 3600;
+    private const int TwoHours = 7200;
 
     /// <summary>Guests that are asked about side by side.</summary>
     private const int AtOnce = 4;
@@ -28,9 +34,9 @@ internal sealed class RebootTools(Reach reach, Tasks tasks, TimeProvider time)
         Unknown,
     }
 
-    [Tool(Tier.Orange, Outside = false, TimeoutSeconds = Hour, Plan = nameof(PlanRebootNodeAsync))]
+    [Tool(Tier.Orange, Outside = false, TimeoutSeconds = TwoHours, Plan = nameof(PlanRebootNodeAsync))]
     [Description(
-        "Shuts down what runs on a node, restarts the node, and waits until it is back with those of its guests that start by themselves. With delay_s it waits before, and can be cancelled meanwhile."
+        "Shuts down what runs on a node, restarts the node, and waits until it is back with those of its guests that start by themselves. With delay_s it waits before, and can be cancelled meanwhile. On a Ceph node it checks Ceph first, sets noout and waits for recovery."
     )]
     public async Task<RebootReport> RebootNodeAsync(
         [Target(Kind.Node, Effect = Effect.Interrupts)] NodeName node,
@@ -99,6 +105,25 @@ internal sealed class RebootTools(Reach reach, Tasks tasks, TimeProvider time)
             );
         }
 
+        await qdevice.RequireConnectedAsync(at, node.Value, run, cancellationToken);
+        return await ceph.RunAsync(
+            at,
+            node.Value,
+            run,
+            () => RebootAsync(at, client, node, ran, run, cancellationToken),
+            cancellationToken
+        );
+    }
+
+    private async Task<RebootReport> RebootAsync(
+        LiveCluster at,
+        ProxmoxClient client,
+        NodeName node,
+        IReadOnlyDictionary<GuestView, AtBoot> ran,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
         var told = time.GetUtcNow();
         try
         {
@@ -111,7 +136,9 @@ internal sealed class RebootTools(Reach reach, Tasks tasks, TimeProvider time)
 
         try
         {
-            return await FollowAsync(at, client, node.Value, told, ran, run, cancellationToken);
+            var report = await FollowAsync(at, client, node.Value, told, ran, run, cancellationToken);
+            await qdevice.WaitUntilConnectedAsync(at, node.Value, run, cancellationToken);
+            return report;
         }
         catch (OperationCanceledException) when (run.Cancelled)
         {
@@ -193,6 +220,20 @@ internal sealed class RebootTools(Reach reach, Tasks tasks, TimeProvider time)
     }
 
     internal async Task<Plan> PlanRebootNodeAsync(
+        NodeName node,
+        int delayS,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var plan = await PlanGuestsAsync(node, delayS, cluster, cancellationToken);
+        var (at, _) = Online(node, cluster);
+        plan = plan with { Warnings = [.. plan.Warnings, .. await ceph.PlanAsync(at, node.Value, cancellationToken)] };
+        return await qdevice.AddToPlanAsync(plan, at, cancellationToken);
+    }
+
+    /// <summary>Plans what a reboot does to the node's guests and tasks, without the Ceph and QDevice checks.</summary>
+    internal async Task<Plan> PlanGuestsAsync(
         NodeName node,
         int delayS,
         ClusterKey? cluster,

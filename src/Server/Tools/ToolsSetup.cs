@@ -51,6 +51,8 @@ internal static class ToolsSetup
             .AddSingleton<EvacuateTools>()
             .AddSingleton<CreateTools>()
             .AddSingleton<UnlockTools>()
+            .AddSingleton<CephRebootGuard>()
+            .AddSingleton<QDeviceRebootGuard>()
             .AddSingleton<RebootTools>()
             .AddSingleton<NeverTools>();
         builder.Services.AddSingleton(s =>

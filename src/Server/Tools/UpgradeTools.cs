@@ -131,6 +131,7 @@ internal sealed class UpgradeTools(Reach reach, Shells shells, Upgrading upgradi
             Changes = [.. plan.Changes, .. restart.Changes],
             Touches = [new(new(Kind.Node, shell.Node, shell.Cluster.Key), Effect.Interrupts)],
             Warnings = [.. plan.Warnings, .. restart.Warnings],
+            Binds = [.. plan.Binds, .. restart.Binds],
         };
     }
 
