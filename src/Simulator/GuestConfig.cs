@@ -136,7 +136,9 @@ internal sealed record GuestDisk(string Slot, string Volume, long Size, string R
     ];
 
     public string Storage =>
-        Volume.Contains(':', StringComparison.Ordinal) ? Volume[..Volume.IndexOf(':', StringComparison.Ordinal)] : "";
+        !IsHostPath && Volume.Contains(':', StringComparison.Ordinal)
+            ? Volume[..Volume.IndexOf(':', StringComparison.Ordinal)]
+            : "";
     public bool IsCdrom => Rest.Contains("media=cdrom", StringComparison.Ordinal);
 
     /// <summary>Made by Proxmox itself for cloud-init.</summary>

@@ -106,20 +106,7 @@ public sealed class NodeRebootGuardTests
     {
         await using var rig = new ToolRig { Cluster = await ClusterRig.StartAsync() };
         var host = await rig.Cluster.SimulateAsync(1);
-        await rig.PostAsync("/access/users", ("userid", "jarvis@pve"));
-        await rig.ChangeAsync("/access/acl", ("path", "/"), ("roles", "PVEAuditor"), ("users", "jarvis@pve"));
-        using var http = FirstContactTests.HttpOf(host);
-        using var form = new FormUrlEncodedContent([new("privsep", "0")]);
-        using var created = await http.PostAsync(
-            new Uri("/api2/json/access/users/jarvis@pve/token/t", UriKind.Relative),
-            form,
-            ToolRig.Stop
-        );
-        var secret = JsonElement
-            .Parse(await created.Content.ReadAsStringAsync(ToolRig.Stop))
-            .GetProperty("data")
-            .GetProperty("value");
-        await rig.Cluster.AddAsync("lab", host, $"jarvis@pve!t={secret}");
+        await rig.Cluster.AddAsync("lab", host, await RightsTests.TokenAsync(host, "PVEAuditor"));
         await rig.SetKeywordAsync();
         await rig.FaultAsync("ceph", "cluster");
 
