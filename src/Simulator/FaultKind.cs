@@ -10,9 +10,12 @@ internal sealed record FaultKind(string Name, string Aim, string[] Parameters)
         new("guest-crash", "guest", []),
         new("guest-poweroff", "guest", []),
         new("guest-hang", "guest", []),
+        new("guest-halt", "guest", ["state"]),
+        new("guest-no-balloon", "guest", []),
+        new("guest-readonly-mount", "guest", []),
         new("guest-oom-loop", "guest", ["seconds"]),
         new("guest-load", "guest", ["memory", "root"]),
-        new("node-load", "node", ["cpu", "load", "memory", "root"]),
+        new("node-load", "node", ["cpu", "load", "memory", "root", "arc"]),
         new("node-off", "node", []),
         new("node-reboot", "node", ["seconds"]),
         new("node-hang", "node", []),
@@ -26,10 +29,14 @@ internal sealed record FaultKind(string Name, string Aim, string[] Parameters)
         new("service-fail", "node", ["service"]),
         new("smart-fail", "node", ["disk", "mode"]),
         new("zfs-degraded", "node", ["pool"]),
+        new("zfs-errors", "node", ["pool", "checksum", "data"]),
+        new("ceph-absent", "node", []),
         new("ceph-warn", "cluster", ["health", "check"]),
         new("backup-fail", "guest or *", ["error"]),
         new("task-warnings", "node or *", []),
-        new("cert-expiring", "node", ["days"]),
+        new("backups-stored", "storage", ["vmid", "type", "ages", "verification"]),
+        new("replication-disabled", "guest", []),
+        new("cert-expiring", "node", ["days", "certificate"]),
         new("stale-lock", "guest", ["lock"]),
         new("clock-jump", "node", ["seconds"]),
         new("slow", "node or *", ["seconds", "path", "probability", "nth"]),
@@ -39,6 +46,7 @@ internal sealed record FaultKind(string Name, string Aim, string[] Parameters)
         new("reset", "node or *", ["path", "probability", "nth"]),
         new("token-revoked", "token or *", []),
         new("old-consoles", "node or *", []),
+        new("old-container-status", "cluster", []),
     ];
 
     public static double Number(Fault fault, string name, double otherwise) =>
@@ -120,7 +128,7 @@ internal sealed record FaultKind(string Name, string Aim, string[] Parameters)
             "seconds" => (Within(value, kind == "clock-jump" ? -1e7 : 0, 1e7), "a number of seconds"),
             "gib-per-hour" => (Within(value, 0, 1e6), "a number from 0 to 1000000"),
             "to-percent" => (Within(value, 0, 100), "a number from 0 to 100"),
-            "cpu" or "memory" or "root" => (Within(value, 0, 100), "a number from 0 to 100"),
+            "cpu" or "memory" or "root" or "arc" => (Within(value, 0, 100), "a number from 0 to 100"),
             "load" => (Within(value, 0, 1e5), "a number from 0 to 100000"),
             "days" => (Within(value, -3650, 3650), "a number of days"),
             "probability" => (Within(value, 0, 1), "a number from 0 to 1"),
@@ -130,7 +138,24 @@ internal sealed record FaultKind(string Name, string Aim, string[] Parameters)
             ),
             "status" => (Within(value, 400, 599), "a status from 400 to 599"),
             "node" => (cluster.Nodes.ContainsKey(value), string.Join(", ", cluster.Nodes.Keys)),
-            "mode" => (value is "failed" or "pending" or "gone", "failed, pending or gone"),
+            "mode" => (
+                value is "failed" or "pending" or "gone" or "worn" or "disabled",
+                "failed, pending, gone, worn or disabled"
+            ),
+            "state" => (
+                value is "io-error" or "internal-error" or "guest-panicked" or "watchdog" or "suspended",
+                "io-error, internal-error, guest-panicked, watchdog or suspended"
+            ),
+            "checksum" or "data" => (Within(value, 0, 1e6), "a number from 0 to 1000000"),
+            "vmid" => (Within(value, 100, 999_999_999), "a number from 100 to 999999999"),
+            "type" => (value is "qemu" or "lxc", "qemu or lxc"),
+            "ages" => (
+                value.Length <= 1000
+                    && value.Split(',', StringSplitOptions.RemoveEmptyEntries).All(age => Within(age, 0, 3650)),
+                "days from 0 to 3650, joined by commas"
+            ),
+            "verification" => (value is "ok" or "failed", "ok or failed"),
+            "certificate" => (value is "custom" or "acme" or "cluster", "custom, acme or cluster"),
             "health" => (value is "HEALTH_WARN" or "HEALTH_ERR", "HEALTH_WARN or HEALTH_ERR"),
             "lock" => (
                 value

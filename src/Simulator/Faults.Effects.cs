@@ -18,16 +18,25 @@ internal sealed partial class Faults
         }
 
         active.RemoveAll(f =>
-            f.Target == name && f.Kind is "smart-fail" or "zfs-degraded" or "cert-expiring" or "service-fail"
+            f.Target == name
+            && f.Kind is "smart-fail" or "zfs-degraded" or "zfs-errors" or "cert-expiring" or "service-fail"
         );
         foreach (var disk in node.Disks.Where(d => d.Gone || d.Health == "FAILED!" || d.PendingSectors > 0))
         {
             (disk.Gone, disk.Health, disk.ReallocatedSectors, disk.PendingSectors) = (false, "PASSED", 0, 0);
         }
 
+        foreach (var disk in node.Disks.Where(d => d.Health == SmartDisabled || d.Wearout == WornLifeLeft))
+        {
+            disk.Health = "PASSED";
+            disk.Wearout = disk.Type == "hdd" ? null : 100;
+        }
+
         foreach (var pool in node.Zpools)
         {
             (pool.Health, pool.FaultedDevice) = ("ONLINE", null);
+            pool.ChecksumErrors = 0;
+            pool.DataErrors = 0;
         }
 
         foreach (var leaf in node.Certificates.Where(c => c.NotAfter < cluster.Now + Renewed))
@@ -82,6 +91,10 @@ internal sealed partial class Faults
         {
             Strike(FaultKind.Guest(cluster, fault.Target), fault);
         }
+        else if (fault.Kind == "replication-disabled")
+        {
+            DisableReplication(fault);
+        }
         else if (cluster.Nodes.TryGetValue(fault.Target, out var node))
         {
             Strike(node, fault);
@@ -124,6 +137,14 @@ internal sealed partial class Faults
                 break;
             case "guest-hang" when guest.Running:
                 guest.HungSince = cluster.Now;
+                break;
+            case "guest-halt" when guest is { Running: true, Kind: GuestKind.Qemu }:
+                guest.Pause(cluster.Now);
+                guest.Stall = fault.Parameters.GetValueOrDefault("state", "io-error");
+                break;
+            case "guest-no-balloon" when guest.Kind == GuestKind.Qemu:
+                guest.Config["balloon"] = "0";
+                guest.Refresh();
                 break;
             case "guest-oom-loop" when guest.Running:
                 Leak(guest, fault);
@@ -198,12 +219,11 @@ internal sealed partial class Faults
             case "zfs-degraded":
                 Degrade(node, fault);
                 break;
+            case "zfs-errors":
+                AddPoolErrors(node, fault);
+                break;
             case "cert-expiring":
-                foreach (var leaf in node.Certificates.Where(c => c.FileName != "pve-root-ca.pem"))
-                {
-                    leaf.NotAfter = cluster.Now + TimeSpan.FromDays(FaultKind.Number(fault, "days", 5));
-                }
-
+                ExpireCertificate(node, fault);
                 break;
             case "clock-jump":
                 node.ClockOffset = TimeSpan.FromSeconds(FaultKind.Number(fault, "seconds", 600));
@@ -228,6 +248,12 @@ internal sealed partial class Faults
             case "gone":
                 disk.Gone = true;
                 break;
+            case "worn":
+                disk.Wearout = WornLifeLeft;
+                return;
+            case "disabled":
+                disk.Health = SmartDisabled;
+                return;
             case "pending":
                 disk.PendingSectors = 24;
                 break;
@@ -269,6 +295,10 @@ internal sealed partial class Faults
         if (fault.Kind == "storage-offline")
         {
             storage.OfflineOn.Add(fault.Parameters.GetValueOrDefault("node", "*"));
+        }
+        else if (fault.Kind == "backups-stored")
+        {
+            ReplaceBackups(storage, fault);
         }
         else if (fault.Kind == "disk-fill")
         {

@@ -120,6 +120,12 @@ internal sealed partial class VirtualCluster
     public IReadOnlyList<GuestFileSystem> AgentFileSystems(VirtualGuest guest)
     {
         PingAgent(guest);
+        if (Faults.Of("guest-readonly-mount").Any(f => FaultKind.Guest(this, f.Target) == guest))
+        {
+            var size = 74 * Bytes.MiB;
+            return [.. FileSystemsOf(guest), new("loop0", "/snap/core22/2045", "squashfs", size, size, "/dev/loop0")];
+        }
+
         return FileSystemsOf(guest);
     }
 

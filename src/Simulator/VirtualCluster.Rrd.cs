@@ -94,7 +94,7 @@ internal sealed partial class VirtualCluster
                 new("maxcpu", node.Cpus),
                 new("memtotal", sample.MemoryTotal),
                 new("memused", sample.MemoryUsed),
-                new("memavailable", sample.MemoryTotal - sample.MemoryUsed + sample.Arc),
+                new("memavailable", sample.MemoryTotal - sample.MemoryUsed),
                 new("swaptotal", sample.SwapTotal),
                 new("swapused", sample.SwapUsed),
                 new("roottotal", sample.RootTotal),

@@ -78,7 +78,7 @@ internal sealed partial class VirtualCluster
             [
                 .. guests.Values.Select(g =>
                     Sees(from, g.Node)
-                        ? new GuestRow(g, g.Node, g.Status, true, g.Sample(viewAt), g.Lock)
+                        ? new GuestRow(g, g.Node, ListedStatus(g), true, g.Sample(viewAt), g.Lock)
                         : new GuestRow(g, g.Node, "unknown", false, default, g.Lock)
                 ),
             ],
@@ -99,6 +99,21 @@ internal sealed partial class VirtualCluster
                     ),
             ]
         );
+    }
+
+    /// <summary>To back up a stopped VM, Proxmox starts QEMU without letting the guest boot.</summary>
+    public bool IsInPrelaunch(VirtualGuest guest) =>
+        guest is { Kind: GuestKind.Qemu, Running: false, Lock: "backup" } && nodes[guest.Node].BackupRunning;
+
+    /// <summary>The status in /cluster/resources: QEMU's run state for a VM, running or stopped for a container.</summary>
+    public string ListedStatus(VirtualGuest guest)
+    {
+        if (guest.Kind == GuestKind.Lxc)
+        {
+            return guest.Status;
+        }
+
+        return IsInPrelaunch(guest) ? "prelaunch" : guest.QmpStatus;
     }
 
     private bool Stale(GuestRow row) => Silent(nodes[row.Guest.Node]);
@@ -130,7 +145,7 @@ internal sealed partial class VirtualCluster
             if (Reports(nodes[guest.Node]))
             {
                 var sample = guest.Sample(at);
-                next[vmid] = new GuestRow(guest, guest.Node, guest.Status, true, sample, guest.Lock);
+                next[vmid] = new GuestRow(guest, guest.Node, ListedStatus(guest), true, sample, guest.Lock);
                 load[guest.Node] = load.GetValueOrDefault(guest.Node).With(guest, sample);
             }
             else if (guestRows.TryGetValue(vmid, out var old))

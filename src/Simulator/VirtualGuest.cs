@@ -83,6 +83,9 @@ internal sealed class VirtualGuest
     public bool Onboot { get; private set; }
     public bool AgentConfigured { get; private set; }
 
+    /// <summary>Without a balloon device a VM cannot report its memory use, and Proxmox reports the host's figure.</summary>
+    public bool NoBalloon { get; private set; }
+
     public string TypeName => Kind == GuestKind.Qemu ? "qemu" : "lxc";
     public string Word => Kind == GuestKind.Qemu ? "VM" : "CT";
     public string Sid => (Kind == GuestKind.Qemu ? "vm:" : "ct:") + VmId;
@@ -105,6 +108,7 @@ internal sealed class VirtualGuest
         Tags = config["tags"];
         Template = config.Flag("template");
         Onboot = config.Flag("onboot");
+        NoBalloon = Kind == GuestKind.Qemu && config["balloon"] == "0";
         var agent = config["agent"];
         AgentConfigured =
             agent is not null && (agent.StartsWith('1') || agent.Contains("enabled=1", StringComparison.Ordinal));
@@ -224,6 +228,11 @@ internal sealed class VirtualGuest
             return shown;
         }
 
+        if (NoBalloon)
+        {
+            return (long)(MaxMemory * 1.012);
+        }
+
         var up = (at - started).TotalSeconds;
         var warm = up < 900 ? 1 - (.55 * Math.Exp(-up / 90)) : 1;
         var fraction = Load.MemoryFraction(Seconds(at)) * warm;
@@ -235,7 +244,13 @@ internal sealed class VirtualGuest
         return (long)(MaxMemory * fraction);
     }
 
-    public long MemoryHost(long memory) => Kind == GuestKind.Qemu ? (long)(memory * 1.03) + (90 * Bytes.MiB) : 0;
+    public long MemoryHost(long memory) =>
+        Kind switch
+        {
+            GuestKind.Qemu when NoBalloon => memory,
+            GuestKind.Qemu => (long)(memory * 1.03) + (90 * Bytes.MiB),
+            _ => 0,
+        };
 
     public long DiskUsed(DateTimeOffset at)
     {

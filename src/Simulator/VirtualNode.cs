@@ -42,7 +42,7 @@ internal sealed class VirtualDisk
     public string Wwn { get; init; } = "";
     public int Rpm => Type == "hdd" ? 7200 : 0;
 
-    /// <summary>PASSED, OK, UNKNOWN or FAILED!</summary>
+    /// <summary>PASSED, OK, UNKNOWN, SMART Disabled or FAILED!</summary>
     public string Health { get; set; } = "PASSED";
 
     /// <summary>Remaining life in percent; null where the disk doesn't tell.</summary>
@@ -69,7 +69,14 @@ internal sealed class VirtualZpool
     public string Health { get; set; } = "ONLINE";
     public string? FaultedDevice { get; set; }
     public string Scan { get; set; } = "";
-    public string Errors { get; set; } = "No known data errors";
+    public int ChecksumErrors { get; set; }
+
+    /// <summary>Blocks that ZFS could not repair. The pool stays ONLINE.</summary>
+    public int DataErrors { get; set; }
+    public string Errors =>
+        DataErrors == 0
+            ? "No known data errors"
+            : string.Create(null, $"{DataErrors} data errors, use '-v' for a list");
     public long Free => Size - Allocated;
 }
 

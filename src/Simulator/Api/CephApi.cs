@@ -117,6 +117,12 @@ internal static class CephApi
 
     internal static void RequireInstalled(Call call)
     {
+        // Each node answers for itself, also below /cluster.
+        if (call.Cluster.Faults.Of("ceph-absent").Any(f => f.Target == call.Node))
+        {
+            throw PveException.Failed("binary not installed: /usr/bin/ceph-mon");
+        }
+
         if (
             !call.Cluster.Faults.Any("ceph")
             && !call.Cluster.Faults.Any("ceph-warn")

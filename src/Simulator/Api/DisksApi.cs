@@ -29,7 +29,7 @@ internal static class DisksApi
             json.WriteNull("osdid-list"u8);
             json.OptionalText("used"u8, disk.Used);
             json.WriteString("health"u8, call.Flag("skipsmart") ? "UNKNOWN" : disk.Health);
-            WriteWear(json, disk);
+            WriteWear(json, call.Flag("skipsmart") || disk.Health == Faults.SmartDisabled ? null : disk.Wearout);
         });
     }
 
@@ -40,21 +40,25 @@ internal static class DisksApi
             ?? throw PveException.Failed($"unable to find disk '{path}'");
         json.WriteStartObject();
         json.WriteString("health"u8, disk.Health);
-        if (call.Flag("healthonly"))
+        if (call.Flag("healthonly") || disk.Health == Faults.SmartDisabled)
         {
             json.WriteEndObject();
             return;
         }
 
-        WriteWear(json, disk);
         if (disk.Type == "nvme")
         {
+            // The answer for an ATA disk has no such field: its wear is one of the attributes.
+            WriteWear(json, disk.Wearout);
             json.WriteString("type"u8, "text");
             json.WriteString("text"u8, Report(disk));
         }
         else
         {
             json.WriteString("type"u8, "ata");
+            (int, string, int, int, string)[] wear = disk.Wearout is { } left
+                ? [(177, "Wear_Leveling_Count", left, 0, Number((100 - left) * 21))]
+                : [];
             json.WritePropertyName("attributes"u8);
             json.Objects<(int Id, string Name, int Value, int Threshold, string Raw)>(
                 [
@@ -66,6 +70,7 @@ internal static class DisksApi
                         Number(disk.ReallocatedSectors)
                     ),
                     (9, "Power_On_Hours", 98, 0, Number(disk.PowerOnHours)),
+                    .. wear,
                     (194, "Temperature_Celsius", 100 - disk.Temperature, 0, Number(disk.Temperature)),
                     (197, "Current_Pending_Sector", disk.PendingSectors > 0 ? 71 : 100, 0, Number(disk.PendingSectors)),
                     (199, "UDMA_CRC_Error_Count", 100, 0, "0"),
@@ -116,6 +121,10 @@ internal static class DisksApi
                 "One or more devices could not be used because the label is missing or invalid."
             );
             json.WriteString("action"u8, "Replace the device using 'zpool replace'.");
+        }
+        else if (pool.DataErrors > 0 || pool.ChecksumErrors > 0)
+        {
+            json.WriteString("status"u8, "One or more devices has experienced an error.");
         }
 
         json.WriteStartArray("children"u8);
@@ -175,9 +184,9 @@ internal static class DisksApi
     private static IEnumerable<VirtualDisk> Groups(VirtualNode node) =>
         node.Disks.Where(d => d is { Used: "LVM", Gone: false });
 
-    private static void WriteWear(Utf8JsonWriter json, VirtualDisk disk)
+    private static void WriteWear(Utf8JsonWriter json, int? lifeLeft)
     {
-        if (disk.Wearout is { } left)
+        if (lifeLeft is { } left)
         {
             json.WriteNumber("wearout"u8, left);
         }
@@ -191,11 +200,25 @@ internal static class DisksApi
     {
         foreach (var device in pool.Devices)
         {
-            WriteDevice(json, device, device == pool.FaultedDevice ? "FAULTED" : "ONLINE", true, null);
+            WriteDevice(
+                json,
+                device,
+                device == pool.FaultedDevice ? "FAULTED" : "ONLINE",
+                true,
+                null,
+                pool.ChecksumErrors
+            );
         }
     }
 
-    private static void WriteDevice(Utf8JsonWriter json, string name, string state, bool leaf, Action? children)
+    private static void WriteDevice(
+        Utf8JsonWriter json,
+        string name,
+        string state,
+        bool leaf,
+        Action? children,
+        int checksumErrors = 0
+    )
     {
         json.WriteStartObject();
         json.WriteString("name"u8, name);
@@ -203,7 +226,7 @@ internal static class DisksApi
         json.WriteString("msg"u8, state == "FAULTED" ? "too many errors" : "");
         json.WriteNumber("read"u8, 0);
         json.WriteNumber("write"u8, state == "FAULTED" ? 12 : 0);
-        json.WriteNumber("cksum"u8, 0);
+        json.WriteNumber("cksum"u8, checksumErrors);
         json.Flag("leaf"u8, leaf);
         if (children is not null)
         {

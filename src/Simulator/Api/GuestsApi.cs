@@ -67,7 +67,7 @@ internal static class GuestsApi
         var sample = call.Cluster.Sample(guest);
         json.WriteNumber("vmid"u8, guest.VmId);
         json.WriteString("name"u8, guest.Name);
-        json.WriteString("status"u8, guest.Status);
+        json.WriteString("status"u8, call.Cluster.IsInPrelaunch(guest) ? "running" : guest.Status);
         json.WriteNumber("cpus"u8, guest.Cpus);
         json.Rounded("cpu"u8, sample.Cpu);
         json.WriteNumber("mem"u8, sample.Memory);
@@ -78,6 +78,11 @@ internal static class GuestsApi
         json.WriteNumber("netout"u8, sample.NetOut);
         json.WriteNumber("uptime"u8, sample.Uptime);
         json.OptionalText("tags"u8, guest.Tags);
+        if (guest is { Kind: GuestKind.Lxc, Lock: null } && call.Cluster.Faults.Any("old-container-status"))
+        {
+            json.WriteString("lock"u8, "");
+        }
+
         json.OptionalText("lock"u8, guest.Lock);
         if (guest.Running)
         {
@@ -134,7 +139,7 @@ internal static class GuestsApi
 
     private static void WriteMachine(Call call, VirtualGuest guest, Utf8JsonWriter json)
     {
-        json.WriteString("qmpstatus"u8, guest.QmpStatus);
+        json.WriteString("qmpstatus"u8, call.Cluster.ListedStatus(guest));
         if (!guest.Running)
         {
             return;
@@ -143,14 +148,18 @@ internal static class GuestsApi
         var sample = call.Cluster.Sample(guest);
         json.WriteString("running-machine"u8, "pc-i440fx-10.1+pve0");
         json.WriteString("running-qemu"u8, "10.1.2");
-        json.WriteNumber("balloon"u8, guest.MaxMemory);
-        json.WriteNumber("freemem"u8, Math.Max(0, guest.MaxMemory - sample.Memory));
-        json.WriteStartObject("ballooninfo"u8);
-        json.WriteNumber("actual"u8, guest.MaxMemory);
-        json.WriteNumber("max_mem"u8, guest.MaxMemory);
-        json.WriteNumber("total_mem"u8, guest.MaxMemory);
-        json.WriteNumber("free_mem"u8, Math.Max(0, guest.MaxMemory - sample.Memory));
-        json.WriteEndObject();
+        if (!guest.NoBalloon)
+        {
+            json.WriteNumber("balloon"u8, guest.MaxMemory);
+            json.WriteNumber("freemem"u8, Math.Max(0, guest.MaxMemory - sample.Memory));
+            json.WriteStartObject("ballooninfo"u8);
+            json.WriteNumber("actual"u8, guest.MaxMemory);
+            json.WriteNumber("max_mem"u8, guest.MaxMemory);
+            json.WriteNumber("total_mem"u8, guest.MaxMemory);
+            json.WriteNumber("free_mem"u8, Math.Max(0, guest.MaxMemory - sample.Memory));
+            json.WriteEndObject();
+        }
+
         json.WriteStartObject("proxmox-support"u8);
         json.WriteBoolean("backup-max-workers"u8, true);
         json.WriteBoolean("pbs-dirty-bitmap"u8, true);

@@ -58,10 +58,7 @@ internal static class NodesApi
         json.WriteNumber("total"u8, sample.MemoryTotal);
         json.WriteNumber("used"u8, sample.MemoryUsed);
         json.WriteNumber("free"u8, sample.MemoryTotal - sample.MemoryUsed);
-        json.WriteNumber(
-            "available"u8,
-            Math.Min(sample.MemoryTotal, sample.MemoryTotal - sample.MemoryUsed + sample.Arc)
-        );
+        json.WriteNumber("available"u8, sample.MemoryTotal - sample.MemoryUsed);
         json.WriteEndObject();
         WriteUse(json, "swap"u8, sample.SwapTotal, sample.SwapUsed, false);
         WriteUse(json, "rootfs"u8, sample.RootTotal, sample.RootUsed, true);
