@@ -40,6 +40,15 @@ internal readonly record struct ApiPath(string Template, string Value)
 
     public bool IsBelowNode => Template.StartsWith("/nodes/", StringComparison.Ordinal);
 
+    /// <summary>Whether reading this path waits for storages or disks, which may be large, remote or asleep.</summary>
+    public bool IsSlowRead =>
+        Template
+            is "/nodes/{node}/storage"
+                or "/nodes/{node}/storage/{storage}/status"
+                or "/nodes/{node}/storage/{storage}/content"
+                or "/nodes/{node}/disks/list"
+                or "/nodes/{node}/disks/smart";
+
     public bool IsSecret =>
         Template.StartsWith("/access/", StringComparison.Ordinal)
         || Template.EndsWith("proxy", StringComparison.Ordinal);

@@ -54,7 +54,7 @@ public sealed class GuestConfig
 
     public string? OsType => this["ostype"];
 
-    public string? Lock => this["lock"];
+    public string? Lock => this["lock"] is { Length: > 0 } name ? name : null;
 
     /// <summary>Send it back with a change, so that nobody else's is overwritten.</summary>
     public string? Digest => this["digest"];

@@ -117,16 +117,19 @@ public sealed partial class ProxmoxClient
             cancellationToken
         );
 
-    /// <summary>Null where Ceph is not installed or not set up.</summary>
-    public async Task<CephStatus?> GetCephStatusAsync(CancellationToken cancellationToken)
+    /// <summary>Null when Ceph is not installed or not set up on the node that answers. Other nodes may still run it.</summary>
+    public Task<CephStatus?> GetCephStatusAsync(CancellationToken cancellationToken) =>
+        ReadCephStatusAsync(ApiPath.Of("/cluster/ceph/status"), cancellationToken);
+
+    /// <summary>The status of the whole Ceph cluster, read on one node. Null when that node has no Ceph.</summary>
+    public Task<CephStatus?> GetNodeCephStatusAsync(string node, CancellationToken cancellationToken) =>
+        ReadCephStatusAsync(ApiPath.Of("/nodes/{node}/ceph/status", node), cancellationToken);
+
+    private async Task<CephStatus?> ReadCephStatusAsync(ApiPath path, CancellationToken cancellationToken)
     {
         try
         {
-            return await ReadAsync<CephStatus>(
-                ApiPath.Of("/cluster/ceph/status"),
-                options.StorageAge,
-                cancellationToken
-            );
+            return await ReadAsync<CephStatus>(path, options.StorageAge, cancellationToken);
         }
         catch (ProxmoxException failure)
             when (failure is { Kind: ProxmoxFailure.ServerError, Reason: { } reason }

@@ -63,6 +63,9 @@ public sealed partial class ProxmoxClient
     private CancellationTokenSource Limit(TimeSpan left, CancellationToken cancellationToken) =>
         Limit(options.Timeout, left, cancellationToken, disposed.Token);
 
+    private TimeSpan ReadTimeout(ApiPath path) =>
+        path.IsSlowRead ? options.SlowReadTimeout ?? options.Timeout * 3 : options.Timeout;
+
     /// <summary>A node behind the endpoint may be what is slow or gone, so only calls about no node condemn the endpoint.</summary>
     private void NoteFailure(Endpoint endpoint, ApiPath path, ProxmoxException failure)
     {
@@ -125,7 +128,7 @@ public sealed partial class ProxmoxClient
             HttpRequestException broken => Failures.OfConnection(call, broken, call.Endpoint.RefusedFingerprint),
             OperationCanceledException slow => call.Failure(
                 ProxmoxFailure.Timeout,
-                $"no full answer within {options.Timeout.TotalSeconds:0.#} s",
+                $"no full answer within {ReadTimeout(call.Path).TotalSeconds:0.#} s",
                 slow,
                 status == 0 ? null : status
             ),

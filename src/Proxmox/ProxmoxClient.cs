@@ -70,7 +70,7 @@ public sealed partial class ProxmoxClient : IDisposable
         var failures = new List<ProxmoxException>();
         foreach (var endpoint in endpoints.InOrder())
         {
-            var left = (options.Timeout * 2) - Stopwatch.GetElapsedTime(started);
+            var left = ReadTimeout(path) + options.Timeout - Stopwatch.GetElapsedTime(started);
             if (failures.Count > 0 && left <= TimeSpan.Zero)
             {
                 break;
@@ -106,7 +106,7 @@ public sealed partial class ProxmoxClient : IDisposable
         CancellationToken cancellationToken
     )
     {
-        using var limit = Limit(left, cancellationToken);
+        using var limit = Limit(ReadTimeout(path), left, cancellationToken, disposed.Token);
         for (var isRepeated = false; ; isRepeated = true)
         {
             Signature? signature = null;

@@ -24,6 +24,9 @@ public sealed record ProxmoxOptions
     /// ends within twice this.</summary>
     public TimeSpan Timeout { get; init; } = TimeSpan.FromSeconds(15);
 
+    /// <summary>Replaces <see cref="Timeout"/> for reads that wait for storages or disks; three times that when null.</summary>
+    public TimeSpan? SlowReadTimeout { get; init; }
+
     /// <summary>Limit of opening a connection, TLS included.</summary>
     public TimeSpan ConnectTimeout { get; init; } = TimeSpan.FromSeconds(5);
 

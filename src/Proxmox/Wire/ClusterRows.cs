@@ -55,11 +55,23 @@ public sealed record ClusterResource
     /// <summary>Separated by semicolons.</summary>
     public string? Tags { get; init; }
 
-    public string? Pool { get; init; }
+    public string? Pool
+    {
+        get;
+        init => field = string.IsNullOrWhiteSpace(value) ? null : value;
+    }
 
-    public string? Lock { get; init; }
+    public string? Lock
+    {
+        get;
+        init => field = string.IsNullOrWhiteSpace(value) ? null : value;
+    }
 
-    public string? HaState { get; init; }
+    public string? HaState
+    {
+        get;
+        init => field = string.IsNullOrWhiteSpace(value) ? null : value;
+    }
 
     public string? Level { get; init; }
 

@@ -53,7 +53,11 @@ public sealed record GuestStatus
 
     public string? Tags { get; init; }
 
-    public string? Lock { get; init; }
+    public string? Lock
+    {
+        get;
+        init => field = string.IsNullOrWhiteSpace(value) ? null : value;
+    }
 
     public bool? Template { get; init; }
 
