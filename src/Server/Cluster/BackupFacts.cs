@@ -62,7 +62,7 @@ internal sealed class BackupFacts(GuestFacts facts)
 
     /// <summary>The storages for backups that a node can use.</summary>
     public static IReadOnlyList<StorageView> StoragesOf(LiveCluster cluster, string node) =>
-        [.. Places(cluster).Where(s => s.Node is null || s.Node == node)];
+        [.. Places(cluster).Where(s => s.StatusOn(node) is StorageStatus.Available)];
 
     private static IEnumerable<StorageView> Places(LiveCluster cluster) =>
         cluster.Current.View.Storages.Where(s =>
@@ -88,12 +88,7 @@ internal sealed class BackupFacts(GuestFacts facts)
                 r.VolId,
                 place,
                 node,
-                r.SubType switch
-                {
-                    "qemu" => GuestType.Vm,
-                    "lxc" => GuestType.Container,
-                    _ => null,
-                },
+                BackupOwner.GetGuestType(r),
                 r.VmId,
                 r.CTime is > 0 and < EndOfTime ? DateTimeOffset.FromUnixTimeSeconds(r.CTime.Value) : null,
                 r.Size,

@@ -4,7 +4,13 @@ using Jarvis.Proxmox.Wire;
 namespace Jarvis.Server.Cluster;
 
 /// <summary>A backup as its storage lists it.</summary>
-internal sealed record BackupFile(string Storage, StorageVolume Volume);
+internal sealed record BackupFile(string Storage, StorageVolume Volume)
+{
+    /// <summary>The <see cref="StorageView.Id"/>, which tells the local storages of different nodes apart.</summary>
+    public string StorageId { get; init; } = Storage;
+
+    public bool FailedVerification => Volume.Verification?.State is "failed";
+}
 
 /// <summary>What could be read, and which storages may hold more.</summary>
 internal sealed record BackupFiles(IReadOnlyList<BackupFile> Items, IReadOnlyList<UnreadStorage> Unread);
@@ -13,6 +19,8 @@ internal sealed record BackupFiles(IReadOnlyList<BackupFile> Items, IReadOnlyLis
 /// is never taken for none.</summary>
 internal sealed class Backups(Lookups lookups)
 {
+    private const string MissingPrivileges =
+        "The API token needs Datastore.AllocateSpace on the storage and VM.Backup on the guests to list backups.";
     private static readonly TimeSpan Keep = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan KeepRights = TimeSpan.FromMinutes(10);
 
@@ -31,16 +39,22 @@ internal sealed class Backups(Lookups lookups)
         var places = view
             .Storages.Where(s => s.Content.Contains("backup") && (storage is null || s.Name == storage))
             .ToList();
-        if (
-            await HiddenAsync(cluster, vmid, [.. places.Select(p => p.Name).Distinct()], cancellationToken) is
-            { } hidden
-        )
+        var access = await GetHiddenStoragesAsync(
+            cluster,
+            vmid,
+            [.. places.Select(p => p.Name).Distinct()],
+            cancellationToken
+        );
+        if (access.Value is not { } hidden)
         {
-            return hidden;
+            return access.Refused!;
         }
 
-        var readable = places.Where(p => p.Status is StorageStatus.Available).ToList();
-        var away = places.Except(readable).Select(p => new UnreadStorage(p.Id, WhyAway(p, view))).ToList();
+        var readable = places.Where(p => p.Status is StorageStatus.Available && !hidden.Contains(p.Name)).ToList();
+        var away = places
+            .Except(readable)
+            .Select(p => new UnreadStorage(p.Id, hidden.Contains(p.Name) ? MissingPrivileges : WhyAway(p, view)))
+            .ToList();
         if (readable.Count == 0 && away.Count > 0)
         {
             return Unreadable(away);
@@ -65,10 +79,12 @@ internal sealed class Backups(Lookups lookups)
             return Unreadable(unread);
         }
 
+        var owner = vmid is { } id ? cluster.Current.Guest(id) : null;
         return new BackupFiles(
             [
                 .. answers
                     .SelectMany(a => a.Items)
+                    .Where(b => owner is null || BackupOwner.BelongsTo(b.Volume, owner))
                     .DistinctBy(b => (b.Storage, b.Volume.VolId, b.Volume.CTime))
                     .OrderByDescending(b => b.Volume.CTime ?? 0),
             ],
@@ -91,7 +107,7 @@ internal sealed class Backups(Lookups lookups)
                 vmid,
                 CancellationToken.None
             );
-            return ([.. rows.Select(v => new BackupFile(place.Name, v))], null);
+            return ([.. rows.Select(v => new BackupFile(place.Name, v) { StorageId = place.Id })], null);
         }
         catch (ProxmoxException failure) when (failure.Kind is not ProxmoxFailure.Forbidden)
         {
@@ -114,7 +130,8 @@ internal sealed class Backups(Lookups lookups)
         );
 
     /// <summary>Proxmox leaves out what a token may not see and says nothing, and no backup must never be read from that.</summary>
-    private async Task<Refusal?> HiddenAsync(
+    /// <returns>The storages whose backups the token cannot list, or a refusal when it can list none.</returns>
+    private async Task<Outcome<List<string>>> GetHiddenStoragesAsync(
         LiveCluster cluster,
         int? vmid,
         IReadOnlyList<string> storages,
@@ -134,25 +151,27 @@ internal sealed class Backups(Lookups lookups)
             );
             if (asked.Value is not { } rights)
             {
-                return asked.Refused;
+                return asked.Refused!;
             }
 
-            if (
-                storages.Count == 0
-                    ? Access.Judge(rights, "").CanSeeStorage
-                    : storages.All(s =>
-                        Access.Holds(rights, $"/storage/{s}", "Datastore.Allocate")
-                        || Access.Holds(rights, $"/storage/{s}", "Datastore.AllocateSpace")
-                            && Access.Holds(rights, guests, "VM.Backup")
+            var hidden = storages
+                .Where(s =>
+                    !Access.Holds(rights, $"/storage/{s}", "Datastore.Allocate")
+                    && !(
+                        Access.Holds(rights, $"/storage/{s}", "Datastore.AllocateSpace")
+                        && Access.Holds(rights, guests, "VM.Backup")
                     )
-            )
+                )
+                .ToList();
+            var seesAll = storages.Count == 0 ? Access.Judge(rights, "").CanSeeStorage : hidden.Count == 0;
+            if (seesAll || keep == Keep && hidden.Count < storages.Count)
             {
-                return null;
+                return hidden;
             }
         }
 
         string[] cure = [.. Access.ToSeeBackups(lookups.TokenIdOf(cluster))];
-        return new(
+        return new Refusal(
             StatusCodes.Status403Forbidden,
             "PROXMOX_FORBIDDEN",
             $"Proxmox shows backups only to tokens with Datastore.AllocateSpace on the storage and VM.Backup on the guest; this one lacks them. Paste on a node, as root: {string.Join(" ; ", cure)}",

@@ -6,7 +6,19 @@ using Jarvis.Proxmox.Wire;
 namespace Jarvis.Server.Cluster;
 
 /// <summary>Something that a node or a cluster tells of when asked: what it is, how it is, and whether that is as it should be.</summary>
-internal sealed record PartHealth(string What, string State, bool Bad);
+internal sealed record PartHealth(string What, string State, bool Bad)
+{
+    /// <summary>The problem needs attention, but nothing has failed yet.</summary>
+    public bool IsWarning { get; init; }
+
+    /// <summary>The part could not be checked.</summary>
+    public bool IsUnknown { get; private init; }
+
+    public static PartHealth Unknown(string name) => new(name, "unknown", false) { IsUnknown = true };
+}
+
+/// <summary>A node's certificate; <c>RenewalDays</c> is how many days before expiry Proxmox renews it, or null if it does not.</summary>
+internal sealed record NodeCertificate(string File, DateTimeOffset ExpiresAt, int? RenewalDays);
 
 internal sealed record ClockDrift(TimeSpan Away);
 
@@ -19,19 +31,32 @@ internal sealed record KeptSnapshot(string Name, DateTimeOffset At);
 internal sealed record FailingReplication(string Job, int? Vmid, string? To, int Failures, string? Error);
 
 /// <summary>Asks nodes how they are, within what watching may cost. Null is always: it could not be read now.</summary>
-internal sealed partial class Checkups(Lookups lookups, Backups backups, TimeProvider clock)
+internal sealed partial class Checkups(
+    Lookups lookups,
+    Backups backups,
+    CephLocator ceph,
+    UncheckedItems uncheckedItems,
+    TimeProvider clock
+)
 {
-    private const int LogLines = 500;
+    private const int LogPageLines = 5_000;
+    private const int MaxLogPages = 40;
+    private const int MaxPools = 20;
+    private const string PoolCheck = "ZFS pool ";
+    private const string DiskCheck = "SMART data of ";
     private static readonly TimeSpan Keep = TimeSpan.FromSeconds(30);
+
+    public IReadOnlyList<UncheckedItem> GetUnchecked(LiveCluster cluster) => uncheckedItems.List(cluster);
 
     public Task<IReadOnlyList<PartHealth>?> ServicesAsync(
         LiveCluster cluster,
         string node,
         CancellationToken cancellationToken
     ) =>
-        AskAsync<IReadOnlyList<PartHealth>>(
+        CheckAsync<IReadOnlyList<PartHealth>>(
             cluster,
-            $"services of {node}",
+            $"node/{node}",
+            "services",
             1,
             async client =>
                 [
@@ -44,78 +69,128 @@ internal sealed partial class Checkups(Lookups lookups, Backups backups, TimePro
             cancellationToken
         );
 
-    public Task<IReadOnlyList<PartHealth>?> PoolsAsync(
+    public async Task<IReadOnlyList<PartHealth>?> PoolsAsync(
         LiveCluster cluster,
         string node,
         CancellationToken cancellationToken
-    ) =>
-        AskAsync<IReadOnlyList<PartHealth>>(
+    )
+    {
+        var target = $"node/{node}";
+        var pools = await CheckAsync(
             cluster,
-            $"pools of {node}",
+            target,
+            "ZFS pools",
             1,
-            async client =>
-                [
-                    .. (await client.GetZfsPoolsAsync(node, CancellationToken.None)).Select(p => new PartHealth(
-                        p.Name,
-                        p.Health ?? "unknown",
-                        p.Health is not (null or "ONLINE")
-                    )),
-                ],
+            client => ZfsHealth.ListPoolsAsync(client, node, CancellationToken.None),
             cancellationToken
         );
+        if (pools is null)
+        {
+            return null;
+        }
+
+        uncheckedItems.Remove(cluster, target, check =>
+            check.StartsWith(PoolCheck, StringComparison.Ordinal) && pools.All(p => PoolCheck + p.Name != check)
+        );
+        List<PartHealth> results = [];
+        foreach (var pool in pools)
+        {
+            var detail =
+                results.Count < MaxPools
+                    ? await CheckAsync(
+                        cluster,
+                        target,
+                        PoolCheck + pool.Name,
+                        1,
+                        client => client.GetZfsPoolAsync(node, pool.Name, CancellationToken.None),
+                        cancellationToken
+                    )
+                    : null;
+            results.Add(ZfsHealth.Judge(pool, detail));
+        }
+
+        return results;
+    }
 
     /// <summary>The health of disks by SMART. Asking a hard disk wakes it.</summary>
-    public Task<IReadOnlyList<PartHealth>?> DisksAsync(
+    public async Task<IReadOnlyList<PartHealth>?> DisksAsync(
         LiveCluster cluster,
         string node,
         bool hardDisksToo,
         CancellationToken cancellationToken
-    ) =>
-        AskAsync<IReadOnlyList<PartHealth>>(
+    )
+    {
+        var target = $"node/{node}";
+        var disks = await CheckAsync(
             cluster,
-            $"smart of {node}",
-            2,
-            async client =>
-            {
-                if (hardDisksToo)
-                {
-                    return
-                    [
-                        .. (await client.GetDisksAsync(node, withSmart: true, CancellationToken.None)).Select(d =>
-                            Of(d, d.Health, d.Wearout)
-                        ),
-                    ];
-                }
-
-                List<PartHealth> found = [];
-                foreach (
-                    var disk in (await client.GetDisksAsync(node, withSmart: false, CancellationToken.None)).Where(d =>
-                        d.Type is "ssd" or "nvme"
-                    )
-                )
-                {
-                    var smart = await client.GetSmartAsync(node, disk.DevPath, CancellationToken.None);
-                    found.Add(Of(disk, smart.Health, smart.Wearout));
-                }
-
-                return found;
-            },
+            target,
+            "disks",
+            1,
+            client => client.GetDisksAsync(node, withSmart: hardDisksToo, CancellationToken.None),
             cancellationToken
         );
+        if (disks is null)
+        {
+            return null;
+        }
+
+        uncheckedItems.Remove(cluster, target, check =>
+            check.StartsWith(DiskCheck, StringComparison.Ordinal) && disks.All(d => DiskCheck + d.DevPath != check)
+        );
+        List<PartHealth> results = [];
+        foreach (var disk in disks.Where(d => hardDisksToo || d.Type is "ssd" or "nvme"))
+        {
+            var check = DiskCheck + disk.DevPath;
+            var smart = hardDisksToo
+                ? new SmartHealth { Health = disk.Health ?? "UNKNOWN", Wearout = disk.Wearout }
+                : await CheckAsync(
+                    cluster,
+                    target,
+                    check,
+                    1,
+                    client => client.GetSmartAsync(node, disk.DevPath, CancellationToken.None),
+                    cancellationToken
+                );
+            results.Add(DiskHealth.Judge(disk, smart?.Health, smart is null ? null : DiskHealth.GetLifeLeft(smart)));
+            if (smart is null)
+            {
+                continue;
+            }
+
+            if (DiskHealth.IsUnknown(smart.Health))
+            {
+                uncheckedItems.Add(
+                    cluster,
+                    target,
+                    check,
+                    $"The disk reports no health status ({smart.Health}).",
+                    isError: false
+                );
+            }
+            else
+            {
+                uncheckedItems.Record(cluster, target, check, null);
+            }
+        }
+
+        return results;
+    }
 
     public Task<IReadOnlyList<FailingReplication>?> ReplicationAsync(
         LiveCluster cluster,
         string node,
         CancellationToken cancellationToken
     ) =>
-        AskAsync<IReadOnlyList<FailingReplication>>(
+        CheckAsync<IReadOnlyList<FailingReplication>>(
             cluster,
-            $"replication of {node}",
+            $"node/{node}",
+            "replication",
             1,
             async client =>
                 [
                     .. (await client.GetNodeReplicationAsync(node, CancellationToken.None))
-                        .Where(j => j.FailCount > 0 || j.Error is not null)
+                        // A disabled job keeps the result of its last run.
+                        .Where(j => j.Disable is not true && (j.FailCount > 0 || !string.IsNullOrWhiteSpace(j.Error)))
                         .Select(j => new FailingReplication(
                             j.Id,
                             j.Guest,
@@ -129,12 +204,14 @@ internal sealed partial class Checkups(Lookups lookups, Backups backups, TimePro
 
     /// <summary>What is wrong with Ceph; one finding that is well where there is none of it.</summary>
     public Task<PartHealth?> CephAsync(LiveCluster cluster, CancellationToken cancellationToken) =>
-        AskAsync(
+        CheckAsync(
             cluster,
-            "ceph health",
+            "cluster",
+            "Ceph health",
             1,
             async client =>
-                await client.GetCephStatusAsync(CancellationToken.None) is { Health: { Status: { } status } health }
+                await ceph.FindAsync(cluster, client, CancellationToken.None)
+                    is { Status.Health: { Status: { } status } health }
                     ? new PartHealth(
                         string.Join(
                             "; ",
@@ -149,64 +226,87 @@ internal sealed partial class Checkups(Lookups lookups, Backups backups, TimePro
             cancellationToken
         );
 
-    /// <summary>When a node's certificates end, by their files.</summary>
-    public Task<IReadOnlyDictionary<string, DateTimeOffset>?> CertificatesAsync(
+    /// <summary>The QDevice's state; both its <c>State</c> and <c>Model</c> are null when no QDevice daemon runs.</summary>
+    public Task<QDeviceStatus?> QDeviceAsync(LiveCluster cluster, CancellationToken cancellationToken) =>
+        CheckAsync(
+            cluster,
+            "cluster",
+            "QDevice",
+            1,
+            async client => await client.GetQDeviceAsync(CancellationToken.None) ?? new(),
+            cancellationToken
+        );
+
+    public Task<IReadOnlyList<NodeCertificate>?> CertificatesAsync(
         LiveCluster cluster,
         string node,
         CancellationToken cancellationToken
     ) =>
-        AskAsync<IReadOnlyDictionary<string, DateTimeOffset>>(
+        CheckAsync<IReadOnlyList<NodeCertificate>>(
             cluster,
-            $"certificates of {node}",
+            $"node/{node}",
+            "certificates",
             1,
             async client =>
-                (await client.GetCertificatesAsync(node, CancellationToken.None))
-                    .Where(c => c.NotAfter is > 0 and < 253_402_300_800)
-                    .GroupBy(c => c.FileName ?? "certificate")
-                    .ToDictionary(c => c.Key, c => DateTimeOffset.FromUnixTimeSeconds(c.Min(x => x.NotAfter!.Value))),
+                [
+                    .. (await client.GetCertificatesAsync(node, CancellationToken.None))
+                        .Where(c => c.NotAfter is > 0 and < 253_402_300_800)
+                        .Select(c => new NodeCertificate(
+                            c.FileName ?? "certificate",
+                            DateTimeOffset.FromUnixTimeSeconds(c.NotAfter!.Value),
+                            GetRenewalDays(c)
+                        )),
+                ],
             cancellationToken
         );
 
-    /// <summary>When each guest was backed up, newest first. Null also when one storage cannot be read: its backups may be the newest.</summary>
-    public async Task<IReadOnlyDictionary<int, IReadOnlyList<DateTimeOffset>>?> BackupsAsync(
-        LiveCluster cluster,
-        CancellationToken cancellationToken
-    )
+    /// <summary>Lists the backups on each storage separately. Null only when no storage is listed and the token may not see any.</summary>
+    public async Task<BackupInventory?> BackupsAsync(LiveCluster cluster, CancellationToken cancellationToken)
     {
-        List<StorageVolume> all = [];
-        // One after another: all at once may be more than there ever is room for beside people.
-        foreach (
-            var storage in cluster
-                .Current.View.Storages.Where(s => s.Content.Contains("backup"))
-                .Select(s => s.Name)
-                .Distinct()
-                .DefaultIfEmpty<string?>(null)
-        )
+        var storages = cluster.Current.View.Storages.Where(s => !s.Missing && s.Content.Contains("backup")).ToList();
+        if (storages.Count == 0)
         {
-            if (
-                (
-                    await lookups.CheckAsync(
-                        cluster,
-                        () => backups.ReadAsync(cluster, null, storage, cancellationToken),
-                        cancellationToken
-                    )
-                ).Value
-                is not { Unread: [] } read
-            )
-            {
-                return null;
-            }
-
-            all.AddRange(read.Items.Select(b => b.Volume));
+            var empty = await ReadAsync(null);
+            var failure = empty.Refused is { Status: StatusCodes.Status403Forbidden } ? empty.Refused : null;
+            uncheckedItems.Record(cluster, "cluster", "backups", failure);
+            return empty.Value is null ? null : new([], []);
         }
 
-        return all.Where(v => v is { VmId: not null, CTime: > 0 and < 253_402_300_800 })
-            .GroupBy(v => v.VmId!.Value)
-            .ToDictionary(
-                g => g.Key,
-                g =>
-                    (IReadOnlyList<DateTimeOffset>)
-                        [.. g.Select(v => DateTimeOffset.FromUnixTimeSeconds(v.CTime!.Value)).OrderDescending()]
+        uncheckedItems.Record(cluster, "cluster", "backups", null);
+        List<BackupFile> files = [];
+        List<StorageView> unread = [];
+        // One after another: all at once may be more than there ever is room for beside people.
+        foreach (var sameName in storages.GroupBy(s => s.Name))
+        {
+            var listing = await ReadAsync(sameName.Key);
+            files.AddRange(listing.Value?.Items ?? []);
+            foreach (var storage in sameName)
+            {
+                var target = $"storage/{storage.Id}";
+                var reason = listing.Refused?.Detail
+                    ?? listing.Value!.Unread.FirstOrDefault(u => u.Storage == storage.Id)?.Why;
+                if (reason is null)
+                {
+                    uncheckedItems.Record(cluster, target, "backups", null);
+                    continue;
+                }
+
+                // A storage or node that is offline has its own alert, or is off on purpose.
+                var isError =
+                    storage.Status is StorageStatus.Available
+                    && listing.Refused is null or { Status: StatusCodes.Status502BadGateway };
+                uncheckedItems.Add(cluster, target, "backups", reason, isError);
+                unread.Add(storage);
+            }
+        }
+
+        return new(files, unread);
+
+        Task<Outcome<BackupFiles>> ReadAsync(string? storage) =>
+            lookups.CheckAsync(
+                cluster,
+                () => backups.ReadAsync(cluster, null, storage, cancellationToken),
+                cancellationToken
             );
     }
 
@@ -320,18 +420,29 @@ internal sealed partial class Checkups(Lookups lookups, Backups backups, TimePro
             2,
             async client =>
             {
-                var lines = await client.GetTaskLogTailAsync(Upid.Parse(upid), LogLines, CancellationToken.None);
-                var ends = lines
-                    .Select(l => BackupEnd().Match(l.T ?? ""))
-                    .Where(m => m.Success)
-                    .GroupBy(m => int.Parse(m.Groups["vmid"].Value, CultureInfo.InvariantCulture));
-                return new BackupLog(
-                    ends.ToDictionary(
-                        g => g.Key,
-                        g => g.Last().Groups["why"] is { Success: true } why ? why.Value : null
-                    ),
-                    lines.Count < LogLines
-                );
+                // vzdump logs up to 100 progress lines for each VM, so an early failure is far from the end.
+                Dictionary<int, string?> ends = [];
+                for (var page = 0; page < MaxLogPages; page++)
+                {
+                    var lines = await client.GetTaskLogAsync(
+                        Upid.Parse(upid),
+                        page * LogPageLines,
+                        LogPageLines,
+                        CancellationToken.None
+                    );
+                    foreach (var end in lines.Select(l => BackupEnd().Match(l.T ?? "")).Where(m => m.Success))
+                    {
+                        var vmid = int.Parse(end.Groups["vmid"].Value, CultureInfo.InvariantCulture);
+                        ends[vmid] = end.Groups["why"] is { Success: true } why ? why.Value : null;
+                    }
+
+                    if (lines.Count < LogPageLines)
+                    {
+                        return new BackupLog(ends, IsWhole: true);
+                    }
+                }
+
+                return new BackupLog(ends, IsWhole: false);
             },
             cancellationToken
         );
@@ -352,14 +463,36 @@ internal sealed partial class Checkups(Lookups lookups, Backups backups, TimePro
             )
         ).Value;
 
-    private static PartHealth Of(DiskRow disk, string? health, double? left) =>
-        new(
-            disk.Model is null ? disk.DevPath : $"{disk.DevPath} ({disk.Model.Trim()})",
-            health is null or "PASSED" or "OK" or "UNKNOWN" && left is < 10
-                ? string.Create(CultureInfo.InvariantCulture, $"{left:0} % of its life left")
-                : health ?? "unknown",
-            health is not (null or "PASSED" or "OK" or "UNKNOWN") || left is < 10
+    /// <summary>Like <see cref="AskAsync"/>, and records whether the check could be made.</summary>
+    private async Task<T?> CheckAsync<T>(
+        LiveCluster cluster,
+        string target,
+        string check,
+        int calls,
+        Func<ProxmoxClient, Task<T>> read,
+        CancellationToken cancellationToken
+    )
+        where T : class
+    {
+        var result = await lookups.CheckAsync(
+            cluster,
+            () => lookups.AskAsync(cluster, $"check {check} of {target}", Keep, calls, read, cancellationToken),
+            cancellationToken
         );
+        uncheckedItems.Record(cluster, target, check, result.Refused);
+        return result.Value;
+    }
+
+    /// <summary>Proxmox's daily update job renews certificates from the cluster's own CA, and those ordered by ACME.</summary>
+    private static int? GetRenewalDays(CertificateInfo certificate) =>
+        certificate switch
+        {
+            { FileName: "pve-ssl.pem", Issuer: { } issuer }
+                when issuer.Contains("PVE Cluster Manager CA", StringComparison.Ordinal) => 14,
+            { FileName: "pveproxy-ssl.pem", Issuer: { } issuer }
+                when issuer.Contains("Let's Encrypt", StringComparison.Ordinal) => 30,
+            _ => null,
+        };
 
     [GeneratedRegex(
         @"ERROR: Backup of (?:VM|CT) (?<vmid>\d{3,9}) failed - (?<why>.{0,300})|INFO: Finished Backup of (?:VM|CT) (?<vmid>\d{3,9})"
@@ -367,5 +500,5 @@ internal sealed partial class Checkups(Lookups lookups, Backups backups, TimePro
     private static partial Regex BackupEnd();
 }
 
-/// <summary>The guests of a backup job, each with why it failed, or null; of a long log only the last ones.</summary>
+/// <summary>The guests of a backup job, each with why it failed, or null; of an extremely long log only the first ones.</summary>
 internal sealed record BackupLog(IReadOnlyDictionary<int, string?> Ends, bool IsWhole);

@@ -39,7 +39,7 @@ internal sealed partial class ClusterPoller(
         _slowFacts = new(clock),
         _observer = new(clock);
     private readonly Dictionary<string, Proxmox.Wire.NodeStatus> _newDetails = new(StringComparer.Ordinal);
-    private readonly List<Proxmox.Wire.GuestStatus> _newMachines = [];
+    private readonly ArcSizes _arcSizes = new(clock);
     private readonly Dictionary<string, Freshness> _details = new(StringComparer.Ordinal);
     private readonly DetailTurns _turns = new(clock);
     private readonly Freshness _begun = new(clock);
@@ -276,14 +276,14 @@ internal sealed partial class ClusterPoller(
     private async Task<Finding> ReadDetailAsync(NodeTurn what, CancellationToken cancellationToken)
     {
         _budget.StayInBackground();
-        return what.Machines
+        return what.Arc
             ? new Finding.Detail(
                 what,
                 null,
                 (
                     await TryAsync(
-                        $"machines of {what.Node}",
-                        ct => _client.GetMachinesAsync(what.Node, ct),
+                        $"ZFS cache size of {what.Node}",
+                        ct => _client.GetNodeRrdAsync(what.Node, RrdSpan.Hour, RrdFold.Average, ct),
                         cancellationToken
                     )
                 ).Value
@@ -356,12 +356,15 @@ internal sealed partial class ClusterPoller(
             round.Reading with
             {
                 Details = new Dictionary<string, Proxmox.Wire.NodeStatus>(_newDetails),
-                Machines = [.. _newMachines],
             }
         );
         _newDetails.Clear();
-        _newMachines.Clear();
         next = temperatures.On(WithoutOldDetails(next));
+        if (connection.Options.NodeDetails)
+        {
+            next = _arcSizes.ApplyTo(next);
+        }
+
         if (round.Reading.Status is { } status)
         {
             next = next with { Header = next.Header with { Quorate = Quorate(status) } };
@@ -373,7 +376,11 @@ internal sealed partial class ClusterPoller(
     private void TakeDetail(Finding.Detail detail)
     {
         _turns.Done(detail.What);
-        _newMachines.AddRange(detail.Machines ?? []);
+        if (detail.Points is { } points)
+        {
+            _arcSizes.Record(detail.What.Node, points);
+        }
+
         if (detail.Status is not { } status)
         {
             return;
@@ -493,11 +500,8 @@ internal sealed partial class ClusterPoller(
         public sealed record Round(ClusterReading Reading, ProxmoxException? Trouble) : Finding;
 
         /// <summary>What was asked for; the others are null, and so is that where nobody answered.</summary>
-        public sealed record Detail(
-            NodeTurn What,
-            Proxmox.Wire.NodeStatus? Status,
-            IReadOnlyList<Proxmox.Wire.GuestStatus>? Machines
-        ) : Finding;
+        public sealed record Detail(NodeTurn What, Proxmox.Wire.NodeStatus? Status, IReadOnlyList<RrdPoint>? Points)
+            : Finding;
 
         public sealed record Logs : Finding;
 

@@ -9,8 +9,4 @@ internal sealed record ClusterReading(
     IReadOnlyList<ClusterStatusRow>? Status,
     IReadOnlyList<ClusterTask>? Tasks,
     IReadOnlyDictionary<string, Proxmox.Wire.NodeStatus> Details
-)
-{
-    /// <summary>The virtual machines of those nodes that were asked for them.</summary>
-    public IReadOnlyList<Proxmox.Wire.GuestStatus> Machines { get; init; } = [];
-}
+);

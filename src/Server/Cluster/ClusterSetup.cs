@@ -48,11 +48,14 @@ internal static class ClusterSetup
             .AddSingleton<GuestFacts>()
             .AddSingleton<GuestEnds>()
             .AddSingleton<GuestAgents>()
+            .AddSingleton<GuestFileSystems>()
             .AddSingleton(_ => OwnMachine.Read())
             .AddSingleton<OwnPlaces>()
             .AddSingleton<BackupFacts>()
             .AddSingleton<HaFacts>()
             .AddSingleton<Checkups>()
+            .AddSingleton<CephLocator>()
+            .AddSingleton<UncheckedItems>()
             .AddSingleton<SafetySnapshots>()
             .AddSingleton<ActingRights>();
         builder.Services.AddSingleton<Temperatures>().AddHostedService(s => s.GetRequiredService<Temperatures>());

@@ -69,6 +69,12 @@ public sealed record NodeView
     public int? MaxCpu { get; init; }
     public long? Memory { get; init; }
     public long? MaxMemory { get; init; }
+
+    /// <summary>The part of <see cref="Memory"/> that is ZFS cache (ARC). Known from Proxmox VE 9 on, for nodes that use at least half their memory.</summary>
+    public long? ArcSize { get; init; }
+
+    /// <summary>The size of the ZFS cache is about to be read for the first time.</summary>
+    internal bool IsArcPending { get; init; }
     public long? Swap { get; init; }
     public long? MaxSwap { get; init; }
     public long? RootUsed { get; init; }
@@ -86,6 +92,9 @@ public sealed record NodeView
     /// <summary>Proxmox no longer lists it; the row is what was last seen.</summary>
     public bool Missing { get; init; }
     public required DateTimeOffset ObservedAt { get; init; }
+
+    /// <summary>Used memory less the ZFS cache, which shrinks when guests need the memory.</summary>
+    internal long? MemoryWithoutArc() => Memory is { } used ? Math.Max(0, used - (ArcSize ?? 0)) : null;
 }
 
 public enum GuestType
@@ -165,7 +174,23 @@ public sealed record StorageView
     public long? Used { get; init; }
     public long? Total { get; init; }
     public bool Missing { get; init; }
+
+    /// <summary>For a shared storage, its status on each node that it is configured for.</summary>
+    internal IReadOnlyList<StorageOnNode> OnNodes { get; init; } = [];
+
+    /// <summary>Null when the storage is not configured for that node.</summary>
+    internal StorageStatus? StatusOn(string node)
+    {
+        if (OnNodes.Count > 0)
+        {
+            return OnNodes.FirstOrDefault(n => n.Node == node)?.Status;
+        }
+
+        return Node is null || Node == node ? Status : null;
+    }
 }
+
+internal sealed record StorageOnNode(string Node, StorageStatus Status);
 
 public enum TaskState
 {

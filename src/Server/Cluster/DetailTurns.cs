@@ -1,17 +1,14 @@
 namespace Jarvis.Server.Cluster;
 
-/// <summary>Something to ask a node beside the rounds: how it is itself, or how its virtual machines run.</summary>
-internal readonly record struct NodeTurn(string Node, bool Machines);
+/// <summary>A read beside the regular polls: a node's status, or the size of its ZFS cache.</summary>
+internal readonly record struct NodeTurn(string Node, bool Arc);
 
-/// <summary>Chooses which details are asked for next, within what the budget has to spare: whichever has waited longest. Where a machine stands
-/// still, or looks like it, the others wait longer.</summary>
+/// <summary>Chooses which details to read next within the spare budget: those that have waited longest. The ZFS cache of
+/// a node that seems short of memory is read more often.</summary>
 internal sealed class DetailTurns(TimeProvider clock)
 {
     private const int Round = 6;
     private const int Pressing = 3;
-
-    /// <summary>What QEMU itself uses while the machine in it stands still, as a part of a core.</summary>
-    private const double Idle = 0.003;
     private static readonly TimeSpan Never = TimeSpan.FromHours(1);
     private readonly Dictionary<NodeTurn, long> _asked = [];
     private readonly HashSet<NodeTurn> _underWay = [];
@@ -21,16 +18,13 @@ internal sealed class DetailTurns(TimeProvider clock)
 
     public IReadOnlyList<NodeTurn> Next(ClusterView view, int spare)
     {
-        // True where a machine may stand still.
-        var hosts = view
-            .Guests.Where(g => g is { Type: GuestType.Vm, Status: GuestStatus.Running or GuestStatus.Paused })
-            .GroupBy(g => g.Node, StringComparer.Ordinal)
-            .ToDictionary(g => g.Key, g => g.Any(MayStandStill), StringComparer.Ordinal);
-        var nodes = view.Nodes.Where(n => n.Status is NodeStatus.Online).Select(n => n.Name).ToList();
+        var nodes = view.Nodes.Where(n => n.Status is NodeStatus.Online).ToList();
         List<(NodeTurn What, int Weight)> all =
         [
-            .. nodes.Select(n => (new NodeTurn(n, Machines: false), 1)),
-            .. nodes.Where(hosts.ContainsKey).Select(n => (new NodeTurn(n, Machines: true), hosts[n] ? Pressing : 1)),
+            .. nodes.Select(n => (new NodeTurn(n.Name, Arc: false), 1)),
+            .. nodes
+                .Where(ArcSizes.IsNeeded)
+                .Select(n => (new NodeTurn(n.Name, Arc: true), ArcSizes.IsUrgent(n) ? Pressing : 1)),
         ];
 
         // Half of what can be spared; the rest is for checks.
@@ -59,7 +53,4 @@ internal sealed class DetailTurns(TimeProvider clock)
     public void Restart() => _underWay.Clear();
 
     private TimeSpan Waited(NodeTurn what) => _asked.TryGetValue(what, out var at) ? clock.GetElapsedTime(at) : Never;
-
-    private static bool MayStandStill(GuestView machine) =>
-        machine.Status is GuestStatus.Paused || machine.Cpu * (machine.MaxCpu ?? 1) < Idle;
 }

@@ -16,6 +16,9 @@ public enum EndOfGuest
 /// <summary>What could be found out about a guest that stopped: the line that tells, who asked for it, and whether it starts with its node; null where that could not be read.</summary>
 internal sealed record GuestEnd(EndOfGuest How, string? Proof, bool? StartsWithNode)
 {
+    /// <summary>A task has started the guest again and its node reports it as running: the cluster's list is out of date.</summary>
+    public bool RunsAgain { get; init; }
+
     public static GuestEnd Unclear { get; } = new(EndOfGuest.Unknown, null, null);
 }
 
@@ -68,7 +71,33 @@ internal sealed partial class GuestEnds(Lookups lookups, ActingRights rights, Ss
         }
 
         var (how, proof) = await journal is { } lines ? Judge(lines, guest.Vmid) : (EndOfGuest.Unknown, null);
-        return new(how, proof, startsWithNode);
+        return new(how, proof, startsWithNode)
+        {
+            RunsAgain =
+                how is EndOfGuest.Unknown
+                && (await tasks).Value is [{ Type: "qmstart" or "vzstart" or "qmreboot" or "vzreboot" }]
+                && await IsRunningAsync(cluster, guest, cancellationToken),
+        };
+    }
+
+    private async Task<bool> IsRunningAsync(LiveCluster cluster, GuestView guest, CancellationToken cancellationToken)
+    {
+        var status = await lookups.AskAsync(
+            cluster,
+            $"live status of {guest.Vmid}",
+            TimeSpan.Zero,
+            1,
+            client =>
+                client.GetGuestStatusAsync(
+                    guest.Node,
+                    Lookups.TypeOf(guest),
+                    guest.Vmid,
+                    TimeSpan.Zero,
+                    CancellationToken.None
+                ),
+            cancellationToken
+        );
+        return status.Value is { Status: "running" };
     }
 
     /// <summary>Whether somebody paused a virtual machine that is paused, however long ago; false, too, when that cannot be read.</summary>

@@ -1,7 +1,7 @@
 namespace Jarvis.Server.Cluster;
 
-/// <summary>QEMU's words for why a virtual machine stands still although its process runs. The list of a cluster calls all of them running;
-/// their nodes tell, when they are asked, and so do tasks.</summary>
+/// <summary>QEMU run states in which a VM is halted although its process runs. /cluster/resources reports them as the
+/// VM's status; the node's own status call reports "running", with the run state in qmpstatus.</summary>
 internal static class Halts
 {
     public const string Paused = "paused";
@@ -31,56 +31,4 @@ internal static class Halts
             "watchdog" => "halted by its watchdog",
             _ => $"halted by an error of QEMU ({halt})",
         };
-
-    /// <summary>Guests with what is known of those that stand still.</summary>
-    /// <param name="guests">As the list of their cluster has them.</param>
-    /// <param name="machines">As nodes had them that were asked since the last view.</param>
-    /// <param name="before">The tasks that were known then.</param>
-    /// <param name="tasks">Those that are known now.</param>
-    public static IReadOnlyList<GuestView> On(
-        IReadOnlyList<GuestView> guests,
-        IReadOnlyList<Proxmox.Wire.GuestStatus> machines,
-        IReadOnlyList<TaskView> before,
-        IReadOnlyList<TaskView> tasks
-    )
-    {
-        Dictionary<int, string?> told = [];
-        foreach (var machine in machines)
-        {
-            told[machine.VmId] = Of(machine);
-        }
-
-        if (!ReferenceEquals(before, tasks))
-        {
-            var known = before
-                .Where(t => t.State is not TaskState.Running)
-                .Select(t => t.Upid)
-                .ToHashSet(StringComparer.Ordinal);
-            // Only the newest of a guest says how it is: one that was paused may have been started anew since.
-            foreach (var task in tasks.GroupBy(t => t.Target).Select(g => g.MaxBy(t => t.StartedAt)!))
-            {
-                if (
-                    task is { Type: "qmpause" or "qmresume", State: TaskState.Ok or TaskState.Warning }
-                    && !known.Contains(task.Upid)
-                    && int.TryParse(task.Target, out var vmid)
-                )
-                {
-                    told[vmid] = task.Type is "qmpause" ? Paused : null;
-                }
-            }
-        }
-
-        return told.Count == 0
-            ? guests
-            : [.. guests.Select(g => told.TryGetValue(g.Vmid, out var halt) ? With(g, halt) : g)];
-    }
-
-    private static GuestView With(GuestView guest, string? halt) =>
-        guest is { Type: GuestType.Vm, Status: GuestStatus.Running or GuestStatus.Paused } && guest.Halt != halt
-            ? guest with
-            {
-                Status = halt is null ? GuestStatus.Running : GuestStatus.Paused,
-                Halt = halt,
-            }
-            : guest;
 }

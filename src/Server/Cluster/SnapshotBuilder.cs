@@ -17,6 +17,7 @@ internal sealed class SnapshotBuilder
     private static readonly TimeSpan ProxmoxLag = TimeSpan.FromSeconds(30);
 
     private readonly GuestRates _rates = new();
+    private readonly GuestStateResolver _states = new();
     private DateTimeOffset _listedAt;
     private readonly Dictionary<string, string> _words = new(StringComparer.Ordinal);
 
@@ -24,6 +25,12 @@ internal sealed class SnapshotBuilder
     {
         var nodes = Nodes(before, reading);
         var tasks = reading.Tasks is { } read ? Tasks(before.Tasks, read) : before.Tasks;
+        // Tasks in the first reading may be days old.
+        if (reading.Tasks is not null && before.Header.ObservedAt is not null)
+        {
+            _states.ObserveTasks(before.Tasks, tasks, reading.At);
+        }
+
         var guests = before.Guests;
         var storages = before.Storages;
         if (reading.Resources is { } rows)
@@ -40,7 +47,7 @@ internal sealed class SnapshotBuilder
         return before with
         {
             Nodes = nodes,
-            Guests = Halts.On(guests, reading.Machines, before.Tasks, tasks),
+            Guests = guests,
             Storages = storages,
             Tasks = tasks,
         };
@@ -206,6 +213,7 @@ internal sealed class SnapshotBuilder
             }
 
             _rates.Forget(old.Vmid);
+            _states.Remove(old.Vmid);
             if (Destruction(old.Vmid, tasks) is { } destroyed)
             {
                 // While it is being destroyed it is neither there nor missing; the row waits for the task to end.
@@ -231,26 +239,11 @@ internal sealed class SnapshotBuilder
     private GuestView Guest(GuestView? old, ClusterResource row, int vmid, string node, DateTimeOffset at)
     {
         var type = row.Type == "lxc" ? GuestType.Container : GuestType.Vm;
-        var status = row switch
-        {
-            { Status: "running", Lock: "suspended" or "suspending" } => GuestStatus.Suspended,
-            { Status: "running" } => GuestStatus.Running,
-            { Status: "paused" } => GuestStatus.Paused,
-            { Status: "stopped", Lock: "suspended" } => GuestStatus.Suspended,
-            { Status: "stopped" } => GuestStatus.Stopped,
-            _ => GuestStatus.Unknown,
-        };
+        var same = old is not null && old.Type == type ? old : null;
+        var (status, halt) = _states.Resolve(vmid, row, same, at);
         var running = status is GuestStatus.Running or GuestStatus.Paused;
         var rates = _rates.Update(vmid, row);
-        var same = old is not null && old.Type == type ? old : null;
         var started = running ? Started(same?.StartedAt, row.Uptime, at) : null;
-        // It stands still until somebody says otherwise, wherever it moves, or it was started anew.
-        var halt = status switch
-        {
-            GuestStatus.Paused => Halts.Paused,
-            GuestStatus.Running when same is not null && (same.Node != node || same.StartedAt == started) => same.Halt,
-            _ => null,
-        };
         return new()
         {
             Vmid = vmid,
@@ -261,7 +254,7 @@ internal sealed class SnapshotBuilder
                 : same?.Name ?? $"{vmid}",
             Node = Word(node),
             Type = type,
-            Status = halt is null ? status : GuestStatus.Paused,
+            Status = status,
             Halt = halt,
             Cpu = running ? row.Cpu : null,
             MaxCpu = row.MaxCpu,
@@ -292,6 +285,7 @@ internal sealed class SnapshotBuilder
     {
         var dark = Dark(nodes);
         var next = new SortedDictionary<string, StorageView>(StringComparer.Ordinal);
+        var sharedOn = new Dictionary<string, List<StorageOnNode>>(StringComparer.Ordinal);
         foreach (var row in rows)
         {
             if (row is not { Type: "storage", Storage: { } name, Node: { } node })
@@ -309,6 +303,12 @@ internal sealed class SnapshotBuilder
                     "unknown" or null => StorageStatus.Unknown,
                     _ => StorageStatus.Unavailable,
                 };
+            if (shared)
+            {
+                sharedOn.TryAdd(id, []);
+                sharedOn[id].Add(new(Word(node), status));
+            }
+
             // A shared storage is one: it is as available as the best of the nodes that see it.
             if (next.TryGetValue(id, out var seen) && seen.Status <= status)
             {
@@ -335,6 +335,11 @@ internal sealed class SnapshotBuilder
             };
         }
 
+        foreach (var (id, onNodes) in sharedOn)
+        {
+            next[id] = next[id] with { OnNodes = [.. onNodes.OrderBy(n => n.Node, StringComparer.Ordinal)] };
+        }
+
         foreach (var old in before)
         {
             if (!next.ContainsKey(old.Id))
@@ -345,6 +350,7 @@ internal sealed class SnapshotBuilder
                     {
                         Missing = true,
                         Status = StorageStatus.Unknown,
+                        OnNodes = [],
                         Used = null,
                         Total = null,
                     };

@@ -103,7 +103,8 @@ internal static class SnapshotDiff
 
     private static bool SameStorage(StorageView a, StorageView b) =>
         ReferenceEquals(a, b)
-        || a with { Used = null, Content = [] } == b with { Used = null, Content = [] }
+        || a with { Used = null, Content = [], OnNodes = [] } == b with { Used = null, Content = [], OnNodes = [] }
+            && a.OnNodes.SequenceEqual(b.OnNodes)
             && a.Content.SequenceEqual(b.Content)
             && Quantum.FourDigits(a.Used) == Quantum.FourDigits(b.Used);
 

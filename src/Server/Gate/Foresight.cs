@@ -138,7 +138,7 @@ internal sealed class Foresight(LiveClusters clusters, GuestFacts facts, BackupF
         }
 
         var others = (await backups.OfGuestAsync(cluster, vmid, cancellationToken))
-            .Where(b => (b.VolId, b.Storage.Id) != (meant.VolId, meant.Storage.Id))
+            .Where(b => b.Type == meant.Type && (b.VolId, b.Storage.Id) != (meant.VolId, meant.Storage.Id))
             .ToList();
         if (others.Exists(b => b.At > meant.At))
         {

@@ -11,6 +11,9 @@ namespace Jarvis.Server.Monitoring;
 /// <summary>Alerts, newest first; <c>Next</c> goes into <c>before</c> for the page after it. <c>Trouble</c> says why none can be raised now.</summary>
 public sealed record AlertPage(IReadOnlyList<Alert> Items, string? Next, string? Trouble);
 
+/// <summary>Everything whose last check failed.</summary>
+public sealed record UncheckedPage(IReadOnlyList<UncheckedItem> Items);
+
 /// <summary>How long nobody is told of it; null ends the silence.</summary>
 public sealed record SilenceRequest([property: Range(1, 43_200)] int? Minutes);
 
@@ -69,6 +72,10 @@ internal static class AlertsApi
             .WithMetadata(new RequestSizeLimitAttribute(256 * 1024))
             .ProducesProblem(503);
         monitor
+            .MapGet("/unchecked", ListUnchecked)
+            .RequireAuthorization("viewer")
+            .WithSummary("Lists what monitoring could not check, with the reason.");
+        monitor
             .MapGet("/settings", ReadSettingsAsync)
             .RequireAuthorization("viewer")
             .WithSummary("The limits for alerts.");
@@ -86,6 +93,9 @@ internal static class AlertsApi
             .ProducesProblem(404)
             .WithSummary("Tries limits on the past: how often would they have raised an alert?");
     }
+
+    private static Ok<UncheckedPage> ListUnchecked(LiveClusters clusters, UncheckedItems items) =>
+        TypedResults.Ok(new UncheckedPage([.. clusters.All.SelectMany(items.List)]));
 
     private static async Task<Ok<AlertPage>> ListAsync(
         AlertBook book,

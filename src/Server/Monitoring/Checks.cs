@@ -23,7 +23,14 @@ internal sealed class Checks(
     private static readonly TimeSpan SmartEvery = TimeSpan.FromHours(6);
     private static readonly TimeSpan CertificatesEvery = TimeSpan.FromHours(12);
     private static readonly TimeSpan Past = TimeSpan.FromDays(14);
-    private const int MostGaps = 64;
+    private static readonly TimeSpan QDeviceRemembered = TimeSpan.FromDays(1);
+    private static readonly TimeSpan CheckFailsFor = TimeSpan.FromMinutes(9);
+
+    /// <summary>Retention thins out older backups, so only the newest gaps show the schedule.</summary>
+    private const int RecentGaps = 3;
+
+    /// <summary>Proxmox's renewal job runs once a day, at a random time.</summary>
+    private const int RenewalGraceDays = 2;
     private readonly Dictionary<(string Kind, string Of), IReadOnlyList<Condition>> _known = active
         .Where(a => a.Cluster == cluster.Key && Answers.Contains(a.Kind))
         .GroupBy(a => (a.Kind, PartOf(a)))
@@ -40,7 +47,8 @@ internal sealed class Checks(
         );
     private readonly Dictionary<string, long> _asked = new(StringComparer.Ordinal);
     private readonly Dictionary<string, BackupLog> _logs = new(StringComparer.Ordinal);
-    private IReadOnlyDictionary<int, IReadOnlyList<DateTimeOffset>>? _backups;
+    private BackupInventory? _backups;
+    private long? _qdeviceSeenAt;
 
     /// <summary>The kinds that it answers for.</summary>
     public static IReadOnlySet<string> Answers { get; } =
@@ -53,6 +61,9 @@ internal sealed class Checks(
             Kinds.Certificate,
             Kinds.BackupOld,
             Kinds.BackupFailed,
+            Kinds.BackupVerification,
+            Kinds.CheckFailed,
+            Kinds.QDeviceLost,
             Kinds.StorageFills,
         };
 
@@ -106,7 +117,9 @@ internal sealed class Checks(
             );
         }
 
+        await CheckQDeviceAsync(cancellationToken);
         await FailedBackupsAsync(cancellationToken);
+        ReportFailingChecks();
     }
 
     /// <summary>Every half hour.</summary>
@@ -137,26 +150,120 @@ internal sealed class Checks(
 
         if (await checkups.BackupsAsync(cluster, cancellationToken) is { } backups)
         {
-            _backups = backups;
-            Put(
-                Kinds.BackupOld,
-                "",
-                cluster
-                    .Current.View.Guests.Where(g => !g.Template && !g.Missing)
-                    .Select(g =>
-                        OfBackups(
-                            g,
-                            backups.GetValueOrDefault(g.Vmid) ?? [],
-                            time.GetUtcNow(),
-                            settings.Of(Measure.BackupAge, cluster.Key, $"guest/{g.Vmid}")
-                        )
-                    )
-                    .OfType<Condition>()
-            );
+            _backups = backups.WithFallback(_backups);
+            CheckBackups(_backups, settings);
             await FailedBackupsAsync(cancellationToken);
         }
 
         await ForecastAsync(settings, cancellationToken);
+        ReportFailingChecks();
+    }
+
+    private async Task CheckQDeviceAsync(CancellationToken cancellationToken)
+    {
+        if (
+            cluster.Current.View.Nodes.Count < 2
+            || await checkups.QDeviceAsync(cluster, cancellationToken) is not { } qdevice
+        )
+        {
+            return;
+        }
+
+        var daemonRuns = qdevice is not { State: null, Model: null };
+        if (daemonRuns)
+        {
+            _qdeviceSeenAt = time.GetTimestamp();
+        }
+
+        // Proxmox gives the same empty answer for a stopped daemon and for a cluster without a QDevice.
+        if (qdevice.IsConnected || _qdeviceSeenAt is not { } seenAt || time.GetElapsedTime(seenAt) > QDeviceRemembered)
+        {
+            Put(Kinds.QDeviceLost, "", []);
+            return;
+        }
+
+        var state = daemonRuns ? qdevice.State ?? "unknown" : "corosync-qdevice is not running";
+        Put(
+            Kinds.QDeviceLost,
+            "",
+            [
+                new(
+                    Kinds.QDeviceLost,
+                    "cluster",
+                    null,
+                    cluster.Entry.Name,
+                    AlertSeverity.Warning,
+                    $"The QDevice of {cluster.Entry.Name} is not connected ({state}). The cluster may lose quorum if a node goes down.",
+                    [new("state", state, "Connected"), new("QNetd host", qdevice.Host ?? "unknown")]
+                ),
+            ]
+        );
+    }
+
+    private void CheckBackups(BackupInventory backups, MonitorSettings settings)
+    {
+        var earlier = Wrong.Where(c => c.Kind is Kinds.BackupOld or Kinds.BackupVerification).ToLookup(c => c.Target);
+        List<Condition> found = [];
+        foreach (var guest in cluster.Current.View.Guests.Where(g => !g.Template && !g.Missing))
+        {
+            var target = $"guest/{guest.Vmid}";
+            var unread = backups.GetUnreadStorages(guest);
+            var limit = settings.Of(Measure.BackupAge, cluster.Key, target);
+            if (OfBackups(guest, backups.GetRestorableTimes(guest), time.GetUtcNow(), limit) is { } old)
+            {
+                found.Add(
+                    unread.Count == 0
+                        ? old
+                        : old with
+                        {
+                            Why = [.. old.Why, new("could not be checked", string.Join(", ", unread))],
+                        }
+                );
+            }
+
+            if (BackupConditions.CheckVerification(guest, backups) is { } damaged)
+            {
+                found.Add(damaged);
+            }
+
+            // The backups that caused an alert may be on a storage that has not been read since the server started.
+            if (unread.Count > 0 && !backups.GetBackups(guest).Any())
+            {
+                found.AddRange(earlier[target]);
+            }
+        }
+
+        Put(Kinds.BackupOld, "", found.Where(c => c.Kind is Kinds.BackupOld));
+        Put(Kinds.BackupVerification, "", found.Where(c => c.Kind is Kinds.BackupVerification));
+    }
+
+    /// <summary>One warning for each target with a check that keeps failing.</summary>
+    private void ReportFailingChecks()
+    {
+        var alerted = Wrong.Where(c => c.Kind is Kinds.CheckFailed).Select(c => c.Target).ToHashSet();
+        Put(
+            Kinds.CheckFailed,
+            "",
+            checkups
+                .GetUnchecked(cluster)
+                .Where(item =>
+                    item.IsError && (item.LastAttempt - item.Since >= CheckFailsFor || alerted.Contains(item.Target))
+                )
+                .GroupBy(item => item.Target)
+                .Select(items =>
+                {
+                    var name = items.Key.Split('/', 2) is [_, var id] ? id : cluster.Entry.Name;
+                    return new Condition(
+                        Kinds.CheckFailed,
+                        items.Key,
+                        items.Key.StartsWith("node/", StringComparison.Ordinal) ? name : null,
+                        name,
+                        AlertSeverity.Warning,
+                        $"Cannot check {string.Join(", ", items.Select(item => item.Check))} on {name}.",
+                        [.. items.Select(item => new Evidence(item.Check, item.Reason, At: item.Since))]
+                    );
+                })
+        );
     }
 
     /// <summary>A guest that is backed up every week is not late after two days: what counts is its own rhythm, when that is slower.</summary>
@@ -226,7 +333,7 @@ internal sealed class Checks(
     internal static double? RhythmOf(IReadOnlyList<DateTimeOffset> backups)
     {
         // Of thousands of guests at once: a query would take longer than all else that is looked at.
-        Span<double> gaps = stackalloc double[Math.Min(backups.Count, MostGaps)];
+        Span<double> gaps = stackalloc double[Math.Min(backups.Count, RecentGaps)];
         var count = 0;
         for (var i = 0; i + 1 < backups.Count && count < gaps.Length; i++)
         {
@@ -308,6 +415,7 @@ internal sealed class Checks(
             }
         }
 
+        CheckBackupJobs(view, latest);
         foreach (var gone in _logs.Keys.Where(u => view.Tasks.All(t => t.Upid != u)).ToList())
         {
             _logs.Remove(gone);
@@ -346,10 +454,33 @@ internal sealed class Checks(
         }
 
         DateTimeOffset? Newest(string target) =>
-            _backups?.GetValueOrDefault(int.Parse(target["guest/".Length..], CultureInfo.InvariantCulture))
-                is [var newest, ..]
+            cluster.Current.Guest(int.Parse(target["guest/".Length..], CultureInfo.InvariantCulture)) is { } guest
+            && _backups?.GetRestorableTimes(guest) is [var newest, ..]
                 ? newest
                 : null;
+    }
+
+    /// <summary>A job can fail before it reaches any guest, and its log may be unreadable. The alert is then for the node.</summary>
+    private void CheckBackupJobs(ClusterView view, DateTimeOffset? latestTaskEnd)
+    {
+        foreach (var node in view.Nodes.Where(n => !n.Missing).Select(n => n.Name))
+        {
+            var job = view
+                .Tasks.Where(t => t is { Type: "vzdump", Target: "", EndedAt: not null } && t.Node == node)
+                .MaxBy(t => t.EndedAt);
+            IEnumerable<Condition> failed = _known.GetValueOrDefault((Kinds.BackupFailed, node)) ?? [];
+            if (job is not null)
+            {
+                var namesGuest = _logs.GetValueOrDefault(job.Upid)?.Ends.Values.Any(error => error is not null) is true;
+                failed = job.State is TaskState.Failed && !namesGuest ? [BackupConditions.JobFailed(job)] : [];
+            }
+
+            Put(
+                Kinds.BackupFailed,
+                node,
+                failed.Where(c => c.Why is [{ At: { } endedAt }, ..] && !(latestTaskEnd - endedAt > OldFailure))
+            );
+        }
     }
 
     private async Task ForecastAsync(MonitorSettings settings, CancellationToken cancellationToken)
@@ -457,14 +588,21 @@ internal sealed class Checks(
             ];
     }
 
-    private static IEnumerable<Condition> OfParts(
-        string kind,
-        string node,
-        string called,
-        IReadOnlyList<PartHealth> parts
-    )
+    private IEnumerable<Condition> OfParts(string kind, string node, string called, IReadOnlyList<PartHealth> parts)
     {
-        var bad = parts.Where(p => p.Bad).ToList();
+        // A part that cannot be checked now keeps the problem it had.
+        var earlier = _known.GetValueOrDefault((kind, node)) is [var condition, ..] ? condition : null;
+        var bad = parts
+            .Select(p =>
+                p.IsUnknown && earlier?.Why.FirstOrDefault(w => w.What == p.What) is { } evidence
+                    ? new PartHealth(p.What, evidence.Seen, true)
+                    {
+                        IsWarning = earlier.Severity is AlertSeverity.Warning,
+                    }
+                    : p
+            )
+            .Where(p => p.Bad)
+            .ToList();
         return bad.Count == 0
             ? []
             :
@@ -474,7 +612,7 @@ internal sealed class Checks(
                     $"node/{node}",
                     node,
                     node,
-                    AlertSeverity.Critical,
+                    bad.TrueForAll(b => b.IsWarning) ? AlertSeverity.Warning : AlertSeverity.Critical,
                     $"{node}: {string.Join(", ", bad.Select(b => $"the {called} {b.What} is not well ({b.State})"))}.",
                     [.. bad.Select(b => new Evidence(b.What, b.State))]
                 ),
@@ -508,16 +646,22 @@ internal sealed class Checks(
 
     private IEnumerable<Condition> OfCertificates(
         string node,
-        IReadOnlyDictionary<string, DateTimeOffset> certificates,
+        IReadOnlyList<NodeCertificate> certificates,
         MonitorSettings settings
     )
     {
-        if (certificates.Count == 0)
+        // A certificate that Proxmox renews needs attention only when the renewal is overdue.
+        var first = certificates
+            .Where(c =>
+                c.RenewalDays is not { } renewal
+                || (c.ExpiresAt - time.GetUtcNow()).TotalDays < renewal - RenewalGraceDays
+            )
+            .MinBy(c => c.ExpiresAt);
+        if (first is not var (file, ends, _))
         {
             return [];
         }
 
-        var (file, ends) = certificates.MinBy(c => c.Value);
         var days = (ends - time.GetUtcNow()).TotalDays;
         var limit = settings.Of(Measure.Certificate, cluster.Key, $"node/{node}");
         return
@@ -608,7 +752,8 @@ internal sealed class Checks(
     private static string PartOf(Alert alert) =>
         alert.Kind switch
         {
-            Kinds.BackupOld or Kinds.BackupFailed => "",
+            Kinds.BackupFailed when alert.Target.StartsWith("node/", StringComparison.Ordinal) => alert.Node ?? "",
+            Kinds.BackupOld or Kinds.BackupFailed or Kinds.BackupVerification or Kinds.CheckFailed => "",
             Kinds.StorageFills => alert.Target,
             _ => alert.Node ?? "",
         };

@@ -12,8 +12,8 @@ internal sealed class GuestTrack
     private static readonly TimeSpan BackByHa = TimeSpan.FromMinutes(3);
     private static readonly TimeSpan AnswerWithin = TimeSpan.FromSeconds(15);
 
-    /// <summary>Until then each node has told how its virtual machines run.</summary>
-    private static readonly TimeSpan ToldWithin = TimeSpan.FromMinutes(3);
+    /// <summary>How long the cluster's list may still show a guest as stopped that runs again.</summary>
+    private static readonly TimeSpan MaxListLag = TimeSpan.FromSeconds(30);
 
     public Standing Standing { get; private set; } = Standing.New;
     public string? Lock { get; set; }
@@ -35,7 +35,7 @@ internal sealed class GuestTrack
     private bool _withNode;
     private bool _asked;
     private bool _wanted;
-    private TimeSpan _darkUntil;
+    private TimeSpan _inDoubtSince;
 
     /// <summary>It was down when the server stopped, and what happened since is not known yet.</summary>
     public bool IsOld { get; private set; }
@@ -65,11 +65,8 @@ internal sealed class GuestTrack
     public void Resume(string? halt, TimeSpan at, DateTimeOffset now)
     {
         Resume(Standing.Halted, 0, null, at, now);
-        (Halt, _darkUntil) = (halt, at + ToldWithin);
+        Halt = halt;
     }
-
-    /// <summary>It stood still when the server stopped, and its node has not told yet how it is. That the cluster lists it as running says nothing of that.</summary>
-    public bool IsInDark(TimeSpan at) => Standing is Standing.Halted && at < _darkUntil;
 
     /// <summary>It is paused, and who wanted that is being found out.</summary>
     public bool IsBeingAsked(TimeSpan at) => !Halts.IsFault(Halt) && at <= _heldUntil;
@@ -90,7 +87,7 @@ internal sealed class GuestTrack
                 Standing = Standing.Up;
             }
 
-            (Halt, _darkUntil) = (halt, default);
+            Halt = halt;
         }
 
         var (was, reason) = (Standing, Weigh(guest, told, at));
@@ -137,6 +134,7 @@ internal sealed class GuestTrack
                 break;
             case Standing.InDoubt or Standing.Halted:
                 (End, _wanted) = (null, false);
+                _inDoubtSince = at;
                 _heldUntil = at + AnswerWithin;
                 return Standing is Standing.InDoubt || !Halts.IsFault(Halt);
         }
@@ -202,6 +200,7 @@ internal sealed class GuestTrack
                     // Who was on when its node went, and does not start with it, stays off.
                     { StartsWithNode: false } when FromBoot => Reason.Asked,
                     { How: EndOfGuest.ShutDownInside } when Held is null => Reason.Asked,
+                    { RunsAgain: true } when at - _inDoubtSince <= MaxListLag => Reason.None,
                     null when at <= _heldUntil => Reason.None,
                     _ => Reason.Crashed,
                 };

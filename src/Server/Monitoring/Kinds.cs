@@ -20,6 +20,9 @@ public static class Kinds
     /// <summary>It is a member, and tells nothing of itself.</summary>
     public const string NodeSilent = "node-silent";
     public const string QuorumLost = "quorum-lost";
+
+    /// <summary>The cluster has lost the vote of its QDevice, so the next node failure may cost quorum.</summary>
+    public const string QDeviceLost = "qdevice-lost";
     public const string Blind = "cluster-blind";
     public const string Processor = "processor";
     public const string Load = "load";
@@ -40,5 +43,9 @@ public static class Kinds
     public const string PoolHealth = "pool-health";
     public const string BackupFailed = "backup-failed";
     public const string BackupOld = "backup-old";
+    public const string BackupVerification = "backup-verification";
+
+    /// <summary>A check has failed repeatedly, so a problem could go unnoticed.</summary>
+    public const string CheckFailed = "check-failed";
     public const string Certificate = "certificate";
 }

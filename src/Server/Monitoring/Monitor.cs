@@ -15,6 +15,7 @@ internal sealed partial class Monitor(
     RuleStore rules,
     GuestEnds ends,
     GuestAgents agents,
+    GuestFileSystems fileSystems,
     Checkups checkups,
     MetricHistory history,
     Past past,
@@ -55,6 +56,12 @@ internal sealed partial class Monitor(
                 ),
                 TierAsync("background", Background, TendAsync, stoppingToken),
                 TierAsync("agents", Routine, (eye, stop) => agents.LookAsync(eye.Cluster, stop), stoppingToken),
+                TierAsync(
+                    "file systems",
+                    Routine,
+                    (eye, stop) => fileSystems.RefreshAsync(eye.Cluster, stop),
+                    stoppingToken
+                ),
                 CleanerAsync(stoppingToken)
             );
         }
@@ -184,7 +191,7 @@ internal sealed partial class Monitor(
                 new(
                     cluster,
                     new(known),
-                    new(cluster.Key, known),
+                    new(cluster.Key, known, vmid => fileSystems.GetUsage(cluster, vmid)),
                     new(cluster, known, checkups, history, options.Value.SmartOfHardDisks, time),
                     ends,
                     Wake

@@ -8,6 +8,7 @@ namespace Jarvis.Server.Monitoring;
 [JsonSerializable(typeof(Incident))]
 [JsonSerializable(typeof(MonitorSettings))]
 [JsonSerializable(typeof(AlertPage))]
+[JsonSerializable(typeof(UncheckedPage))]
 [JsonSerializable(typeof(SilenceRequest))]
 [JsonSerializable(typeof(SettingsPage))]
 [JsonSerializable(typeof(ReplayRequest))]

@@ -59,9 +59,15 @@ internal sealed class Round(
 
         foreach (var guest in Guests())
         {
+            var own = backups.GetRestorableTimes(guest);
+            var summary = OfBackups(Called(guest), own, _now);
+            if (summary is not null && backups.GetUnreadStorages(guest).Count > 0)
+            {
+                continue;
+            }
+
             Looked.Add(("no-backup", Target(guest)));
-            var own = backups.GetValueOrDefault(guest.Vmid) ?? [];
-            if (OfBackups(Called(guest), own, _now) is not { } summary)
+            if (summary is null)
             {
                 continue;
             }

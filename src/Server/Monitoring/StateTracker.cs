@@ -234,8 +234,8 @@ internal sealed class StateTracker(IReadOnlyList<Alert> active)
                 ? Seen.Dark
                 : guest.Status switch
                 {
-                    GuestStatus.Running when !track.IsInDark(look.At) => Seen.Running,
-                    GuestStatus.Running or GuestStatus.Paused => Seen.Paused,
+                    GuestStatus.Running => Seen.Running,
+                    GuestStatus.Paused => Seen.Paused,
                     GuestStatus.Unknown => Seen.Dark,
                     _ => Seen.Stopped,
                 };

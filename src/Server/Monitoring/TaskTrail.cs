@@ -47,11 +47,17 @@ internal sealed class TaskTrail
     {
         var number = guest.Vmid.ToString(CultureInfo.InvariantCulture);
         var (best, reason) = ((TaskView?)null, Reason.None);
+        TaskView? reboot = null;
         foreach (var (task, ended) in _known.Values)
         {
             if (ended is { } end && (end == TimeSpan.MinValue || at - end > Echo))
             {
                 continue;
+            }
+
+            if (task is { Type: "qmreboot", State: not TaskState.Failed } && task.Target == number)
+            {
+                reboot = task;
             }
 
             var says =
@@ -67,6 +73,12 @@ internal sealed class TaskTrail
             {
                 (best, reason) = (task, told);
             }
+        }
+
+        // Proxmox reboots a VM with two tasks: qmreboot shuts it down, then a separate qmstart starts it.
+        if (reboot is not null && best is { Type: "qmstart", State: not TaskState.Failed })
+        {
+            (best, reason) = (reboot, Reason.Passing);
         }
 
         return (reason, best is null ? null : $"{TaskNames.Of(best.Type, best.Target)} by {best.User}");

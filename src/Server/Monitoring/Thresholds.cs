@@ -4,7 +4,11 @@ using Jarvis.Server.Cluster;
 namespace Jarvis.Server.Monitoring;
 
 /// <summary>Holds the numbers of one cluster against their limits, from look to look.</summary>
-internal sealed class Thresholds(string cluster, IReadOnlyList<Alert> active)
+internal sealed class Thresholds(
+    string cluster,
+    IReadOnlyList<Alert> active,
+    Func<int, FileSystemUsage?>? getVmFileSystems = null
+)
 {
     private static readonly TimeSpan Mean = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan LeastMean = TimeSpan.FromMinutes(4);
@@ -28,6 +32,11 @@ internal sealed class Thresholds(string cluster, IReadOnlyList<Alert> active)
                     (TimeSpan?)null
                 )
         );
+
+    /// <summary>Disk alerts from before the server started. That of a VM holds until its agent has been read.</summary>
+    private readonly Dictionary<string, Alert> _diskAlerts = active
+        .Where(a => a.Cluster == cluster && a.Kind is Kinds.Disk)
+        .ToDictionary(a => a.Target);
     private readonly Dictionary<int, TimeSpan> _locks = [];
     private readonly Dictionary<string, int> _away = new(StringComparer.Ordinal);
     private readonly Dictionary<int, string> _targets = [];
@@ -109,11 +118,7 @@ internal sealed class Thresholds(string cluster, IReadOnlyList<Alert> active)
             "load of a core, mean of 5 minutes",
             v => $"The load of {node.Name} is {v}."
         );
-        if (Share(node.Memory, node.MaxMemory) is { } memory)
-        {
-            Hold(Measure.NodeMemory, of, memory, "memory used", v => $"The memory of {node.Name} is {v} full.");
-        }
-
+        CheckNodeMemory(view, node, of, settings, look, wrong);
         if (Share(node.RootUsed, node.RootTotal) is { } root)
         {
             Hold(Measure.NodeDisk, of, root, "root file system used", v =>
@@ -145,6 +150,53 @@ internal sealed class Thresholds(string cluster, IReadOnlyList<Alert> active)
             {
                 _high[key] = (wrong[^1], value is null ? since : null);
             }
+        }
+    }
+
+    private void CheckNodeMemory(
+        ClusterView view,
+        NodeView node,
+        Target target,
+        MonitorSettings settings,
+        Look look,
+        List<Condition> wrong
+    )
+    {
+        if (Share(node.MemoryWithoutArc(), node.MaxMemory) is not { } memory)
+        {
+            return;
+        }
+
+        var count = wrong.Count;
+        Hold(
+            view,
+            Measure.NodeMemory,
+            target,
+            memory,
+            node.ArcSize > 0 ? "memory used, without the ZFS cache" : "memory used",
+            v => $"The memory of {node.Name} is {v} full.",
+            settings,
+            look,
+            wrong,
+            isProvisional: node.IsArcPending
+        );
+        if (
+            wrong.Count > count
+            && node.ArcSize is null
+            && view.Storages.Any(s => s.Type is "zfspool" && s.Node == node.Name)
+        )
+        {
+            wrong[^1] = wrong[^1] with
+            {
+                Why =
+                [
+                    .. wrong[^1].Why,
+                    new(
+                        "ZFS cache (ARC)",
+                        "counted as used; its size is unknown (Proxmox VE reports it from version 9 on)"
+                    ),
+                ],
+            };
         }
     }
 
@@ -189,6 +241,15 @@ internal sealed class Thresholds(string cluster, IReadOnlyList<Alert> active)
                     wrong
                 );
             }
+        }
+
+        if (guest is { Type: GuestType.Vm, Status: GuestStatus.Running or GuestStatus.Paused })
+        {
+            CheckVmFileSystems(view, guest, of, settings, look, wrong);
+        }
+        else if (_diskAlerts.Count > 0)
+        {
+            _diskAlerts.Remove(id);
         }
 
         if (guest.HaState is "error")
@@ -245,6 +306,53 @@ internal sealed class Thresholds(string cluster, IReadOnlyList<Alert> active)
         }
     }
 
+    private void CheckVmFileSystems(
+        ClusterView view,
+        GuestView guest,
+        Target target,
+        MonitorSettings settings,
+        Look look,
+        List<Condition> wrong
+    )
+    {
+        if (getVmFileSystems?.Invoke(guest.Vmid) is not { } usage)
+        {
+            if (_diskAlerts.TryGetValue(target.Id, out var alert))
+            {
+                wrong.Add(
+                    new(alert.Kind, alert.Target, alert.Node, alert.Name, alert.Severity, alert.Summary, alert.Why)
+                );
+            }
+
+            return;
+        }
+
+        _diskAlerts.Remove(target.Id);
+        if (usage.Fullest is { } fullest && Share(fullest.UsedBytes, fullest.TotalBytes) is { } used)
+        {
+            var mountPoint = SafeMountPoint(fullest.MountPoint);
+            Hold(
+                view,
+                Measure.GuestDisk,
+                target,
+                used,
+                $"{mountPoint} used",
+                v => $"The file system {mountPoint} of {target.Called} is {v} full.",
+                settings,
+                look,
+                wrong
+            );
+        }
+    }
+
+    /// <summary>The guest chooses this text, and alerts reach notifications and model prompts.</summary>
+    private static string SafeMountPoint(string mountPoint) =>
+        string.Concat(
+            mountPoint
+                .Take(48)
+                .Select(c => char.IsAsciiLetterOrDigit(c) || c is '/' or '\\' or ':' or '.' or '-' ? c : '_')
+        );
+
     private void OfStorage(
         ClusterView view,
         StorageView storage,
@@ -267,6 +375,15 @@ internal sealed class Thresholds(string cluster, IReadOnlyList<Alert> active)
                 look,
                 wrong
             );
+        }
+
+        if (
+            storage is { Missing: false, Status: StorageStatus.Available }
+            && NodesWithout(storage, view, look) is [_, ..] lostOn
+        )
+        {
+            CheckPartlyLost(storage, of, lostOn, wrong);
+            return;
         }
 
         var isUnclear = storage is { Missing: false, Status: StorageStatus.Unknown };
@@ -329,6 +446,40 @@ internal sealed class Thresholds(string cluster, IReadOnlyList<Alert> active)
         );
     }
 
+    /// <summary>Online nodes outside maintenance on which a shared storage is configured but not active.</summary>
+    private static List<string> NodesWithout(StorageView storage, ClusterView view, Look look) =>
+        [
+            .. storage
+                .OnNodes.Where(on =>
+                    on.Status is not StorageStatus.Available
+                    && view.Nodes.Any(n => n.Name == on.Node && n.Status is NodeStatus.Online)
+                    && look.Window($"storage/{storage.Id}", on.Node) is null
+                )
+                .Select(on => on.Node),
+        ];
+
+    private void CheckPartlyLost(StorageView storage, Target target, List<string> nodes, List<Condition> wrong)
+    {
+        // A node that has just booted needs a moment to mount the storage.
+        var looks = _away[storage.Id] = Math.Max(0, _away.GetValueOrDefault(storage.Id)) + 1;
+        if (looks < 4 && !_before.ContainsKey((Kinds.StorageOffline, target.Id)))
+        {
+            return;
+        }
+
+        wrong.Add(
+            new(
+                Kinds.StorageOffline,
+                target.Id,
+                nodes is [var only] ? only : null,
+                storage.Id,
+                AlertSeverity.Critical,
+                $"The storage {storage.Id} is not available on {string.Join(", ", nodes)}.",
+                [.. nodes.Select(node => new Evidence($"state on {node}", "not active", "available"))]
+            )
+        );
+    }
+
     private void OfTask(ClusterView view, TaskView task, MonitorSettings settings, Look look, List<Condition> wrong)
     {
         var guest = int.TryParse(task.Target, NumberStyles.None, CultureInfo.InvariantCulture, out var vmid)
@@ -364,7 +515,8 @@ internal sealed class Thresholds(string cluster, IReadOnlyList<Alert> active)
         Func<string, string> say,
         MonitorSettings settings,
         Look look,
-        List<Condition> wrong
+        List<Condition> wrong,
+        bool isProvisional = false
     )
     {
         var limit = settings.Of(measure, cluster, of.Id);
@@ -389,7 +541,7 @@ internal sealed class Thresholds(string cluster, IReadOnlyList<Alert> active)
 
         var excuse =
             value < limit.Warning || !measure.RisesWithTasks ? null : TaskTrail.LoadOn(view, of.Node!, of.Vmid);
-        gauge = gauge.Next(measure, limit, value, look.At, excuse is not null);
+        gauge = gauge.Next(measure, limit, value, look.At, excuse is not null || isProvisional);
         _before.Remove((measure.Kind, of.Id));
         if (gauge.IsIdle)
         {

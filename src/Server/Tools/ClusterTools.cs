@@ -53,8 +53,12 @@ internal sealed class ClusterTools(Reach reach)
     public Rows<StorageRow> GetStorage(NodeName? node = null, ClusterKey? cluster = null) =>
         Known(node, cluster, c =>
             from s in c.Current.View.Storages
-            where !s.Missing && (node is null || s.Node is null || s.Node == node.Value.Value)
-            select new StorageRow(c.Key, s.Name, s.Node, s.Type, s.Status, s.Shared, s.Content, s.Used, s.Total)
+            let status = node is { } named ? s.StatusOn(named.Value) : s.Status
+            where !s.Missing && status is not null
+            select new StorageRow(c.Key, s.Name, s.Node, s.Type, status.Value, s.Shared, s.Content, s.Used, s.Total)
+            {
+                UnavailableOn = [.. s.OnNodes.Where(n => n.Status is not StorageStatus.Available).Select(n => n.Node)],
+            }
         );
 
     private Rows<GuestRow> Guests(
@@ -225,4 +229,8 @@ public sealed record StorageRow(
     IReadOnlyList<string> Content,
     long? UsedBytes,
     long? TotalBytes
-);
+)
+{
+    /// <summary>For a shared storage, the nodes that cannot use it now.</summary>
+    public IReadOnlyList<string> UnavailableOn { get; init; } = [];
+}

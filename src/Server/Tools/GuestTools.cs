@@ -67,6 +67,12 @@ internal sealed class GuestTools(Reach reach, TimeProvider time)
                 client.GetGuestStatusAsync(to.Guest.Node, to.Type, to.Vmid, TimeSpan.Zero, CancellationToken.None),
             cancellationToken
         );
+        // QEMU runs during the backup of a stopped VM, but the guest does not boot.
+        if (now is { QmpStatus: "prelaunch", Lock: "backup" })
+        {
+            now = now with { Status = "stopped" };
+        }
+
         var running = now.Status == "running";
         var inside =
             running && (to.Type == Proxmox.GuestType.Lxc || now.Agent is true)
@@ -102,7 +108,10 @@ internal sealed class GuestTools(Reach reach, TimeProvider time)
             to.Type == Proxmox.GuestType.Lxc && now.MaxDisk is > 0
                 ? [new("/", null, now.Disk, now.MaxDisk)]
                 : inside.FileSystems
-        );
+        )
+        {
+            MemoryIsHostUsage = running && to.Type == Proxmox.GuestType.Qemu && now.FreeMem is null,
+        };
     }
 
     /// <summary>What the guest itself says; that it says nothing is told, and hides nothing of what its node knows.</summary>
@@ -128,6 +137,7 @@ internal sealed class GuestTools(Reach reach, TimeProvider time)
                 ],
                 [
                     .. systems
+                        .Where(Cluster.GuestFileSystems.CanFillUp)
                         .Take(MostParts)
                         .Select(f => new FileSystemRow(f.MountPoint, f.Type, f.UsedBytes, f.TotalBytes)),
                 ]
@@ -205,7 +215,11 @@ public sealed record GuestNow(
     string? InsideUnknown,
     IReadOnlyList<string> Addresses,
     IReadOnlyList<FileSystemRow> FileSystems
-);
+)
+{
+    /// <summary>The VM has no working balloon driver, so <c>MemoryBytes</c> is what the host spends on it. That is often above 100 % and says nothing about memory pressure in the guest.</summary>
+    public bool MemoryIsHostUsage { get; init; }
+}
 
 public sealed record FileSystemRow(string MountPoint, string? Type, long? UsedBytes, long? TotalBytes);
 

@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
+using Jarvis.Server.Cluster;
 
 namespace Jarvis.Server.Tools;
 
@@ -43,9 +44,12 @@ internal sealed class HardwareTools(Everywhere everywhere, TimeProvider time)
                     ),
                 ],
             d =>
-                d.SmartHealth is "PASSED" or "OK" ? 2
-                : d.SmartHealth is null or "UNKNOWN" ? 1
-                : 0,
+                d.SmartHealth switch
+                {
+                    "PASSED" or "OK" => 2,
+                    var health when DiskHealth.IsUnknown(health) => 1,
+                    _ => 0,
+                },
             cancellationToken
         );
 
@@ -69,16 +73,26 @@ internal sealed class HardwareTools(Everywhere everywhere, TimeProvider time)
             {
                 List<ZfsPoolInfo> rows = [];
                 foreach (
-                    var pool in (await client.GetZfsPoolsAsync(place.Node, CancellationToken.None)).OrderBy(
+                    var pool in (await ZfsHealth.ListPoolsAsync(client, place.Node, CancellationToken.None)).OrderBy(
                         p => p.Name,
                         StringComparer.Ordinal
                     )
                 )
                 {
-                    var detail =
-                        rows.Count < MostPools
-                            ? await client.GetZfsPoolAsync(place.Node, pool.Name, CancellationToken.None)
-                            : null;
+                    ZfsPoolDetail? detail = null;
+                    string? detailError = null;
+                    try
+                    {
+                        detail =
+                            rows.Count < MostPools
+                                ? await client.GetZfsPoolAsync(place.Node, pool.Name, CancellationToken.None)
+                                : null;
+                    }
+                    catch (Proxmox.ProxmoxException error)
+                    {
+                        detailError = $"The pool's status could not be read: {error.Message}";
+                    }
+
                     rows.Add(
                         new(
                             place.Key,
@@ -91,16 +105,16 @@ internal sealed class HardwareTools(Everywhere everywhere, TimeProvider time)
                             pool.Frag,
                             detail?.Scan,
                             detail?.Errors,
-                            detail?.Status,
+                            detail?.Status ?? detailError,
                             detail?.Action,
-                            [.. Failed(detail?.Children ?? [])]
+                            [.. ZfsHealth.DescribeFailedDevices(detail?.Children ?? [])]
                         )
                     );
                 }
 
                 return rows;
             },
-            p => p.Health is "ONLINE" ? 1 : 0,
+            p => p is { Health: "ONLINE", FailedDevices: [] } && !ZfsHealth.HasDataErrors(p.Errors) ? 1 : 0,
             cancellationToken
         );
 
@@ -186,20 +200,6 @@ internal sealed class HardwareTools(Everywhere everywhere, TimeProvider time)
             },
             _ => 0,
             cancellationToken
-        );
-
-    private static IEnumerable<string> Failed(IReadOnlyList<ZfsDevice> devices) =>
-        devices.SelectMany(d =>
-            Failed(d.Children ?? [])
-                .Concat(
-                    d.Children is { Count: > 0 }
-                    || d is { State: null or "ONLINE", Read: null or 0, Write: null or 0, Cksum: null or 0 }
-                        ? []
-                        :
-                        [
-                            $"{d.Name}: {d.State}, {d.Read ?? 0} read, {d.Write ?? 0} write, {d.Cksum ?? 0} checksum errors",
-                        ]
-                )
         );
 }
 

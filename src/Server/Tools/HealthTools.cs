@@ -6,7 +6,7 @@ using Jarvis.Safety;
 namespace Jarvis.Server.Tools;
 
 /// <summary>What clusters do together: Ceph, high availability, replication.</summary>
-internal sealed class HealthTools(Everywhere everywhere, Reach reach)
+internal sealed class HealthTools(Everywhere everywhere, Reach reach, Cluster.CephLocator ceph)
 {
     [
         Tool(Tier.Green, Outside = false),
@@ -121,16 +121,16 @@ internal sealed class HealthTools(Everywhere everywhere, Reach reach)
                         j.Error?.Trim()
                     ),
                 ],
-            j => j.Failures > 0 || j.Error is not null ? 0 : 1,
+            j => j.Enabled && (j.Failures > 0 || j.Error is not null) ? 0 : 1,
             cancellationToken
         );
 
     private ClusterKey? ClusterOf(NodeName? node, ClusterKey? cluster) =>
         node is { } named && ClusterKey.TryParse(reach.Node(named, cluster).Cluster.Key, out var of) ? of : cluster;
 
-    private static async Task<CephReport> CephAsync(ProxmoxClient client, Place place, NodeName? node)
+    private async Task<CephReport> CephAsync(ProxmoxClient client, Place place, NodeName? node)
     {
-        if (await client.GetCephStatusAsync(CancellationToken.None) is not { } status)
+        if (await ceph.FindAsync(place.Cluster, client, CancellationToken.None) is not var (status, cephNode))
         {
             return new(
                 place.Key,
@@ -153,8 +153,8 @@ internal sealed class HealthTools(Everywhere everywhere, Reach reach)
             );
         }
 
-        var pools = await client.GetCephPoolsAsync(place.Node, CancellationToken.None);
-        var tree = await client.GetCephOsdsAsync(place.Node, CancellationToken.None);
+        var pools = await client.GetCephPoolsAsync(cephNode ?? place.Node, CancellationToken.None);
+        var tree = await client.GetCephOsdsAsync(cephNode ?? place.Node, CancellationToken.None);
         var (map, groups) = (status.OsdMap?.Nested ?? status.OsdMap, status.PgMap);
         return new(
             place.Key,

@@ -20,8 +20,8 @@ internal static class Places
     public static IReadOnlyList<StorageView> Of(LiveCluster cluster, string node, string content) =>
         [
             .. cluster.Current.View.Storages.Where(s =>
-                s is { Missing: false, Status: StorageStatus.Available }
-                && (s.Node is null || s.Node == node)
+                !s.Missing
+                && s.StatusOn(node) is StorageStatus.Available
                 && s.Content.Contains(content, StringComparer.Ordinal)
             ),
         ];

@@ -47,18 +47,28 @@ internal sealed class StorageTools(Reach reach, Backups backups, TimeProvider ti
             var guests = of
                 .Current.View.Guests.Where(g => !g.Missing && (guest is null || g.Vmid == guest.Value.Id.Value))
                 .ToDictionary(g => g.Vmid);
-            var all = files
-                .Items.Where(f => f.Volume.VmId is > 0)
-                .GroupBy(f => f.Volume.VmId!.Value)
-                .ToDictionary(g => g.Key, g => Newest(of, guests, g.Key, [.. g]));
-            newest.AddRange(all.Values);
-            without.AddRange(
-                guests
-                    .Values.Where(g =>
-                        !g.Template && (!all.TryGetValue(g.Vmid, out var has) || has.AgeDays > maxAgeDays)
-                    )
-                    .Select(g => new GuestInShort(of.Key, g.Vmid, g.Name, all.ContainsKey(g.Vmid)))
+            var listed = files.Items.Where(f => f.Volume.VmId is > 0).ToList();
+            newest.AddRange(
+                listed
+                    .GroupBy(f => (Vmid: f.Volume.VmId!.Value, Name: FindOwner(f)?.Name))
+                    .Select(g => Newest(of, g.Key.Name, g.Key.Vmid, [.. g]))
             );
+            var restorable = listed
+                .Where(f => !f.FailedVerification && FindOwner(f) is not null)
+                .ToLookup(f => f.Volume.VmId);
+            foreach (var candidate in guests.Values.Where(g => !g.Template))
+            {
+                var last = restorable[candidate.Vmid].FirstOrDefault();
+                if (last is null || AgeInDays(Moments.Of(last.Volume.CTime)) > maxAgeDays)
+                {
+                    without.Add(new(of.Key, candidate.Vmid, candidate.Name, last is not null));
+                }
+            }
+
+            GuestView? FindOwner(BackupFile file) =>
+                guests.TryGetValue(file.Volume.VmId!.Value, out var owner) && BackupOwner.BelongsTo(file.Volume, owner)
+                    ? owner
+                    : null;
         }
 
         if (unread.Count > 0 && asked.Count > 1 && asked.All(c => unread.Any(u => u.What == c.Key)))
@@ -176,21 +186,19 @@ internal sealed class StorageTools(Reach reach, Backups backups, TimeProvider ti
             );
     }
 
-    private NewestBackup Newest(
-        LiveCluster of,
-        Dictionary<int, GuestView> guests,
-        int vmid,
-        IReadOnlyList<BackupFile> all
-    )
+    private double? AgeInDays(DateTimeOffset? at) =>
+        at is { } then ? Math.Round((time.GetUtcNow() - then).TotalDays, 1) : null;
+
+    private NewestBackup Newest(LiveCluster of, string? guestName, int vmid, IReadOnlyList<BackupFile> all)
     {
         var (storage, volume) = all[0];
         var at = Moments.Of(volume.CTime);
         return new(
             of.Key,
             vmid,
-            guests.GetValueOrDefault(vmid)?.Name,
+            guestName,
             at,
-            at is { } then ? Math.Round((time.GetUtcNow() - then).TotalDays, 1) : null,
+            AgeInDays(at),
             volume.VolId,
             storage,
             volume.Size,

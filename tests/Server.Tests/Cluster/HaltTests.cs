@@ -1,26 +1,28 @@
 using Jarvis.Server.Cluster;
 using static Jarvis.Server.Tests.Cluster.Readings;
-using Machine = Jarvis.Proxmox.Wire.GuestStatus;
 
 namespace Jarvis.Server.Tests.Cluster;
 
-/// <summary>The list of a cluster calls a virtual machine running that stands still; its node knows better.</summary>
+/// <summary>/cluster/resources reports QEMU's run state as the status of a VM.</summary>
 public sealed class HaltTests
 {
-    private static readonly ClusterReading Halted = Now(0) with { Machines = [Says("io-error"), Says("running", 101)] };
-
-    [Fact]
-    public void What_its_node_tells_of_a_machine_holds_until_it_tells_otherwise()
+    [Theory]
+    [InlineData("io-error")]
+    [InlineData("internal-error")]
+    [InlineData("guest-panicked")]
+    [InlineData("watchdog")]
+    [InlineData("suspended")]
+    [InlineData("paused")]
+    public void A_VM_is_halted_for_as_long_as_the_list_says_so(string state)
     {
+        Assert.Equal((GuestStatus.Paused, state), State(Listed(0, state)));
+        Assert.Equal((GuestStatus.Paused, state), State(Listed(0, state), Listed(10, state) with { Resources = null }));
+        Assert.Equal((GuestStatus.Running, null), State(Listed(0, state), Listed(10, "running")));
+        Assert.Equal((GuestStatus.Stopped, null), State(Listed(0, state), Listed(10, "stopped")));
         Assert.Equal(
-            [(GuestStatus.Paused, "io-error"), (GuestStatus.Running, null)],
-            Build(Halted).Guests.Select(g => (g.Status, g.Halt))
+            (GuestStatus.Unknown, null),
+            State(Listed(0, state), Listed(10, state).WithStatus(("pve1", false)))
         );
-        Assert.Equal("io-error", Hundred(Halted, Now(10), Now(20)));
-        Assert.Equal("io-error", Hundred(Halted, Now(10) with { Resources = null }));
-        Assert.Null(Hundred(Halted, Now(10) with { Machines = [Says("running")] }));
-        // Between two rounds only tasks are read.
-        Assert.Null(Hundred(Halted, Now(10) with { Resources = null, Machines = [Says("running")] }));
     }
 
     [Theory]
@@ -29,51 +31,50 @@ public sealed class HaltTests
     [InlineData("postmigrate")]
     [InlineData("finish-migrate")]
     [InlineData("save-vm")]
-    [InlineData(null)]
-    public void What_is_about_to_run_does_not_stand_still(string? state) =>
-        Assert.Null(Hundred(Now(0) with { Machines = [Says(state)] }));
-
-    [Fact]
-    public void Who_was_stopped_or_started_anew_stands_still_no_more()
+    public void A_migration_or_snapshot_keeps_the_state(string state)
     {
-        Assert.Equal(
-            GuestStatus.Stopped,
-            Build(Halted, Of(10, Node("pve1"), Guest(100, status: "stopped", uptime: 0))).Guests[0].Status
-        );
-        Assert.Null(Hundred(Halted, Of(60, Node("pve1"), Guest(100, uptime: 20))));
-        Assert.Null(Hundred(Halted, Now(10).WithStatus(("pve1", false)), Now(20)));
+        Assert.Equal((GuestStatus.Running, null), State(Listed(0, "running"), Listed(10, state, "migrate")));
+        Assert.Equal((GuestStatus.Paused, "paused"), State(Listed(0, "paused"), Listed(10, state, "migrate")));
     }
 
     [Fact]
-    public void Who_moves_is_taken_along_as_it_is() =>
-        Assert.Equal("io-error", Hundred(Halted, Of(60, Node("pve1"), Node("pve2"), Guest(100, "pve2", uptime: 5))));
+    public void A_stopped_VM_stays_stopped_while_the_list_lags_behind_the_end_of_its_backup() =>
+        Assert.Equal(
+            (GuestStatus.Stopped, null),
+            State(Listed(0, "prelaunch", "backup"), Listed(600, "prelaunch"), Listed(610, "prelaunch"))
+        );
 
     [Fact]
-    public void That_somebody_pauses_one_or_lets_it_go_on_is_seen_in_the_tasks_at_once()
-    {
-        Assert.Equal("paused", Hundred(Now(0), Now(10).WithTask("qmpause", 100, "OK")));
-        Assert.Null(Hundred(Now(0), Now(10).WithTask("qmpause", 100, "VM is locked")));
-        Assert.Null(Hundred(Halted, Now(10).WithTask("qmresume", 100, "OK")));
-        // A task tells it once: what the node tells later is newer.
+    public void A_VM_that_stays_in_prelaunch_without_a_lock_is_paused() =>
         Assert.Equal(
-            "io-error",
-            Hundred(
-                Now(0).WithTask("qmresume", 100, "OK"),
-                Now(10).WithTask("qmresume", 100, "OK") with
-                {
-                    Machines = [Says("io-error")],
-                }
-            )
+            (GuestStatus.Paused, "paused"),
+            State(Listed(0, "running"), Listed(10, "prelaunch"), Listed(50, "prelaunch"))
         );
+
+    [Fact]
+    public void An_unrecognised_state_is_unknown() =>
+        Assert.Equal((GuestStatus.Unknown, null), State(Listed(0, "colo")));
+
+    [Fact]
+    public void A_pause_or_resume_task_overrides_the_list_only_while_the_list_may_lag()
+    {
+        var running = Listed(0, "running");
+        var halted = Listed(0, "io-error");
+        var resumed = Listed(10, "io-error").WithTask("qmresume", 100, "OK");
+        Assert.Equal("paused", State(running, Listed(10, "running").WithTask("qmpause", 100, "OK")).Halt);
+        Assert.Null(State(running, Listed(10, "running").WithTask("qmpause", 100, "VM is locked")).Halt);
+        Assert.Null(State(halted, resumed).Halt);
+        Assert.Equal("io-error", State(halted, resumed, Listed(30, "io-error").WithTask("qmresume", 100, "OK")).Halt);
+        Assert.Equal("io-error", State(resumed).Halt);
     }
 
     [Fact]
-    public void Nodes_with_a_machine_that_may_stand_still_are_asked_more_often_and_none_is_forgotten()
+    public void The_ZFS_cache_of_a_full_node_is_read_more_often_and_no_node_is_starved()
     {
         var clock = new Microsoft.Extensions.Time.Testing.FakeTimeProvider();
         var turns = new DetailTurns(clock);
         var view = Build(
-            Of(0, Node("pve1"), Node("pve2"), Node("pve3"), Guest(100, "pve1") with { Cpu = 0 }, Guest(101, "pve2"))
+            Of(0, Node("pve1") with { Mem = 30L << 30 }, Node("pve2") with { Mem = 20L << 30 }, Node("pve3"))
         );
         Dictionary<NodeTurn, int> asked = [];
         for (var i = 0; i < 60; i++)
@@ -86,31 +87,22 @@ public sealed class HaltTests
             }
         }
 
-        // No machine runs on the third.
+        // The third node uses a quarter of its memory.
         Assert.Equal(
             [new("pve1", false), new("pve1", true), new("pve2", false), new("pve2", true), new("pve3", false)],
-            asked.Keys.OrderBy(t => t.Node).ThenBy(t => t.Machines)
+            asked.Keys.OrderBy(t => t.Node).ThenBy(t => t.Arc)
         );
         Assert.Equal(60, asked.Values.Sum());
         Assert.InRange(asked[new("pve1", true)], 20, 30);
         Assert.All(asked.Where(a => a.Key != new NodeTurn("pve1", true)), a => Assert.InRange(a.Value, 7, 11));
     }
 
-    private static ClusterReading Now(double seconds) =>
-        Of(seconds, Node("pve1"), Guest(100, uptime: 1000 + (long)seconds), Guest(101, uptime: 1000 + (long)seconds));
+    private static ClusterReading Listed(double seconds, string status, string? held = null) =>
+        Of(seconds, Node("pve1"), Guest(100, status: status, uptime: 1000 + (long)seconds) with { Lock = held });
 
-    private static Machine Says(string? state, int vmid = 100) =>
-        new()
-        {
-            VmId = vmid,
-            Status = "running",
-            QmpStatus = state,
-        };
-
-    private static string? Hundred(params ClusterReading[] readings)
+    private static (GuestStatus Status, string? Halt) State(params ClusterReading[] readings)
     {
-        var guest = Build(readings).Guests.Single(g => g.Vmid == 100);
-        Assert.Equal(guest.Halt is null ? GuestStatus.Running : GuestStatus.Paused, guest.Status);
-        return guest.Halt;
+        var guest = Build(readings).Guests.Single();
+        return (guest.Status, guest.Halt);
     }
 }

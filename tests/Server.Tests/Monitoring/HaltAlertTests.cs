@@ -59,7 +59,7 @@ public sealed class HaltAlertTests
     }
 
     [Fact]
-    public void A_machine_that_had_failed_when_the_server_stopped_has_so_until_its_node_tells_or_has_had_the_time_to()
+    public void A_machine_that_had_failed_when_the_server_stopped_keeps_its_alert_only_if_it_is_still_halted()
     {
         var (before, after) = (new Views(), new List<string>());
         before.Look();
@@ -69,12 +69,9 @@ public sealed class HaltAlertTests
         }
 
         var views = new Views(null, [.. before.Wrong().Select(AlertOf)]);
-        // A cluster lists them as running.
-        string[] all = ["guest-io-error guest/101", "guest-io-error guest/102", "guest-io-error guest/103"];
-        Assert.Equal(all, views.Look());
         views.Halt(101, "io-error");
-        Assert.Equal(all, views.Look());
-        Assert.Equal(all[..1], views.Look(200));
+        Assert.Equal(["guest-io-error guest/101"], views.Look());
+        Assert.Equal(["guest-io-error guest/101"], views.Look(200));
     }
 
     private static Alert AlertOf(Condition wrong) =>

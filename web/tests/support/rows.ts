@@ -27,6 +27,7 @@ export const node = (name: string, change: Partial<NodeView> = {}): NodeView => 
   maxCpu: 8,
   memory: 8 * 2 ** 30,
   maxMemory: 32 * 2 ** 30,
+  arcSize: null,
   swap: null,
   maxSwap: null,
   rootUsed: null,

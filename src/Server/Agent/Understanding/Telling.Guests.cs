@@ -17,6 +17,8 @@ internal sealed partial class Telling
         var held = of.Text("lock") is { } locked ? $" It is locked ({locked})." : "";
         switch (asked.Topic)
         {
+            case Topic.Memory when running && of.Flag("memoryIsHostUsage") is true:
+                return $"The host spends {Told.Size(memory)} of memory on {name}. Its use inside the VM is unknown, because no balloon driver reports it.";
             case Topic.Memory when running:
                 return $"{name} uses {Told.Share(memory, most)} of memory.";
             case Topic.Cpu when running:
@@ -50,6 +52,11 @@ internal sealed partial class Telling
         var more = running
             ? $", with {Told.Percent(cpu)} of its processors and {Told.Share(memory, most)} of memory in use"
             : "";
+        if (running && of.Flag("memoryIsHostUsage") is true)
+        {
+            more = $", with {Told.Percent(cpu)} of its processors and {Told.Size(memory)} of the host's memory in use";
+        }
+
         var files = of.Rows("fileSystems")
             .Select(f => (Mount: f.Text("mountPoint"), Part: f.Number("usedBytes") / f.Number("totalBytes")))
             .Where(f => f.Part is > 0.9)
@@ -78,7 +85,10 @@ internal sealed partial class Telling
             findings.Add($"its processors are {Told.Percent(cpu)} busy");
         }
 
-        if (of.Number("memoryBytes") / of.Number("maxMemoryBytes") is > 0.9 and var memory)
+        var memoryShare = of.Flag("memoryIsHostUsage") is true
+            ? null
+            : of.Number("memoryBytes") / of.Number("maxMemoryBytes");
+        if (memoryShare is > 0.9 and var memory)
         {
             findings.Add($"its memory is {Told.Percent(memory)} used");
         }
@@ -95,11 +105,12 @@ internal sealed partial class Telling
             findings.Add($"it is locked ({locked}), so something is being done to it");
         }
 
+        var memoryUse = memoryShare is null ? "use is not reported" : $"{Told.Percent(memoryShare)} used";
         var host = HostTrouble(node);
         findings.AddRange(host);
         return findings.Count > 0
             ? $"Probably because {Told.List(findings)}."
-            : $"I see no reason in {name} itself: its processors are {Told.Percent(of.Number("cpuFraction"))} busy, its memory {Told.Percent(of.Number("memoryBytes") / of.Number("maxMemoryBytes"))} used, and its node {node.Text("name") ?? of.Text("node")} is not under load. What runs inside of it I can't see from here.";
+            : $"I see no reason in {name} itself: its processors are {Told.Percent(of.Number("cpuFraction"))} busy, its memory {memoryUse}, and its node {node.Text("name") ?? of.Text("node")} is not under load. What runs inside of it I can't see from here.";
     }
 
     private static List<string> HostTrouble(JsonElement node)
@@ -121,7 +132,7 @@ internal sealed partial class Telling
             findings.Add($"{name} waits for its disks {Told.Percent(wait)} of the time");
         }
 
-        if (node.Number("memory") / node.Number("maxMemory") is > 0.92 and var memory)
+        if ((node.Number("memory") - (node.Number("arcSize") ?? 0)) / node.Number("maxMemory") is > 0.92 and var memory)
         {
             findings.Add($"the memory of {name} is {Told.Percent(memory)} used");
         }

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 using Jarvis.Safety;
+using Jarvis.Server.Cluster;
 
 namespace Jarvis.Server.Agent.Understanding;
 
@@ -88,13 +89,15 @@ internal sealed partial class Telling
         }
 
         var bad = rows.Where(r =>
-                r.Text("smartHealth") is { } health
-                    && health is not ("PASSED" or "OK")
-                    && !health.Equals("unknown", StringComparison.OrdinalIgnoreCase)
+                r.Text("smartHealth") is { } health && health is not ("PASSED" or "OK") && !DiskHealth.IsUnknown(health)
                 || r.Number("lifeLeftPercent") is < 10
             )
             .ToList();
-        return $"{rows[0].Text("node")} has {Told.Many(rows.Count, "disk")}, {(bad.Count == 0 ? "all of them healthy" : $"and {Told.List(bad.Select(b => $"{b.Text("device")} is {b.Text("smartHealth")}{(b.Number("lifeLeftPercent") is { } left ? string.Create(CultureInfo.InvariantCulture, $" with {left:0} % of its life left") : "")}"))}")}: {Told.List(rows.Select(r => $"{r.Text("device")} ({r.Text("model")}, {Told.Size(r.Number("sizeBytes"))}{(r.Number("lifeLeftPercent") is { } l ? string.Create(CultureInfo.InvariantCulture, $", {l:0} % of its life left") : "")})"))}.{Unread(of)}";
+        var unknown = rows.Where(r => DiskHealth.IsUnknown(r.Text("smartHealth")))
+            .Select(r => r.Text("device") ?? "")
+            .ToList();
+        var noneFailing = unknown.Count == 0 ? "all of them healthy" : $"with no SMART status for {Told.List(unknown)}";
+        return $"{rows[0].Text("node")} has {Told.Many(rows.Count, "disk")}, {(bad.Count == 0 ? noneFailing : $"and {Told.List(bad.Select(b => $"{b.Text("device")} is {b.Text("smartHealth")}{(b.Number("lifeLeftPercent") is { } left ? string.Create(CultureInfo.InvariantCulture, $" with {left:0} % of its life left") : "")}"))}")}: {Told.List(rows.Select(r => $"{r.Text("device")} ({r.Text("model")}, {Told.Size(r.Number("sizeBytes"))}{(r.Number("lifeLeftPercent") is { } l ? string.Create(CultureInfo.InvariantCulture, $", {l:0} % of its life left") : "")})"))}.{Unread(of)}";
     }
 
     private static string Pools(JsonElement of)
@@ -102,7 +105,17 @@ internal sealed partial class Telling
         var rows = of.Rows();
         return rows.Count == 0
             ? $"There are no ZFS pools.{Unread(of)}"
-            : $"{Told.List(rows.Select(r => $"{r.Text("name")} on {r.Text("node")} is {r.Text("health")} and {Told.Percent(r.Number("allocatedBytes") / r.Number("sizeBytes"))} full{(r.Text("scan") is { } scan ? $" ({PlainText.Shown(scan, 100)})" : "")}"), 8)}.{Unread(of)}";
+            : $"{Told.List(rows.Select(r => $"{r.Text("name")} on {r.Text("node")} is {r.Text("health")}{PoolErrors(r)} and {Told.Percent(r.Number("allocatedBytes") / r.Number("sizeBytes"))} full{(r.Text("scan") is { } scan ? $" ({PlainText.Shown(scan, 100)})" : "")}"), 8)}.{Unread(of)}";
+    }
+
+    private static string PoolErrors(JsonElement pool)
+    {
+        if (ZfsHealth.HasDataErrors(pool.Text("errors")))
+        {
+            return " with unrepairable data errors";
+        }
+
+        return pool.Text("health") is "ONLINE" && pool.Rows("failedDevices").Count > 0 ? " with device errors" : "";
     }
 
     private static string Ceph(JsonElement of) =>
@@ -126,7 +139,19 @@ internal sealed partial class Telling
         var rows = of.Rows();
         return rows.Count == 0
             ? $"There are no replication jobs.{Unread(of)}"
-            : $"{Told.List(rows.Select(r => $"{r.Text("job")} to {r.Text("target")}: {((r.Number("failures") ?? 0) > 0 ? $"FAILED {r.Number("failures")} times ({PlainText.Shown(r.Text("error") ?? "", 100)})" : $"last in step {Told.Ago(r.Time("lastSyncAt"), now)}")}"), 8)}.{Unread(of)}";
+            : $"{Told.List(rows.Select(r => $"{r.Text("job")} to {r.Text("target")}: {ReplicationState(r)}"), 8)}.{Unread(of)}";
+    }
+
+    private string ReplicationState(JsonElement job)
+    {
+        if (job.Flag("enabled") is false)
+        {
+            return "disabled";
+        }
+
+        return job.Number("failures") > 0
+            ? $"FAILED {job.Number("failures")} times ({PlainText.Shown(job.Text("error") ?? "", 100)})"
+            : $"last in step {Told.Ago(job.Time("lastSyncAt"), now)}";
     }
 
     private static string Network(JsonElement of)

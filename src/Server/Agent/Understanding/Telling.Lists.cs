@@ -274,7 +274,12 @@ internal sealed partial class Telling
         var lacking = without.Count + (int)(of.Number("withoutNotShown") ?? 0);
         if (asked.About?.Guest is { } guest && asked.Topic is Topic.Backups)
         {
-            var own = newest.FirstOrDefault(n => n.Number("vmid") == guest.Vmid);
+            var own = newest.FirstOrDefault(n => n.Number("vmid") == guest.Vmid && n.Text("name") is not null);
+            if (own.ValueKind is JsonValueKind.Object && own.Text("verified") is "failed")
+            {
+                return $"The newest backup of {guest.Name}, from {Told.Ago(own.Time("at"), now)}, failed verification on {own.Text("storage")} and may not be restorable.{Unread(of)}";
+            }
+
             return own.ValueKind is JsonValueKind.Object
                 ? $"{guest.Name} was last backed up {Told.Ago(own.Time("at"), now)}, to {own.Text("storage")} ({Told.Size(own.Number("bytes"))}); there {((int?)own.Number("backups") is 1 ? "is 1 backup" : $"are {own.Number("backups")} backups")}.{Unread(of)}"
                 : $"{guest.Name} has no backup{(of.Rows("unread").Count > 0 ? " that I can see" : "")}.{Unread(of)}";

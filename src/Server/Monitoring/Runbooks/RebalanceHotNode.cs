@@ -36,7 +36,7 @@ internal sealed class RebalanceHotNode : Runbook
     public override ValueTask<Cure> PrepareAsync(Trouble trouble, CancellationToken cancellationToken)
     {
         var view = trouble.Now.View;
-        if (trouble.NodeNow is not { Memory: { } used, MaxMemory: { } all } hot)
+        if (trouble.NodeNow is not { MaxMemory: { } all } hot || hot.MemoryWithoutArc() is not { } used)
         {
             return new(new Cure.NotNow($"How much memory {trouble.Target} uses is not known."));
         }
@@ -55,7 +55,7 @@ internal sealed class RebalanceHotNode : Runbook
                 n.Name != hot.Name
                 && n is { Status: NodeStatus.Online, Missing: false, Memory: not null, MaxMemory: > 0 }
             )
-            .Select(n => (Node: n, Room: (long)(n.MaxMemory!.Value * MostAfterwards) - n.Memory!.Value))
+            .Select(n => (Node: n, Room: (long)(n.MaxMemory!.Value * MostAfterwards) - n.MemoryWithoutArc()!.Value))
             .Where(r => r.Room > 0)
             .OrderByDescending(r => r.Room)
             .ToList();
@@ -96,7 +96,7 @@ internal sealed class RebalanceHotNode : Runbook
     }
 
     public override ValueTask<bool> IsCuredAsync(Trouble trouble, CancellationToken cancellationToken) =>
-        new(trouble.NodeNow is { Memory: { } used, MaxMemory: > 0 and var all } && used < all * Enough);
+        new(trouble.NodeNow is { MaxMemory: > 0 and var all } node && node.MemoryWithoutArc() < all * Enough);
 
     private static string GiB(long bytes) =>
         string.Create(CultureInfo.InvariantCulture, $"{bytes / 1073741824.0:0.#} GiB");

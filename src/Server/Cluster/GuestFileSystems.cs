@@ -1,0 +1,146 @@
+using System.Collections.Concurrent;
+using System.Runtime.CompilerServices;
+using Jarvis.Proxmox;
+using Jarvis.Proxmox.Wire;
+
+namespace Jarvis.Server.Cluster;
+
+/// <summary>The fullest file system of a VM; <c>Fullest</c> is null when the VM has no agent or no file system that can fill up.</summary>
+internal sealed record FileSystemUsage(GuestFileSystem? Fullest);
+
+/// <summary>Reads the file systems of running VMs through the guest agent. Proxmox itself does not know how full they are.</summary>
+internal sealed class GuestFileSystems(Lookups lookups, UncheckedItems uncheckedItems, TimeProvider clock)
+{
+    private const string Check = "file systems";
+    private const int MinVmsPerPass = 6;
+    private const int VmsPerPassAndNode = 2;
+    private static readonly TimeSpan Interval = TimeSpan.FromMinutes(4);
+    private static readonly TimeSpan RetryAfterFailure = TimeSpan.FromMinutes(20);
+    private static readonly TimeSpan RetryWithoutAgent = TimeSpan.FromHours(6);
+    private static readonly TimeSpan BootTime = TimeSpan.FromMinutes(3);
+
+    /// <summary>Read-only images are always full, and memory-backed file systems are not disks.</summary>
+    private static readonly HashSet<string> IgnoredTypes = new(StringComparer.OrdinalIgnoreCase)
+    {
+        "squashfs",
+        "erofs",
+        "cramfs",
+        "romfs",
+        "iso9660",
+        "cd9660",
+        "cdfs",
+        "udf",
+        "tmpfs",
+        "devtmpfs",
+        "devfs",
+        "ramfs",
+        "overlay",
+    };
+
+    private readonly ConditionalWeakTable<LiveCluster, ConcurrentDictionary<int, Entry>> _entries = [];
+
+    /// <summary>Windows lists volumes that are not mounted, such as the recovery partition, under a label instead of a path.</summary>
+    public static bool CanFillUp(GuestFileSystem fileSystem) =>
+        fileSystem is { MountPoint: ['/', ..] or [_, ':', ..], TotalBytes: > 0, UsedBytes: >= 0 }
+        && !IgnoredTypes.Contains(fileSystem.Type ?? "");
+
+    /// <summary>The last successful reading, or null when there is none.</summary>
+    public FileSystemUsage? GetUsage(LiveCluster cluster, int vmid) =>
+        _entries.GetOrCreateValue(cluster).GetValueOrDefault(vmid)?.Usage;
+
+    /// <summary>Reads the VMs that have been due for longest, one at a time.</summary>
+    public async Task RefreshAsync(LiveCluster cluster, CancellationToken cancellationToken)
+    {
+        var snapshot = cluster.Current;
+        if (snapshot.View.Header is { BlindSince: not null } or { ObservedAt: null })
+        {
+            return;
+        }
+
+        var entries = _entries.GetOrCreateValue(cluster);
+        foreach (
+            var vmid in entries.Keys.Where(id =>
+                snapshot.Guest(id) is not { Missing: false, Status: not GuestStatus.Stopped }
+            )
+        )
+        {
+            entries.TryRemove(vmid, out _);
+        }
+
+        // A locked VM may have its file systems frozen for a backup or snapshot.
+        var now = clock.GetUtcNow();
+        var due = snapshot
+            .View.Guests.Where(g =>
+                g is { Type: GuestType.Vm, Status: GuestStatus.Running, Lock: null } && !(now - g.StartedAt < BootTime)
+            )
+            .Select(g =>
+                (
+                    Guest: g,
+                    Overdue: entries.TryGetValue(g.Vmid, out var entry)
+                        ? clock.GetElapsedTime(entry.ReadAt) - entry.Wait
+                        : TimeSpan.MaxValue
+                )
+            )
+            .Where(g => g.Overdue >= TimeSpan.Zero)
+            .OrderByDescending(g => g.Overdue)
+            .Take(Math.Max(MinVmsPerPass, snapshot.View.Nodes.Count * VmsPerPassAndNode))
+            .ToList();
+        foreach (var (guest, _) in due)
+        {
+            entries[guest.Vmid] = await ReadAsync(cluster, guest, cancellationToken);
+        }
+    }
+
+    private async Task<Entry> ReadAsync(LiveCluster cluster, GuestView guest, CancellationToken cancellationToken)
+    {
+        var target = $"guest/{guest.Vmid}";
+        var result = await lookups.CheckAsync(
+            cluster,
+            () =>
+                lookups.AskAsync(
+                    cluster,
+                    $"file systems of {guest.Vmid}",
+                    TimeSpan.Zero,
+                    1,
+                    client => QueryAsync(client, guest),
+                    cancellationToken
+                ),
+            cancellationToken
+        );
+        if (result.Value is { FileSystems: { } fileSystems })
+        {
+            uncheckedItems.Record(cluster, target, Check, null);
+            var fullest = fileSystems.Where(CanFillUp).MaxBy(f => (double)f.UsedBytes!.Value / f.TotalBytes!.Value);
+            return new(new(fullest), clock.GetTimestamp(), Interval);
+        }
+
+        // Many VMs have no working agent, so that raises no alert.
+        uncheckedItems.Add(
+            cluster,
+            target,
+            Check,
+            result.Refused?.Detail ?? "No guest agent is configured.",
+            isError: false
+        );
+        return result.Refused is null or { Status: StatusCodes.Status403Forbidden }
+            ? new(new(null), clock.GetTimestamp(), RetryWithoutAgent)
+            : new(GetUsage(cluster, guest.Vmid), clock.GetTimestamp(), RetryAfterFailure);
+    }
+
+    private static async Task<AgentAnswer> QueryAsync(ProxmoxClient client, GuestView guest)
+    {
+        try
+        {
+            return new(await client.GetGuestFileSystemsAsync(guest.Node, guest.Vmid, CancellationToken.None));
+        }
+        catch (ProxmoxException failure)
+            when (failure.Reason?.Contains("guest agent configured", StringComparison.OrdinalIgnoreCase) is true)
+        {
+            return new(null);
+        }
+    }
+
+    private sealed record AgentAnswer(IReadOnlyList<GuestFileSystem>? FileSystems);
+
+    private sealed record Entry(FileSystemUsage? Usage, long ReadAt, TimeSpan Wait);
+}

@@ -1,0 +1,56 @@
+using System.Globalization;
+using Jarvis.Server.Cluster;
+
+namespace Jarvis.Server.Monitoring;
+
+/// <summary>Alert conditions for damaged backups and failed backup jobs.</summary>
+internal static class BackupConditions
+{
+    /// <summary>A warning when the guest's newest verified backup is damaged; critical when it has no other backup.</summary>
+    public static Condition? CheckVerification(GuestView guest, BackupInventory inventory)
+    {
+        var backups = inventory.GetBackups(guest).ToList();
+        if (
+            backups.Find(b => b.Volume.Verification?.State is "ok" or "failed")
+            is not { FailedVerification: true } damaged
+        )
+        {
+            return null;
+        }
+
+        var name = string.Create(CultureInfo.InvariantCulture, $"{guest.Name} ({guest.Vmid})");
+        var failed = backups.Count(b => b.FailedVerification);
+        var allFailed = failed == backups.Count;
+        return new(
+            Kinds.BackupVerification,
+            $"guest/{guest.Vmid}",
+            guest.Node,
+            name,
+            allFailed ? AlertSeverity.Critical : AlertSeverity.Warning,
+            allFailed ? $"All backups of {name} failed verification." : $"A backup of {name} failed verification.",
+            [
+                new(
+                    damaged.Volume.VolId,
+                    "failed",
+                    "ok",
+                    DateTimeOffset.FromUnixTimeSeconds(damaged.Volume.CTime!.Value)
+                ),
+                new("damaged backups", string.Create(CultureInfo.InvariantCulture, $"{failed} of {backups.Count}")),
+            ]
+        );
+    }
+
+    public static Condition JobFailed(TaskView job)
+    {
+        var error = job.ExitStatus ?? "no exit status";
+        return new(
+            Kinds.BackupFailed,
+            $"node/{job.Node}",
+            job.Node,
+            job.Node,
+            AlertSeverity.Warning,
+            $"A backup job on {job.Node} failed: {error}",
+            [new("backup job", error, "OK", job.EndedAt), new("task", job.Upid)]
+        );
+    }
+}
