@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Collections.Frozen;
 using System.Runtime.CompilerServices;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
@@ -20,8 +21,8 @@ internal sealed class GuestFileSystems(Lookups lookups, UncheckedItems unchecked
     private static readonly TimeSpan BootTime = TimeSpan.FromMinutes(3);
 
     /// <summary>Read-only images are always full, and memory-backed file systems are not disks.</summary>
-    private static readonly HashSet<string> IgnoredTypes = new(StringComparer.OrdinalIgnoreCase)
-    {
+    private static readonly FrozenSet<string> IgnoredTypes = FrozenSet.Create(
+        StringComparer.OrdinalIgnoreCase,
         "squashfs",
         "erofs",
         "cramfs",
@@ -34,8 +35,8 @@ internal sealed class GuestFileSystems(Lookups lookups, UncheckedItems unchecked
         "devtmpfs",
         "devfs",
         "ramfs",
-        "overlay",
-    };
+        "overlay"
+    );
 
     private readonly ConditionalWeakTable<LiveCluster, ConcurrentDictionary<int, Entry>> _entries = [];
 
