@@ -249,6 +249,7 @@ export interface NodeView {
   readonly maxCpu: number | null;
   readonly memory: number | null;
   readonly maxMemory: number | null;
+  readonly arcSize: number | null;
   readonly swap: number | null;
   readonly maxSwap: number | null;
   readonly rootUsed: number | null;
