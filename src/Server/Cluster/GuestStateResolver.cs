@@ -45,11 +45,7 @@ internal sealed class GuestStateResolver
             return state;
         }
 
-        if (
-            (at - task.At).Duration() > MaxListLag
-            || state.Halt == task.Halt
-            || state.Status is not (GuestStatus.Running or GuestStatus.Paused)
-        )
+        if ((at - task.At).Duration() > MaxListLag || state.Status is not (GuestStatus.Running or GuestStatus.Paused))
         {
             _taskResults.Remove(vmid);
             return state;
