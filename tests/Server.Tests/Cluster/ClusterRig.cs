@@ -186,7 +186,8 @@ internal sealed class ClusterRig : IAsyncDisposable
 
     public static string AddressOf(SimulatorHost host) => host.Endpoints[0].Authority;
 
-    public static string FingerprintOf(SimulatorHost host) => host.Fingerprints["pve1"];
+    public static string FingerprintOf(SimulatorHost host) =>
+        host.Fingerprints.MinBy(f => f.Key, StringComparer.Ordinal).Value;
 
     /// <summary>Lets the clock run, a poll at a time, until the cluster looks as it should.</summary>
     public async Task<ClusterSnapshot> SeesAsync(LiveCluster cluster, Func<ClusterView, bool> asItShould)

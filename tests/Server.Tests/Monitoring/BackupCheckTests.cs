@@ -139,7 +139,7 @@ public sealed class BackupCheckTests
     {
         await using var lab = await CheckHarness.StartAsync();
         await lab.Tools.PostAsync("/nodes/pve3/vzdump", ("vmid", "105"), ("storage", "nfs"));
-        await lab.AdvanceAsync(TimeSpan.FromSeconds(10));
+        await lab.AdvanceAsync(CheckHarness.ListCycle);
 
         var listed = (await lab.Tools.ProxmoxAsync("/cluster/resources?type=vm"))
             .EnumerateArray()

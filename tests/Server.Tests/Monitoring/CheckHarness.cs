@@ -13,6 +13,9 @@ namespace Jarvis.Server.Tests.Monitoring;
 /// <summary>Runs the periodic checks against a simulated cluster on demand, without waiting for their timers.</summary>
 internal sealed class CheckHarness(ClusterRig rig, LiveCluster cluster, SimulatorHost simulator) : IAsyncDisposable
 {
+    /// <summary>Long enough for the next ten-second update of /cluster/resources.</summary>
+    public static readonly TimeSpan ListCycle = TimeSpan.FromSeconds(11);
+
     private Checks? _checks;
 
     public ClusterRig Rig => rig;
@@ -46,22 +49,7 @@ internal sealed class CheckHarness(ClusterRig rig, LiveCluster cluster, Simulato
         };
         var simulator = await SimulatorHost.StartAsync(options, rig.Server.Time, Stop);
         rig.Simulators.Add(simulator);
-        var fingerprint = simulator.Fingerprints.MinBy(f => f.Key, StringComparer.Ordinal).Value;
-        using var added = await rig.AskAsync(
-            HttpMethod.Post,
-            "/api/clusters",
-            new
-            {
-                key = "lab1",
-                address = ClusterRig.AddressOf(simulator),
-                fingerprint,
-                token = simulator.Token,
-            }
-        );
-        added.EnsureSuccessStatusCode();
-        var cluster = rig.Clusters.Find("lab1")!;
-        await rig.SeesAsync(cluster, v => v.Header.ObservedAt is not null);
-        return new(rig, cluster, simulator);
+        return new(rig, await rig.AddAsync("lab1", simulator), simulator);
     }
 
     public T Get<T>()

@@ -11,7 +11,7 @@ public sealed class ResourceCheckTests
     {
         await using var lab = await CheckHarness.StartAsync();
         await lab.FaultAsync("guest-halt", "102", ("state", "io-error"));
-        var view = await lab.AdvanceAsync(TimeSpan.FromSeconds(10));
+        var view = await lab.AdvanceAsync(CheckHarness.ListCycle);
 
         var listed = (await lab.Tools.ProxmoxAsync("/cluster/resources?type=vm"))
             .EnumerateArray()
@@ -65,7 +65,7 @@ public sealed class ResourceCheckTests
     {
         await using var lab = await CheckHarness.StartAsync();
         await lab.FaultAsync("storage-offline", "nfs", ("node", "pve1"));
-        await lab.AdvanceAsync(TimeSpan.FromSeconds(10));
+        await lab.AdvanceAsync(CheckHarness.ListCycle);
 
         Assert.Equal("The storage nfs is not available on pve1.", Assert.Single(lab.EvaluateThresholds()).Summary);
         Assert.Equal("unknown", await StatusOnAsync("pve1"));
@@ -129,7 +129,7 @@ public sealed class ResourceCheckTests
     {
         await using var lab = await CheckHarness.StartAsync();
         await lab.FaultAsync("guest-no-balloon", "102");
-        await lab.AdvanceAsync(TimeSpan.FromSeconds(10));
+        await lab.AdvanceAsync(CheckHarness.ListCycle);
 
         Assert.True(lab.Cluster.Current.Guest(102) is { } db && db.Memory > db.MaxMemory);
         Assert.Empty(lab.EvaluateThresholds());
