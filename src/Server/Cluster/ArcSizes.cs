@@ -8,6 +8,7 @@ internal sealed class ArcSizes(TimeProvider clock)
 {
     private const double MinMemoryShare = 0.5;
     private const double HighMemoryShare = 0.8;
+    private const double MaxMemoryChange = 0.2;
     private const int MaxPointAgeSeconds = 300;
     private static readonly TimeSpan MaxAge = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan MaxWaitForFirstRead = TimeSpan.FromMinutes(3);
@@ -18,14 +19,24 @@ internal sealed class ArcSizes(TimeProvider clock)
     public static bool IsNeeded(NodeView node) =>
         node.Memory >= node.MaxMemory * MinMemoryShare && node.Version is not ['6' or '7' or '8', '.', ..];
 
-    public static bool IsUrgent(NodeView node) => node.MemoryWithoutArc() >= node.MaxMemory * HighMemoryShare;
+    public static bool IsUrgent(NodeView node) => node.Memory >= node.MaxMemory * HighMemoryShare;
 
-    public void Record(string node, IReadOnlyList<RrdPoint> points)
+    public void Record(NodeView node, IReadOnlyList<RrdPoint> points)
     {
         // The newest rows may be empty until their interval is complete.
         var newest = points.Max(p => (long?)p.Time);
         var point = points.Where(p => p.ArcSize >= 0 && newest - p.Time <= MaxPointAgeSeconds).MaxBy(p => p.Time);
-        _sizes[node] = ((long?)point?.ArcSize, Freshness.FromNow(clock));
+        if (
+            node is { Memory: { } used, MaxMemory: { } total }
+            && point?.MemUsed is { } usedThen
+            && Math.Abs(used - usedThen) > total * MaxMemoryChange
+        )
+        {
+            // The point is from before a large change in memory use, so the cache may have shrunk since.
+            return;
+        }
+
+        _sizes[node.Name] = ((long?)point?.ArcSize, Freshness.FromNow(clock));
     }
 
     public ClusterView ApplyTo(ClusterView view)

@@ -376,9 +376,9 @@ internal sealed partial class ClusterPoller(
     private void TakeDetail(Finding.Detail detail)
     {
         _turns.Done(detail.What);
-        if (detail.Points is { } points)
+        if (detail.Points is { } points && cluster.Current.Node(detail.What.Node) is { } polled)
         {
-            _arcSizes.Record(detail.What.Node, points);
+            _arcSizes.Record(polled, points);
         }
 
         if (detail.Status is not { } status)

@@ -163,7 +163,7 @@ public sealed class WatchTests
     }
 
     [Fact]
-    public async Task Nodes_that_do_not_tell_how_their_machines_run_lose_neither_these_nor_themselves()
+    public async Task A_failed_read_of_the_ZFS_cache_size_loses_neither_guests_nor_node_details()
     {
         await using var rig = await ClusterRig.StartAsync(1);
         var cluster = rig.Clusters.Only!;
@@ -174,18 +174,20 @@ public sealed class WatchTests
                 .AddFaultAsync(
                     "errors",
                     "*",
-                    new Dictionary<string, string> { ["status"] = "500", ["path"] = $"/nodes/{node.Name}/qemu" },
+                    new Dictionary<string, string> { ["status"] = "500", ["path"] = $"/nodes/{node.Name}/rrddata" },
                     Stop
                 );
         }
 
+        await rig.Simulators[0]
+            .AddFaultAsync("node-load", "pve1", new Dictionary<string, string> { ["memory"] = "70" }, Stop);
         var from = before.Header.ObservedAt!.Value;
         var seen = await rig.SeesAsync(cluster, v => v.Header.ObservedAt > from.AddMinutes(3));
 
         var failed = await rig
             .Server.Services.GetRequiredService<EventLog>()
             .ReadAsync(new() { Type = "poll.failed" }, Stop);
-        Assert.Contains(failed.Items, e => e.What.Summary.Contains("machines of", StringComparison.Ordinal));
+        Assert.Contains(failed.Items, e => e.What.Summary.Contains("ZFS cache size of", StringComparison.Ordinal));
         Assert.Equal(before.Guests.Select(g => (g.Vmid, g.Status)), seen.View.Guests.Select(g => (g.Vmid, g.Status)));
         Assert.All(seen.View.Nodes, n => Assert.NotNull(n.Load));
     }
