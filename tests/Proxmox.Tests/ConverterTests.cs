@@ -53,9 +53,12 @@ public sealed class ConverterTests
     [Fact]
     public void Text_may_come_as_a_number_or_a_boolean()
     {
-        var row = Row("""{"id":7,"type":"b","name":1.50,"tags":true,"lock":"","pool":null}""");
-        Assert.Equal(("7", "1.50", "1", "", null), (row.Id, row.Name, row.Tags, row.Lock, row.Pool));
+        var row = Row("""{"id":7,"type":"b","name":1.50,"tags":true,"status":"","pool":null}""");
+        Assert.Equal(("7", "1.50", "1", "", null), (row.Id, row.Name, row.Tags, row.Status, row.Pool));
     }
+
+    [Fact]
+    public void An_empty_lock_is_no_lock() => Assert.Null(Row("""{"id":"a","type":"b","lock":""}""").Lock);
 
     [Fact]
     public void Missing_keys_are_unknown_and_foreign_keys_are_ignored()

@@ -10,6 +10,13 @@ internal sealed record BackupFile(string Storage, StorageVolume Volume)
     public string StorageId { get; init; } = Storage;
 
     public bool FailedVerification => Volume.Verification?.State is "failed";
+
+    public bool WasVerified => Volume.Verification?.State is "ok" or "failed";
+
+    public string VolumeId => Volume.VolId;
+
+    public DateTimeOffset? CreatedAt =>
+        Volume.CTime is { } seconds ? DateTimeOffset.FromUnixTimeSeconds(seconds) : null;
 }
 
 /// <summary>What could be read, and which storages may hold more.</summary>

@@ -226,14 +226,14 @@ internal sealed partial class Checkups(
             cancellationToken
         );
 
-    /// <summary>The QDevice's state; both its <c>State</c> and <c>Model</c> are null when no QDevice daemon runs.</summary>
-    public Task<QDeviceStatus?> QDeviceAsync(LiveCluster cluster, CancellationToken cancellationToken) =>
+    /// <summary>The QDevice's state, or null if it could not be read.</summary>
+    public Task<QDeviceView?> QDeviceAsync(LiveCluster cluster, CancellationToken cancellationToken) =>
         CheckAsync(
             cluster,
             "cluster",
             "QDevice",
             1,
-            async client => await client.GetQDeviceAsync(CancellationToken.None) ?? new(),
+            async client => QDeviceView.From(await client.GetQDeviceAsync(CancellationToken.None)),
             cancellationToken
         );
 

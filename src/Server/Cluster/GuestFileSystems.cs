@@ -7,7 +7,9 @@ using Jarvis.Proxmox.Wire;
 namespace Jarvis.Server.Cluster;
 
 /// <summary>The fullest file system of a VM; <c>Fullest</c> is null when the VM has no agent or no file system that can fill up.</summary>
-internal sealed record FileSystemUsage(GuestFileSystem? Fullest);
+internal sealed record FileSystemUsage(MountUsage? Fullest);
+
+internal sealed record MountUsage(string MountPoint, long UsedBytes, long TotalBytes);
 
 /// <summary>Reads the file systems of running VMs through the guest agent. Proxmox itself does not know how full they are.</summary>
 internal sealed class GuestFileSystems(Lookups lookups, UncheckedItems uncheckedItems, TimeProvider clock)
@@ -111,7 +113,10 @@ internal sealed class GuestFileSystems(Lookups lookups, UncheckedItems unchecked
         if (result.Value is { FileSystems: { } fileSystems })
         {
             uncheckedItems.Record(cluster, target, Check, null);
-            var fullest = fileSystems.Where(CanFillUp).MaxBy(f => (double)f.UsedBytes!.Value / f.TotalBytes!.Value);
+            var fullest = fileSystems
+                .Where(CanFillUp)
+                .Select(f => new MountUsage(f.MountPoint, f.UsedBytes!.Value, f.TotalBytes!.Value))
+                .MaxBy(f => (double)f.UsedBytes / f.TotalBytes);
             return new(new(fullest), clock.GetTimestamp(), Interval);
         }
 

@@ -10,10 +10,7 @@ internal static class BackupConditions
     public static Condition? CheckVerification(GuestView guest, BackupInventory inventory)
     {
         var backups = inventory.GetBackups(guest).ToList();
-        if (
-            backups.Find(b => b.Volume.Verification?.State is "ok" or "failed")
-            is not { FailedVerification: true } damaged
-        )
+        if (backups.Find(b => b.WasVerified) is not { FailedVerification: true } damaged)
         {
             return null;
         }
@@ -29,12 +26,7 @@ internal static class BackupConditions
             allFailed ? AlertSeverity.Critical : AlertSeverity.Warning,
             allFailed ? $"All backups of {name} failed verification." : $"A backup of {name} failed verification.",
             [
-                new(
-                    damaged.Volume.VolId,
-                    "failed",
-                    "ok",
-                    DateTimeOffset.FromUnixTimeSeconds(damaged.Volume.CTime!.Value)
-                ),
+                new(damaged.VolumeId, "failed", "ok", damaged.CreatedAt),
                 new("damaged backups", string.Create(CultureInfo.InvariantCulture, $"{failed} of {backups.Count}")),
             ]
         );

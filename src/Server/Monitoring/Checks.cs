@@ -169,8 +169,7 @@ internal sealed class Checks(
             return;
         }
 
-        var daemonRuns = qdevice is not { State: null, Model: null };
-        if (daemonRuns)
+        if (qdevice.DaemonRuns)
         {
             _qdeviceSeenAt = time.GetTimestamp();
         }
@@ -182,7 +181,7 @@ internal sealed class Checks(
             return;
         }
 
-        var state = daemonRuns ? qdevice.State ?? "unknown" : "corosync-qdevice is not running";
+        var state = qdevice.DaemonRuns ? qdevice.State ?? "unknown" : "corosync-qdevice is not running";
         Put(
             Kinds.QDeviceLost,
             "",

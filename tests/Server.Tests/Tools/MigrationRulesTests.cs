@@ -116,7 +116,7 @@ public sealed class MigrationRulesTests
     {
         await using var rig = await ToolRig.StartAsync();
         await rig.FaultAsync("guest-load", "104", ("memory", "40"));
-        await rig.FaultAsync("node-load", "pve1", ("memory", "98"));
+        await rig.FaultAsync("node-load", "pve1", ("memory", "98"), ("arc", "9"));
         await rig.FaultAsync("node-load", "pve2", ("memory", "98"));
         await rig.RestAsync();
 
