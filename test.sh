@@ -111,13 +111,11 @@ if ! wait_for_lanes || [[ -z $web_built ]]; then finish; fi
 run_dotnet_tests Server.Tests &
 lanes+=($!)
 run_other_suites
+run_playwright journeys
+if [[ $level != default ]]; then run_playwright newcomer; fi
 wait_for_lanes
 
-run_playwright journeys
-if [[ $level != default ]]; then
-  run_playwright e2e
-  run_playwright newcomer
-fi
+if [[ $level != default ]]; then run_playwright e2e; fi
 
 if [[ $level == long ]]; then
   if matches_pattern patches; then run_gate_patches; fi

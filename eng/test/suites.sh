@@ -43,7 +43,7 @@ run_dotnet_tests() {
   )
   if ((code != 0)); then
     grep -A 25 '\[FAIL\]$' "$log" | tail -200 || true
-    tail -20 "$log"
+    if ((failed == 0)); then tail -20 "$log"; fi
   fi
   record_suite "$name" "$started" "$code" "$((total - failed - skipped - not_run))" "$((failed + errors))" "$((skipped + not_run))"
 }

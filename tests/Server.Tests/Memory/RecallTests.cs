@@ -10,6 +10,7 @@ public sealed class RecallTests(ITestOutputHelper output)
     private const int Enough = 5;
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task Nine_of_ten_questions_find_their_memory_among_the_first_five_and_most_others_are_not_related()
     {
         var (found, missed, related, told) = await AskedAsync(Models.Folder);

@@ -110,6 +110,7 @@ public sealed class LimitStoryTests
 
     /// <summary>Days in which backups fail, a storage fills, a certificate grows old and a task does not end.</summary>
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task What_is_looked_at_every_half_hour_is_told_of_when_its_days_have_come()
     {
         await using var rig = await CureRig.StartAsync(level: 1);

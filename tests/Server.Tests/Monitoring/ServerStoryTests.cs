@@ -194,6 +194,7 @@ public sealed class ServerStoryTests
     [Theory]
     [InlineData(1, 1)]
     [InlineData(-1, 2)]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task A_clock_that_jumps_by_an_hour_neither_starts_nor_stops_anything(int hours, int labs)
     {
         var clock = new WrongClock();

@@ -410,6 +410,7 @@ public sealed class StoryTests
 
     [Theory]
     [MemberData(nameof(Labs))]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task A_proposal_of_the_night_is_opened_in_the_morning_and_planned_afresh(int labs)
     {
         await using var rig = await CureRig.StartAsync(level: 2, labs: labs);
