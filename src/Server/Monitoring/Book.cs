@@ -73,24 +73,40 @@ internal sealed class Book<T>(Fold<T> fold, AppDb db, EventLog events) : IDispos
 
     /// <summary>Newest first; open and over.</summary>
     /// <exception cref="SqliteException">The database cannot be read.</exception>
-    public Task<IReadOnlyList<T>> ListAsync(
+    public async Task<IReadOnlyList<T>> ListAsync(
         string? cluster,
         bool? open,
         string? before,
         int most,
         CancellationToken cancellationToken
-    ) =>
-        db.ReadAsync<IReadOnlyList<T>>(
+    )
+    {
+        await WaitForWritesAsync(cancellationToken);
+        return await db.ReadAsync<IReadOnlyList<T>>(
             connection => BookTable.Read(connection, fold.Family, cluster, open, before, most).ConvertAll(fold.Parse),
             cancellationToken
         );
+    }
 
     /// <exception cref="SqliteException">The database cannot be read.</exception>
-    public Task<T?> FindAsync(string id, CancellationToken cancellationToken) =>
-        db.ReadAsync(
+    public async Task<T?> FindAsync(string id, CancellationToken cancellationToken)
+    {
+        await WaitForWritesAsync(cancellationToken);
+        return await db.ReadAsync(
             connection => BookTable.Find(connection, fold.Family, id) is { } data ? fold.Parse(data) : null,
             cancellationToken
         );
+    }
+
+    /// <summary>
+    /// Completes when the changes in progress have been applied. A change is published as an event before its record
+    /// is updated, and clients reload once per event, so a read in between would leave them with the old state.
+    /// </summary>
+    public async Task WaitForWritesAsync(CancellationToken cancellationToken)
+    {
+        await _gate.WaitAsync(cancellationToken);
+        _gate.Release();
+    }
 
     /// <summary>Lets go of what the log has let go of. What still goes on is told again before its last event goes, or it would be lost with it.</summary>
     /// <exception cref="NoMemoryException">It could not be told.</exception>

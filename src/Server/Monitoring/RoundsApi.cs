@@ -60,6 +60,7 @@ internal static class RoundsApi
             }
         }
 
+        await rounds.Findings.WaitForWritesAsync(cancellationToken);
         return TypedResults.Ok(
             new FindingPage(
                 [
