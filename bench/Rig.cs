@@ -16,7 +16,7 @@ internal sealed class Rig(bool quick, string? built, TextWriter progress)
 
     public string WebRoot { get; } = Path.Combine(Root, "web", "dist");
 
-    public TimeSpan WarmUp { get; } = TimeSpan.FromSeconds(quick ? 15 : 30);
+    public TimeSpan WarmUp { get; } = TimeSpan.FromSeconds(quick ? 25 : 30);
 
     public TimeSpan Window { get; } = TimeSpan.FromSeconds(quick ? 40 : 120);
 

@@ -23,6 +23,7 @@ internal sealed class CallBudget(TimeProvider clock)
         /// <summary>The poller's fixed reads, or a lookup that has not been classified yet.</summary>
         Default,
         Background,
+        Burst,
         UserRequest,
         Action,
     }
@@ -30,7 +31,12 @@ internal sealed class CallBudget(TimeProvider clock)
     /// <summary>Marks the calls of this async method, and of the methods it calls, as part of an action.</summary>
     public void Act() => _purpose.Value = Purpose.Action;
 
-    /// <summary>Marks the calls of this async method as background work, unless they are part of an action.</summary>
+    /// <summary>Exempts the checks that this async method runs: the first ones after a start, or those a user asked for.</summary>
+    public void Burst() => _purpose.Value = Purpose.Burst;
+
+    public bool IsBursting => _purpose.Value is Purpose.Burst;
+
+    /// <summary>Marks the calls of this async method as background work, unless they are already marked.</summary>
     public void StayInBackground()
     {
         if (_purpose.Value is Purpose.Default)
@@ -40,7 +46,7 @@ internal sealed class CallBudget(TimeProvider clock)
     }
 
     /// <summary>Marks the calls of this async method as a user request.</summary>
-    /// <returns>False when they are already marked as background work or as part of an action.</returns>
+    /// <returns>False when they are already marked with another purpose.</returns>
     public bool TryMarkAsUserRequest()
     {
         if (_purpose.Value is not Purpose.Default)
@@ -54,7 +60,7 @@ internal sealed class CallBudget(TimeProvider clock)
 
     public void Count()
     {
-        if (_purpose.Value is Purpose.Action or Purpose.UserRequest)
+        if (_purpose.Value is Purpose.Action or Purpose.UserRequest or Purpose.Burst)
         {
             return;
         }

@@ -36,6 +36,7 @@ internal sealed partial class Checkups(
     Backups backups,
     CephLocator ceph,
     UncheckedItems uncheckedItems,
+    CheckPacing pacing,
     TimeProvider clock
 )
 {
@@ -45,6 +46,8 @@ internal sealed partial class Checkups(
     private const string PoolCheck = "ZFS pool ";
     private const string DiskCheck = "SMART data of ";
     private static readonly TimeSpan Keep = TimeSpan.FromSeconds(30);
+
+    public CheckPacing Pacing => pacing;
 
     public IReadOnlyList<UncheckedItem> GetUnchecked(LiveCluster cluster) => uncheckedItems.List(cluster);
 

@@ -48,6 +48,7 @@ internal static class ClusterSetup
             .AddSingleton<GuestFacts>()
             .AddSingleton<GuestEnds>()
             .AddSingleton<GuestAgents>()
+            .AddSingleton<CheckPacing>()
             .AddSingleton<GuestFileSystems>()
             .AddSingleton(_ => OwnMachine.Read())
             .AddSingleton<OwnPlaces>()

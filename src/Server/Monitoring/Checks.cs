@@ -739,7 +739,7 @@ internal sealed class Checks(
     private Task PauseAsync(CancellationToken cancellationToken)
     {
         var share = Round / Math.Max(1, cluster.Current.View.Nodes.Count * 3);
-        return Task.Delay(share < LongestPause ? share : LongestPause, time, cancellationToken);
+        return checkups.Pacing.PauseAsync(cluster, share < LongestPause ? share : LongestPause, cancellationToken);
     }
 
     private bool IsDue(string what, TimeSpan every) =>

@@ -31,6 +31,8 @@ internal sealed class ClusterEye(
     /// <summary>What went wrong before the server started was looked into, and alerts say what came of it.</summary>
     public bool Settled { get; set; }
 
+    public bool FirstChecksStarted { get; set; }
+
     public Thresholds Thresholds => thresholds;
     public Checks Checks => checks;
 

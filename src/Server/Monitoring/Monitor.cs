@@ -25,6 +25,7 @@ internal sealed partial class Monitor(
 ) : BackgroundService
 {
     private static readonly TimeSpan Critical = TimeSpan.FromSeconds(12);
+    private static readonly TimeSpan FirstChecks = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan Important = TimeSpan.FromSeconds(32);
     private static readonly TimeSpan Routine = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan Background = TimeSpan.FromMinutes(30);
@@ -47,6 +48,7 @@ internal sealed partial class Monitor(
         {
             await Task.WhenAll(
                 CriticalAsync(stoppingToken),
+                TierAsync("first checks", FirstChecks, RunFirstChecksAsync, stoppingToken),
                 TierAsync("important", Important, NumbersAsync, stoppingToken),
                 TierAsync(
                     "routine",
@@ -230,6 +232,24 @@ internal sealed partial class Monitor(
         {
             await sync.SyncAsync(eye.Cluster.Key, Thresholds.Answers, Unexplained(eye, look, wrong), cancellationToken);
         }
+    }
+
+    /// <summary>Runs the slow tiers once, without pauses, so that existing problems are reported soon after a start.</summary>
+    private async Task RunFirstChecksAsync(ClusterEye eye, CancellationToken cancellationToken)
+    {
+        if (
+            eye.FirstChecksStarted
+            || eye.Cluster.Current.View.Header is { BlindSince: not null } or { ObservedAt: null }
+        )
+        {
+            return;
+        }
+
+        eye.FirstChecksStarted = true;
+        checkups.Pacing.Burst(eye.Cluster);
+        await AskAsync(eye, eye.Checks.RoutineAsync, cancellationToken);
+        await TendAsync(eye, cancellationToken);
+        await fileSystems.RefreshAsync(eye.Cluster, cancellationToken);
     }
 
     private async Task TendAsync(ClusterEye eye, CancellationToken cancellationToken)

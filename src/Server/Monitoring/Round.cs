@@ -146,7 +146,7 @@ internal sealed class Round(
                 }
             }
 
-            await Task.Delay(Pause, time, cancellationToken);
+            await checkups.Pacing.PauseAsync(cluster, Pause, cancellationToken);
             if (
                 await AskAsync(() => checkups.DriftAsync(cluster, node.Name, cancellationToken), cancellationToken) is
                 { } drift
@@ -171,7 +171,7 @@ internal sealed class Round(
                 }
             }
 
-            await Task.Delay(Pause, time, cancellationToken);
+            await checkups.Pacing.PauseAsync(cluster, Pause, cancellationToken);
         }
     }
 
@@ -249,7 +249,7 @@ internal sealed class Round(
                 );
             }
 
-            await Task.Delay(Pause, time, cancellationToken);
+            await checkups.Pacing.PauseAsync(cluster, Pause, cancellationToken);
         }
     }
 
@@ -289,7 +289,7 @@ internal sealed class Round(
                 }
             }
 
-            await Task.Delay(pause, time, cancellationToken);
+            await checkups.Pacing.PauseAsync(cluster, pause, cancellationToken);
         }
     }
 
@@ -373,7 +373,7 @@ internal sealed class Round(
                 return answer;
             }
 
-            if (tries >= _tries)
+            if (tries >= _tries || checkups.Pacing.IsBursting(cluster))
             {
                 break;
             }

@@ -23,6 +23,8 @@ internal sealed partial class Rounds(
 {
     public static Fold<Finding> Fold { get; } = new("finding", MonitoringJson.Default.Finding);
     private readonly SemaphoreSlim _round = new(1, 1);
+
+    /// <summary>True for a user's request, false for the schedule.</summary>
     private readonly Channel<bool> _asked = Channel.CreateBounded<bool>(
         new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite, SingleReader = true }
     );
@@ -59,7 +61,8 @@ internal sealed partial class Rounds(
         );
 
     /// <summary>Makes a round now; false when one is under way.</summary>
-    public async Task<bool> GoAsync(CancellationToken cancellationToken)
+    /// <remarks>One that a user requested runs without pauses.</remarks>
+    public async Task<bool> GoAsync(bool requested, CancellationToken cancellationToken)
     {
         if (!await _round.WaitAsync(TimeSpan.Zero, cancellationToken))
         {
@@ -74,7 +77,7 @@ internal sealed partial class Rounds(
                 )
             )
             {
-                if (await GoAsync(cluster, cancellationToken))
+                if (await GoAsync(cluster, requested, cancellationToken))
                 {
                     LastAt = time.GetUtcNow();
                 }
@@ -101,12 +104,12 @@ internal sealed partial class Rounds(
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         var every = TimeSpan.FromHours(options.Value.RoundHours);
-        await using var timer = time.CreateTimer(_ => _asked.Writer.TryWrite(true), null, every, every);
-        await foreach (var _ in _asked.Reader.ReadAllAsync(stoppingToken))
+        await using var timer = time.CreateTimer(_ => _asked.Writer.TryWrite(false), null, every, every);
+        await foreach (var requested in _asked.Reader.ReadAllAsync(stoppingToken))
         {
             try
             {
-                await GoAsync(stoppingToken);
+                await GoAsync(requested, stoppingToken);
             }
             catch (Exception failure) when (failure is not OperationCanceledException)
             {
@@ -116,11 +119,16 @@ internal sealed partial class Rounds(
     }
 
     /// <summary>False when nothing could be remembered of it, so that it was not made.</summary>
-    private async Task<bool> GoAsync(LiveCluster cluster, CancellationToken cancellationToken)
+    private async Task<bool> GoAsync(LiveCluster cluster, bool requested, CancellationToken cancellationToken)
     {
         if (!await Findings.TendAsync(cancellationToken))
         {
             return false;
+        }
+
+        if (requested)
+        {
+            checkups.Pacing.Burst(cluster);
         }
 
         var round = new Round(cluster, checkups, history, alerts, time);

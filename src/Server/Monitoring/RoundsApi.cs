@@ -51,6 +51,8 @@ internal static class RoundsApi
         CancellationToken cancellationToken
     )
     {
+        // Loads the stored findings if no health check has run since the start.
+        await rounds.Findings.TendAsync(cancellationToken);
         List<RoundReport> made = [];
         foreach (var of in clusters.All.Where(c => cluster is null || c.Key == cluster))
         {

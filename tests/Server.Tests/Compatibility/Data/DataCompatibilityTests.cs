@@ -251,12 +251,7 @@ public sealed class DataCompatibilityTests : IDisposable
 
     private static async Task VerifyFindingAsync(JsonNode expected, JsonClient admin)
     {
-        // The server loads stored findings when the first health check starts.
-        await JsonClient.ReadTextAsync(await admin.SendAsync(HttpMethod.Post, "/api/findings/round"));
-        JsonArray findings = [];
-        await Polling.UntilAsync("findings", async () =>
-            (findings = (await admin.GetAsync("/api/findings"))["items"]!.AsArray()).Count > 0
-        );
+        var findings = (await admin.GetAsync("/api/findings"))["items"]!.AsArray();
 
         Assert.Empty(JsonSubset.FindMissing("findings", new JsonArray(expected.DeepClone()), findings));
     }

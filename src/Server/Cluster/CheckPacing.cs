@@ -1,0 +1,13 @@
+namespace Jarvis.Server.Cluster;
+
+/// <summary>Spreads periodic checks over time, and lets urgent ones run without pauses. Checks make one call at a time either way.</summary>
+internal sealed class CheckPacing(ClusterClients clients, TimeProvider clock)
+{
+    /// <summary>Exempts the checks of the calling async method from pauses and from the call budget.</summary>
+    public void Burst(LiveCluster cluster) => clients.Of(cluster)?.Budget.Burst();
+
+    public bool IsBursting(LiveCluster cluster) => clients.Of(cluster)?.Budget.IsBursting is true;
+
+    public Task PauseAsync(LiveCluster cluster, TimeSpan pause, CancellationToken cancellationToken) =>
+        IsBursting(cluster) ? Task.CompletedTask : Task.Delay(pause, clock, cancellationToken);
+}
