@@ -51,6 +51,7 @@ IReadOnlyList<Scenario> scenarios =
     .. State.Scenarios,
     .. Tick.Scenarios,
     .. Evaluate.Scenarios,
+    .. Responsiveness.Scenarios,
     .. ProcessingTimes.Scenarios,
     .. Toasts.Scenarios,
     .. Outside.Scenarios,

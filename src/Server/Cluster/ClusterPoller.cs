@@ -355,6 +355,9 @@ internal sealed partial class ClusterPoller(
             cluster.Current.View,
             round.Reading with
             {
+                Resources = round.Reading.Resources is { } rows
+                    ? cluster.ConfirmedStates.Apply(rows, round.Reading.At)
+                    : null,
                 Details = new Dictionary<string, Proxmox.Wire.NodeStatus>(_newDetails),
             }
         );

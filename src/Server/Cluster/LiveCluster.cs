@@ -75,6 +75,8 @@ public sealed class LiveCluster
 
     internal void Change(ClusterEntry entry) => _entry = entry;
 
+    internal ConfirmedGuestStates ConfirmedStates { get; } = new();
+
     internal bool TasksAreFollowed => !_taskFollowers.IsEmpty;
 
     internal void Tell(TaskProgress progress)

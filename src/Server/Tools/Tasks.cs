@@ -104,7 +104,7 @@ internal sealed class Tasks(Lookups lookups, TimeProvider time)
             await Task.Delay(Look, time, cancellationToken);
         }
 
-        await SeenAsync(to.Cluster, to.Client);
+        await ShowStatusAsync(to, "running");
     }
 
     private static async Task<string?> FindStartErrorAsync(
@@ -138,7 +138,7 @@ internal sealed class Tasks(Lookups lookups, TimeProvider time)
     }
 
     // A task that ended well tells that it was done, not that it lasted: a guest may fall over as soon as it runs.
-    private static async Task LastedAsync(Reached to, string what, string wanted, CancellationToken cancellationToken)
+    private async Task LastedAsync(Reached to, string what, string wanted, CancellationToken cancellationToken)
     {
         try
         {
@@ -147,6 +147,8 @@ internal sealed class Tasks(Lookups lookups, TimeProvider time)
             {
                 throw new TaskFailedException($"{what}: its task ended well, and yet the guest is {now.Status}.");
             }
+
+            await ShowStatusAsync(to, wanted);
         }
         catch (ProxmoxException)
         {
@@ -193,7 +195,7 @@ internal sealed class Tasks(Lookups lookups, TimeProvider time)
             await Task.Delay(Look, time, cancellationToken);
         }
 
-        await SeenAsync(to.Cluster, to.Client);
+        await ShowStatusAsync(to, wanted);
     }
 
     /// <summary>What high availability does with a guest that it was told to move, start or stop; null when it no longer manages it.</summary>
@@ -290,6 +292,13 @@ internal sealed class Tasks(Lookups lookups, TimeProvider time)
         client.Forget();
         lookups.Forget(cluster);
         await cluster.RefreshAsync().WaitAsync(Longest, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    /// <summary>Publishes a status that the guest's node has confirmed, ahead of the cluster's cached list.</summary>
+    private Task ShowStatusAsync(Reached to, string status)
+    {
+        to.Cluster.ConfirmedStates.Add(to.Vmid, status, time.GetUtcNow());
+        return SeenAsync(to.Cluster, to.Client);
     }
 
     private async Task StopAsync(ProxmoxClient client, Upid upid)

@@ -1,0 +1,157 @@
+using System.Diagnostics;
+using System.Net.Http.Json;
+using System.Text.Json.Nodes;
+
+namespace Jarvis.Bench;
+
+/// <summary>How long a user of the homelab scenario waits for alerts, a health check, an action's result and guest pages.</summary>
+internal static class Responsiveness
+{
+    private const int GuestTabs = 60;
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan MaxWait = TimeSpan.FromMinutes(5);
+    private static readonly string[] Tabs = ["config", "snapshots", "backups"];
+
+    /// <summary>Faults that exist before the server starts, found by the checks that run every 5 and every 30 minutes.</summary>
+    private static readonly (string Fault, string Target, string AlertKind)[] Problems =
+    [
+        ("service-fail", "hermes", "service-failed"),
+        ("zfs-degraded", "atlas", "pool-health"),
+        ("smart-fail", "hermes", "disk-health"),
+        ("cert-expiring", "pico", "certificate"),
+    ];
+
+    public static IEnumerable<Scenario> Scenarios =>
+        [
+            new(
+                "homelab",
+                ["homelab-first-alerts", "homelab-health-check", "homelab-action-shown", "homelab-tabs-failed"],
+                RunAsync
+            ),
+        ];
+
+    private static async Task<IReadOnlyList<Figure>> RunAsync(Rig rig, CancellationToken cancellationToken)
+    {
+        await using var simulator = await SimulatorProcess.StartAsync(
+            rig,
+            ["--scenario", "homelab", "--single-endpoint"],
+            cancellationToken
+        );
+        await simulator.FaultAsync("node-load", "pico", new() { ["root"] = "97" }, cancellationToken);
+        foreach (var (fault, target, _) in Problems)
+        {
+            await simulator.FaultAsync(fault, target, null, cancellationToken);
+        }
+
+        var started = Stopwatch.GetTimestamp();
+        await using var server = await ServerProcess.WatchingAsync(rig, simulator, cancellationToken);
+        await server.SignInAsync(cancellationToken);
+        var expected = Problems.Select(p => $"{p.AlertKind} node/{p.Target}").Append("disk node/pico").ToHashSet();
+        await WaitAsync(
+            server.Http,
+            "/api/alerts",
+            page => expected.IsSubsetOf(page["items"]!.AsArray().Select(a => $"{a!["kind"]} {a["target"]}")),
+            cancellationToken
+        );
+        var firstAlerts = Stopwatch.GetElapsedTime(started);
+
+        return
+        [
+            new("homelab-first-alerts", firstAlerts.TotalSeconds),
+            new("homelab-health-check", await MeasureHealthCheckAsync(server.Http, cancellationToken)),
+            new("homelab-action-shown", await MeasureActionAsync(server.Http, cancellationToken)),
+            new("homelab-tabs-failed", await CountFailedTabsAsync(server.Http, cancellationToken)),
+        ];
+    }
+
+    private static async Task<double> MeasureHealthCheckAsync(HttpClient http, CancellationToken cancellationToken)
+    {
+        var started = Stopwatch.GetTimestamp();
+        using var response = await http.PostAsync(
+            new Uri("/api/findings/round", UriKind.Relative),
+            null,
+            cancellationToken
+        );
+        response.EnsureSuccessStatusCode();
+        await WaitAsync(http, "/api/findings", page => page["roundAt"] is not null, cancellationToken);
+        return Stopwatch.GetElapsedTime(started).TotalSeconds;
+    }
+
+    /// <summary>Stops and starts a container, and returns the longer delay between the response and the cluster view.</summary>
+    private static async Task<double> MeasureActionAsync(HttpClient http, CancellationToken cancellationToken)
+    {
+        const int Vmid = 110;
+        var slowest = 0.0;
+        foreach (
+            var (tool, status) in ((string, string)[])[("stop_container", "stopped"), ("start_container", "running")]
+        )
+        {
+            using var response = await http.PostAsJsonAsync(
+                "/api/tools/execute",
+                new
+                {
+                    tool,
+                    args = new { guest = Vmid },
+                    confirmed = true,
+                },
+                cancellationToken
+            );
+            var result = await response.Content.ReadFromJsonAsync<JsonNode>(cancellationToken);
+            if ($"{result?["outcome"]}" != "completed")
+            {
+                throw new InvalidOperationException($"{tool} did not complete: {result}");
+            }
+
+            var finished = Stopwatch.GetTimestamp();
+            await WaitAsync(
+                http,
+                "/api/cluster",
+                view => view["guests"]!.AsArray().Any(g => (int)g!["vmid"]! == Vmid && $"{g["status"]}" == status),
+                cancellationToken
+            );
+            slowest = Math.Max(slowest, Stopwatch.GetElapsedTime(finished).TotalSeconds);
+        }
+
+        return slowest;
+    }
+
+    private static async Task<int> CountFailedTabsAsync(HttpClient http, CancellationToken cancellationToken)
+    {
+        var view = await http.GetFromJsonAsync<JsonNode>("/api/cluster", cancellationToken);
+        var paths = view!["guests"]!
+            .AsArray()
+            .SelectMany(guest => Tabs.Select(tab => $"/api/clusters/bench/guests/{guest!["vmid"]}/{tab}"))
+            .Take(GuestTabs);
+        var loaded = 0;
+        foreach (var path in paths)
+        {
+            using var response = await http.GetAsync(new Uri(path, UriKind.Relative), cancellationToken);
+            loaded += response.IsSuccessStatusCode ? 1 : 0;
+            await Rig.PauseAsync(PollInterval, cancellationToken);
+        }
+
+        return GuestTabs - loaded;
+    }
+
+    private static async Task WaitAsync(
+        HttpClient http,
+        string path,
+        Func<JsonNode, bool> condition,
+        CancellationToken cancellationToken
+    )
+    {
+        var started = Stopwatch.GetTimestamp();
+        while (
+            await http.GetFromJsonAsync<JsonNode>(path, cancellationToken) is var answer
+            && (answer is null || !condition(answer))
+        )
+        {
+            if (Stopwatch.GetElapsedTime(started) > MaxWait)
+            {
+                throw new TimeoutException($"{path} did not reach the expected state: {answer}");
+            }
+
+            await Rig.PauseAsync(PollInterval, cancellationToken);
+        }
+    }
+}
