@@ -92,9 +92,10 @@ check_without_dotnet_build() {
 }
 
 run_other_suites() {
-  local project
-  for project in Simulator.Tests Safety.Tests Proxmox.Tests McpHost Architecture; do
-    run_dotnet_tests "$project"
+  local project name
+  for project in tests/*/*.csproj; do
+    name=$(basename "$project" .csproj)
+    if [[ $name != Server.Tests ]]; then run_dotnet_tests "$name"; fi
   done
 }
 
@@ -106,14 +107,17 @@ build_dotnet &
 lanes+=($!)
 web_built=yes
 if build_web; then check_without_dotnet_build; else web_built=; fi
-if ! wait_for_lanes || [[ -z $web_built ]]; then finish; fi
+if ! wait_for_lanes || [[ -z $web_built ]]; then
+  [[ -s $results/errors ]] || record_error "the build was interrupted"
+  finish
+fi
 
 run_dotnet_tests Server.Tests &
 lanes+=($!)
 run_other_suites
 run_playwright journeys
 if [[ $level != default ]]; then run_playwright newcomer; fi
-wait_for_lanes
+wait_for_lanes || record_error "Server.Tests was interrupted"
 
 if [[ $level != default ]]; then run_playwright e2e; fi
 
