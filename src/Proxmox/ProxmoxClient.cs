@@ -70,7 +70,9 @@ public sealed partial class ProxmoxClient : IDisposable
         var failures = new List<ProxmoxException>();
         foreach (var endpoint in endpoints.InOrder())
         {
-            var left = ReadTimeout(path) + options.Timeout - Stopwatch.GetElapsedTime(started);
+            // A slow read gets no extra time for failover: what is slow is the storage, whichever node is asked.
+            var total = ReadTimeout(path) > options.Timeout * 2 ? ReadTimeout(path) : options.Timeout * 2;
+            var left = total - Stopwatch.GetElapsedTime(started);
             if (failures.Count > 0 && left <= TimeSpan.Zero)
             {
                 break;

@@ -67,7 +67,7 @@ internal sealed class Backups(Lookups lookups)
             return Unreadable(away);
         }
 
-        var asked = await lookups.AskAsync(
+        var asked = await lookups.ListStorageAsync(
             cluster,
             $"backups {vmid} {storage}",
             Keep,

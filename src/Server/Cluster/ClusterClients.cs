@@ -10,6 +10,8 @@ internal sealed record ClusterConnection(ClusterOptions Options, ProxmoxClient C
     public const int MaxConcurrentUserRequests = 4;
 
     public SemaphoreSlim UserRequestSlots { get; } = new(MaxConcurrentUserRequests);
+
+    public SemaphoreSlim StorageListingSlots { get; } = new(MaxConcurrentUserRequests);
 }
 
 /// <summary>The connections to the clusters, opened and closed as these come and go.</summary>

@@ -53,7 +53,7 @@ public sealed partial class ClusterOptions : IValidatableObject
     [Range(1, 120)]
     public double TimeoutSeconds { get; set; } = 15;
 
-    /// <summary>Whether spare calls of the budget may read details of nodes in turn: load, kernel, swap, and which virtual machines stand still.</summary>
+    /// <summary>Whether spare calls of the budget may read details of nodes in turn: load, kernel, swap and the size of the ZFS cache.</summary>
     public bool NodeDetails { get; set; } = true;
 
     /// <summary>Addresses that Proxmox named, to stand in for those that were given.</summary>

@@ -145,7 +145,7 @@ internal static class LookupApi
         // A shared storage need not be on every node, so that the one that is named may know nothing of it.
         var on = places[0].SeenFrom!;
         return Answer(
-            await lookups.AskAsync(
+            await lookups.ListStorageAsync(
                 cluster,
                 $"content {on} {storage}",
                 Keep,

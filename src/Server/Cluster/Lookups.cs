@@ -21,12 +21,36 @@ internal sealed class Lookups(ClusterClients clients, TimeProvider clock)
     /// <param name="calls">How many calls it takes.</param>
     /// <param name="ask">Asks; it goes on for the others when this caller leaves, and every call has its time limit.</param>
     /// <param name="cancellationToken">Ends the waiting.</param>
-    public async Task<Outcome<T>> AskAsync<T>(
+    public Task<Outcome<T>> AskAsync<T>(
         LiveCluster cluster,
         string what,
         TimeSpan keep,
         int calls,
         Func<ProxmoxClient, Task<T>> ask,
+        CancellationToken cancellationToken
+    )
+        where T : class =>
+        QueryAsync(cluster, what, keep, calls, ask, connection => connection.UserRequestSlots, cancellationToken);
+
+    /// <summary>Like <see cref="AskAsync"/>, but with a queue of its own, so that a hung storage does not block other lookups.</summary>
+    public Task<Outcome<T>> ListStorageAsync<T>(
+        LiveCluster cluster,
+        string what,
+        TimeSpan keep,
+        int calls,
+        Func<ProxmoxClient, Task<T>> ask,
+        CancellationToken cancellationToken
+    )
+        where T : class =>
+        QueryAsync(cluster, what, keep, calls, ask, connection => connection.StorageListingSlots, cancellationToken);
+
+    private async Task<Outcome<T>> QueryAsync<T>(
+        LiveCluster cluster,
+        string what,
+        TimeSpan keep,
+        int calls,
+        Func<ProxmoxClient, Task<T>> ask,
+        Func<ClusterConnection, SemaphoreSlim> selectSlots,
         CancellationToken cancellationToken
     )
         where T : class
@@ -68,7 +92,7 @@ internal sealed class Lookups(ClusterClients clients, TimeProvider clock)
                     MakeRoom();
                 }
 
-                answer = Task.Run(() => FetchAsync(connection, ask), CancellationToken.None);
+                answer = Task.Run(() => FetchAsync(connection, selectSlots(connection), ask), CancellationToken.None);
                 _kept[(cluster, what)] = (answer, Freshness.FromNow(clock));
             }
         }
@@ -132,21 +156,25 @@ internal sealed class Lookups(ClusterClients clients, TimeProvider clock)
         }
     }
 
-    private static async Task<T> FetchAsync<T>(ClusterConnection connection, Func<ProxmoxClient, Task<T>> ask)
+    private static async Task<T> FetchAsync<T>(
+        ClusterConnection connection,
+        SemaphoreSlim slots,
+        Func<ProxmoxClient, Task<T>> ask
+    )
     {
         if (!connection.Budget.TryMarkAsUserRequest())
         {
             return await ask(connection.Client);
         }
 
-        await connection.UserRequestSlots.WaitAsync();
+        await slots.WaitAsync();
         try
         {
             return await ask(connection.Client);
         }
         finally
         {
-            connection.UserRequestSlots.Release();
+            slots.Release();
         }
     }
 

@@ -32,6 +32,12 @@ internal sealed class Foresight(LiveClusters clusters, GuestFacts facts, BackupF
                 )
             );
             found.AddRange(await ReplicasAsync(cluster, [.. touched.SelectMany(Guests)], cancellationToken));
+            // A backup that prunes deletes old backups only after the new one exists.
+            if (intended.Tool is "backup_guest")
+            {
+                continue;
+            }
+
             foreach (var volume in touched.Where(t => t is { State.Target.Kind: Kind.Volume, Effect: Effect.Removes }))
             {
                 if (await NewestAsync(cluster, volume.State, cancellationToken) is { } lost)

@@ -61,6 +61,8 @@ internal static class BackupPreflight
     {
         var retention = new string?[guests.Count];
         var suspension = new string?[guests.Count];
+        using var listingLimit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        listingLimit.CancelAfter(OptionalPlanRead.Timeout);
         await Parallel.ForAsync(
             0,
             guests.Count,
@@ -78,7 +80,10 @@ internal static class BackupPreflight
                         suspension[i] = $"Proxmox will suspend {to.Called} during its backup: {reason}.";
                     }
 
-                    if (await ReadRetentionAsync(to, BackupTools.Onto(to, null).Name, token) is { IsFull: true } usage)
+                    if (
+                        await ReadRetentionAsync(to, BackupTools.Onto(to, null).Name, listingLimit.Token) is
+                        { IsFull: true } usage
+                    )
                     {
                         retention[i] =
                             $"The backup of {to.Called} will fail: {usage.Describe()}. Use backup_guest with prune.";
@@ -88,6 +93,10 @@ internal static class BackupPreflight
                 {
                     retention[i] =
                         $"Could not check the backup of {to.Called} in advance: {e.Reason ?? e.Kind.ToString()}";
+                }
+                catch (OperationCanceledException) when (!token.IsCancellationRequested)
+                {
+                    retention[i] = $"Could not check the retention for {to.Called} in time.";
                 }
             }
         );

@@ -3,7 +3,6 @@ using System.Globalization;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Cluster;
-using GuestConfig = Jarvis.Proxmox.GuestConfig;
 using GuestType = Jarvis.Server.Cluster.GuestType;
 
 namespace Jarvis.Server.Tools;
@@ -228,20 +227,18 @@ internal sealed class BackupTools(Reach reach, BackupFacts backups, Tasks tasks)
         CancellationToken cancellationToken
     )
     {
-        RetentionUsage usage;
-        try
-        {
-            usage = await BackupPreflight.ReadRetentionAsync(to, storage.Name, cancellationToken);
-        }
-        catch (ProxmoxException e) when (!prune)
+        Task<RetentionUsage> ReadAsync(CancellationToken token) =>
+            BackupPreflight.ReadRetentionAsync(to, storage.Name, token);
+
+        // Pruning has to name what it deletes, so there the listing is required.
+        var (usage, error) = prune
+            ? (await ReadAsync(cancellationToken), null)
+            : await OptionalPlanRead.TryAsync(ReadAsync, OptionalPlanRead.Timeout, cancellationToken);
+        if (usage is null)
         {
             return plan with
             {
-                Warnings =
-                [
-                    .. plan.Warnings,
-                    $"Could not check the retention of {storage.Name}: {e.Reason ?? e.Kind.ToString()}",
-                ],
+                Warnings = [.. plan.Warnings, $"Could not check the retention of {storage.Name}: {error}"],
             };
         }
 
@@ -297,7 +294,11 @@ internal sealed class BackupTools(Reach reach, BackupFacts backups, Tasks tasks)
         }
 
         Names.CheckFree(at, newVmid);
-        var config = await ReadConfigAsync(client, node, volume, cancellationToken);
+        var (config, _) = await OptionalPlanRead.TryAsync(
+            token => client.GetBackupConfigAsync(node.Value, volume.Value, token),
+            OptionalPlanRead.Timeout,
+            cancellationToken
+        );
         var volumes = config is null ? [] : GuestVolume.From(config);
         var onto =
             backup.Type is GuestType.Container
@@ -327,23 +328,6 @@ internal sealed class BackupTools(Reach reach, BackupFacts backups, Tasks tasks)
             ],
             Undo = "remove the new guest by hand",
         };
-    }
-
-    private static async Task<GuestConfig?> ReadConfigAsync(
-        ProxmoxClient client,
-        NodeName node,
-        VolumeId volume,
-        CancellationToken cancellationToken
-    )
-    {
-        try
-        {
-            return await client.GetBackupConfigAsync(node.Value, volume.Value, cancellationToken);
-        }
-        catch (ProxmoxException)
-        {
-            return null;
-        }
     }
 
     // Without a storage, Proxmox restores all of a container's volumes onto "local", which by default cannot hold them.

@@ -168,7 +168,7 @@ internal static class MigrationRules
             if (Places.Find(to.Cluster, target, name) is not { Status: StorageStatus.Available })
             {
                 throw new WrongStateException(
-                    $"{target} has no storage {name} that is available, on which {volume.Slot} of {to.Called} lies."
+                    $"{target} has no storage {name} that is available, which {volume.Slot} of {to.Called} needs."
                 );
             }
 

@@ -235,10 +235,7 @@ internal sealed class SettingsTools(Reach reach, Tasks tasks)
                     ? (string[])["The partition and the file system inside have to be grown in the guest."]
                     : [],
                 .. whole
-                    ? (string[])
-                        [
-                            "No snapshot is made before: Proxmox VE 7 cannot make a qcow2 image larger while there is one.",
-                        ]
+                    ? (string[])["No snapshot is made before: Proxmox VE 7 cannot resize a qcow2 image that has one."]
                     : [],
                 .. free < addGib * (1L << 30) ? (string[])[$"{storage!.Name} has only {Sizes.Gib(free)} free."] : [],
             ],

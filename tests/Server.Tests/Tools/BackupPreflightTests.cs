@@ -8,6 +8,27 @@ namespace Jarvis.Server.Tests.Tools;
 public sealed class BackupPreflightTests
 {
     [Fact]
+    public async Task Pruning_after_a_new_backup_is_not_reported_as_losing_the_newest_one()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        await rig.ChangeAsync("/storage/nfs", ("prune-backups", "keep-last=1"));
+
+        var (_, plan) = await rig.CallAsync(
+            "backup_guest",
+            new
+            {
+                guest = 101,
+                storage = "nfs",
+                prune = true,
+            },
+            dryRun: true
+        );
+
+        Assert.Contains("will then delete", plan.GetRawText(), StringComparison.Ordinal);
+        Assert.DoesNotContain("newest backup", plan.GetRawText(), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_full_retention_refuses_the_backup_until_pruning_is_approved()
     {
         await using var rig = await ToolRig.StartAsync();

@@ -134,6 +134,19 @@ public sealed class MigrationRulesTests
         );
     }
 
+    [Fact]
+    public async Task An_evacuation_warns_when_its_guests_together_need_the_ZFS_cache()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        await rig.FaultAsync("node-load", "pve1", ("memory", "99.9"), ("arc", "40"));
+        await rig.FaultAsync("node-load", "pve2", ("memory", "99.9"));
+        await rig.RestAsync();
+
+        var plan = await rig.PlanTextAsync("evacuate_node", new { node = "pve3" });
+
+        Assert.Contains("They fit only if its ZFS cache (ARC) frees enough.", plan, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData(20, true, 10, 24, false)]
     [InlineData(null, false, 10, 4, false)]

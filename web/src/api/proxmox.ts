@@ -2,7 +2,7 @@ import type { BackupList, GuestConfig, SnapshotView, TaskLog, VolumePage } from 
 import { path } from '../lib/match.ts'
 import { request } from './request.ts'
 
-const PATIENCE = 30_000
+const PATIENCE = 60_000
 
 const guest = (cluster: string, vmid: number, what: string) =>
   path('api', 'clusters', cluster, 'guests', vmid, what)
