@@ -145,6 +145,7 @@ internal sealed class BulkTools(Reach reach, Tasks tasks, TimeProvider time)
         );
         var managed =
             action is BulkAction.Shutdown ? todo.Where(g => g.HaState is not (null or "ignored")).ToList() : [];
+        var containers = todo.FindAll(g => g.Type is GuestType.Container);
         return new()
         {
             Summary =
@@ -175,6 +176,12 @@ internal sealed class BulkTools(Reach reach, Tasks tasks, TimeProvider time)
                 .. backupWarnings,
                 .. action is BulkAction.Stop
                     ? (string[])["The plug is pulled: what the guests have not written is lost."]
+                    : [],
+                .. action is BulkAction.Restart && containers.Count > 0
+                    ? (string[])
+                        [
+                            $"Proxmox kills containers that have not shut down after {Patience.TotalSeconds:0} s, and their unsaved data is lost: {Named(containers, g => Number(g.Vmid))}.",
+                        ]
                     : [],
                 .. managed.Count > 0
                     ? (string[])

@@ -40,6 +40,14 @@ internal sealed record Move(string Verb, string From, string To, string? Warning
 
     public static Move Resume { get; } = new("goes on", Paused, Running, null, "suspend it");
 
+    /// <summary>Proxmox kills a container that does not shut down in time for a restart; for a VM the task fails instead.</summary>
+    public static Move RestartContainer(TimeSpan timeout) =>
+        Restart with
+        {
+            Warning =
+                $"The container will be unavailable briefly. If it has not shut down after {timeout.TotalSeconds:0} s, Proxmox kills it and unsaved data is lost.",
+        };
+
     /// <summary>A shutdown that gives the guest so long, and then pulls the plug or gives up; high availability never gives up.</summary>
     public static Move ShutDownWithin(int seconds, bool force, bool managed) =>
         force

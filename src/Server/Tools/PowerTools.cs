@@ -212,7 +212,7 @@ internal sealed class PowerTools(Reach reach, Tasks tasks)
         GuestRef guest,
         ClusterKey? cluster,
         CancellationToken cancellationToken
-    ) => PlanAsync(Move.Restart, GuestType.Lxc, guest, cluster, cancellationToken);
+    ) => PlanAsync(Move.RestartContainer(RestartWithin), GuestType.Lxc, guest, cluster, cancellationToken);
 
     private Task<Plan> PlanSuspendVmAsync(GuestRef guest, ClusterKey? cluster, CancellationToken cancellationToken) =>
         PlanAsync(Move.Suspend, GuestType.Qemu, guest, cluster, cancellationToken);
