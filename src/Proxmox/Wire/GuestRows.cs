@@ -144,6 +144,10 @@ public sealed record MigrationCheck
     /// <summary><see cref="NotAllowedNodes"/> as the container endpoint spells it.</summary>
     [JsonPropertyName("not-allowed-nodes")]
     public JsonElement? NotAllowedContainerNodes { get; init; }
+
+    /// <summary>IDs of the HA resources, such as <c>ct:101</c>, that HA migrates along with the guest. From version 9.</summary>
+    [JsonPropertyName("dependent-ha-resources")]
+    public IReadOnlyList<string>? DependentHaResources { get; init; }
 }
 
 public sealed record LocalDisk

@@ -179,7 +179,7 @@ internal sealed class EvacuateTools(Reach reach, Moving moving, Tasks tasks, Tim
             string? upid = null;
             if (to.Guest.Node != target)
             {
-                var passage = await Moving.CheckAsync(to, target, cancellationToken);
+                var passage = await CheckIndependentAsync(to, target, cancellationToken);
                 begun = true;
                 upid = (await moving.RunAsync(passage, run, cancellationToken)).Upid;
             }
@@ -303,7 +303,7 @@ internal sealed class EvacuateTools(Reach reach, Moving moving, Tasks tasks, Tim
         List<Passage> passages = [];
         foreach (var guest in named)
         {
-            passages.Add(await Moving.CheckAsync(reach.Reached(at, guest), node.Value, cancellationToken));
+            passages.Add(await CheckIndependentAsync(reach.Reached(at, guest), node.Value, cancellationToken));
         }
 
         return new()
@@ -440,12 +440,30 @@ internal sealed class EvacuateTools(Reach reach, Moving moving, Tasks tasks, Tim
     {
         try
         {
-            return (await Moving.CheckAsync(reach.Reached(at, guest), target, cancellationToken), null);
+            return (await CheckIndependentAsync(reach.Reached(at, guest), target, cancellationToken), null);
         }
         catch (WrongStateException e)
         {
             return (null, e.Message);
         }
+    }
+
+    /// <summary>These tools place and migrate guests one at a time, which is impossible for guests that HA keeps together.</summary>
+    private static async Task<Passage> CheckIndependentAsync(
+        Reached to,
+        string target,
+        CancellationToken cancellationToken
+    )
+    {
+        var passage = await Moving.CheckAsync(to, target, cancellationToken);
+        if (passage.Dependents.Count > 0)
+        {
+            throw new WrongStateException(
+                $"Cannot migrate {to.Called} by itself: an HA affinity rule keeps it with {string.Join(", ", passage.Dependents.Select(d => d.Label))}. Use migrate_guest, which migrates them together."
+            );
+        }
+
+        return passage;
     }
 
     /// <summary>Where they may go.</summary>

@@ -15,9 +15,9 @@ internal sealed record LocalVolume(GuestVolume Volume, StorageView Storage);
 /// <summary>Refuses, before anything is stopped or copied, the migrations that Proxmox would refuse.</summary>
 internal static class MigrationRules
 {
-    /// <summary>Returns the volumes that have to be copied.</summary>
+    /// <summary>Returns the volumes that have to be copied, and the guests that HA migrates too.</summary>
     /// <exception cref="WrongStateException">Proxmox would refuse the migration.</exception>
-    public static async Task<IReadOnlyList<LocalVolume>> CheckAsync(
+    public static async Task<(IReadOnlyList<LocalVolume> Local, IReadOnlyList<HaDependent> Dependents)> CheckAsync(
         Reached to,
         string target,
         bool running,
@@ -26,16 +26,14 @@ internal static class MigrationRules
     {
         var config = await to.Client.GetGuestConfigNowAsync(to.Guest.Node, to.Type, to.Vmid, cancellationToken);
         var local = CheckVolumes(to, target, config);
-        if (
-            await GetPreconditionsAsync(to, target, cancellationToken) is { } check
-            && DescribeObstacles(check, target) is { } obstacles
-        )
+        var check = await GetPreconditionsAsync(to, target, cancellationToken);
+        if (check is not null && DescribeObstacles(check, target) is { } obstacles)
         {
             throw new WrongStateException($"Cannot migrate {to.Called} to {target}: {obstacles}.");
         }
 
         await CheckSnapshotsAsync(to, target, running, local, cancellationToken);
-        return local;
+        return (local, HaDependent.Resolve(to.Cluster.Current, check?.DependentHaResources ?? [], target));
     }
 
     /// <summary>Describes the obstacles in Proxmox's precondition answer; null if there are none.</summary>

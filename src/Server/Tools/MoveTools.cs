@@ -81,20 +81,21 @@ internal sealed class MoveTools(Reach reach, Tasks tasks, Moving moving)
             throw new WrongStateException($"{to.Called} runs; shut it down first, or let it move online.");
         }
 
+        List<PlannedTarget> touches = [.. passage.Dependents.Select(d => d.ToTarget(to.Cluster))];
+        if (passage.Interrupts)
+        {
+            touches.Insert(
+                0,
+                new(new(Kind.Guest, to.Vmid.ToString(CultureInfo.InvariantCulture), to.Cluster.Key), Effect.Interrupts)
+            );
+        }
+
         return new()
         {
             Summary =
                 $"{to.Called} moves to {targetNode}{(passage.Runs ? passage.Interrupts ? ", with an interruption" : ", and goes on meanwhile" : "")}.",
             Changes = [new("node", to.Guest.Node, targetNode.Value)],
-            Touches = passage.Interrupts
-                ?
-                [
-                    new(
-                        new(Kind.Guest, to.Vmid.ToString(CultureInfo.InvariantCulture), to.Cluster.Key),
-                        Effect.Interrupts
-                    ),
-                ]
-                : [],
+            Touches = touches,
             Warnings = passage.Warnings,
             Undo = $"move it back to {to.Guest.Node}",
         };

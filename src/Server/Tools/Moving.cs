@@ -11,6 +11,9 @@ internal sealed record Passage(Reached To, string Target, bool Runs, bool LocalD
 {
     /// <summary>A container that runs is stopped on one node and started on the other; a VM goes on.</summary>
     public bool Interrupts => Runs && To.Type is GuestType.Lxc;
+
+    /// <summary>The guests that HA migrates along with this one.</summary>
+    public IReadOnlyList<HaDependent> Dependents { get; init; } = [];
 }
 
 /// <summary>Moves guests between nodes.</summary>
@@ -40,7 +43,7 @@ internal sealed class Moving(Tasks tasks, TimeProvider time)
         }
 
         var runs = now.Status == "running";
-        var local = await MigrationRules.CheckAsync(to, target, runs, cancellationToken);
+        var (local, dependents) = await MigrationRules.CheckAsync(to, target, runs, cancellationToken);
         List<string> warnings = [];
         if (runs)
         {
@@ -103,7 +106,8 @@ internal sealed class Moving(Tasks tasks, TimeProvider time)
             warnings.Add($"High availability looks after {to.Guest.Name} ({ha}) and moves it itself.");
         }
 
-        return new(to, target, runs, local.Count > 0, warnings);
+        warnings.AddRange(dependents.Select(d => d.Warning));
+        return new(to, target, runs, local.Count > 0, warnings) { Dependents = dependents };
     }
 
     /// <summary>Moves it, and waits until it has come.</summary>
