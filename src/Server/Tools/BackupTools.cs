@@ -299,6 +299,16 @@ internal sealed class BackupTools(Reach reach, BackupFacts backups, Tasks tasks)
             OptionalPlanRead.Timeout,
             cancellationToken
         );
+        if (
+            config is not null
+            && HostDeviceRules.FindRootOnlyDevice(config.Settings, at.Current.Node(node.Value)?.Version) is { } device
+        )
+        {
+            throw new WrongStateException(
+                $"Cannot restore {volume}: {device} is a host device without a resource mapping, which only root@pam may restore. Use qmrestore on {node}."
+            );
+        }
+
         var volumes = config is null ? [] : GuestVolume.From(config);
         var onto =
             backup.Type is GuestType.Container

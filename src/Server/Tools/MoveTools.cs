@@ -134,6 +134,16 @@ internal sealed class MoveTools(Reach reach, Tasks tasks, Moving moving)
             );
         }
 
+        if (
+            HostDeviceRules.FindRootOnlyDevice(config.Settings, to.Cluster.Current.Node(to.Guest.Node)?.Version) is
+            { } device
+        )
+        {
+            throw new WrongStateException(
+                $"Cannot clone {to.Called}: {device} is a host device without a resource mapping, which only root@pam may clone. Use qm clone on {to.Guest.Node}."
+            );
+        }
+
         if (whole && now.Status == "running" && config["tpmstate0"] is not null)
         {
             throw new WrongStateException(
