@@ -237,6 +237,24 @@ internal static class MigrationRules
         }
     }
 
+    /// <summary>Proxmox checks this before it hands the request to HA, so the rule applies to HA resources too.</summary>
+    /// <exception cref="WrongStateException">The running VM is replicated, but not to the target.</exception>
+    public static async Task CheckLiveReplicationAsync(Reached to, string target, CancellationToken cancellationToken)
+    {
+        var replicas = (await to.Client.GetReplicationJobsAsync(cancellationToken))
+            .Where(j => j.Guest == to.Vmid)
+            .Select(j => j.Target)
+            .ToList();
+
+        // A job that targets the VM's own node predates its last migration, so the list is outdated.
+        if (replicas.Count > 0 && !replicas.Contains(target) && !replicas.Contains(to.Guest.Node))
+        {
+            throw new WrongStateException(
+                $"Cannot migrate {to.Called} to {target} while it runs: it is replicated only to {string.Join(", ", replicas)}. Choose a replication target, or shut it down first."
+            );
+        }
+    }
+
     private static bool CanCopySnapshots(Reached to, LocalVolume local) =>
         local.Storage.Type is "zfspool" or "btrfs"
         // qcow2 on LVM keeps each snapshot in a volume of its own, which a migration does not copy.

@@ -47,6 +47,11 @@ internal sealed class Moving(Tasks tasks, TimeProvider time)
         List<string> warnings = [];
         if (runs)
         {
+            if (to.Type is GuestType.Qemu)
+            {
+                await MigrationRules.CheckLiveReplicationAsync(to, target, cancellationToken);
+            }
+
             var (free, isEstimate) = await MemoryHeadroom.GetAsync(
                 to.Cluster,
                 to.Client,
