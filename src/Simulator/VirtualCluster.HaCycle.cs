@@ -172,7 +172,13 @@ internal sealed partial class VirtualCluster
                         Restart = !online,
                         WithLocalDisks = true,
                     },
-                    ok => resource.State = guest.Running ? "started" : "stopped"
+                    ok =>
+                        resource.State = (guest.Running, resource.Requested) switch
+                        {
+                            (true, _) => "started",
+                            (_, "disabled") => "disabled",
+                            _ => "stopped",
+                        }
                 )
             );
             return;

@@ -158,14 +158,14 @@ internal sealed class Moving(Tasks tasks, TimeProvider time)
                 case { State: "migrate" or "relocate" }:
                     left = true;
                     break;
-                case { State: "started" or "stopped" } when row.Node == passage.Target:
+                case { State: "started" or "stopped" or "disabled" } when row.Node == passage.Target:
                     await tasks.SeenAsync(to.Cluster, to.Client);
                     return;
-                case { State: "started" or "stopped" } when !left && time.GetElapsedTime(asked) > BeginsWithin:
+                case not null when !left && time.GetElapsedTime(asked) > BeginsWithin:
                     throw new TaskFailedException(
                         $"High availability has not begun to move {to.Called} within {BeginsWithin.TotalMinutes:0} minutes."
                     );
-                case { State: "started" or "stopped" } when left:
+                case { State: "started" or "stopped" or "disabled" } when left:
                     throw new TaskFailedException(
                         $"High availability tried to move {to.Called}, and it is on {row.Node} still."
                     );
