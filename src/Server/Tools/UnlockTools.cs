@@ -134,12 +134,13 @@ internal sealed class UnlockTools(Reach reach, Tasks tasks, Shells shells)
     }
 
     // The task of a backup of many names none of them, and that of a clone names what it copies.
-    private static bool MayHold(ClusterTask task, int vmid, string held) =>
+    internal static bool MayHold(ClusterTask task, int vmid, string held) =>
         task.Type switch
         {
             "vncproxy" or "spiceproxy" or "termproxy" => false,
             "vzdump" => task.Id is null or "" || task.Id == Number(vmid),
             "qmclone" or "vzclone" when held == "clone" => true,
+            "vzclone" when held == "create" => true,
             _ => task.Id == Number(vmid),
         };
 
