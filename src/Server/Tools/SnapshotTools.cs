@@ -148,6 +148,9 @@ internal sealed class SnapshotTools(Reach reach, Tasks tasks)
                 .. to.Guest.Status is GuestStatus.Running or GuestStatus.Paused
                     ? (string[])["It is interrupted, and started again after it."]
                     : [],
+                .. row.VmState is true && to.Guest.Status is not (GuestStatus.Running or GuestStatus.Paused)
+                    ? (string[])["The snapshot includes RAM, so the rollback will start the VM."]
+                    : [],
             ],
         };
     }
