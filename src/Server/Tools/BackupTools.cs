@@ -332,12 +332,26 @@ internal sealed class BackupTools(Reach reach, BackupFacts backups, Tasks tasks)
                             .. config is null ? [] : GuestCopyWarnings.Create(config),
                         ]
                     : [],
+                .. config is not null && DescribeDroppedSettings(config.Settings.Keys) is { } dropped
+                    ? (string[])[dropped]
+                    : [],
                 .. config is null
                     ? (string[])["Could not read the configuration in the backup, so its disks were not checked."]
                     : [],
             ],
             Undo = "remove the new guest by hand",
         };
+    }
+
+    /// <summary>Returns a warning if the backup has raw LXC settings, which Proxmox skips for an API token.</summary>
+    internal static string? DescribeDroppedSettings(IEnumerable<string> keys)
+    {
+        var dropped = keys.Where(k => k.StartsWith("lxc.", StringComparison.Ordinal))
+            .Order(StringComparer.Ordinal)
+            .ToList();
+        return dropped.Count == 0
+            ? null
+            : $"The restored container will lack {string.Join(", ", dropped)}: only root@pam may restore lxc.* settings. To keep them, use pct restore on the node.";
     }
 
     // Without a storage, Proxmox restores all of a container's volumes onto "local", which by default cannot hold them.
