@@ -74,7 +74,7 @@ internal sealed class Metrics(MetricHistory history, Lookups lookups, TimeProvid
             $"metrics {range} {target}",
             range is "hour" or "day" ? Minute : Minute * 10,
             1,
-            async client => Of(cluster, target, range, await ask(client)),
+            async client => Of(cluster, target, range, TrimToRange(await ask(client), Ranges[range])),
             cancellationToken
         );
     }
@@ -130,7 +130,13 @@ internal sealed class Metrics(MetricHistory history, Lookups lookups, TimeProvid
                     );
             default:
                 var storage = snapshot.Storage(target["storage/".Length..])!;
-                var node = storage.Node ?? snapshot.View.Nodes.FirstOrDefault(n => n.Status is NodeStatus.Online)?.Name;
+                // A shared storage may be restricted to some nodes, and only those have its history.
+                var node = storage.Node
+                    ?? snapshot
+                        .View.Nodes.Where(n => n.Status is NodeStatus.Online)
+                        .OrderByDescending(n => n.Name == storage.SeenFrom)
+                        .FirstOrDefault()
+                        ?.Name;
                 return node is null
                     ? null
                     : client =>
@@ -154,7 +160,12 @@ internal sealed class Metrics(MetricHistory history, Lookups lookups, TimeProvid
         var series = new Dictionary<string, IReadOnlyList<double?>>();
         Add(Metric.Cpu, p => p.Cpu);
         Add(Metric.Memory, p => p.MemUsed ?? p.Mem);
-        Add(Metric.Disk, p => p.Used ?? p.RootUsed ?? p.Disk);
+        // Proxmox does not measure a VM's disk usage and records a constant 0.
+        if (!IsVm(cluster.Current, target))
+        {
+            Add(Metric.Disk, p => p.Used ?? p.RootUsed ?? p.Disk);
+        }
+
         Add(Metric.NetIn, p => p.NetIn);
         Add(Metric.NetOut, p => p.NetOut);
         Add(Metric.DiskRead, p => p.DiskRead);
@@ -170,6 +181,14 @@ internal sealed class Metrics(MetricHistory history, Lookups lookups, TimeProvid
             }
         }
     }
+
+    /// <summary>Before version 9, Proxmox returns 70 points whatever the range: 35 hours for a day. Measured from the last point, as clocks may differ.</summary>
+    internal static IReadOnlyList<RrdPoint> TrimToRange(IReadOnlyList<RrdPoint> points, TimeSpan range) =>
+        [.. points.Where(p => points[^1].Time - p.Time <= range.TotalSeconds)];
+
+    private static bool IsVm(ClusterSnapshot snapshot, string target) =>
+        target.Split('/', 2) is ["guest", var id]
+        && snapshot.Guest(int.Parse(id, CultureInfo.InvariantCulture)) is { Type: GuestType.Vm };
 
     private static string Name(Metric metric) => char.ToLowerInvariant($"{metric}"[0]) + $"{metric}"[1..];
 }
