@@ -362,12 +362,25 @@ internal sealed partial class Checkups(
                 cancellationToken
             )
                 is not { } rights
-            || !Access.Holds(rights, "/vms", "VM.Audit")
         )
         {
             return null;
         }
 
+        var target = $"storage/{storage.Id}";
+        if (!CanFindOrphanedDisks(rights, storage.Name))
+        {
+            uncheckedItems.Add(
+                cluster,
+                target,
+                UncheckedItems.OrphanedDisks,
+                $"The API token needs VM.Audit on /vms, and either VM.Config.Disk on /vms or Datastore.Allocate on /storage/{storage.Name}.",
+                isError: false
+            );
+            return null;
+        }
+
+        uncheckedItems.Record(cluster, target, UncheckedItems.OrphanedDisks, null);
         var volumes = await AskAsync(
             cluster,
             $"content {storage.Id}",
@@ -387,6 +400,17 @@ internal sealed partial class Checkups(
                     .Select(v => new LoneDisk(v.VolId, v.VmId!.Value, v.Size ?? 0)),
             ];
     }
+
+    /// <summary>Without these privileges, Proxmox omits guests or disks from its lists and reports no error.</summary>
+    internal static bool CanFindOrphanedDisks(
+        IReadOnlyDictionary<string, IReadOnlyDictionary<string, bool>> permissions,
+        string storage
+    ) =>
+        Access.Holds(permissions, "/vms", "VM.Audit")
+        && (
+            Access.Holds(permissions, "/vms", "VM.Config.Disk")
+            || Access.Holds(permissions, $"/storage/{storage}", "Datastore.Allocate")
+        );
 
     /// <summary>A guest's snapshots, the oldest first.</summary>
     public Task<IReadOnlyList<KeptSnapshot>?> SnapshotsAsync(

@@ -24,6 +24,8 @@ public sealed record UncheckedItem(
 /// <summary>Tracks the checks whose last attempt failed, so that "could not be checked" is never taken for healthy.</summary>
 internal sealed class UncheckedItems(TimeProvider clock)
 {
+    public const string OrphanedDisks = "orphaned disks";
+
     private const int MaxReasonLength = 600;
     private readonly ConditionalWeakTable<
         LiveCluster,
@@ -35,7 +37,7 @@ internal sealed class UncheckedItems(TimeProvider clock)
         [
             .. _items
                 .GetOrCreateValue(cluster)
-                .Values.Where(item => IsChecked(cluster.Current, item.Target))
+                .Values.Where(item => IsChecked(cluster.Current, item.Target, item.Check))
                 .OrderBy(item => item.Target, StringComparer.Ordinal)
                 .ThenBy(item => item.Check, StringComparer.Ordinal),
         ];
@@ -79,12 +81,12 @@ internal sealed class UncheckedItems(TimeProvider clock)
         }
     }
 
-    private static bool IsChecked(ClusterSnapshot snapshot, string target) =>
+    private static bool IsChecked(ClusterSnapshot snapshot, string target, string check) =>
         target.Split('/', 2) switch
         {
             ["node", var name] => snapshot.Node(name) is { Status: NodeStatus.Online, Missing: false },
             ["storage", var id] => snapshot.Storage(id) is { Missing: false } storage
-                && storage.Content.Contains("backup"),
+                && (check == OrphanedDisks || storage.Content.Contains("backup")),
             ["guest", var id] => int.TryParse(id, out var vmid)
                 && snapshot.Guest(vmid) is { Status: GuestStatus.Running },
             _ => true,
