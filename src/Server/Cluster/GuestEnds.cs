@@ -133,8 +133,8 @@ internal sealed partial class GuestEnds(Lookups lookups, ActingRights rights, Ss
     }
 
     /// <summary>One that failed did nothing.</summary>
-    private static bool IsDone(Proxmox.Wire.ClusterTask task) =>
-        task.Status is null or "OK" or ['W', 'A', 'R', 'N', ..];
+    internal static bool IsDone(Proxmox.Wire.ClusterTask task) =>
+        task.IsRunning || task.Status is null or "OK" or ['W', 'A', 'R', 'N', ..];
 
     /// <summary>The newest lines of a node's journal, by Proxmox or else by SSH; null where neither may read it.</summary>
     private async Task<IReadOnlyList<string>?> JournalAsync(
