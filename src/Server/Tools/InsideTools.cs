@@ -173,7 +173,11 @@ internal sealed class InsideTools(Reach reach, Shells shells, PathPolicy files, 
             var now = await to.Client.GetExecutionAsync(to.Guest.Node, to.Vmid, process, cancellationToken);
             if (now.Exited)
             {
-                return new(to.Cluster.Key, to.Called, now.ExitCode, now.OutData ?? "", now.ErrData ?? "", 0);
+                return new(to.Cluster.Key, to.Called, now.ExitCode, now.OutData ?? "", now.ErrData ?? "", 0)
+                {
+                    Truncated = now.OutTruncated is true || now.ErrTruncated is true,
+                    Signal = now.Signal,
+                };
             }
 
             // The agent has no way to end what it began.

@@ -13,7 +13,14 @@ public sealed record CommandOutput(
     string Output,
     string Errors,
     long BytesLeftOut
-);
+)
+{
+    /// <summary>The guest agent did not capture all of the output or errors; the amount is unknown.</summary>
+    public bool Truncated { get; init; }
+
+    /// <summary>The signal or exception code that terminated the command, if the guest agent reports one.</summary>
+    public int? Signal { get; init; }
+}
 
 /// <summary>A node on which commands can be run.</summary>
 internal sealed record Shell(LiveCluster Cluster, string Node, SshHost Host);
