@@ -241,10 +241,17 @@ internal static class MigrationRules
     /// <exception cref="WrongStateException">The running VM is replicated, but not to the target.</exception>
     public static async Task CheckLiveReplicationAsync(Reached to, string target, CancellationToken cancellationToken)
     {
-        var replicas = (await to.Client.GetReplicationJobsAsync(cancellationToken))
-            .Where(j => j.Guest == to.Vmid)
-            .Select(j => j.Target)
-            .ToList();
+        List<string?> replicas;
+        try
+        {
+            var jobs = await to.Client.GetReplicationJobsAsync(cancellationToken);
+            replicas = [.. jobs.Where(j => j.Guest == to.Vmid).Select(j => j.Target)];
+        }
+        catch (ProxmoxException e) when (e.Kind is ProxmoxFailure.Forbidden)
+        {
+            // Version 7 refuses the whole list if the token cannot see one job's guest. Proxmox still enforces the rule.
+            return;
+        }
 
         // A job that targets the VM's own node predates its last migration, so the list is outdated.
         if (replicas.Count > 0 && !replicas.Contains(target) && !replicas.Contains(to.Guest.Node))
