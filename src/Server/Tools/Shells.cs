@@ -15,8 +15,12 @@ public sealed record CommandOutput(
     long BytesLeftOut
 )
 {
-    /// <summary>The guest agent did not capture all of the output or errors; the amount is unknown.</summary>
-    public bool Truncated { get; init; }
+    /// <summary>Part of the output is missing. The guest agent does not report how much.</summary>
+    public bool Truncated
+    {
+        get => field || BytesLeftOut > 0;
+        init;
+    }
 
     /// <summary>The signal or exception code that terminated the command, if the guest agent reports one.</summary>
     public int? Signal { get; init; }
