@@ -116,10 +116,11 @@ run_dotnet_tests Server.Tests &
 lanes+=($!)
 run_other_suites
 run_playwright journeys
-if [[ $level != default ]]; then run_playwright newcomer; fi
+if [[ $level != default ]]; then
+  run_playwright newcomer
+  run_playwright e2e
+fi
 wait_for_lanes || record_error "Server.Tests was interrupted"
-
-if [[ $level != default ]]; then run_playwright e2e; fi
 
 if [[ $level == long ]]; then
   if matches_pattern patches; then run_gate_patches; fi
