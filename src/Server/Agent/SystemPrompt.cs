@@ -27,7 +27,7 @@ internal sealed record Briefing(string Rules, string Moment)
 }
 
 /// <summary>Writes what models are told.</summary>
-internal sealed class SystemPrompt(LiveClusters clusters, TimeProvider time)
+internal sealed class SystemPrompt(LiveClusters clusters, IHealthSource health, TimeProvider time)
 {
     /// <summary>What one is told whose answer is heard, not read.</summary>
     public const string Spoken =
@@ -49,19 +49,39 @@ internal sealed class SystemPrompt(LiveClusters clusters, TimeProvider time)
     /// <param name="memory">What is remembered that may matter, whole lines.</param>
     /// <param name="summary">What was said before the turns that are sent.</param>
     public Briefing Of(string? memory, string? summary) =>
-        Of([.. clusters.All.Select(c => c.Current.View)], time.GetUtcNow(), memory, summary, view =>
-            _known.GetValue(view, Told)
+        Of(
+            [.. clusters.All.Select(c => c.Current.View)],
+            time.GetUtcNow(),
+            memory,
+            summary,
+            view => _known.GetValue(view, Told),
+            DescribeHealth
         );
+
+    private string DescribeHealth(ClusterView view)
+    {
+        if (clusters.Find(view.Key) is not { } cluster)
+        {
+            return "";
+        }
+
+        var state = health.GetHealth(cluster).State;
+        return string.Create(
+            CultureInfo.InvariantCulture,
+            $"\nHealth: {state.Level}. {state.Summary} Open alerts: {state.AlertCount}; not checked: {state.UncheckedCount}."
+        );
+    }
 
     internal static Briefing Of(
         IReadOnlyList<ClusterView> views,
         DateTimeOffset now,
         string? memory,
         string? summary,
-        Func<ClusterView, string>? told = null
+        Func<ClusterView, string>? told = null,
+        Func<ClusterView, string>? describeHealth = null
     )
     {
-        var moment = Moment(views, now, told ?? Told);
+        var moment = Moment(views, now, told ?? Told, describeHealth);
         if (memory is not null)
         {
             moment += $"\n\n# What you remember\n{memory}";
@@ -75,7 +95,12 @@ internal sealed class SystemPrompt(LiveClusters clusters, TimeProvider time)
         return new(Rules.Value, moment);
     }
 
-    private static string Moment(IReadOnlyList<ClusterView> views, DateTimeOffset now, Func<ClusterView, string> told)
+    private static string Moment(
+        IReadOnlyList<ClusterView> views,
+        DateTimeOffset now,
+        Func<ClusterView, string> told,
+        Func<ClusterView, string>? describeHealth
+    )
     {
         var head = string.Create(
             CultureInfo.InvariantCulture,
@@ -83,7 +108,10 @@ internal sealed class SystemPrompt(LiveClusters clusters, TimeProvider time)
         );
         return views.Count == 0
             ? $"{head} No cluster is connected yet."
-            : string.Concat([head, .. views.Select(v => Cut(told(v), MostOfMoment / views.Count))]);
+            : string.Concat([
+                head,
+                .. views.Select(v => Cut(told(v), MostOfMoment / views.Count) + describeHealth?.Invoke(v)),
+            ]);
     }
 
     private static string Told(ClusterView view)

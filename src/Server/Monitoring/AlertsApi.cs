@@ -14,6 +14,9 @@ public sealed record AlertPage(IReadOnlyList<Alert> Items, string? Next, string?
 /// <summary>Everything whose last check failed.</summary>
 public sealed record UncheckedPage(IReadOnlyList<UncheckedItem> Items);
 
+/// <summary>The health of every cluster.</summary>
+public sealed record HealthPage(IReadOnlyList<HealthDetails> Items);
+
 /// <summary>How long nobody is told of it; null ends the silence.</summary>
 public sealed record SilenceRequest([property: Range(1, 43_200)] int? Minutes);
 
@@ -72,6 +75,10 @@ internal static class AlertsApi
             .WithMetadata(new RequestSizeLimitAttribute(256 * 1024))
             .ProducesProblem(503);
         monitor
+            .MapGet("/health", ListHealth)
+            .RequireAuthorization("viewer")
+            .WithSummary("Returns the health of each cluster, with its worst problems and pending fixes.");
+        monitor
             .MapGet("/unchecked", ListUnchecked)
             .RequireAuthorization("viewer")
             .WithSummary("Lists what monitoring could not check, with the reason.");
@@ -93,6 +100,9 @@ internal static class AlertsApi
             .ProducesProblem(404)
             .WithSummary("Tries limits on the past: how often would they have raised an alert?");
     }
+
+    private static Ok<HealthPage> ListHealth(LiveClusters clusters, [FromServices] IHealthSource health) =>
+        TypedResults.Ok(new HealthPage([.. clusters.All.Select(health.GetHealth)]));
 
     private static Ok<UncheckedPage> ListUnchecked(LiveClusters clusters, UncheckedItems items) =>
         TypedResults.Ok(new UncheckedPage([.. clusters.All.SelectMany(items.List)]));

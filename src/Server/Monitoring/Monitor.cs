@@ -17,6 +17,7 @@ internal sealed partial class Monitor(
     GuestAgents agents,
     GuestFileSystems fileSystems,
     Checkups checkups,
+    FirstChecks firstChecks,
     MetricHistory history,
     Past past,
     IOptions<MonitoringOptions> options,
@@ -53,7 +54,7 @@ internal sealed partial class Monitor(
                 TierAsync(
                     "routine",
                     Routine,
-                    (eye, stop) => AskAsync(eye, eye.Checks.RoutineAsync, stop),
+                    (eye, stop) => AskAsync(eye, CheckTier.Routine, eye.Checks.RoutineAsync, stop),
                     stoppingToken
                 ),
                 TierAsync("background", Background, TendAsync, stoppingToken),
@@ -158,6 +159,10 @@ internal sealed partial class Monitor(
                 cancellationToken
             );
             eye.Settled |= sight.Settled;
+            if (eye.Settled)
+            {
+                firstChecks.Record(eye.Cluster, CheckTier.Status);
+            }
         }
     }
 
@@ -231,6 +236,7 @@ internal sealed partial class Monitor(
         )
         {
             await sync.SyncAsync(eye.Cluster.Key, Thresholds.Answers, Unexplained(eye, look, wrong), cancellationToken);
+            firstChecks.Record(eye.Cluster, CheckTier.Thresholds);
         }
     }
 
@@ -255,10 +261,15 @@ internal sealed partial class Monitor(
     private async Task TendAsync(ClusterEye eye, CancellationToken cancellationToken)
     {
         var limits = await settings.ReadAsync(cancellationToken);
-        await AskAsync(eye, stop => eye.Checks.BackgroundAsync(limits, stop), cancellationToken);
+        await AskAsync(eye, CheckTier.Background, stop => eye.Checks.BackgroundAsync(limits, stop), cancellationToken);
     }
 
-    private async Task AskAsync(ClusterEye eye, Func<CancellationToken, Task> ask, CancellationToken cancellationToken)
+    private async Task AskAsync(
+        ClusterEye eye,
+        CheckTier tier,
+        Func<CancellationToken, Task> ask,
+        CancellationToken cancellationToken
+    )
     {
         // Who cannot be seen cannot be asked; what was wrong stays so until then.
         if (eye.Cluster.Current.View.Header is { BlindSince: not null } or { ObservedAt: null })
@@ -277,6 +288,7 @@ internal sealed partial class Monitor(
                 Unexplained(eye, await NowAsync(eye, cancellationToken), eye.Checks.Wrong),
                 cancellationToken
             );
+            firstChecks.Record(eye.Cluster, tier);
         }
         finally
         {

@@ -9,6 +9,7 @@ namespace Jarvis.Server.Monitoring;
 [JsonSerializable(typeof(MonitorSettings))]
 [JsonSerializable(typeof(AlertPage))]
 [JsonSerializable(typeof(UncheckedPage))]
+[JsonSerializable(typeof(HealthPage))]
 [JsonSerializable(typeof(SilenceRequest))]
 [JsonSerializable(typeof(SettingsPage))]
 [JsonSerializable(typeof(ReplayRequest))]

@@ -1,3 +1,4 @@
+using Jarvis.Server.Cluster;
 using Jarvis.Server.Events;
 using Jarvis.Server.Persistence;
 
@@ -27,6 +28,8 @@ internal static class MonitoringSetup
             .AddSingleton<IncidentBook>()
             .AddSingleton<AlertSync>()
             .AddSingleton<Replay>()
+            .AddSingleton<FirstChecks>()
+            .AddSingleton<IHealthSource, HealthSource>()
             .AddSingleton<Monitor>()
             .AddHostedService(s => s.GetRequiredService<Monitor>());
         builder

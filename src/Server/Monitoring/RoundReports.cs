@@ -31,6 +31,7 @@ public sealed record RoundReport
 internal sealed class RoundReports(
     EventLog events,
     AlertBook alerts,
+    IHealthSource health,
     ShortWords model,
     IOptions<MonitoringOptions> options,
     TimeProvider time
@@ -64,7 +65,7 @@ internal sealed class RoundReports(
             At = time.GetUtcNow(),
             Findings = findings.Count,
             Alerts = active.Count,
-            Words = InWords(findings, active),
+            Words = InWords(findings, active, health.GetHealth(cluster).State),
         };
         string[] facts =
         [
@@ -137,11 +138,13 @@ internal sealed class RoundReports(
         }
     }
 
-    private static string InWords(IReadOnlyList<Finding> findings, List<Alert> active)
+    private static string InWords(IReadOnlyList<Finding> findings, List<Alert> active, HealthState state)
     {
         if (findings.Count + active.Count == 0)
         {
-            return "Everything was in order.";
+            return state.Level is HealthLevel.Healthy
+                ? "No findings and no open alerts."
+                : $"No findings. {state.Summary}";
         }
 
         IReadOnlyList<string> all = [.. active.Select(a => a.Summary), .. findings.Select(f => f.Summary)];

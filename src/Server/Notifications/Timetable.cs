@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
+using Jarvis.Server.Cluster;
 using Jarvis.Server.Events;
 using Jarvis.Server.Notifications.Channels;
 using Jarvis.Server.Persistence;
@@ -16,6 +17,8 @@ internal sealed partial class Timetable(
     EventLog events,
     EventsOptions kept,
     AppDb db,
+    LiveClusters clusters,
+    IHealthSource health,
     TimeProvider time,
     ILogger<Timetable> log
 ) : BackgroundService
@@ -124,10 +127,9 @@ internal sealed partial class Timetable(
             lines.Add($"Found on the rounds:\n{string.Join('\n', findings.Items.Select(f => $"- {f.What.Summary}"))}");
         }
 
-        var summary =
-            open.Count > 0
-                ? $"Your lab today: {open.Count} {(open.Count == 1 ? "thing needs" : "things need")} a look"
-                : "Your lab today: all is well";
+        var states = clusters.All.Where(c => !c.Entry.Paused).Select(c => health.GetHealth(c).State).ToList();
+        lines.AddRange(states.Where(s => s.Level is not HealthLevel.Healthy).Select(s => $"{s.Cluster}: {s.Summary}"));
+        var summary = $"Your lab today: {GetDigestHeadline(await CountOpenAsync(cancellationToken), states)}";
         await events.AppendAsync(
             new()
             {
@@ -143,19 +145,55 @@ internal sealed partial class Timetable(
             cancellationToken
         );
 
-        async Task<IReadOnlyList<EventRow>> TodayAsync(string type) =>
-            (
-                await events.ReadAsync(
-                    new()
-                    {
-                        Type = type,
-                        From = now - Day,
-                        Limit = EventQuery.MaxLimit,
-                    },
-                    cancellationToken
-                )
-            ).Items;
+        async Task<IReadOnlyList<EventRow>> TodayAsync(string type)
+        {
+            List<EventRow> rows = [];
+            long? before = null;
+            do
+            {
+                var query = new EventQuery
+                {
+                    Type = type,
+                    From = now - Day,
+                    Before = before,
+                    Limit = EventQuery.MaxLimit,
+                };
+                var page = await events.ReadAsync(query, cancellationToken);
+                rows.AddRange(page.Items);
+                before = page.Next;
+            } while (before is not null);
+
+            return rows;
+        }
     }
+
+    /// <param name="openThreads">Open notification threads; they also cover problems outside any cluster.</param>
+    /// <param name="states">The health of every cluster.</param>
+    internal static string GetDigestHeadline(int openThreads, IReadOnlyList<HealthState> states)
+    {
+        var count = Math.Max(openThreads, states.Sum(state => state.ProblemCount));
+        if (count > 0)
+        {
+            return $"{count} {(count == 1 ? "thing needs" : "things need")} a look";
+        }
+
+        if (states.Count == 0)
+        {
+            return "no cluster is monitored";
+        }
+
+        return states.All(state => state.Level is HealthLevel.Healthy) ? "all is well" : "health is unknown";
+    }
+
+    private Task<int> CountOpenAsync(CancellationToken cancellationToken) =>
+        db.ReadAsync(
+            connection =>
+            {
+                using var command = connection.Command("SELECT COUNT(*) FROM notification_threads WHERE open = 1");
+                return Convert.ToInt32(command.ExecuteScalar(), CultureInfo.InvariantCulture);
+            },
+            cancellationToken
+        );
 
     private Task<IReadOnlyList<Notice>> OpenAsync(CancellationToken cancellationToken) =>
         db.ReadAsync(

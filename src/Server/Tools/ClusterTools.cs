@@ -6,14 +6,14 @@ using Jarvis.Server.Cluster;
 namespace Jarvis.Server.Tools;
 
 /// <summary>What the newest snapshot of the clusters says.</summary>
-internal sealed class ClusterTools(Reach reach)
+internal sealed class ClusterTools(Reach reach, IHealthSource health)
 {
     [
         Tool(Tier.Green, Outside = false),
         Description("How each cluster is: nodes, quorum, version, guests by status, and what is wrong with it.")
     ]
     public IReadOnlyList<ClusterSummary> GetClusterStatus(ClusterKey? cluster = null) =>
-        [.. reach.Clusters(cluster).Select(c => ClusterSummary.Of(c.Current.View))];
+        [.. reach.Clusters(cluster).Select(c => ClusterSummary.Of(c.Current.View, health.GetHealth(c)))];
 
     [
         Tool(Tier.Green, Outside = false),
@@ -139,9 +139,10 @@ public sealed record ClusterSummary(
     IReadOnlyList<string> Problems
 )
 {
-    private const double NearlyFull = 0.9;
+    /// <summary>The overall health and the total counts; <see cref="Problems"/> lists only the worst problems.</summary>
+    public HealthState? Health { get; init; }
 
-    internal static ClusterSummary Of(ClusterView view) =>
+    internal static ClusterSummary Of(ClusterView view, HealthDetails health) =>
         new(
             view.Key,
             view.Header.Name,
@@ -153,44 +154,17 @@ public sealed record ClusterSummary(
             view.Guests.Where(g => !g.Missing)
                 .CountBy(g => g.Status.ToString().ToLowerInvariant())
                 .ToDictionary(c => c.Key, c => c.Value),
-            [.. Wrong(view)]
-        );
-
-    private static IEnumerable<string> Wrong(ClusterView view)
-    {
-        if (view.Header.BlindSince is { } since)
-        {
-            yield return $"The cluster cannot be read since {since:u}.";
-        }
-
-        if (view.Header.Quorate is false)
-        {
-            yield return "The cluster has no quorum.";
-        }
-
-        foreach (var node in view.Nodes.Where(n => n.Status is not NodeStatus.Online))
-        {
-            yield return $"The node {node.Name} is {node.Status.ToString().ToLowerInvariant()}.";
-        }
-
-        foreach (var guest in view.Guests.Where(g => Halts.IsFault(g.Halt)))
-        {
-            yield return $"{guest.Name} ({guest.Vmid}) is {Halts.InWords(guest.Halt)}.";
-        }
-
-        foreach (
-            var storage in view.Storages.Where(s =>
-                !s.Missing && s is { Used: { } used, Total: > 0 and var total } && used > NearlyFull * total
-            )
+            [.. ListProblems(health)]
         )
         {
-            yield return $"The storage {storage.Id} is nearly full.";
-        }
+            Health = health.State,
+        };
 
-        foreach (var storage in view.Storages.Where(s => s is { Missing: false, Status: StorageStatus.Unavailable }))
-        {
-            yield return $"The storage {storage.Id} is not available.";
-        }
+    /// <summary>Uses titles, not details: the result of this tool counts as trusted text.</summary>
+    private static IEnumerable<string> ListProblems(HealthDetails health)
+    {
+        var titles = health.Problems.Select(problem => $"{problem.Title}.");
+        return health.State.Level is HealthLevel.Unknown ? titles.Prepend(health.State.Summary) : titles;
     }
 }
 

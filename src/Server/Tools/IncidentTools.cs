@@ -79,6 +79,7 @@ internal sealed class IncidentTools(AlertBook alerts, IncidentBook incidents, Re
             limit,
             cancellationToken
         );
+        var openCount = incidents.Open.Count(i => cluster is null || i.Cluster == cluster.Value.Value);
         return new(
             [
                 .. found.Select(i => new IncidentRow(
@@ -100,7 +101,7 @@ internal sealed class IncidentTools(AlertBook alerts, IncidentBook incidents, Re
                     i.Guess
                 )),
             ],
-            0,
+            openOnly ? Math.Max(0, openCount - found.Count) : 0,
             []
         );
     }

@@ -56,7 +56,7 @@ public sealed partial class RequestTests
     }
 
     /// <summary>The marker, and what depends on how far the clock has run.</summary>
-    [GeneratedRegex(@"(?<=outside )[0-9a-f]{24}|\d\d:\d\d(?= UTC)|\d+(?= %)")]
+    [GeneratedRegex(@"(?<=outside )[0-9a-f]{24}|\d\d:\d\d(?= UTC)|\d+(?= %)|(?<=Health: )[^\\]+")]
     private static partial Regex ByChance();
 
     [Theory]

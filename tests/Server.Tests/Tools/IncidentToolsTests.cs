@@ -1,5 +1,6 @@
 using Jarvis.Server.Monitoring;
 using Jarvis.Server.Tests.Monitoring;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Tools;
 
@@ -55,7 +56,7 @@ public sealed class IncidentToolsTests
     public async Task Asked_what_is_wrong_the_assistant_tells_what_is_so_now_and_what_waits()
     {
         await using var rig = await CureRig.StartAsync(level: 2);
-        Assert.Equal("No alert is active: nothing is wrong that I know of.", await SaysAsync(rig, "any alerts?"));
+        Assert.Equal("No alert is active.", await SaysAsync(rig, "any alerts?"));
         await rig.FaultAsync("guest-crash", "102");
         var incident = await rig.SeesAsync("guest/102", i => i.State is IncidentState.Proposed);
 
@@ -66,6 +67,8 @@ public sealed class IncidentToolsTests
 
         await rig.ApproveAsync(incident.Id);
         await rig.SeesAsync("guest/102", i => i.State is IncidentState.Resolved);
+        var firstChecks = rig.Cluster.Server.Services.GetRequiredService<FirstChecks>();
+        await rig.UntilAsync(() => firstChecks.HaveFinished(rig.Cluster.Clusters.All[0]), "the first checks", step: 10);
         Assert.StartsWith(
             "No alert is active. All is well in ",
             await SaysAsync(rig, "is anything wrong?"),

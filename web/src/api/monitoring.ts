@@ -7,6 +7,7 @@ import type {
   EventPageView,
   Finding,
   FindingPage,
+  HealthPage,
   Incident,
   IncidentPage,
   IncidentStory,
@@ -20,12 +21,17 @@ import type {
   RunbookStarted,
   RunbookView,
   SettingsPage,
+  UncheckedPage,
   WindowRequest,
 } from '../contract/rest.gen.ts'
 import { path } from '../lib/match.ts'
 import { order, request } from './request.ts'
 
 export const monitorStatus = (): Promise<MonitorStatus> => request('/api/monitor/status')
+
+export const clusterHealth = (): Promise<HealthPage> => request('/api/monitor/health')
+
+export const uncheckedItems = (): Promise<UncheckedPage> => request('/api/monitor/unchecked')
 
 /** Null for the level takes back what stands over the cluster's. */
 export const setAutonomy = (to: Partial<AutonomyRequest>): Promise<AutonomyRules> =>

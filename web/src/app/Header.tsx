@@ -3,7 +3,7 @@ import { onResize } from '../lib/canvas.ts'
 import { path as toPath } from '../lib/match.ts'
 import { KillSwitch } from '../parts/acts/KillSwitch.tsx'
 import { useCluster, useClusterKey, useClusters } from '../stores/clusters.ts'
-import { judgeHealth } from '../stores/health.ts'
+import { judgeHealth, useServerHealth } from '../stores/health.ts'
 import { useLive } from '../stores/live.ts'
 import { lay } from '../stores/overlay.ts'
 import { Mark } from '../ui/Mark.tsx'
@@ -95,7 +95,8 @@ function ClusterLink({ cluster, current }: { cluster: string; current: boolean }
 function ClusterMark({ cluster }: { cluster: string }) {
   const whole = useDeferredValue(useClusters(({ all }) => all[cluster] ?? null))
   const live = useLive(cluster)
-  const { level } = useMemo(() => judgeHealth(whole, live), [whole, live])
+  const server = useServerHealth(cluster)
+  const { level } = useMemo(() => judgeHealth(whole, live, server), [whole, live, server])
   const { shape, tone, word } = liveLooks[live]
   return live === 'live' && (level === 'critical' || level === 'warning') ? (
     <Mark {...look(level)} label={level} />

@@ -568,6 +568,38 @@ export interface HealthCheckView {
   readonly milliseconds: number;
 }
 
+export interface HealthDetails {
+  readonly state: HealthState;
+  readonly problems: readonly HealthProblem[];
+  readonly pendingFixes: readonly PendingFix[];
+}
+
+export type HealthLevel = 'unknown' | 'checking' | 'healthy' | 'warning' | 'critical';
+
+export interface HealthPage {
+  readonly items: readonly HealthDetails[];
+}
+
+export interface HealthProblem {
+  readonly level: HealthLevel;
+  readonly target: string;
+  readonly title: string;
+  readonly detail: string | null;
+  readonly incidentId: string | null;
+}
+
+export interface HealthState {
+  readonly cluster: string;
+  readonly level: HealthLevel;
+  readonly summary: string;
+  readonly firstChecksFinished: boolean;
+  readonly problemCount: number;
+  readonly alertCount: number;
+  readonly incidentCount: number;
+  readonly pendingFixCount: number;
+  readonly uncheckedCount: number;
+}
+
 export type HealthStatus = 'unhealthy' | 'degraded' | 'healthy';
 
 export interface HealthView {
@@ -904,6 +936,13 @@ export interface Passing {
   readonly to: string | null;
   readonly severity: AlertSeverity;
   readonly worst: number;
+}
+
+export interface PendingFix {
+  readonly incidentId: string;
+  readonly problem: string;
+  readonly action: string;
+  readonly approvalId: string | null;
 }
 
 export interface PersonView {
@@ -1296,6 +1335,20 @@ export interface ToolView {
   readonly hasPlan: boolean;
   readonly timeoutSeconds: number;
   readonly schema: unknown;
+}
+
+export interface UncheckedItem {
+  readonly cluster: string;
+  readonly target: string;
+  readonly check: string;
+  readonly reason: string;
+  readonly since: string;
+  readonly lastAttempt: string;
+  readonly isError: boolean;
+}
+
+export interface UncheckedPage {
+  readonly items: readonly UncheckedItem[];
 }
 
 export interface UnreadStorage {

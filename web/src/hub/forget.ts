@@ -6,6 +6,7 @@ import { useEntries } from '../stores/entries.ts'
 import { nextEpoch } from '../stores/epoch.ts'
 import { useEvents } from '../stores/events.ts'
 import { useGate } from '../stores/gate.ts'
+import { useHealthStore } from '../stores/health.ts'
 import { useMetrics } from '../stores/metrics.ts'
 import { useProgress } from '../stores/progress.ts'
 import { useSpend } from '../stores/spend.ts'
@@ -21,6 +22,7 @@ export function forget(): void {
   useMetrics.setState({ all: {} })
   useEvents.setState({ feeds: {}, lastId: null, fresh: [] })
   useGate.setState({ waiting: null, trouble: null, kill: null, glasses: [] })
+  useHealthStore.setState({ all: {}, failed: false })
   useSpend.setState({ spend: null })
   useActs.setState({ all: new Map(), question: null })
   forgetChats()
@@ -36,6 +38,7 @@ export function dropCluster(cluster: string): void {
   const isOf = (key: string) => key === cluster
   const begins = (key: string) => key.startsWith(`${cluster} `)
   useClusters.setState(({ all }) => ({ all: without(all, isOf) }))
+  useHealthStore.setState(({ all }) => ({ all: without(all, isOf) }))
   useTrends.setState(({ all }) => ({ all: without(all, isOf) }))
   useMetrics.setState(({ all }) => ({ all: without(all, begins) }))
   useAnswers.setState(({ all }) => ({ all: without(all, (key) => key.split(' ')[1] === cluster) }))

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { guest, header, node, view } from '../../tests/support/rows.ts'
+import { healthDetails, healthProblem } from '../../tests/support/health.ts'
+import { guest, header, view } from '../../tests/support/rows.ts'
 import type { ClusterView, TaskView } from '../contract/hubs.gen.ts'
 import { judgeHealth } from './health.ts'
 import { fromView } from './merge.ts'
@@ -8,98 +9,59 @@ const whole = (change: Partial<ClusterView> = {}, guests = [guest(1), guest(2, {
   fromView(view('a', guests, change), 1)
 
 describe('the health sentence', () => {
-  it('says that all is quiet, with numbers', () => {
-    expect(judgeHealth(whole(), 'live')).toMatchObject({
+  it("shows the server's level and summary", () => {
+    expect(judgeHealth(whole(), 'live', healthDetails())).toMatchObject({
       level: 'good',
-      sentence: 'All quiet. 2 nodes up, 1 guest running.',
+      sentence: 'All is well: 2 nodes online, 1 guest running.',
     })
   })
 
-  it('names the worst first and counts the rest', () => {
-    const cluster = whole({
-      nodes: [node('pve1', { memory: 31.5 * 2 ** 30 }), node('pve2', { status: 'offline' })],
-    })
-    expect(judgeHealth(cluster, 'live')).toMatchObject({
+  it('links the worst problem to its incident and counts problems that are not listed', () => {
+    const problems = [
+      healthProblem({ incidentId: 'i1' }),
+      healthProblem({ level: 'warning', target: 'guest/1', detail: 'Disk 93 % full.' }),
+    ]
+    const server = healthDetails({ level: 'critical', problemCount: 814 }, { problems })
+    expect(judgeHealth(whole(), 'live', server)).toMatchObject({
       level: 'critical',
-      sentence: 'Node pve2 is offline. 1 more thing to look at.',
+      headline: { text: 'Node pve2 is offline', href: '/c/a/incidents/i1' },
+      findings: [{ level: 'critical' }, { level: 'warning', text: 'Disk 93 % full.', href: '/c/a/guest/1' }],
+      unlistedCount: 812,
     })
   })
 
   it.each(['connecting', 'waiting', 'stale', 'blind', 'reconnecting'] as const)(
     'is never good while %s',
     (live) => {
-      const health = judgeHealth(whole(), live)
+      const health = judgeHealth(whole(), live, healthDetails())
       expect(health.level).toBe('unknown')
-      expect(health.sentence).not.toMatch(/quiet/)
+      expect(health.sentence).not.toMatch(/well/)
     },
   )
 
+  it.each([
+    null,
+    'failed',
+    healthDetails({ level: 'checking' }),
+    healthDetails({ level: 'unknown' }),
+  ] as const)('is not good unless the server says so (%#)', (server) =>
+    expect(judgeHealth(whole(), 'live', server).level).toBe('unknown'),
+  )
+
   it('speaks of a last known state only where there is one', () => {
-    expect(judgeHealth(whole(), 'blind').sentence).toContain('last known state')
+    expect(judgeHealth(whole(), 'blind', null).sentence).toContain('last known state')
     const never = whole({ nodes: [], header: { ...header, observedAt: null } }, [])
-    expect(judgeHealth(never, 'blind').sentence).toBe(
+    expect(judgeHealth(never, 'blind', null).sentence).toBe(
       'Proxmox cannot be read, and nothing is known of it yet.',
     )
   })
 
-  it('is not good for a token that sees nothing', () => {
-    const access = {
-      canSeeNodes: false,
-      canSeeGuests: false,
-      canSeeStorage: false,
-      missing: ['Sys.Audit'],
-      cure: [],
-    }
-    expect(judgeHealth(whole({ nodes: [], header: { ...header, access } }, []), 'live').level).toBe('unknown')
-  })
-
-  it('tells of a machine that stands still, and not of one that somebody paused', () => {
-    const guests = [
-      guest(1, { status: 'paused', halt: 'io-error' }),
-      guest(2, { status: 'paused', halt: 'paused' }),
-    ]
-    expect(judgeHealth(whole({}, guests), 'live')).toMatchObject({
-      level: 'critical',
-      sentence: 'Guest guest-1 (1) stands still: its storage is full or fails.',
+  it('lists skipped checks without making them a fault', () => {
+    expect(judgeHealth(whole(), 'live', healthDetails({ uncheckedCount: 2 }))).toMatchObject({
+      level: 'good',
+      headline: null,
+      findings: [{ level: 'notice', text: '2 items could not be checked' }],
     })
-  })
-
-  it('does not count a guest of unknown state as running or well', () => {
-    const health = judgeHealth(whole({}, [guest(1, { status: 'unknown' })]), 'live')
-    expect(health).toMatchObject({ level: 'warning', sentence: 'The state of 1 guest is unknown.' })
-  })
-
-  it('tells of a storage of unknown state, unless its node is gone', () => {
-    const storage = {
-      id: 'nas',
-      name: 'nas',
-      node: null,
-      type: 'nfs',
-      content: [],
-      shared: true,
-      status: 'unknown' as const,
-      used: null,
-      total: null,
-      missing: false,
-    }
-    const local = { ...storage, id: 'pve2/local', name: 'local', node: 'pve2', shared: false }
-    const nodes = [node('pve1'), node('pve2', { status: 'offline' })]
-    const { findings } = judgeHealth(whole({ nodes, storages: [storage, local] }), 'live')
-    expect(findings.map(({ text }) => text)).toEqual([
-      'Node pve2 is offline',
-      'Storage nas does not tell its state',
-    ])
-  })
-
-  it('tells of what vanished', () => {
-    const health = judgeHealth(whole({ nodes: [node('pve1'), node('pve2', { missing: true })] }), 'live')
-    expect(health.sentence).toBe('Node pve2 is no longer listed by Proxmox.')
-    // As the alert that the server raises for it: it may have been removed.
-    expect(health.level).toBe('warning')
-  })
-
-  it('says nothing good of a cluster without nodes', () => {
-    expect(judgeHealth(whole({ nodes: [] }), 'live').level).toBe('unknown')
   })
 
   const failed = (startedAt: string, change: Partial<TaskView> = {}): TaskView => ({
@@ -121,10 +83,10 @@ describe('the health sentence', () => {
       failed('2026-01-31T02:00:00Z'),
       failed('2026-01-29T03:00:00Z'),
     ]
-    const { level, sentence, findings } = judgeHealth(whole({ tasks }), 'live')
-    expect(level).toBe('notice')
+    const { findings } = judgeHealth(whole({ tasks }), 'live', healthDetails())
+    expect(findings[0]?.level).toBe('notice')
     expect(findings).toHaveLength(1)
-    expect(sentence).toMatch(/^Backups on hermes failed 2 times, last at \d\d:15\.$/)
+    expect(findings[0]?.text).toMatch(/^Backups on hermes failed 2 times, last at \d\d:15$/)
   })
 
   it('keeps failures of another type or node apart, below what is worse, the most frequent first', () => {
@@ -134,8 +96,9 @@ describe('the health sentence', () => {
       failed('2026-01-31T03:00:00Z'),
       failed('2026-01-31T04:00:00Z'),
     ]
-    const nodes = [node('hermes'), node('zeus', { status: 'offline' })]
-    const { findings } = judgeHealth(whole({ nodes, tasks }), 'live')
+    const problems = [healthProblem({ title: 'Node zeus is offline' })]
+    const server = healthDetails({ level: 'critical', problemCount: 1 }, { problems })
+    const { findings } = judgeHealth(whole({ tasks }), 'live', server)
     expect(findings.map((finding) => finding.text.replace(/\d\d:/, ''))).toEqual([
       'Node zeus is offline',
       'Backups on hermes failed 2 times, last at 00',

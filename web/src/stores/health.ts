@@ -1,11 +1,18 @@
-import type { GuestView, NodeView, StorageView, TaskView } from '../contract/hubs.gen.ts'
-import { clock, count, percent, share } from '../lib/format.ts'
-import { haltOf } from '../lib/halts.ts'
+import { create } from 'zustand'
+import type { TaskView } from '../contract/hubs.gen.ts'
+import type {
+  ApprovalView,
+  HealthDetails,
+  HealthLevel,
+  HealthProblem,
+  PendingFix,
+} from '../contract/rest.gen.ts'
+import { clock, count } from '../lib/format.ts'
 import { path } from '../lib/match.ts'
-import { storagePath } from '../lib/places.ts'
 import { taskNoun, taskNouns } from '../lib/tasks.ts'
 import type { Live } from './live.ts'
 import type { Cluster } from './merge.ts'
+import { hrefOf } from './monitoring.ts'
 
 export interface Finding {
   readonly level: 'critical' | 'warning' | 'notice'
@@ -14,93 +21,48 @@ export interface Finding {
 }
 
 export interface Health {
-  readonly level: 'good' | 'notice' | 'warning' | 'critical' | 'unknown'
+  readonly level: 'good' | 'warning' | 'critical' | 'unknown'
   readonly sentence: string
+  /** The problem that the sentence names; also the first of the findings. */
+  readonly headline: Finding | null
   readonly findings: readonly Finding[]
+  /** Problems beyond those that the server lists. */
+  readonly unlistedCount: number
 }
 
-const NEARLY_FULL = 0.9
-const MEMORY_TIGHT = 0.92
-const CPU_BUSY = 0.9
-
-function aboutNode(cluster: string, node: NodeView): Finding[] {
-  const href = path('c', cluster, 'node', node.name)
-  const say = (level: Finding['level'], text: string): Finding => ({
-    level,
-    text: `Node ${node.name} ${text}`,
-    href,
-  })
-  if (node.missing) {
-    return [say('warning', 'is no longer listed by Proxmox')]
-  }
-  if (node.status === 'offline') {
-    return [say('critical', 'is offline')]
-  }
-  if (node.status === 'unknown') {
-    return [say('warning', 'does not tell its state')]
-  }
-  const found: Finding[] = []
-  const memory = share(node.memory, node.maxMemory)
-  const root = share(node.rootUsed, node.rootTotal)
-  if (memory !== null && memory > MEMORY_TIGHT) {
-    found.push(say('warning', `has ${percent(memory)} of its memory in use`))
-  }
-  if (root !== null && root > NEARLY_FULL) {
-    found.push(say('warning', `has its root disk ${percent(root)} full`))
-  }
-  if (node.cpu !== null && node.cpu > CPU_BUSY) {
-    found.push(say('notice', `is busy: ${percent(node.cpu)} of its cores`))
-  }
-  return found
+interface HealthStore {
+  /** The server's health state by cluster key. */
+  readonly all: Readonly<Record<string, HealthDetails>>
+  /** The last request failed, so `all` may be outdated. */
+  readonly failed: boolean
 }
 
-function aboutGuest(cluster: string, guest: GuestView): Finding[] {
-  const say = (level: Finding['level'], text: string): Finding[] => [
-    {
-      level,
-      text: `Guest ${guest.name} (${guest.vmid}) ${text}`,
-      href: path('c', cluster, 'guest', guest.vmid),
-    },
-  ]
-  if (guest.template) {
-    return []
-  }
-  if (guest.missing) {
-    return say('warning', 'is no longer listed by Proxmox')
-  }
-  const halt = haltOf(guest)
-  if (halt) {
-    return say('critical', `stands still: ${halt.why}`)
-  }
-  if (guest.haState === 'error') {
-    return say('warning', 'is in error for high availability')
-  }
-  const disk = guest.type === 'container' ? share(guest.disk, guest.maxDisk) : null
-  return disk !== null && disk > NEARLY_FULL ? say('notice', `has its disk ${percent(disk)} full`) : []
+export const useHealthStore = create<HealthStore>(() => ({ all: {}, failed: false }))
+
+/** Null until loaded. */
+export type ServerHealth = HealthDetails | 'failed' | null
+
+export const selectHealth = ({ all, failed }: HealthStore, cluster: string | undefined): ServerHealth =>
+  failed ? 'failed' : (all[cluster ?? ''] ?? null)
+
+export const useServerHealth = (cluster: string | undefined): ServerHealth =>
+  useHealthStore((store) => selectHealth(store, cluster))
+
+export interface ProposedFixes {
+  readonly cluster: string
+  readonly fixes: readonly PendingFix[]
+  readonly unlistedCount: number
 }
 
-function aboutStorage({ key, nodes }: Cluster, storage: StorageView): Finding[] {
-  const name = storage.shared
-    ? `Storage ${storage.name}`
-    : `Storage ${storage.name} on ${storage.node ?? '?'}`
-  const say = (level: Finding['level'], text: string): Finding => ({
-    level,
-    text: `${name} ${text}`,
-    href: storagePath(key, storage),
-  })
-  if (storage.missing) {
-    return [say('warning', 'is no longer listed by Proxmox')]
-  }
-  if (storage.status === 'unavailable') {
-    return [say('warning', 'is unavailable')]
-  }
-  // That of a node that is gone goes without saying.
-  if (storage.status === 'unknown' && (!storage.node || nodes.get(storage.node)?.status === 'online')) {
-    return [say('warning', 'does not tell its state')]
-  }
-  const used = share(storage.used, storage.total)
-  return used !== null && used > NEARLY_FULL ? [say('warning', `is ${percent(used)} full`)] : []
-}
+/** Proposed fixes by cluster, without those that are already listed as an approval. */
+export const proposedFixes = (all: HealthStore['all'], approvals: readonly ApprovalView[]): ProposedFixes[] =>
+  Object.values(all)
+    .map(({ state, pendingFixes }) => ({
+      cluster: state.cluster,
+      fixes: pendingFixes.filter((fix) => !approvals.some(({ id }) => id === fix.approvalId)),
+      unlistedCount: state.pendingFixCount - pendingFixes.length,
+    }))
+    .filter(({ fixes, unlistedCount }) => fixes.length + unlistedCount > 0)
 
 const LATELY = 24 * 3_600_000
 
@@ -128,34 +90,32 @@ function aboutTasks({ tasks, header }: Cluster): Finding[] {
     })
 }
 
-function aboutWhole(cluster: Cluster): Finding[] {
-  const { quorate, access } = cluster.header
-  const found: Finding[] = []
-  if (quorate === false) {
-    found.push({ level: 'critical', text: 'The cluster has lost its quorum', href: null })
+const toFinding = (
+  cluster: string,
+  { level, target, title, detail, incidentId }: HealthProblem,
+): Finding => ({
+  level: level === 'critical' ? 'critical' : 'warning',
+  text: detail ?? title,
+  href: incidentId === null ? hrefOf(cluster, target) : path('c', cluster, 'incidents', incidentId),
+})
+
+/** The server's problems, followed by notices that do not affect the level. */
+function listFindings(cluster: Cluster, details: HealthDetails | null): Finding[] {
+  const findings = details?.problems.map((problem) => toFinding(cluster.key, problem)) ?? []
+  const uncheckedCount = details?.state.uncheckedCount ?? 0
+  if (uncheckedCount > 0) {
+    const text = `${count(uncheckedCount, 'item')} could not be checked`
+    findings.push({ level: 'notice', text, href: path('c', cluster.key, 'incidents') })
   }
-  if (access?.canSeeNodes && access.canSeeGuests && access.missing.length > 0) {
-    found.push({ level: 'warning', text: 'The token may not see everything', href: null })
-  }
-  const lost = [...cluster.guests.values()].filter(
-    (guest) => guest.status === 'unknown' && !guest.missing,
-  ).length
-  if (lost > 0) {
-    found.push({ level: 'warning', text: `The state of ${count(lost, 'guest')} is unknown`, href: null })
-  }
-  return found
+  return [...findings, ...aboutTasks(cluster)]
 }
 
-const rank = { critical: 0, warning: 1, notice: 2 }
-
-export function findings(cluster: Cluster): readonly Finding[] {
-  return [
-    ...aboutWhole(cluster),
-    ...[...cluster.nodes.values()].flatMap((node) => aboutNode(cluster.key, node)),
-    ...[...cluster.storages.values()].flatMap((storage) => aboutStorage(cluster, storage)),
-    ...[...cluster.guests.values()].flatMap((guest) => aboutGuest(cluster.key, guest)),
-    ...aboutTasks(cluster),
-  ].sort((a, b) => rank[a.level] - rank[b.level])
+const levels: Readonly<Record<HealthLevel, Health['level']>> = {
+  unknown: 'unknown',
+  checking: 'unknown',
+  healthy: 'good',
+  warning: 'warning',
+  critical: 'critical',
 }
 
 const sightless: Partial<Record<Live, string>> = {
@@ -168,35 +128,19 @@ const sightless: Partial<Record<Live, string>> = {
   reconnecting: 'The connection to Jarvis is lost. This is the last known state.',
 }
 
-function summary(cluster: Cluster, found: readonly Finding[]): string {
-  const [worst] = found
-  if (!worst) {
-    const running = [...cluster.guests.values()].filter((guest) => guest.status === 'running').length
-    return `All quiet. ${count(cluster.nodes.size, 'node')} up, ${count(running, 'guest')} running.`
-  }
-  const more = found.length - 1
-  const rest = more === 0 ? '' : ` ${count(more, 'more thing')} to look at.`
-  return `${worst.text}.${rest}`
-}
-
-/** What the screen says in one sentence; without sight it never says that all is well. */
-export function judgeHealth(cluster: Cluster | null, live: Live): Health {
-  const found = cluster ? findings(cluster) : []
+/** Presents the server's health state. The state is unknown while this page has no current data. */
+export function judgeHealth(cluster: Cluster | null, live: Live, server: ServerHealth): Health {
+  const details = server === 'failed' ? null : server
+  const findings = cluster ? listFindings(cluster, details) : []
+  const unlistedCount = details ? details.state.problemCount - details.problems.length : 0
   const never = live === 'blind' && cluster?.header.observedAt === null
   const blind = never ? 'Proxmox cannot be read, and nothing is known of it yet.' : sightless[live]
-  if (!cluster || blind) {
-    return { level: 'unknown', sentence: blind ?? sightless.connecting ?? '', findings: found }
+  if (!cluster || blind || !details) {
+    const missing =
+      server === 'failed' ? 'The health state could not be loaded.' : 'Loading the health state…'
+    return { level: 'unknown', sentence: blind ?? missing, headline: null, findings, unlistedCount }
   }
-  const { access } = cluster.header
-  if (access && !(access.canSeeNodes && access.canSeeGuests)) {
-    return {
-      level: 'unknown',
-      sentence: 'The token may not see the cluster, so nothing can be said.',
-      findings: found,
-    }
-  }
-  if (cluster.nodes.size === 0) {
-    return { level: 'unknown', sentence: 'No node is known yet.', findings: found }
-  }
-  return { level: found[0]?.level ?? 'good', sentence: summary(cluster, found), findings: found }
+  const level = levels[details.state.level]
+  const headline = level === 'warning' || level === 'critical' ? (findings[0] ?? null) : null
+  return { level, sentence: details.state.summary, headline, findings, unlistedCount }
 }

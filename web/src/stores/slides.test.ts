@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { healthDetails, healthProblem } from '../../tests/support/health.ts'
 import { guest, header, node, view } from '../../tests/support/rows.ts'
 import type { EventView } from '../contract/hubs.gen.ts'
 import { fromView } from './merge.ts'
@@ -29,7 +30,14 @@ it('when all is well there is nothing to look at, only what is busiest', () => {
 })
 
 it('what needs eyes comes first', () => {
-  const [first] = slidesOf(cluster([node('pve1'), node('pve2', { status: 'offline' })]), 'live', [], now)
+  const health = healthDetails({ level: 'critical', problemCount: 1 }, { problems: [healthProblem()] })
+  const [first] = slidesOf(
+    cluster([node('pve1'), node('pve2', { status: 'offline' })]),
+    'live',
+    [],
+    now,
+    health,
+  )
   expect(first?.title).toBe('To look at')
   expect(first?.rows[0]).toMatchObject({ title: 'Node pve2 is offline', state: 'critical' })
 })

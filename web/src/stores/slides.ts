@@ -1,6 +1,6 @@
 import type { EventView, NodeView, StorageView } from '../contract/hubs.gen.ts'
 import { bytes, moment, percent, share } from '../lib/format.ts'
-import { type Finding, judgeHealth } from './health.ts'
+import { type Finding, judgeHealth, type ServerHealth } from './health.ts'
 import type { Live } from './live.ts'
 import type { Cluster } from './merge.ts'
 
@@ -86,8 +86,9 @@ export function slidesOf(
   live: Live,
   events: readonly EventView[] | null,
   now: number,
+  server: ServerHealth = null,
 ): readonly Slide[] {
-  const { findings, sentence } = judgeHealth(cluster, live)
+  const { findings, sentence } = judgeHealth(cluster, live, server)
   const seeing = live === 'live'
   const { access } = cluster.header
   const measured = (what: string, allowed: boolean | undefined, rows: readonly SlideRow[]) => {

@@ -36,7 +36,7 @@ test('a guest that crashes is told of, restarted and checked, and its page tells
   const found = complaints(page)
   await send(server, 'PUT', '/api/monitor/autonomy', { level: 2 })
   await signIn(page, server.url, '/c/lab')
-  await expect(page.getByText('Nothing is wrong that needs curing.')).toBeVisible()
+  await expect(page.getByText('No open incidents')).toBeVisible()
   await lab.fault('guest-crash', '102')
   const toast = page.locator('[data-sonner-toast]').filter({ hasText: /stopped, and nobody asked for it/ })
   await expect(toast).toBeVisible()
@@ -104,7 +104,7 @@ test.describe('on a phone', () => {
 
 test('the cluster as it was before a guest stopped, and what a runbook would do to it', async ({ page }) => {
   await signIn(page, server.url, '/c/lab')
-  await expect(page.getByText('Nothing is wrong that needs curing.')).toBeVisible()
+  await expect(page.getByText('No open incidents')).toBeVisible()
   const before = clock.now().toISOString()
   await send(server, 'PUT', '/api/monitor/autonomy', { level: 1 })
   await lab.fault('guest-crash', '102')

@@ -126,7 +126,7 @@ test('when Proxmox cannot be read the screen says blind and never that all is we
   await signIn(page, server.url)
   const fault = await lab.fault('errors', '*', { status: '500' })
   await expect(live(page)).toHaveText('Blind', { timeout: 90_000 })
-  await expect(page.getByTestId('health')).not.toContainText('quiet')
+  await expect(page.getByTestId('health')).not.toContainText('All is well')
   await check(page, 'blind')
   await expect(page.getByText(/Blind since \d\d:\d\d/)).toBeVisible()
   await lab.heal(fault)

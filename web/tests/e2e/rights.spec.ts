@@ -31,7 +31,7 @@ test('a token without rights is told as such, with its cure, and never as an emp
       .or(page.getByText(/VM\.Audit/))
       .first(),
   ).toBeVisible()
-  await expect(page.getByTestId('health')).not.toContainText('quiet')
+  await expect(page.getByTestId('health')).not.toContainText('All is well')
   await expect(page.getByText(/^No (guests|storage|tasks|nodes)$/)).toHaveCount(0)
   await check(page, 'without rights')
   const cure = page.locator('.panel-guests .cure')

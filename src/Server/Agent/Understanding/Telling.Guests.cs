@@ -43,8 +43,9 @@ internal sealed partial class Telling
 
         var claim = asked.Focus.Claim switch
         {
-            "running" or "up" or "online" or "alive" or "started" or "working" or "okay" or "healthy" or "fine" =>
-                running ? "Yes, " : "No, ",
+            "running" or "up" or "online" or "alive" or "started" or "working" => running ? "Yes, " : "No, ",
+            // A running guest can have open alerts, which this result does not show.
+            "okay" or "healthy" or "fine" => running ? "" : "No, ",
             "stopped" or "down" or "off" or "offline" => running ? "No, " : "Yes, ",
             "paused" => status is "paused" ? "Yes, " : "No, ",
             _ => "",
@@ -175,7 +176,7 @@ internal sealed partial class Telling
                 return $"{(why.Count > 0 ? $"Probably because {Told.List(why)}." : $"{name} itself is not under load: {Told.Percent(of.Number("cpu"))} of its processors and {Told.Percent(of.Number("memory") / of.Number("maxMemory"))} of its memory are in use.")} {Top(resources)}".Trim();
         }
 
-        return $"{(asked.Focus.Claim is "online" or "up" or "alive" or "okay" or "healthy" or "fine" or "running" ? "Yes, " : "")}{name} is online{(up.Length > 0 ? $", up{up}" : "")}: {Told.Percent(of.Number("cpu"))} of its processors, {Told.Share(of.Number("memory"), of.Number("maxMemory"))} of memory and {Told.Share(of.Number("rootUsed"), of.Number("rootTotal"))} of its root file system are in use.";
+        return $"{(asked.Focus.Claim is "online" or "up" or "alive" or "running" ? "Yes, " : "")}{name} is online{(up.Length > 0 ? $", up{up}" : "")}: {Told.Percent(of.Number("cpu"))} of its processors, {Told.Share(of.Number("memory"), of.Number("maxMemory"))} of memory and {Told.Share(of.Number("rootUsed"), of.Number("rootTotal"))} of its root file system are in use.";
     }
 
     private string Clusters(JsonElement all, JsonElement resources)
@@ -210,13 +211,25 @@ internal sealed partial class Telling
             return $"{name} runs Proxmox VE {of.Text("version") ?? "of an unknown version"}.";
         }
 
-        var problems = of.Rows("problems").Select(p => p.GetString() ?? "").ToList();
         var running = of.Part("guestsByStatus") is { } counts
             ? $"{Told.Many((int)(counts.Number("running") ?? 0), "guest")} running and {counts.EnumerateObject().Where(c => c.Name != "running").Sum(c => c.Value.GetInt32())} not"
             : "";
-        return problems.Count == 0
-            ? $"All is well in {name}: {Nodes(of)}, {quorum}, {running}."
-            : $"{Told.Capital(Told.Many(problems.Count, "problem"))} in {name}: {string.Join(' ', problems)} {Told.Capital(Nodes(of))}, {quorum}, {running}.";
+        var facts = $"{Nodes(of)}, {quorum}, {running}.";
+        var health = of.Part("health") ?? default;
+        var problemCount = (int)(health.Number("problemCount") ?? 0);
+        var problems = of.Rows("problems").Take(MostWrong).Select(p => p.GetString()).ToList();
+        var listed = string.Join(' ', problems);
+        var more = problemCount > problems.Count ? $" And {problemCount - problems.Count} more." : "";
+        var uncheckedCount = (int)(health.Number("uncheckedCount") ?? 0);
+        var notChecked = uncheckedCount > 0 ? $" {Told.Many(uncheckedCount, "item")} could not be checked." : "";
+        return health.Text("level")?.ToLowerInvariant() switch
+        {
+            "healthy" => $"All is well in {name}: {facts}{notChecked}",
+            "checking" => $"The first checks of {name} have not finished yet. {Told.Capital(facts)}",
+            "warning" or "critical" =>
+                $"{Told.Many(problemCount, "problem")} in {name}: {listed}{more} {Told.Capital(facts)}{notChecked}",
+            _ => $"The health of {name} is unknown. {listed}".TrimEnd(),
+        };
     }
 
     private static string Nodes(JsonElement of)

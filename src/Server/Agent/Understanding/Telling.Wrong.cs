@@ -15,17 +15,13 @@ internal sealed partial class Telling
         // What follows from something else is told with that.
         var wrong = alerts?.Rows().Where(a => a.Text("cause") is null).ToList();
         var open = incidents?.Rows() ?? [];
+        var openCount = open.Count + (int)(incidents?.Number("notShown") ?? 0);
+        var moreIncidents = openCount > MostWrong ? $" {Told.Many(openCount, "incident")} are open in total." : "";
         string?[] told =
         [
-            wrong is null ? null
-            : wrong.Count == 0
-                ? open.Count > 0 ? null
-                    : rest.Length > 0 ? "No alert is active."
-                    : "No alert is active: nothing is wrong that I know of."
-            : $"{Told.Capital(Told.Many(wrong.Count, "thing is", "things are"))} wrong: {string.Join(' ', wrong.Take(MostWrong).Select(a => Sentence(a.Text("summary"))))}{(wrong.Count > MostWrong ? $" And {wrong.Count - MostWrong} more." : "")}",
-            open.Count > 0 ? string.Join(' ', open.Take(MostWrong).Select(Dealt))
-            : wrong is null && incidents is not null ? "No incident is open."
-            : null,
+            alerts is { } page && wrong is not null ? DescribeAlerts(page, wrong, open.Count > 0) : null,
+            open.Count > 0 ? string.Join(' ', open.Take(MostWrong).Select(Dealt)) + moreIncidents : null,
+            open.Count == 0 && wrong is null && incidents is not null ? "No incident is open." : null,
             // It repeats the same troubles in other words.
             wrong is { Count: > 0 }
                 ? null
@@ -34,6 +30,27 @@ internal sealed partial class Telling
         return string.Join(' ', told.Where(t => t is { Length: > 0 }));
 
         JsonElement? Part(string tool) => answers.Where(a => a.Tool == tool).Select(a => a.Result).FirstOrDefault();
+    }
+
+    private static string? DescribeAlerts(JsonElement page, List<JsonElement> rootAlerts, bool hasOpenIncidents)
+    {
+        var notShown = (int)(page.Number("notShown") ?? 0);
+        var total = page.Rows().Count + notShown;
+        if (total == 0)
+        {
+            return hasOpenIncidents ? null : "No alert is active.";
+        }
+
+        // A truncated list does not show which of the remaining alerts are root causes, so all alerts are counted.
+        var countsAll = notShown > 0 || rootAlerts.Count == 0;
+        var count = countsAll ? total : rootAlerts.Count;
+        var heading = countsAll
+            ? $"{Told.Many(count, "alert is", "alerts are")} active"
+            : $"{Told.Many(count, "thing is", "things are")} wrong";
+        IReadOnlyList<JsonElement> candidates = rootAlerts.Count > 0 ? rootAlerts : page.Rows();
+        var listed = candidates.Take(MostWrong).Select(a => Sentence(a.Text("summary"))).ToList();
+        var more = count > listed.Count ? $" And {count - listed.Count} more." : "";
+        return $"{heading}: {string.Join(' ', listed)}{more}";
     }
 
     private static string Dealt(JsonElement incident)

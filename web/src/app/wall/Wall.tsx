@@ -7,7 +7,7 @@ import { GlassBar } from '../../parts/acts/GlassBar.tsx'
 import { useClock } from '../../stores/clock.ts'
 import { lookAt, useClusterKey, useClusters } from '../../stores/clusters.ts'
 import { feedKey, useEvents } from '../../stores/events.ts'
-import { judgeHealth } from '../../stores/health.ts'
+import { judgeHealth, selectHealth, useHealthStore, useServerHealth } from '../../stores/health.ts'
 import { useLink } from '../../stores/link.ts'
 import { liveOf, useLive } from '../../stores/live.ts'
 import { navigate } from '../../stores/location.ts'
@@ -54,6 +54,7 @@ function Locked() {
 function useSlides(): readonly Slide[] {
   const all = useDeferredValue(useClusters((state) => state.all))
   const feeds = useEvents((state) => state.feeds)
+  const health = useHealthStore()
   const link = useLink((state) => state.status)
   const minute = useClock((state) => state.now - (state.now % 60_000))
   const moment = useClock((state) => state.now - (state.now % TURN))
@@ -76,9 +77,15 @@ function useSlides(): readonly Slide[] {
         .flatMap((cluster) => {
           const feed = feeds[feedKey(cluster.key, 'error')]
           const unread = feed?.status === 'failed' && feed.items.length === 0
-          return slidesOf(cluster, liveOf(cluster.key, moment), unread ? null : (feed?.items ?? []), minute)
+          return slidesOf(
+            cluster,
+            liveOf(cluster.key, moment),
+            unread ? null : (feed?.items ?? []),
+            minute,
+            selectHealth(health, cluster.key),
+          )
         }),
-    [all, feeds, link, moment, minute],
+    [all, feeds, health, link, moment, minute],
   )
 }
 
@@ -147,7 +154,8 @@ function Display() {
 
 function Sentence({ cluster }: { cluster: Cluster | null }) {
   const live = useLive(cluster?.key)
-  const { level, sentence } = useMemo(() => judgeHealth(cluster, live), [cluster, live])
+  const server = useServerHealth(cluster?.key)
+  const { level, sentence } = useMemo(() => judgeHealth(cluster, live, server), [cluster, live, server])
   return (
     <p className="wall-sentence" role="status" data-level={level}>
       <Mark {...look(level)} label={level} />
@@ -176,7 +184,8 @@ function Other({ cluster, current }: { cluster: string; current: boolean }) {
   const whole = useDeferredValue(useClusters(({ all }) => all[cluster] ?? null))
   const live = useLive(cluster)
   const { word } = liveLooks[live]
-  const { level } = useMemo(() => judgeHealth(whole, live), [whole, live])
+  const server = useServerHealth(cluster)
+  const { level } = useMemo(() => judgeHealth(whole, live, server), [whole, live, server])
   return (
     <li aria-current={current ? 'true' : undefined}>
       <Mark {...look(level)} label={level} />

@@ -11,6 +11,7 @@ import { Handling } from '../../parts/monitoring/Handling.tsx'
 import { Reasons } from '../../parts/monitoring/Reasons.tsx'
 import { useClock } from '../../stores/clock.ts'
 import { useCluster } from '../../stores/clusters.ts'
+import { useHealthStore } from '../../stores/health.ts'
 import { hrefOf, states } from '../../stores/monitoring.ts'
 import { useHappened } from '../../stores/useHappened.ts'
 import { Mark } from '../../ui/Mark.tsx'
@@ -22,6 +23,7 @@ import { Digest } from './Digest.tsx'
 import { Findings } from './Findings.tsx'
 import { Standing } from './Standing.tsx'
 import { Watch } from './Story.tsx'
+import { Unchecked } from './Unchecked.tsx'
 import '../../parts/monitoring/monitoring.css'
 import './incidents.css'
 
@@ -39,6 +41,7 @@ function All({ cluster }: { readonly cluster: string }) {
   useHappened(cluster, ['incident.'], open.reload)
   useHappened(cluster, ['incident.resolved'], over.reload)
   useHappened(cluster, ['alert.'], wrong.reload)
+  const totals = useHealthStore(({ all }) => all[cluster]?.state)
   const dealtWith = new Set(open.value?.items.flatMap((incident) => incident.alerts))
   return (
     <article className="detail incidents">
@@ -48,10 +51,11 @@ function All({ cluster }: { readonly cluster: string }) {
       </header>
       <section className="panel detail-facts" aria-labelledby="incidents-open">
         <h2 id="incidents-open">Open</h2>
+        <Truncated page={open.value} total={totals?.incidentCount} />
         <Told what="open incidents" asked={open}>
           {({ items }) =>
             items.length === 0 ? (
-              <p className="dim">Nothing is wrong that needs curing.</p>
+              <p className="dim">No open incidents</p>
             ) : (
               <ul>
                 {items.map((each) => (
@@ -64,6 +68,7 @@ function All({ cluster }: { readonly cluster: string }) {
       </section>
       <section className="panel detail-facts" aria-labelledby="incidents-alerts">
         <h2 id="incidents-alerts">Alerts</h2>
+        <Truncated page={wrong.value} total={totals?.alertCount} />
         <Told what="alerts" asked={wrong}>
           {({ items, trouble }) => (
             <>
@@ -81,6 +86,7 @@ function All({ cluster }: { readonly cluster: string }) {
           )}
         </Told>
       </section>
+      <Unchecked cluster={cluster} />
       <Findings cluster={cluster} />
       <Digest />
       <section className="panel detail-facts" aria-labelledby="incidents-over">
@@ -90,6 +96,22 @@ function All({ cluster }: { readonly cluster: string }) {
         </Told>
       </section>
     </article>
+  )
+}
+
+interface TruncatedProps {
+  readonly page: { readonly items: readonly unknown[]; readonly next: string | null } | null
+  readonly total: number | undefined
+}
+
+function Truncated({ page, total = 0 }: TruncatedProps) {
+  if (!page?.next || total <= page.items.length) {
+    return null
+  }
+  return (
+    <p className="dim">
+      Showing the newest {page.items.length} of {total}
+    </p>
   )
 }
 

@@ -1,6 +1,6 @@
-import { approval } from '../../api/gate.ts'
-import { planCure, incident as read } from '../../api/monitoring.ts'
+import { incident as read } from '../../api/monitoring.ts'
 import type { Incident, IncidentStory } from '../../contract/rest.gen.ts'
+import { reviewFix } from '../../hub/incidents.ts'
 import { useAnswer } from '../../hub/useAnswer.ts'
 import { useOrder } from '../../hub/useOrder.ts'
 import { day, moment } from '../../lib/format.ts'
@@ -9,7 +9,6 @@ import { useTitle } from '../../lib/title.ts'
 import { Handling } from '../../parts/monitoring/Handling.tsx'
 import { Offer } from '../../parts/monitoring/Offer.tsx'
 import { Reasons } from '../../parts/monitoring/Reasons.tsx'
-import { askAbout } from '../../stores/acts.ts'
 import { hrefOf, states } from '../../stores/monitoring.ts'
 import { useMay } from '../../stores/session.ts'
 import { useHappened } from '../../stores/useHappened.ts'
@@ -124,8 +123,7 @@ function Cure({
   }
   const plan = () =>
     run(async () => {
-      const { approvalId } = await planCure(id)
-      askAbout(await approval(approvalId))
+      await reviewFix(id)
       onDone()
     })
   return (

@@ -1,17 +1,23 @@
-import type { ApprovalView } from '../../contract/rest.gen.ts'
+import type { ApprovalView, PendingFix } from '../../contract/rest.gen.ts'
+import { reviewFix } from '../../hub/incidents.ts'
+import { useOrder } from '../../hub/useOrder.ts'
 import { sayActor } from '../../lib/actor.ts'
 import { duration } from '../../lib/format.ts'
+import { path } from '../../lib/match.ts'
 import { askAbout } from '../../stores/acts.ts'
 import { useClock } from '../../stores/clock.ts'
 import { open, useGate } from '../../stores/gate.ts'
+import { type ProposedFixes, proposedFixes, useHealthStore } from '../../stores/health.ts'
 import { Mark } from '../../ui/Mark.tsx'
 import { Loading, Notice } from '../../ui/Notice.tsx'
+import { Refused } from '../../ui/Refused.tsx'
 import './approvals.css'
 
-/** Calls that wait for a person. */
+/** Calls and proposed fixes that await approval. */
 export default function Approvals() {
   const waiting = useGate((gate) => gate.waiting)
   const trouble = useGate((gate) => gate.trouble)
+  const health = useHealthStore()
   const now = useClock((state) => state.now)
   if (trouble !== null) {
     return (
@@ -24,7 +30,11 @@ export default function Approvals() {
     return <Loading what="approvals" lines={2} />
   }
   const list = open(waiting, now)
-  if (list.length === 0) {
+  const proposed = proposedFixes(health.all, list)
+  if (list.length === 0 && proposed.length === 0) {
+    if (health.failed) {
+      return <p className="approvals-none">Proposed fixes could not be loaded.</p>
+    }
     return <p className="approvals-none">Nothing waits for you.</p>
   }
   return (
@@ -32,7 +42,47 @@ export default function Approvals() {
       {list.map((approval) => (
         <Row key={approval.id} approval={approval} now={now} />
       ))}
+      {proposed.map((group) => (
+        <FixRows key={group.cluster} {...group} />
+      ))}
     </ul>
+  )
+}
+
+const FixRows = ({ cluster, fixes, unlistedCount }: ProposedFixes) => (
+  <>
+    {fixes.map((fix) => (
+      <FixRow key={fix.incidentId} cluster={cluster} fix={fix} />
+    ))}
+    {unlistedCount > 0 && (
+      <li className="approval">
+        <a className="approval-about" href={path('c', cluster, 'incidents')}>
+          {unlistedCount} more in {cluster}
+        </a>
+      </li>
+    )}
+  </>
+)
+
+function FixRow({ cluster, fix }: { cluster: string; fix: PendingFix }) {
+  const { busy, refusal, run } = useOrder()
+  return (
+    <li className="approval">
+      <Mark shape="triangle" tone="warn" label="proposed fix" />
+      <span className="approval-words">{fix.action}</span>
+      <div className="approval-about">
+        Proposed fix · {cluster} · {fix.problem}
+        <Refused refusal={refusal} />
+      </div>
+      <button
+        type="button"
+        className="btn"
+        disabled={busy}
+        onClick={() => void run(() => reviewFix(fix.incidentId))}
+      >
+        {busy ? 'Planning…' : 'Review fix'}
+      </button>
+    </li>
   )
 }
 

@@ -1,6 +1,7 @@
 import { useDeferredValue, useMemo, useState } from 'react'
+import { path } from '../../lib/match.ts'
 import { useCluster } from '../../stores/clusters.ts'
-import { type Finding, judgeHealth } from '../../stores/health.ts'
+import { type Finding, judgeHealth, useServerHealth } from '../../stores/health.ts'
 import { useLive } from '../../stores/live.ts'
 import { Mark } from '../../ui/Mark.tsx'
 import { look } from '../../ui/states.ts'
@@ -12,11 +13,14 @@ export function HealthLine() {
   const seen = useDeferredValue(cluster)
   const live = useLive()
   const [all, setAll] = useState(false)
-  const { level, sentence, findings } = useMemo(() => judgeHealth(seen, live), [seen, live])
-  // Without sight the sentence speaks of that, so the worst finding has to stand in the list.
-  const rest = level === 'unknown' ? findings : findings.slice(1)
+  const server = useServerHealth(seen?.key)
+  const { level, sentence, headline, findings, unlistedCount } = useMemo(
+    () => judgeHealth(seen, live, server),
+    [seen, live, server],
+  )
+  const rest = findings.filter((finding) => finding !== headline)
   const listed = all ? rest : rest.slice(0, FIRST)
-  const href = level === 'unknown' ? null : findings[0]?.href
+  const href = headline?.href
   return (
     <div className="health" data-level={level}>
       <p className="health-sentence" role="status" data-testid="health">
@@ -26,12 +30,17 @@ export function HealthLine() {
       {rest.length > 0 && (
         <ul className="findings">
           {listed.map((finding) => (
-            <Row key={finding.text} finding={finding} />
+            <Row key={`${finding.href} ${finding.text}`} finding={finding} />
           ))}
+          {all && seen && unlistedCount > 0 && (
+            <li>
+              <a href={path('c', seen.key, 'incidents')}>{unlistedCount} more</a>
+            </li>
+          )}
           {rest.length > FIRST && (
             <li>
               <button type="button" className="findings-more" onClick={() => setAll(!all)}>
-                {all ? 'Fewer' : `${rest.length - FIRST} more`}
+                {all ? 'Fewer' : `${rest.length - FIRST + unlistedCount} more`}
               </button>
             </li>
           )}

@@ -3,6 +3,7 @@ import { duration } from '../../lib/format.ts'
 import { path } from '../../lib/match.ts'
 import { useClock } from '../../stores/clock.ts'
 import { useCluster } from '../../stores/clusters.ts'
+import { useHealthStore } from '../../stores/health.ts'
 import { states } from '../../stores/monitoring.ts'
 import { Mark } from '../../ui/Mark.tsx'
 import { Loading } from '../../ui/Notice.tsx'
@@ -21,13 +22,14 @@ const howLong = (seconds: number) => (seconds < 60 ? 'just now' : duration(secon
 
 function Open({ cluster }: { readonly cluster: string }) {
   const asked = useOpenIncidents(cluster)
+  const total = useHealthStore(({ all }) => all[cluster]?.state.incidentCount ?? 0)
   // Minutes are fine enough here, so that a calm page rests.
   const now = useClock((clock) => Math.floor(clock.now / 60_000) * 60)
   return (
     <Told what="open incidents" asked={asked} lines={2}>
-      {({ items }) =>
+      {({ items, next }) =>
         items.length === 0 ? (
-          <p className="open-none">Nothing is wrong that needs curing.</p>
+          <p className="open-none">No open incidents</p>
         ) : (
           <ul className="open-incidents">
             {items.slice(0, SHOWN).map(({ id, severity, summary, state, openedAt }) => (
@@ -41,7 +43,9 @@ function Open({ cluster }: { readonly cluster: string }) {
             ))}
             {items.length > SHOWN && (
               <li>
-                <a href={path('c', cluster, 'incidents')}>{items.length - SHOWN} more</a>
+                <a href={path('c', cluster, 'incidents')}>
+                  {Math.max(items.length, next === null ? 0 : total) - SHOWN} more
+                </a>
               </li>
             )}
           </ul>
