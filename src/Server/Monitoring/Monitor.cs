@@ -26,7 +26,7 @@ internal sealed partial class Monitor(
 ) : BackgroundService
 {
     private static readonly TimeSpan Critical = TimeSpan.FromSeconds(12);
-    private static readonly TimeSpan FirstChecks = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan FirstChecksDelay = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan Important = TimeSpan.FromSeconds(32);
     private static readonly TimeSpan Routine = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan Background = TimeSpan.FromMinutes(30);
@@ -49,7 +49,7 @@ internal sealed partial class Monitor(
         {
             await Task.WhenAll(
                 CriticalAsync(stoppingToken),
-                TierAsync("first checks", FirstChecks, RunFirstChecksAsync, stoppingToken),
+                TierAsync("first checks", FirstChecksDelay, RunFirstChecksAsync, stoppingToken),
                 TierAsync("important", Important, NumbersAsync, stoppingToken),
                 TierAsync(
                     "routine",
@@ -253,7 +253,7 @@ internal sealed partial class Monitor(
 
         eye.FirstChecksStarted = true;
         checkups.Pacing.Burst(eye.Cluster);
-        await AskAsync(eye, eye.Checks.RoutineAsync, cancellationToken);
+        await AskAsync(eye, CheckTier.Routine, eye.Checks.RoutineAsync, cancellationToken);
         await TendAsync(eye, cancellationToken);
         await fileSystems.RefreshAsync(eye.Cluster, cancellationToken);
     }
