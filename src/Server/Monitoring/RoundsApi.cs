@@ -70,7 +70,8 @@ internal static class RoundsApi
                         .Findings.Open.Where(f => cluster is null || f.Cluster == cluster)
                         .OrderBy(f => f.State)
                         .ThenBy(f => f.Rank)
-                        .ThenBy(f => f.FoundAt),
+                        .ThenBy(f => f.FoundAt)
+                        .ThenBy(f => f.Id, StringComparer.Ordinal),
                 ],
                 rounds.LastAt ?? (made.Count == 0 ? null : made.Max(r => r.At)),
                 made

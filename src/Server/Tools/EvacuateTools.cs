@@ -403,14 +403,14 @@ internal sealed class EvacuateTools(Reach reach, Moving moving, Tasks tasks, Tim
         {
             var arriving = guests.Where(g => Runs(g) && passages.GetValueOrDefault(g)?.Target == node.Name).ToList();
             var (used, free) = (arriving.Sum(g => g.Memory ?? 0), node.MaxMemory - node.Memory);
-            if (arriving is [_, .., var last] && used > free)
+            if (arriving is [.., var last] && used > free)
             {
                 passages[last] = passages[last] with
                 {
                     Warnings =
                     [
                         .. passages[last].Warnings,
-                        $"The {arriving.Count} guests that move to {node.Name} use {Sizes.Gib(used)} of memory, and it reports {Sizes.Gib(free)} free. They fit only if its ZFS cache (ARC) frees enough.",
+                        $"The guests that move to {node.Name} use {Sizes.Gib(used)} of memory, and it reports {Sizes.Gib(free)} free. They fit only if its ZFS cache (ARC) frees enough.",
                     ],
                 };
             }

@@ -33,9 +33,12 @@ public sealed class LookupTests
         Assert.DoesNotContain("hunter2", config.GetRawText(), StringComparison.Ordinal);
 
         var snapshots = (await rig.AskAsync("/api/clusters/lab1/guests/100/snapshots")).EnumerateArray().ToList();
-        var calls = (await rig.AskAsync("/api/clusters/lab1/observer")).GetProperty("calls").GetInt32();
         await rig.AskAsync("/api/clusters/lab1/guests/100/snapshots");
-        Assert.Equal(calls, (await rig.AskAsync("/api/clusters/lab1/observer")).GetProperty("calls").GetInt32());
+        var client = rig.Server.Services.GetRequiredService<ClusterClients>().Of(cluster)!.Client;
+        Assert.Equal(
+            1,
+            client.Statistics.Paths.Where(p => p.Path.EndsWith("/snapshot", StringComparison.Ordinal)).Sum(p => p.Calls)
+        );
         Assert.Equal(["before", "current"], snapshots.Select(s => s.GetProperty("name").GetString()));
         Assert.Equal("before the upgrade", snapshots[0].GetProperty("description").GetString());
         Assert.Equal(JsonValueKind.String, snapshots[0].GetProperty("at").ValueKind);
