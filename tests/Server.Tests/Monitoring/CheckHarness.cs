@@ -106,29 +106,10 @@ internal sealed class CheckHarness(ClusterRig rig, LiveCluster cluster, Simulato
 
     private async Task<IReadOnlyList<Condition>> RunAsync(Func<Checks, Task> run)
     {
-        // Exempt from the polling budget, which would wait for the fake clock.
-        Get<ActingRights>().Act(cluster);
-        _checks ??= new(
-            cluster,
-            [],
-            Get<Checkups>(),
-            Get<MetricHistory>(),
-            smartOfHardDisks: false,
-            new NoDelayClock(rig.Server.Time)
-        );
+        // Exempt from pauses and the polling budget, which would wait for the fake clock.
+        Get<CheckPacing>().Burst(cluster);
+        _checks ??= new(cluster, [], Get<Checkups>(), Get<MetricHistory>(), smartOfHardDisks: false, rig.Server.Time);
         await run(_checks);
         return _checks.Wrong;
-    }
-
-    private sealed class NoDelayClock(TimeProvider clock) : TimeProvider
-    {
-        public override long TimestampFrequency => clock.TimestampFrequency;
-
-        public override DateTimeOffset GetUtcNow() => clock.GetUtcNow();
-
-        public override long GetTimestamp() => clock.GetTimestamp();
-
-        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period) =>
-            System.CreateTimer(callback, state, TimeSpan.Zero, period);
     }
 }
