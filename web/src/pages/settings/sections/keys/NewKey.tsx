@@ -118,7 +118,7 @@ function Grants({ draft, onDraft }: { draft: KeyDraft; onDraft: (draft: KeyDraft
         <button
           type="button"
           className="btn"
-          disabled={value === null}
+          disabled={value === null || clusters.length === 0}
           onClick={() => onDraft(withGrant(draft, '', clusters[0]?.[0] ?? ''))}
         >
           Add a grant
