@@ -50,7 +50,7 @@ internal sealed partial class Monitor(
             await Task.WhenAll(
                 CriticalAsync(stoppingToken),
                 TierAsync("first checks", FirstChecksDelay, RunFirstChecksAsync, stoppingToken),
-                TierAsync("important", Important, NumbersAsync, stoppingToken),
+                TierAsync("important", FirstChecksDelay, Important, NumbersAsync, stoppingToken),
                 TierAsync(
                     "routine",
                     Routine,
@@ -104,16 +104,29 @@ internal sealed partial class Monitor(
         }
     }
 
+    private Task TierAsync(
+        string tier,
+        TimeSpan every,
+        Func<ClusterEye, CancellationToken, Task> look,
+        CancellationToken stoppingToken
+    ) => TierAsync(tier, every, every, look, stoppingToken);
+
     private async Task TierAsync(
         string tier,
+        TimeSpan firstAfter,
         TimeSpan every,
         Func<ClusterEye, CancellationToken, Task> look,
         CancellationToken stoppingToken
     )
     {
-        using var timer = new PeriodicTimer(every, time);
+        using var timer = new PeriodicTimer(firstAfter, time);
         while (await timer.WaitForNextTickAsync(stoppingToken))
         {
+            if (timer.Period != every)
+            {
+                timer.Period = every;
+            }
+
             // One cluster that answers slowly does not hold up the others.
             await Task.WhenAll(
                 _open
