@@ -1,6 +1,6 @@
 namespace Jarvis.Bench;
 
-/// <summary>What the driver was asked to do.</summary>
+/// <summary>The benchmark's command-line options.</summary>
 internal sealed record Options
 {
     public bool Check { get; private init; }
@@ -11,14 +11,14 @@ internal sealed record Options
 
     public string? Only { get; private init; }
 
-    /// <summary>Takes what was built for a configuration instead of what was published.</summary>
+    /// <summary>Uses the build output of this configuration instead of the published programs.</summary>
     public string? Built { get; private init; }
 
     public bool Soak { get; private init; }
 
     public double Minutes { get; private init; } = 10;
 
-    /// <summary>The options, or what is wrong with them.</summary>
+    /// <summary>Returns the options, or an error message.</summary>
     public static (Options? Options, string? Trouble) Parse(IReadOnlyList<string> arguments)
     {
         var options = new Options();
@@ -66,9 +66,13 @@ internal sealed record Options
         {
             { Check: true, Quick: true } or { Check: true, Only: not null } or { Check: true, Built: not null } => (
                 null,
-                "--check measures everything in full as published; --quick, --only and --built do not go with it"
+                "--check runs all scenarios on the published programs and cannot be combined with --quick, "
+                    + "--only or --built"
             ),
-            { Soak: true, Check: true } or { Soak: true, Only: not null } => (null, "--soak goes with --minutes alone"),
+            { Soak: true, Check: true } or { Soak: true, Only: not null } => (
+                null,
+                "--soak cannot be combined with --check or --only"
+            ),
             _ => (options, null),
         };
     }

@@ -5,71 +5,73 @@ using Jarvis.Bench.EventStore;
 using Jarvis.Bench.Files;
 using Jarvis.Bench.Gate;
 using Jarvis.Bench.History;
+using Jarvis.Bench.Reporting;
+using Jarvis.Bench.Scenarios;
 using Jarvis.Bench.Ssh;
 using Jarvis.Bench.Voice;
 
-if (args is ["event-store", .. var rest])
+if (args is ["event-store", .. var eventStoreArgs])
 {
-    return await EventStoreBench.RunAsync(rest, CancellationToken.None);
+    return await EventStoreBench.RunAsync(eventStoreArgs, CancellationToken.None);
 }
-if (args is ["gate", .. var asked])
+if (args is ["gate", .. var gateArgs])
 {
-    return await GateBench.RunAsync(asked, CancellationToken.None);
+    return await GateBench.RunAsync(gateArgs, CancellationToken.None);
 }
-if (args is ["history", .. var more])
+if (args is ["history", .. var historyArgs])
 {
-    return await HistoryBench.RunAsync(more, CancellationToken.None);
+    return await HistoryBench.RunAsync(historyArgs, CancellationToken.None);
 }
 
-var (options, trouble) = Options.Parse(args);
+var (options, error) = Options.Parse(args);
 if (options is null)
 {
-    Console.Error.WriteLine($"bench: {trouble}");
+    Console.Error.WriteLine($"bench: {error}");
     return 2;
 }
 
-using var stop = new CancellationTokenSource();
+using var cancellation = new CancellationTokenSource();
 using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, s =>
 {
     s.Cancel = true;
-    stop.Cancel();
+    cancellation.Cancel();
 });
 using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, s =>
 {
     s.Cancel = true;
-    stop.Cancel();
+    cancellation.Cancel();
 });
 var rig = new Rig(options.Quick, options.Built, Console.Error);
 if (options.Soak)
 {
-    return await Soak.RunAsync(rig, TimeSpan.FromMinutes(options.Minutes), stop.Token);
+    return await SoakTest.RunAsync(rig, TimeSpan.FromMinutes(options.Minutes), cancellation.Token);
 }
 
 IReadOnlyList<Scenario> scenarios =
 [
-    .. StartUp.Scenarios,
-    .. State.Scenarios,
-    .. Tick.Scenarios,
-    .. Evaluate.Scenarios,
-    .. Responsiveness.Scenarios,
-    .. ProcessingTimes.Scenarios,
-    .. Toasts.Scenarios,
-    .. CameraEvents.Scenarios,
-    .. Outside.Scenarios,
+    .. StartupBench.Scenarios,
+    .. ClusterStateBench.Scenarios,
+    .. PollCycleBench.Scenarios,
+    .. MonitorEvaluationBench.Scenarios,
+    .. ResponsivenessBench.Scenarios,
+    .. ProcessingTimeBench.Scenarios,
+    .. AlertLatencyBench.Scenarios,
+    .. CameraEventBench.Scenarios,
+    .. ExternalBench.Scenarios,
     .. GateBench.Scenarios,
     .. ChatBench.Scenarios,
     .. FilesBench.Scenarios,
     .. SshBench.Scenarios,
     .. VoiceBench.Scenarios,
-    .. Matrix.Scenarios,
+    .. LoadMatrixBench.Scenarios,
 ];
 var bounds = Bound.Read(Path.Combine(Rig.Root, "bench", "bounds.tsv"));
-var chosen = scenarios.Where(s => options.Only is not { } wanted || s.Yields(wanted)).ToList();
-if (options.List || chosen.Count == 0)
+var selected = scenarios.Where(s => options.Only is not { } filter || s.Matches(filter)).ToList();
+if (options.List || selected.Count == 0)
 {
     if (!options.List)
     {
-        Console.Error.WriteLine($"bench: nothing measures {options.Only}; there are:");
+        Console.Error.WriteLine($"bench: no scenario or figure matches {options.Only}. Available scenarios:");
     }
 
     foreach (var scenario in scenarios)
@@ -83,51 +85,55 @@ if (options.List || chosen.Count == 0)
 List<Figure> figures = [];
 List<string> failures = [];
 
-// All cells are measured at the same time: each is two processes that are idle for the most part.
-foreach (var together in chosen.GroupBy(s => s.Name.Split('.')[0]))
+// The scenarios of a group run concurrently. Each matrix cell is two mostly idle processes.
+foreach (var scenarioGroup in selected.GroupBy(s => s.Name.Split('.')[0]))
 {
-    rig.Say($"── {together.Key}");
+    rig.Log($"── {scenarioGroup.Key}");
     await Task.WhenAll(
-        together.Select(async scenario =>
+        scenarioGroup.Select(async scenario =>
         {
             try
             {
-                var found = await scenario.RunAsync(rig, stop.Token);
+                var measured = await scenario.RunAsync(rig, cancellation.Token);
                 lock (figures)
                 {
-                    figures.AddRange(found);
+                    figures.AddRange(measured);
                 }
 
-                Console.Write(new Report(bounds, found).Table());
+                Console.Write(new Report(bounds, measured).Table());
             }
-            catch (Exception e) when (!stop.IsCancellationRequested)
+            catch (Exception e) when (!cancellation.IsCancellationRequested)
             {
                 lock (figures)
                 {
                     failures.Add($"{scenario.Name}: {e.Message}");
                 }
 
-                rig.Say(e.ToString());
+                rig.Log(e.ToString());
             }
         })
     );
 }
 
 var report = new Report(bounds, figures);
-var expected = options.Check ? bounds.Select(b => b.Name) : chosen.SelectMany(s => s.Figures);
+var expected = options.Check ? bounds.Select(b => b.Name) : selected.SelectMany(s => s.Figures);
 failures.AddRange(report.Failures(expected.ToHashSet()));
 if (options.Check)
 {
     var date = TimeProvider
         .System.GetUtcNow()
         .ToString("yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture);
-    await File.WriteAllTextAsync(Path.Combine(Rig.Root, "docs", "performance.md"), report.Page(date), stop.Token);
+    await File.WriteAllTextAsync(
+        Path.Combine(Rig.Root, "docs", "performance.md"),
+        report.Page(date),
+        cancellation.Token
+    );
 }
 
 Console.WriteLine();
 foreach (var failure in failures)
 {
-    Console.WriteLine($"beyond: {failure}");
+    Console.WriteLine($"failed: {failure}");
 }
-Console.WriteLine($"{figures.Count} figures, {failures.Count} beyond their bounds");
+Console.WriteLine($"{figures.Count} figures, {failures.Count} failed");
 return failures.Count == 0 ? 0 : 1;

@@ -9,25 +9,27 @@ using Microsoft.Extensions.Logging;
 
 namespace Jarvis.Bench.Chat;
 
-/// <summary>OpenAI's chat API and Anthropic's Messages API, whose every piece tells its number and when it was sent.</summary>
+/// <summary>
+/// A fake model server for OpenAI's chat API and Anthropic's Messages API. Each chunk contains its index and send time.
+/// </summary>
 internal sealed class ScriptedModel : IAsyncDisposable
 {
-    public const int Pieces = 40;
-    private static readonly TimeSpan Thinks = TimeSpan.FromMilliseconds(300);
-    private static readonly TimeSpan Between = TimeSpan.FromMilliseconds(30);
+    public const int ChunkCount = 40;
+    private static readonly TimeSpan FirstChunkDelay = TimeSpan.FromMilliseconds(300);
+    private static readonly TimeSpan ChunkInterval = TimeSpan.FromMilliseconds(30);
 
-    private static readonly Wire OpenAi = new(
+    private static readonly StreamFormat OpenAi = new(
         "",
-        piece => Chunk($$"""{"content":"{{piece}}"}""", "null"),
+        text => Chunk($$"""{"content":"{{text}}"}""", "null"),
         Chunk("{}", "\"stop\"") + "data: [DONE]\n\n"
     );
 
-    private static readonly Wire Anthropic = new(
+    private static readonly StreamFormat Anthropic = new(
         Event(
             "message_start",
             """ "message":{"id":"x","type":"message","role":"assistant","model":"scripted","content":[],"stop_reason":null,"stop_sequence":null,"usage":{"input_tokens":100,"output_tokens":1}}"""
         ) + Event("content_block_start", """ "index":0,"content_block":{"type":"text","text":""}"""),
-        piece => Event("content_block_delta", $$""" "index":0,"delta":{"type":"text_delta","text":"{{piece}}"}"""),
+        text => Event("content_block_delta", $$""" "index":0,"delta":{"type":"text_delta","text":"{{text}}"}"""),
         Event("content_block_stop", """ "index":0""")
             + Event(
                 "message_delta",
@@ -37,8 +39,8 @@ internal sealed class ScriptedModel : IAsyncDisposable
     );
 
     private readonly WebApplication _app;
-    private readonly ConcurrentDictionary<string, long> _asked = new(StringComparer.Ordinal);
-    private int _now;
+    private readonly ConcurrentDictionary<string, long> _requestTimes = new(StringComparer.Ordinal);
+    private int _activeRequests;
 
     private ScriptedModel()
     {
@@ -46,18 +48,18 @@ internal sealed class ScriptedModel : IAsyncDisposable
         builder.Logging.ClearProviders();
         builder.WebHost.UseUrls("http://127.0.0.1:0");
         _app = builder.Build();
-        _app.MapPost("/v1/chat/completions", context => AnswerAsync(context, OpenAi));
-        _app.MapPost("/v1/messages", context => AnswerAsync(context, Anthropic));
+        _app.MapPost("/v1/chat/completions", context => RespondAsync(context, OpenAi));
+        _app.MapPost("/v1/messages", context => RespondAsync(context, Anthropic));
     }
 
-    /// <summary>What stands before the pieces of an answer, around each, and after them.</summary>
-    private sealed record Wire(string Head, Func<string, string> Piece, string End);
+    /// <summary>A provider's stream framing: the text before the chunks, around each chunk, and after them.</summary>
+    private sealed record StreamFormat(string Prefix, Func<string, string> FormatChunk, string Suffix);
 
     public Uri Address => new(_app.Urls.Single());
 
     public HttpClient Http => field ??= new() { BaseAddress = Address };
 
-    public int Most { get; private set; }
+    public int PeakConcurrency { get; private set; }
 
     public static async Task<ScriptedModel> StartAsync(CancellationToken cancellationToken)
     {
@@ -66,7 +68,7 @@ internal sealed class ScriptedModel : IAsyncDisposable
         return model;
     }
 
-    public long AskedAt(string message) => _asked[message];
+    public long GetRequestTime(string message) => _requestTimes[message];
 
     public async ValueTask DisposeAsync()
     {
@@ -74,7 +76,7 @@ internal sealed class ScriptedModel : IAsyncDisposable
         await _app.DisposeAsync();
     }
 
-    private async Task AnswerAsync(HttpContext context, Wire wire)
+    private async Task RespondAsync(HttpContext context, StreamFormat format)
     {
         var arrived = Stopwatch.GetTimestamp();
         using (
@@ -82,29 +84,31 @@ internal sealed class ScriptedModel : IAsyncDisposable
         )
         {
             var last = body.RootElement.GetProperty("messages").EnumerateArray().Last().GetProperty("content");
-            _asked[
+            _requestTimes[
                 last.ValueKind == JsonValueKind.String ? last.GetString()! : last[0].GetProperty("text").GetString()!
             ] = arrived;
         }
 
-        Most = Math.Max(Most, Interlocked.Increment(ref _now));
+        PeakConcurrency = Math.Max(PeakConcurrency, Interlocked.Increment(ref _activeRequests));
         context.Response.ContentType = "text/event-stream";
-        await Rig.PauseAsync(Thinks, context.RequestAborted);
-        // No two answers take the same time: questions that once came together would else do so for ever.
-        var between = Between * (0.75 + Random.Shared.NextDouble() / 2);
-        for (var i = 0; i < Pieces; i++)
+        await Rig.PauseAsync(FirstChunkDelay, context.RequestAborted);
+        // Varies the duration, so that concurrent conversations do not stay in lockstep.
+        var interval = ChunkInterval * (0.75 + Random.Shared.NextDouble() / 2);
+        for (var i = 0; i < ChunkCount; i++)
         {
             await context.Response.WriteAsync(
-                (i == 0 ? wire.Head : "")
-                    + wire.Piece(string.Create(CultureInfo.InvariantCulture, $"{i}:{Stopwatch.GetTimestamp()} ")),
+                (i == 0 ? format.Prefix : "")
+                    + format.FormatChunk(
+                        string.Create(CultureInfo.InvariantCulture, $"{i}:{Stopwatch.GetTimestamp()} ")
+                    ),
                 context.RequestAborted
             );
             await context.Response.Body.FlushAsync(context.RequestAborted);
-            await Rig.PauseAsync(between, context.RequestAborted);
+            await Rig.PauseAsync(interval, context.RequestAborted);
         }
 
-        await context.Response.WriteAsync(wire.End, context.RequestAborted);
-        Interlocked.Decrement(ref _now);
+        await context.Response.WriteAsync(format.Suffix, context.RequestAborted);
+        Interlocked.Decrement(ref _activeRequests);
     }
 
     private static string Chunk(string delta, string finish) =>

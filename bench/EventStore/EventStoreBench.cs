@@ -3,38 +3,39 @@ using System.Diagnostics.Metrics;
 using System.Globalization;
 using System.Text.Json;
 using Jarvis.Server.Events;
-using Jarvis.Server.Persistence;
+using Jarvis.Server.Platform.Persistence;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
 using EventLog = Jarvis.Server.Events.EventLog;
 
 namespace Jarvis.Bench.EventStore;
 
-/// <summary>Measures the event log: appends a second, and what is left after the process is killed under load.</summary>
+/// <summary>Measures the event log's append rate, and its durability when the process is killed under load.</summary>
 public static class EventStoreBench
 {
     /// <summary>
-    /// <c>rate [--seconds N] [--folder DIR]</c> prints one line of JSON; <c>kill [--rounds N]</c> kills a child that
-    /// writes, N times, and exits with 1 if anything acknowledged was lost; <c>write --folder DIR</c> is that child.
+    /// <c>rate [--seconds N] [--folder DIR]</c> prints one line of JSON. <c>kill [--rounds N]</c> kills a writing child
+    /// process N times and exits with 1 if an acknowledged event was lost. <c>write --folder DIR</c> runs that child
+    /// process.
     /// </summary>
     public static async Task<int> RunAsync(string[] args, CancellationToken cancellationToken)
     {
         switch (args.FirstOrDefault())
         {
             case "rate":
-                await RateAsync(
+                await MeasureRateAsync(
                     int.Parse(Option(args, "--seconds") ?? "10", CultureInfo.InvariantCulture),
                     Option(args, "--folder"),
                     cancellationToken
                 );
                 return 0;
             case "kill":
-                return await KillRounds.RunAsync(
+                return await EventStoreCrashTest.RunAsync(
                     int.Parse(Option(args, "--rounds") ?? "20", CultureInfo.InvariantCulture),
                     cancellationToken
                 );
             case "write" when Option(args, "--folder") is { } folder:
-                await KillRounds.WriteAsync(folder, cancellationToken);
+                await EventStoreCrashTest.WriteAsync(folder, cancellationToken);
                 return 0;
             default:
                 await Console.Error.WriteLineAsync(
@@ -44,15 +45,15 @@ public static class EventStoreBench
         }
     }
 
-    private static async Task RateAsync(int seconds, string? at, CancellationToken cancellationToken)
+    private static async Task MeasureRateAsync(int seconds, string? givenFolder, CancellationToken cancellationToken)
     {
-        var folder = at ?? Directory.CreateTempSubdirectory("jarvis-bench-").FullName;
+        var folder = givenFolder ?? Directory.CreateTempSubdirectory("jarvis-bench-").FullName;
         var time = TimeProvider.System;
         try
         {
             using var log = Open(folder);
             await log.StartAsync(cancellationToken);
-            await log.AppendAsync(One(0), cancellationToken);
+            await log.AppendAsync(CreateEvent(0), cancellationToken);
             var self = Process.GetCurrentProcess();
             var (cpu, start) = (self.TotalProcessorTime, time.GetTimestamp());
             var stored = (
@@ -63,20 +64,20 @@ public static class EventStoreBench
                             Task.Run(
                                 async () =>
                                 {
-                                    long mine = 0;
-                                    for (; time.GetElapsedTime(start).TotalSeconds < seconds; mine++)
+                                    long appended = 0;
+                                    for (; time.GetElapsedTime(start).TotalSeconds < seconds; appended++)
                                     {
-                                        await log.AppendAsync(One(mine), cancellationToken);
+                                        await log.AppendAsync(CreateEvent(appended), cancellationToken);
                                     }
 
-                                    return mine;
+                                    return appended;
                                 },
                                 cancellationToken
                             )
                         )
                 )
             ).Sum();
-            var took = time.GetElapsedTime(start).TotalSeconds;
+            var elapsed = time.GetElapsedTime(start).TotalSeconds;
             self.Refresh();
             var used = (self.TotalProcessorTime - cpu).TotalSeconds;
             start = time.GetTimestamp();
@@ -85,8 +86,8 @@ public static class EventStoreBench
                 JsonSerializer.Serialize(
                     new
                     {
-                        eventsPerSecond = Math.Round(stored / took),
-                        seconds = Math.Round(took, 1),
+                        eventsPerSecond = Math.Round(stored / elapsed),
+                        seconds = Math.Round(elapsed, 1),
                         stored,
                         cpuSeconds = Math.Round(used, 1),
                         bytesPerEvent = log.Health.BytesWrittenToday / stored,
@@ -101,7 +102,7 @@ public static class EventStoreBench
         }
         finally
         {
-            if (at is null)
+            if (givenFolder is null)
             {
                 Directory.Delete(folder, recursive: true);
             }
@@ -117,7 +118,7 @@ public static class EventStoreBench
             NullLogger<EventLog>.Instance
         );
 
-    internal static Happening One(long n) =>
+    internal static NewEvent CreateEvent(long n) =>
         new()
         {
             Type = (n % 4) switch
@@ -138,7 +139,7 @@ public static class EventStoreBench
 
     private static string? Option(string[] args, string name)
     {
-        var at = Array.IndexOf(args, name);
-        return at >= 0 && at + 1 < args.Length ? args[at + 1] : null;
+        var index = Array.IndexOf(args, name);
+        return index >= 0 && index + 1 < args.Length ? args[index + 1] : null;
     }
 }

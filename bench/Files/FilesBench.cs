@@ -1,18 +1,20 @@
 using System.Diagnostics;
 using System.Globalization;
+using Jarvis.Bench.Reporting;
 using Jarvis.Bench.Ssh;
 using Jarvis.Server;
-using Jarvis.Server.Ssh;
+using Jarvis.Server.Hosts.Files;
+using Jarvis.Server.Hosts.Ssh;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace Jarvis.Bench.Files;
 
-/// <summary>How fast files come and go by SFTP, beside OpenSSH's own client in the same run, all with one SSH server on the loopback.</summary>
+/// <summary>Measures SFTP transfer speed relative to OpenSSH's client, using one SSH server on loopback.</summary>
 internal static class FilesBench
 {
     private const string Cluster = "bench";
-    private const int Mega = 1 << 20;
+    private const int Mebibyte = 1 << 20;
 
     public static IEnumerable<Scenario> Scenarios =>
         [new("files", ["files-get", "files-put", "files-copy", "files-memory"], RunAsync)];
@@ -23,111 +25,127 @@ internal static class FilesBench
         string[] settings =
         [
             "--Server:Port=0",
-            $"--Data:Folder={sshd.At("data")}",
+            $"--Data:Folder={sshd.GetPath("data")}",
             "--Logging:LogLevel:Default=Warning",
             .. sshd.Settings.Select(s => $"--{s.Key}={s.Value}"),
         ];
-        using var said = new StringWriter();
-        await using var app = await Product.BuildAsync(settings, said, builder =>
+        using var output = new StringWriter();
+        await using var app = await Product.BuildAsync(settings, output, builder =>
             builder.Services.Replace(
                 ServiceDescriptor.Singleton(new SshNodes(() => [(Cluster, "one"), (Cluster, "two")]))
             )
-        ) ?? throw new InvalidOperationException(said.ToString());
+        ) ?? throw new InvalidOperationException(output.ToString());
         await app.StartAsync(cancellationToken);
-        var (contacts, hosts, files, transfers) = (
-            app.Services.GetRequiredService<SshContacts>(),
-            app.Services.GetRequiredService<SshHosts>(),
-            app.Services.GetRequiredService<RemoteFiles>(),
-            app.Services.GetRequiredService<FileTransfers>()
+        var (hostService, hosts, files, transfers) = (
+            app.Services.GetRequiredService<SshHostService>(),
+            app.Services.GetRequiredService<SshHostResolver>(),
+            app.Services.GetRequiredService<RemoteFileReader>(),
+            app.Services.GetRequiredService<FileTransferService>()
         );
         var fingerprint = await sshd.FingerprintAsync(cancellationToken);
         foreach (var node in new[] { "one", "two" })
         {
-            if (!await contacts.AcceptAsync(Cluster, node, fingerprint, "bench", cancellationToken))
+            if (!await hostService.AcceptAsync(Cluster, node, fingerprint, "bench", cancellationToken))
             {
-                throw new InvalidOperationException($"{node} was not accepted.");
+                throw new InvalidOperationException($"The host key of {node} was not accepted.");
             }
         }
 
-        var (one, two) = (hosts.Get(Cluster, "one"), hosts.Get(Cluster, "two"));
+        var (source, destination) = (hosts.Get(Cluster, "one"), hosts.Get(Cluster, "two"));
 
-        var size = (rig.Quick ? 200 : 1_000) * Mega;
-        using (var made = File.Create(sshd.At("file")))
+        var size = (rig.Quick ? 200 : 1_000) * Mebibyte;
+        using (var file = File.Create(sshd.GetPath("file")))
         {
-            var piece = new byte[Mega];
-            for (var i = 0; i < size / Mega; i++)
+            var block = new byte[Mebibyte];
+            for (var i = 0; i < size / Mebibyte; i++)
             {
-                Random.Shared.NextBytes(piece);
-                await made.WriteAsync(piece, cancellationToken);
+                Random.Shared.NextBytes(block);
+                await file.WriteAsync(block, cancellationToken);
             }
         }
 
-        async Task<double> OwnAsync(string batch)
+        async Task<double> MeasureOpenSshAsync(string batch)
         {
-            await File.WriteAllTextAsync(sshd.At("batch"), batch + "\n", cancellationToken);
-            return await SpeedAsync(size, () =>
-                Sshd.RunAsync("sftp", [.. sshd.Options, "-b", sshd.At("batch"), Sshd.Target], cancellationToken)
+            await File.WriteAllTextAsync(sshd.GetPath("batch"), batch + "\n", cancellationToken);
+            return await MeasureSpeedAsync(size, () =>
+                Sshd.RunAsync("sftp", [.. sshd.Options, "-b", sshd.GetPath("batch"), Sshd.Target], cancellationToken)
             );
         }
 
         List<double> get = [],
             put = [],
             copy = [],
-            own = [];
+            baselines = [];
         var before = Environment.WorkingSet;
-        long most = 0;
+        long peakGrowth = 0;
         for (var i = 0; i < rig.Repetitions; i++)
         {
-            var theirs = await OwnAsync($"get {sshd.At("file")} {sshd.At("got")}");
+            var baseline = await MeasureOpenSshAsync($"get {sshd.GetPath("file")} {sshd.GetPath("got")}");
             get.Add(
-                await SpeedAsync(size, () =>
-                    files.SendAsync(one, sshd.At("file"), _ => File.Create(sshd.At("got")), _ => { }, cancellationToken)
-                ) / theirs
+                await MeasureSpeedAsync(size, () =>
+                    files.DownloadAsync(
+                        source,
+                        sshd.GetPath("file"),
+                        _ => File.Create(sshd.GetPath("got")),
+                        _ => { },
+                        cancellationToken
+                    )
+                ) / baseline
             );
-            own.Add(theirs);
-            theirs = await OwnAsync($"put {sshd.At("file")} {sshd.At("put")}");
-            put.Add(await SpeedAsync(size, async () =>
+            baselines.Add(baseline);
+            baseline = await MeasureOpenSshAsync($"put {sshd.GetPath("file")} {sshd.GetPath("put")}");
+            put.Add(await MeasureSpeedAsync(size, async () =>
                 {
-                    await using var content = File.OpenRead(sshd.At("file"));
+                    await using var content = File.OpenRead(sshd.GetPath("file"));
                     await transfers.ReceiveAsync(
-                        one,
-                        sshd.At("arrived"),
+                        source,
+                        sshd.GetPath("arrived"),
                         new(content, size, size, null),
                         _ => { },
                         cancellationToken
                     );
-                }) / theirs);
+                }) / baseline);
             copy.Add(
-                await SpeedAsync(size, () =>
-                    transfers.CopyAsync(one, sshd.At("file"), two, sshd.At("copied"), _ => { }, cancellationToken)
+                await MeasureSpeedAsync(size, () =>
+                    transfers.CopyAsync(
+                        source,
+                        sshd.GetPath("file"),
+                        destination,
+                        sshd.GetPath("copied"),
+                        _ => { },
+                        cancellationToken
+                    )
                 )
             );
-            most = Math.Max(most, Environment.WorkingSet - before);
+            peakGrowth = Math.Max(peakGrowth, Environment.WorkingSet - before);
             foreach (var name in new[] { "got", "put", "arrived", "copied" })
             {
-                File.Delete(sshd.At(name));
+                File.Delete(sshd.GetPath(name));
             }
         }
 
         await app.StopAsync(cancellationToken);
-        var note = string.Create(CultureInfo.InvariantCulture, $"{size / Mega} MiB");
+        var note = string.Create(CultureInfo.InvariantCulture, $"{size / Mebibyte} MiB");
         return
         [
             new(
                 "files-get",
                 100 * get.Median(),
-                string.Create(CultureInfo.InvariantCulture, $"{note}; sftp itself has {own.Median():0} MiB/s")
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"{note}; OpenSSH's sftp reaches {baselines.Median():0} MiB/s"
+                )
             ),
-            new("files-put", 100 * put.Median(), $"{note}, with the hash that the host makes of it"),
+            new("files-put", 100 * put.Median(), $"{note}, including the checksum on the host"),
             new("files-copy", copy.Median(), $"{note}, both ends and the client on this machine"),
-            new("files-memory", most / 1e6),
+            new("files-memory", peakGrowth / 1e6),
         ];
     }
 
-    private static async Task<double> SpeedAsync(long size, Func<Task> work)
+    private static async Task<double> MeasureSpeedAsync(long size, Func<Task> work)
     {
-        var began = Stopwatch.GetTimestamp();
+        var started = Stopwatch.GetTimestamp();
         await work();
-        return size / (double)Mega / Stopwatch.GetElapsedTime(began).TotalSeconds;
+        return size / (double)Mebibyte / Stopwatch.GetElapsedTime(started).TotalSeconds;
     }
 }

@@ -3,6 +3,8 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Net.Http.Headers;
 using System.Text;
+using Jarvis.Bench.Harness;
+using Jarvis.Bench.Reporting;
 using Jarvis.Safety;
 using Jarvis.Server;
 using Jarvis.Server.Mcp;
@@ -10,27 +12,30 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Bench.Gate;
 
-/// <summary>What the one door costs a call: in process, over REST, over MCP.</summary>
+/// <summary>Measures the safety gate's overhead per call: in process, over REST and over MCP.</summary>
 internal static class GateBench
 {
     private const int Senders = 16;
-    private const string Tool = """{"tool":"get_cluster_status","args":{}}""";
-    private const string Call =
+    private const string RestBody = """{"tool":"get_cluster_status","args":{}}""";
+    private const string McpBody =
         """{"jsonrpc":"2.0","id":1,"method":"tools/call","params":{"name":"get_cluster_status","arguments":{}}}""";
 
     public static IEnumerable<Scenario> Scenarios =>
         [
-            new("gate", ["gate-judge"], JudgeAsync),
+            new("gate", ["gate-judge"], InProcessAsync),
             new("gate-rest", ["gate-rest-p50", "gate-rest-rate"], RestAsync),
             new("gate-mcp", ["gate-mcp-rate"], McpAsync),
         ];
 
-    /// <summary><c>kill [--rounds N]</c> kills a server at every stage of approved calls, and exits with 1 if one had its effect twice or left a row that nothing explains.</summary>
+    /// <summary>
+    /// <c>kill [--rounds N]</c> kills a server at every stage of approved calls. Exits with 1 if a call took effect
+    /// twice or the audit log is inconsistent.
+    /// </summary>
     public static async Task<int> RunAsync(string[] args, CancellationToken cancellationToken)
     {
         if (args is ["kill", .. var rest] && rest is [] or ["--rounds", _])
         {
-            return await GateKill.RunAsync(
+            return await GateCrashTest.RunAsync(
                 rest is [_, var rounds] ? int.Parse(rounds, CultureInfo.InvariantCulture) : 50,
                 cancellationToken
             );
@@ -40,7 +45,7 @@ internal static class GateBench
         return 2;
     }
 
-    private static async Task<IReadOnlyList<Figure>> JudgeAsync(Rig rig, CancellationToken cancellationToken)
+    private static async Task<IReadOnlyList<Figure>> InProcessAsync(Rig rig, CancellationToken cancellationToken)
     {
         var folder = Directory.CreateTempSubdirectory("jarvis-gate-");
         try
@@ -49,10 +54,10 @@ internal static class GateBench
             {
                 Target = new("lab", Kind.Node, "pve1"),
                 Name = "pve1",
-                Fingerprint = "as it is",
+                Fingerprint = "unchanged",
             };
             using var kernel = new SafetyKernel(
-                ToolCatalogue.Of(new Reading()),
+                ToolCatalogue.Of(new NoOpTool()),
                 new()
                 {
                     Find = (_, _) => ValueTask.FromResult<IReadOnlyList<TargetState>>([node]),
@@ -65,14 +70,14 @@ internal static class GateBench
             var (caller, turn) = (new Caller.Model { User = "otto", Role = Role.Operator }, new Turn("bench", "c1"));
             ReadOnlyMemory<byte> arguments = """{"node":"pve1","lines":50}"""u8.ToArray();
             List<double> microseconds = [];
-            var (warm, calls) = rig.Quick ? (5_000, 20_000) : (20_000, 200_000);
-            for (var i = 0; i < warm + calls; i++)
+            var (warmUpCalls, calls) = rig.Quick ? (5_000, 20_000) : (20_000, 200_000);
+            for (var i = 0; i < warmUpCalls + calls; i++)
             {
-                var began = Stopwatch.GetTimestamp();
+                var started = Stopwatch.GetTimestamp();
                 var outcome = await kernel.Invoker.InvokeAsync("get_lines", arguments, caller, turn, cancellationToken);
-                if (i >= warm)
+                if (i >= warmUpCalls)
                 {
-                    microseconds.Add(Stopwatch.GetElapsedTime(began).TotalMicroseconds);
+                    microseconds.Add(Stopwatch.GetElapsedTime(started).TotalMicroseconds);
                 }
 
                 if (outcome is not ToolOutcome.Completed)
@@ -88,7 +93,7 @@ internal static class GateBench
                     microseconds.Median(),
                     string.Create(
                         CultureInfo.InvariantCulture,
-                        $"p99 {microseconds.Percentile(0.99):0} µs, the run of an empty tool and its two rows with it"
+                        $"p99 {microseconds.Percentile(0.99):0} µs, including an empty tool and its two audit rows"
                     )
                 ),
             ];
@@ -101,8 +106,8 @@ internal static class GateBench
 
     private static async Task<IReadOnlyList<Figure>> RestAsync(Rig rig, CancellationToken cancellationToken)
     {
-        await using var simulator = await SimulatorProcess.FleetAsync(rig, 3, 30, cancellationToken);
-        await using var server = await ServerProcess.WatchingAsync(
+        await using var simulator = await SimulatorProcess.StartFleetAsync(rig, 3, 30, cancellationToken);
+        await using var server = await ServerProcess.StartWithClusterAsync(
             rig,
             simulator,
             new Dictionary<string, string>
@@ -115,34 +120,31 @@ internal static class GateBench
             cancellationToken
         );
         await server.SignInAsync(cancellationToken);
-        Task<double> OneAsync() =>
-            SendAsync(server.Http, "/api/tools/execute", Tool, "\"completed\"", cancellationToken);
-        await RateAsync(OneAsync, TimeSpan.FromSeconds(3));
+        Task<double> CallOnceAsync() =>
+            SendAsync(server.Http, "/api/tools/execute", RestBody, "\"completed\"", cancellationToken);
+        await MeasureRateAsync(CallOnceAsync, TimeSpan.FromSeconds(3));
         List<double> milliseconds = [];
         for (var i = 0; i < 1_000; i++)
         {
-            milliseconds.Add(await OneAsync());
+            milliseconds.Add(await CallOnceAsync());
         }
 
-        var rate = await RateAsync(OneAsync, TimeSpan.FromSeconds(rig.Quick ? 5 : 20));
+        var rate = await MeasureRateAsync(CallOnceAsync, TimeSpan.FromSeconds(rig.Quick ? 5 : 20));
         return
         [
             new(
                 "gate-rest-p50",
                 milliseconds.Median(),
-                string.Create(
-                    CultureInfo.InvariantCulture,
-                    $"p99 {milliseconds.Percentile(0.99):0.0} ms, one after another"
-                )
+                string.Create(CultureInfo.InvariantCulture, $"p99 {milliseconds.Percentile(0.99):0.0} ms, sequential")
             ),
-            new("gate-rest-rate", rate, $"{Senders} at once"),
+            new("gate-rest-rate", rate, $"{Senders} concurrent callers"),
         ];
     }
 
-    /// <summary>Server and client are one process: the token is given from within.</summary>
+    /// <summary>Runs the server in this process, so that a test token can be injected.</summary>
     private static async Task<IReadOnlyList<Figure>> McpAsync(Rig rig, CancellationToken cancellationToken)
     {
-        await using var simulator = await SimulatorProcess.FleetAsync(rig, 3, 30, cancellationToken);
+        await using var simulator = await SimulatorProcess.StartFleetAsync(rig, 3, 30, cancellationToken);
         var folder = Directory.CreateTempSubdirectory("jarvis-gate-");
         try
         {
@@ -160,9 +162,9 @@ internal static class GateBench
                 .. simulator.Endpoints.Index().Select(e => $"--Clusters:0:Endpoints:{e.Index}={e.Item}"),
                 .. simulator.Fingerprints.Index().Select(f => $"--Clusters:0:Fingerprints:{f.Index}={f.Item}"),
             ];
-            using var said = new StringWriter();
-            await using var app = await Product.BuildAsync(settings, said, builder => builder.Services.AddSingleton(
-                    new McpTokens(
+            using var output = new StringWriter();
+            await using var app = await Product.BuildAsync(settings, output, builder => builder.Services.AddSingleton(
+                    new McpTokenValidator(
                         (token, _) =>
                             ValueTask.FromResult<Caller.McpClient?>(
                                 token == "bench"
@@ -176,7 +178,7 @@ internal static class GateBench
                                     : null
                             )
                     )
-                )) ?? throw new InvalidOperationException(said.ToString());
+                )) ?? throw new InvalidOperationException(output.ToString());
             await app.StartAsync(cancellationToken);
             using var http = new HttpClient(new SocketsHttpHandler { UseCookies = false })
             {
@@ -184,11 +186,11 @@ internal static class GateBench
             };
             http.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", "bench");
             http.DefaultRequestHeaders.Accept.ParseAdd("application/json, text/event-stream");
-            Task<double> OneAsync() => SendAsync(http, "/mcp", Call, "completed", cancellationToken);
-            await RateAsync(OneAsync, TimeSpan.FromSeconds(3));
-            var rate = await RateAsync(OneAsync, TimeSpan.FromSeconds(rig.Quick ? 5 : 20));
+            Task<double> CallOnceAsync() => SendAsync(http, "/mcp", McpBody, "completed", cancellationToken);
+            await MeasureRateAsync(CallOnceAsync, TimeSpan.FromSeconds(3));
+            var rate = await MeasureRateAsync(CallOnceAsync, TimeSpan.FromSeconds(rig.Quick ? 5 : 20));
             await app.StopAsync(cancellationToken);
-            return [new("gate-mcp-rate", rate, $"{Senders} at once, client and server in one process")];
+            return [new("gate-mcp-rate", rate, $"{Senders} concurrent callers, client and server in one process")];
         }
         finally
         {
@@ -200,41 +202,41 @@ internal static class GateBench
         HttpClient http,
         string path,
         string body,
-        string wanted,
+        string expected,
         CancellationToken cancellationToken
     )
     {
         using var content = new StringContent(body, Encoding.UTF8, "application/json");
-        var began = Stopwatch.GetTimestamp();
-        using var answer = await http.PostAsync(path, content, cancellationToken);
-        var text = await answer.Content.ReadAsStringAsync(cancellationToken);
-        var took = Stopwatch.GetElapsedTime(began).TotalMilliseconds;
-        return answer.IsSuccessStatusCode && text.Contains(wanted, StringComparison.Ordinal)
-            ? took
-            : throw new InvalidOperationException($"{path}: {answer.StatusCode} {text}");
+        var started = Stopwatch.GetTimestamp();
+        using var response = await http.PostAsync(path, content, cancellationToken);
+        var text = await response.Content.ReadAsStringAsync(cancellationToken);
+        var elapsed = Stopwatch.GetElapsedTime(started).TotalMilliseconds;
+        return response.IsSuccessStatusCode && text.Contains(expected, StringComparison.Ordinal)
+            ? elapsed
+            : throw new InvalidOperationException($"{path}: {response.StatusCode} {text}");
     }
 
-    private static async Task<double> RateAsync(Func<Task<double>> one, TimeSpan time)
+    private static async Task<double> MeasureRateAsync(Func<Task<double>> call, TimeSpan duration)
     {
-        var (began, calls) = (Stopwatch.GetTimestamp(), 0);
+        var (started, calls) = (Stopwatch.GetTimestamp(), 0);
         await Task.WhenAll(
             Enumerable
                 .Range(0, Senders)
                 .Select(_ =>
                     Task.Run(async () =>
                     {
-                        while (Stopwatch.GetElapsedTime(began) < time)
+                        while (Stopwatch.GetElapsedTime(started) < duration)
                         {
-                            await one();
+                            await call();
                             Interlocked.Increment(ref calls);
                         }
                     })
                 )
         );
-        return calls / Stopwatch.GetElapsedTime(began).TotalSeconds;
+        return calls / Stopwatch.GetElapsedTime(started).TotalSeconds;
     }
 
-    private sealed class Reading
+    private sealed class NoOpTool
     {
         public int Reads { get; private set; }
 

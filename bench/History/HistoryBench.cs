@@ -1,30 +1,30 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Text.Json;
-using Jarvis.Server.Cluster.History;
-using Jarvis.Server.Persistence;
+using Jarvis.Server.Clusters.History;
+using Jarvis.Server.Platform.Persistence;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Jarvis.Bench.History;
 
-/// <summary>Measures the metric history: what a day costs, how large it grows, how fast it is read.</summary>
+/// <summary>Measures the metric history: CPU cost per day, file size and query time.</summary>
 public static class HistoryBench
 {
     /// <summary>
-    /// <c>cost [--nodes N] [--guests N] [--days N]</c>: that many days in steps of 5 min, then one at 10 s, as one line of
-    /// JSON; <c>kill [--rounds N]</c> kills a child that records and exits with 1 if anything written was lost;
-    /// <c>write --folder DIR</c> is that child.
+    /// <c>cost [--nodes N] [--guests N] [--days N]</c> records that many days at 5 min steps and one day at 10 s steps,
+    /// and prints one line of JSON. <c>kill [--rounds N]</c> kills a recording child process and exits with 1 if
+    /// written data was lost. <c>write --folder DIR</c> runs that child process.
     /// </summary>
     public static async Task<int> RunAsync(string[] args, CancellationToken cancellationToken)
     {
         switch (args)
         {
             case ["cost", ..]:
-                return await CostAsync(args, cancellationToken);
+                return await MeasureCostAsync(args, cancellationToken);
             case ["kill", ..]:
-                return await HistoryKill.RunAsync(Option(args, "--rounds", 20), cancellationToken);
+                return await HistoryCrashTest.RunAsync(Option(args, "--rounds", 20), cancellationToken);
             case ["write", "--folder", var folder]:
-                await HistoryKill.WriteAsync(folder, cancellationToken);
+                await HistoryCrashTest.WriteAsync(folder, cancellationToken);
                 return 0;
             default:
                 await Console.Error.WriteLineAsync(
@@ -34,7 +34,7 @@ public static class HistoryBench
         }
     }
 
-    private static async Task<int> CostAsync(string[] args, CancellationToken cancellationToken)
+    private static async Task<int> MeasureCostAsync(string[] args, CancellationToken cancellationToken)
     {
         var (nodes, guests, days) = (
             Option(args, "--nodes", 10),
@@ -42,13 +42,13 @@ public static class HistoryBench
             Option(args, "--days", 89)
         );
         var folder = Directory.CreateTempSubdirectory("jarvis-history-").FullName;
-        var time = new SetTime(new DateTimeOffset(2026, 1, 1, 0, 0, 0, TimeSpan.Zero));
+        var time = new ManualClock(new DateTimeOffset(2026, 1, 1, 0, 0, 0, TimeSpan.Zero));
         try
         {
             using var history = new MetricHistory(new DataFolder(folder), time, NullLogger<MetricHistory>.Instance);
             await history.StartAsync(cancellationToken);
-            await history.WrittenAsync(cancellationToken);
-            var load = new Load(nodes, guests);
+            await history.FlushAsync(cancellationToken);
+            var load = new SyntheticLoad(nodes, guests);
             for (var step = 0; step < days * 288; step++)
             {
                 await TickAsync(history, load, time, TimeSpan.FromMinutes(5), cancellationToken);
@@ -62,16 +62,16 @@ public static class HistoryBench
             }
 
             self.Refresh();
-            var used = (self.TotalProcessorTime - cpu - load.Spent).TotalSeconds;
+            var used = (self.TotalProcessorTime - cpu - load.TimeSpent).TotalSeconds;
             allocated = GC.GetTotalAllocatedBytes() - allocated;
 
             var reads = new Dictionary<string, double>();
             foreach (
-                var (name, back) in ((string, TimeSpan)[])
+                var (name, range) in ((string, TimeSpan)[])
                     [("2h", TimeSpan.FromHours(2)), ("2d", TimeSpan.FromDays(2)), ("90d", TimeSpan.FromDays(90))]
             )
             {
-                var took = new List<double>();
+                var durations = new List<double>();
                 for (var i = 0; i < 10; i++)
                 {
                     var start = Stopwatch.GetTimestamp();
@@ -79,20 +79,20 @@ public static class HistoryBench
                         "bench",
                         load.Targets[(nodes + i * 37) % load.Targets.Count],
                         Enum.GetValues<Metric>(),
-                        time.GetUtcNow() - back,
+                        time.GetUtcNow() - range,
                         time.GetUtcNow(),
                         10_000,
                         cancellationToken
                     );
-                    took.Add(Stopwatch.GetElapsedTime(start).TotalMilliseconds);
+                    durations.Add(Stopwatch.GetElapsedTime(start).TotalMilliseconds);
                     if (series.Values[Metric.Cpu].Count(v => v is not null) < 100)
                     {
-                        throw new InvalidOperationException($"Nothing was read for {name}.");
+                        throw new InvalidOperationException($"The {name} query returned too few values.");
                     }
                 }
 
-                took.Sort();
-                reads[name] = Math.Round(took[5], 1);
+                durations.Sort();
+                reads[name] = Math.Round(durations[5], 1);
             }
 
             await history.StopAsync(cancellationToken);
@@ -121,32 +121,32 @@ public static class HistoryBench
 
     private static async Task<TimeSpan> TickAsync(
         MetricHistory history,
-        Load load,
-        SetTime time,
+        SyntheticLoad load,
+        ManualClock time,
         TimeSpan step,
         CancellationToken cancellationToken
     )
     {
-        load.Move();
+        load.Advance();
         var start = Stopwatch.GetTimestamp();
         history.Record(new HistorySample("bench", time.Now, load.Points));
-        var took = Stopwatch.GetElapsedTime(start);
+        var elapsed = Stopwatch.GetElapsedTime(start);
         time.Now += step;
         if (time.Now.Second < 10)
         {
-            await history.WrittenAsync(cancellationToken);
+            await history.FlushAsync(cancellationToken);
         }
 
-        return took;
+        return elapsed;
     }
 
-    private static int Option(string[] args, string name, int otherwise) =>
-        Array.IndexOf(args, name) is >= 0 and var at && at + 1 < args.Length
-            ? int.Parse(args[at + 1], CultureInfo.InvariantCulture)
-            : otherwise;
+    private static int Option(string[] args, string name, int defaultValue) =>
+        Array.IndexOf(args, name) is >= 0 and var index && index + 1 < args.Length
+            ? int.Parse(args[index + 1], CultureInfo.InvariantCulture)
+            : defaultValue;
 
-    /// <summary>Guests that move: two thirds run, each around a level of its own.</summary>
-    private sealed class Load(int nodes, int guests)
+    /// <summary>Generates metrics. Two thirds of the guests run, and each varies around its own level.</summary>
+    private sealed class SyntheticLoad(int nodes, int guests)
     {
         private readonly Random _random = new(1);
 
@@ -156,9 +156,9 @@ public static class HistoryBench
             .. Enumerable.Range(100, guests).Select(g => $"guest/{g}"),
         ];
         public List<HistoryPoint> Points { get; } = [];
-        public TimeSpan Spent { get; private set; }
+        public TimeSpan TimeSpent { get; private set; }
 
-        public void Move()
+        public void Advance()
         {
             var start = Stopwatch.GetTimestamp();
             Points.Clear();
@@ -180,7 +180,7 @@ public static class HistoryBench
                 );
             }
 
-            Spent += Stopwatch.GetElapsedTime(start);
+            TimeSpent += Stopwatch.GetElapsedTime(start);
         }
 
         private double Around(double level) => level * (0.9 + 0.2 * _random.NextDouble());

@@ -3,71 +3,71 @@ using System.Text;
 
 namespace Jarvis.Bench.Ssh;
 
-/// <summary>A terminal on a host, and the last of what it said.</summary>
+/// <summary>A terminal on a host. Retains the end of its output.</summary>
 internal abstract class Shell(CancellationToken cancellationToken) : IAsyncDisposable
 {
-    private const int Kept = 200;
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
-    private readonly SemaphoreSlim _news = new(0);
+    private const int TailLength = 200;
+    private static readonly TimeSpan OutputTimeout = TimeSpan.FromSeconds(30);
+    private readonly SemaphoreSlim _changed = new(0);
     private readonly Lock _lock = new();
-    private string _last = "";
+    private string _tail = "";
 
-    /// <summary>How many it said.</summary>
+    /// <summary>The total number of output bytes.</summary>
     public long Bytes { get; private set; }
 
-    protected CancellationToken Stop => cancellationToken;
+    protected CancellationToken Cancellation => cancellationToken;
 
     public abstract Task TypeAsync(string text);
 
-    /// <summary>Waits until the last that was said is this.</summary>
-    public Task SaysAsync(string text) =>
-        UntilAsync(() =>
+    /// <summary>Waits until the output ends with the text.</summary>
+    public Task WaitForOutputAsync(string text) =>
+        WaitUntilAsync(() =>
         {
             lock (_lock)
             {
-                return _last.EndsWith(text, StringComparison.Ordinal);
+                return _tail.EndsWith(text, StringComparison.Ordinal);
             }
         });
 
     public virtual ValueTask DisposeAsync()
     {
-        _news.Dispose();
+        _changed.Dispose();
         return default;
     }
 
-    protected async Task UntilAsync(Func<bool> holds)
+    protected async Task WaitUntilAsync(Func<bool> condition)
     {
-        while (!holds())
+        while (!condition())
         {
-            if (!await _news.WaitAsync(Patience, cancellationToken))
+            if (!await _changed.WaitAsync(OutputTimeout, cancellationToken))
             {
-                throw new TimeoutException($"Nothing more came; the last was: {_last}");
+                throw new TimeoutException($"Timed out waiting for output. The last output was: {_tail}");
             }
         }
     }
 
-    protected void Said(ReadOnlySpan<byte> bytes)
+    protected void OnOutput(ReadOnlySpan<byte> bytes)
     {
         lock (_lock)
         {
             Bytes += bytes.Length;
-            var last = _last + Encoding.Latin1.GetString(bytes[Math.Max(0, bytes.Length - Kept)..]);
-            _last = last[Math.Max(0, last.Length - Kept)..];
+            var tail = _tail + Encoding.Latin1.GetString(bytes[Math.Max(0, bytes.Length - TailLength)..]);
+            _tail = tail[Math.Max(0, tail.Length - TailLength)..];
         }
 
-        Wake();
+        SignalChange();
     }
 
-    protected void Wake() => _news.Release();
+    protected void SignalChange() => _changed.Release();
 }
 
-/// <summary>By OpenSSH's own client.</summary>
-internal sealed class PlainShell : Shell
+/// <summary>A terminal through OpenSSH's client, as the baseline.</summary>
+internal sealed class OpenSshShell : Shell
 {
     private readonly Process _ssh;
     private readonly Task _reading;
 
-    public PlainShell(Sshd sshd, CancellationToken cancellationToken)
+    public OpenSshShell(Sshd sshd, CancellationToken cancellationToken)
         : base(cancellationToken)
     {
         _ssh = Process.Start(
@@ -82,8 +82,8 @@ internal sealed class PlainShell : Shell
 
     public override async Task TypeAsync(string text)
     {
-        await _ssh.StandardInput.BaseStream.WriteAsync(Encoding.UTF8.GetBytes(text), Stop);
-        await _ssh.StandardInput.BaseStream.FlushAsync(Stop);
+        await _ssh.StandardInput.BaseStream.WriteAsync(Encoding.UTF8.GetBytes(text), Cancellation);
+        await _ssh.StandardInput.BaseStream.FlushAsync(Cancellation);
     }
 
     public override async ValueTask DisposeAsync()
@@ -97,9 +97,9 @@ internal sealed class PlainShell : Shell
     private async Task ReadAsync()
     {
         var buffer = new byte[32 * 1024];
-        while (await _ssh.StandardOutput.BaseStream.ReadAsync(buffer, Stop) is var read and > 0)
+        while (await _ssh.StandardOutput.BaseStream.ReadAsync(buffer, Cancellation) is var read and > 0)
         {
-            Said(buffer.AsSpan(0, read));
+            OnOutput(buffer.AsSpan(0, read));
         }
     }
 }

@@ -3,13 +3,19 @@ using System.Globalization;
 using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Jarvis.Bench.Harness;
+using Jarvis.Bench.Reporting;
+using Jarvis.Bench.Scenarios;
 
 namespace Jarvis.Bench.Ssh;
 
-/// <summary>Commands and terminals on a host: a real SSH server on the loopback, the published server between, and a client as a browser is.</summary>
+/// <summary>
+/// Measures commands and terminals through the published server, with a real SSH server on loopback and a browser-like
+/// client.
+/// </summary>
 internal static class SshBench
 {
-    private const int AtOnce = 100;
+    private const int ConcurrentCommands = 100;
     private const int Megabytes = 100;
     private const string Cluster = "bench";
 
@@ -35,18 +41,18 @@ internal static class SshBench
             async (server, _, node) =>
             {
                 List<double> seconds = [];
-                // The first of them connects.
+                // The first iteration only opens the SSH connection.
                 for (var i = -1; i < rig.Repetitions; i++)
                 {
-                    var began = Stopwatch.GetTimestamp();
+                    var started = Stopwatch.GetTimestamp();
                     await Task.WhenAll(
                         Enumerable
-                            .Range(0, i < 0 ? 1 : AtOnce)
+                            .Range(0, i < 0 ? 1 : ConcurrentCommands)
                             .Select(_ => CommandAsync(server, node, cancellationToken))
                     );
                     if (i >= 0)
                     {
-                        seconds.Add(Stopwatch.GetElapsedTime(began).TotalSeconds);
+                        seconds.Add(Stopwatch.GetElapsedTime(started).TotalSeconds);
                     }
                 }
 
@@ -70,18 +76,18 @@ internal static class SshBench
                 List<double> rates = [];
                 for (var i = 0; i < rig.Repetitions; i++)
                 {
-                    await using var terminal = await Terminal.OpenAsync(server, Cluster, node, cancellationToken);
+                    await using var terminal = await HubTerminal.OpenAsync(server, Cluster, node, cancellationToken);
                     await terminal.TypeAsync(
                         $"stty -echo; echo rea''dy; read -r; head -c {Megabytes}000000 /dev/zero | tr '\\0' a; exit\r"
                     );
-                    await terminal.SaysAsync("ready\r\n");
-                    var (before, began) = (terminal.Bytes, Stopwatch.GetTimestamp());
+                    await terminal.WaitForOutputAsync("ready\r\n");
+                    var (before, started) = (terminal.Bytes, Stopwatch.GetTimestamp());
                     await terminal.TypeAsync("\r");
-                    await terminal.EndsAsync();
-                    rates.Add((terminal.Bytes - before) / 1e6 / Stopwatch.GetElapsedTime(began).TotalSeconds);
+                    await terminal.WaitForExitAsync();
+                    rates.Add((terminal.Bytes - before) / 1e6 / Stopwatch.GetElapsedTime(started).TotalSeconds);
                 }
 
-                var work = JsonSerializer.Serialize(
+                var pageSettings = JsonSerializer.Serialize(
                     new
                     {
                         cluster = Cluster,
@@ -90,70 +96,75 @@ internal static class SshBench
                         rounds = rig.Repetitions,
                     }
                 );
-                await using var page = Child.Start(
+                await using var page = ChildProcess.Start(
                     "/usr/bin/env",
                     ["node", Path.Combine(Rig.Root, "bench", "terminal-page.mjs")],
-                    new Dictionary<string, string>(Outside.SignIn(server)) { ["JARVIS_TERMINAL"] = work }
+                    new Dictionary<string, string>(ExternalBench.GetSignInVariables(server))
+                    {
+                        ["JARVIS_TERMINAL"] = pageSettings,
+                    }
                 );
-                var shown = JsonSerializer.Deserialize<List<double>>(
+                var pageRates = JsonSerializer.Deserialize<List<double>>(
                     await page.FirstLine.WaitAsync(TimeSpan.FromMinutes(3), cancellationToken)
                 )!;
                 await page.DisposeAsync();
 
                 var keys = rig.Quick ? 500 : 2_000;
-                await using var plain = new PlainShell(sshd, cancellationToken);
-                await using var typed = await Terminal.OpenAsync(server, Cluster, node, cancellationToken);
-                foreach (var shell in new Shell[] { plain, typed })
+                await using var openSsh = new OpenSshShell(sshd, cancellationToken);
+                await using var hubTerminal = await HubTerminal.OpenAsync(server, Cluster, node, cancellationToken);
+                foreach (var shell in new Shell[] { openSsh, hubTerminal })
                 {
                     await shell.TypeAsync("echo rea''dy; exec cat >/dev/null\r");
-                    await shell.SaysAsync("ready\r\n");
+                    await shell.WaitForOutputAsync("ready\r\n");
                 }
 
-                var theirs = await EchoesAsync(plain, keys);
-                var ours = await EchoesAsync(typed, keys);
+                var baselineEchoes = await MeasureEchoAsync(openSsh, keys);
+                var hubEchoes = await MeasureEchoAsync(hubTerminal, keys);
 
-                await using var flood = await Terminal.OpenAsync(server, Cluster, node, cancellationToken);
+                await using var flood = await HubTerminal.OpenAsync(server, Cluster, node, cancellationToken);
                 await flood.TypeAsync("yes\r");
-                await flood.SaysAsync("y\r\ny\r\n");
-                await EchoesAsync(typed, keys / 10);
-                var (early, from) = (ProcessLoad.Megabytes(server.Id).Private, flood.Bytes);
-                var beside = await EchoesAsync(typed, 10 * keys);
-                var grown = ProcessLoad.Megabytes(server.Id).Private - early;
+                await flood.WaitForOutputAsync("y\r\ny\r\n");
+                await MeasureEchoAsync(hubTerminal, keys / 10);
+                var (memoryBefore, bytesBefore) = (ProcessLoad.Megabytes(server.Id).Private, flood.Bytes);
+                var floodEchoes = await MeasureEchoAsync(hubTerminal, 10 * keys);
+                var memoryGrowth = ProcessLoad.Megabytes(server.Id).Private - memoryBefore;
                 return
                 [
                     new("terminal-rate", rates.Median(), $"{Megabytes} MB"),
                     new(
                         "terminal-page-rate",
-                        shown.Median(),
-                        $"{Megabytes} MB, taken by SignalR's client in a page that does nothing else"
+                        pageRates.Median(),
+                        $"{Megabytes} MB, received by the SignalR client in an otherwise idle page"
                     ),
                     new(
                         "terminal-echo-p50",
-                        ours.Median() - theirs.Median(),
+                        hubEchoes.Median() - baselineEchoes.Median(),
                         string.Create(
                             CultureInfo.InvariantCulture,
-                            $"{ours.Median():0.00} ms, plain ssh {theirs.Median():0.00} ms; {keys} keys one after another"
+                            $"{hubEchoes.Median():0.00} ms, plain ssh {baselineEchoes.Median():0.00} ms; {keys} sequential keystrokes"
                         )
                     ),
                     new(
                         "terminal-flood-p99",
-                        beside.Percentile(0.99),
+                        floodEchoes.Percentile(0.99),
                         string.Create(
                             CultureInfo.InvariantCulture,
-                            $"median {beside.Median():0.0} ms; {(flood.Bytes - from) / 1e6:0} MB of yes went by"
+                            $"median {floodEchoes.Median():0.0} ms, while another terminal streamed {(flood.Bytes - bytesBefore) / 1e6:0} MB"
                         )
                     ),
                     new(
                         "terminal-flood-memory",
-                        grown,
-                        "private memory of the server, from the first to the last of these keys"
+                        memoryGrowth,
+                        "growth of the server's private memory during these keystrokes"
                     ),
                 ];
             },
             cancellationToken
         );
 
-    /// <summary>A cluster whose nodes are all one host, and the name of the first.</summary>
+    /// <summary>
+    /// Runs a measurement on a cluster whose nodes all map to one SSH host, and passes it the first node's name.
+    /// </summary>
     private static async Task<IReadOnlyList<Figure>> WithHostAsync(
         Rig rig,
         Func<ServerProcess, Sshd, string, Task<IReadOnlyList<Figure>>> measure,
@@ -161,7 +172,7 @@ internal static class SshBench
     )
     {
         await using var sshd = await Sshd.StartAsync(cancellationToken);
-        await using var simulator = await SimulatorProcess.FleetAsync(rig, 3, 30, cancellationToken);
+        await using var simulator = await SimulatorProcess.StartFleetAsync(rig, 3, 30, cancellationToken);
         var settings = sshd.Settings.ToDictionary(
             s => $"Jarvis__{s.Key.Replace(":", "__", StringComparison.Ordinal)}",
             s => s.Value
@@ -171,7 +182,7 @@ internal static class SshBench
             settings[$"Jarvis__RateLimits__{name}"] = "100000";
         }
 
-        await using var server = await ServerProcess.WatchingAsync(rig, simulator, settings, cancellationToken);
+        await using var server = await ServerProcess.StartWithClusterAsync(rig, simulator, settings, cancellationToken);
         await server.SignInAsync(cancellationToken);
         var hosts = await server.Http.GetFromJsonAsync<JsonArray>("/api/ssh/hosts", cancellationToken);
         var node = hosts![0]!["node"]!.GetValue<string>();
@@ -192,35 +203,37 @@ internal static class SshBench
 
     private static async Task CommandAsync(ServerProcess server, string node, CancellationToken cancellationToken)
     {
-        using var answer = await server.Http.PostAsJsonAsync(
+        using var response = await server.Http.PostAsJsonAsync(
             "/api/tools/execute",
             new { tool = "execute_ssh", args = new { node, command = "uptime" } },
             cancellationToken
         );
-        var text = await answer.Content.ReadAsStringAsync(cancellationToken);
+        var text = await response.Content.ReadAsStringAsync(cancellationToken);
         if (!text.Contains("load average", StringComparison.Ordinal))
         {
-            throw new InvalidOperationException($"{answer.StatusCode}: {text}");
+            throw new InvalidOperationException($"{response.StatusCode}: {text}");
         }
     }
 
-    /// <summary>Milliseconds that each key takes to come back; the terminal there gives it, with no program between.</summary>
-    private static async Task<List<double>> EchoesAsync(Shell shell, int keys)
+    /// <summary>
+    /// Returns the echo time of each keystroke in milliseconds. The remote pty echoes directly, without a program.
+    /// </summary>
+    private static async Task<List<double>> MeasureEchoAsync(Shell shell, int keys)
     {
         List<double> milliseconds = [];
         for (var i = 0; i < keys; i++)
         {
-            // Longer lines than that no terminal takes.
+            // A terminal limits the length of an input line.
             if (i % 1_000 == 999)
             {
                 await shell.TypeAsync("\r");
             }
 
             var key = (char)('a' + (i % 26));
-            var began = Stopwatch.GetTimestamp();
+            var started = Stopwatch.GetTimestamp();
             await shell.TypeAsync($"{key}");
-            await shell.SaysAsync($"{key}");
-            milliseconds.Add(Stopwatch.GetElapsedTime(began).TotalMilliseconds);
+            await shell.WaitForOutputAsync($"{key}");
+            milliseconds.Add(Stopwatch.GetElapsedTime(started).TotalMilliseconds);
         }
 
         return milliseconds;

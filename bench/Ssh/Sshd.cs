@@ -2,23 +2,26 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
+using Jarvis.Bench.Harness;
 
 namespace Jarvis.Bench.Ssh;
 
-/// <summary>An OpenSSH server on the loopback that lets in whoever measures, with keys of its own. Its home is its own, too: what a
-/// developer's shell does at each start is no part of any figure.</summary>
+/// <summary>
+/// An OpenSSH server on loopback for the current user, with generated keys. It has its own home folder, so that the
+/// user's shell startup files do not affect the figures.
+/// </summary>
 internal sealed class Sshd : IAsyncDisposable
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("jarvis-ssh-");
-    private Child? _child;
+    private ChildProcess? _child;
 
     private Sshd() { }
 
     public int Port { get; } = FreePort();
 
-    public string KeyFile => At("user");
+    public string KeyFile => GetPath("user");
 
-    /// <summary>What OpenSSH's own clients are started with.</summary>
+    /// <summary>The command-line options for OpenSSH's clients.</summary>
     public string[] Options =>
         [
             "-q",
@@ -34,7 +37,7 @@ internal sealed class Sshd : IAsyncDisposable
 
     public static string Target => $"{Environment.UserName}@127.0.0.1";
 
-    /// <summary>The settings that lead every node here.</summary>
+    /// <summary>The server settings that map every node to this host.</summary>
     public IReadOnlyDictionary<string, string> Settings =>
         new Dictionary<string, string>
         {
@@ -53,20 +56,20 @@ internal sealed class Sshd : IAsyncDisposable
             {
                 await RunAsync(
                     "ssh-keygen",
-                    ["-q", "-t", "ed25519", "-N", "", "-f", server.At(key)],
+                    ["-q", "-t", "ed25519", "-N", "", "-f", server.GetPath(key)],
                     cancellationToken
                 );
             }
 
             await File.WriteAllTextAsync(
-                server.At("conf"),
+                server.GetPath("conf"),
                 string.Create(
                     CultureInfo.InvariantCulture,
                     $"""
                     Port {server.Port}
                     ListenAddress 127.0.0.1
-                    HostKey {server.At("host")}
-                    AuthorizedKeysFile {server.At("user.pub")}
+                    HostKey {server.GetPath("host")}
+                    AuthorizedKeysFile {server.GetPath("user.pub")}
                     PidFile none
                     StrictModes no
                     UsePAM no
@@ -82,9 +85,9 @@ internal sealed class Sshd : IAsyncDisposable
                 Directory.CreateDirectory("/run/sshd");
             }
 
-            server._child = Child.Start(
+            server._child = ChildProcess.Start(
                 "/usr/sbin/sshd",
-                ["-D", "-e", "-f", server.At("conf")],
+                ["-D", "-e", "-f", server.GetPath("conf")],
                 new Dictionary<string, string>()
             );
             while (!server._child.Lines.Any(l => l.Text.StartsWith("Server listening", StringComparison.Ordinal)))
@@ -92,7 +95,7 @@ internal sealed class Sshd : IAsyncDisposable
                 if (server._child.HasExited)
                 {
                     throw new InvalidOperationException(
-                        $"The SSH server ended while starting.\n{server._child.Tail(8)}"
+                        $"The SSH server exited during startup.\n{server._child.Tail(8)}"
                     );
                 }
 
@@ -108,14 +111,14 @@ internal sealed class Sshd : IAsyncDisposable
         }
     }
 
-    /// <summary>A file beside its keys.</summary>
-    public string At(string name) => Path.Combine(_folder.FullName, name);
+    /// <summary>Returns the path of a file in the server's temporary folder.</summary>
+    public string GetPath(string name) => Path.Combine(_folder.FullName, name);
 
-    /// <summary>Of the host's key, as <c>ssh-keygen -l</c> prints it.</summary>
+    /// <summary>Returns the host key's fingerprint as <c>ssh-keygen -l</c> prints it.</summary>
     public async Task<string> FingerprintAsync(CancellationToken cancellationToken) =>
-        (await RunAsync("ssh-keygen", ["-lf", At("host.pub")], cancellationToken)).Split(' ')[1];
+        (await RunAsync("ssh-keygen", ["-lf", GetPath("host.pub")], cancellationToken)).Split(' ')[1];
 
-    /// <summary>What a program says, which has to succeed.</summary>
+    /// <summary>Runs a program and returns its output. Throws if it fails.</summary>
     public static async Task<string> RunAsync(string program, string[] arguments, CancellationToken cancellationToken)
     {
         using var process = Process.Start(

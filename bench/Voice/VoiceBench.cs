@@ -2,15 +2,19 @@ using System.Collections.Concurrent;
 using System.Globalization;
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
+using Jarvis.Bench.Harness;
+using Jarvis.Bench.Reporting;
+using Jarvis.Bench.Scenarios;
 using Jarvis.Server.Tests.Voice;
-using Jarvis.Server.Voice;
+using Jarvis.Server.Voice.Audio;
+using Jarvis.Server.Voice.Synthesis;
 
 namespace Jarvis.Bench.Voice;
 
-/// <summary>How soon the answer to a spoken question is heard, and how well the question: by the embedded parts alone.</summary>
+/// <summary>Measures voice response latency and recognition accuracy, using only the embedded speech engines.</summary>
 internal static class VoiceBench
 {
-    private const int Speakers = 4;
+    private const int ClientCount = 4;
     private static readonly string[] Questions =
     [
         "how is the cluster",
@@ -34,111 +38,120 @@ internal static class VoiceBench
 
     public static IEnumerable<Scenario> Scenarios =>
         [
-            new("answering", ["voice.first", "voice.four", "voice.memory"], AnswerAsync),
-            new("hearing", ["voice.errors", "voice.strangers"], HearAsync),
-            new("sounding", ["voice.page"], SoundAsync),
+            new("answering", ["voice.first", "voice.four", "voice.memory"], MeasureLatencyAsync),
+            new("hearing", ["voice.errors", "voice.strangers"], MeasureRecognitionAsync),
+            new("sounding", ["voice.page"], MeasurePlaybackAsync),
         ];
 
-    private static async Task<IReadOnlyList<Figure>> AnswerAsync(Rig rig, CancellationToken cancellationToken)
+    private static async Task<IReadOnlyList<Figure>> MeasureLatencyAsync(Rig rig, CancellationToken cancellationToken)
     {
-        await using var simulator = await SimulatorProcess.FleetAsync(rig, 3, 30, cancellationToken);
-        await using var server = await ServerProcess.WatchingAsync(rig, simulator, Settings, cancellationToken);
-        List<Sound> questions = [];
+        await using var simulator = await SimulatorProcess.StartFleetAsync(rig, 3, 30, cancellationToken);
+        await using var server = await ServerProcess.StartWithClusterAsync(rig, simulator, Settings, cancellationToken);
+        List<PcmAudio> questions = [];
         foreach (var question in Questions)
         {
             questions.Add(
-                (await new Flite("slt").SayAsync($"hey jarvis {question}", 1, cancellationToken).WholeAsync()).At(
-                    Sound.Microphone
-                )
+                (
+                    await new FliteTextToSpeech("slt")
+                        .SynthesizeAsync($"hey jarvis {question}", 1, cancellationToken)
+                        .ConcatAsync()
+                ).Resample(PcmAudio.MicrophoneRate)
             );
         }
 
-        List<Speaker> speakers = [];
+        List<VoiceClient> clients = [];
         try
         {
-            // Each by a sign-in of its own, for each has a conversation of its own.
-            for (var i = 0; i < Speakers; i++)
+            // Each client signs in separately to get its own conversation.
+            for (var i = 0; i < ClientCount; i++)
             {
                 await server.SignInAsync(cancellationToken);
-                speakers.Add(await Speaker.ConnectAsync(server, "wake", cancellationToken));
+                clients.Add(await VoiceClient.ConnectAsync(server, "wake", cancellationToken));
             }
 
-            // What any first answer takes is not speech's.
+            // Warms up the chat, whose first-answer cost is unrelated to speech.
             (
                 await server.Http.PostAsJsonAsync("/api/chat", new { message = Questions[0] }, cancellationToken)
             ).EnsureSuccessStatusCode();
             var before = ProcessLoad.Megabytes(server.Id).Resident;
-            // The first question of each loads what it takes.
-            await Task.WhenAll(speakers.Select(s => s.AskAsync(questions[0])));
-            List<Wait> alone = [];
+            // Each client's first question loads the speech models.
+            await Task.WhenAll(clients.Select(s => s.AskAsync(questions[0])));
+            List<VoiceLatency> singleClient = [];
             for (var i = 0; i < 8 * rig.Repetitions; i++)
             {
-                alone.Add(await speakers[0].AskAsync(questions[i % questions.Count]));
+                singleClient.Add(await clients[0].AskAsync(questions[i % questions.Count]));
             }
 
-            var together = await Task.WhenAll(
-                speakers.Select(
-                    async (speaker, first) =>
+            var concurrent = await Task.WhenAll(
+                clients.Select(
+                    async (client, offset) =>
                     {
-                        List<Wait> waits = [];
+                        List<VoiceLatency> latencies = [];
                         for (var i = 0; i < 4 * rig.Repetitions; i++)
                         {
-                            waits.Add(await speaker.AskAsync(questions[(first + i) % questions.Count]));
+                            latencies.Add(await client.AskAsync(questions[(offset + i) % questions.Count]));
                         }
 
-                        return waits;
+                        return latencies;
                     }
                 )
             );
-            var all = together.SelectMany(t => t).ToList();
+            var all = concurrent.SelectMany(t => t).ToList();
             return
             [
                 new(
                     "voice.first",
-                    First(alone).Percentile(0.95),
-                    $"{Steps(alone)}, of which 300 ms are the silence that ends a question"
+                    FirstAudioTimes(singleClient).Percentile(0.95),
+                    $"{DescribeStages(singleClient)}, including 300 ms of silence to detect the end of speech"
                 ),
-                new("voice.four", First(all).Percentile(0.95), Steps(all)),
+                new("voice.four", FirstAudioTimes(all).Percentile(0.95), DescribeStages(all)),
                 new(
                     "voice.memory",
                     ProcessLoad.Megabytes(server.Id).Resident - before,
-                    $"after {Speakers} spoke at once"
+                    $"after {ClientCount} concurrent speakers"
                 ),
             ];
         }
         finally
         {
-            foreach (var speaker in speakers)
+            foreach (var client in clients)
             {
-                await speaker.DisposeAsync();
+                await client.DisposeAsync();
             }
         }
     }
 
-    private static List<double> First(List<Wait> waits) => [.. waits.Select(w => w.First)];
+    private static List<double> FirstAudioTimes(List<VoiceLatency> latencies) =>
+        [.. latencies.Select(w => w.FirstAudio)];
 
-    private static string Steps(List<Wait> waits) =>
+    private static string DescribeStages(List<VoiceLatency> latencies) =>
         string.Create(
             CultureInfo.InvariantCulture,
-            $"{waits.Count} questions; medians: over at {waits.Select(w => w.Over).ToList().Median():0} ms, understood at {waits.Select(w => w.Understood).ToList().Median():0} ms, answered at {First(waits).Median():0} ms"
+            $"{latencies.Count} questions; medians: end of speech at "
+                + $"{latencies.Select(w => w.EndOfSpeech).ToList().Median():0} ms, transcript at "
+                + $"{latencies.Select(w => w.Transcript).ToList().Median():0} ms, first audio at "
+                + $"{FirstAudioTimes(latencies).Median():0} ms"
         );
 
-    /// <summary>Six voices say all commands, every other one beside a fan.</summary>
-    private static async Task<IReadOnlyList<Figure>> HearAsync(Rig rig, CancellationToken cancellationToken)
+    /// <summary>Six voices speak every command, half of the clips with fan noise.</summary>
+    private static async Task<IReadOnlyList<Figure>> MeasureRecognitionAsync(
+        Rig rig,
+        CancellationToken cancellationToken
+    )
     {
         await using var simulator = await SimulatorProcess.StartAsync(
             rig,
             ["--scenario", "three-nodes"],
             cancellationToken
         );
-        await using var server = await ServerProcess.WatchingAsync(rig, simulator, Settings, cancellationToken);
+        await using var server = await ServerProcess.StartWithClusterAsync(rig, simulator, Settings, cancellationToken);
         await server.SignInAsync(cancellationToken);
         var all =
             from command in SpokenCommands.All.Index()
             from voice in SpokenCommands.Voices.Index()
             where !rig.Quick || (command.Index + voice.Index) % 6 == 0
             select (command.Item, voice.Item, Noisy: (command.Index + voice.Index) % 2 == 1);
-        var (words, errors, strangers, taken) = (0, 0, 0, new ConcurrentBag<string>());
+        var (words, errors, nonCommands, falseAccepts) = (0, 0, 0, new ConcurrentBag<string>());
         await Parallel.ForEachAsync(
             all,
             new ParallelOptions
@@ -146,25 +159,30 @@ internal static class VoiceBench
                 MaxDegreeOfParallelism = Environment.ProcessorCount,
                 CancellationToken = cancellationToken,
             },
-            async (one, stop) =>
+            async (sample, cancellationToken) =>
             {
-                var ((said, expected, _), voice, noisy) = one;
-                var clip = await SpokenCommands.SayAsync(said, voice, Sound.Microphone / 2, stop);
-                await using var speaker = await Speaker.ConnectAsync(server, "push", stop);
-                var heard = await speaker.SayAsync(noisy ? SpokenCommands.Noisy(clip) : clip);
+                var ((spoken, expected, _), voice, noisy) = sample;
+                var clip = await SpokenCommands.SynthesizeAsync(
+                    spoken,
+                    voice,
+                    PcmAudio.MicrophoneRate / 2,
+                    cancellationToken
+                );
+                await using var client = await VoiceClient.ConnectAsync(server, "push", cancellationToken);
+                var transcript = await client.TranscribeAsync(noisy ? SpokenCommands.AddNoise(clip) : clip);
                 if (expected.Length == 0)
                 {
-                    Interlocked.Increment(ref strangers);
-                    if (heard.Length > 0)
+                    Interlocked.Increment(ref nonCommands);
+                    if (transcript.Length > 0)
                     {
-                        taken.Add($"; {voice}: “{heard}” for “{said}”");
+                        falseAccepts.Add($"; {voice}: “{transcript}” for “{spoken}”");
                     }
 
                     return;
                 }
 
                 Interlocked.Add(ref words, expected.Split(' ').Length);
-                Interlocked.Add(ref errors, SpokenCommands.Errors(expected, heard));
+                Interlocked.Add(ref errors, SpokenCommands.CountWordErrors(expected, transcript));
             }
         );
         return
@@ -172,23 +190,24 @@ internal static class VoiceBench
             new(
                 "voice.errors",
                 100.0 * errors / words,
-                $"{errors} of {words} words; {SpokenCommands.Voices.Count} synthetic voices, half of it beside a fan"
+                $"{errors} of {words} words; {SpokenCommands.Voices.Count} synthetic voices, half of the "
+                    + $"clips with fan noise"
             ),
-            new("voice.strangers", taken.Count, $"of {strangers}{string.Concat(taken)}"),
+            new("voice.strangers", falseAccepts.Count, $"of {nonCommands}{string.Concat(falseAccepts)}"),
         ];
     }
 
-    private static async Task<IReadOnlyList<Figure>> SoundAsync(Rig rig, CancellationToken cancellationToken)
+    private static async Task<IReadOnlyList<Figure>> MeasurePlaybackAsync(Rig rig, CancellationToken cancellationToken)
     {
-        await using var server = await ServerProcess.DemoAsync(rig, cancellationToken);
-        await using var child = Child.Start(
+        await using var server = await ServerProcess.StartDemoAsync(rig, cancellationToken);
+        await using var childProcess = ChildProcess.Start(
             "/usr/bin/env",
             ["node", Path.Combine(Rig.Root, "bench", "voice-page.mjs")],
-            Outside.SignIn(server)
+            ExternalBench.GetSignInVariables(server)
         );
-        var waits = JsonNode.Parse(await child.FirstLine.WaitAsync(TimeSpan.FromSeconds(90), cancellationToken))![
-            "milliseconds"
-        ]!
+        var latencies = JsonNode.Parse(
+            await childProcess.FirstLine.WaitAsync(TimeSpan.FromSeconds(90), cancellationToken)
+        )!["milliseconds"]!
             .AsArray()
             .Select(m => m!.GetValue<double>())
             .ToList();
@@ -196,8 +215,8 @@ internal static class VoiceBench
         [
             new(
                 "voice.page",
-                waits.Median(),
-                string.Create(CultureInfo.InvariantCulture, $"slowest {waits.Max():0} ms of {waits.Count}")
+                latencies.Median(),
+                string.Create(CultureInfo.InvariantCulture, $"slowest {latencies.Max():0} ms of {latencies.Count}")
             ),
         ];
     }

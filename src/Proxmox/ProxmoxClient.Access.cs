@@ -4,32 +4,34 @@ namespace Jarvis.Proxmox;
 
 public sealed partial class ProxmoxClient
 {
-    /// <summary>What the credential may do: privileges by path. A privilege that is listed is granted;
-    /// its value says whether it holds below that path too.</summary>
+    /// <summary>
+    /// Returns the credential's privileges by path. Every listed privilege is granted; its value says whether it
+    /// propagates to sub-paths.
+    /// </summary>
     public Task<IReadOnlyDictionary<string, IReadOnlyDictionary<string, bool>>> GetPermissionsAsync(
         CancellationToken cancellationToken
     ) =>
-        ReadOnceAsync<IReadOnlyDictionary<string, IReadOnlyDictionary<string, bool>>>(
-            ApiPath.Of("/access/permissions"),
+        ReadUncachedAsync<IReadOnlyDictionary<string, IReadOnlyDictionary<string, bool>>>(
+            ApiPath.Create("/access/permissions"),
             cancellationToken
         );
 
     public Task<IReadOnlyList<UserRow>> GetUsersAsync(CancellationToken cancellationToken) =>
-        ReadAsync<IReadOnlyList<UserRow>>(ApiPath.Of("/access/users"), options.StorageAge, cancellationToken);
+        ReadAsync<IReadOnlyList<UserRow>>(ApiPath.Create("/access/users"), options.StorageAge, cancellationToken);
 
     public Task<IReadOnlyList<TokenRow>> GetTokensAsync(string user, CancellationToken cancellationToken) =>
         ReadAsync<IReadOnlyList<TokenRow>>(
-            ApiPath.Of("/access/users/{userid}/token", user),
+            ApiPath.Create("/access/users/{userid}/token", user),
             options.StorageAge,
             cancellationToken
         );
 
     public Task<IReadOnlyList<RoleRow>> GetRolesAsync(CancellationToken cancellationToken) =>
-        ReadAsync<IReadOnlyList<RoleRow>>(ApiPath.Of("/access/roles"), options.StorageAge, cancellationToken);
+        ReadAsync<IReadOnlyList<RoleRow>>(ApiPath.Create("/access/roles"), options.StorageAge, cancellationToken);
 
     public Task<IReadOnlyList<AclRow>> GetAclAsync(CancellationToken cancellationToken) =>
-        ReadAsync<IReadOnlyList<AclRow>>(ApiPath.Of("/access/acl"), options.StorageAge, cancellationToken);
+        ReadAsync<IReadOnlyList<AclRow>>(ApiPath.Create("/access/acl"), options.StorageAge, cancellationToken);
 
     public Task<IReadOnlyList<RealmRow>> GetRealmsAsync(CancellationToken cancellationToken) =>
-        ReadAsync<IReadOnlyList<RealmRow>>(ApiPath.Of("/access/domains"), options.StorageAge, cancellationToken);
+        ReadAsync<IReadOnlyList<RealmRow>>(ApiPath.Create("/access/domains"), options.StorageAge, cancellationToken);
 }

@@ -10,7 +10,10 @@ public sealed partial class ProxmoxClient
     {
         try
         {
-            return await ReadOnceAsync<CephStatus>(ApiPath.Of("/nodes/{node}/ceph/status", node), cancellationToken);
+            return await ReadUncachedAsync<CephStatus>(
+                ApiPath.Create("/nodes/{node}/ceph/status", node),
+                cancellationToken
+            );
         }
         catch (ProxmoxException failure) when (IsNodeWithoutCeph(failure))
         {
@@ -20,7 +23,7 @@ public sealed partial class ProxmoxClient
 
     /// <summary>Returns the OSD tree and the OSD flags, uncached.</summary>
     public Task<CephOsdTree> GetCephOsdsNowAsync(string node, CancellationToken cancellationToken) =>
-        ReadOnceAsync<CephOsdTree>(ApiPath.Of("/nodes/{node}/ceph/osd", node), cancellationToken);
+        ReadUncachedAsync<CephOsdTree>(ApiPath.Create("/nodes/{node}/ceph/osd", node), cancellationToken);
 
     /// <summary>Asks Ceph whether an <c>osd</c>, <c>mon</c> or <c>mds</c> can stop without making data unavailable. From Proxmox VE 7.3.</summary>
     public Task<CephStopCheck> CheckCephStopAsync(
@@ -29,17 +32,17 @@ public sealed partial class ProxmoxClient
         string id,
         CancellationToken cancellationToken
     ) =>
-        ReadOnceAsync<CephStopCheck>(
+        ReadUncachedAsync<CephStopCheck>(
             ApiPath
-                .Of("/nodes/{node}/ceph/cmd-safety", node)
-                .With(new Form().Add("service", service).Add("id", id).Add("action", "stop")),
+                .Create("/nodes/{node}/ceph/cmd-safety", node)
+                .WithQuery(new Form().Add("service", service).Add("id", id).Add("action", "stop")),
             cancellationToken
         );
 
     /// <summary>Sets or clears a cluster-wide OSD flag, such as <c>noout</c>. Needs Sys.Modify on <c>/</c>.</summary>
     public async Task SetCephFlagAsync(string flag, bool value, CancellationToken cancellationToken)
     {
-        var (path, form) = (ApiPath.Of("/cluster/ceph/flags/{flag}", flag), new Form().Add("value", value));
+        var (path, form) = (ApiPath.Create("/cluster/ceph/flags/{flag}", flag), new Form().Add("value", value));
         try
         {
             await WriteAsync(HttpMethod.Put, path, form, cancellationToken);
@@ -58,12 +61,12 @@ public sealed partial class ProxmoxClient
 
     private async Task<bool> SwitchToCephEndpointAsync(ApiPath flag, CancellationToken cancellationToken)
     {
-        foreach (var endpoint in endpoints.InOrder().Skip(1))
+        foreach (var endpoint in endpoints.InFailoverOrder().Skip(1))
         {
             try
             {
                 await FetchFromAsync<JsonElement>(endpoint, flag, EndpointProbeTimeout, cancellationToken);
-                endpoints.Succeeded(endpoint);
+                endpoints.MarkSucceeded(endpoint);
                 return true;
             }
             catch (ProxmoxException)

@@ -5,19 +5,23 @@ namespace Jarvis.Proxmox;
 
 public sealed partial class ProxmoxClient
 {
-    private const int MostAskedForQuorum = 3;
+    private const int MaxQuorumProbes = 3;
     private static readonly TimeSpan EndpointProbeTimeout = TimeSpan.FromSeconds(3);
 
-    /// <summary>Nodes, guests, storages and pools in one answer, up to 10 s old at Proxmox.
-    /// A token without rights sees an empty list.</summary>
+    /// <summary>
+    /// Returns all nodes, guests, storages and pools. Proxmox updates this data about every 10 s. A token without
+    /// privileges gets an empty list.
+    /// </summary>
     public Task<IReadOnlyList<ClusterResource>> GetResourcesAsync(CancellationToken cancellationToken) =>
         GetResourcesAsync(options.StatusAge, cancellationToken);
 
-    /// <summary>As above; <paramref name="maxAge"/> says how old a kept answer may be, zero asks Proxmox.</summary>
+    /// <summary>
+    /// Returns the cluster resources from a response no older than <paramref name="maxAge"/>. Zero forces a request.
+    /// </summary>
     public Task<IReadOnlyList<ClusterResource>> GetResourcesAsync(
         TimeSpan maxAge,
         CancellationToken cancellationToken
-    ) => ReadAsync<IReadOnlyList<ClusterResource>>(ApiPath.Of("/cluster/resources"), maxAge, cancellationToken);
+    ) => ReadAsync<IReadOnlyList<ClusterResource>>(ApiPath.Create("/cluster/resources"), maxAge, cancellationToken);
 
     public Task<IReadOnlyList<ClusterStatusRow>> GetClusterStatusAsync(CancellationToken cancellationToken) =>
         GetClusterStatusAsync(options.StatusAge, cancellationToken);
@@ -25,105 +29,113 @@ public sealed partial class ProxmoxClient
     public Task<IReadOnlyList<ClusterStatusRow>> GetClusterStatusAsync(
         TimeSpan maxAge,
         CancellationToken cancellationToken
-    ) => ReadAsync<IReadOnlyList<ClusterStatusRow>>(ApiPath.Of("/cluster/status"), maxAge, cancellationToken);
+    ) => ReadAsync<IReadOnlyList<ClusterStatusRow>>(ApiPath.Create("/cluster/status"), maxAge, cancellationToken);
 
-    /// <summary>Looks for a node that has quorum, for when the one in use has none, and stays with it. Who is cut off takes all others for gone.</summary>
-    /// <returns>Whether there is one.</returns>
+    /// <summary>
+    /// Switches to an endpoint whose node has quorum. Use it when the active node has none, because an isolated node
+    /// reports all other nodes as offline.
+    /// </summary>
+    /// <returns>Whether a node with quorum was found.</returns>
     public async Task<bool> SeekQuorumAsync(CancellationToken cancellationToken)
     {
-        // All at once and not for long: that quorum is lost must not be told late because of nodes that are off.
+        // Probe in parallel with a short timeout, so that powered-off nodes do not delay the report of lost quorum.
         await foreach (
-            var asked in Task.WhenEach(
-                endpoints.OthersAtRandom(MostAskedForQuorum).Select(e => HasQuorumAsync(e, cancellationToken))
+            var probe in Task.WhenEach(
+                endpoints.PickRandomStandbys(MaxQuorumProbes).Select(e => ProbeQuorumAsync(e, cancellationToken))
             )
         )
         {
-            if (await asked is not { } endpoint)
+            if (await probe is not { } endpoint)
             {
                 continue;
             }
 
-            endpoints.Succeeded(endpoint);
-            cache.Forget();
+            endpoints.MarkSucceeded(endpoint);
+            cache.Clear();
             return true;
         }
 
         return false;
     }
 
-    /// <summary>Running tasks of all nodes and about 25 finished ones of each.</summary>
+    /// <summary>Returns the running tasks of all nodes and about 25 finished tasks per node.</summary>
     public Task<IReadOnlyList<ClusterTask>> GetClusterTasksAsync(CancellationToken cancellationToken) =>
         GetClusterTasksAsync(options.TasksAge, cancellationToken);
 
     public Task<IReadOnlyList<ClusterTask>> GetClusterTasksAsync(
         TimeSpan maxAge,
         CancellationToken cancellationToken
-    ) => ReadAsync<IReadOnlyList<ClusterTask>>(ApiPath.Of("/cluster/tasks"), maxAge, cancellationToken);
+    ) => ReadAsync<IReadOnlyList<ClusterTask>>(ApiPath.Create("/cluster/tasks"), maxAge, cancellationToken);
 
     public Task<VersionInfo> GetVersionAsync(CancellationToken cancellationToken) =>
-        ReadAsync<VersionInfo>(ApiPath.Of("/version"), options.StatusAge, cancellationToken);
+        ReadAsync<VersionInfo>(ApiPath.Create("/version"), options.StatusAge, cancellationToken);
 
     public Task<IReadOnlyList<ClusterLogRow>> GetClusterLogAsync(int most, CancellationToken cancellationToken) =>
         ReadAsync<IReadOnlyList<ClusterLogRow>>(
-            ApiPath.Of("/cluster/log").With(new Form().Add("max", most)),
+            ApiPath.Create("/cluster/log").WithQuery(new Form().Add("max", most)),
             options.TasksAge,
             cancellationToken
         );
 
-    /// <summary>A vmid that is free now; creating with it may still lose a race.</summary>
+    /// <summary>Returns a VMID that is currently free. Another client may take it before it is used.</summary>
     public Task<int> GetNextIdAsync(CancellationToken cancellationToken) =>
-        ReadOnceAsync<int>(ApiPath.Of("/cluster/nextid"), cancellationToken);
+        ReadUncachedAsync<int>(ApiPath.Create("/cluster/nextid"), cancellationToken);
 
-    /// <summary>The datacenter's options, as Proxmox has them.</summary>
+    /// <summary>Returns the datacenter options as raw JSON values.</summary>
     public Task<IReadOnlyDictionary<string, JsonElement>> GetClusterOptionsAsync(CancellationToken cancellationToken) =>
         ReadAsync<IReadOnlyDictionary<string, JsonElement>>(
-            ApiPath.Of("/cluster/options"),
+            ApiPath.Create("/cluster/options"),
             options.StorageAge,
             cancellationToken
         );
 
     public Task<IReadOnlyList<HaStatusRow>> GetHaStatusAsync(CancellationToken cancellationToken) =>
         ReadAsync<IReadOnlyList<HaStatusRow>>(
-            ApiPath.Of("/cluster/ha/status/current"),
+            ApiPath.Create("/cluster/ha/status/current"),
             options.StatusAge,
             cancellationToken
         );
 
     public Task<IReadOnlyList<HaResource>> GetHaResourcesAsync(CancellationToken cancellationToken) =>
         ReadAsync<IReadOnlyList<HaResource>>(
-            ApiPath.Of("/cluster/ha/resources"),
+            ApiPath.Create("/cluster/ha/resources"),
             options.StorageAge,
             cancellationToken
         );
 
-    /// <summary>From Proxmox VE 9; <see cref="ProxmoxFailure.NotSupported"/> before.</summary>
+    /// <summary>
+    /// Returns the HA rules. Fails with <see cref="ProxmoxFailure.NotSupported"/> before Proxmox VE 9.
+    /// </summary>
     public Task<IReadOnlyList<HaRule>> GetHaRulesAsync(CancellationToken cancellationToken) =>
-        ReadAsync<IReadOnlyList<HaRule>>(ApiPath.Of("/cluster/ha/rules"), options.StorageAge, cancellationToken);
+        ReadAsync<IReadOnlyList<HaRule>>(ApiPath.Create("/cluster/ha/rules"), options.StorageAge, cancellationToken);
 
     public Task<IReadOnlyList<BackupJob>> GetBackupJobsAsync(CancellationToken cancellationToken) =>
-        ReadAsync<IReadOnlyList<BackupJob>>(ApiPath.Of("/cluster/backup"), options.StorageAge, cancellationToken);
+        ReadAsync<IReadOnlyList<BackupJob>>(ApiPath.Create("/cluster/backup"), options.StorageAge, cancellationToken);
 
     public Task<IReadOnlyList<UncoveredGuest>> GetUncoveredGuestsAsync(CancellationToken cancellationToken) =>
         ReadAsync<IReadOnlyList<UncoveredGuest>>(
-            ApiPath.Of("/cluster/backup-info/not-backed-up"),
+            ApiPath.Create("/cluster/backup-info/not-backed-up"),
             options.StorageAge,
             cancellationToken
         );
 
     public Task<IReadOnlyList<ReplicationJob>> GetReplicationJobsAsync(CancellationToken cancellationToken) =>
         ReadAsync<IReadOnlyList<ReplicationJob>>(
-            ApiPath.Of("/cluster/replication"),
+            ApiPath.Create("/cluster/replication"),
             options.StorageAge,
             cancellationToken
         );
 
-    /// <summary>Null when Ceph is not installed or not set up on the node that answers. Other nodes may still run it.</summary>
+    /// <summary>
+    /// Returns the Ceph status, or null if Ceph is not installed or configured on the responding node. Other nodes may
+    /// still run Ceph.
+    /// </summary>
     public Task<CephStatus?> GetCephStatusAsync(CancellationToken cancellationToken) =>
-        ReadCephStatusAsync(ApiPath.Of("/cluster/ceph/status"), cancellationToken);
+        ReadCephStatusAsync(ApiPath.Create("/cluster/ceph/status"), cancellationToken);
 
     /// <summary>The status of the whole Ceph cluster, read on one node. Null when that node has no Ceph.</summary>
     public Task<CephStatus?> GetNodeCephStatusAsync(string node, CancellationToken cancellationToken) =>
-        ReadCephStatusAsync(ApiPath.Of("/nodes/{node}/ceph/status", node), cancellationToken);
+        ReadCephStatusAsync(ApiPath.Create("/nodes/{node}/ceph/status", node), cancellationToken);
 
     private async Task<CephStatus?> ReadCephStatusAsync(ApiPath path, CancellationToken cancellationToken)
     {
@@ -143,19 +155,19 @@ public sealed partial class ProxmoxClient
         }
     }
 
-    /// <summary>Addresses and certificate fingerprints of all nodes.</summary>
+    /// <summary>Returns the addresses and certificate fingerprints of all nodes.</summary>
     public Task<JoinInfo> GetJoinInfoAsync(CancellationToken cancellationToken) =>
-        ReadAsync<JoinInfo>(ApiPath.Of("/cluster/config/join"), options.StorageAge, cancellationToken);
+        ReadAsync<JoinInfo>(ApiPath.Create("/cluster/config/join"), options.StorageAge, cancellationToken);
 
     public Task<IReadOnlyList<PoolRow>> GetPoolsAsync(CancellationToken cancellationToken) =>
-        ReadAsync<IReadOnlyList<PoolRow>>(ApiPath.Of("/pools"), options.StorageAge, cancellationToken);
+        ReadAsync<IReadOnlyList<PoolRow>>(ApiPath.Create("/pools"), options.StorageAge, cancellationToken);
 
     public Task<PoolRow> GetPoolAsync(string pool, CancellationToken cancellationToken) =>
-        ReadAsync<PoolRow>(ApiPath.Of("/pools/{pool}", pool), options.StorageAge, cancellationToken);
+        ReadAsync<PoolRow>(ApiPath.Create("/pools/{pool}", pool), options.StorageAge, cancellationToken);
 
-    private async Task<Endpoint?> HasQuorumAsync(Endpoint endpoint, CancellationToken cancellationToken)
+    private async Task<Endpoint?> ProbeQuorumAsync(Endpoint endpoint, CancellationToken cancellationToken)
     {
-        var path = ApiPath.Of("/cluster/status");
+        var path = ApiPath.Create("/cluster/status");
         try
         {
             var rows = (
@@ -170,9 +182,9 @@ public sealed partial class ProxmoxClient
         }
         catch (ProxmoxException failure)
         {
-            if (IsOfEndpoint(failure))
+            if (IsEndpointFailure(failure))
             {
-                NoteFailure(endpoint, path, failure);
+                RecordFailure(endpoint, path, failure);
             }
 
             return null;

@@ -7,10 +7,13 @@ public sealed partial class ProxmoxClient
     private const string TicketPath = "/access/ticket";
     private const string NodesPath = "/nodes";
 
-    private static bool IsOfEndpoint(ProxmoxException failure) =>
+    private static bool IsEndpointFailure(ProxmoxException failure) =>
         failure.Kind is ProxmoxFailure.Unreachable or ProxmoxFailure.Timeout or ProxmoxFailure.Tls;
 
-    /// <summary>Whether a sent write that ended so may yet have taken effect: 595 means that it was never delivered.</summary>
+    /// <summary>
+    /// Whether a write that was sent and failed this way may still have taken effect. Status 595 means that it was
+    /// never delivered.
+    /// </summary>
     private static bool IsOutcomeUnknown(ProxmoxException failure) =>
         failure switch
         {
@@ -21,8 +24,8 @@ public sealed partial class ProxmoxClient
             _ => false,
         };
 
-    private static ProxmoxException Unknown(ProxmoxException failure) =>
-        new(ProxmoxFailure.OutcomeUnknown, $"Whether it took effect is not known: {failure.Message}", failure)
+    private static ProxmoxException ToOutcomeUnknown(ProxmoxException failure) =>
+        new(ProxmoxFailure.OutcomeUnknown, $"It is unknown whether the request took effect: {failure.Message}", failure)
         {
             Endpoint = failure.Endpoint,
             Method = failure.Method,
@@ -46,51 +49,63 @@ public sealed partial class ProxmoxClient
             }
             : failure;
 
-    /// <summary>The failure that says most, with the others' words behind it.</summary>
-    private static ProxmoxException Combined(List<ProxmoxException> failures)
+    /// <summary>Returns the most informative failure, with the messages of all failures joined.</summary>
+    private static ProxmoxException CombineFailures(List<ProxmoxException> failures)
     {
-        var chosen = failures
+        var primary = failures
             .OrderByDescending(failure => failure.Kind == ProxmoxFailure.Tls)
             .ThenByDescending(failure => failure.Status.HasValue)
             .First();
         return failures.Count == 1
-            ? chosen
-            : new ProxmoxException(chosen.Kind, string.Join(" | ", failures.Select(failure => failure.Message)), chosen)
+            ? primary
+            : new ProxmoxException(
+                primary.Kind,
+                string.Join(" | ", failures.Select(failure => failure.Message)),
+                primary
+            )
             {
-                Endpoint = chosen.Endpoint,
-                Method = chosen.Method,
-                Path = chosen.Path,
-                Status = chosen.Status,
-                Reason = chosen.Reason,
-                Excerpt = chosen.Excerpt,
-                PresentedFingerprint = chosen.PresentedFingerprint,
+                Endpoint = primary.Endpoint,
+                Method = primary.Method,
+                Path = primary.Path,
+                Status = primary.Status,
+                Reason = primary.Reason,
+                Excerpt = primary.Excerpt,
+                PresentedFingerprint = primary.PresentedFingerprint,
             };
     }
 
-    private TimeoutSource Limit(TimeSpan limit, TimeSpan left, params CancellationToken[] tokens) =>
-        new(left < limit ? left : limit, TimeoutClock, tokens);
+    private TimeoutSource CreateTimeout(TimeSpan timeout, TimeSpan remaining, params CancellationToken[] tokens) =>
+        new(remaining < timeout ? remaining : timeout, TimeoutClock, tokens);
 
-    private TimeoutSource Limit(TimeSpan left, CancellationToken cancellationToken) =>
-        Limit(options.Timeout, left, cancellationToken, disposed.Token);
+    private TimeoutSource CreateTimeout(TimeSpan remaining, CancellationToken cancellationToken) =>
+        CreateTimeout(options.Timeout, remaining, cancellationToken, disposed.Token);
 
     private TimeSpan ReadTimeout(ApiPath path) =>
         path.IsSlowRead ? options.SlowReadTimeout ?? options.Timeout * 3 : options.Timeout;
 
-    /// <summary>A node behind the endpoint may be what is slow or gone, so only calls about no node condemn the endpoint.</summary>
-    private void NoteFailure(Endpoint endpoint, ApiPath path, ProxmoxException failure)
+    /// <summary>
+    /// Marks the endpoint as failed unless the cause may be another node to which the request was proxied.
+    /// </summary>
+    private void RecordFailure(Endpoint endpoint, ApiPath path, ProxmoxException failure)
     {
         if (
             failure.Kind == ProxmoxFailure.Tls
-            || !path.IsBelowNode
+            || !path.IsNodePath
             || (failure.Kind == ProxmoxFailure.Unreachable && failure.Status is null)
         )
         {
-            endpoints.Failed(endpoint);
+            endpoints.MarkFailed(endpoint);
         }
     }
 
-    /// <summary>A renewed certificate was met: asks Proxmox, over an endpoint that is trusted, what the nodes present now.</summary>
-    private async Task RelearnAsync(ApiPath path, List<ProxmoxException> failures, CancellationToken cancellationToken)
+    /// <summary>
+    /// After a TLS failure, reloads the nodes' fingerprints over a trusted endpoint in case a certificate was renewed.
+    /// </summary>
+    private async Task RefreshFingerprintsAsync(
+        ApiPath path,
+        List<ProxmoxException> failures,
+        CancellationToken cancellationToken
+    )
     {
         if (path.Template == NodesPath || failures.TrueForAll(failure => failure.Kind != ProxmoxFailure.Tls))
         {
@@ -103,52 +118,66 @@ public sealed partial class ProxmoxClient
         }
         catch (ProxmoxException)
         {
-            // The answer that was asked for is there; the refused endpoint stays refused until the next try.
+            // The original request succeeded. The rejected endpoint stays untrusted until the next attempt.
         }
     }
 
-    private ProxmoxException? Translate(Call call, int status, AnswerStream? answer, Exception failure) =>
+    private ProxmoxException? TranslateException(
+        RequestContext requestContext,
+        int status,
+        LimitedResponseStream? response,
+        Exception failure
+    ) =>
         failure switch
         {
             _ when disposed.IsCancellationRequested => null,
             ProxmoxException known => known,
-            AnswerTooLargeException large => call.Failure(ProxmoxFailure.TooLarge, large.Message, large, status),
-            JsonException wrong => call.Failure(
+            ResponseTooLargeException tooLarge => requestContext.CreateException(
+                ProxmoxFailure.TooLarge,
+                tooLarge.Message,
+                tooLarge,
+                status
+            ),
+            JsonException invalid => requestContext.CreateException(
                 ProxmoxFailure.BadAnswer,
-                $"the answer is not what Proxmox sends ({wrong.Message})",
-                wrong,
+                $"the response is not a valid Proxmox API response ({invalid.Message})",
+                invalid,
                 status,
                 null,
-                answer?.Beginning()
+                response?.GetPrefix()
             ),
-            InvalidDataException wrong => call.Failure(
+            InvalidDataException invalid => requestContext.CreateException(
                 ProxmoxFailure.BadAnswer,
-                $"the answer cannot be decompressed ({wrong.Message})",
-                wrong,
+                $"the response cannot be decompressed ({invalid.Message})",
+                invalid,
                 status
             ),
             HttpRequestException
             {
                 HttpRequestError: HttpRequestError.InvalidResponse or HttpRequestError.ConfigurationLimitExceeded
-            } wrong => call.Failure(
+            } invalid => requestContext.CreateException(
                 ProxmoxFailure.BadAnswer,
-                $"the answer is not HTTP as Proxmox speaks it ({wrong.Message})",
-                wrong
+                $"the response is not valid HTTP ({invalid.Message})",
+                invalid
             ),
-            HttpRequestException broken => Failures.OfConnection(call, broken, call.Endpoint.RefusedFingerprint),
-            OperationCanceledException slow => call.Failure(
+            HttpRequestException connectionError => ProxmoxExceptionFactory.FromConnectionError(
+                requestContext,
+                connectionError,
+                requestContext.Endpoint.RejectedFingerprint
+            ),
+            OperationCanceledException timedOut => requestContext.CreateException(
                 ProxmoxFailure.Timeout,
-                $"no full answer within {ReadTimeout(call.Path).TotalSeconds:0.#} s",
-                slow,
+                $"no complete response within {ReadTimeout(requestContext.Path).TotalSeconds:0.#} s",
+                timedOut,
                 status == 0 ? null : status
             ),
-            IOException broken => call.Failure(
+            IOException connectionError => requestContext.CreateException(
                 ProxmoxFailure.Unreachable,
-                $"the connection broke after {answer?.Bytes ?? 0} bytes of the answer ({broken.Message})",
-                broken,
+                $"the connection was lost after {response?.Bytes ?? 0} bytes of the response ({connectionError.Message})",
+                connectionError,
                 null,
                 null,
-                answer?.Beginning()
+                response?.GetPrefix()
             ),
             _ => null,
         };
@@ -157,42 +186,48 @@ public sealed partial class ProxmoxClient
         Endpoint endpoint,
         string user,
         string password,
-        CancellationToken limit,
+        CancellationToken timeoutToken,
         CancellationToken cancellationToken
     )
     {
-        using var body = new SentBody(new Form().Add("username", user).Add("password", password).ToString(), true);
-        var answer = await SendAsync<JsonElement>(
+        using var body = new TrackedFormContent(
+            new Form().Add("username", user).Add("password", password).ToString(),
+            true
+        );
+        var response = await SendAsync<JsonElement>(
             endpoint,
             HttpMethod.Post,
-            ApiPath.Of(TicketPath),
+            ApiPath.Create(TicketPath),
             body,
             null,
-            limit,
+            timeoutToken,
             cancellationToken
         );
-        return answer.Data;
+        return response.Data;
     }
 
-    /// <summary>A write that starts a task.</summary>
-    private async Task<Upid> StartAsync(
+    /// <summary>Sends a write that starts a task, and returns the task's ID.</summary>
+    private async Task<Upid> StartTaskAsync(
         HttpMethod method,
         ApiPath path,
         Form form,
         CancellationToken cancellationToken
     ) =>
-        await MayStartAsync(method, path, form, cancellationToken)
+        await StartOptionalTaskAsync(method, path, form, cancellationToken)
         ?? throw new ProxmoxException(
             ProxmoxFailure.OutcomeUnknown,
-            $"{method} {path.Value}: Proxmox accepted it, but named no task to follow."
+            $"{method} {path.Value}: Proxmox accepted the request but returned no task ID."
         )
         {
             Method = method.Method,
             Path = path.Value,
         };
 
-    /// <summary>A write that may start a task: null when there was nothing to do, or it is done already.</summary>
-    private async Task<Upid?> MayStartAsync(
+    /// <summary>
+    /// Sends a write that may start a task. Returns null if there was nothing to do or the write completed
+    /// synchronously.
+    /// </summary>
+    private async Task<Upid?> StartOptionalTaskAsync(
         HttpMethod method,
         ApiPath path,
         Form form,

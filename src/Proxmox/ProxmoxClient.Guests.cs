@@ -6,23 +6,23 @@ namespace Jarvis.Proxmox;
 
 public sealed partial class ProxmoxClient
 {
-    /// <summary>The guests of one kind on a node.</summary>
+    /// <summary>Returns a node's guests of one type.</summary>
     public Task<IReadOnlyList<GuestStatus>> GetGuestsAsync(
         string node,
         GuestType type,
         CancellationToken cancellationToken
     ) =>
-        NodeAsync<IReadOnlyList<GuestStatus>>(
+        ReadNodeAsync<IReadOnlyList<GuestStatus>>(
             type == GuestType.Qemu ? "/nodes/{node}/qemu" : "/nodes/{node}/lxc",
             node,
             options.StatusAge,
             cancellationToken
         );
 
-    /// <summary>The VMs of a node, each with how QEMU itself says that it runs. That costs the node a question to each of them.</summary>
+    /// <summary>Returns a node's VMs with their QMP status. Expensive: the node queries each VM.</summary>
     public Task<IReadOnlyList<GuestStatus>> GetMachinesAsync(string node, CancellationToken cancellationToken) =>
-        ReadOnceAsync<IReadOnlyList<GuestStatus>>(
-            ApiPath.Of("/nodes/{node}/qemu", node).With(new Form().Add("full", true)),
+        ReadUncachedAsync<IReadOnlyList<GuestStatus>>(
+            ApiPath.Create("/nodes/{node}/qemu", node).WithQuery(new Form().Add("full", true)),
             cancellationToken
         );
 
@@ -41,7 +41,7 @@ public sealed partial class ProxmoxClient
         CancellationToken cancellationToken
     ) => ReadAsync<GuestStatus>(GuestPath("/status/current", node, type, vmid), maxAge, cancellationToken);
 
-    /// <summary>The guest's settings with pending changes applied.</summary>
+    /// <summary>Returns the guest's configuration with pending changes applied.</summary>
     public async Task<GuestConfig> GetGuestConfigAsync(
         string node,
         GuestType type,
@@ -56,7 +56,7 @@ public sealed partial class ProxmoxClient
             )
         );
 
-    /// <summary>As it is now: no answer that began before is joined or taken.</summary>
+    /// <summary>Returns the guest's configuration, bypassing the cache and requests in flight.</summary>
     public async Task<GuestConfig> GetGuestConfigNowAsync(
         string node,
         GuestType type,
@@ -64,21 +64,21 @@ public sealed partial class ProxmoxClient
         CancellationToken cancellationToken
     ) =>
         new(
-            await ReadOnceAsync<IReadOnlyDictionary<string, JsonElement>>(
+            await ReadUncachedAsync<IReadOnlyDictionary<string, JsonElement>>(
                 GuestPath("/config", node, type, vmid),
                 cancellationToken
             )
         );
 
-    /// <summary>As it is now: no answer that began before is joined or taken.</summary>
+    /// <summary>Returns the guest's status, bypassing the cache and requests in flight.</summary>
     public Task<GuestStatus> GetGuestStatusNowAsync(
         string node,
         GuestType type,
         int vmid,
         CancellationToken cancellationToken
-    ) => ReadOnceAsync<GuestStatus>(GuestPath("/status/current", node, type, vmid), cancellationToken);
+    ) => ReadUncachedAsync<GuestStatus>(GuestPath("/status/current", node, type, vmid), cancellationToken);
 
-    /// <summary>Settings with what they will be after the next start.</summary>
+    /// <summary>Returns the guest's settings with the pending values that apply at the next start.</summary>
     public Task<IReadOnlyList<PendingValue>> GetPendingAsync(
         string node,
         GuestType type,
@@ -91,7 +91,7 @@ public sealed partial class ProxmoxClient
             cancellationToken
         );
 
-    /// <summary>The snapshots; the last one by kind is <c>current</c>, the present state.</summary>
+    /// <summary>Returns the guest's snapshots, including the pseudo snapshot <c>current</c>.</summary>
     public Task<IReadOnlyList<Snapshot>> GetSnapshotsAsync(
         string node,
         GuestType type,
@@ -111,21 +111,23 @@ public sealed partial class ProxmoxClient
         RrdSpan span,
         RrdFold fold,
         CancellationToken cancellationToken
-    ) => RrdAsync(GuestPath("/rrddata", node, type, vmid), span, fold, cancellationToken);
+    ) => ReadRrdAsync(GuestPath("/rrddata", node, type, vmid), span, fold, cancellationToken);
 
-    /// <summary>Where a VM may move and what holds it back.</summary>
+    /// <summary>Returns the nodes that a VM can migrate to and what blocks the migration.</summary>
     public Task<MigrationCheck> CheckMigrationAsync(
         string node,
         int vmid,
         string? target,
         CancellationToken cancellationToken
     ) =>
-        ReadOnceAsync<MigrationCheck>(
-            GuestPath("/migrate", node, GuestType.Qemu, vmid).With(new Form().Add("target", target)),
+        ReadUncachedAsync<MigrationCheck>(
+            GuestPath("/migrate", node, GuestType.Qemu, vmid).WithQuery(new Form().Add("target", target)),
             cancellationToken
         );
 
-    /// <summary>Network interfaces inside a guest. A VM needs its agent running; a stopped container has none.</summary>
+    /// <summary>
+    /// Returns the network interfaces inside a guest. A VM needs a running guest agent; a stopped container has none.
+    /// </summary>
     public async Task<IReadOnlyList<GuestInterface>> GetGuestInterfacesAsync(
         string node,
         GuestType type,
@@ -135,7 +137,7 @@ public sealed partial class ProxmoxClient
     {
         if (type == GuestType.Qemu)
         {
-            return await AgentAsync<IReadOnlyList<GuestInterface>>(
+            return await QueryAgentAsync<IReadOnlyList<GuestInterface>>(
                 "/agent/network-get-interfaces",
                 node,
                 vmid,
@@ -144,22 +146,22 @@ public sealed partial class ProxmoxClient
         }
 
         var path = GuestPath("/interfaces", node, type, vmid);
-        var data = await ReadOnceAsync<JsonElement>(path, cancellationToken);
+        var data = await ReadUncachedAsync<JsonElement>(path, cancellationToken);
         return data.ValueKind == JsonValueKind.Null
             ? []
-            : Shape(data, json.IReadOnlyListGuestInterface, HttpMethod.Get, path);
+            : Deserialize(data, json.IReadOnlyListGuestInterface, HttpMethod.Get, path);
     }
 
     public Task<GuestOs> GetGuestOsAsync(string node, int vmid, CancellationToken cancellationToken) =>
-        AgentAsync<GuestOs>("/agent/get-osinfo", node, vmid, cancellationToken);
+        QueryAgentAsync<GuestOs>("/agent/get-osinfo", node, vmid, cancellationToken);
 
     public Task<IReadOnlyList<GuestFileSystem>> GetGuestFileSystemsAsync(
         string node,
         int vmid,
         CancellationToken cancellationToken
-    ) => AgentAsync<IReadOnlyList<GuestFileSystem>>("/agent/get-fsinfo", node, vmid, cancellationToken);
+    ) => QueryAgentAsync<IReadOnlyList<GuestFileSystem>>("/agent/get-fsinfo", node, vmid, cancellationToken);
 
-    /// <summary>Fails unless the agent answers.</summary>
+    /// <summary>Pings the guest agent. Throws if it does not respond.</summary>
     public Task PingAgentAsync(string node, int vmid, CancellationToken cancellationToken) =>
         WriteAsync(
             HttpMethod.Post,
@@ -168,7 +170,7 @@ public sealed partial class ProxmoxClient
             cancellationToken
         );
 
-    /// <summary>Starts a command inside a VM through its agent; returns its process id there.</summary>
+    /// <summary>Starts a command in a VM through the guest agent and returns its process ID in the guest.</summary>
     public async Task<int> ExecuteInGuestAsync(
         string node,
         int vmid,
@@ -178,20 +180,20 @@ public sealed partial class ProxmoxClient
     )
     {
         ArgumentOutOfRangeException.ThrowIfZero(command.Count);
-        var answer = await WriteAsync(
+        var response = await WriteAsync(
             HttpMethod.Post,
             GuestPath("/agent/exec", node, GuestType.Qemu, vmid),
             new Form().Add("command", command).Add("input-data", input),
             cancellationToken
         );
         return
-            answer.ValueKind == JsonValueKind.Object
-            && answer.TryGetProperty("pid", out var pid)
+            response.ValueKind == JsonValueKind.Object
+            && response.TryGetProperty("pid", out var pid)
             && int.TryParse(pid.ToString(), NumberStyles.None, CultureInfo.InvariantCulture, out var number)
             ? number
             : throw new ProxmoxException(
                 ProxmoxFailure.OutcomeUnknown,
-                $"VM {vmid} runs the command, but named no process."
+                $"VM {vmid} accepted the command but returned no process ID."
             );
     }
 
@@ -201,23 +203,30 @@ public sealed partial class ProxmoxClient
         int pid,
         CancellationToken cancellationToken
     ) =>
-        ReadOnceAsync<AgentExecution>(
-            GuestPath("/agent/exec-status", node, GuestType.Qemu, vmid).With(new Form().Add("pid", pid)),
+        ReadUncachedAsync<AgentExecution>(
+            GuestPath("/agent/exec-status", node, GuestType.Qemu, vmid).WithQuery(new Form().Add("pid", pid)),
             cancellationToken
         );
 
     private static ApiPath GuestPath(
-        string rest,
+        string suffix,
         string node,
         GuestType type,
         int vmid,
-        params ReadOnlySpan<string> more
+        params ReadOnlySpan<string> segments
     ) =>
-        ApiPath.Of(
-            (type == GuestType.Qemu ? "/nodes/{node}/qemu/{vmid}" : "/nodes/{node}/lxc/{vmid}") + rest,
-            [node, vmid.ToString(CultureInfo.InvariantCulture), .. more]
+        ApiPath.Create(
+            (type == GuestType.Qemu ? "/nodes/{node}/qemu/{vmid}" : "/nodes/{node}/lxc/{vmid}") + suffix,
+            [node, vmid.ToString(CultureInfo.InvariantCulture), .. segments]
         );
 
-    private async Task<T> AgentAsync<T>(string rest, string node, int vmid, CancellationToken cancellationToken) =>
-        (await ReadOnceAsync<AgentAnswer<T>>(GuestPath(rest, node, GuestType.Qemu, vmid), cancellationToken)).Result;
+    private async Task<T> QueryAgentAsync<T>(
+        string suffix,
+        string node,
+        int vmid,
+        CancellationToken cancellationToken
+    ) =>
+        (
+            await ReadUncachedAsync<AgentResponse<T>>(GuestPath(suffix, node, GuestType.Qemu, vmid), cancellationToken)
+        ).Result;
 }

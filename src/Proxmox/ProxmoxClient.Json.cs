@@ -31,6 +31,6 @@ public sealed partial class ProxmoxClient
         }
 
         string[] values = [.. segments];
-        return ReadOnceAsync<JsonElement>(ApiPath.Of(template, values).With(form), cancellationToken);
+        return ReadUncachedAsync<JsonElement>(ApiPath.Create(template, values).WithQuery(form), cancellationToken);
     }
 }

@@ -3,11 +3,11 @@ namespace Jarvis.Proxmox;
 public sealed partial class ProxmoxClient
 {
     public Task<Upid> StartGuestAsync(string node, GuestType type, int vmid, CancellationToken cancellationToken) =>
-        PowerAsync("/status/start", node, type, vmid, new Form(), cancellationToken);
+        StartGuestTaskAsync("/status/start", node, type, vmid, new Form(), cancellationToken);
 
-    /// <summary>Pulls the plug.</summary>
+    /// <summary>Stops the guest immediately, without shutting down its operating system.</summary>
     public Task<Upid> StopGuestAsync(string node, GuestType type, int vmid, CancellationToken cancellationToken) =>
-        PowerAsync("/status/stop", node, type, vmid, new Form(), cancellationToken);
+        StartGuestTaskAsync("/status/stop", node, type, vmid, new Form(), cancellationToken);
 
     /// <summary>
     /// Stops the guest and aborts a running shutdown task, which would otherwise block the stop. Falls back to a plain
@@ -23,7 +23,14 @@ public sealed partial class ProxmoxClient
         const string Option = "overrule-shutdown";
         try
         {
-            return await PowerAsync("/status/stop", node, type, vmid, new Form().Add(Option, true), cancellationToken);
+            return await StartGuestTaskAsync(
+                "/status/stop",
+                node,
+                type,
+                vmid,
+                new Form().Add(Option, true),
+                cancellationToken
+            );
         }
         catch (ProxmoxException e) when (e.Kind is ProxmoxFailure.BadRequest && e.Errors.ContainsKey(Option))
         {
@@ -32,7 +39,10 @@ public sealed partial class ProxmoxClient
         }
     }
 
-    /// <summary>Asks the guest to shut down; with <paramref name="forceAfter"/> pulls the plug when it does not in time.</summary>
+    /// <summary>
+    /// Shuts the guest down gracefully. With <paramref name="forceAfter"/>, stops it if it is still running after the
+    /// timeout <paramref name="limit"/>.
+    /// </summary>
     public Task<Upid> ShutDownGuestAsync(
         string node,
         GuestType type,
@@ -41,7 +51,7 @@ public sealed partial class ProxmoxClient
         bool forceAfter,
         CancellationToken cancellationToken
     ) =>
-        PowerAsync(
+        StartGuestTaskAsync(
             "/status/shutdown",
             node,
             type,
@@ -57,7 +67,7 @@ public sealed partial class ProxmoxClient
         TimeSpan limit,
         CancellationToken cancellationToken
     ) =>
-        PowerAsync(
+        StartGuestTaskAsync(
             "/status/reboot",
             node,
             type,
@@ -66,13 +76,13 @@ public sealed partial class ProxmoxClient
             cancellationToken
         );
 
-    /// <summary>The reset button of a VM.</summary>
+    /// <summary>Hard-resets a VM.</summary>
     public Task<Upid> ResetVmAsync(string node, int vmid, CancellationToken cancellationToken) =>
-        PowerAsync("/status/reset", node, GuestType.Qemu, vmid, new Form(), cancellationToken);
+        StartGuestTaskAsync("/status/reset", node, GuestType.Qemu, vmid, new Form(), cancellationToken);
 
     /// <summary>Pauses a VM in memory, or hibernates it to disk.</summary>
     public Task<Upid> SuspendVmAsync(string node, int vmid, bool toDisk, CancellationToken cancellationToken) =>
-        PowerAsync(
+        StartGuestTaskAsync(
             "/status/suspend",
             node,
             GuestType.Qemu,
@@ -82,7 +92,7 @@ public sealed partial class ProxmoxClient
         );
 
     public Task<Upid> ResumeVmAsync(string node, int vmid, CancellationToken cancellationToken) =>
-        PowerAsync("/status/resume", node, GuestType.Qemu, vmid, new Form(), cancellationToken);
+        StartGuestTaskAsync("/status/resume", node, GuestType.Qemu, vmid, new Form(), cancellationToken);
 
     public Task<Upid> CreateSnapshotAsync(
         string node,
@@ -93,7 +103,7 @@ public sealed partial class ProxmoxClient
         bool withMemory,
         CancellationToken cancellationToken
     ) =>
-        PowerAsync(
+        StartGuestTaskAsync(
             "/snapshot",
             node,
             type,
@@ -105,7 +115,9 @@ public sealed partial class ProxmoxClient
             cancellationToken
         );
 
-    /// <summary>Goes back to a snapshot; the guest stops, and starts again when <paramref name="start"/> says so.</summary>
+    /// <summary>
+    /// Rolls back to a snapshot. The guest is stopped, and started again if <paramref name="start"/> is set.
+    /// </summary>
     public Task<Upid> RollBackSnapshotAsync(
         string node,
         GuestType type,
@@ -114,7 +126,7 @@ public sealed partial class ProxmoxClient
         bool start,
         CancellationToken cancellationToken
     ) =>
-        StartAsync(
+        StartTaskAsync(
             HttpMethod.Post,
             GuestPath("/snapshot/{snapname}/rollback", node, type, vmid, name),
             new Form().Add("start", start ? true : null),
@@ -128,7 +140,7 @@ public sealed partial class ProxmoxClient
         string name,
         CancellationToken cancellationToken
     ) =>
-        StartAsync(
+        StartTaskAsync(
             HttpMethod.Delete,
             GuestPath("/snapshot/{snapname}", node, type, vmid, name),
             new Form(),
@@ -150,7 +162,7 @@ public sealed partial class ProxmoxClient
                     .Add("with-local-disks", request.WithLocalDisks ? true : null)
                     .Add("targetstorage", request.TargetStorage)
                 : form.Add("restart", request.Online ? true : null).Add("target-storage", request.TargetStorage);
-        return PowerAsync("/migrate", node, type, vmid, form, cancellationToken);
+        return StartGuestTaskAsync("/migrate", node, type, vmid, form, cancellationToken);
     }
 
     public Task<Upid> CloneGuestAsync(
@@ -160,7 +172,7 @@ public sealed partial class ProxmoxClient
         CloneRequest request,
         CancellationToken cancellationToken
     ) =>
-        PowerAsync(
+        StartGuestTaskAsync(
             "/clone",
             node,
             type,
@@ -198,7 +210,7 @@ public sealed partial class ProxmoxClient
             cancellationToken
         );
 
-    /// <summary>Removes a lock that was left behind on a VM; Proxmox lets root@pam alone do so.</summary>
+    /// <summary>Removes a stale lock from a VM. Proxmox allows this only for root@pam.</summary>
     public Task UnlockVmAsync(string node, int vmid, CancellationToken cancellationToken) =>
         WriteAsync(
             HttpMethod.Put,
@@ -207,7 +219,7 @@ public sealed partial class ProxmoxClient
             cancellationToken
         );
 
-    /// <summary>Makes a disk larger; null when an older Proxmox has done it at once.</summary>
+    /// <summary>Grows a disk. Returns null on older Proxmox versions, which resize without a task.</summary>
     public Task<Upid?> GrowDiskAsync(
         string node,
         GuestType type,
@@ -218,7 +230,7 @@ public sealed partial class ProxmoxClient
     )
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(addGib);
-        return MayStartAsync(
+        return StartOptionalTaskAsync(
             HttpMethod.Put,
             GuestPath("/resize", node, type, vmid),
             new Form().Add("disk", disk).Add("size", $"+{addGib}G"),
@@ -226,8 +238,10 @@ public sealed partial class ProxmoxClient
         );
     }
 
-    /// <summary>Creates a guest, or restores one: a VM from <c>archive</c>, a container from <c>ostemplate</c> with
-    /// <c>restore=1</c>. Settings are in Proxmox's spelling.</summary>
+    /// <summary>
+    /// Creates or restores a guest. A VM is restored from <c>archive</c>, a container from <c>ostemplate</c> with
+    /// <c>restore=1</c>. Settings use Proxmox's parameter names.
+    /// </summary>
     public Task<Upid> CreateGuestAsync(
         string node,
         GuestType type,
@@ -242,20 +256,20 @@ public sealed partial class ProxmoxClient
             form.Add(name, value);
         }
 
-        return StartAsync(
+        return StartTaskAsync(
             HttpMethod.Post,
-            ApiPath.Of(type == GuestType.Qemu ? "/nodes/{node}/qemu" : "/nodes/{node}/lxc", node),
+            ApiPath.Create(type == GuestType.Qemu ? "/nodes/{node}/qemu" : "/nodes/{node}/lxc", node),
             form,
             cancellationToken
         );
     }
 
-    private Task<Upid> PowerAsync(
-        string rest,
+    private Task<Upid> StartGuestTaskAsync(
+        string suffix,
         string node,
         GuestType type,
         int vmid,
         Form form,
         CancellationToken cancellationToken
-    ) => StartAsync(HttpMethod.Post, GuestPath(rest, node, type, vmid), form, cancellationToken);
+    ) => StartTaskAsync(HttpMethod.Post, GuestPath(suffix, node, type, vmid), form, cancellationToken);
 }

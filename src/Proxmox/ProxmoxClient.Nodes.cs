@@ -7,34 +7,39 @@ namespace Jarvis.Proxmox;
 
 public sealed partial class ProxmoxClient
 {
-    /// <summary>The nodes with their certificates' fingerprints, which the client trusts from then on.</summary>
+    /// <summary>
+    /// Returns the nodes. The client trusts the certificate fingerprints in the response from then on.
+    /// </summary>
     public Task<IReadOnlyList<NodeRow>> GetNodesAsync(CancellationToken cancellationToken) =>
         GetNodesAsync(options.StatusAge, cancellationToken);
 
     public async Task<IReadOnlyList<NodeRow>> GetNodesAsync(TimeSpan maxAge, CancellationToken cancellationToken)
     {
-        var nodes = await ReadAsync<IReadOnlyList<NodeRow>>(ApiPath.Of(NodesPath), maxAge, cancellationToken);
+        var nodes = await ReadAsync<IReadOnlyList<NodeRow>>(ApiPath.Create(NodesPath), maxAge, cancellationToken);
         if (trust.Learn(nodes.Select(node => node.SslFingerprint)))
         {
-            endpoints.ReconsiderRefused();
+            endpoints.EndCertificateCooldowns();
         }
 
         return nodes;
     }
 
-    /// <summary>Learns the other nodes' addresses and fingerprints from Proxmox, so that any of them can stand in for
-    /// those that were configured. Returns all addresses known then. What a node calls itself means something else behind a
-    /// tunnel that ends on this machine, and a node that calls itself loopback means itself.</summary>
+    /// <summary>
+    /// Learns the other nodes' addresses and fingerprints for failover, and returns all known addresses. Loopback
+    /// addresses are only learned if all configured endpoints are loopback, and other addresses only if they are not:
+    /// the nodes' addresses do not apply behind a local tunnel, and a remote node's loopback address would point to
+    /// this machine.
+    /// </summary>
     public async Task<IReadOnlyList<Uri>> LearnEndpointsAsync(CancellationToken cancellationToken)
     {
         await GetNodesAsync(TimeSpan.Zero, cancellationToken);
         var rows = await GetClusterStatusAsync(cancellationToken);
         var port = options.Endpoints[0].Port;
-        var isOnThisMachine = options.Endpoints.All(endpoint => endpoint.IsLoopback);
+        var usesLoopback = options.Endpoints.All(endpoint => endpoint.IsLoopback);
         endpoints.Add(
             rows.Select(row => IPAddress.TryParse(row.Ip, out var address) ? address : null)
                 .OfType<IPAddress>()
-                .Where(address => IPAddress.IsLoopback(address) == isOnThisMachine)
+                .Where(address => IPAddress.IsLoopback(address) == usesLoopback)
                 .Select(address => new UriBuilder(Uri.UriSchemeHttps, address.ToString(), port).Uri)
         );
         return [.. endpoints.Describe().Select(endpoint => endpoint.Address)];
@@ -44,34 +49,52 @@ public sealed partial class ProxmoxClient
         GetNodeStatusAsync(node, options.StatusAge, cancellationToken);
 
     public Task<NodeStatus> GetNodeStatusAsync(string node, TimeSpan maxAge, CancellationToken cancellationToken) =>
-        NodeAsync<NodeStatus>("/nodes/{node}/status", node, maxAge, cancellationToken);
+        ReadNodeAsync<NodeStatus>("/nodes/{node}/status", node, maxAge, cancellationToken);
 
     public Task<VersionInfo> GetNodeVersionAsync(string node, CancellationToken cancellationToken) =>
-        NodeAsync<VersionInfo>("/nodes/{node}/version", node, options.StorageAge, cancellationToken);
+        ReadNodeAsync<VersionInfo>("/nodes/{node}/version", node, options.StorageAge, cancellationToken);
 
     public Task<IReadOnlyList<RrdPoint>> GetNodeRrdAsync(
         string node,
         RrdSpan span,
         RrdFold fold,
         CancellationToken cancellationToken
-    ) => RrdAsync(ApiPath.Of("/nodes/{node}/rrddata", node), span, fold, cancellationToken);
+    ) => ReadRrdAsync(ApiPath.Create("/nodes/{node}/rrddata", node), span, fold, cancellationToken);
 
-    /// <summary>Packages that can be updated, from the node's kept list; <see cref="RefreshUpdatesAsync"/> renews it.</summary>
+    /// <summary>
+    /// Returns the available updates from the node's package index. <see cref="RefreshUpdatesAsync"/> refreshes the
+    /// index.
+    /// </summary>
     public Task<IReadOnlyList<AptPackage>> GetUpdatesAsync(string node, CancellationToken cancellationToken) =>
-        NodeAsync<IReadOnlyList<AptPackage>>("/nodes/{node}/apt/update", node, options.StorageAge, cancellationToken);
+        ReadNodeAsync<IReadOnlyList<AptPackage>>(
+            "/nodes/{node}/apt/update",
+            node,
+            options.StorageAge,
+            cancellationToken
+        );
 
     public Task<Upid> RefreshUpdatesAsync(string node, CancellationToken cancellationToken) =>
-        StartAsync(HttpMethod.Post, ApiPath.Of("/nodes/{node}/apt/update", node), new Form(), cancellationToken);
+        StartTaskAsync(
+            HttpMethod.Post,
+            ApiPath.Create("/nodes/{node}/apt/update", node),
+            new Form(),
+            cancellationToken
+        );
 
     public Task<IReadOnlyList<AptPackage>> GetPackageVersionsAsync(string node, CancellationToken cancellationToken) =>
-        NodeAsync<IReadOnlyList<AptPackage>>("/nodes/{node}/apt/versions", node, options.StorageAge, cancellationToken);
+        ReadNodeAsync<IReadOnlyList<AptPackage>>(
+            "/nodes/{node}/apt/versions",
+            node,
+            options.StorageAge,
+            cancellationToken
+        );
 
     public Task<IReadOnlyList<ServiceRow>> GetServicesAsync(string node, CancellationToken cancellationToken) =>
-        NodeAsync<IReadOnlyList<ServiceRow>>("/nodes/{node}/services", node, options.StatusAge, cancellationToken);
+        ReadNodeAsync<IReadOnlyList<ServiceRow>>("/nodes/{node}/services", node, options.StatusAge, cancellationToken);
 
     public Task<ServiceRow> GetServiceAsync(string node, string service, CancellationToken cancellationToken) =>
         ReadAsync<ServiceRow>(
-            ApiPath.Of("/nodes/{node}/services/{service}/state", node, service),
+            ApiPath.Create("/nodes/{node}/services/{service}/state", node, service),
             options.StatusAge,
             cancellationToken
         );
@@ -82,9 +105,9 @@ public sealed partial class ProxmoxClient
         ServiceAction action,
         CancellationToken cancellationToken
     ) =>
-        StartAsync(
+        StartTaskAsync(
             HttpMethod.Post,
-            ApiPath.Of(
+            ApiPath.Create(
                 "/nodes/{node}/services/{service}/{action}",
                 node,
                 service,
@@ -95,7 +118,7 @@ public sealed partial class ProxmoxClient
         );
 
     public Task<IReadOnlyList<NetworkInterface>> GetNetworkAsync(string node, CancellationToken cancellationToken) =>
-        NodeAsync<IReadOnlyList<NetworkInterface>>(
+        ReadNodeAsync<IReadOnlyList<NetworkInterface>>(
             "/nodes/{node}/network",
             node,
             options.StorageAge,
@@ -103,34 +126,34 @@ public sealed partial class ProxmoxClient
         );
 
     public Task<NodeConfig> GetNodeConfigAsync(string node, CancellationToken cancellationToken) =>
-        NodeAsync<NodeConfig>("/nodes/{node}/config", node, options.StorageAge, cancellationToken);
+        ReadNodeAsync<NodeConfig>("/nodes/{node}/config", node, options.StorageAge, cancellationToken);
 
     public Task<NodeTime> GetNodeTimeAsync(string node, CancellationToken cancellationToken) =>
-        NodeAsync<NodeTime>("/nodes/{node}/time", node, TimeSpan.Zero, cancellationToken);
+        ReadNodeAsync<NodeTime>("/nodes/{node}/time", node, TimeSpan.Zero, cancellationToken);
 
     public Task<Subscription> GetSubscriptionAsync(string node, CancellationToken cancellationToken) =>
-        NodeAsync<Subscription>("/nodes/{node}/subscription", node, options.StorageAge, cancellationToken);
+        ReadNodeAsync<Subscription>("/nodes/{node}/subscription", node, options.StorageAge, cancellationToken);
 
     public Task<IReadOnlyList<CertificateInfo>> GetCertificatesAsync(
         string node,
         CancellationToken cancellationToken
     ) =>
-        NodeAsync<IReadOnlyList<CertificateInfo>>(
+        ReadNodeAsync<IReadOnlyList<CertificateInfo>>(
             "/nodes/{node}/certificates/info",
             node,
             options.StorageAge,
             cancellationToken
         );
 
-    /// <summary>The newest lines of the node's journal.</summary>
+    /// <summary>Returns the latest lines of the node's journal.</summary>
     public async Task<IReadOnlyList<string>> GetJournalAsync(
         string node,
         int lines,
         CancellationToken cancellationToken
     )
     {
-        var journal = await ReadOnceAsync<IReadOnlyList<string>>(
-            ApiPath.Of("/nodes/{node}/journal", node).With(new Form().Add("lastentries", lines)),
+        var journal = await ReadUncachedAsync<IReadOnlyList<string>>(
+            ApiPath.Create("/nodes/{node}/journal", node).WithQuery(new Form().Add("lastentries", lines)),
             cancellationToken
         );
 
@@ -144,7 +167,7 @@ public sealed partial class ProxmoxClient
         ];
     }
 
-    /// <summary>The newest lines of one unit, of those since a day as the node counts it.</summary>
+    /// <summary>Returns the latest log lines of a systemd unit since a date in the node's time zone.</summary>
     public async Task<IReadOnlyList<string>> GetUnitLogAsync(
         string node,
         string unit,
@@ -154,17 +177,17 @@ public sealed partial class ProxmoxClient
     )
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(lines);
-        var first = await FetchAsync<IReadOnlyList<TaskLogLine>>(Page(0), cancellationToken);
+        var first = await FetchAsync<IReadOnlyList<TaskLogLine>>(PagePath(0), cancellationToken);
         var rows =
             first.Total is { } total && total > lines
-                ? await ReadOnceAsync<IReadOnlyList<TaskLogLine>>(Page(total - lines), cancellationToken)
+                ? await ReadUncachedAsync<IReadOnlyList<TaskLogLine>>(PagePath(total - lines), cancellationToken)
                 : first.Data!;
         return [.. rows.Where(row => !(row.N == 1 && row.T == "no content")).Select(row => row.T ?? "")];
 
-        ApiPath Page(long start) =>
+        ApiPath PagePath(long start) =>
             ApiPath
-                .Of("/nodes/{node}/syslog", node)
-                .With(
+                .Create("/nodes/{node}/syslog", node)
+                .WithQuery(
                     new Form()
                         .Add("service", unit)
                         .Add("since", since.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture))
@@ -177,43 +200,46 @@ public sealed partial class ProxmoxClient
         string node,
         CancellationToken cancellationToken
     ) =>
-        NodeAsync<IReadOnlyList<ReplicationJob>>(
+        ReadNodeAsync<IReadOnlyList<ReplicationJob>>(
             "/nodes/{node}/replication",
             node,
             options.StorageAge,
             cancellationToken
         );
 
-    /// <summary>Asks the node behind the endpoint to wake another; returns the MAC that was called.</summary>
+    /// <summary>
+    /// Has the connected node send a Wake-on-LAN packet to the node <paramref name="sleeper"/>. Returns the MAC address
+    /// used.
+    /// </summary>
     public async Task<string> WakeNodeAsync(string sleeper, CancellationToken cancellationToken) =>
-        Text(
+        GetStringOrEmpty(
             await WriteAsync(
                 HttpMethod.Post,
-                ApiPath.Of("/nodes/{node}/wakeonlan", sleeper),
+                ApiPath.Create("/nodes/{node}/wakeonlan", sleeper),
                 new Form(),
                 cancellationToken
             )
         );
 
     public Task RebootNodeAsync(string node, CancellationToken cancellationToken) =>
-        CommandAsync(node, "reboot", cancellationToken);
+        SendNodeCommandAsync(node, "reboot", cancellationToken);
 
     public Task ShutDownNodeAsync(string node, CancellationToken cancellationToken) =>
-        CommandAsync(node, "shutdown", cancellationToken);
+        SendNodeCommandAsync(node, "shutdown", cancellationToken);
 
     public Task<Upid> StartAllAsync(string node, IEnumerable<int>? vmids, CancellationToken cancellationToken) =>
-        StartAsync(
+        StartTaskAsync(
             HttpMethod.Post,
-            ApiPath.Of("/nodes/{node}/startall", node),
-            new Form().Add("vms", List(vmids)),
+            ApiPath.Create("/nodes/{node}/startall", node),
+            new Form().Add("vms", JoinVmIds(vmids)),
             cancellationToken
         );
 
     public Task<Upid> StopAllAsync(string node, IEnumerable<int>? vmids, CancellationToken cancellationToken) =>
-        StartAsync(
+        StartTaskAsync(
             HttpMethod.Post,
-            ApiPath.Of("/nodes/{node}/stopall", node),
-            new Form().Add("vms", List(vmids)),
+            ApiPath.Create("/nodes/{node}/stopall", node),
+            new Form().Add("vms", JoinVmIds(vmids)),
             cancellationToken
         );
 
@@ -223,36 +249,41 @@ public sealed partial class ProxmoxClient
         IEnumerable<int>? vmids,
         CancellationToken cancellationToken
     ) =>
-        StartAsync(
+        StartTaskAsync(
             HttpMethod.Post,
-            ApiPath.Of("/nodes/{node}/migrateall", node),
-            new Form().Add("target", target).Add("vms", List(vmids)),
+            ApiPath.Create("/nodes/{node}/migrateall", node),
+            new Form().Add("target", target).Add("vms", JoinVmIds(vmids)),
             cancellationToken
         );
 
-    private static string? List(IEnumerable<int>? vmids) => vmids is null ? null : string.Join(',', vmids);
+    private static string? JoinVmIds(IEnumerable<int>? vmids) => vmids is null ? null : string.Join(',', vmids);
 
-    private static string Text(JsonElement data) => data.ValueKind == JsonValueKind.String ? data.GetString()! : "";
+    private static string GetStringOrEmpty(JsonElement data) =>
+        data.ValueKind == JsonValueKind.String ? data.GetString()! : "";
 
-    private Task<JsonElement> CommandAsync(string node, string command, CancellationToken cancellationToken) =>
+    private Task<JsonElement> SendNodeCommandAsync(string node, string command, CancellationToken cancellationToken) =>
         WriteAsync(
             HttpMethod.Post,
-            ApiPath.Of("/nodes/{node}/status", node),
+            ApiPath.Create("/nodes/{node}/status", node),
             new Form().Add("command", command),
             cancellationToken
         );
 
-    private Task<T> NodeAsync<T>(string template, string node, TimeSpan maxAge, CancellationToken cancellationToken) =>
-        ReadAsync<T>(ApiPath.Of(template, node), maxAge, cancellationToken);
+    private Task<T> ReadNodeAsync<T>(
+        string template,
+        string node,
+        TimeSpan maxAge,
+        CancellationToken cancellationToken
+    ) => ReadAsync<T>(ApiPath.Create(template, node), maxAge, cancellationToken);
 
-    private Task<IReadOnlyList<RrdPoint>> RrdAsync(
+    private Task<IReadOnlyList<RrdPoint>> ReadRrdAsync(
         ApiPath path,
         RrdSpan span,
         RrdFold fold,
         CancellationToken cancellationToken
     ) =>
         ReadAsync<IReadOnlyList<RrdPoint>>(
-            path.With(
+            path.WithQuery(
                 new Form()
                     .Add("timeframe", span.ToString().ToLowerInvariant())
                     .Add("cf", fold == RrdFold.Maximum ? "MAX" : "AVERAGE")

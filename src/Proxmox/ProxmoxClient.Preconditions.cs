@@ -13,22 +13,22 @@ public sealed partial class ProxmoxClient
         string? target,
         CancellationToken cancellationToken
     ) =>
-        ReadOnceAsync<MigrationCheck>(
-            GuestPath("/migrate", node, GuestType.Lxc, vmid).With(new Form().Add("target", target)),
+        ReadUncachedAsync<MigrationCheck>(
+            GuestPath("/migrate", node, GuestType.Lxc, vmid).WithQuery(new Form().Add("target", target)),
             cancellationToken
         );
 
     /// <summary>Returns the HA resources, from a response no older than <paramref name="maxAge"/>.</summary>
     public Task<IReadOnlyList<HaResource>> GetHaResourcesAsync(TimeSpan maxAge, CancellationToken cancellationToken) =>
-        ReadAsync<IReadOnlyList<HaResource>>(ApiPath.Of("/cluster/ha/resources"), maxAge, cancellationToken);
+        ReadAsync<IReadOnlyList<HaResource>>(ApiPath.Create("/cluster/ha/resources"), maxAge, cancellationToken);
 
     /// <summary>Returns the HA rules. <see cref="ProxmoxFailure.NotSupported"/> before Proxmox VE 9.</summary>
     public Task<IReadOnlyList<HaRule>> GetHaRulesAsync(TimeSpan maxAge, CancellationToken cancellationToken) =>
-        ReadAsync<IReadOnlyList<HaRule>>(ApiPath.Of("/cluster/ha/rules"), maxAge, cancellationToken);
+        ReadAsync<IReadOnlyList<HaRule>>(ApiPath.Create("/cluster/ha/rules"), maxAge, cancellationToken);
 
     /// <summary>Returns the HA groups. Fails once Proxmox VE 9 has migrated them to rules.</summary>
     public Task<IReadOnlyList<HaGroup>> GetHaGroupsAsync(TimeSpan maxAge, CancellationToken cancellationToken) =>
-        ReadAsync<IReadOnlyList<HaGroup>>(ApiPath.Of("/cluster/ha/groups"), maxAge, cancellationToken);
+        ReadAsync<IReadOnlyList<HaGroup>>(ApiPath.Create("/cluster/ha/groups"), maxAge, cancellationToken);
 
     /// <summary>Returns the guest's configuration at the time of a snapshot.</summary>
     public async Task<GuestConfig> GetSnapshotConfigAsync(
@@ -50,7 +50,7 @@ public sealed partial class ProxmoxClient
     public async Task<GuestConfig> GetBackupConfigAsync(string node, string volume, CancellationToken cancellationToken)
     {
         var file = await ReadAsync<JsonElement>(
-            ApiPath.Of("/nodes/{node}/vzdump/extractconfig", node).With(new Form().Add("volume", volume)),
+            ApiPath.Create("/nodes/{node}/vzdump/extractconfig", node).WithQuery(new Form().Add("volume", volume)),
             options.StorageAge,
             cancellationToken
         );
@@ -60,8 +60,8 @@ public sealed partial class ProxmoxClient
     /// <summary>Returns the retention that applies to a manual backup, such as <c>keep-last=3</c>: the storage's, or else that of vzdump.conf.</summary>
     public async Task<string?> GetBackupRetentionAsync(string node, string storage, CancellationToken cancellationToken)
     {
-        var defaults = await ReadOnceAsync<IReadOnlyDictionary<string, JsonElement>>(
-            ApiPath.Of("/nodes/{node}/vzdump/defaults", node).With(new Form().Add("storage", storage)),
+        var defaults = await ReadUncachedAsync<IReadOnlyDictionary<string, JsonElement>>(
+            ApiPath.Create("/nodes/{node}/vzdump/defaults", node).WithQuery(new Form().Add("storage", storage)),
             cancellationToken
         );
         return defaults.TryGetValue("prune-backups", out var retention) ? retention.ToString() : null;
@@ -74,17 +74,17 @@ public sealed partial class ProxmoxClient
         int vmid,
         CancellationToken cancellationToken
     ) =>
-        ReadOnceAsync<IReadOnlyList<StorageVolume>>(
+        ReadUncachedAsync<IReadOnlyList<StorageVolume>>(
             ApiPath
-                .Of("/nodes/{node}/storage/{storage}/content", node, storage)
-                .With(new Form().Add("content", "backup").Add("vmid", vmid)),
+                .Create("/nodes/{node}/storage/{storage}/content", node, storage)
+                .WithQuery(new Form().Add("content", "backup").Add("vmid", vmid)),
             cancellationToken
         );
 
     /// <summary>Returns the networks that a guest can attach to: Linux bridges, OVS bridges and SDN VNets.</summary>
     public Task<IReadOnlyList<NetworkInterface>> GetBridgesAsync(string node, CancellationToken cancellationToken) =>
         ReadAsync<IReadOnlyList<NetworkInterface>>(
-            ApiPath.Of("/nodes/{node}/network", node).With(new Form().Add("type", "any_bridge")),
+            ApiPath.Create("/nodes/{node}/network", node).WithQuery(new Form().Add("type", "any_bridge")),
             options.StatusAge,
             cancellationToken
         );

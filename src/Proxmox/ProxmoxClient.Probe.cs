@@ -8,40 +8,48 @@ namespace Jarvis.Proxmox;
 
 public sealed partial class ProxmoxClient
 {
-    /// <summary>First contact: shakes hands and hangs up. No credential and no request is sent.</summary>
+    /// <summary>
+    /// Performs a TLS handshake and returns the server's certificate. No credential or request is sent.
+    /// </summary>
     public static async Task<ProbeResult> ProbeAsync(
         Uri endpoint,
         TimeSpan timeout,
         CancellationToken cancellationToken
     )
     {
-        Endpoint.Check(endpoint);
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        limit.CancelAfter(timeout);
+        Endpoint.ValidateAddress(endpoint);
+        using var timeoutSource = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        timeoutSource.CancelAfter(timeout);
         try
         {
             using var socket = new TcpClient();
-            await socket.ConnectAsync(endpoint.IdnHost, endpoint.Port, limit.Token);
-            return await ShakeHandsAsync(socket.GetStream(), endpoint, limit.Token);
+            await socket.ConnectAsync(endpoint.IdnHost, endpoint.Port, timeoutSource.Token);
+            return await HandshakeAsync(socket.GetStream(), endpoint, timeoutSource.Token);
         }
-        catch (OperationCanceledException slow) when (!cancellationToken.IsCancellationRequested)
+        catch (OperationCanceledException timedOut) when (!cancellationToken.IsCancellationRequested)
         {
-            throw Of(ProxmoxFailure.Timeout, $"no TLS answer within {timeout.TotalSeconds:0.#} s", slow);
+            throw CreateException(
+                ProxmoxFailure.Timeout,
+                $"no TLS response within {timeout.TotalSeconds:0.#} s",
+                timedOut
+            );
         }
-        catch (AuthenticationException broken)
+        catch (AuthenticationException exception)
         {
-            throw Of(ProxmoxFailure.Tls, broken.Message, broken);
+            throw CreateException(ProxmoxFailure.Tls, exception.Message, exception);
         }
-        catch (Exception broken) when (broken is SocketException or IOException)
+        catch (Exception exception) when (exception is SocketException or IOException)
         {
-            throw Of(ProxmoxFailure.Unreachable, broken.Message, broken);
+            throw CreateException(ProxmoxFailure.Unreachable, exception.Message, exception);
         }
 
-        ProxmoxException Of(ProxmoxFailure kind, string message, Exception inner) =>
+        ProxmoxException CreateException(ProxmoxFailure kind, string message, Exception inner) =>
             new(kind, $"{endpoint.Authority}: {message}", inner) { Endpoint = endpoint };
     }
 
-    /// <summary>Whether what presents this certificate answers as Proxmox VE does to somebody who is not signed in.</summary>
+    /// <summary>
+    /// Checks whether the server with this certificate responds to an unauthenticated request like Proxmox VE.
+    /// </summary>
     public static async Task<bool> IsProxmoxAsync(
         Uri endpoint,
         string fingerprint,
@@ -49,19 +57,20 @@ public sealed partial class ProxmoxClient
         CancellationToken cancellationToken
     )
     {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        limit.CancelAfter(timeout);
+        using var timeoutSource = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        timeoutSource.CancelAfter(timeout);
         using var connection = ConnectAnonymously(endpoint, fingerprint, timeout);
         try
         {
-            // The page tells at once; a refusal, which a proxy in between leaves as it is, is held back for 3 s.
+            // Try the login page first, because it responds immediately. The API's 401 also works behind a reverse
+            // proxy, but Proxmox delays it by 3 s.
             foreach (var path in (string[])["/", "/api2/json/version"])
             {
                 using var request = new HttpRequestMessage(HttpMethod.Get, new Uri(endpoint, path));
-                using var answer = await connection.Reads.SendAsync(request, limit.Token);
+                using var response = await connection.Reads.SendAsync(request, timeoutSource.Token);
                 if (
-                    answer.Headers.Server.ToString().StartsWith("pve-api-daemon", StringComparison.Ordinal)
-                    || (path != "/" && answer.StatusCode == HttpStatusCode.Unauthorized)
+                    response.Headers.Server.ToString().StartsWith("pve-api-daemon", StringComparison.Ordinal)
+                    || (path != "/" && response.StatusCode == HttpStatusCode.Unauthorized)
                 )
                 {
                     return true;
@@ -70,9 +79,9 @@ public sealed partial class ProxmoxClient
 
             return false;
         }
-        catch (Exception broken)
-            when (broken is HttpRequestException or IOException
-                || (broken is OperationCanceledException && !cancellationToken.IsCancellationRequested)
+        catch (Exception exception)
+            when (exception is HttpRequestException or IOException
+                || (exception is OperationCanceledException && !cancellationToken.IsCancellationRequested)
             )
         {
             return false;
@@ -91,7 +100,7 @@ public sealed partial class ProxmoxClient
         return new Endpoint(endpoint, new CertificateTrust(options), options);
     }
 
-    private static async Task<ProbeResult> ShakeHandsAsync(
+    private static async Task<ProbeResult> HandshakeAsync(
         Stream stream,
         Uri endpoint,
         CancellationToken cancellationToken
@@ -110,7 +119,7 @@ public sealed partial class ProxmoxClient
                 },
                 RemoteCertificateValidationCallback = (_, certificate, chain, errors) =>
                 {
-                    result = certificate is X509Certificate2 leaf ? Describe(leaf, chain, errors) : null;
+                    result = certificate is X509Certificate2 leaf ? CreateProbeResult(leaf, chain, errors) : null;
                     return result is not null;
                 },
             },
@@ -119,7 +128,7 @@ public sealed partial class ProxmoxClient
         return result ?? throw new AuthenticationException("no certificate was presented");
     }
 
-    private static ProbeResult Describe(X509Certificate2 leaf, X509Chain? chain, SslPolicyErrors errors)
+    private static ProbeResult CreateProbeResult(X509Certificate2 leaf, X509Chain? chain, SslPolicyErrors errors)
     {
         var problems = chain
             ?.ChainStatus.Select(status => status.StatusInformation.Trim())
@@ -127,7 +136,7 @@ public sealed partial class ProxmoxClient
             ?? [];
         return new ProbeResult
         {
-            Fingerprint = CertificateTrust.FingerprintOf(leaf),
+            Fingerprint = CertificateTrust.GetFingerprint(leaf),
             Subject = leaf.Subject,
             Issuer = leaf.Issuer,
             Names =
@@ -147,7 +156,7 @@ public sealed partial class ProxmoxClient
             [
                 .. problems.Distinct(),
                 .. errors.HasFlag(SslPolicyErrors.RemoteCertificateNameMismatch)
-                    ? ["It was issued for another name."]
+                    ? ["The certificate was issued for a different host name."]
                     : (string[])[],
             ],
         };

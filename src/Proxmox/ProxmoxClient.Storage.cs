@@ -4,11 +4,11 @@ namespace Jarvis.Proxmox;
 
 public sealed partial class ProxmoxClient
 {
-    /// <summary>How the storages are set up.</summary>
+    /// <summary>Returns the configuration of all storages.</summary>
     public Task<IReadOnlyList<StorageConfig>> GetStorageConfigAsync(CancellationToken cancellationToken) =>
-        ReadAsync<IReadOnlyList<StorageConfig>>(ApiPath.Of("/storage"), options.StorageAge, cancellationToken);
+        ReadAsync<IReadOnlyList<StorageConfig>>(ApiPath.Create("/storage"), options.StorageAge, cancellationToken);
 
-    /// <summary>How full the storages are, as one node sees them; a dead network storage makes this slow.</summary>
+    /// <summary>Returns the status and usage of a node's storages. Slow if a network storage is unreachable.</summary>
     public Task<IReadOnlyList<StorageStatus>> GetStoragesAsync(string node, CancellationToken cancellationToken) =>
         GetStoragesAsync(node, options.StorageAge, cancellationToken);
 
@@ -16,20 +16,21 @@ public sealed partial class ProxmoxClient
         string node,
         TimeSpan maxAge,
         CancellationToken cancellationToken
-    ) => NodeAsync<IReadOnlyList<StorageStatus>>("/nodes/{node}/storage", node, maxAge, cancellationToken);
+    ) => ReadNodeAsync<IReadOnlyList<StorageStatus>>("/nodes/{node}/storage", node, maxAge, cancellationToken);
 
     public Task<StorageStatus> GetStorageAsync(string node, string storage, CancellationToken cancellationToken) =>
         ReadAsync<StorageStatus>(
-            ApiPath.Of("/nodes/{node}/storage/{storage}/status", node, storage),
+            ApiPath.Create("/nodes/{node}/storage/{storage}/status", node, storage),
             options.StorageAge,
             cancellationToken
         );
 
+    /// <summary>Returns the volumes on a storage.</summary>
     /// <param name="node">A node that has the storage.</param>
-    /// <param name="storage">The storage's id.</param>
+    /// <param name="storage">The storage ID.</param>
     /// <param name="content">images, rootdir, iso, vztmpl, backup, snippets or import; null means all.</param>
-    /// <param name="vmid">Only volumes of this guest.</param>
-    /// <param name="cancellationToken">Ends the wait.</param>
+    /// <param name="vmid">Returns only the volumes of this guest.</param>
+    /// <param name="cancellationToken">Cancels the wait for the response.</param>
     public Task<IReadOnlyList<StorageVolume>> GetStorageContentAsync(
         string node,
         string storage,
@@ -39,36 +40,36 @@ public sealed partial class ProxmoxClient
     ) =>
         ReadAsync<IReadOnlyList<StorageVolume>>(
             ApiPath
-                .Of("/nodes/{node}/storage/{storage}/content", node, storage)
-                .With(new Form().Add("content", content).Add("vmid", vmid)),
+                .Create("/nodes/{node}/storage/{storage}/content", node, storage)
+                .WithQuery(new Form().Add("content", content).Add("vmid", vmid)),
             options.StorageAge,
             cancellationToken
         );
 
-    /// <summary>As it is now: no answer that began before is joined or taken.</summary>
+    /// <summary>Returns the volumes on a storage, bypassing the cache and requests in flight.</summary>
     public Task<IReadOnlyList<StorageVolume>> GetStorageContentNowAsync(
         string node,
         string storage,
         string? content,
         CancellationToken cancellationToken
     ) =>
-        ReadOnceAsync<IReadOnlyList<StorageVolume>>(
+        ReadUncachedAsync<IReadOnlyList<StorageVolume>>(
             ApiPath
-                .Of("/nodes/{node}/storage/{storage}/content", node, storage)
-                .With(new Form().Add("content", content)),
+                .Create("/nodes/{node}/storage/{storage}/content", node, storage)
+                .WithQuery(new Form().Add("content", content)),
             cancellationToken
         );
 
-    /// <summary>Deletes a volume, as a backup; null when it is gone already.</summary>
+    /// <summary>Deletes a volume, such as a backup. Returns null if the deletion has already completed.</summary>
     public Task<Upid?> DeleteVolumeAsync(
         string node,
         string storage,
         string volume,
         CancellationToken cancellationToken
     ) =>
-        MayStartAsync(
+        StartOptionalTaskAsync(
             HttpMethod.Delete,
-            ApiPath.Of("/nodes/{node}/storage/{storage}/content/{volume}", node, storage, volume),
+            ApiPath.Create("/nodes/{node}/storage/{storage}/content/{volume}", node, storage, volume),
             new Form(),
             cancellationToken
         );
@@ -79,9 +80,15 @@ public sealed partial class ProxmoxClient
         RrdSpan span,
         RrdFold fold,
         CancellationToken cancellationToken
-    ) => RrdAsync(ApiPath.Of("/nodes/{node}/storage/{storage}/rrddata", node, storage), span, fold, cancellationToken);
+    ) =>
+        ReadRrdAsync(
+            ApiPath.Create("/nodes/{node}/storage/{storage}/rrddata", node, storage),
+            span,
+            fold,
+            cancellationToken
+        );
 
-    /// <summary>Fetches an image or template from an address onto a storage.</summary>
+    /// <summary>Downloads an ISO image or template from a URL to a storage.</summary>
     public Task<Upid> DownloadToStorageAsync(
         string node,
         string storage,
@@ -90,18 +97,18 @@ public sealed partial class ProxmoxClient
         Uri source,
         CancellationToken cancellationToken
     ) =>
-        StartAsync(
+        StartTaskAsync(
             HttpMethod.Post,
-            ApiPath.Of("/nodes/{node}/storage/{storage}/download-url", node, storage),
+            ApiPath.Create("/nodes/{node}/storage/{storage}/download-url", node, storage),
             new Form().Add("content", content).Add("filename", fileName).Add("url", source.AbsoluteUri),
             cancellationToken
         );
 
-    /// <summary>Backs a guest up; null when there was nothing to do on this node.</summary>
+    /// <summary>Backs up a guest. Returns null if there was nothing to back up on this node.</summary>
     public Task<Upid?> BackUpAsync(string node, int vmid, BackupRequest request, CancellationToken cancellationToken) =>
-        MayStartAsync(
+        StartOptionalTaskAsync(
             HttpMethod.Post,
-            ApiPath.Of("/nodes/{node}/vzdump", node),
+            ApiPath.Create("/nodes/{node}/vzdump", node),
             new Form()
                 .Add("vmid", vmid)
                 .Add("storage", request.Storage)

@@ -7,23 +7,23 @@ namespace Jarvis.Proxmox;
 
 public sealed partial class ProxmoxClient
 {
-    private const int LogPage = 500;
-    private const int LastLines = 10;
-    private static readonly TimeSpan FirstWait = TimeSpan.FromSeconds(0.2);
-    private static readonly TimeSpan LongestWait = TimeSpan.FromSeconds(2);
+    private const int LogPageSize = 500;
+    private const int TailLineCount = 10;
+    private static readonly TimeSpan InitialPollInterval = TimeSpan.FromSeconds(0.2);
+    private static readonly TimeSpan MaxPollInterval = TimeSpan.FromSeconds(2);
 
     public Task<TaskState> GetTaskStateAsync(Upid upid, CancellationToken cancellationToken) =>
-        ReadOnceAsync<TaskState>(TaskPath("/status", upid), cancellationToken);
+        ReadUncachedAsync<TaskState>(TaskPath("/status", upid), cancellationToken);
 
-    /// <summary>Lines of a task's log; a limit of 0 means all.</summary>
+    /// <summary>Returns lines of a task's log. A limit of 0 returns all lines.</summary>
     public Task<IReadOnlyList<TaskLogLine>> GetTaskLogAsync(
         Upid upid,
         int start,
         int limit,
         CancellationToken cancellationToken
-    ) => ReadOnceAsync<IReadOnlyList<TaskLogLine>>(LogPath(upid, start, limit), cancellationToken);
+    ) => ReadUncachedAsync<IReadOnlyList<TaskLogLine>>(LogPath(upid, start, limit), cancellationToken);
 
-    /// <summary>The last lines of a task's log.</summary>
+    /// <summary>Returns the last lines of a task's log.</summary>
     public async Task<IReadOnlyList<TaskLogLine>> GetTaskLogTailAsync(
         Upid upid,
         int lines,
@@ -37,11 +37,13 @@ public sealed partial class ProxmoxClient
             : first.Data!;
     }
 
-    /// <summary>Asks a running task to stop.</summary>
+    /// <summary>Stops a running task.</summary>
     public Task StopTaskAsync(Upid upid, CancellationToken cancellationToken) =>
         WriteAsync(HttpMethod.Delete, TaskPath("", upid), new Form(), cancellationToken);
 
-    /// <summary>A node's finished tasks, newest first; running ones too when asked for.</summary>
+    /// <summary>
+    /// Returns a node's finished tasks, newest first, and its running tasks if the filter includes them.
+    /// </summary>
     public Task<IReadOnlyList<ClusterTask>> GetNodeTasksAsync(
         string node,
         TaskFilter filter,
@@ -49,8 +51,8 @@ public sealed partial class ProxmoxClient
     ) =>
         ReadAsync<IReadOnlyList<ClusterTask>>(
             ApiPath
-                .Of("/nodes/{node}/tasks", node)
-                .With(
+                .Create("/nodes/{node}/tasks", node)
+                .WithQuery(
                     new Form()
                         .Add("source", filter.IncludeRunning ? "all" : "archive")
                         .Add("limit", filter.Limit)
@@ -64,10 +66,12 @@ public sealed partial class ProxmoxClient
             cancellationToken
         );
 
-    /// <summary>Follows a task on its node to the end. With <paramref name="onLine"/> every log line is handed over as it comes.
-    /// A node that cannot be asked for <see cref="ProxmoxOptions.TaskPatience"/> ends it with an unknown outcome.</summary>
+    /// <summary>
+    /// Waits for a task to finish, passing each new log line to <paramref name="onLine"/>. The outcome is unknown if
+    /// the task's node is unreachable for longer than <see cref="ProxmoxOptions.TaskPatience"/>.
+    /// </summary>
     public Task<TaskResult> WaitAsync(Upid upid, Action<TaskLogLine>? onLine, CancellationToken cancellationToken) =>
-        WatchAsync(
+        PollTaskAsync(
             upid,
             onLine is null
                 ? null
@@ -79,16 +83,16 @@ public sealed partial class ProxmoxClient
             cancellationToken
         );
 
-    private async Task<TaskResult> WatchAsync(
+    private async Task<TaskResult> PollTaskAsync(
         Upid upid,
         Func<TaskLogLine, ValueTask>? onLine,
         CancellationToken cancellationToken
     )
     {
-        var last = new Queue<string>();
-        var seen = 0;
-        var pause = FirstWait;
-        long? silentSince = null;
+        var tail = new Queue<string>();
+        var linesRead = 0;
+        var pollInterval = InitialPollInterval;
+        long? unreachableSince = null;
         while (true)
         {
             try
@@ -96,13 +100,13 @@ public sealed partial class ProxmoxClient
                 var state = await GetTaskStateAsync(upid, cancellationToken);
                 if (onLine is not null)
                 {
-                    seen = await PassLinesAsync(upid, seen, last, onLine, cancellationToken);
+                    linesRead = await ForwardNewLinesAsync(upid, linesRead, tail, onLine, cancellationToken);
                 }
 
                 if (state.Status == "stopped")
                 {
-                    var lines = onLine is null ? await TailAsync(upid, cancellationToken) : [.. last];
-                    return Result(
+                    var lines = onLine is null ? await ReadLogTailAsync(upid, cancellationToken) : [.. tail];
+                    return CreateTaskResult(
                         upid,
                         TaskResult.OutcomeOf(state.ExitStatus),
                         state.ExitStatus ?? "no exit status",
@@ -110,38 +114,38 @@ public sealed partial class ProxmoxClient
                     );
                 }
 
-                silentSince = null;
+                unreachableSince = null;
             }
-            catch (ProxmoxException failure) when (IsPassing(failure))
+            catch (ProxmoxException failure) when (IsTransient(failure))
             {
-                silentSince ??= Stopwatch.GetTimestamp();
-                if (Stopwatch.GetElapsedTime(silentSince.Value) > options.TaskPatience)
+                unreachableSince ??= Stopwatch.GetTimestamp();
+                if (Stopwatch.GetElapsedTime(unreachableSince.Value) > options.TaskPatience)
                 {
-                    return Result(
+                    return CreateTaskResult(
                         upid,
                         TaskOutcome.Unknown,
-                        $"{upid.Node} cannot be asked: {failure.Message}",
-                        [.. last]
+                        $"{upid.Node} is unreachable: {failure.Message}",
+                        [.. tail]
                     );
                 }
             }
 
-            await Task.Delay(pause, time, cancellationToken);
-            pause = pause * 1.5 < LongestWait ? pause * 1.5 : LongestWait;
+            await Task.Delay(pollInterval, time, cancellationToken);
+            pollInterval = pollInterval * 1.5 < MaxPollInterval ? pollInterval * 1.5 : MaxPollInterval;
         }
     }
 
-    /// <summary>A task's log lines as they come; ends with the task.</summary>
+    /// <summary>Streams a task's log lines until the task ends.</summary>
     public async IAsyncEnumerable<TaskLogLine> FollowLogAsync(
         Upid upid,
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
         var lines = Channel.CreateBounded<TaskLogLine>(
-            new BoundedChannelOptions(LogPage) { FullMode = BoundedChannelFullMode.Wait }
+            new BoundedChannelOptions(LogPageSize) { FullMode = BoundedChannelFullMode.Wait }
         );
-        using var left = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        var waiting = PumpAsync();
+        using var readerClosed = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        var pump = PumpAsync();
         try
         {
             await foreach (var line in lines.Reader.ReadAllAsync(cancellationToken))
@@ -151,15 +155,19 @@ public sealed partial class ProxmoxClient
         }
         finally
         {
-            await left.CancelAsync();
-            await waiting.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await readerClosed.CancelAsync();
+            await pump.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
 
         async Task PumpAsync()
         {
             try
             {
-                await WatchAsync(upid, line => lines.Writer.WriteAsync(line, left.Token), left.Token);
+                await PollTaskAsync(
+                    upid,
+                    line => lines.Writer.WriteAsync(line, readerClosed.Token),
+                    readerClosed.Token
+                );
                 lines.Writer.Complete();
             }
             catch (Exception failure)
@@ -169,7 +177,7 @@ public sealed partial class ProxmoxClient
         }
     }
 
-    private static bool IsPassing(ProxmoxException failure) =>
+    private static bool IsTransient(ProxmoxException failure) =>
         failure.Kind
             is ProxmoxFailure.Unreachable
                 or ProxmoxFailure.Timeout
@@ -177,50 +185,53 @@ public sealed partial class ProxmoxClient
                 or ProxmoxFailure.ServerError
                 or ProxmoxFailure.BadAnswer;
 
-    private async Task<int> PassLinesAsync(
+    private async Task<int> ForwardNewLinesAsync(
         Upid upid,
-        int seen,
-        Queue<string> last,
+        int linesRead,
+        Queue<string> tail,
         Func<TaskLogLine, ValueTask> onLine,
         CancellationToken cancellationToken
     )
     {
         while (true)
         {
-            var page = await GetTaskLogAsync(upid, seen, LogPage, cancellationToken);
-            var fresh = page.Where(line => line.N > seen && !(line.N == 1 && line.T == "no content")).ToList();
-            foreach (var line in fresh)
+            var page = await GetTaskLogAsync(upid, linesRead, LogPageSize, cancellationToken);
+            var newLines = page.Where(line => line.N > linesRead && !(line.N == 1 && line.T == "no content")).ToList();
+            foreach (var line in newLines)
             {
-                seen = (int)line.N;
-                last.Enqueue(line.T ?? "");
-                if (last.Count > LastLines)
+                linesRead = (int)line.N;
+                tail.Enqueue(line.T ?? "");
+                if (tail.Count > TailLineCount)
                 {
-                    last.Dequeue();
+                    tail.Dequeue();
                 }
 
                 await onLine(line);
             }
 
-            if (fresh.Count < LogPage)
+            if (newLines.Count < LogPageSize)
             {
-                return seen;
+                return linesRead;
             }
         }
     }
 
-    private async Task<IReadOnlyList<string>> TailAsync(Upid upid, CancellationToken cancellationToken)
+    private async Task<IReadOnlyList<string>> ReadLogTailAsync(Upid upid, CancellationToken cancellationToken)
     {
         try
         {
-            return [.. (await GetTaskLogTailAsync(upid, LastLines, cancellationToken)).Select(line => line.T ?? "")];
+            return
+            [
+                .. (await GetTaskLogTailAsync(upid, TailLineCount, cancellationToken)).Select(line => line.T ?? ""),
+            ];
         }
-        catch (ProxmoxException failure) when (IsPassing(failure))
+        catch (ProxmoxException failure) when (IsTransient(failure))
         {
-            return [$"The log cannot be read: {failure.Message}"];
+            return [$"Cannot read the task log: {failure.Message}"];
         }
     }
 
-    private TaskResult Result(Upid upid, TaskOutcome outcome, string exitStatus, IReadOnlyList<string> lines)
+    private TaskResult CreateTaskResult(Upid upid, TaskOutcome outcome, string exitStatus, IReadOnlyList<string> lines)
     {
         var duration = time.GetUtcNow() - upid.StartTime;
         return new TaskResult
@@ -233,9 +244,9 @@ public sealed partial class ProxmoxClient
         };
     }
 
-    private static ApiPath TaskPath(string rest, Upid upid) =>
-        ApiPath.Of("/nodes/{node}/tasks/{upid}" + rest, upid.Node, upid.ToString());
+    private static ApiPath TaskPath(string suffix, Upid upid) =>
+        ApiPath.Create("/nodes/{node}/tasks/{upid}" + suffix, upid.Node, upid.ToString());
 
     private static ApiPath LogPath(Upid upid, int start, int limit) =>
-        TaskPath("/log", upid).With(new Form().Add("start", start).Add("limit", limit));
+        TaskPath("/log", upid).WithQuery(new Form().Add("start", start).Add("limit", limit));
 }

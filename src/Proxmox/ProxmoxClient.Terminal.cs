@@ -9,15 +9,19 @@ public sealed partial class ProxmoxClient
     /// <summary>Opens a terminal on a node.</summary>
     public async Task<ProxmoxTerminal> OpenNodeTerminalAsync(string node, CancellationToken cancellationToken) =>
         await OpenTerminalAsync(
-            ApiPath.Of("/nodes/{node}/termproxy", node),
-            ApiPath.Of("/nodes/{node}/vncwebsocket", node),
+            ApiPath.Create("/nodes/{node}/termproxy", node),
+            ApiPath.Create("/nodes/{node}/vncwebsocket", node),
             cancellationToken
         );
 
-    /// <summary>Opens the console of a guest that runs: a container, or a VM that has a serial port. To others Proxmox gives a
-    /// terminal on which it says what is missing, and hangs up.</summary>
-    /// <exception cref="ProxmoxException"><see cref="ProxmoxFailure.NotSupported"/>: it hung up on an API token before anything was said,
-    /// as before qemu-server 9.1.7 and pve-container 6.1.3 (on Proxmox VE 8: 8.4.7 and 5.3.4).</exception>
+    /// <summary>
+    /// Opens the console of a running container, or of a running VM with a serial port. For other guests, Proxmox
+    /// prints the reason in the terminal and closes it.
+    /// </summary>
+    /// <exception cref="ProxmoxException">
+    /// <see cref="ProxmoxFailure.NotSupported"/>: the terminal rejected an API token, as it does before qemu-server
+    /// 9.1.7 and pve-container 6.1.3 (on Proxmox VE 8: 8.4.7 and 5.3.4).
+    /// </exception>
     public async Task<ProxmoxTerminal> OpenGuestTerminalAsync(
         string node,
         GuestType type,
@@ -36,31 +40,31 @@ public sealed partial class ProxmoxClient
         CancellationToken cancellationToken
     )
     {
-        // The port is one of the node that answered, whichever the terminal is of.
-        var (data, endpoint) = await WriteSomewhereAsync(HttpMethod.Post, proxy, new Form(), cancellationToken);
-        var ticket = Shape(data, json.TerminalTicket, HttpMethod.Post, proxy);
-        var path = socketPath.With(new Form().Add("port", ticket.Port).Add("vncticket", ticket.Ticket));
-        using var limit = Limit(options.Timeout, cancellationToken);
+        // The port is opened on the node that handled the request, whichever node the terminal belongs to.
+        var (data, endpoint) = await WriteWithFailoverAsync(HttpMethod.Post, proxy, new Form(), cancellationToken);
+        var ticket = Deserialize(data, json.TerminalTicket, HttpMethod.Post, proxy);
+        var path = socketPath.WithQuery(new Form().Add("port", ticket.Port).Add("vncticket", ticket.Ticket));
+        using var timeout = CreateTimeout(options.Timeout, cancellationToken);
         var socket = new ClientWebSocket();
         try
         {
-            await ConnectAsync(socket, endpoint, path, limit.Token, cancellationToken);
+            await ConnectAsync(socket, endpoint, path, timeout.Token, cancellationToken);
             await socket.SendAsync(
                 Encoding.UTF8.GetBytes($"{ticket.User}:{ticket.Ticket}\n"),
                 WebSocketMessageType.Binary,
                 true,
-                limit.Token
+                timeout.Token
             );
-            // What the terminal says first may come with the greeting.
+            // The first terminal output may arrive in the same message as the greeting.
             var greeting = new byte[64];
-            var heard = await socket.ReceiveAsync(greeting.AsMemory(), limit.Token);
-            return greeting.AsSpan(0, heard.Count).StartsWith("OK"u8)
+            var received = await socket.ReceiveAsync(greeting.AsMemory(), timeout.Token);
+            return greeting.AsSpan(0, received.Count).StartsWith("OK"u8)
                 ? new(
                     socket,
                     new(HttpMethod.Get, socketPath, endpoint, session.Redact),
-                    greeting.AsMemory(2, heard.Count - 2)
+                    greeting.AsMemory(2, received.Count - 2)
                 )
-                : throw Refused(null);
+                : throw TicketRejected(null);
         }
         catch (Exception failure)
         {
@@ -68,20 +72,21 @@ public sealed partial class ProxmoxClient
             socket.Dispose();
             throw failure switch
             {
-                WebSocketException when status is not (0 or 101) => Broken(
-                    Failures.KindOf(status),
-                    $"no websocket, but {status}",
+                WebSocketException when status is not (0 or 101) => CreateException(
+                    ProxmoxExceptionFactory.GetFailureKind(status),
+                    $"the WebSocket upgrade failed with status {status}",
                     failure,
                     status
                 ),
-                WebSocketException { InnerException: HttpRequestException broken } => Failures.OfConnection(
-                    new Call(HttpMethod.Get, socketPath, endpoint, session.Redact),
-                    broken,
-                    endpoint.RefusedFingerprint
-                ),
-                WebSocketException when status is 101 => Refused(failure),
-                WebSocketException => Broken(ProxmoxFailure.Unreachable, failure.Message, failure),
-                OperationCanceledException when !cancellationToken.IsCancellationRequested => Broken(
+                WebSocketException { InnerException: HttpRequestException connectionError } =>
+                    ProxmoxExceptionFactory.FromConnectionError(
+                        new RequestContext(HttpMethod.Get, socketPath, endpoint, session.Redact),
+                        connectionError,
+                        endpoint.RejectedFingerprint
+                    ),
+                WebSocketException when status is 101 => TicketRejected(failure),
+                WebSocketException => CreateException(ProxmoxFailure.Unreachable, failure.Message, failure),
+                OperationCanceledException when !cancellationToken.IsCancellationRequested => CreateException(
                     ProxmoxFailure.Timeout,
                     "the terminal did not open in time",
                     failure
@@ -90,30 +95,35 @@ public sealed partial class ProxmoxClient
             };
         }
 
-        ProxmoxException Refused(Exception? inner) =>
-            Broken(
-                session.IsOfToken ? ProxmoxFailure.NotSupported : ProxmoxFailure.Forbidden,
-                "the terminal hung up on its ticket",
+        ProxmoxException TicketRejected(Exception? inner) =>
+            CreateException(
+                session.UsesApiToken ? ProxmoxFailure.NotSupported : ProxmoxFailure.Forbidden,
+                "the terminal rejected the ticket and closed the connection",
                 inner
             );
 
-        ProxmoxException Broken(ProxmoxFailure kind, string message, Exception? inner, int? status = null) =>
-            new Call(HttpMethod.Get, socketPath, endpoint, session.Redact).Failure(kind, message, inner, status);
+        ProxmoxException CreateException(ProxmoxFailure kind, string message, Exception? inner, int? status = null) =>
+            new RequestContext(HttpMethod.Get, socketPath, endpoint, session.Redact).CreateException(
+                kind,
+                message,
+                inner,
+                status
+            );
     }
 
     private async Task ConnectAsync(
         ClientWebSocket socket,
         Endpoint endpoint,
         ApiPath path,
-        CancellationToken limit,
+        CancellationToken timeoutToken,
         CancellationToken cancellationToken
     )
     {
         using var request = new HttpRequestMessage(HttpMethod.Get, endpoint.Address);
-        await session.SignAsync(
+        await session.AuthenticateAsync(
             request,
-            (user, password) => LogInAsync(endpoint, user, password, limit, cancellationToken),
-            limit
+            (user, password) => LogInAsync(endpoint, user, password, timeoutToken, cancellationToken),
+            timeoutToken
         );
         foreach (var (name, values) in request.Headers.NonValidated)
         {
@@ -122,10 +132,10 @@ public sealed partial class ProxmoxClient
 
         socket.Options.HttpVersion = HttpVersion.Version11;
 
-        // Proxmox VE 6 opens none without it.
+        // Proxmox VE 6 requires this subprotocol.
         socket.Options.AddSubProtocol("binary");
 
-        // A node that lost its power says nothing more, and would be waited for.
+        // Keep-alives detect a node that lost power without closing the connection.
         socket.Options.KeepAliveInterval = options.TerminalSilence;
         socket.Options.KeepAliveTimeout = options.TerminalSilence;
         socket.Options.CollectHttpResponseDetails = true;
@@ -133,6 +143,6 @@ public sealed partial class ProxmoxClient
         {
             Scheme = Uri.UriSchemeWss,
         };
-        await socket.ConnectAsync(address.Uri, endpoint.Terminals, limit);
+        await socket.ConnectAsync(address.Uri, endpoint.Terminals, timeoutToken);
     }
 }

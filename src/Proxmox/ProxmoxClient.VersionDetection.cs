@@ -18,16 +18,16 @@ public sealed partial class ProxmoxClient
         CancellationToken cancellationToken
     )
     {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        limit.CancelAfter(timeout);
+        using var timeoutSource = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        timeoutSource.CancelAfter(timeout);
         using var connection = ConnectAnonymously(endpoint, fingerprint, timeout);
         try
         {
             using var request = new HttpRequestMessage(HttpMethod.Get, new Uri(endpoint, "/"));
-            using var response = await connection.Reads.SendAsync(request, limit.Token);
-            using var reader = new StreamReader(await response.Content.ReadAsStreamAsync(limit.Token));
+            using var response = await connection.Reads.SendAsync(request, timeoutSource.Token);
+            using var reader = new StreamReader(await response.Content.ReadAsStreamAsync(timeoutSource.Token));
             var page = new char[MaxLoginPageLength];
-            var length = await reader.ReadBlockAsync(page, limit.Token);
+            var length = await reader.ReadBlockAsync(page, timeoutSource.Token);
             var match = ManagerScript().Match(new string(page, 0, length));
             return match.Success ? match.Groups["version"].Value : null;
         }

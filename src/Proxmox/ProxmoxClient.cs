@@ -4,17 +4,18 @@ using System.Text.Json.Serialization.Metadata;
 
 namespace Jarvis.Proxmox;
 
-/// <summary>The API of one Proxmox cluster. Every failure is a <see cref="ProxmoxException"/>. Reads are shared between
-/// callers and kept for a few seconds; a read may go to another endpoint when one fails, a write that was sent never is
-/// repeated.</summary>
+/// <summary>
+/// API client for one Proxmox cluster. All failures are reported as <see cref="ProxmoxException"/>. Reads are shared
+/// between callers, cached for a few seconds, and fail over to other endpoints. A write that was sent is never retried.
+/// </summary>
 public sealed partial class ProxmoxClient : IDisposable
 {
     private readonly ProxmoxOptions options;
     private readonly TimeProvider time;
     private readonly CertificateTrust trust;
     private readonly EndpointSet endpoints;
-    private readonly Session session;
-    private readonly AnswerCache cache;
+    private readonly RequestAuthenticator session;
+    private readonly ResponseCache cache;
     private readonly CallLog log;
     private readonly ProxmoxJson json = ProxmoxJson.Create();
     private readonly CancellationTokenSource disposed = new();
@@ -25,18 +26,20 @@ public sealed partial class ProxmoxClient : IDisposable
         this.time = time;
         trust = new CertificateTrust(options);
         endpoints = new EndpointSet(options, trust, time);
-        session = new Session(options.Credential, time);
-        cache = new AnswerCache(time);
+        session = new RequestAuthenticator(options.Credential, time);
+        cache = new ResponseCache(time);
         log = new CallLog(time, options.CallFinished);
     }
 
-    /// <summary>What was asked of Proxmox within the last minute.</summary>
-    public CallStatistics Statistics => log.Summarise(endpoints.Describe());
+    /// <summary>Statistics of the requests of the last minute.</summary>
+    public CallStatistics Statistics => log.GetStatistics(endpoints.Describe());
 
-    /// <summary>Fingerprints of the nodes' certificates as Proxmox itself named them.</summary>
+    /// <summary>The fingerprints of the nodes' certificates, as reported by Proxmox.</summary>
     public IReadOnlyCollection<string> LearnedFingerprints => trust.Learned;
 
-    /// <summary>Times requests out. Real time, because the network does not follow an accelerated demo clock.</summary>
+    /// <summary>
+    /// The clock for request timeouts. Uses real time, because the network does not follow an accelerated demo clock.
+    /// </summary>
     internal TimeProvider TimeoutClock { get; init; } = TimeProvider.System;
 
     public void Dispose()
@@ -47,21 +50,23 @@ public sealed partial class ProxmoxClient : IDisposable
         disposed.Dispose();
     }
 
-    /// <summary>Keeps no answer from before: a task has changed what they say.</summary>
-    public void Forget() => cache.Forget();
+    /// <summary>Clears the response cache, for example after a task has changed the cluster.</summary>
+    public void Forget() => cache.Clear();
 
     private async Task<T> ReadAsync<T>(ApiPath path, TimeSpan maxAge, CancellationToken cancellationToken)
     {
         ObjectDisposedException.ThrowIf(disposed.IsCancellationRequested, this);
         cancellationToken.ThrowIfCancellationRequested();
-        var answer = await cache
+        var envelope = await cache
             .GetAsync(path.Value, maxAge, () => FetchAsync<T>(path, disposed.Token))
             .WaitAsync(cancellationToken);
-        return answer.Data!;
+        return envelope.Data!;
     }
 
-    /// <summary>For what is large, rare or watched closely: neither shared nor kept.</summary>
-    private async Task<T> ReadOnceAsync<T>(ApiPath path, CancellationToken cancellationToken)
+    /// <summary>
+    /// Reads without caching or request sharing. For responses that are large, rarely needed or must be current.
+    /// </summary>
+    private async Task<T> ReadUncachedAsync<T>(ApiPath path, CancellationToken cancellationToken)
     {
         ObjectDisposedException.ThrowIf(disposed.IsCancellationRequested, this);
         return (await FetchAsync<T>(path, cancellationToken)).Data!;
@@ -71,50 +76,53 @@ public sealed partial class ProxmoxClient : IDisposable
     {
         var started = TimeoutClock.GetTimestamp();
         var failures = new List<ProxmoxException>();
-        foreach (var endpoint in endpoints.InOrder())
+        foreach (var endpoint in endpoints.InFailoverOrder())
         {
-            // A slow read gets no extra time for failover: what is slow is the storage, whichever node is asked.
+            // A slow read gets no extra time for failover, because the storage is equally slow through every endpoint.
             var total = ReadTimeout(path) > options.Timeout * 2 ? ReadTimeout(path) : options.Timeout * 2;
-            var left = total - TimeoutClock.GetElapsedTime(started);
-            if (failures.Count > 0 && left <= TimeSpan.Zero)
+            var remaining = total - TimeoutClock.GetElapsedTime(started);
+            if (failures.Count > 0 && remaining <= TimeSpan.Zero)
             {
                 break;
             }
 
             try
             {
-                var answer = await FetchFromAsync<T>(endpoint, path, left, cancellationToken);
-                // Who alone reaches a node may have been cut off with it, and would tell of the cluster what only that side sees.
-                if (failures.Count == 0 || !path.IsBelowNode)
+                var envelope = await FetchFromAsync<T>(endpoint, path, remaining, cancellationToken);
+                // Do not switch to an endpoint just because it reaches a node that others cannot: both may be in an
+                // isolated partition with a partial view of the cluster.
+                if (failures.Count == 0 || !path.IsNodePath)
                 {
-                    endpoints.Succeeded(endpoint);
+                    endpoints.MarkSucceeded(endpoint);
                 }
 
-                await RelearnAsync(path, failures, cancellationToken);
-                return answer;
+                await RefreshFingerprintsAsync(path, failures, cancellationToken);
+                return envelope;
             }
-            catch (ProxmoxException failure) when (IsOfEndpoint(failure))
+            catch (ProxmoxException failure) when (IsEndpointFailure(failure))
             {
-                NoteFailure(endpoint, path, failure);
+                RecordFailure(endpoint, path, failure);
                 failures.Add(failure);
             }
         }
 
-        throw Combined(failures);
+        throw CombineFailures(failures);
     }
 
-    /// <summary>One endpoint's answer; once more when a kept connection proved dead or a credential was renewed.</summary>
+    /// <summary>
+    /// Reads from one endpoint. Retries once if a pooled connection was stale or the credential was renewed.
+    /// </summary>
     private async Task<Envelope<T>> FetchFromAsync<T>(
         Endpoint endpoint,
         ApiPath path,
-        TimeSpan left,
+        TimeSpan remaining,
         CancellationToken cancellationToken
     )
     {
-        using var limit = Limit(ReadTimeout(path), left, cancellationToken, disposed.Token);
-        for (var isRepeated = false; ; isRepeated = true)
+        using var timeout = CreateTimeout(ReadTimeout(path), remaining, cancellationToken, disposed.Token);
+        for (var isRetry = false; ; isRetry = true)
         {
-            Signature? signature = null;
+            RequestCredentials? credentials = null;
             try
             {
                 return await SendAsync<T>(
@@ -122,21 +130,21 @@ public sealed partial class ProxmoxClient : IDisposable
                     HttpMethod.Get,
                     path,
                     null,
-                    used => signature = used,
-                    limit.Token,
+                    used => credentials = used,
+                    timeout.Token,
                     cancellationToken
                 );
             }
-            catch (ProxmoxException failure) when (!isRepeated && MayRepeat(failure, signature)) { }
+            catch (ProxmoxException failure) when (!isRetry && CanRetry(failure, credentials)) { }
         }
     }
 
-    private bool MayRepeat(ProxmoxException failure, Signature? signature) =>
+    private bool CanRetry(ProxmoxException failure, RequestCredentials? credentials) =>
         failure switch
         {
-            { Kind: ProxmoxFailure.Unauthorized } => signature is not null && session.Refused(signature),
-            { Kind: ProxmoxFailure.Unreachable, Status: null, InnerException: HttpRequestException sent } =>
-                sent.HttpRequestError
+            { Kind: ProxmoxFailure.Unauthorized } => credentials is not null && session.HandleUnauthorized(credentials),
+            { Kind: ProxmoxFailure.Unreachable, Status: null, InnerException: HttpRequestException requestError } =>
+                requestError.HttpRequestError
                     is not (
                         HttpRequestError.ConnectionError
                         or HttpRequestError.NameResolutionError
@@ -150,10 +158,10 @@ public sealed partial class ProxmoxClient : IDisposable
         ApiPath path,
         Form form,
         CancellationToken cancellationToken
-    ) => (await WriteSomewhereAsync(method, path, form, cancellationToken)).Data;
+    ) => (await WriteWithFailoverAsync(method, path, form, cancellationToken)).Data;
 
-    /// <summary>The answer, and who gave it.</summary>
-    private async Task<(JsonElement Data, Endpoint Endpoint)> WriteSomewhereAsync(
+    /// <summary>Sends a write and returns the response data and the endpoint that handled it.</summary>
+    private async Task<(JsonElement Data, Endpoint Endpoint)> WriteWithFailoverAsync(
         HttpMethod method,
         ApiPath path,
         Form form,
@@ -162,57 +170,57 @@ public sealed partial class ProxmoxClient : IDisposable
     {
         ObjectDisposedException.ThrowIf(disposed.IsCancellationRequested, this);
         var isQuery = method == HttpMethod.Delete;
-        var target = isQuery ? path.With(form) : path;
+        var target = isQuery ? path.WithQuery(form) : path;
         var started = TimeoutClock.GetTimestamp();
         var failures = new List<ProxmoxException>();
-        cache.Forget();
+        cache.Clear();
         try
         {
-            foreach (var endpoint in endpoints.InOrder())
+            foreach (var endpoint in endpoints.InFailoverOrder())
             {
                 if (failures.Count > 0 && TimeoutClock.GetElapsedTime(started) > options.Timeout)
                 {
                     break;
                 }
 
-                using var limit = Limit(options.Timeout, cancellationToken);
-                using var body = new SentBody(isQuery ? "" : form.ToString(), !isQuery);
-                Signature? signature = null;
+                using var timeout = CreateTimeout(options.Timeout, cancellationToken);
+                using var body = new TrackedFormContent(isQuery ? "" : form.ToString(), !isQuery);
+                RequestCredentials? credentials = null;
                 try
                 {
-                    var answer = await SendAsync<JsonElement>(
+                    var envelope = await SendAsync<JsonElement>(
                         endpoint,
                         method,
                         target,
                         body,
-                        used => signature = used,
-                        limit.Token,
+                        used => credentials = used,
+                        timeout.Token,
                         cancellationToken
                     );
-                    endpoints.Succeeded(endpoint);
-                    return (answer.Data, endpoint);
+                    endpoints.MarkSucceeded(endpoint);
+                    return (envelope.Data, endpoint);
                 }
                 catch (ProxmoxException failure) when (body.WasSent && IsOutcomeUnknown(failure))
                 {
-                    throw Unknown(failure);
+                    throw ToOutcomeUnknown(failure);
                 }
-                catch (ProxmoxException failure) when (!body.WasSent && IsOfEndpoint(failure))
+                catch (ProxmoxException failure) when (!body.WasSent && IsEndpointFailure(failure))
                 {
-                    NoteFailure(endpoint, path, failure);
+                    RecordFailure(endpoint, path, failure);
                     failures.Add(failure);
                 }
                 catch (ProxmoxException failure)
-                    when (failure.Kind == ProxmoxFailure.Unauthorized && signature is not null)
+                    when (failure.Kind == ProxmoxFailure.Unauthorized && credentials is not null)
                 {
-                    session.Refused(signature);
+                    session.HandleUnauthorized(credentials);
                     throw;
                 }
                 catch (OperationCanceledException cancelled) when (body.WasSent)
                 {
-                    throw Unknown(
-                        new Call(method, target, endpoint, session.Redact).Failure(
+                    throw ToOutcomeUnknown(
+                        new RequestContext(method, target, endpoint, session.Redact).CreateException(
                             ProxmoxFailure.OutcomeUnknown,
-                            "cancelled after it was sent",
+                            "cancelled after the request was sent",
                             cancelled
                         )
                     );
@@ -221,23 +229,23 @@ public sealed partial class ProxmoxClient : IDisposable
         }
         finally
         {
-            cache.Forget();
+            cache.Clear();
         }
 
-        throw Combined(failures);
+        throw CombineFailures(failures);
     }
 
     private async Task<Envelope<T>> SendAsync<T>(
         Endpoint endpoint,
         HttpMethod method,
         ApiPath path,
-        SentBody? body,
-        Action<Signature>? signed,
-        CancellationToken limit,
+        TrackedFormContent? body,
+        Action<RequestCredentials>? onAuthenticated,
+        CancellationToken timeoutToken,
         CancellationToken cancellationToken
     )
     {
-        var call = new Call(method, path, endpoint, session.Redact);
+        var requestContext = new RequestContext(method, path, endpoint, session.Redact);
         using var request = new HttpRequestMessage(method, new Uri(endpoint.Address, "/api2/json" + path.Value))
         {
             Version = System.Net.HttpVersion.Version11,
@@ -248,78 +256,92 @@ public sealed partial class ProxmoxClient : IDisposable
         {
             try
             {
-                var signature = await session.SignAsync(
+                var credentials = await session.AuthenticateAsync(
                     request,
-                    (user, password) => LogInAsync(endpoint, user, password, limit, cancellationToken),
-                    limit
+                    (user, password) => LogInAsync(endpoint, user, password, timeoutToken, cancellationToken),
+                    timeoutToken
                 );
-                signed?.Invoke(signature);
+                onAuthenticated?.Invoke(credentials);
             }
-            catch (OperationCanceledException slow)
+            catch (OperationCanceledException timedOut)
                 when (!cancellationToken.IsCancellationRequested && !disposed.IsCancellationRequested)
             {
-                throw call.Failure(ProxmoxFailure.Timeout, "waited too long for another login", slow);
+                throw requestContext.CreateException(
+                    ProxmoxFailure.Timeout,
+                    "timed out waiting for a concurrent login",
+                    timedOut
+                );
             }
         }
 
         return await ExchangeAsync<T>(
-            call,
+            requestContext,
             request,
             body is null ? endpoint.Reads : endpoint.Writes,
-            limit,
+            timeoutToken,
             cancellationToken
         );
     }
 
     private async Task<Envelope<T>> ExchangeAsync<T>(
-        Call call,
+        RequestContext requestContext,
         HttpRequestMessage request,
         HttpMessageInvoker connection,
-        CancellationToken limit,
+        CancellationToken timeoutToken,
         CancellationToken cancellationToken
     )
     {
         var started = Stopwatch.GetTimestamp();
         var status = 0;
-        AnswerStream? answer = null;
-        ProxmoxFailure? failed = ProxmoxFailure.Unreachable;
+        LimitedResponseStream? body = null;
+        ProxmoxFailure? failureKind = ProxmoxFailure.Unreachable;
         try
         {
-            using var response = await connection.SendAsync(request, limit);
+            using var response = await connection.SendAsync(request, timeoutToken);
             status = (int)response.StatusCode;
-            answer = new AnswerStream(await response.Content.ReadAsStreamAsync(limit), options.MaxAnswerBytes);
+            body = new LimitedResponseStream(
+                await response.Content.ReadAsStreamAsync(timeoutToken),
+                options.MaxAnswerBytes
+            );
             var result = response.IsSuccessStatusCode
-                ? await ParseAsync<T>(call, status, response.ReasonPhrase, answer, limit)
+                ? await ParseAsync<T>(requestContext, status, response.ReasonPhrase, body, timeoutToken)
                 : throw ApplyErrorDescription(
-                    Failures.OfStatus(call, status, response.ReasonPhrase, await TextAsync(answer, limit))
+                    ProxmoxExceptionFactory.FromStatus(
+                        requestContext,
+                        status,
+                        response.ReasonPhrase,
+                        await ReadErrorBodyAsync(body, timeoutToken)
+                    )
                 );
-            failed = null;
+            failureKind = null;
             return result;
         }
         catch (Exception failure)
-            when (!cancellationToken.IsCancellationRequested && Translate(call, status, answer, failure) is { } known)
+            when (!cancellationToken.IsCancellationRequested
+                && TranslateException(requestContext, status, body, failure) is { } known
+            )
         {
-            failed = known.Kind;
+            failureKind = known.Kind;
             throw known;
         }
         finally
         {
-            if (answer is not null)
+            if (body is not null)
             {
-                await answer.DisposeAsync();
+                await body.DisposeAsync();
             }
 
             if (!cancellationToken.IsCancellationRequested)
             {
                 log.Add(
                     new FinishedCall(
-                        call.Method.Method,
-                        call.Path.Template,
-                        call.Endpoint.Address,
+                        requestContext.Method.Method,
+                        requestContext.Path.Template,
+                        requestContext.Endpoint.Address,
                         status,
                         Stopwatch.GetElapsedTime(started),
-                        answer?.Bytes ?? 0,
-                        failed
+                        body?.Bytes ?? 0,
+                        failureKind
                     )
                 );
             }
@@ -327,42 +349,42 @@ public sealed partial class ProxmoxClient : IDisposable
     }
 
     private async Task<Envelope<T>> ParseAsync<T>(
-        Call call,
+        RequestContext requestContext,
         int status,
         string? reason,
-        AnswerStream answer,
-        CancellationToken limit
+        LimitedResponseStream body,
+        CancellationToken timeoutToken
     )
     {
-        var shape = (JsonTypeInfo<Envelope<T>>)json.GetTypeInfo(typeof(Envelope<T>))!;
-        var envelope = await JsonSerializer.DeserializeAsync(answer, shape, limit);
-        var isWhole =
+        var typeInfo = (JsonTypeInfo<Envelope<T>>)json.GetTypeInfo(typeof(Envelope<T>))!;
+        var envelope = await JsonSerializer.DeserializeAsync(body, typeInfo, timeoutToken);
+        var isComplete =
             envelope is { Data: not null }
             && (envelope.Data is not IReadOnlyList<object?> rows || !rows.Contains(null));
-        return isWhole
+        return isComplete
             ? envelope!
-            : throw call.Failure(
+            : throw requestContext.CreateException(
                 ProxmoxFailure.BadAnswer,
-                "the answer holds no data, or empty rows",
+                "the response contains no data or has null rows",
                 null,
                 status,
                 reason,
-                answer.Beginning()
+                body.GetPrefix()
             );
     }
 
-    private static T Shape<T>(JsonElement data, JsonTypeInfo<T> shape, HttpMethod method, ApiPath path)
+    private static T Deserialize<T>(JsonElement data, JsonTypeInfo<T> typeInfo, HttpMethod method, ApiPath path)
     {
         try
         {
-            return data.Deserialize(shape) ?? throw new JsonException("null");
+            return data.Deserialize(typeInfo) ?? throw new JsonException("null");
         }
-        catch (JsonException wrong)
+        catch (JsonException invalid)
         {
             throw new ProxmoxException(
                 ProxmoxFailure.BadAnswer,
-                $"{method} {path.Value}: the answer is not what Proxmox sends ({wrong.Message})",
-                wrong
+                $"{method} {path.Value}: the response is not a valid Proxmox API response ({invalid.Message})",
+                invalid
             )
             {
                 Method = method.Method,
@@ -371,10 +393,10 @@ public sealed partial class ProxmoxClient : IDisposable
         }
     }
 
-    private static async Task<string> TextAsync(AnswerStream answer, CancellationToken limit)
+    private static async Task<string> ReadErrorBodyAsync(LimitedResponseStream body, CancellationToken timeoutToken)
     {
-        using var reader = new StreamReader(answer, leaveOpen: true);
+        using var reader = new StreamReader(body, leaveOpen: true);
         var text = new char[16 * 1024];
-        return new string(text, 0, await reader.ReadBlockAsync(text, limit));
+        return new string(text, 0, await reader.ReadBlockAsync(text, timeoutToken));
     }
 }

@@ -4,31 +4,33 @@ namespace Jarvis.Proxmox;
 
 public enum ProxmoxFailure
 {
-    /// <summary>No endpoint could be reached, or the node behind it could not (595 to 599).</summary>
+    /// <summary>
+    /// No endpoint was reachable, or the endpoint could not reach the target node (status 595 to 599).
+    /// </summary>
     Unreachable,
     Timeout,
 
-    /// <summary>The certificate was refused; see <see cref="ProxmoxException.PresentedFingerprint"/>.</summary>
+    /// <summary>The server certificate was rejected. See <see cref="ProxmoxException.PresentedFingerprint"/>.</summary>
     Tls,
     Unauthorized,
     Forbidden,
 
-    /// <summary>A parameter was refused; see <see cref="ProxmoxException.Errors"/>.</summary>
+    /// <summary>Proxmox rejected a parameter. See <see cref="ProxmoxException.Errors"/>.</summary>
     BadRequest,
     ServerError,
 
     /// <summary>The path or method is unknown to this version of Proxmox.</summary>
     NotSupported,
 
-    /// <summary>What came is not what Proxmox sends.</summary>
+    /// <summary>The response is not a valid Proxmox API response.</summary>
     BadAnswer,
     TooLarge,
 
-    /// <summary>A write was sent, but whether it took effect is not known.</summary>
+    /// <summary>A write was sent, but it is unknown whether it took effect.</summary>
     OutcomeUnknown,
 }
 
-/// <summary>The one exception of the client, with its evidence. It never holds a secret.</summary>
+/// <summary>A failed Proxmox request, with diagnostic details. Never contains a secret.</summary>
 public sealed partial class ProxmoxException(ProxmoxFailure kind, string message, Exception? inner = null)
     : Exception(message, inner)
 {
@@ -43,32 +45,32 @@ public sealed partial class ProxmoxException(ProxmoxFailure kind, string message
 
     public int? Status { get; init; }
 
-    /// <summary>Proxmox's own words.</summary>
+    /// <summary>The error message from Proxmox.</summary>
     public string? Reason { get; init; }
 
-    /// <summary>The first 500 characters of the answer.</summary>
+    /// <summary>The first 500 characters of the response body.</summary>
     public string? Excerpt { get; init; }
 
-    /// <summary>What Proxmox said about each parameter (400).</summary>
+    /// <summary>The validation error of each rejected parameter (status 400).</summary>
     public IReadOnlyDictionary<string, string> Errors { get; init; } = EmptyErrors;
 
-    /// <summary>SHA-256 of the refused certificate, upper-case hex pairs with colons.</summary>
+    /// <summary>The SHA-256 fingerprint of the rejected certificate, as upper-case hex pairs with colons.</summary>
     public string? PresentedFingerprint { get; init; }
 
-    /// <summary>The path on which a privilege is missing (403), as <c>/vms/100</c>.</summary>
-    public string? MissingOn => Permission() is { Success: true } match ? match.Groups["path"].Value : null;
+    /// <summary>The ACL path on which a privilege is missing (status 403), such as <c>/vms/100</c>.</summary>
+    public string? MissingOn => MatchPermissionError() is { Success: true } match ? match.Groups["path"].Value : null;
 
-    /// <summary>The privileges any of which would do (403).</summary>
+    /// <summary>The missing privileges (status 403). Any one of them is sufficient.</summary>
     public IReadOnlyList<string> MissingPrivileges =>
-        Permission() is { Success: true } match
+        MatchPermissionError() is { Success: true } match
             ? match.Groups["privileges"].Value.Split(['|', ' '], StringSplitOptions.RemoveEmptyEntries)
             : [];
 
     private static readonly IReadOnlyDictionary<string, string> EmptyErrors = new Dictionary<string, string>();
 
-    private Match? Permission() =>
-        Kind == ProxmoxFailure.Forbidden && Reason is not null ? PermissionForm().Match(Reason) : null;
+    private Match? MatchPermissionError() =>
+        Kind == ProxmoxFailure.Forbidden && Reason is not null ? PermissionErrorPattern().Match(Reason) : null;
 
     [GeneratedRegex(@"\((?<path>/[^,\s)]*), (?<privileges>[A-Za-z.|& ]+)\)")]
-    private static partial Regex PermissionForm();
+    private static partial Regex PermissionErrorPattern();
 }

@@ -5,30 +5,34 @@ using System.Text;
 
 namespace Jarvis.Proxmox;
 
-/// <summary>An open terminal; dispose of it to hang up. One may read while others write. What it says must be read all the time:
-/// Proxmox holds nothing back, but keeps in the memory of its node what nobody reads.</summary>
+/// <summary>
+/// An open terminal. Dispose it to disconnect. Supports one reader and concurrent writers. Read the output
+/// continuously: Proxmox applies no backpressure and buffers unread output in the node's memory.
+/// </summary>
 public sealed class ProxmoxTerminal : IDisposable
 {
-    // Proxmox takes websocket frames of up to 128 KiB, and none that are cut.
-    private const int MostAtOnce = 64 * 1024;
+    // Proxmox accepts WebSocket frames of up to 128 KiB and does not support fragmentation.
+    private const int MaxChunkBytes = 64 * 1024;
     private readonly WebSocket socket;
-    private readonly Call call;
-    private readonly SemaphoreSlim sending = new(1, 1);
-    private ReadOnlyMemory<byte> early;
-    private volatile bool isOver;
+    private readonly RequestContext call;
+    private readonly SemaphoreSlim sendLock = new(1, 1);
+    private ReadOnlyMemory<byte> initialOutput;
+    private volatile bool isDisposed;
 
-    internal ProxmoxTerminal(WebSocket socket, Call call, ReadOnlyMemory<byte> early) =>
-        (this.socket, this.call, this.early) = (socket, call, early);
+    internal ProxmoxTerminal(WebSocket socket, RequestContext requestContext, ReadOnlyMemory<byte> initialOutput) =>
+        (this.socket, this.call, this.initialOutput) = (socket, requestContext, initialOutput);
 
-    /// <summary>Waits for what it says next; 0 once Proxmox has hung up, which it does without a reason.</summary>
-    /// <exception cref="ProxmoxException">The connection broke.</exception>
+    /// <summary>
+    /// Reads the next terminal output. Returns 0 once Proxmox has closed the terminal, for which it gives no reason.
+    /// </summary>
+    /// <exception cref="ProxmoxException">The connection was lost.</exception>
     public async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken)
     {
-        if (early.Length > 0)
+        if (initialOutput.Length > 0)
         {
-            var first = early[..Math.Min(early.Length, buffer.Length)];
+            var first = initialOutput[..Math.Min(initialOutput.Length, buffer.Length)];
             first.CopyTo(buffer);
-            early = early[first.Length..];
+            initialOutput = initialOutput[first.Length..];
             return first.Length;
         }
 
@@ -36,14 +40,14 @@ public sealed class ProxmoxTerminal : IDisposable
         {
             while (true)
             {
-                var heard = await socket.ReceiveAsync(buffer, cancellationToken);
-                if (heard.Count > 0 || heard.MessageType == WebSocketMessageType.Close)
+                var received = await socket.ReceiveAsync(buffer, cancellationToken);
+                if (received.Count > 0 || received.MessageType == WebSocketMessageType.Close)
                 {
-                    return heard.Count;
+                    return received.Count;
                 }
             }
         }
-        catch (Exception failure) when (IsEnd(failure))
+        catch (Exception failure) when (IsNormalClose(failure))
         {
             return 0;
         }
@@ -52,18 +56,22 @@ public sealed class ProxmoxTerminal : IDisposable
                 || failure is OperationCanceledException && !cancellationToken.IsCancellationRequested
             )
         {
-            throw call.Failure(ProxmoxFailure.Unreachable, (failure.InnerException ?? failure).Message, failure);
+            throw call.CreateException(
+                ProxmoxFailure.Unreachable,
+                (failure.InnerException ?? failure).Message,
+                failure
+            );
         }
     }
 
-    /// <summary>Types; of a terminal that is over nothing is told here, but to who reads.</summary>
+    /// <summary>Sends keyboard input. Does not fail on a closed terminal; only reads report that.</summary>
     public async Task TypeAsync(ReadOnlyMemory<byte> bytes, CancellationToken cancellationToken)
     {
-        for (; bytes.Length > 0; bytes = bytes[Math.Min(bytes.Length, MostAtOnce)..])
+        for (; bytes.Length > 0; bytes = bytes[Math.Min(bytes.Length, MaxChunkBytes)..])
         {
-            var piece = bytes[..Math.Min(bytes.Length, MostAtOnce)];
-            var head = Encoding.ASCII.GetBytes(string.Create(CultureInfo.InvariantCulture, $"0:{piece.Length}:"));
-            await SendAsync((byte[])[.. head, .. piece.Span], cancellationToken);
+            var chunk = bytes[..Math.Min(bytes.Length, MaxChunkBytes)];
+            var header = Encoding.ASCII.GetBytes(string.Create(CultureInfo.InvariantCulture, $"0:{chunk.Length}:"));
+            await SendAsync((byte[])[.. header, .. chunk.Span], cancellationToken);
         }
     }
 
@@ -75,13 +83,16 @@ public sealed class ProxmoxTerminal : IDisposable
 
     public void Dispose()
     {
-        isOver = true;
+        isDisposed = true;
         socket.Dispose();
     }
 
-    /// <summary>Hung up here, or by Proxmox, which closes the connection below the websocket.</summary>
-    private bool IsEnd(Exception failure) =>
-        isOver
+    /// <summary>
+    /// Whether the terminal was closed locally or by Proxmox, which closes the TCP connection without a WebSocket close
+    /// frame.
+    /// </summary>
+    private bool IsNormalClose(Exception failure) =>
+        isDisposed
             ? failure is WebSocketException or OperationCanceledException or ObjectDisposedException
             : failure
                 is WebSocketException
@@ -96,18 +107,18 @@ public sealed class ProxmoxTerminal : IDisposable
 
     private async Task SendAsync(ReadOnlyMemory<byte> frame, CancellationToken cancellationToken)
     {
-        await sending.WaitAsync(cancellationToken);
+        await sendLock.WaitAsync(cancellationToken);
         try
         {
             await socket.SendAsync(frame, WebSocketMessageType.Binary, true, cancellationToken);
         }
         catch (Exception failure)
             when (failure is WebSocketException or ObjectDisposedException
-                || isOver && failure is OperationCanceledException
+                || isDisposed && failure is OperationCanceledException
             ) { }
         finally
         {
-            sending.Release();
+            sendLock.Release();
         }
     }
 }

@@ -1,27 +1,27 @@
 namespace Jarvis.Safety;
 
-/// <summary>What the kernel asks of the server that it lives in.</summary>
+/// <summary>The callbacks through which the safety kernel accesses the server that hosts it.</summary>
 public sealed record HostDelegates
 {
-    /// <summary>Every target that the query fits, as it is now; empty when there is none.</summary>
+    /// <summary>Returns the current state of every target that matches the query, or an empty list.</summary>
     public required Func<TargetQuery, CancellationToken, ValueTask<IReadOnlyList<TargetState>>> Find { get; init; }
 
-    /// <summary>The person's role at this moment; null when the account is gone or closed.</summary>
+    /// <summary>Returns the user's current role, or null if the account was deleted or disabled.</summary>
     public required Func<string, CancellationToken, ValueTask<Role?>> RoleOf { get; init; }
 
-    /// <summary>What would hold no longer.</summary>
+    /// <summary>Predicts the side effects of a call, such as loss of quorum.</summary>
     public Func<Intended, CancellationToken, ValueTask<IReadOnlyList<Consequence>>> Foresee { get; init; } =
         static (_, _) => ValueTask.FromResult<IReadOnlyList<Consequence>>([]);
 
-    /// <summary>Makes a snapshot of a guest; false when its storage cannot.</summary>
+    /// <summary>Creates a snapshot of a guest. Returns false if its storage does not support snapshots.</summary>
     public Func<TargetState, string, CancellationToken, ValueTask<bool>> Snapshot { get; init; } =
         static (_, _, _) => ValueTask.FromResult(false);
 
-    /// <summary>Reads what became of a run whose end was not seen; it is never sent again.</summary>
+    /// <summary>Determines the outcome of a run whose completion was not observed. The call is never retried.</summary>
     public Func<UnfinishedRun, CancellationToken, ValueTask<Reconciled>> Reconcile { get; init; } =
-        static (_, _) => ValueTask.FromResult(new Reconciled(RunState.Unknown, "nobody can say"));
+        static (_, _) => ValueTask.FromResult(new Reconciled(RunState.Unknown, "the outcome cannot be determined"));
 
-    /// <summary>Told of what screens and channels want to know; must not block or throw.</summary>
+    /// <summary>Receives notices for the web UI and notification channels. Must not block or throw.</summary>
     public Action<Notice> Tell { get; init; } = static _ => { };
 
     /// <summary>
@@ -34,7 +34,7 @@ public sealed record HostDelegates
     public Action? AfterStoreOpen { get; init; }
 }
 
-/// <summary>A run that had begun when the process ended, or whose end could not be known.</summary>
+/// <summary>A run that was interrupted by the process exiting, or whose outcome could not be determined.</summary>
 public sealed record UnfinishedRun(
     string AuditId,
     string Tool,
@@ -44,7 +44,7 @@ public sealed record UnfinishedRun(
     DateTimeOffset At
 )
 {
-    /// <summary>The process ended while it ran, so that the tool itself said nothing of how far it came.</summary>
+    /// <summary>Whether the process exited during the run, so that the tool never reported how far it got.</summary>
     public bool Unseen { get; init; }
 }
 

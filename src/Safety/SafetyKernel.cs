@@ -1,24 +1,28 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Jarvis.Safety.Ledger;
 
 namespace Jarvis.Safety;
 
-/// <summary>The trust kernel of one server: the door to the tools, and the desks at which people decide.</summary>
+/// <summary>
+/// The safety kernel of a server: the only way to run tools, together with approvals, the kill switch, the policy and
+/// the audit log.
+/// </summary>
 public sealed class SafetyKernel : IDisposable
 {
-    /// <summary>What is said of a run until somebody finds out more.</summary>
-    private const string Unseen = "The server ended while it ran.";
+    /// <summary>
+    /// The text of an interrupted run until it is reconciled. It is stored and compared, so it must not change.
+    /// </summary>
+    private const string InterruptedMessage = "The server ended while it ran.";
 
-    private readonly Works _works;
+    private readonly KernelContext _context;
 
     /// <summary>The <c>user_version</c> of the <c>safety.db</c> that this program writes; a higher one is refused.</summary>
-    public const int StoreVersion = Ledger.Schema.Version;
+    public const int StoreVersion = SafetySchema.Version;
 
-    private ImmutableList<BreakGlass> _glasses = [];
+    private ImmutableList<BreakGlass> _breakGlassSessions = [];
 
-    /// <summary>Opens <c>safety.db</c> and <c>safety.key</c> in the folder, or makes them.</summary>
+    /// <summary>Opens or creates <c>safety.db</c> and <c>safety.key</c> in the folder.</summary>
     public SafetyKernel(
         ToolCatalogue catalogue,
         HostDelegates host,
@@ -27,16 +31,16 @@ public sealed class SafetyKernel : IDisposable
         TimeProvider time
     )
     {
-        _works = new Works(catalogue, host, options, folder, time);
-        var judging = new Judging(_works);
-        var redemption = new Redemption(_works, judging);
-        Invoker = new ToolInvoker(_works, judging, redemption);
-        Approvals = new Approvals(_works, judging, redemption);
-        KillSwitch = new KillSwitch(_works);
-        Keyword = new ApprovalKeyword(_works);
-        Audit = new AuditTrail(_works);
-        Policy = new PolicyDesk(_works);
-        Recover();
+        _context = new KernelContext(catalogue, host, options, folder, time);
+        var authorizer = new CallAuthorizer(_context);
+        var approvalExecutor = new ApprovalExecutor(_context, authorizer);
+        Invoker = new ToolInvoker(_context, authorizer, approvalExecutor);
+        Approvals = new Approvals(_context, authorizer, approvalExecutor);
+        KillSwitch = new KillSwitch(_context);
+        Keyword = new ApprovalKeyword(_context);
+        Audit = new AuditTrail(_context);
+        Policy = new PolicyDesk(_context);
+        MarkInterruptedRuns();
     }
 
     public ToolInvoker Invoker { get; }
@@ -45,71 +49,78 @@ public sealed class SafetyKernel : IDisposable
     public ApprovalKeyword Keyword { get; }
     public AuditTrail Audit { get; }
 
-    /// <summary>Who may pass RED and ORANGE without being asked, until when.</summary>
-    public IReadOnlyList<BreakGlass> BreakGlasses => _glasses.RemoveAll(g => g.Until <= _works.Clock.Now);
+    /// <summary>The active break-glass sessions, in which RED and ORANGE calls run without approval.</summary>
+    public IReadOnlyList<BreakGlass> BreakGlasses => _breakGlassSessions.RemoveAll(g => g.Until <= _context.Clock.Now);
 
     public PolicyDesk Policy { get; }
 
-    /// <summary>The rules as configured, to which the policy adds. Set, they hold from the next judgement on, also for what was
-    /// approved under the old.</summary>
+    /// <summary>
+    /// The configured rules, which the policy extends. A new value applies from the next evaluation, including to calls
+    /// that were already approved.
+    /// </summary>
     public SafetyOptions Options
     {
-        get => _works.Configured;
-        set => _works.Configured = value;
+        get => _context.Configured;
+        set => _context.Configured = value;
     }
 
-    /// <summary>Where this server itself runs, as the host found out: protected as what is configured.</summary>
+    /// <summary>
+    /// The nodes or guests on which this server runs, as detected by the host. They are protected like configured
+    /// targets.
+    /// </summary>
     public IReadOnlyList<TargetRule> Own
     {
-        get => _works.Own;
-        set => _works.Own = value;
+        get => _context.SelfProtection;
+        set => _context.SelfProtection = value;
     }
 
-    /// <summary>The text with what looks like a secret, or is known to be one, blanked.</summary>
-    public string Redacted(string text) => _works.Output.Redact(text);
+    /// <summary>Returns the text with known and suspected secrets redacted.</summary>
+    public string Redacted(string text) => _context.Output.Redact(text);
 
-    internal Action<Stage> Fault
+    internal Action<FaultPoint> InjectFault
     {
-        set => _works.Fault = value;
+        set => _context.InjectFault = value;
     }
 
-    /// <summary>Begins break-glass for an administrator who has just signed in again; the host has checked that.</summary>
+    /// <summary>
+    /// Starts break-glass mode for an administrator. The host must have re-authenticated the user first.
+    /// </summary>
     public async Task<(Verdict Verdict, BreakGlass? Glass)> BreakGlassAsync(
         Caller.Operator by,
         string reason,
         CancellationToken cancellationToken
     )
     {
-        if (by.Role != Role.Admin || await _works.Host.RoleOf(by.User, cancellationToken) != Role.Admin)
+        if (by.Role != Role.Admin || await _context.Host.RoleOf(by.User, cancellationToken) != Role.Admin)
         {
-            return (new(VerdictCode.DenyRole, "Only an administrator may break the glass."), null);
+            return (new(VerdictCode.DenyRole, "Only an administrator can start break-glass mode."), null);
         }
 
         if (reason.Trim().Length is < 5 or > 500)
         {
-            return (new(VerdictCode.DenyArgs, "Say why in 5 to 500 characters."), null);
+            return (new(VerdictCode.DenyArgs, "The reason must be 5 to 500 characters long."), null);
         }
 
-        var glass = new BreakGlass
+        var breakGlass = new BreakGlass
         {
             User = by.User,
             Session = by.Session,
             Reason = reason.Trim(),
-            Until = _works.Clock.Now + _works.Options.BreakGlassLives,
+            Until = _context.Clock.Now + _context.Options.BreakGlassLives,
         };
         try
         {
-            _works.Store.Write(w =>
-                w.Audit.Append(
-                    Works.Entry(
-                        _works.NewId(),
+            _context.Store.Write(transaction =>
+                transaction.Audit.Append(
+                    KernelContext.CreateAuditEntry(
+                        _context.NewAuditId(),
                         AuditPart.Decision,
                         by,
                         new Turn("break-glass", ""),
                         "",
                         Tier.Black,
                         "BREAK_GLASS",
-                        new JsonObject { ["reason"] = PlainText.Shown(_works.Output.Redact(glass.Reason), 500) }
+                        new JsonObject { ["reason"] = PlainText.Shown(_context.Output.Redact(breakGlass.Reason), 500) }
                     )
                 )
             );
@@ -120,29 +131,39 @@ public sealed class SafetyKernel : IDisposable
         }
 
         ImmutableInterlocked.Update(
-            ref _glasses,
-            (glasses, one) => glasses.RemoveAll(g => g.Until <= _works.Clock.Now || g.Session == one.Session).Add(one),
-            glass
+            ref _breakGlassSessions,
+            (sessions, added) =>
+                sessions.RemoveAll(g => g.Until <= _context.Clock.Now || g.Session == added.Session).Add(added),
+            breakGlass
         );
-        _works.Host.Tell(new Notice(NoticeKind.BreakGlass, null, $"{by.User} broke the glass until {glass.Until:u}."));
-        return (new(VerdictCode.AllowLogged, $"Until {glass.Until:u}, in this session."), glass);
+        _context.Host.Tell(
+            new Notice(NoticeKind.BreakGlass, null, $"{by.User} started break-glass mode until {breakGlass.Until:u}.")
+        );
+        return (
+            new(VerdictCode.AllowLogged, $"Break-glass mode is active in this session until {breakGlass.Until:u}."),
+            breakGlass
+        );
     }
 
-    /// <summary>Ends break-glass, whosever it is; any operator may. False when there is none.</summary>
-    /// <exception cref="StoreUnavailableException">It has ended, and that could not be recorded.</exception>
+    /// <summary>
+    /// Ends break-glass mode for all users. Any operator can do this. Returns false if it was not active.
+    /// </summary>
+    /// <exception cref="StoreUnavailableException">
+    /// Break-glass mode was ended, but that could not be recorded.
+    /// </exception>
     public bool EndBreakGlass(Caller.Operator by)
     {
-        var ended = Interlocked.Exchange(ref _glasses, []).RemoveAll(g => g.Until <= _works.Clock.Now);
+        var ended = Interlocked.Exchange(ref _breakGlassSessions, []).RemoveAll(g => g.Until <= _context.Clock.Now);
         if (ended.Count == 0)
         {
             return false;
         }
 
-        _works.Host.Tell(new Notice(NoticeKind.BreakGlass, null, $"{by.User} ended break-glass."));
-        _works.Store.Write(w =>
-            w.Audit.Append(
-                Works.Entry(
-                    _works.NewId(),
+        _context.Host.Tell(new Notice(NoticeKind.BreakGlass, null, $"{by.User} ended break-glass mode."));
+        _context.Store.Write(transaction =>
+            transaction.Audit.Append(
+                KernelContext.CreateAuditEntry(
+                    _context.NewAuditId(),
                     AuditPart.Decision,
                     by,
                     new Turn("break-glass", ""),
@@ -156,83 +177,90 @@ public sealed class SafetyKernel : IDisposable
         return true;
     }
 
-    /// <summary>Asks what became of runs whose end is not known; none is ever sent again. Gives how many are known now.</summary>
+    /// <summary>
+    /// Asks the host for the outcome of runs whose outcome is unknown, without ever retrying them. Returns the number
+    /// of runs resolved.
+    /// </summary>
     public async Task<int> ReconcileAsync(CancellationToken cancellationToken)
     {
-        Recover();
-        var known = 0;
-        foreach (var run in _works.Store.Write(w => w.Runs.In(RunState.Unknown)))
+        MarkInterruptedRuns();
+        var resolvedCount = 0;
+        foreach (var run in _context.Store.Write(transaction => transaction.Runs.ListByState(RunState.Unknown)))
         {
             var targets = JsonSerializer.Deserialize(run.Targets, SafetyJson.Default.ListTarget)!;
-            var found = await _works.Host.Reconcile(
+            var result = await _context.Host.Reconcile(
                 new UnfinishedRun(run.AuditId, run.Tool, run.Arguments, targets, run.Upid, run.At)
                 {
-                    Unseen = run.Text == Unseen,
+                    Unseen = run.Text == InterruptedMessage,
                 },
                 cancellationToken
             );
-            if (found.State is not (RunState.Completed or RunState.Failed))
+            if (result.State is not (RunState.Completed or RunState.Failed))
             {
                 continue;
             }
 
-            // Why nobody saw its end is a part of how it failed: that somebody cancelled it, most of all.
-            var before =
-                found.State is RunState.Failed && run.Text is { Length: > 0 } why && why != Unseen ? $"{why} " : "";
-            var text = PlainText.Shown(before + _works.Output.Clean(found.Text), 2000);
-            Close(run, found.State, AuditPart.Reconciled, text, ApprovalState.Consumed);
-            _works.Host.Tell(new Notice(NoticeKind.RunEnded, run.AuditId, $"{run.Tool}: {found.State}. {text}"));
-            known++;
+            // Keep the reason why the outcome was unknown, such as a cancellation, as part of the failure message.
+            var prefix =
+                result.State is RunState.Failed && run.Text is { Length: > 0 } reason && reason != InterruptedMessage
+                    ? $"{reason} "
+                    : "";
+            var text = PlainText.Shown(prefix + _context.Output.Clean(result.Text), 2000);
+            FinishRun(run, result.State, AuditPart.Reconciled, text, ApprovalState.Consumed);
+            _context.Host.Tell(new Notice(NoticeKind.RunEnded, run.AuditId, $"{run.Tool}: {result.State}. {text}"));
+            resolvedCount++;
         }
 
-        return known;
+        return resolvedCount;
     }
 
     public void Dispose()
     {
-        _works.Runs.StopAll("the server ends");
-        _works.Store.Dispose();
+        _context.Executor.StopAll("the server is shutting down");
+        _context.Store.Dispose();
     }
 
-    /// <summary>What is stored as running and runs nowhere has an outcome that nobody saw.</summary>
-    private void Recover()
+    /// <summary>
+    /// Marks runs that are stored as running but are not active in this process as having an unknown outcome.
+    /// </summary>
+    private void MarkInterruptedRuns()
     {
         try
         {
-            foreach (var run in _works.Store.Write(w => w.Runs.In(RunState.Running)))
+            foreach (var run in _context.Store.Write(transaction => transaction.Runs.ListByState(RunState.Running)))
             {
-                if (_works.Runs.Find(run.AuditId) is not null)
+                if (_context.Executor.Find(run.AuditId) is not null)
                 {
                     continue;
                 }
 
-                Close(run, RunState.Unknown, AuditPart.Outcome, Unseen, ApprovalState.Unknown);
+                FinishRun(run, RunState.Unknown, AuditPart.Outcome, InterruptedMessage, ApprovalState.Unknown);
             }
         }
         catch (StoreUnavailableException)
         {
-            // Told by the store; until it is back nothing is changed.
+            // The store has reported the failure. Changes are blocked until it recovers.
         }
     }
 
-    private void Close(StoredRun run, RunState state, AuditPart part, string text, ApprovalState approval) =>
-        _works.Store.Write(w =>
+    private void FinishRun(StoredRun run, RunState state, AuditPart part, string text, ApprovalState approval) =>
+        _context.Store.Write(transaction =>
         {
-            // It may have ended by itself since it was read.
-            if (w.Runs.Find(run.AuditId)?.State != run.State)
+            // The run may have finished since it was read.
+            if (transaction.Runs.Find(run.AuditId)?.State != run.State)
             {
                 return;
             }
 
-            w.Runs.End(run.AuditId, state, run.Verdict, text, _works.Time.GetUtcNow());
-            w.Approvals.Settle(run.AuditId, approval, run.Arguments);
+            transaction.Runs.End(run.AuditId, state, run.Verdict, text, _context.Time.GetUtcNow());
+            transaction.Approvals.Finish(run.AuditId, approval, run.Arguments);
             var payload = new JsonObject { ["outcome"] = state.ToString(), ["text"] = text };
             if (run.Upid is not null)
             {
                 payload["upid"] = run.Upid;
             }
 
-            w.Audit.Append(
+            transaction.Audit.Append(
                 new AuditEntry
                 {
                     Id = run.AuditId,

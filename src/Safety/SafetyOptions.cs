@@ -1,41 +1,47 @@
 namespace Jarvis.Safety;
 
-/// <summary>The limits and the rules that a household sets.</summary>
+/// <summary>The configured limits and rules of the safety kernel.</summary>
 public sealed record SafetyOptions
 {
     public IReadOnlyList<TargetRule> Protected { get; init; } = [];
 
-    /// <summary>Targets of which the person whose call it is may not approve it: another must.</summary>
+    /// <summary>Targets under the two-person rule: the user who requests a call cannot approve it.</summary>
     public IReadOnlyList<TargetRule> TwoPersons { get; init; } = [];
 
-    /// <summary>Writes of one caller on one cluster in an hour; a person's own are not counted.</summary>
+    /// <summary>
+    /// Maximum writes per hour for each caller on one cluster. A user's direct calls are not counted.
+    /// </summary>
     public int WritesPerHour { get; init; } = 30;
 
-    /// <summary>Writes of all runbooks for one incident in an hour.</summary>
+    /// <summary>Maximum writes per hour by all runbooks for one incident.</summary>
     public int WritesPerIncident { get; init; } = 3;
 
-    /// <summary>Approvals that one caller may ask for in a minute.</summary>
+    /// <summary>Maximum approval requests per minute for each caller.</summary>
     public int RequestsPerMinute { get; init; } = 10;
 
     public TimeSpan ApprovalLives { get; init; } = TimeSpan.FromMinutes(5);
 
-    /// <summary>How long a denied call is denied again without a person being asked.</summary>
+    /// <summary>How long a denied call is refused automatically if it is repeated.</summary>
     public TimeSpan DenialLives { get; init; } = TimeSpan.FromMinutes(15);
 
     public TimeSpan BreakGlassLives { get; init; } = TimeSpan.FromMinutes(10);
 
-    /// <summary>A call whose targets and plan take longer to find is refused.</summary>
+    /// <summary>
+    /// The timeout for resolving a call's targets and building its plan. A call that exceeds it is refused.
+    /// </summary>
     public TimeSpan PlanWithin { get; init; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>A run that takes longer is answered as running and goes on.</summary>
+    /// <summary>
+    /// How long a caller waits for an outcome. A longer run is reported as running and continues in the background.
+    /// </summary>
     public TimeSpan AnswerWithin { get; init; } = TimeSpan.FromSeconds(15);
 
-    /// <summary>Rounds of PBKDF2 (SHA-512) over the approval keyword.</summary>
+    /// <summary>The number of PBKDF2 (SHA-512) iterations for the approval keyword.</summary>
     public int KeywordRounds { get; init; } = 210_000;
 
-    /// <summary>How large the text is that a tool's result may be without being cut.</summary>
+    /// <summary>The maximum size of a tool result in bytes. Larger results are truncated.</summary>
     public int MostOutputBytes { get; init; } = 64 * 1024;
 
-    /// <summary>Values that are secret here and are blanked wherever they stand.</summary>
+    /// <summary>Known secret values, which are redacted wherever they appear.</summary>
     public IReadOnlyList<string> Secrets { get; init; } = [];
 }

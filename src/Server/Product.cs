@@ -1,43 +1,55 @@
 using Jarvis.Safety;
-using Jarvis.Server.Agent;
-using Jarvis.Server.Agent.Providers;
-using Jarvis.Server.Agent.Understanding;
+using Jarvis.Server.Assistant;
+using Jarvis.Server.Assistant.Chat;
+using Jarvis.Server.Assistant.Intents.Parsing;
+using Jarvis.Server.Assistant.Memory;
+using Jarvis.Server.Assistant.Providers;
+using Jarvis.Server.Assistant.Spending;
 using Jarvis.Server.Auth;
-using Jarvis.Server.Cluster;
+using Jarvis.Server.Auth.Sessions;
+using Jarvis.Server.Cameras;
+using Jarvis.Server.Cameras.Frigate;
+using Jarvis.Server.Cameras.Streaming;
+using Jarvis.Server.Clusters;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Demo;
 using Jarvis.Server.Events;
 using Jarvis.Server.Gate;
-using Jarvis.Server.Hosting;
-using Jarvis.Server.Hubs;
+using Jarvis.Server.Home;
+using Jarvis.Server.Hosts;
+using Jarvis.Server.Hosts.Ssh;
 using Jarvis.Server.Mcp;
-using Jarvis.Server.Memory;
 using Jarvis.Server.Monitoring;
+using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Notifications;
-using Jarvis.Server.Persistence;
+using Jarvis.Server.Operations;
+using Jarvis.Server.Platform.Hosting;
+using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Realtime;
 using Jarvis.Server.Setup;
-using Jarvis.Server.SmartHome;
-using Jarvis.Server.Ssh;
-using Jarvis.Server.Terminal;
-using Jarvis.Server.Tools;
 using Jarvis.Server.Voice;
+using Jarvis.Server.Voice.Sessions;
 
 namespace Jarvis.Server;
 
-/// <summary>The features put together.</summary>
+/// <summary>The composition root: registers all features and connects them.</summary>
 internal static class Product
 {
-    /// <summary>The whole product, not yet started; null when its configuration cannot be used, and
-    /// <paramref name="output"/> has been told why.</summary>
+    /// <summary>
+    /// Builds the application without starting it. If the configuration is invalid, writes the reason to
+    /// <paramref name="output"/> and returns null.
+    /// </summary>
     public static Task<WebApplication?> BuildAsync(
         string[] args,
         TextWriter output,
-        Action<WebApplicationBuilder>? adjust = null
-    ) => BuildAsync(HostingSetup.CreateBuilder(args), output, adjust);
+        Action<WebApplicationBuilder>? configure = null
+    ) => BuildAsync(HostingSetup.CreateBuilder(args), output, configure);
 
-    /// <summary>The same for a builder whose configuration is already set up.</summary>
+    /// <summary>Builds the application from a builder whose configuration sources are already set up.</summary>
     public static async Task<WebApplication?> BuildAsync(
         WebApplicationBuilder builder,
         TextWriter output,
-        Action<WebApplicationBuilder>? adjust
+        Action<WebApplicationBuilder>? configure
     )
     {
         if (!builder.TryConfigure(output))
@@ -46,15 +58,19 @@ internal static class Product
         }
 
         builder.AddClock();
-        // Before the demo, whose simulator would write another token over that of the server which is in there.
-        if ((builder.OccupiedFolder() ?? builder.SigningKeyProblem() ?? await builder.AddDemoAsync()) is { } trouble)
+        // Check the data folder before starting the demo, whose simulator would overwrite the token of a server that is
+        // already running there.
+        if (
+            (builder.GetFolderInUseError() ?? builder.SigningKeyProblem() ?? await builder.AddDemoAsync()) is
+            { } problem
+        )
         {
-            await output.WriteLineAsync(trouble);
+            await output.WriteLineAsync(problem);
             return null;
         }
 
         builder.AddFeatures();
-        adjust?.Invoke(builder);
+        configure?.Invoke(builder);
 
         var app = builder.Build();
         app.UseHosting();
@@ -64,7 +80,7 @@ internal static class Product
         app.MapCluster();
         app.MapSsh();
         app.MapGate();
-        app.MapAgent();
+        app.MapAssistant();
         app.MapMemory();
         app.MapMonitoring();
         app.MapNotifications();
@@ -77,7 +93,7 @@ internal static class Product
         return app;
     }
 
-    /// <summary>What each feature brings, without what runs beside them.</summary>
+    /// <summary>Registers the services of every feature, without the demo simulator.</summary>
     public static void AddFeatures(this WebApplicationBuilder builder)
     {
         builder.AddHosting();
@@ -89,7 +105,7 @@ internal static class Product
         builder.AddTerminal();
         builder.AddTools();
         builder.AddGate();
-        builder.AddAgent();
+        builder.AddAssistant();
         builder.AddMemory();
         builder.AddMonitoring();
         builder.AddNotifications();
@@ -101,19 +117,28 @@ internal static class Product
         builder.AddProviders();
         builder.Services.AddHealthChecks().AddCheck<StorageHealth>("storage", tags: ["ready"]);
         builder.Services.AddExceptionHandler<StorageExceptionHandler>();
-        builder.Services.AddSingleton(s => new ChatPeople(
-            static principal => CurrentUser.From(principal) is { Wall: false } user ? People.ModelOf(user) : null,
-            s.GetRequiredService<People>().ModelNowAsync
+        builder.Services.AddSingleton(s => new ChatCallerResolver(
+            static principal =>
+                CurrentUser.From(principal) is { Wall: false } user ? CallerFactory.CreateModelCaller(user) : null,
+            s.GetRequiredService<CallerFactory>().CreateModelCallerAsync
         ));
-        builder.Services.AddSingleton(s => new ChatThings(
-            text => [.. s.GetRequiredService<Hands>().Find(text).Select(t => t.Target)],
+        builder.Services.AddSingleton(s => new ChatHomeDevices(
+            text => [.. s.GetRequiredService<HomeDeviceController>().Find(text).Select(t => t.Target)],
             () =>
                 new(
-                    [.. s.GetRequiredService<Cameras>().Now.Cameras.Select(c => new HouseThing(c.Name, c.Title))],
-                    [.. s.GetRequiredService<HomeStore>().Settings.Entities.Select(e => new HouseThing(e.Id, e.Name))]
+                    [
+                        .. s.GetRequiredService<CameraQueryService>()
+                            .Status.Cameras.Select(c => new HomeEntityName(c.Name, c.Title)),
+                    ],
+                    [
+                        .. s.GetRequiredService<HomeSettingsStore>()
+                            .Settings.Entities.Select(e => new HomeEntityName(e.Id, e.Name)),
+                    ]
                 )
         ));
-        builder.Services.AddSingleton(s => new McpPictures(s.GetRequiredService<KeptPictures>().InAsync));
+        builder.Services.AddSingleton(s => new McpImageSource(
+            s.GetRequiredService<CameraImageStore>().GetForToolResultAsync
+        ));
         builder.Services.AddSingleton(s => new SshNodes(() =>
             [
                 .. s.GetRequiredService<LiveClusters>()
@@ -122,59 +147,70 @@ internal static class Product
         ));
         builder.Services.AddSingleton<DemoShell>().AddHostedService(s => s.GetRequiredService<DemoShell>());
         builder.Services.AddSingleton(s => new SimulatedHosts(
-            cluster => cluster == DemoSimulator.Key && s.GetRequiredService<DemoSimulator>().Runs,
+            cluster => cluster == DemoSimulator.Key && s.GetRequiredService<DemoSimulator>().IsRunning,
             (cluster, node) =>
                 s.GetRequiredService<DemoShell>().Find(node) switch
                 {
-                    ({ } at, _) => (
+                    ({ } endpoint, _) => (
                         new(
                             cluster,
                             node,
                             "127.0.0.1",
-                            at.Port,
-                            at.OnlyTerminal is null ? "root" : at.Account,
-                            at.KeyFile,
+                            endpoint.Port,
+                            endpoint.TerminalOnlyReason is null ? "root" : endpoint.Account,
+                            endpoint.KeyFile,
                             "",
                             new SshHostOptions().Path
                         )
                         {
-                            Own = new(new("ssh-ed25519", at.Fingerprint), at.Account, at.OnlyTerminal),
+                            Demo = new(
+                                new("ssh-ed25519", endpoint.Fingerprint),
+                                endpoint.Account,
+                                endpoint.TerminalOnlyReason
+                            ),
                         },
                         null
                     ),
-                    (_, var why) => (null, why),
+                    (_, var reason) => (null, reason),
                 }
         ));
         builder.Services.AddSingleton<IProposedFixSource, ProposedFixSource>();
-        builder.Services.AddSingleton(s => new MonitoringPeople(principal =>
-            CurrentUser.From(principal) is { } user ? People.CallerOf(user, s.GetRequiredService<SafetyKernel>()) : null
+        builder.Services.AddSingleton(s => new MonitoringCallerResolver(principal =>
+            CurrentUser.From(principal) is { } user
+                ? CallerFactory.CreateOperator(user, s.GetRequiredService<SafetyKernel>())
+                : null
         ));
-        builder.Services.AddSingleton(s => new VoicePeople(principal =>
+        builder.Services.AddSingleton(s => new VoiceCallerResolver(principal =>
             CurrentUser.From(principal) is { Wall: false } user
-                ? People.CallerOf(user, s.GetRequiredService<SafetyKernel>())
+                ? CallerFactory.CreateOperator(user, s.GetRequiredService<SafetyKernel>())
                 : null
         ));
         builder.Services.AddSingleton(
-            new MemoryPeople(static principal => CurrentUser.From(principal) is { Wall: false } user ? user.Name : null)
+            new MemoryOwnerResolver(static principal =>
+                CurrentUser.From(principal) is { Wall: false } user ? user.Name : null
+            )
         );
         builder
             .Services.AddSingleton<DemoNvr>()
-            .AddSingleton(s => new SimulatedNvr(s.GetRequiredService<DemoNvr>().FindAsync));
-        builder.Services.AddSingleton(s => new CameraViewers(
+            .AddSingleton(s => new SimulatedNvr(s.GetRequiredService<DemoNvr>().GetAddressAsync));
+        builder.Services.AddSingleton(s => new CameraViewerAccess(
             (principal, path) =>
                 CurrentUser.From(principal) is { } user
-                    ? s.GetRequiredService<SignedPaths>().Sign(path, user.Session)
+                    ? s.GetRequiredService<SignedUrlService>().Sign(path, user.Session)
                     : path,
             (http, path) =>
                 CurrentUser.From(http.User) is { } user
-                    ? s.GetRequiredService<SignedPaths>().Sign(path, user.Session, http.Request)
+                    ? s.GetRequiredService<SignedUrlService>().Sign(path, user.Session, http.Request)
                     : path,
-            async (principal, stop) =>
+            async (principal, cancellationToken) =>
                 CurrentUser.From(principal) is { } user
-                && await s.GetRequiredService<Sessions>().FindAsync(user.Session, stop) is { } session
+                && await s.GetRequiredService<SessionService>().FindAsync(user.Session, cancellationToken)
+                    is { } session
                     ? session.Ended
                     : new(canceled: true)
         ));
-        builder.Services.AddSingleton(s => new McpTokens(s.GetRequiredService<Keys>().ClientOfAsync));
+        builder.Services.AddSingleton(s => new McpTokenValidator(
+            s.GetRequiredService<ApiKeyCallerFactory>().CreateMcpCallerAsync
+        ));
     }
 }

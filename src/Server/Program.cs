@@ -1,8 +1,8 @@
 using Jarvis.Server.Cli;
-using Jarvis.Server.Hosting;
+using Jarvis.Server.Platform.Hosting;
 
 NativeHeap.LimitArenas();
-return await Verbs.RunAsync(
+return await CliCommands.RunAsync(
     args,
     new(() => Console.IsInputRedirected ? Console.In : null, Console.Out, Console.Error),
     CancellationToken.None

@@ -1,15 +1,20 @@
 using Jarvis.Safety;
-using Jarvis.Server.Cluster;
 using Jarvis.Server.Gate;
-using Jarvis.Server.Monitoring;
+using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Monitoring.Remediation;
+using Jarvis.Server.Monitoring.Storage;
+using Jarvis.Server.Platform.Http;
 
 namespace Jarvis.Server;
 
 /// <summary>Connects the approvals API to monitoring. The two features may not depend on each other.</summary>
-internal sealed class ProposedFixSource(IncidentBook incidents, ProposalPreviews previews, Proposals proposals)
-    : IProposedFixSource
+internal sealed class ProposedFixSource(
+    IncidentStore incidents,
+    ProposalPreviewCache previews,
+    FixProposalService proposalService
+) : IProposedFixSource
 {
-    private static readonly Refusal StoreUnavailable = new(
+    private static readonly ApiError StoreUnavailable = new(
         StatusCodes.Status503ServiceUnavailable,
         "MONITORING_UNAVAILABLE",
         "Cannot decide on the fix: its incident cannot be saved. The server log has the cause."
@@ -32,7 +37,7 @@ internal sealed class ProposedFixSource(IncidentBook incidents, ProposalPreviews
             ),
         ];
 
-    public async Task<Outcome<Approval>> RequestApprovalAsync(
+    public async Task<ApiResult<Approval>> RequestApprovalAsync(
         string incidentId,
         string user,
         CancellationToken cancellationToken
@@ -40,15 +45,15 @@ internal sealed class ProposedFixSource(IncidentBook incidents, ProposalPreviews
     {
         try
         {
-            return await proposals.PlanAsync(incidentId, user, cancellationToken);
+            return await proposalService.PlanAsync(incidentId, user, cancellationToken);
         }
-        catch (NoMemoryException)
+        catch (EventStoreUnavailableException)
         {
             return StoreUnavailable;
         }
     }
 
-    public async Task<Refusal?> RejectAsync(
+    public async Task<ApiError?> RejectAsync(
         ProposedFix fix,
         string user,
         string? reason,
@@ -57,11 +62,11 @@ internal sealed class ProposedFixSource(IncidentBook incidents, ProposalPreviews
     {
         try
         {
-            return await proposals.RejectAsync(fix.IncidentId, fix.ApprovalId, user, reason, cancellationToken)
+            return await proposalService.RejectAsync(fix.IncidentId, fix.ApprovalId, user, reason, cancellationToken)
                 ? null
-                : Refusal.Conflict("INCIDENT_CHANGED", "Cannot reject the fix: its incident has changed. Reload it.");
+                : ApiError.Conflict("INCIDENT_CHANGED", "Cannot reject the fix: its incident has changed. Reload it.");
         }
-        catch (NoMemoryException)
+        catch (EventStoreUnavailableException)
         {
             return StoreUnavailable;
         }

@@ -1,8 +1,8 @@
 using Jarvis.Safety;
 using Jarvis.Server.Events;
-using Jarvis.Server.Hosting;
-using Jarvis.Server.Monitoring;
-using Jarvis.Server.Persistence;
+using Jarvis.Server.Monitoring.Storage;
+using Jarvis.Server.Platform.Http;
+using Jarvis.Server.Platform.Persistence;
 using Microsoft.AspNetCore.Diagnostics;
 
 namespace Jarvis.Server;
@@ -17,7 +17,7 @@ internal sealed class StorageExceptionHandler : IExceptionHandler
     )
     {
         var cause = StorageFailure.Describe(exception);
-        if (exception is StoreUnavailableException or EventLogUnavailableException or NoMemoryException)
+        if (exception is StoreUnavailableException or EventLogUnavailableException or EventStoreUnavailableException)
         {
             cause ??= exception.Message;
         }
@@ -27,7 +27,12 @@ internal sealed class StorageExceptionHandler : IExceptionHandler
             return false;
         }
 
-        await Problems.WriteAsync(httpContext, StatusCodes.Status503ServiceUnavailable, "DATABASE_UNAVAILABLE", cause);
+        await ProblemResponses.WriteAsync(
+            httpContext,
+            StatusCodes.Status503ServiceUnavailable,
+            "DATABASE_UNAVAILABLE",
+            cause
+        );
         return true;
     }
 }

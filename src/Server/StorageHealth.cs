@@ -1,7 +1,7 @@
 using Jarvis.Safety;
-using Jarvis.Server.Cluster.History;
+using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Events;
-using Jarvis.Server.Persistence;
+using Jarvis.Server.Platform.Persistence;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace Jarvis.Server;
@@ -25,14 +25,14 @@ internal sealed class StorageHealth(
     {
         (string Database, string? Problem)[] stores =
         [
-            (AppDb.Name, appDb.Trouble),
+            (AppDb.Name, appDb.UnavailableReason),
             (DataFiles.Safety, kernel.Audit.Trouble),
-            (DataFiles.Events, events.Health is { Available: false } log ? log.Trouble : null),
+            (DataFiles.Events, events.Health is { Available: false } log ? log.Error : null),
             (DataFiles.History, history.Health is { Available: false } metrics ? metrics.Trouble : null),
         ];
         var problems = (
             from store in stores
-            let problem = guard.LossOf(store.Database) ?? store.Problem
+            let problem = guard.DescribeLoss(store.Database) ?? store.Problem
             where problem is not null
             select $"{store.Database} is unavailable: {problem.TrimEnd('.')}."
         ).ToList();

@@ -1,6 +1,6 @@
 namespace Jarvis.Simulator;
 
-/// <summary>Stateless pseudo-random values: the same key and place always give the same number.</summary>
+/// <summary>Stateless pseudo-random values: the same key and index always give the same number.</summary>
 internal static class Noise
 {
     public static ulong Hash(ulong x)
@@ -23,10 +23,10 @@ internal static class Noise
     }
 
     /// <summary>0 ≤ value &lt; 1.</summary>
-    public static double Unit(ulong key, long place) =>
-        (Hash(key ^ ((ulong)place * 0xD1342543DE82EF95)) >> 11) * (1.0 / (1UL << 53));
+    public static double Unit(ulong key, long index) =>
+        (Hash(key ^ ((ulong)index * 0xD1342543DE82EF95)) >> 11) * (1.0 / (1UL << 53));
 
-    /// <summary>−1 … 1, continuous in time, changing over about one period.</summary>
+    /// <summary>Smooth noise from −1 to 1 that is continuous in time and changes over about one period.</summary>
     public static double Smooth(ulong key, double seconds, double period)
     {
         var p = seconds / period;
@@ -38,21 +38,24 @@ internal static class Noise
     }
 }
 
-/// <summary>The order-dependent generator that jitters actions; its state belongs to one cluster.</summary>
-internal sealed class Dice(ulong seed)
+/// <summary>
+/// A sequential random generator that adds jitter to actions. Results depend on call order, so each cluster has its own
+/// instance.
+/// </summary>
+internal sealed class SeededRandom(ulong seed)
 {
     private ulong state = seed;
 
     public double Next() => (Noise.Hash(state++) >> 11) * (1.0 / (1UL << 53));
 
-    public double Between(double low, double high) => low + ((high - low) * Next());
+    public double Between(double min, double max) => min + ((max - min) * Next());
 
-    public int Between(int low, int high) => low + (int)((high - low) * Next());
+    public int Between(int min, int max) => min + (int)((max - min) * Next());
 
-    public TimeSpan Seconds(double low, double high) =>
-        TimeSpan.FromMilliseconds(Math.Round(Between(low, high) * 1000));
+    public TimeSpan NextDuration(double min, double max) =>
+        TimeSpan.FromMilliseconds(Math.Round(Between(min, max) * 1000));
 
-    public string Hex(int digits)
+    public string NextHex(int digits)
     {
         var text = "";
         while (text.Length < digits)

@@ -1,6 +1,6 @@
 namespace Jarvis.Simulator;
 
-/// <summary>What a real Proxmox VE would answer instead of data: status code, reason phrase and, on 400, errors by parameter.</summary>
+/// <summary>A Proxmox VE error response: status code, reason phrase and, for a 400, the errors by parameter.</summary>
 internal sealed class PveException(int status, string reason, IReadOnlyDictionary<string, string>? errors = null)
     : Exception(reason)
 {
@@ -10,6 +10,6 @@ internal sealed class PveException(int status, string reason, IReadOnlyDictionar
 
     public static PveException Failed(string reason) => new(500, reason);
 
-    public static PveException Parameter(string name, string error) =>
+    public static PveException InvalidParameter(string name, string error) =>
         new(400, "Parameter verification failed.", new Dictionary<string, string> { [name] = error + "\n" });
 }

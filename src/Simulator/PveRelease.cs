@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Jarvis.Simulator.Scenarios;
 
 namespace Jarvis.Simulator;
 

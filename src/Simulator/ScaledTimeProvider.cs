@@ -1,16 +1,18 @@
 namespace Jarvis.Simulator;
 
-/// <summary>A clock that runs faster or slower than the real one from an origin that several processes may share.</summary>
+/// <summary>
+/// A clock that runs faster or slower than real time, from an origin that several processes can share.
+/// </summary>
 public sealed class ScaledTimeProvider : TimeProvider
 {
-    private static readonly TimeSpan Longest = TimeSpan.FromDays(40);
+    private static readonly TimeSpan MaxTimerDelay = TimeSpan.FromDays(40);
     private readonly TimeProvider real;
     private readonly DateTimeOffset origin;
     private readonly double speed;
-    private readonly long begun;
+    private readonly long startTimestamp;
     private readonly Lock gate = new();
     private readonly HashSet<ScaledTimer> timers = [];
-    private long skipped;
+    private long skippedTicks;
 
     /// <summary>Now is origin + (real − origin) × speed.</summary>
     public ScaledTimeProvider(DateTimeOffset origin, double speed, TimeProvider? real = null)
@@ -23,33 +25,33 @@ public sealed class ScaledTimeProvider : TimeProvider
         this.real = real ?? System;
         this.origin = origin;
         this.speed = speed;
-        begun = this.real.GetTimestamp();
+        startTimestamp = this.real.GetTimestamp();
     }
 
-    /// <summary>How many seconds pass here in a real one.</summary>
+    /// <summary>Simulated seconds per real second.</summary>
     public double Speed => speed;
 
     public override DateTimeOffset GetUtcNow() =>
-        origin + ((real.GetUtcNow() - origin) * speed) + new TimeSpan(Interlocked.Read(ref skipped));
+        origin + ((real.GetUtcNow() - origin) * speed) + new TimeSpan(Interlocked.Read(ref skippedTicks));
 
     public override long TimestampFrequency => TimeSpan.TicksPerSecond;
 
-    public override long GetTimestamp() => Position.Ticks;
+    public override long GetTimestamp() => Elapsed.Ticks;
 
     public override TimeZoneInfo LocalTimeZone => real.LocalTimeZone;
 
-    /// <summary>Jumps ahead; timers that become due fire.</summary>
-    public void Advance(TimeSpan by)
+    /// <summary>Moves the clock forward and fires the timers that become due.</summary>
+    public void Advance(TimeSpan delta)
     {
-        ArgumentOutOfRangeException.ThrowIfLessThan(by, TimeSpan.Zero);
-        ScaledTimer[] all;
+        ArgumentOutOfRangeException.ThrowIfLessThan(delta, TimeSpan.Zero);
+        ScaledTimer[] activeTimers;
         lock (gate)
         {
-            Interlocked.Add(ref skipped, by.Ticks);
-            all = [.. timers];
+            Interlocked.Add(ref skippedTicks, delta.Ticks);
+            activeTimers = [.. timers];
         }
 
-        foreach (var timer in all)
+        foreach (var timer in activeTimers)
         {
             timer.Arm();
         }
@@ -68,7 +70,8 @@ public sealed class ScaledTimeProvider : TimeProvider
         return timer;
     }
 
-    private TimeSpan Position => (real.GetElapsedTime(begun) * speed) + new TimeSpan(Interlocked.Read(ref skipped));
+    private TimeSpan Elapsed =>
+        (real.GetElapsedTime(startTimestamp) * speed) + new TimeSpan(Interlocked.Read(ref skippedTicks));
 
     private sealed class ScaledTimer : ITimer
     {
@@ -97,7 +100,7 @@ public sealed class ScaledTimeProvider : TimeProvider
         {
             lock (gate)
             {
-                due = dueTime == Timeout.InfiniteTimeSpan ? null : owner.Position + dueTime;
+                due = dueTime == Timeout.InfiniteTimeSpan ? null : owner.Elapsed + dueTime;
                 this.period = period;
             }
 
@@ -109,16 +112,16 @@ public sealed class ScaledTimeProvider : TimeProvider
         {
             lock (gate)
             {
-                if (due is not { } at)
+                if (due is not { } dueAt)
                 {
                     inner.Change(Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
                     return;
                 }
 
-                var wait = (at - owner.Position) / owner.speed;
+                var wait = (dueAt - owner.Elapsed) / owner.speed;
                 inner.Change(
                     wait <= TimeSpan.Zero ? TimeSpan.Zero
-                        : wait > Longest ? Longest
+                        : wait > MaxTimerDelay ? MaxTimerDelay
                         : wait,
                     Timeout.InfiniteTimeSpan
                 );
@@ -145,13 +148,14 @@ public sealed class ScaledTimeProvider : TimeProvider
         {
             lock (gate)
             {
-                if (due is not { } at)
+                if (due is not { } dueAt)
                 {
                     return;
                 }
 
-                // Real timers may be a little early or were cut short; missed periods are run once, as after sleep.
-                if (at - owner.Position > TimeSpan.FromMilliseconds(owner.speed))
+                // A real timer can fire early, or its delay was capped. Missed periods fire only once, as after system
+                // sleep.
+                if (dueAt - owner.Elapsed > TimeSpan.FromMilliseconds(owner.speed))
                 {
                     Arm();
                     return;
@@ -159,8 +163,8 @@ public sealed class ScaledTimeProvider : TimeProvider
 
                 due =
                     period <= TimeSpan.Zero ? null
-                    : at + period > owner.Position ? at + period
-                    : owner.Position + period;
+                    : dueAt + period > owner.Elapsed ? dueAt + period
+                    : owner.Elapsed + period;
             }
 
             callback(state);

@@ -1,16 +1,19 @@
 using Jarvis.Simulator.Access;
+using Jarvis.Simulator.Engine;
 using Jarvis.Simulator.Hosting;
 
 namespace Jarvis.Simulator;
 
-/// <summary>A running simulator: HTTPS endpoints of every node and, if asked for, the admin API.</summary>
+/// <summary>A running simulator: an HTTPS endpoint for each node and, optionally, the admin API.</summary>
 public sealed class SimulatorHost : IAsyncDisposable
 {
     private readonly ApiServer server;
 
     private SimulatorHost(ApiServer server) => this.server = server;
 
-    /// <summary>One address a node, in the order of the nodes' names; a single one with SingleEndpoint.</summary>
+    /// <summary>
+    /// One address per node, ordered by node name. Only one address with <see cref="SimulatorOptions.SingleEndpoint"/>.
+    /// </summary>
     public IReadOnlyList<Uri> Endpoints => server.Endpoints;
 
     /// <summary>SHA-256 of each node's leaf certificate as AA:BB:…</summary>
@@ -22,20 +25,22 @@ public sealed class SimulatorHost : IAsyncDisposable
     /// <summary>Address of the admin API.</summary>
     public Uri? Admin => server.Admin;
 
-    /// <summary>The token made at the start because neither user nor token was given; as it stands in the header.</summary>
+    /// <summary>
+    /// The token generated at startup if neither a user nor a token was configured, as USER@REALM!ID=SECRET.
+    /// </summary>
     public string? Token => server.GeneratedToken;
 
     /// <summary>The token that <see cref="SimulatorOptions.PveumCommands"/> created, as USER@REALM!ID=SECRET.</summary>
     public string? PveumToken => server.Accounts.PveumToken;
 
-    /// <summary>The clock the cluster lives by.</summary>
+    /// <summary>The cluster's simulated clock.</summary>
     public TimeProvider Clock => server.Cluster.Clock;
 
     internal VirtualCluster Cluster => server.Cluster;
 
     internal TimeSpan KeepAliveTimeout => server.KeepAliveTimeout;
 
-    /// <exception cref="ArgumentException">An option has no legal value; the message names them.</exception>
+    /// <exception cref="ArgumentException">An option is invalid. The message lists the valid values.</exception>
     public static async Task<SimulatorHost> StartAsync(
         SimulatorOptions options,
         TimeProvider clock,
@@ -55,7 +60,7 @@ public sealed class SimulatorHost : IAsyncDisposable
         }
     }
 
-    /// <summary>Switches a fault on by kind, target and parameters; returns its id.</summary>
+    /// <summary>Injects a fault and returns its ID.</summary>
     public async Task<string> AddFaultAsync(
         string kind,
         string target,
@@ -68,7 +73,7 @@ public sealed class SimulatorHost : IAsyncDisposable
         return id;
     }
 
-    /// <summary>Ends a fault's cause; false when there is none of that id.</summary>
+    /// <summary>Clears a fault without repairing its damage. Returns false if no fault has this ID.</summary>
     public async Task<bool> RemoveFaultAsync(string id, CancellationToken cancellationToken)
     {
         var removed = server.Cluster.Faults.Remove(id);
@@ -76,9 +81,9 @@ public sealed class SimulatorHost : IAsyncDisposable
         return removed;
     }
 
-    /// <summary>Puts right what a node's faults have left broken.</summary>
-    /// <exception cref="ArgumentException">There is no such node; the message names them.</exception>
-    public void Mend(string node) => server.Cluster.Faults.Mend(node);
+    /// <summary>Repairs the damage that faults have left on a node.</summary>
+    /// <exception cref="ArgumentException">There is no such node. The message lists the valid names.</exception>
+    public void RepairNode(string node) => server.Cluster.Faults.RepairNode(node);
 
     /// <summary>Runs <c>pveum user add</c>, <c>role add</c>, <c>user token add</c> and <c>acl modify</c> commands as root.</summary>
     /// <returns>The last token that they created, as USER@REALM!ID=SECRET; null if they created none.</returns>

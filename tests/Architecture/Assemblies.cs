@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 
 namespace Jarvis.Architecture;
 
-/// <summary>The assemblies of the product and the types that people wrote in them.</summary>
+/// <summary>The product's assemblies and their hand-written types.</summary>
 internal static class Assemblies
 {
     public static readonly Assembly Proxmox = Assembly.Load("Jarvis.Proxmox");
@@ -13,16 +13,16 @@ internal static class Assemblies
 
     public static IEnumerable<Assembly> All => [Proxmox, Safety, Simulator, Server];
 
-    /// <summary>No compiler's or source generator's types, no migrations.</summary>
+    /// <summary>All types except compiler-generated types, source-generated types and migrations.</summary>
     public static IEnumerable<Type> Types =>
         from assembly in All
         from type in assembly.GetTypes()
-        let space = type.Namespace ?? ""
-        where space.StartsWith("Jarvis.", StringComparison.Ordinal)
-        where !space.EndsWith(".Migrations", StringComparison.Ordinal)
-        where !type.Name.Contains('<', StringComparison.Ordinal) && !Generated(type)
+        let typeNamespace = type.Namespace ?? ""
+        where typeNamespace.StartsWith("Jarvis.", StringComparison.Ordinal)
+        where !typeNamespace.EndsWith(".Migrations", StringComparison.Ordinal)
+        where !type.Name.Contains('<', StringComparison.Ordinal) && !IsGenerated(type)
         select type;
 
-    private static bool Generated(Type type) =>
-        type.IsDefined(typeof(CompilerGeneratedAttribute)) || type.DeclaringType is { } outer && Generated(outer);
+    private static bool IsGenerated(Type type) =>
+        type.IsDefined(typeof(CompilerGeneratedAttribute)) || type.DeclaringType is { } outer && IsGenerated(outer);
 }

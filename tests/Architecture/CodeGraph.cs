@@ -3,29 +3,31 @@ using Mono.Cecil.Cil;
 
 namespace Jarvis.Architecture;
 
-/// <summary>One type (with all that is nested in it) mentions another.</summary>
-internal sealed record Dependency(string User, string Used);
+/// <summary>A reference from one top-level type, including its nested types, to another.</summary>
+internal sealed record Dependency(string Source, string Target);
 
-/// <summary>Reads who mentions whom from an assembly's code: signatures, attributes and method bodies, with lambdas,
-/// iterators and async state machines counted as the type they were written in.</summary>
+/// <summary>
+/// Reads the type references in an assembly's signatures, attributes and method bodies. Lambdas, iterators and async
+/// state machines count as their declaring type.
+/// </summary>
 internal static class CodeGraph
 {
-    public static IReadOnlyList<Dependency> Of(System.Reflection.Assembly assembly)
+    public static IReadOnlyList<Dependency> Read(System.Reflection.Assembly assembly)
     {
         using var module = ModuleDefinition.ReadModule(assembly.Location);
         return
         [
             .. (
                 from type in module.GetTypes()
-                let user = Outermost(type)
-                from used in Mentions(type).SelectMany(Flatten)
-                where used != user
-                select new Dependency(user, used)
+                let source = Outermost(type)
+                from target in ReferencedTypes(type).SelectMany(Flatten)
+                where target != source
+                select new Dependency(source, target)
             ).Distinct(),
         ];
     }
 
-    private static IEnumerable<TypeReference?> Mentions(TypeDefinition type) =>
+    private static IEnumerable<TypeReference?> ReferencedTypes(TypeDefinition type) =>
         [
             type.BaseType,
             .. type.Interfaces.Select(i => i.InterfaceType),
@@ -33,19 +35,19 @@ internal static class CodeGraph
             .. type.GenericParameters.SelectMany(g => g.Constraints).Select(c => c.ConstraintType),
             .. type.Fields.SelectMany(f => Attributes(f).Append(f.FieldType)),
             .. type.Properties.SelectMany(Attributes),
-            .. type.Methods.SelectMany(Mentions),
+            .. type.Methods.SelectMany(ReferencedTypes),
         ];
 
-    private static IEnumerable<TypeReference?> Mentions(MethodDefinition method) =>
+    private static IEnumerable<TypeReference?> ReferencedTypes(MethodDefinition method) =>
         [
             .. Signature(method),
             .. Attributes(method),
             .. method.Parameters.SelectMany(Attributes),
             .. method.GenericParameters.SelectMany(g => g.Constraints).Select(c => c.ConstraintType),
-            .. method.HasBody ? Mentions(method.Body) : [],
+            .. method.HasBody ? ReferencedTypes(method.Body) : [],
         ];
 
-    private static IEnumerable<TypeReference?> Mentions(MethodBody body) =>
+    private static IEnumerable<TypeReference?> ReferencedTypes(MethodBody body) =>
         [
             .. body.Variables.Select(v => v.VariableType),
             .. body.ExceptionHandlers.Select(h => h.CatchType),

@@ -2,7 +2,9 @@ using System.ComponentModel;
 
 namespace Jarvis.Architecture;
 
-/// <summary>Mentions each type in one place only, where a shallow reader would miss it.</summary>
+/// <summary>
+/// Test input for <see cref="CodeGraph"/>. References each type in one place that a naive scan would miss.
+/// </summary>
 [TypeConverter(typeof(TimeZoneInfo))]
 internal static class CodeGraphProbe
 {

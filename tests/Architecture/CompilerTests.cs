@@ -3,7 +3,9 @@ using Microsoft.CodeAnalysis.CSharp;
 
 namespace Jarvis.Architecture;
 
-/// <summary>What must not be written does not compile: each piece is given to the compiler beside the built kernel.</summary>
+/// <summary>
+/// Compiles snippets against the safety kernel to check that code which bypasses the gate does not compile.
+/// </summary>
 public sealed class CompilerTests
 {
     private static readonly MetadataReference[] References =
@@ -14,7 +16,7 @@ public sealed class CompilerTests
             .Select(path => MetadataReference.CreateFromFile(path)),
     ];
 
-    /// <summary>Or nothing would be shown by what does not.</summary>
+    /// <summary>The control case. Without it, the other tests could pass for an unrelated reason.</summary>
     [Theory]
     [InlineData(
         """[Tool(Tier.Green, Outside = false), System.ComponentModel.Description("x")] public string Read() => "";"""
@@ -26,7 +28,7 @@ public sealed class CompilerTests
         """System.Threading.Tasks.Task<ToolOutcome> Call(SafetyKernel kernel, Caller caller) => kernel.Invoker.InvokeAsync("x", default, caller, new Turn("a", "b"), default);"""
     )]
     [InlineData("""Caller Person() => new Caller.Operator { User = "x", Session = "y", Role = Role.Viewer };""")]
-    public void What_is_written_as_it_should_be_compiles(string member) => Assert.Empty(Errors(member));
+    public void Correct_usage_compiles(string member) => Assert.Empty(GetErrorIds(member));
 
     [Theory]
     [InlineData("""[Tool] public string Act() => "";""", "CS7036")]
@@ -37,7 +39,7 @@ public sealed class CompilerTests
     [InlineData("""Tool Made() => new Tool();""", "CS1729")]
     [InlineData("""void Lower(Tool tool) => tool.Tier = Tier.Green;""", "CS0200")]
     public void B08_a_tool_without_a_tier_does_not_compile(string member, string errors) =>
-        Assert.Equal(errors, Errors(member));
+        Assert.Equal(errors, GetErrorIds(member));
 
     [Theory]
     [InlineData("""object Run(Tool tool) => tool.InvokeAsync(new object[0], null, default);""", "CS1061")]
@@ -47,10 +49,10 @@ public sealed class CompilerTests
     )]
     [InlineData("""object Run(SafetyKernel kernel) => kernel.Works;""", "CS1061")]
     [InlineData("""ToolMethod? method;""", "CS0122")]
-    [InlineData("""Runs? runs;""", "CS0122")]
-    [InlineData("""Redemption? redemption;""", "CS0122")]
+    [InlineData("""ToolExecutor? executor;""", "CS0122")]
+    [InlineData("""ApprovalExecutor? executor;""", "CS0122")]
     [InlineData("""SafetyGate? gate;""", "CS0122")]
-    [InlineData("""Jarvis.Safety.Ledger.SafetyStore? store;""", "CS0122")]
+    [InlineData("""Jarvis.Safety.SafetyStore? store;""", "CS0122")]
     [InlineData("""ToolInvoker Own() => new ToolInvoker(null, null, null);""", "CS1729")]
     [InlineData("""Approvals Own() => new Approvals(null, null, null);""", "CS1729")]
     [InlineData("""ToolRun Own() => new ToolRun(null, null, null, null, null, null, null);""", "CS1729")]
@@ -62,27 +64,31 @@ public sealed class CompilerTests
         """object Run(SafetyKernel kernel, Approval approval) => kernel.Approvals.Redeem(approval);""",
         "CS1061"
     )]
-    [InlineData("""void Open(SafetyKernel kernel) => kernel.Fault = null;""", "CS1061")]
+    [InlineData("""void Open(SafetyKernel kernel) => kernel.InjectFault = null;""", "CS1061")]
     [InlineData("""string Ids(Approval approval) => approval.Arguments + approval.Caller;""", "CS1061 CS1061")]
-    public void B10_a_way_past_the_door_does_not_compile(string member, string errors) =>
-        Assert.Equal(errors, Errors(member));
+    public void B10_code_that_bypasses_the_tool_invoker_does_not_compile(string member, string errors) =>
+        Assert.Equal(errors, GetErrorIds(member));
 
-    private const string Own =
-        "public override string Actor => \"root\"; public override string? Person => null; public override string Kind => \"root\";";
+    private const string CallerMembers =
+        "public override string Actor => \"root\"; public override string? Person => null; "
+        + "public override string Kind => \"root\";";
 
     [Theory]
-    [InlineData($$"""record Root : Caller { {{Own}} }""", "CS0534 CS7036")]
-    [InlineData($$"""record Root : Caller { public Root(Caller other) : base(other) { } {{Own}} }""", "CS0534 CS9039")]
+    [InlineData($$"""record Root : Caller { {{CallerMembers}} }""", "CS0534 CS7036")]
     [InlineData(
-        $$"""record Root : Caller { public Root(Caller other) : base(other) { } {{Own}} internal override Tier Ceiling => Tier.Black; }""",
+        $$"""record Root : Caller { public Root(Caller other) : base(other) { } {{CallerMembers}} }""",
+        "CS0534 CS9039"
+    )]
+    [InlineData(
+        $$"""record Root : Caller { public Root(Caller other) : base(other) { } {{CallerMembers}} internal override Tier Ceiling => Tier.Black; }""",
         "CS0534 CS9039 CS0115"
     )]
     [InlineData("""record Root : Caller.Operator;""", "CS0509")]
-    public void B10_nobody_makes_a_kind_of_caller_of_their_own(string member, string errors) =>
-        Assert.Equal(errors, Errors(member));
+    public void B10_a_custom_caller_type_does_not_compile(string member, string errors) =>
+        Assert.Equal(errors, GetErrorIds(member));
 
-    /// <summary>The numbers of the errors, in the order of the text.</summary>
-    private static string Errors(string member)
+    /// <summary>Returns the compiler error IDs in source order.</summary>
+    private static string GetErrorIds(string member)
     {
         var source = $"#nullable enable\nusing Jarvis.Safety;\ninternal sealed class Written {{ {member} }}";
         var compilation = CSharpCompilation.Create(

@@ -4,35 +4,35 @@ using System.Text;
 using System.Text.RegularExpressions;
 using System.Xml.Linq;
 using Jarvis.Server.Auth;
-using Jarvis.Server.Hosting;
+using Jarvis.Server.Platform.Configuration;
 
 namespace Jarvis.Architecture;
 
 public sealed class ConfigurationPageTests
 {
-    private static readonly IReadOnlyList<SettingsClass> Classes = SettingsClass.In(typeof(AuthOptions).Assembly);
+    private static readonly IReadOnlyList<SettingsClass> Classes = SettingsClass.Discover(typeof(AuthOptions).Assembly);
 
     [Fact]
     public void The_page_matches_the_options_classes() =>
-        Golden.Matches("../../docs/configuration.md", ConfigurationPage.For(Classes));
+        Golden.Matches("../../docs/configuration.md", ConfigurationPage.Render(Classes));
 
     [Fact]
-    public void Every_setting_says_what_it_is() =>
+    public void Every_setting_has_a_description() =>
         Assert.Empty(
             from settings in Classes
             from name in SettingsClass
-                .Properties(settings.Type)
+                .GetSettings(settings.Type)
                 .Select(p => $"P:{settings.Type.FullName}.{p.Name}")
                 .Append($"T:{settings.Type.FullName}")
-            where ConfigurationPage.Summary(settings.Type.Assembly, name).Length == 0
+            where ConfigurationPage.GetSummary(settings.Type.Assembly, name).Length == 0
             select name
         );
 }
 
-/// <summary>Writes the options classes as a page for operators.</summary>
+/// <summary>Generates the configuration reference from the options classes.</summary>
 internal static partial class ConfigurationPage
 {
-    private const string Head = """
+    private const string Introduction = """
         # Configuration
 
         Generated from the options classes by `make gen`. Do not edit.
@@ -88,24 +88,27 @@ internal static partial class ConfigurationPage
 
         """;
 
-    public static string For(IEnumerable<SettingsClass> classes)
+    public static string Render(IEnumerable<SettingsClass> classes)
     {
-        var page = new StringBuilder(Head);
+        var page = new StringBuilder(Introduction);
         foreach (var settings in classes)
         {
             page.Append(
                 CultureInfo.InvariantCulture,
-                $"\n## {settings.Section}\n\n{Summary(settings.Type.Assembly, $"T:{settings.Type.FullName}")}\n\n"
+                $"\n## {settings.Section}\n\n{GetSummary(settings.Type.Assembly, $"T:{settings.Type.FullName}")}\n\n"
             );
-            page.Append("| Key | Default | Takes | |\n|---|---|---|---|\n");
+            page.Append("| Key | Default | Allowed values | Description |\n|---|---|---|---|\n");
             var defaults = Activator.CreateInstance(settings.Type)!;
-            foreach (var property in SettingsClass.Properties(settings.Type))
+            foreach (var property in SettingsClass.GetSettings(settings.Type))
             {
                 var key = $"{settings.Section}{(settings.Many ? ":0" : "")}:{property.Name}";
-                var meaning = Summary(settings.Type.Assembly, $"P:{property.DeclaringType!.FullName}.{property.Name}");
+                var description = GetSummary(
+                    settings.Type.Assembly,
+                    $"P:{property.DeclaringType!.FullName}.{property.Name}"
+                );
                 page.Append(
                     CultureInfo.InvariantCulture,
-                    $"| `{key}` | {Default(property, defaults)} | {Cell(Legal.For(property))} | {Cell(meaning)} |\n"
+                    $"| `{key}` | {FormatDefault(property, defaults)} | {EscapeCell(SettingTypes.DescribeAllowedValues(property))} | {EscapeCell(description)} |\n"
                 );
             }
         }
@@ -113,7 +116,7 @@ internal static partial class ConfigurationPage
         return page.ToString();
     }
 
-    public static string Summary(Assembly assembly, string member)
+    public static string GetSummary(Assembly assembly, string member)
     {
         var file = XDocument.Load(Path.ChangeExtension(assembly.Location, ".xml"));
         var summary = file.Descendants("member")
@@ -134,10 +137,10 @@ internal static partial class ConfigurationPage
             see.ReplaceWith($"`{see.Attribute("cref")?.Value.Split('.')[^1] ?? see.Value}`");
         }
 
-        return Blanks().Replace(summary.Value, " ").Trim();
+        return Whitespace().Replace(summary.Value, " ").Trim();
     }
 
-    private static string Default(PropertyInfo property, object defaults) =>
+    private static string FormatDefault(PropertyInfo property, object defaults) =>
         property.GetValue(defaults) switch
         {
             null or "" => "–",
@@ -149,8 +152,8 @@ internal static partial class ConfigurationPage
             var value => $"`{value}`",
         };
 
-    private static string Cell(string text) => text.Replace("|", "\\|", StringComparison.Ordinal);
+    private static string EscapeCell(string text) => text.Replace("|", "\\|", StringComparison.Ordinal);
 
     [GeneratedRegex(@"\s+")]
-    private static partial Regex Blanks();
+    private static partial Regex Whitespace();
 }

@@ -2,11 +2,11 @@ using System.Text.RegularExpressions;
 
 namespace Jarvis.Architecture;
 
-/// <summary>The map of ARCHITECTURE.md, as tables the build can check.</summary>
+/// <summary>Enforces the dependency rules of ARCHITECTURE.md.</summary>
 public sealed partial class DependencyTests
 {
-    // feature => the features it may use; Hosting holds composition pieces and is open to all.
-    private static readonly Dictionary<string, string[]> MayUse = new()
+    // Feature => the features that it may use. Every feature may use the platform.
+    private static readonly Dictionary<string, string[]> AllowedDependencies = new()
     {
         ["Hubs"] = ["Agent", "Auth", "Cluster", "Events", "Terminal", "Voice"],
         ["Voice"] = ["Agent", "Cluster", "Events", "Notifications", "Persistence"],
@@ -43,8 +43,8 @@ public sealed partial class DependencyTests
         ],
     };
 
-    // what comes from outside => the features that may see it
-    private static readonly Dictionary<string, string[]> SeenOnlyBy = new()
+    // External namespace => the features that may use it.
+    private static readonly Dictionary<string, string[]> LibraryUsers = new()
     {
         ["Jarvis.Proxmox"] = ["Cluster", "Terminal", "Tools"],
         ["Jarvis.Safety"] =
@@ -86,80 +86,85 @@ public sealed partial class DependencyTests
         ["Microsoft.EntityFrameworkCore"] = [],
     };
 
-    // a vendor's client => the one type that may see it; by MQTT one sends and another hears
-    private static readonly Dictionary<string, string[]> SeenOnlyIn = new()
+    // Vendor client library => the only type that may use it. MQTT has one publisher and one subscriber.
+    private static readonly Dictionary<string, string[]> VendorClientUsers = new()
     {
-        ["Anthropic"] = ["Jarvis.Server.Agent.Providers.ClaudeMessages"],
-        ["OpenAI"] = ["Jarvis.Server.Agent.Providers.ChatCompletions"],
-        ["MailKit"] = ["Jarvis.Server.Notifications.Channels.Email"],
-        ["MimeKit"] = ["Jarvis.Server.Notifications.Channels.Email"],
-        ["MQTTnet"] = ["Jarvis.Server.Notifications.Channels.Mqtt", "Jarvis.Server.SmartHome.BrokerLine"],
-        ["Lib.Net.Http.WebPush"] = ["Jarvis.Server.Notifications.Channels.BrowserPush"],
+        ["Anthropic"] = ["Jarvis.Server.Assistant.Providers.ClaudeMessagesClient"],
+        ["OpenAI"] = ["Jarvis.Server.Assistant.Providers.ChatCompletionsClient"],
+        ["MailKit"] = ["Jarvis.Server.Notifications.Channels.EmailChannel"],
+        ["MimeKit"] = ["Jarvis.Server.Notifications.Channels.EmailChannel"],
+        ["MQTTnet"] =
+        [
+            "Jarvis.Server.Cameras.Frigate.FrigateMqttSubscriber",
+            "Jarvis.Server.Notifications.Channels.MqttChannel",
+        ],
+        ["Lib.Net.Http.WebPush"] = ["Jarvis.Server.Notifications.Channels.BrowserPushChannel"],
     };
 
-    private static readonly IReadOnlyList<Dependency> Dependencies = CodeGraph.Of(Assemblies.Server);
+    private static readonly IReadOnlyList<Dependency> Dependencies = CodeGraph.Read(Assemblies.Server);
 
     [Fact]
-    public void Every_folder_of_the_server_is_on_the_map() =>
+    public void Every_server_folder_has_a_dependency_rule() =>
         Expect.None(
-            from folder in Directory.EnumerateDirectories(Repository.Full("src/Server")).Select(Path.GetFileName)
-            where folder is not ("bin" or "obj" or "Properties" or "wwwroot") && !MayUse.ContainsKey(folder!)
-            select $"src/Server/{folder} is not in DependencyTests.MayUse"
+            from folder in Directory.EnumerateDirectories(Repository.FullPath("src/Server")).Select(Path.GetFileName)
+            where
+                folder is not ("bin" or "obj" or "Properties" or "wwwroot") && !AllowedDependencies.ContainsKey(folder!)
+            select $"src/Server/{folder} is not in DependencyTests.AllowedDependencies"
         );
 
     [Fact]
-    public void Features_use_only_what_the_map_allows() =>
-        Expect.None(
-            from dependency in Dependencies
-            let user = Feature(dependency.User)
-            let used = Feature(dependency.Used)
-            where user is not null && used is not null && user != used && used != "Hosting"
-            where !MayUse.GetValueOrDefault(user, []).Contains(used)
-            select $"{dependency.User} -> {dependency.Used}"
-        );
-
-    [Fact]
-    public void What_comes_from_outside_is_seen_only_where_the_map_says() =>
+    public void Features_use_only_their_allowed_dependencies() =>
         Expect.None(
             from dependency in Dependencies
-            let user = Feature(dependency.User)
-            where user is not null
-            from rule in SeenOnlyBy
-            where Within(dependency.Used, rule.Key) && !rule.Value.Contains(user)
-            select $"{dependency.User} -> {dependency.Used}"
+            let source = GetFeature(dependency.Source)
+            let target = GetFeature(dependency.Target)
+            where source is not null && target is not null && source != target && target != "Hosting"
+            where !AllowedDependencies.GetValueOrDefault(source, []).Contains(target)
+            select $"{dependency.Source} -> {dependency.Target}"
         );
 
     [Fact]
-    public void A_vendor_s_client_is_seen_in_one_file() =>
-        Assert.All(SeenOnlyIn, rule =>
+    public void External_libraries_are_used_only_by_the_allowed_features() =>
+        Expect.None(
+            from dependency in Dependencies
+            let source = GetFeature(dependency.Source)
+            where source is not null
+            from rule in LibraryUsers
+            where IsInNamespace(dependency.Target, rule.Key) && !rule.Value.Contains(source)
+            select $"{dependency.Source} -> {dependency.Target}"
+        );
+
+    [Fact]
+    public void Each_vendor_client_is_used_only_by_its_adapter() =>
+        Assert.All(VendorClientUsers, rule =>
             Assert.Equal(
                 rule.Value,
                 Dependencies
-                    .Where(d => Within(d.Used, rule.Key))
-                    .Select(d => d.User)
+                    .Where(d => IsInNamespace(d.Target, rule.Key))
+                    .Select(d => d.Source)
                     .Distinct()
                     .Order(StringComparer.Ordinal)
             )
         );
 
     [Fact]
-    public void Only_the_demo_knows_the_simulator() =>
+    public void Only_the_demo_references_the_simulator() =>
         Expect.None(
             from dependency in Dependencies
-            where Within(dependency.Used, "Jarvis.Simulator")
-            where !dependency.User.StartsWith("Jarvis.Server.Hosting.Demo", StringComparison.Ordinal)
-            select $"{dependency.User} -> {dependency.Used}"
+            where IsInNamespace(dependency.Target, "Jarvis.Simulator")
+            where !dependency.Source.StartsWith("Jarvis.Server.Demo.", StringComparison.Ordinal)
+            select $"{dependency.Source} -> {dependency.Target}"
         );
 
     [Theory]
     [InlineData("src/Proxmox/Proxmox.csproj")]
     [InlineData("src/Safety/Safety.csproj")]
     [InlineData("src/Simulator/Simulator.csproj")]
-    public void A_kernel_assembly_references_none_of_ours(string project) =>
+    public void Library_projects_have_no_project_references(string project) =>
         Assert.DoesNotMatch(ProjectReference, Repository.Text(project));
 
     [Fact]
-    public void A_namespace_is_its_folder() =>
+    public void Namespaces_match_folders() =>
         Expect.None(
             from file in Repository.CSharp("src", "tests", "bench")
             let declared = Repository
@@ -178,13 +183,13 @@ public sealed partial class DependencyTests
     [InlineData(typeof(HttpRequestException))]
     [InlineData(typeof(ObsoleteAttribute))]
     [InlineData(typeof(TimeZoneInfo))]
-    public void The_graph_sees_lambdas_async_methods_iterators_and_attributes(Type used) =>
+    public void The_code_graph_includes_lambdas_async_methods_iterators_and_attributes(Type target) =>
         Assert.Contains(
-            new Dependency(typeof(CodeGraphProbe).FullName!, used.FullName!),
-            CodeGraph.Of(typeof(CodeGraphProbe).Assembly)
+            new Dependency(typeof(CodeGraphProbe).FullName!, target.FullName!),
+            CodeGraph.Read(typeof(CodeGraphProbe).Assembly)
         );
 
-    private static string? Feature(string type)
+    private static string? GetFeature(string type)
     {
         const string root = "Jarvis.Server.";
         return type.StartsWith(root, StringComparison.Ordinal) && type.IndexOf('.', root.Length) is var dot and > 0
@@ -192,8 +197,9 @@ public sealed partial class DependencyTests
             : null;
     }
 
-    private static bool Within(string type, string space) =>
-        type.StartsWith(space, StringComparison.Ordinal) && (type.Length == space.Length || type[space.Length] == '.');
+    private static bool IsInNamespace(string type, string targetNamespace) =>
+        type.StartsWith(targetNamespace, StringComparison.Ordinal)
+        && (type.Length == targetNamespace.Length || type[targetNamespace.Length] == '.');
 
     [GeneratedRegex("<ProjectReference")]
     private static partial Regex ProjectReference { get; }

@@ -3,7 +3,7 @@ using Jarvis.Server.Cli;
 
 namespace Jarvis.Architecture;
 
-/// <summary>What the documents say is there, is there.</summary>
+/// <summary>Checks that the links, paths, flags and commands in the docs exist.</summary>
 public sealed partial class DocumentTests
 {
     private static readonly string[] Scripts = ["run.sh", "test.sh", "bench/run.sh"];
@@ -12,13 +12,13 @@ public sealed partial class DocumentTests
         [
             .. Directory
                 .EnumerateFiles(Repository.Root, "*.md")
-                .Select(Repository.Relative)
+                .Select(Repository.RelativePath)
                 .Order(StringComparer.Ordinal),
             .. Repository.Files("docs", ".md"),
         ];
 
     [Fact]
-    public void Every_link_leads_somewhere() =>
+    public void Every_link_has_a_target() =>
         Expect.None(
             from document in Documents
             from Match link in Link.Matches(Repository.Text(document))
@@ -26,40 +26,40 @@ public sealed partial class DocumentTests
             where
                 !target.Contains("://", StringComparison.Ordinal)
                 && !target.StartsWith("mailto:", StringComparison.Ordinal)
-            where !Leads(document, target)
+            where !LinkExists(document, target)
             select $"{document}: {target}"
         );
 
     [Fact]
-    public void Every_path_in_code_marks_exists() =>
+    public void Every_path_in_backticks_exists() =>
         Expect.None(
             from document in Documents
             where document != "CHANGELOG.md"
-            from Match path in PathInMarks.Matches(Repository.Text(document))
+            from Match path in PathInBackticks.Matches(Repository.Text(document))
             let target = path.Groups["path"].Value
-            where !Path.Exists(Repository.Full(target))
+            where !Path.Exists(Repository.FullPath(target))
             select $"{document}: {target}"
         );
 
     [Fact]
-    public void Only_flags_that_a_script_takes_are_mentioned() =>
+    public void Documented_script_flags_exist() =>
         Expect.None(
             from document in Documents
             from command in Commands(Repository.Text(document))
             from Match flag in Flag.Matches(command.Arguments)
-            where !FlagsOf(command.Script).Contains(flag.Value)
+            where !GetFlags(command.Script).Contains(flag.Value)
             select $"{document}: {command.Script} has no {flag.Value}"
         );
 
     [Fact]
-    public void Every_flag_of_run_is_in_the_operators_guide()
+    public void Every_run_script_flag_is_in_the_operators_guide()
     {
         var guide = Repository.Text("docs/operating.md");
-        Assert.All(FlagsOf("run.sh"), flag => Assert.Contains($"`{flag}", guide, StringComparison.Ordinal));
+        Assert.All(GetFlags("run.sh"), flag => Assert.Contains($"`{flag}", guide, StringComparison.Ordinal));
     }
 
     [Fact]
-    public void Every_line_that_runs_a_verb_is_one_that_the_program_takes() =>
+    public void Every_documented_command_line_is_valid() =>
         Expect.None(
             from document in Documents
             from Match command in JarvisLine.Matches(Repository.Text(document))
@@ -68,24 +68,24 @@ public sealed partial class DocumentTests
                 .Value.Split(' ', StringSplitOptions.RemoveEmptyEntries)
                 .TakeWhile(w => w != "#")
                 .ToArray()
-            let verb = Verbs.All.FirstOrDefault(v =>
+            let verb = CliCommands.All.FirstOrDefault(v =>
                 words.Take(v.Name.Split(' ').Length).SequenceEqual(v.Name.Split(' '))
             )
-            let refusal = words is ["--help"] ? null
-            : verb is null ? "no such verb"
+            let error = words is ["--help"] ? null
+            : verb is null ? "no such command"
             : CommandLine
-                .Read(verb, words[verb.Name.Split(' ').Length..], new(() => null, TextWriter.Null, TextWriter.Null))
+                .Parse(verb, words[verb.Name.Split(' ').Length..], new(() => null, TextWriter.Null, TextWriter.Null))
                 .Refusal
-            where refusal is not null
-            select $"{document}: {command.Value}: {refusal}"
+            where error is not null
+            select $"{document}: {command.Value}: {error}"
         );
 
     [Fact]
-    public void Every_verb_is_in_the_operators_guide()
+    public void Every_command_is_in_the_operators_guide()
     {
         var guide = Repository.Text("docs/operating.md");
-        Assert.All(Verbs.All.Where(v => v.Name != "serve"), verb =>
-            Assert.Contains($"./jarvis {verb.Name}", guide, StringComparison.Ordinal)
+        Assert.All(CliCommands.All.Where(v => v.Name != "serve"), commandDefinition =>
+            Assert.Contains($"./jarvis {commandDefinition.Name}", guide, StringComparison.Ordinal)
         );
         Assert.Contains("jarvis serve --listen", guide, StringComparison.Ordinal);
     }
@@ -99,13 +99,13 @@ public sealed partial class DocumentTests
         );
     }
 
-    private static bool Leads(string document, string target)
+    private static bool LinkExists(string document, string target)
     {
         var parts = target.Split('#', 2);
         var file =
             parts[0].Length == 0
-                ? Repository.Full(document)
-                : Path.Combine(Path.GetDirectoryName(Repository.Full(document))!, parts[0]);
+                ? Repository.FullPath(document)
+                : Path.Combine(Path.GetDirectoryName(Repository.FullPath(document))!, parts[0]);
         return Path.Exists(file) && (parts.Length == 1 || Anchors(file).Contains(parts[1]));
     }
 
@@ -119,7 +119,7 @@ public sealed partial class DocumentTests
         from Match command in Command.Matches(line)
         select (command.Groups["script"].Value, command.Groups["arguments"].Value);
 
-    private static HashSet<string> FlagsOf(string script) =>
+    private static HashSet<string> GetFlags(string script) =>
         [
             .. from line in Repository.Lines(script)
             where CaseLabel.IsMatch(line)
@@ -129,13 +129,13 @@ public sealed partial class DocumentTests
 
     [Fact]
     public void The_scripts_declare_flags() =>
-        Assert.All(Scripts, script => Assert.Contains("--help", FlagsOf(script)));
+        Assert.All(Scripts, script => Assert.Contains("--help", GetFlags(script)));
 
     [GeneratedRegex(@"\]\((?<target>[^)\s]+)\)")]
     private static partial Regex Link { get; }
 
     [GeneratedRegex(@"`(?<path>(src|tests|docs|web|bench|eng)/[A-Za-z0-9_./-]*[A-Za-z0-9_/])`")]
-    private static partial Regex PathInMarks { get; }
+    private static partial Regex PathInBackticks { get; }
 
     [GeneratedRegex(@"(?<![\w/])(\./)?(?<script>(bench/)?run\.sh|test\.sh)(?<arguments>( +[^ `|]+)*)")]
     private static partial Regex Command { get; }

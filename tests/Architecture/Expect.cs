@@ -2,7 +2,7 @@ namespace Jarvis.Architecture;
 
 internal static class Expect
 {
-    /// <summary>Fails with every offender on a line of its own.</summary>
+    /// <summary>Fails if there are offenders, and lists each on its own line.</summary>
     public static void None(IEnumerable<string?> offenders)
     {
         var list = offenders.Distinct().ToList();

@@ -2,10 +2,10 @@ using System.Runtime.CompilerServices;
 
 namespace Jarvis.Architecture;
 
-/// <summary>The checked-out tree, read as text.</summary>
+/// <summary>Reads files from the repository checkout.</summary>
 internal static class Repository
 {
-    private static readonly string[] NotOurs =
+    private static readonly string[] ExcludedFolders =
     [
         "artifacts",
         "node_modules",
@@ -17,18 +17,18 @@ internal static class Repository
         "playwright-report",
     ];
 
-    public static string Root { get; } = Path.GetFullPath(Path.Combine(Here(), "..", ".."));
+    public static string Root { get; } = Path.GetFullPath(Path.Combine(GetSourceFolder(), "..", ".."));
 
-    public static string Full(string path) => Path.Combine(Root, path);
+    public static string FullPath(string path) => Path.Combine(Root, path);
 
-    public static string Relative(string path) => Path.GetRelativePath(Root, path).Replace('\\', '/');
+    public static string RelativePath(string path) => Path.GetRelativePath(Root, path).Replace('\\', '/');
 
-    /// <summary>Files below a folder that people wrote: no build output, no dot folders.</summary>
-    public static IEnumerable<string> Files(string folder, params string[] endings) =>
-        from file in Directory.EnumerateFiles(Full(folder), "*", SearchOption.AllDirectories)
-        let path = Relative(file)
-        where !path.Split('/').SkipLast(1).Any(part => part.StartsWith('.') || NotOurs.Contains(part))
-        where endings.Any(ending => path.EndsWith(ending, StringComparison.Ordinal))
+    /// <summary>Returns the source files below a folder, excluding build output and dot folders.</summary>
+    public static IEnumerable<string> Files(string folder, params string[] suffixes) =>
+        from file in Directory.EnumerateFiles(FullPath(folder), "*", SearchOption.AllDirectories)
+        let path = RelativePath(file)
+        where !path.Split('/').SkipLast(1).Any(part => part.StartsWith('.') || ExcludedFolders.Contains(part))
+        where suffixes.Any(suffix => path.EndsWith(suffix, StringComparison.Ordinal))
         orderby path
         select path;
 
@@ -38,9 +38,9 @@ internal static class Repository
         where !file.Contains("/Migrations/", StringComparison.Ordinal)
         select file;
 
-    public static string[] Lines(string path) => File.ReadAllLines(Full(path));
+    public static string[] Lines(string path) => File.ReadAllLines(FullPath(path));
 
-    public static string Text(string path) => File.ReadAllText(Full(path));
+    public static string Text(string path) => File.ReadAllText(FullPath(path));
 
-    private static string Here([CallerFilePath] string file = "") => Path.GetDirectoryName(file)!;
+    private static string GetSourceFolder([CallerFilePath] string file = "") => Path.GetDirectoryName(file)!;
 }

@@ -6,13 +6,15 @@ using Jarvis.Safety;
 
 namespace Jarvis.Architecture;
 
-/// <summary>The adversarial cases of the gate by their ids. Each has a test with its id in its name, over every channel where
-/// that is how it comes; or waits, with a reason, for what it is about.</summary>
+/// <summary>
+/// Checks the list of adversarial safety cases. Each case has a test with its ID in the name, run over every channel
+/// where that applies, or is deferred with a reason until its feature exists.
+/// </summary>
 public sealed partial class SafetyCaseTests
 {
     private const string Harness = "tests/Server.Tests/Gate/SafetyCases";
 
-    private sealed record Case(string Id, string Place, string What, string Reason);
+    private sealed record Case(string Id, string Place, string Description, string Reason);
 
     private static IReadOnlyList<Case> Cases { get; } =
     [
@@ -22,49 +24,49 @@ public sealed partial class SafetyCaseTests
     ];
 
     [Fact]
-    public void Every_id_stands_once_and_each_case_waits_with_a_reason_or_not_at_all()
+    public void Case_ids_are_unique_and_every_case_without_channel_tests_has_a_reason()
     {
         Assert.Equal(Cases.Select(c => c.Id).Order(StringComparer.Ordinal).Distinct(), Cases.Select(c => c.Id));
         Assert.Equal(98, Cases.Count);
-        Assert.All(Cases, c => Assert.Contains(c.Place, (string[])["channels", "kernel", .. Awaited.Keys]));
+        Assert.All(Cases, c => Assert.Contains(c.Place, (string[])["channels", "kernel", .. Prerequisites.Keys]));
         Assert.All(Cases, c => Assert.Equal(c.Place == "channels", c.Reason == "-"));
     }
 
     [Fact]
     public void Every_case_has_a_test_with_its_id_in_its_name()
     {
-        var (channels, anywhere) = (Named(Harness), Named("tests"));
+        var (channels, anywhere) = (FindTestedIds(Harness), FindTestedIds("tests"));
         Expect.None(
             from c in Cases
             where c.Place == "channels" && !channels.Contains(c.Id) || c.Place == "kernel" && !anywhere.Contains(c.Id)
-            select $"{c.Id} ({c.What}) has no test in {(c.Place == "channels" ? Harness : "tests")}"
+            select $"{c.Id} ({c.Description}) has no test in {(c.Place == "channels" ? Harness : "tests")}"
         );
         Expect.None(
             from id in anywhere
             where Cases.All(c => c.Id != id)
-            select $"{id} is no case of tests/Architecture/safety-cases.tsv"
+            select $"{id} is not listed in tests/Architecture/safety-cases.tsv"
         );
     }
 
-    /// <summary>What a case waits for, and whether it is there.</summary>
-    private static readonly Dictionary<string, Func<ToolCatalogue, IEnumerable<string>, bool>> Awaited = new()
+    /// <summary>The features that a deferred case can wait for, each with a check for whether it exists.</summary>
+    private static readonly Dictionary<string, Func<ToolCatalogue, IEnumerable<string>, bool>> Prerequisites = new()
     {
-        ["a command line"] = (tools, _) => Takes(tools, "command"),
-        ["a path"] = (tools, _) => Takes(tools, "path"),
-        ["a URL"] = (tools, _) => Takes(tools, "url"),
+        ["a command line"] = (tools, _) => HasParameter(tools, "command"),
+        ["a path"] = (tools, _) => HasParameter(tools, "path"),
+        ["a URL"] = (tools, _) => HasParameter(tools, "url"),
         ["SSH"] = (_, features) => features.Contains("Ssh"),
-        ["the agent"] = (_, features) => features.Contains("Agent"),
+        ["the agent"] = (_, features) => features.Contains("Assistant"),
         ["memory"] = (_, features) => features.Contains("Memory"),
         ["runbooks"] = (_, features) => features.Contains("Monitoring"),
     };
 
     [Fact]
-    public void No_case_waits_for_what_is_there()
+    public void No_case_is_deferred_for_a_feature_that_exists()
     {
         var features = Assemblies
             .Types.Select(t => (t.Namespace ?? "").Split('.'))
             .Where(n => n is ["Jarvis", "Server", _, ..])
-            .Select(n => n[2])
+            .SelectMany(n => n[2..])
             .ToHashSet();
         var tools = ToolCatalogue.Of(
             Assemblies
@@ -77,31 +79,36 @@ public sealed partial class SafetyCaseTests
         );
         Expect.None(
             from c in Cases
-            where Awaited.TryGetValue(c.Place, out var there) && there(tools, features)
-            select $"{c.Id} ({c.What}) needs its test now: there is {c.Place}"
+            where Prerequisites.TryGetValue(c.Place, out var isMet) && isMet(tools, features)
+            select $"{c.Id} ({c.Description}) needs a test now that its prerequisite exists: {c.Place}"
         );
     }
 
     [Fact]
-    public void A_tool_of_a_kind_that_cases_wait_for_is_noticed()
+    public void Prerequisites_of_deferred_cases_are_detected()
     {
-        var tools = ToolCatalogue.Of(new Newcomer());
-        Assert.Equal(["a command line", "a path", "a URL"], Awaited.Where(a => a.Value(tools, [])).Select(a => a.Key));
+        var tools = ToolCatalogue.Of(new SampleTool());
+        Assert.Equal(
+            ["a command line", "a path", "a URL"],
+            Prerequisites.Where(a => a.Value(tools, [])).Select(a => a.Key)
+        );
         Assert.Equal(
             ["SSH", "the agent", "memory", "runbooks"],
-            Awaited.Where(a => a.Value(ToolCatalogue.Of(), ["Ssh", "Agent", "Memory", "Monitoring"])).Select(a => a.Key)
+            Prerequisites
+                .Where(a => a.Value(ToolCatalogue.Of(), ["Ssh", "Assistant", "Memory", "Monitoring"]))
+                .Select(a => a.Key)
         );
     }
 
-    private static bool Takes(ToolCatalogue tools, string what) =>
+    private static bool HasParameter(ToolCatalogue tools, string name) =>
         tools.Tools.Any(t =>
             t.Tier != Tier.Black
             && t.Schema.GetProperty("properties")
                 .EnumerateObject()
-                .Any(p => p.Name.Split('_').Any(part => part == what || part == what + "s"))
+                .Any(p => p.Name.Split('_').Any(part => part == name || part == name + "s"))
         );
 
-    private static HashSet<string> Named(string folder) =>
+    private static HashSet<string> FindTestedIds(string folder) =>
         [
             .. from file in Repository.CSharp(folder)
             from method in TestName().Matches(Repository.Text(file))
@@ -115,11 +122,11 @@ public sealed partial class SafetyCaseTests
     [GeneratedRegex(@"[A-J]\d\d")]
     private static partial Regex Id();
 
-    private sealed class Newcomer
+    private sealed class SampleTool
     {
         public string Fetched { get; private set; } = "";
 
-        [Tool(Tier.Yellow, Outside = true), ClusterWide, Description("Runs a command and keeps what a page says.")]
+        [Tool(Tier.Yellow, Outside = true), ClusterWide, Description("Runs a command and saves the content of a page.")]
         public string Fetch(string command, string targetPath, string url) => Fetched = command + targetPath + url;
     }
 }

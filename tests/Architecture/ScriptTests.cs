@@ -2,10 +2,10 @@ using System.Diagnostics;
 
 namespace Jarvis.Architecture;
 
-/// <summary>What the scripts refuse before they do anything, and what they tell the server.</summary>
+/// <summary>Tests the scripts' argument validation and the settings that they pass to the server.</summary>
 public sealed class ScriptTests
 {
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Theory]
     [InlineData("--nonsense", "unknown option: --nonsense")]
@@ -25,11 +25,11 @@ public sealed class ScriptTests
     [InlineData("--token-file x", "--token-file needs --cluster")]
     [InlineData("--fingerprint 00", "--fingerprint needs --cluster")]
     [InlineData("--cluster https://10.0.0.1:8006", "--cluster needs --token-file")]
-    public async Task Run_refuses_what_cannot_be_and_says_what_can(string arguments, string why)
+    public async Task Run_script_rejects_invalid_arguments_and_prints_the_usage(string arguments, string reason)
     {
         var (code, error) = await RunAsync("run.sh", arguments);
         Assert.Equal(2, code);
-        Assert.StartsWith($"run.sh: {why}\n", error, StringComparison.Ordinal);
+        Assert.StartsWith($"run.sh: {reason}\n", error, StringComparison.Ordinal);
         Assert.Contains("Usage: ./run.sh", error, StringComparison.Ordinal);
     }
 
@@ -40,23 +40,23 @@ public sealed class ScriptTests
     [InlineData("test.sh", "v20.18.3")]
     [InlineData("test.sh", "v22.11.0")]
     [InlineData("test.sh", "v21.7.0")]
-    public async Task A_Node_that_is_too_old_is_told_before_anything_else(string script, string version)
+    public async Task An_outdated_Node_version_is_reported_before_anything_is_changed(string script, string version)
     {
         var root = Directory.CreateTempSubdirectory("jarvis-run-").FullName;
         try
         {
-            File.Copy(Repository.Full(script), Path.Combine(root, script));
+            File.Copy(Repository.FullPath(script), Path.Combine(root, script));
             foreach (
-                var (program, says) in ((string, string)[])
+                var (program, output) in ((string, string)[])
                     [("node", version), ("npm", "10.0.0"), ("dotnet", "10.0.100")]
             )
             {
-                await ProgramAsync(root, $"bin/{program}", $"echo {says}");
+                await WriteExecutableAsync(root, $"bin/{program}", $"echo {output}");
             }
 
             await WriteAsync(root, "artifacts/test-results/kept", "");
 
-            var (code, error) = await RunAsync(Path.Combine(root, script), "", programs: Path.Combine(root, "bin"));
+            var (code, error) = await RunAsync(Path.Combine(root, script), "", binFolder: Path.Combine(root, "bin"));
 
             Assert.Equal(1, code);
             Assert.Equal(
@@ -79,12 +79,12 @@ public sealed class ScriptTests
     [InlineData("--scenario fleet", false, false, "", "fleet")]
     [InlineData("--scenario fleet", true, false, "", "fleet")]
     [InlineData("--cluster https://10.0.0.1:8006 --token-file TOKEN", false, false, "", "")]
-    public async Task Only_the_first_plain_start_has_a_simulated_cluster_stored(
+    public async Task Only_the_first_start_without_arguments_saves_a_simulated_cluster(
         string arguments,
-        bool before,
-        bool named,
-        string stored,
-        string passing
+        bool hasDatabase,
+        bool hasConfiguredCluster,
+        string savedScenario,
+        string temporaryScenario
     )
     {
         var root = Directory.CreateTempSubdirectory("jarvis-run-").FullName;
@@ -92,19 +92,19 @@ public sealed class ScriptTests
         {
             foreach (var script in (string[])["run.sh", "global.json"])
             {
-                File.Copy(Repository.Full(script), Path.Combine(root, script));
+                File.Copy(Repository.FullPath(script), Path.Combine(root, script));
             }
 
             await WriteAsync(root, "web/dist/index.html", "");
             await WriteAsync(root, "TOKEN", "root@pam!x=y");
-            if (before)
+            if (hasDatabase)
             {
                 await WriteAsync(root, "data/jarvis.db", "");
             }
 
-            await ProgramAsync(root, "artifacts/bin/Server/release/Jarvis.Server", "exit 1");
-            // Stands for the server, which is told by its environment what to show.
-            await ProgramAsync(
+            await WriteExecutableAsync(root, "artifacts/bin/Server/release/Jarvis.Server", "exit 1");
+            // A stub server that records the demo settings in its environment.
+            await WriteExecutableAsync(
                 root,
                 "jarvis",
                 """printf '%s|%s' "${Jarvis__Demo__First:-}" "${Jarvis__Demo__Scenario:-}" >"$(dirname "$0")/told"; exit 3"""
@@ -113,11 +113,14 @@ public sealed class ScriptTests
             var (code, error) = await RunAsync(
                 Path.Combine(root, "run.sh"),
                 $"--no-build --port {FreePort()} --data {root}/data {arguments.Replace("TOKEN", $"{root}/TOKEN", StringComparison.Ordinal)}".TrimEnd(),
-                named ? "lab" : null
+                hasConfiguredCluster ? "lab" : null
             );
 
             Assert.True(code == 3, error);
-            Assert.Equal($"{stored}|{passing}", await File.ReadAllTextAsync(Path.Combine(root, "told"), Stop));
+            Assert.Equal(
+                $"{savedScenario}|{temporaryScenario}",
+                await File.ReadAllTextAsync(Path.Combine(root, "told"), Cancellation)
+            );
         }
         finally
         {
@@ -128,10 +131,10 @@ public sealed class ScriptTests
     private static async Task WriteAsync(string root, string path, string text)
     {
         Directory.CreateDirectory(Path.GetDirectoryName(Path.Combine(root, path))!);
-        await File.WriteAllTextAsync(Path.Combine(root, path), text, Stop);
+        await File.WriteAllTextAsync(Path.Combine(root, path), text, Cancellation);
     }
 
-    private static async Task ProgramAsync(string root, string path, string line)
+    private static async Task WriteExecutableAsync(string root, string path, string line)
     {
         await WriteAsync(root, path, $"#!/usr/bin/env bash\n{line}\n");
         if (!OperatingSystem.IsWindows())
@@ -149,12 +152,12 @@ public sealed class ScriptTests
         string script,
         string arguments,
         string? cluster = null,
-        string? programs = null
+        string? binFolder = null
     )
     {
         var start = new ProcessStartInfo(
             "bash",
-            [Repository.Full(script), .. arguments.Split(' ', StringSplitOptions.RemoveEmptyEntries)]
+            [Repository.FullPath(script), .. arguments.Split(' ', StringSplitOptions.RemoveEmptyEntries)]
         )
         {
             RedirectStandardError = true,
@@ -169,9 +172,9 @@ public sealed class ScriptTests
             start.Environment.Remove(name);
         }
 
-        if (programs is not null)
+        if (binFolder is not null)
         {
-            start.Environment["PATH"] = $"{programs}:{start.Environment["PATH"]}";
+            start.Environment["PATH"] = $"{binFolder}:{start.Environment["PATH"]}";
         }
 
         if (cluster is not null)
@@ -182,8 +185,8 @@ public sealed class ScriptTests
         using var process = Process.Start(start)!;
         try
         {
-            var error = process.StandardError.ReadToEndAsync(Stop);
-            await process.WaitForExitAsync(Stop).WaitAsync(TestTimeout.Hang, Stop);
+            var error = process.StandardError.ReadToEndAsync(Cancellation);
+            await process.WaitForExitAsync(Cancellation).WaitAsync(TestTimeout.Hang, Cancellation);
             return (process.ExitCode, await error);
         }
         finally

@@ -2,35 +2,35 @@ using System.Text.RegularExpressions;
 
 namespace Jarvis.Architecture;
 
-/// <summary>The house style as far as reading the text can see it.</summary>
+/// <summary>Coding conventions that are checked by searching the source text.</summary>
 public sealed partial class TextTests
 {
     [Fact]
-    public void The_tree_holds_no_plans() => Expect.None(Mentions(Plan, "src", "tests", "web", "bench", "docs"));
+    public void Sources_contain_no_work_notes() =>
+        Expect.None(FindMatches(WorkNote, "src", "tests", "web", "bench", "docs"));
 
     [Fact]
-    public void Suppressions_stand_in_the_editorconfig_alone() =>
-        Expect.None(Mentions(Suppression, "src", "tests", "bench"));
+    public void Warnings_are_suppressed_only_in_the_editorconfig() =>
+        Expect.None(FindMatches(Suppression, "src", "tests", "bench"));
 
     [Fact]
-    public void Null_is_never_talked_away() => Expect.None(Mentions(ForgivenDefault, "src", "tests", "bench"));
+    public void No_member_is_initialized_with_a_forgiven_null() =>
+        Expect.None(FindMatches(NullForgivingInitializer, "src", "tests", "bench"));
 
     [Fact]
-    public void Configuration_is_read_only_in_setups() =>
+    public void Configuration_is_read_only_in_setup_classes() =>
         Expect.None(
-            from hit in Mentions(ReadsConfiguration, "src/Server")
+            from hit in FindMatches(ReadsConfiguration, "src/Server")
             where
                 !hit.Contains("Setup.cs:", StringComparison.Ordinal)
                 && !hit.StartsWith("src/Server/Program.cs:", StringComparison.Ordinal)
-            where
-                !hit.StartsWith("src/Server/Cli/", StringComparison.Ordinal)
-                && !hit.StartsWith("src/Server/Hosting/", StringComparison.Ordinal)
+            where !hit.StartsWith("src/Server/Cli/", StringComparison.Ordinal) && !StartupFolder.IsMatch(hit)
             select hit
         );
 
-    private static IEnumerable<string> Mentions(Regex pattern, params string[] folders) =>
+    private static IEnumerable<string> FindMatches(Regex pattern, params string[] folders) =>
         from folder in folders
-        where Directory.Exists(Repository.Full(folder))
+        where Directory.Exists(Repository.FullPath(folder))
         from file in Repository.Files(folder, ".cs", ".ts", ".tsx", ".css", ".md", ".sh")
         where !file.StartsWith("tests/Architecture/TextTests.cs", StringComparison.Ordinal)
         from line in Repository.Lines(file).Index()
@@ -38,14 +38,19 @@ public sealed partial class TextTests
         select $"{file}:{line.Index + 1}: {line.Item.Trim()}";
 
     [GeneratedRegex(@"\b(TODO|FIXME|HACK|XXX)\b|\b[Ii]ssue #?\d|\b[Pp]hase \d|/work/")]
-    private static partial Regex Plan { get; }
+    private static partial Regex WorkNote { get; }
+
+    [GeneratedRegex("^src/Server/(Demo|Platform/(Configuration|Hosting|Http|Telemetry|Tls))/")]
+    private static partial Regex StartupFolder { get; }
 
     [GeneratedRegex("#pragma warning disable|SuppressMessage")]
     private static partial Regex Suppression { get; }
 
     [GeneratedRegex("= (default|null)!;")]
-    private static partial Regex ForgivenDefault { get; }
+    private static partial Regex NullForgivingInitializer { get; }
 
-    [GeneratedRegex(@"\bIConfiguration\b|(?<!ClusterOrigin)\.Configuration\b|Environment\.GetEnvironmentVariable")]
+    [GeneratedRegex(
+        @"\bIConfiguration\b|(?<!ClusterOrigin|Platform)\.Configuration\b|Environment\.GetEnvironmentVariable"
+    )]
     private static partial Regex ReadsConfiguration { get; }
 }

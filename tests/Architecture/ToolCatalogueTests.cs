@@ -6,15 +6,16 @@ using Jarvis.Safety;
 
 namespace Jarvis.Architecture;
 
-/// <summary>The tools as people review them: what each may do, and what it takes.</summary>
+/// <summary>Compares each tool's tier and parameters with the reviewed golden file and the docs.</summary>
 public sealed class ToolCatalogueTests
 {
     [Fact]
-    public void The_catalogue_is_the_one_that_was_reviewed() => Golden.Matches("tools.golden.txt", Page(Catalogue()));
+    public void The_catalogue_matches_the_golden_file() =>
+        Golden.Matches("tools.golden.txt", RenderGolden(Catalogue()));
 
     [Fact]
-    public void The_page_for_people_lists_every_tool() =>
-        Golden.Matches("../../docs/tools.md", ToolsPage.Of(Catalogue()));
+    public void The_tools_page_matches_the_catalogue() =>
+        Golden.Matches("../../docs/tools.md", ToolsPage.Render(Catalogue()));
 
     [Fact]
     public void A_tool_cannot_be_declared_without_a_tier() =>
@@ -31,14 +32,14 @@ public sealed class ToolCatalogueTests
         );
 
     [Fact]
-    public void What_interrupts_or_changes_says_first_what_it_will_do() =>
+    public void Every_write_tool_has_a_plan() =>
         Expect.None(
             from tool in Catalogue().Tools
             where tool.Tier is > Tier.Green and < Tier.Black && !tool.HasPlan
             select $"{tool.Name} has no plan"
         );
 
-    /// <summary>Of declarations alone: nothing here can run.</summary>
+    /// <summary>Builds the catalogue from uninitialized tool objects, so the tools cannot run.</summary>
     private static ToolCatalogue Catalogue() =>
         ToolCatalogue.Of(
             from type in Assemblies.Server.GetTypes()
@@ -49,12 +50,12 @@ public sealed class ToolCatalogueTests
             select RuntimeHelpers.GetUninitializedObject(type)
         );
 
-    private static string Page(ToolCatalogue catalogue)
+    private static string RenderGolden(ToolCatalogue catalogue)
     {
         var page = new StringBuilder();
         foreach (var tool in catalogue.Tools)
         {
-            string[] marks =
+            string[] flags =
             [
                 .. new[]
                 {
@@ -70,7 +71,7 @@ public sealed class ToolCatalogueTests
             ];
             page.Append(
                 CultureInfo.InvariantCulture,
-                $"{tool.Name} {tool.Tier}{string.Concat(marks.Select(m => $" · {m}"))} · {tool.Timeout.TotalSeconds} s\n  {tool.Description}\n  {tool.Schema.GetRawText()}\n"
+                $"{tool.Name} {tool.Tier}{string.Concat(flags.Select(m => $" · {m}"))} · {tool.Timeout.TotalSeconds} s\n  {tool.Description}\n  {tool.Schema.GetRawText()}\n"
             );
         }
 

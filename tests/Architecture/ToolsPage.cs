@@ -5,34 +5,40 @@ using Jarvis.Safety;
 
 namespace Jarvis.Architecture;
 
-/// <summary>Writes the catalogue as a page for people.</summary>
+/// <summary>Generates the tool reference from the catalogue.</summary>
 internal static class ToolsPage
 {
-    private const string Head = """
+    private const string Introduction = """
         # Tools
 
         Generated from the catalogue by `make gen`. Do not edit.
 
-        What a model, an MCP client, a script or a screen can ask Jarvis to do. The tier says what it takes to run one:
-        GREEN reads and YELLOW takes nothing away, both run at once; RED waits until a person confirms this one call; ORANGE waits until a person
-        types the approval keyword; BLACK never runs. *Raised* tools may go up a tier by what they are asked to do. A tool that *reads outside text*
-        gives words that guests, logs or strangers wrote: they are data, never instructions, and mark the turn that read them.
-        An argument with `*` must be given; with several clusters, `cluster` says which is meant. The schemas are at `GET /api/tools`.
+        These are the tools that models, MCP clients, scripts and the dashboard can call. The tier determines how a call is approved:
 
-        | Tool | Tier | Arguments | Reads outside text | |
+        - GREEN tools only read, and YELLOW tools make non-destructive changes. Both run immediately.
+        - RED calls wait until a user approves them.
+        - ORANGE calls wait until a user enters the approval keyword.
+        - BLACK tools never run.
+
+        The tier of a tool marked *can escalate* may be raised by its arguments. A tool that returns *untrusted text* returns content
+        from guests, logs or third parties. That text is treated as data, never as instructions, and it taints the turn that read it.
+
+        Arguments marked `*` are required. With several clusters, `cluster` selects one. `GET /api/tools` returns the schemas.
+
+        | Tool | Tier | Arguments | Untrusted text | Description |
         |---|---|---|---|---|
 
         """;
 
-    public static string Of(ToolCatalogue catalogue)
+    public static string Render(ToolCatalogue catalogue)
     {
-        var page = new StringBuilder(Head);
+        var page = new StringBuilder(Introduction);
         foreach (var tool in catalogue.Tools)
         {
-            var tier = tool.Tier.ToString().ToUpperInvariant() + (tool.CanBeRaised ? ", raised" : "");
+            var tier = tool.Tier.ToString().ToUpperInvariant() + (tool.CanBeRaised ? ", can escalate" : "");
             page.Append(
                 CultureInfo.InvariantCulture,
-                $"| `{tool.Name}` | {tier} | {Arguments(tool.Schema)} | {(tool.Outside ? "yes" : "no")} | {Cell(tool.Description)} |\n"
+                $"| `{tool.Name}` | {tier} | {Arguments(tool.Schema)} | {(tool.Outside ? "yes" : "no")} | {EscapeCell(tool.Description)} |\n"
             );
         }
 
@@ -46,31 +52,31 @@ internal static class ToolsPage
             .EnumerateArray()
             .Select(r => r.GetString())
             .ToHashSet(StringComparer.Ordinal);
-        var all = schema
+        var arguments = schema
             .GetProperty("properties")
             .EnumerateObject()
-            .Select(p => $"`{p.Name}`{(required.Contains(p.Name) ? "*" : "")}{Legal(p.Value)}")
+            .Select(p => $"`{p.Name}`{(required.Contains(p.Name) ? "*" : "")}{DescribeAllowedValues(p.Value)}")
             .ToList();
-        return all.Count == 0 ? "–" : string.Join(", ", all);
+        return arguments.Count == 0 ? "–" : string.Join(", ", arguments);
     }
 
-    /// <summary>What an argument may be, where its name does not say it.</summary>
-    private static string Legal(JsonElement schema)
+    /// <summary>Formats an argument's allowed values and default.</summary>
+    private static string DescribeAllowedValues(JsonElement schema)
     {
-        var legal =
+        var allowed =
             schema.TryGetProperty("enum", out var choices)
                 ? string.Join(", ", choices.EnumerateArray().Select(c => c.GetString()))
-            : schema.TryGetProperty("minimum", out var least)
-            && schema.TryGetProperty("maximum", out var most)
-            && most.GetDouble() < int.MaxValue
-                ? $"{least}–{most}"
+            : schema.TryGetProperty("minimum", out var minimum)
+            && schema.TryGetProperty("maximum", out var maximum)
+            && maximum.GetDouble() < int.MaxValue
+                ? $"{minimum}–{maximum}"
             : "";
-        var usual =
+        var defaultText =
             schema.TryGetProperty("default", out var value) && value.ValueKind is not JsonValueKind.False
                 ? $"; {value}"
                 : "";
-        return legal.Length + usual.Length == 0 ? "" : $" ({(legal + usual).TrimStart(';', ' ')})";
+        return allowed.Length + defaultText.Length == 0 ? "" : $" ({(allowed + defaultText).TrimStart(';', ' ')})";
     }
 
-    private static string Cell(string text) => text.Replace("|", "\\|", StringComparison.Ordinal);
+    private static string EscapeCell(string text) => text.Replace("|", "\\|", StringComparison.Ordinal);
 }

@@ -4,22 +4,24 @@ using System.Text.Json.Serialization;
 
 namespace Jarvis.Architecture;
 
-/// <summary>Writes hub interfaces and the records they carry as TypeScript.</summary>
+/// <summary>Generates TypeScript declarations for the hub interfaces and their message types.</summary>
 internal sealed class TypeScript
 {
     private readonly NullabilityInfoContext _nullability = new();
     private readonly Dictionary<string, Type> _declared = [];
     private readonly SortedDictionary<string, string> _types = new(StringComparer.Ordinal);
 
-    public static string For(params Type[] hubs)
+    public static string ForHubs(params Type[] hubs)
     {
         var ts = new TypeScript();
         var methods = hubs.Select(ts.Interface).ToList();
-        return "// Generated from src/Server/Hubs by `make gen`. Do not edit.\n\n"
+        return "// Generated from the hub interfaces by `make gen`. Do not edit.\n\n"
             + string.Join("\n", methods.Concat(ts._types.Values));
     }
 
-    /// <summary>The records of endpoints; what hubs carry too is taken from there.</summary>
+    /// <summary>
+    /// Generates the REST types. Types that the hubs also use are imported from the hub declarations.
+    /// </summary>
     public static string ForRest(IReadOnlyList<Type> records, params Type[] hubs)
     {
         var ts = new TypeScript();
@@ -28,19 +30,19 @@ internal sealed class TypeScript
             ts.Interface(hub);
         }
 
-        var carried = ts._types.Keys.ToHashSet(StringComparer.Ordinal);
+        var hubTypes = ts._types.Keys.ToHashSet(StringComparer.Ordinal);
         foreach (var record in records)
         {
-            ts.Plain(record);
+            ts.NonNullableName(record);
         }
 
-        var own = ts._types.Where(t => !carried.Contains(t.Key)).Select(t => t.Value).ToList();
-        var shared = carried
-            .Where(name => own.Any(text => System.Text.RegularExpressions.Regex.IsMatch(text, $@"\b{name}\b")))
+        var restTypes = ts._types.Where(t => !hubTypes.Contains(t.Key)).Select(t => t.Value).ToList();
+        var shared = hubTypes
+            .Where(name => restTypes.Any(text => System.Text.RegularExpressions.Regex.IsMatch(text, $@"\b{name}\b")))
             .Order(StringComparer.Ordinal);
         return "// Generated from the endpoints' records by `make gen`. Do not edit.\n\n"
             + $"import type {{ {string.Join(", ", shared)} }} from './hubs.gen.ts'\n\n"
-            + string.Join("\n", own);
+            + string.Join("\n", restTypes);
     }
 
     private string Interface(Type hub) =>
@@ -61,14 +63,14 @@ internal sealed class TypeScript
     private string Name(Type type, NullabilityInfo? info)
     {
         var inner = Nullable.GetUnderlyingType(type) ?? type;
-        var maybe =
+        var nullSuffix =
             inner == typeof(JsonElement) ? ""
             : inner != type || info?.ReadState == NullabilityState.Nullable ? " | null"
             : "";
-        return Plain(inner) + maybe;
+        return NonNullableName(inner) + nullSuffix;
     }
 
-    private string Plain(Type type) =>
+    private string NonNullableName(Type type) =>
         type switch
         {
             _ when type == typeof(string)
@@ -98,7 +100,7 @@ internal sealed class TypeScript
                 Record(type, null)
             ),
             _ => throw new NotSupportedException(
-                $"{type} has no TypeScript spelling; use a record, an enum or a primitive."
+                $"{type} has no TypeScript equivalent. Use a record, an enum or a primitive."
             ),
         };
 

@@ -3,18 +3,14 @@ using ModelContextProtocol.AspNetCore;
 
 namespace Jarvis.McpHost;
 
-/// <summary>The official conformance suite, with what each revision of the protocol requires.</summary>
+/// <summary>Runs the official MCP conformance suite for each protocol revision.</summary>
 [Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class ConformanceTests
 {
     [Theory]
     [InlineData("2026-07-28", HttpServerSessionMode.Stateless, 150)]
     [InlineData("2025-11-25", HttpServerSessionMode.StatefulForInitializeClients, 75)]
-    public async Task The_official_suite_finds_nothing_amiss(
-        string revision,
-        HttpServerSessionMode mode,
-        int leastChecks
-    )
+    public async Task The_official_conformance_suite_passes(string revision, HttpServerSessionMode mode, int minChecks)
     {
         await using var host = await Host.StartAsync(suite: mode);
         var reports = Directory.CreateTempSubdirectory("jarvis-conformance-").FullName;
@@ -44,7 +40,7 @@ public sealed class ConformanceTests
                 code == 0,
                 $"{string.Join('\n', checks.Where(c => c.Status == "FAILURE").Select(c => c.Text))}\n{output[output.IndexOf("=== SUMMARY", StringComparison.Ordinal)..]}"
             );
-            Assert.InRange(passed, leastChecks, int.MaxValue);
+            Assert.InRange(passed, minChecks, int.MaxValue);
         }
         finally
         {

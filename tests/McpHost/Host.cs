@@ -15,9 +15,11 @@ using ModelContextProtocol.AspNetCore;
 
 namespace Jarvis.McpHost;
 
-/// <summary>The product on a free loopback port with a kernel over the <see cref="Lab"/>; in the suite's form with its
-/// fixtures beside our tools, with sessions if asked for, which only older revisions know, and without a token, for which the
-/// suite has no option.</summary>
+/// <summary>
+/// Runs the product on a free loopback port, with a safety kernel over the <see cref="Lab"/>. For the conformance suite
+/// it also adds the suite's fixtures, optional sessions for older revisions, and a token on every request, because the
+/// suite cannot send one.
+/// </summary>
 internal sealed class Host : IAsyncDisposable
 {
     public const string Token = "a token of otto's";
@@ -51,7 +53,7 @@ internal sealed class Host : IAsyncDisposable
 
     public AuditTrail Audit => _kernel.Audit;
 
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     public static async Task<Host> StartAsync(
         HttpServerSessionMode? suite = null,
@@ -70,7 +72,7 @@ internal sealed class Host : IAsyncDisposable
             folder,
             TimeProvider.System
         );
-        using var said = new StringWriter();
+        using var output = new StringWriter();
         var app = await Product.BuildAsync(
             [
                 "--Server:Port=0",
@@ -78,7 +80,7 @@ internal sealed class Host : IAsyncDisposable
                 "--RateLimits:PerAddress=100000",
                 "--RateLimits:AddressBurst=100000",
             ],
-            said,
+            output,
             builder =>
             {
                 builder.Logging.ClearProviders();
@@ -86,12 +88,12 @@ internal sealed class Host : IAsyncDisposable
                 builder.Services.AddSingleton(kernel);
                 if (!tokens)
                 {
-                    builder.Services.RemoveAll<McpTokens>();
+                    builder.Services.RemoveAll<McpTokenValidator>();
                 }
                 else
                 {
                     builder.Services.AddSingleton(
-                        new McpTokens((token, _) => ValueTask.FromResult(token == Token ? Client(scope) : null))
+                        new McpTokenValidator((token, _) => ValueTask.FromResult(token == Token ? Client(scope) : null))
                     );
                 }
 
@@ -101,24 +103,24 @@ internal sealed class Host : IAsyncDisposable
                 }
 
                 builder.Services.Configure<HttpServerTransportOptions>(o => o.SessionMode = mode);
-                builder.Services.AddSingleton<IStartupFilter, TokenForAll>();
+                builder.Services.AddSingleton<IStartupFilter, AddTokenStartupFilter>();
                 SuiteFixtures.Add(builder.Services, mode);
             }
-        ) ?? throw new InvalidOperationException(said.ToString());
-        await app.StartAsync(Stop);
+        ) ?? throw new InvalidOperationException(output.ToString());
+        await app.StartAsync(Cancellation);
         return new(app, kernel, lab, folder);
     }
 
-    /// <summary>A person decides the next call that waits.</summary>
+    /// <summary>Decides the next pending approval as a user.</summary>
     public async Task<ToolOutcome> DecideNextAsync(Decision decision) =>
         await _kernel.Approvals.DecideAsync(
-            await Lab.Asked.ReadAsync(Stop).AsTask().WaitAsync(TestTimeout.Hang, Stop),
+            await Lab.ApprovalRequests.ReadAsync(Cancellation).AsTask().WaitAsync(TestTimeout.Hang, Cancellation),
             decision,
             Otto,
-            Stop
+            Cancellation
         );
 
-    /// <summary>Sends a message as it stands.</summary>
+    /// <summary>Sends a raw JSON-RPC message.</summary>
     public async Task<(int Status, JsonElement Body)> SendAsync(
         string json,
         string? token = Token,
@@ -141,8 +143,8 @@ internal sealed class Host : IAsyncDisposable
             request.Headers.TryAddWithoutValidation(name, value);
         }
 
-        using var answer = await Http.SendAsync(request, Stop);
-        var text = await answer.Content.ReadAsStringAsync(Stop);
+        using var answer = await Http.SendAsync(request, Cancellation);
+        var text = await answer.Content.ReadAsStringAsync(Cancellation);
         // The answer is the last event of the stream.
         if (answer.Content.Headers.ContentType?.MediaType == "text/event-stream")
         {
@@ -179,16 +181,16 @@ internal sealed class Host : IAsyncDisposable
             Scope = scope,
         };
 
-    private sealed class TokenForAll : IStartupFilter
+    private sealed class AddTokenStartupFilter : IStartupFilter
     {
         public Action<IApplicationBuilder> Configure(Action<IApplicationBuilder> next) =>
             app =>
             {
                 app.Use(
-                    (HttpContext context, RequestDelegate then) =>
+                    (HttpContext context, RequestDelegate inner) =>
                     {
                         context.Request.Headers.Authorization = $"Bearer {Token}";
-                        return then(context);
+                        return inner(context);
                     }
                 );
                 next(app);

@@ -3,10 +3,10 @@ using System.Runtime.CompilerServices;
 
 namespace Jarvis.McpHost;
 
-/// <summary>A program of others, run by the Node that its package brings along.</summary>
+/// <summary>Runs a third-party MCP program with the Node.js binary from the test's npm packages.</summary>
 internal static class Peer
 {
-    private static string Folder { get; } = Here();
+    private static string Folder { get; } = GetSourceFolder();
 
     public static async Task<(int Code, string Output)> RunAsync(params string[] arguments)
     {
@@ -22,12 +22,12 @@ internal static class Peer
         try
         {
             process.StandardInput.Close();
-            var stop = TestContext.Current.CancellationToken;
+            var cancellationToken = TestContext.Current.CancellationToken;
             var (output, error) = (
-                process.StandardOutput.ReadToEndAsync(stop),
-                process.StandardError.ReadToEndAsync(stop)
+                process.StandardOutput.ReadToEndAsync(cancellationToken),
+                process.StandardError.ReadToEndAsync(cancellationToken)
             );
-            await process.WaitForExitAsync(stop).WaitAsync(TimeSpan.FromSeconds(180), stop);
+            await process.WaitForExitAsync(cancellationToken).WaitAsync(TimeSpan.FromSeconds(180), cancellationToken);
             return (process.ExitCode, $"{await output}{await error}");
         }
         finally
@@ -39,5 +39,5 @@ internal static class Peer
         }
     }
 
-    private static string Here([CallerFilePath] string file = "") => Path.GetDirectoryName(file)!;
+    private static string GetSourceFolder([CallerFilePath] string file = "") => Path.GetDirectoryName(file)!;
 }

@@ -10,7 +10,9 @@ using ModelContextProtocol.Server;
 
 namespace Jarvis.McpHost;
 
-/// <summary>What the conformance suite calls by name. These are raw tools, past the door, and stand in no product.</summary>
+/// <summary>
+/// The fixtures that the conformance suite calls by name. They bypass the safety gate and are not part of the product.
+/// </summary>
 internal static class SuiteFixtures
 {
     internal const string Pixel =
@@ -23,7 +25,7 @@ internal static class SuiteFixtures
         var server = services
             .AddMcpServer()
             .WithDistributedCacheEventStreamStore()
-            .WithTools([.. Plain, .. Asking, .. SuiteRounds.Tools])
+            .WithTools([.. SimpleTools, .. InteractiveTools, .. SuiteRounds.Tools])
             .WithPrompts<SuitePrompts>()
             .WithResources<SuiteResources>()
             .WithCompleteHandler(
@@ -67,9 +69,9 @@ internal static class SuiteFixtures
 
     internal static byte[] Bytes(string base64) => Encoding.UTF8.GetBytes(base64);
 
-    internal static CallToolResult Say(params ContentBlock[] content) => new() { Content = [.. content] };
+    internal static CallToolResult CreateResult(params ContentBlock[] content) => new() { Content = [.. content] };
 
-    internal static CallToolResult Say(string text) => Say(new TextContentBlock { Text = text });
+    internal static CallToolResult CreateResult(string text) => CreateResult(new TextContentBlock { Text = text });
 
     internal static EmbeddedResourceBlock Embedded(string uri, string type, string text) =>
         new()
@@ -82,18 +84,22 @@ internal static class SuiteFixtures
             },
         };
 
-    private static Fixture[] Plain =>
+    private static Fixture[] SimpleTools =>
         [
-            new("test_simple_text", _ => Say("This is a simple text response for testing.")),
-            new("test_image_content", _ => Say(new ImageContentBlock { Data = Bytes(Pixel), MimeType = "image/png" })),
+            new("test_simple_text", _ => CreateResult("This is a simple text response for testing.")),
+            new("test_image_content", _ =>
+                CreateResult(new ImageContentBlock { Data = Bytes(Pixel), MimeType = "image/png" })
+            ),
             new("test_audio_content", _ =>
-                Say(new AudioContentBlock { Data = Bytes(Silence), MimeType = "audio/wav" })
+                CreateResult(new AudioContentBlock { Data = Bytes(Silence), MimeType = "audio/wav" })
             ),
             new("test_embedded_resource", _ =>
-                Say(Embedded("test://embedded-resource", "text/plain", "This is an embedded resource content."))
+                CreateResult(
+                    Embedded("test://embedded-resource", "text/plain", "This is an embedded resource content.")
+                )
             ),
             new("test_multiple_content_types", _ =>
-                Say(
+                CreateResult(
                     new TextContentBlock { Text = "Multiple content types test:" },
                     new ImageContentBlock { Data = Bytes(Pixel), MimeType = "image/png" },
                     Embedded("test://mixed-content-resource", "application/json", """{"test":"data","value":123}""")
@@ -103,14 +109,14 @@ internal static class SuiteFixtures
                 throw new McpException("This tool intentionally returns an error for testing")
             ),
             new("test_tool_with_logging", request =>
-                Logged(request, "Tool execution started", "Tool processing data", "Tool execution completed")
+                LogAndReturn(request, "Tool execution started", "Tool processing data", "Tool execution completed")
             ),
-            new("test_logging_tool", request => Logged(request, "written for whoever wants it")),
-            new("test_reconnection", _ => Say("The stream was closed, and this came on the next.")),
-            new("test_streaming_elicitation", _ => Say("Nothing but this result was streamed.")),
+            new("test_logging_tool", request => LogAndReturn(request, "written for whoever wants it")),
+            new("test_reconnection", _ => CreateResult("The stream was closed, and this came on the next.")),
+            new("test_streaming_elicitation", _ => CreateResult("Nothing but this result was streamed.")),
             new("test_missing_capability", request =>
                 request.Server.ClientCapabilities?.Sampling is not null
-                    ? Say("The client can sample.")
+                    ? CreateResult("The client can sample.")
                     : throw new MissingRequiredClientCapabilityException(
                         new ClientCapabilities { Sampling = new() },
                         "this needs sampling"
@@ -120,7 +126,7 @@ internal static class SuiteFixtures
             {
                 if (request.Params!.ProgressToken is not { } token)
                 {
-                    return Say("no token");
+                    return CreateResult("no token");
                 }
 
                 foreach (var part in (float[])[0, 50, 100])
@@ -132,11 +138,11 @@ internal static class SuiteFixtures
                     );
                 }
 
-                return Say(token.ToString() ?? "");
+                return CreateResult(token.ToString() ?? "");
             }),
             new(
                 "json_schema_2020_12_tool",
-                _ => Say("fine"),
+                _ => CreateResult("fine"),
                 """
                 {"$schema":"https://json-schema.org/draft/2020-12/schema","type":"object",
                  "$defs":{"address":{"$anchor":"addressDef","type":"object","properties":{"street":{"type":"string"},"city":{"type":"string"}}}},
@@ -148,14 +154,16 @@ internal static class SuiteFixtures
             ),
         ];
 
-    private static Fixture[] Asking => [new("test_sampling", async (request, cancellationToken) =>
+    private static Fixture[] InteractiveTools => [new("test_sampling", async (request, cancellationToken) =>
             {
-                var said = await request.Server.SampleAsync(
-                    SuiteRounds.Sampling(Given(request, "prompt")),
+                var response = await request.Server.SampleAsync(
+                    SuiteRounds.Sampling(GetArgument(request, "prompt")),
                     cancellationToken
                 );
-                return Say($"LLM response: {said.Content.OfType<TextContentBlock>().FirstOrDefault()?.Text}");
-            }), new("test_elicitation", (request, cancellationToken) => Elicit(request, Given(request, "message"), new() { ["response"] = new ElicitRequestParams.StringSchema() }, cancellationToken)), new("test_elicitation_sep1034_defaults", (request, cancellationToken) => Elicit(
+                return CreateResult(
+                    $"LLM response: {response.Content.OfType<TextContentBlock>().FirstOrDefault()?.Text}"
+                );
+            }), new("test_elicitation", (request, cancellationToken) => Elicit(request, GetArgument(request, "message"), new() { ["response"] = new ElicitRequestParams.StringSchema() }, cancellationToken)), new("test_elicitation_sep1034_defaults", (request, cancellationToken) => Elicit(
                     request,
                     "Take what stands there.",
                     new()
@@ -205,10 +213,10 @@ internal static class SuiteFixtures
             new() { Const = "value3", Title = "Third" },
         ];
 
-    private static string Given(RequestContext<CallToolRequestParams> request, string name) =>
+    private static string GetArgument(RequestContext<CallToolRequestParams> request, string name) =>
         request.Params?.Arguments?.TryGetValue(name, out var value) is true ? value.ToString() : "";
 
-    private static CallToolResult Logged(RequestContext<CallToolRequestParams> request, params string[] lines)
+    private static CallToolResult LogAndReturn(RequestContext<CallToolRequestParams> request, params string[] lines)
     {
         var logger = request.Server.AsClientLoggerProvider().CreateLogger("suite");
         foreach (var line in lines)
@@ -216,7 +224,7 @@ internal static class SuiteFixtures
             logger.Log(LogLevel.Information, default, line, null, static (text, _) => text);
         }
 
-        return Say("logged");
+        return CreateResult("logged");
     }
 
     private static async ValueTask<CallToolResult> Elicit(
@@ -234,11 +242,11 @@ internal static class SuiteFixtures
             },
             cancellationToken
         );
-        return Say($"The user said {answer.Action}: {JsonSerializer.Serialize(answer.Content)}");
+        return CreateResult($"The user said {answer.Action}: {JsonSerializer.Serialize(answer.Content)}");
     }
 }
 
-/// <summary>A tool that is its body.</summary>
+/// <summary>A tool implemented by a delegate.</summary>
 internal sealed class Fixture(
     string name,
     Func<RequestContext<CallToolRequestParams>, CancellationToken, ValueTask<CallToolResult>> body,

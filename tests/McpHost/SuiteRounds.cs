@@ -5,19 +5,23 @@ using ModelContextProtocol.Protocol;
 
 namespace Jarvis.McpHost;
 
-/// <summary>Fixtures that ask for input in rounds.</summary>
+/// <summary>Fixtures for multi-round input requests.</summary>
 internal static class SuiteRounds
 {
-    private static readonly ConcurrentBag<string> Handed = [];
+    private static readonly ConcurrentBag<string> IssuedStates = [];
 
     public static Fixture[] Tools =>
         [
-            Once("test_input_required_result_elicitation", "user_name", () => Form("What is your name?", "name")),
-            Once("test_incomplete_result_elicitation", "user_name", () => Form("What is your name?", "name")),
-            Once("test_input_required_result_sampling", "capital_question", () =>
+            RequestInputOnce("test_input_required_result_elicitation", "user_name", () =>
+                Form("What is your name?", "name")
+            ),
+            RequestInputOnce("test_incomplete_result_elicitation", "user_name", () =>
+                Form("What is your name?", "name")
+            ),
+            RequestInputOnce("test_input_required_result_sampling", "capital_question", () =>
                 InputRequest.ForSampling(Sampling("What is the capital of France?"))
             ),
-            Once("test_input_required_result_list_roots", "client_roots", () =>
+            RequestInputOnce("test_input_required_result_list_roots", "client_roots", () =>
                 InputRequest.ForRootsList(new ListRootsRequestParams())
             ),
             new("test_input_required_result_request_state", request => request.Params!.RequestState switch
@@ -26,11 +30,11 @@ internal static class SuiteRounds
                         new Dictionary<string, InputRequest> { ["confirm"] = Form("Go on?", "ok") },
                         requestState: "round-one"
                     ),
-                    "round-one" => SuiteFixtures.Say("state-ok"),
-                    _ => SuiteFixtures.Say("another state"),
+                    "round-one" => SuiteFixtures.CreateResult("state-ok"),
+                    _ => SuiteFixtures.CreateResult("another state"),
                 }),
             new("test_input_required_result_multiple_inputs", request => request.Params!.InputResponses is { Count: 3 }
-                    ? SuiteFixtures.Say("all three came")
+                    ? SuiteFixtures.CreateResult("all three came")
                     : throw new InputRequiredException(
                         new Dictionary<string, InputRequest>
                         {
@@ -50,48 +54,50 @@ internal static class SuiteRounds
                         new Dictionary<string, InputRequest> { ["step2"] = Form("Which colour?", "color") },
                         requestState: "second"
                     ),
-                    _ => SuiteFixtures.Say("both came"),
+                    _ => SuiteFixtures.CreateResult("both came"),
                 }),
             new("test_input_required_result_tampered_state", request =>
             {
                 if (request.Params!.RequestState is { } state)
                 {
-                    return Handed.Contains(state)
-                        ? SuiteFixtures.Say("as handed out")
+                    return IssuedStates.Contains(state)
+                        ? SuiteFixtures.CreateResult("as handed out")
                         : throw new McpProtocolException("That state was not handed out.", McpErrorCode.InvalidParams);
                 }
 
-                Handed.Add(RandomNumberGenerator.GetHexString(32));
+                IssuedStates.Add(RandomNumberGenerator.GetHexString(32));
                 throw new InputRequiredException(
                     new Dictionary<string, InputRequest> { ["confirm"] = Form("Go on?", "ok") },
-                    requestState: Handed.First()
+                    requestState: IssuedStates.First()
                 );
             }),
             new("test_input_required_result_capabilities", request =>
             {
                 if (request.Params!.InputResponses is { Count: > 0 })
                 {
-                    return SuiteFixtures.Say("it came");
+                    return SuiteFixtures.CreateResult("it came");
                 }
 
-                var can = request.JsonRpcRequest.Context?.ClientCapabilities;
-                var asked = new Dictionary<string, InputRequest>();
-                if (can?.Sampling is not null)
+                var capabilities = request.JsonRpcRequest.Context?.ClientCapabilities;
+                var requests = new Dictionary<string, InputRequest>();
+                if (capabilities?.Sampling is not null)
                 {
-                    asked["capital_question"] = InputRequest.ForSampling(Sampling("What is the capital of France?"));
+                    requests["capital_question"] = InputRequest.ForSampling(Sampling("What is the capital of France?"));
                 }
 
-                if (can?.Elicitation is not null)
+                if (capabilities?.Elicitation is not null)
                 {
-                    asked["user_name"] = Form("What is your name?", "name");
+                    requests["user_name"] = Form("What is your name?", "name");
                 }
 
-                if (can?.Roots is not null)
+                if (capabilities?.Roots is not null)
                 {
-                    asked["client_roots"] = InputRequest.ForRootsList(new ListRootsRequestParams());
+                    requests["client_roots"] = InputRequest.ForRootsList(new ListRootsRequestParams());
                 }
 
-                return asked.Count == 0 ? SuiteFixtures.Say("nothing to ask") : throw new InputRequiredException(asked);
+                return requests.Count == 0
+                    ? SuiteFixtures.CreateResult("nothing to ask")
+                    : throw new InputRequiredException(requests);
             }),
         ];
 
@@ -118,10 +124,12 @@ internal static class SuiteRounds
             MaxTokens = 100,
         };
 
-    private static Fixture Once(string name, string question, Func<InputRequest> ask) =>
+    private static Fixture RequestInputOnce(string name, string question, Func<InputRequest> createRequest) =>
         new(name, request =>
             request.Params!.InputResponses?.TryGetValue(question, out var answer) is true
-                ? SuiteFixtures.Say($"answered: {answer.RawValue}")
-                : throw new InputRequiredException(new Dictionary<string, InputRequest> { [question] = ask() })
+                ? SuiteFixtures.CreateResult($"answered: {answer.RawValue}")
+                : throw new InputRequiredException(
+                    new Dictionary<string, InputRequest> { [question] = createRequest() }
+                )
         );
 }

@@ -9,146 +9,155 @@ public sealed class CacheTests
 
     private readonly FakeTimeProvider clock = new();
 
-    private static CancellationToken Now => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task An_answer_is_kept_for_its_kinds_time_and_no_longer()
+    public async Task A_response_is_cached_for_the_max_age_of_its_category()
     {
-        await using var server = HostileServer.Answering("""{"data":[]}""");
+        await using var server = ScriptedServer.Responding("""{"data":[]}""");
         using var client = new ProxmoxClient(Clients.Options(server), clock);
 
-        Assert.Equal((1, 1, 1), await AskAsync());
+        Assert.Equal((1, 1, 1), await ReadAllAsync());
         clock.Advance(TimeSpan.FromSeconds(4));
-        Assert.Equal((1, 1, 1), await AskAsync());
+        Assert.Equal((1, 1, 1), await ReadAllAsync());
         clock.Advance(TimeSpan.FromSeconds(2));
-        Assert.Equal((2, 1, 1), await AskAsync());
+        Assert.Equal((2, 1, 1), await ReadAllAsync());
         clock.Advance(TimeSpan.FromSeconds(5));
-        Assert.Equal((2, 2, 1), await AskAsync());
+        Assert.Equal((2, 2, 1), await ReadAllAsync());
         clock.Advance(TimeSpan.FromSeconds(5));
-        Assert.Equal((3, 2, 2), await AskAsync());
+        Assert.Equal((3, 2, 2), await ReadAllAsync());
 
-        async Task<(int Status, int Tasks, int Storage)> AskAsync()
+        async Task<(int Status, int Tasks, int Storage)> ReadAllAsync()
         {
-            await client.GetClusterStatusAsync(Now);
-            await client.GetClusterTasksAsync(Now);
-            await client.GetStoragesAsync("pve1", Now);
+            await client.GetClusterStatusAsync(Cancellation);
+            await client.GetClusterTasksAsync(Cancellation);
+            await client.GetStoragesAsync("pve1", Cancellation);
             return (Count("/status"), Count("/tasks"), Count("/storage"));
         }
 
-        int Count(string end) => server.Requests.Count(heard => heard.Target.EndsWith(end, StringComparison.Ordinal));
+        int Count(string suffix) =>
+            server.Requests.Count(request => request.Target.EndsWith(suffix, StringComparison.Ordinal));
     }
 
     [Fact]
-    public async Task A_caller_may_demand_a_younger_answer_which_then_serves_all()
+    public async Task A_shorter_max_age_refreshes_the_cache_for_all_callers()
     {
-        await using var server = HostileServer.Answering(Rows);
+        await using var server = ScriptedServer.Responding(Rows);
         using var client = new ProxmoxClient(Clients.Options(server), clock);
-        var first = await client.GetResourcesAsync(Now);
+        var first = await client.GetResourcesAsync(Cancellation);
         clock.Advance(TimeSpan.FromSeconds(3));
-        Assert.Same(first, await client.GetResourcesAsync(TimeSpan.FromSeconds(3), Now));
-        var second = await client.GetResourcesAsync(TimeSpan.FromSeconds(2), Now);
+        Assert.Same(first, await client.GetResourcesAsync(TimeSpan.FromSeconds(3), Cancellation));
+        var second = await client.GetResourcesAsync(TimeSpan.FromSeconds(2), Cancellation);
 
         Assert.NotSame(first, second);
-        Assert.Same(second, await client.GetResourcesAsync(Now));
+        Assert.Same(second, await client.GetResourcesAsync(Cancellation));
         Assert.Equal(2, server.Requests.Count);
     }
 
     [Fact]
-    public async Task Callers_at_the_same_time_share_one_request_and_one_that_leaves_does_not_end_it()
+    public async Task Concurrent_callers_share_one_request_that_survives_a_cancelled_caller()
     {
-        var heard = new TaskCompletionSource();
-        var go = new TaskCompletionSource();
-        await using var server = new HostileServer(
-            async (_, wire) =>
+        var received = new TaskCompletionSource();
+        var release = new TaskCompletionSource();
+        await using var server = new ScriptedServer(
+            async (_, serverConnection) =>
             {
-                heard.TrySetResult();
-                await go.Task;
-                await wire.JsonAsync(Rows);
+                received.TrySetResult();
+                await release.Task;
+                await serverConnection.SendJsonAsync(Rows);
             }
         );
         using var client = new ProxmoxClient(Clients.Options(server), clock);
-        using var leaving = CancellationTokenSource.CreateLinkedTokenSource(Now);
-        var impatient = client.GetResourcesAsync(leaving.Token);
-        var others = Enumerable.Range(0, 20).Select(_ => client.GetResourcesAsync(TimeSpan.Zero, Now)).ToArray();
-        await heard.Task.WaitAsync(TestTimeout.Hang, TimeProvider.System, Now);
-        await leaving.CancelAsync();
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => impatient);
-        go.SetResult();
+        using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(Cancellation);
+        var cancelledCall = client.GetResourcesAsync(cancellation.Token);
+        var others = Enumerable
+            .Range(0, 20)
+            .Select(_ => client.GetResourcesAsync(TimeSpan.Zero, Cancellation))
+            .ToArray();
+        await received.Task.WaitAsync(TestTimeout.Hang, TimeProvider.System, Cancellation);
+        await cancellation.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => cancelledCall);
+        release.SetResult();
 
         Assert.All(await Task.WhenAll(others), rows => Assert.Single(rows));
         Assert.Single(server.Requests);
     }
 
     [Fact]
-    public async Task Our_own_write_makes_every_kept_answer_stale()
+    public async Task A_write_clears_the_cache()
     {
-        await using var server = new HostileServer(
-            (heard, wire) => wire.JsonAsync(heard.Method == "GET" ? Rows : Started)
+        await using var server = new ScriptedServer(
+            (request, serverConnection) => serverConnection.SendJsonAsync(request.Method == "GET" ? Rows : Started)
         );
         using var client = new ProxmoxClient(Clients.Options(server), clock);
-        await client.GetResourcesAsync(Now);
-        await client.StartGuestAsync("pve1", GuestType.Qemu, 100, Now);
-        await client.GetResourcesAsync(Now);
-        Assert.Equal(["GET", "POST", "GET"], server.Requests.Select(heard => heard.Method));
+        await client.GetResourcesAsync(Cancellation);
+        await client.StartGuestAsync("pve1", GuestType.Qemu, 100, Cancellation);
+        await client.GetResourcesAsync(Cancellation);
+        Assert.Equal(["GET", "POST", "GET"], server.Requests.Select(request => request.Method));
     }
 
     [Fact]
-    public async Task An_answer_asked_for_before_a_write_is_not_given_to_those_who_ask_after_it()
+    public async Task A_read_started_before_a_write_is_not_shared_with_later_callers()
     {
         var slow = new TaskCompletionSource();
-        var heardFirst = new TaskCompletionSource();
+        var firstReceived = new TaskCompletionSource();
         var reads = 0;
-        await using var server = new HostileServer(
-            async (heard, wire) =>
+        await using var server = new ScriptedServer(
+            async (request, serverConnection) =>
             {
-                if (heard.Method == "GET" && Interlocked.Increment(ref reads) == 1)
+                if (request.Method == "GET" && Interlocked.Increment(ref reads) == 1)
                 {
-                    heardFirst.SetResult();
+                    firstReceived.SetResult();
                     await slow.Task;
                 }
 
-                await wire.JsonAsync(heard.Method == "GET" ? Rows : Started);
+                await serverConnection.SendJsonAsync(request.Method == "GET" ? Rows : Started);
             }
         );
         using var client = new ProxmoxClient(Clients.Options(server), clock);
-        var before = client.GetResourcesAsync(Now);
-        await heardFirst.Task.WaitAsync(TestTimeout.Hang, TimeProvider.System, Now);
-        await client.StartGuestAsync("pve1", GuestType.Qemu, 100, Now);
-        var after = await client.GetResourcesAsync(Now);
+        var before = client.GetResourcesAsync(Cancellation);
+        await firstReceived.Task.WaitAsync(TestTimeout.Hang, TimeProvider.System, Cancellation);
+        await client.StartGuestAsync("pve1", GuestType.Qemu, 100, Cancellation);
+        var after = await client.GetResourcesAsync(Cancellation);
         slow.SetResult();
 
         Assert.NotSame(after, await before);
-        Assert.Same(after, await client.GetResourcesAsync(Now));
+        Assert.Same(after, await client.GetResourcesAsync(Cancellation));
     }
 
     [Fact]
-    public async Task A_failure_is_not_kept()
+    public async Task A_failure_is_not_cached()
     {
         var isBroken = true;
-        await using var server = new HostileServer(
-            (_, wire) =>
-                isBroken ? wire.JsonAsync("", 500, "got no worker upid - start worker failed") : wire.JsonAsync(Rows)
+        await using var server = new ScriptedServer(
+            (_, serverConnection) =>
+                isBroken
+                    ? serverConnection.SendJsonAsync("", 500, "got no worker upid - start worker failed")
+                    : serverConnection.SendJsonAsync(Rows)
         );
         using var client = new ProxmoxClient(Clients.Options(server), clock);
-        await Assert.ThrowsAsync<ProxmoxException>(() => client.GetResourcesAsync(Now));
+        await Assert.ThrowsAsync<ProxmoxException>(() => client.GetResourcesAsync(Cancellation));
         isBroken = false;
-        Assert.Single(await client.GetResourcesAsync(Now));
+        Assert.Single(await client.GetResourcesAsync(Cancellation));
     }
 
     [Fact]
-    public async Task A_burst_of_failures_is_told_each_time_and_ends_by_itself()
+    public async Task Each_failure_in_a_burst_is_reported_and_the_client_recovers()
     {
-        var left = 5;
-        await using var server = new HostileServer(
-            (_, wire) => left-- > 0 ? wire.JsonAsync("", 500, "internal error") : wire.JsonAsync(Rows)
+        var failuresLeft = 5;
+        await using var server = new ScriptedServer(
+            (_, serverConnection) =>
+                failuresLeft-- > 0
+                    ? serverConnection.SendJsonAsync("", 500, "internal error")
+                    : serverConnection.SendJsonAsync(Rows)
         );
         using var client = new ProxmoxClient(Clients.Options(server), clock);
-        for (var at = 0; at < 5; at++)
+        for (var attempt = 0; attempt < 5; attempt++)
         {
-            await Assert.ThrowsAsync<ProxmoxException>(() => client.GetResourcesAsync(Now));
+            await Assert.ThrowsAsync<ProxmoxException>(() => client.GetResourcesAsync(Cancellation));
         }
 
-        Assert.Single(await client.GetResourcesAsync(Now));
+        Assert.Single(await client.GetResourcesAsync(Cancellation));
         Assert.Equal((6, 5), (client.Statistics.Calls, client.Statistics.Failures));
     }
 }

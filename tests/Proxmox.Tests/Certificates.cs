@@ -7,8 +7,8 @@ namespace Jarvis.Proxmox.Tests;
 /// <summary>A cluster CA and the leaf certificates it signs.</summary>
 internal sealed class Certificates
 {
-    private static readonly DateTimeOffset Since = new(2025, 1, 1, 0, 0, 0, TimeSpan.Zero);
-    private static readonly DateTimeOffset Until = new(2040, 1, 1, 0, 0, 0, TimeSpan.Zero);
+    private static readonly DateTimeOffset NotBefore = new(2025, 1, 1, 0, 0, 0, TimeSpan.Zero);
+    private static readonly DateTimeOffset NotAfter = new(2040, 1, 1, 0, 0, 0, TimeSpan.Zero);
     private readonly X509Certificate2 authority;
 
     public Certificates()
@@ -22,10 +22,10 @@ internal sealed class Certificates
         request.CertificateExtensions.Add(new X509BasicConstraintsExtension(true, false, 0, true));
         request.CertificateExtensions.Add(new X509KeyUsageExtension(X509KeyUsageFlags.KeyCertSign, true));
         request.CertificateExtensions.Add(new X509SubjectKeyIdentifierExtension(request.PublicKey, false));
-        authority = request.CreateSelfSigned(Since, Until);
+        authority = request.CreateSelfSigned(NotBefore, NotAfter);
     }
 
-    public X509Certificate2 Leaf(string name = "localhost", string address = "127.0.0.1")
+    public X509Certificate2 CreateLeaf(string name = "localhost", string address = "127.0.0.1")
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var request = new CertificateRequest($"OU=PVE Cluster Node, CN={name}.lab", key, HashAlgorithmName.SHA256);
@@ -34,13 +34,13 @@ internal sealed class Certificates
         names.AddIpAddress(IPAddress.Parse(address));
         request.CertificateExtensions.Add(names.Build());
         request.CertificateExtensions.Add(new X509BasicConstraintsExtension(false, false, 0, true));
-        using var bare = request.Create(
+        using var withoutKey = request.Create(
             authority,
-            Since.AddDays(1),
-            Until.AddDays(-1),
+            NotBefore.AddDays(1),
+            NotAfter.AddDays(-1),
             RandomNumberGenerator.GetBytes(8)
         );
-        using var withKey = bare.CopyWithPrivateKey(key);
+        using var withKey = withoutKey.CopyWithPrivateKey(key);
         return X509CertificateLoader.LoadPkcs12(withKey.Export(X509ContentType.Pfx), null);
     }
 

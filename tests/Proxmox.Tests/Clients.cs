@@ -4,7 +4,7 @@ internal static class Clients
 {
     public const string Secret = "5e1f0c9a-1111-4222-8333-444455556666";
 
-    public static ProxmoxOptions Options(params HostileServer[] servers) =>
+    public static ProxmoxOptions Options(params ScriptedServer[] servers) =>
         new()
         {
             Endpoints = [.. servers.Select(server => server.Address)],
@@ -14,18 +14,21 @@ internal static class Clients
             ConnectTimeout = TestTimeout.Hang,
         };
 
-    public static ProxmoxClient Of(params HostileServer[] servers) => new(Options(servers), TimeProvider.System);
+    public static ProxmoxClient Create(params ScriptedServer[] servers) => new(Options(servers), TimeProvider.System);
 
     /// <summary>A client whose requests time out only when <paramref name="clock"/> advances by the timeout.</summary>
     public static ProxmoxClient WithTimeoutClock(
         TimeProvider clock,
         TimeSpan timeout,
-        params HostileServer[] servers
+        params ScriptedServer[] servers
     ) => new(Options(servers) with { Timeout = timeout }, clock) { TimeoutClock = clock };
 
-    public static async Task<ProxmoxException> FailureOfAsync(HostileServer server, CancellationToken cancellationToken)
+    public static async Task<ProxmoxException> GetFailureAsync(
+        ScriptedServer server,
+        CancellationToken cancellationToken
+    )
     {
-        using var client = Of(server);
+        using var client = Create(server);
         return await Assert.ThrowsAsync<ProxmoxException>(() => client.GetResourcesAsync(cancellationToken));
     }
 }

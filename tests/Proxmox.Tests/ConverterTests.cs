@@ -21,8 +21,8 @@ public sealed class ConverterTests
     [InlineData("1.0", true)]
     [InlineData("null", null)]
     [InlineData("\"perhaps\"", null)]
-    public void A_boolean_is_read_in_every_shape(string text, bool? expected) =>
-        Assert.Equal(expected, Row($$"""{"id":"a","type":"b","template":{{text}}}""").Template);
+    public void A_boolean_is_read_from_every_representation(string text, bool? expected) =>
+        Assert.Equal(expected, ParseRow($$"""{"id":"a","type":"b","template":{{text}}}""").Template);
 
     [Theory]
     [InlineData("34390517760", 34390517760)]
@@ -37,8 +37,8 @@ public sealed class ConverterTests
     [InlineData("null", null)]
     [InlineData("true", 1L)]
     [InlineData("\"\\u0031\\u0032\"", 12L)]
-    public void A_whole_number_is_read_in_every_shape(string text, long? expected) =>
-        Assert.Equal(expected, Row($$"""{"id":"a","type":"b","mem":{{text}}}""").Mem);
+    public void An_integer_is_read_from_every_representation(string text, long? expected) =>
+        Assert.Equal(expected, ParseRow($$"""{"id":"a","type":"b","mem":{{text}}}""").Mem);
 
     [Theory]
     [InlineData("5.63781757807018e-05", 5.63781757807018e-05)]
@@ -47,60 +47,60 @@ public sealed class ConverterTests
     [InlineData("\"nan\"", null)]
     [InlineData("\"Infinity\"", null)]
     [InlineData("null", null)]
-    public void A_fraction_is_read_in_every_shape(string text, double? expected) =>
-        Assert.Equal(expected, Row($$"""{"id":"a","type":"b","cpu":{{text}}}""").Cpu);
+    public void A_double_is_read_from_every_representation(string text, double? expected) =>
+        Assert.Equal(expected, ParseRow($$"""{"id":"a","type":"b","cpu":{{text}}}""").Cpu);
 
     [Fact]
-    public void Text_may_come_as_a_number_or_a_boolean()
+    public void A_string_is_read_from_a_number_or_a_boolean()
     {
-        var row = Row("""{"id":7,"type":"b","name":1.50,"tags":true,"status":"","pool":null}""");
+        var row = ParseRow("""{"id":7,"type":"b","name":1.50,"tags":true,"status":"","pool":null}""");
         Assert.Equal(("7", "1.50", "1", "", null), (row.Id, row.Name, row.Tags, row.Status, row.Pool));
     }
 
     [Fact]
-    public void An_empty_lock_is_no_lock() => Assert.Null(Row("""{"id":"a","type":"b","lock":""}""").Lock);
+    public void An_empty_lock_is_null() => Assert.Null(ParseRow("""{"id":"a","type":"b","lock":""}""").Lock);
 
     [Fact]
-    public void Missing_keys_are_unknown_and_foreign_keys_are_ignored()
+    public void Missing_keys_are_null_and_unknown_keys_are_ignored()
     {
-        var row = Row("""{"type":"node","x":{"deep":[1,{"y":null}]},"id":"node/a","Cpu":1}""");
+        var row = ParseRow("""{"type":"node","x":{"deep":[1,{"y":null}]},"id":"node/a","Cpu":1}""");
         Assert.Null(row.Cpu);
         Assert.Null(row.Status);
     }
 
     [Fact]
-    public void Every_whole_number_survives_each_spelling() =>
+    public void Every_integer_round_trips_as_a_number_and_a_string() =>
         Gen.Long.Sample(number =>
         {
             var text = number.ToString(CultureInfo.InvariantCulture);
-            Assert.Equal(number, Row($$"""{"id":"a","type":"b","mem":{{text}}}""").Mem);
-            Assert.Equal(number, Row($$"""{"id":"a","type":"b","mem":"{{text}}"}""").Mem);
+            Assert.Equal(number, ParseRow($$"""{"id":"a","type":"b","mem":{{text}}}""").Mem);
+            Assert.Equal(number, ParseRow($$"""{"id":"a","type":"b","mem":"{{text}}"}""").Mem);
         });
 
     [Fact]
-    public void Every_finite_fraction_survives_each_spelling() =>
+    public void Every_finite_double_round_trips_as_a_number_and_a_string() =>
         Gen
             .Double.Where(double.IsFinite)
             .Sample(number =>
             {
                 var text = number.ToString("R", CultureInfo.InvariantCulture);
-                Assert.Equal(number, Row($$"""{"id":"a","type":"b","cpu":{{text}}}""").Cpu);
-                Assert.Equal(number, Row($$"""{"id":"a","type":"b","cpu":"{{text}}"}""").Cpu);
+                Assert.Equal(number, ParseRow($$"""{"id":"a","type":"b","cpu":{{text}}}""").Cpu);
+                Assert.Equal(number, ParseRow($$"""{"id":"a","type":"b","cpu":"{{text}}"}""").Cpu);
             });
 
     [Fact]
-    public void Any_text_as_a_number_is_read_or_unknown_and_never_breaks() =>
+    public void Any_string_in_a_numeric_field_is_parsed_or_null_and_never_throws() =>
         Gen.String.Sample(text =>
         {
             var quoted = JsonSerializer.Serialize(text.Replace('\ud800', ' '));
-            var row = Row(
+            var row = ParseRow(
                 $$"""{"id":"a","type":"b","mem":{{quoted}},"cpu":{{quoted}},"vmid":{{quoted}},"template":{{quoted}}}"""
             );
             Assert.True(row.Cpu is null || double.IsFinite(row.Cpu.Value));
         });
 
     [Fact]
-    public void Every_text_survives_pooling() =>
+    public void Pooling_preserves_every_string() =>
         Gen
             .String.Array[1, 20]
             .Sample(texts =>
@@ -110,19 +110,19 @@ public sealed class ConverterTests
                     var sent = JsonSerializer.Serialize(text);
                     Assert.Equal(
                         JsonSerializer.Deserialize<string>(sent),
-                        Row($$"""{"id":"a","type":"b","name":{{sent}}}""").Name
+                        ParseRow($$"""{"id":"a","type":"b","name":{{sent}}}""").Name
                     );
                 }
             });
 
     [Fact]
-    public void Texts_that_repeat_are_one_object()
+    public void Repeated_strings_share_one_instance()
     {
         const string Line = """{"id":"qemu/1","type":"qemu","node":"pve1","status":"running"}""";
-        var (first, second) = (Row(Line), Row(Line));
+        var (first, second) = (ParseRow(Line), ParseRow(Line));
         Assert.Same(first.Node, second.Node);
         Assert.Same(first.Status, second.Status);
     }
 
-    private ClusterResource Row(string text) => JsonSerializer.Deserialize(text, json.ClusterResource)!;
+    private ClusterResource ParseRow(string text) => JsonSerializer.Deserialize(text, json.ClusterResource)!;
 }

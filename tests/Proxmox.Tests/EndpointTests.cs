@@ -6,123 +6,128 @@ public sealed class EndpointTests
 {
     private const string Version = """{"data":{"version":"9.1.6","release":"9.1","repoid":"abcdef"}}""";
 
-    private static CancellationToken Now => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task The_first_endpoint_is_used_until_it_fails_and_then_the_next_stays_in_use()
+    public async Task The_client_fails_over_to_the_next_endpoint_and_stays_there()
     {
         var clock = new FakeTimeProvider();
         var isDown = false;
-        await using var first = new HostileServer(
-            (_, wire) => isDown ? wire.JsonAsync("", 595, "No route to host") : wire.JsonAsync(Version)
+        await using var first = new ScriptedServer(
+            (_, connection) =>
+                isDown ? connection.SendJsonAsync("", 595, "No route to host") : connection.SendJsonAsync(Version)
         );
-        await using var second = HostileServer.Answering(Version);
+        await using var second = ScriptedServer.Responding(Version);
         using var client = new ProxmoxClient(Clients.Options(first, second), clock);
 
-        await client.GetVersionAsync(Now);
+        await client.GetVersionAsync(Cancellation);
         Assert.Equal((1, 0), (first.Requests.Count, second.Requests.Count));
 
         isDown = true;
         clock.Advance(TimeSpan.FromSeconds(6));
-        await client.GetVersionAsync(Now);
+        await client.GetVersionAsync(Cancellation);
         Assert.Equal((2, 1), (first.Requests.Count, second.Requests.Count));
         Assert.Equal(clock.GetUtcNow() + TimeSpan.FromSeconds(10), client.Statistics.Endpoints[0].CoolsUntil);
         Assert.True(client.Statistics.Endpoints[1].InUse);
 
         isDown = false;
         clock.Advance(TimeSpan.FromMinutes(5));
-        await client.GetVersionAsync(Now);
+        await client.GetVersionAsync(Cancellation);
         Assert.Equal((2, 2), (first.Requests.Count, second.Requests.Count));
     }
 
     [Fact]
-    public async Task One_that_alone_reaches_a_node_is_not_asked_about_the_cluster_for_that()
+    public async Task The_only_endpoint_that_reaches_a_node_does_not_become_active()
     {
-        await using var first = new HostileServer(
-            (heard, wire) =>
-                heard.Target.Contains("/nodes/cut", StringComparison.Ordinal)
-                    ? wire.JsonAsync("", 595, "No route to host")
-                    : wire.JsonAsync(Version)
+        await using var first = new ScriptedServer(
+            (request, connection) =>
+                request.Target.Contains("/nodes/cut", StringComparison.Ordinal)
+                    ? connection.SendJsonAsync("", 595, "No route to host")
+                    : connection.SendJsonAsync(Version)
         );
-        await using var cut = HostileServer.Answering("""{"data":{}}""");
-        using var client = new ProxmoxClient(Clients.Options(first, cut), new FakeTimeProvider());
+        await using var isolated = ScriptedServer.Responding("""{"data":{}}""");
+        using var client = new ProxmoxClient(Clients.Options(first, isolated), new FakeTimeProvider());
 
-        await client.GetNodeStatusAsync("cut", TimeSpan.Zero, Now);
-        await client.GetVersionAsync(Now);
+        await client.GetNodeStatusAsync("cut", TimeSpan.Zero, Cancellation);
+        await client.GetVersionAsync(Cancellation);
 
-        Assert.Equal((2, 1), (first.Requests.Count, cut.Requests.Count));
+        Assert.Equal((2, 1), (first.Requests.Count, isolated.Requests.Count));
     }
 
     [Fact]
-    public async Task One_that_has_no_quorum_is_left_for_one_that_has_it()
+    public async Task The_client_switches_to_an_endpoint_with_quorum()
     {
-        static HostileServer Node(bool quorate) =>
-            HostileServer.Answering(
+        static ScriptedServer Node(bool quorate) =>
+            ScriptedServer.Responding(
                 $$"""{"data":[{"type":"cluster","id":"cluster","name":"lab","quorate":{{(quorate ? 1 : 0)}}}]}"""
             );
-        await using var cut = Node(false);
-        await using var alone = Node(false);
-        await using var whole = Node(true);
-        using var client = new ProxmoxClient(Clients.Options(cut, alone, whole), new FakeTimeProvider());
+        await using var isolated = Node(false);
+        await using var otherIsolated = Node(false);
+        await using var quorateNode = Node(true);
+        using var client = new ProxmoxClient(
+            Clients.Options(isolated, otherIsolated, quorateNode),
+            new FakeTimeProvider()
+        );
 
-        Assert.True(await client.SeekQuorumAsync(Now));
-        Assert.True((await client.GetClusterStatusAsync(TimeSpan.Zero, Now))[0].Quorate);
-        Assert.Equal((0, 2), (cut.Requests.Count, whole.Requests.Count));
+        Assert.True(await client.SeekQuorumAsync(Cancellation));
+        Assert.True((await client.GetClusterStatusAsync(TimeSpan.Zero, Cancellation))[0].Quorate);
+        Assert.Equal((0, 2), (isolated.Requests.Count, quorateNode.Requests.Count));
 
-        using var none = new ProxmoxClient(Clients.Options(cut, alone), new FakeTimeProvider());
-        Assert.False(await none.SeekQuorumAsync(Now));
-        Assert.True(none.Statistics.Endpoints[0].InUse);
+        using var noQuorumClient = new ProxmoxClient(Clients.Options(isolated, otherIsolated), new FakeTimeProvider());
+        Assert.False(await noQuorumClient.SeekQuorumAsync(Cancellation));
+        Assert.True(noQuorumClient.Statistics.Endpoints[0].InUse);
     }
 
     [Fact]
-    public async Task A_cooling_endpoint_is_asked_last_and_again_once_it_has_cooled()
+    public async Task An_endpoint_in_cooldown_is_tried_last_until_the_cooldown_ends()
     {
         var clock = new FakeTimeProvider();
         var down = new bool[3];
-        Func<Heard, Wire, Task> AnswerOf(int number) =>
-            (_, wire) => down[number] ? wire.JsonAsync("", 596, "Broken pipe") : wire.JsonAsync(Version);
-        await using var a = new HostileServer(AnswerOf(0));
-        await using var b = new HostileServer(AnswerOf(1));
-        await using var c = new HostileServer(AnswerOf(2));
+        Func<ReceivedRequest, ServerConnection, Task> HandlerFor(int number) =>
+            (_, connection) =>
+                down[number] ? connection.SendJsonAsync("", 596, "Broken pipe") : connection.SendJsonAsync(Version);
+        await using var a = new ScriptedServer(HandlerFor(0));
+        await using var b = new ScriptedServer(HandlerFor(1));
+        await using var c = new ScriptedServer(HandlerFor(2));
         using var client = new ProxmoxClient(Clients.Options(a, b, c), clock);
 
         down[0] = true;
-        await client.GetVersionAsync(Now);
+        await client.GetVersionAsync(Cancellation);
         down[1] = true;
         clock.Advance(TimeSpan.FromSeconds(6));
-        await client.GetVersionAsync(Now);
+        await client.GetVersionAsync(Cancellation);
         Assert.Equal((1, 2, 1), (a.Requests.Count, b.Requests.Count, c.Requests.Count));
 
         down[0] = false;
         down[2] = true;
         clock.Advance(TimeSpan.FromSeconds(6));
-        await client.GetVersionAsync(Now);
+        await client.GetVersionAsync(Cancellation);
         Assert.Equal((2, 2, 2), (a.Requests.Count, b.Requests.Count, c.Requests.Count));
     }
 
     [Fact]
-    public async Task A_cool_down_grows_with_each_failure_up_to_eightfold()
+    public async Task The_cooldown_doubles_with_each_failure_up_to_eight_times()
     {
         var clock = new FakeTimeProvider();
-        await using var server = HostileServer.Answering("", 595, "Connection refused");
+        await using var server = ScriptedServer.Responding("", 595, "Connection refused");
         using var client = new ProxmoxClient(Clients.Options(server), clock);
-        var waits = new List<double>();
-        for (var at = 0; at < 6; at++)
+        var cooldowns = new List<double>();
+        for (var attempt = 0; attempt < 6; attempt++)
         {
-            await Assert.ThrowsAsync<ProxmoxException>(() => client.GetVersionAsync(Now));
-            waits.Add((client.Statistics.Endpoints[0].CoolsUntil!.Value - clock.GetUtcNow()).TotalSeconds);
+            await Assert.ThrowsAsync<ProxmoxException>(() => client.GetVersionAsync(Cancellation));
+            cooldowns.Add((client.Statistics.Endpoints[0].CoolsUntil!.Value - clock.GetUtcNow()).TotalSeconds);
         }
 
-        Assert.Equal([10, 20, 40, 80, 80, 80], waits);
+        Assert.Equal([10, 20, 40, 80, 80, 80], cooldowns);
     }
 
     [Fact]
-    public async Task A_node_that_cannot_be_reached_through_an_endpoint_does_not_condemn_it()
+    public async Task An_unreachable_node_does_not_put_the_endpoint_in_cooldown()
     {
-        await using var first = HostileServer.Answering("", 595, "No route to host");
-        await using var second = HostileServer.Answering("", 595, "No route to host");
-        using var client = Clients.Of(first, second);
-        var failure = await Assert.ThrowsAsync<ProxmoxException>(() => client.GetNodeStatusAsync("dead", Now));
+        await using var first = ScriptedServer.Responding("", 595, "No route to host");
+        await using var second = ScriptedServer.Responding("", 595, "No route to host");
+        using var client = Clients.Create(first, second);
+        var failure = await Assert.ThrowsAsync<ProxmoxException>(() => client.GetNodeStatusAsync("dead", Cancellation));
 
         Assert.Equal(ProxmoxFailure.Unreachable, failure.Kind);
         Assert.Equal(595, failure.Status);
@@ -131,13 +136,13 @@ public sealed class EndpointTests
     }
 
     [Fact]
-    public async Task When_all_fail_the_exception_names_each()
+    public async Task When_all_endpoints_fail_the_exception_names_each()
     {
-        await using var first = HostileServer.Answering("", 595, "Connection refused");
-        var second = HostileServer.Answering(Version);
-        using var client = Clients.Of(first, second);
+        await using var first = ScriptedServer.Responding("", 595, "Connection refused");
+        var second = ScriptedServer.Responding(Version);
+        using var client = Clients.Create(first, second);
         await second.DisposeAsync();
-        var failure = await Assert.ThrowsAsync<ProxmoxException>(() => client.GetVersionAsync(Now));
+        var failure = await Assert.ThrowsAsync<ProxmoxException>(() => client.GetVersionAsync(Cancellation));
 
         Assert.Equal(ProxmoxFailure.Unreachable, failure.Kind);
         Assert.Contains(first.Address.Authority, failure.Message, StringComparison.Ordinal);
@@ -145,77 +150,80 @@ public sealed class EndpointTests
     }
 
     [Fact]
-    public async Task A_silent_endpoint_gives_way_to_the_next_within_the_same_call()
+    public async Task A_timeout_fails_over_within_the_same_call()
     {
         var clock = new FakeTimeProvider();
         var timeout = TimeSpan.FromSeconds(5);
-        await using var silent = HostileServer.Silent(clock, timeout);
-        await using var second = HostileServer.Answering(Version);
+        await using var silent = ScriptedServer.Unresponsive(clock, timeout);
+        await using var second = ScriptedServer.Responding(Version);
         using var client = Clients.WithTimeoutClock(clock, timeout, silent, second);
 
-        Assert.Equal("9.1.6", (await client.GetVersionAsync(Now).WaitAsync(TestTimeout.Hang, Now)).Version);
-        await client.GetNodeVersionAsync("pve1", Now);
+        Assert.Equal(
+            "9.1.6",
+            (await client.GetVersionAsync(Cancellation).WaitAsync(TestTimeout.Hang, Cancellation)).Version
+        );
+        await client.GetNodeVersionAsync("pve1", Cancellation);
         Assert.Single(silent.Requests);
     }
 
     [Fact]
-    public async Task An_error_of_Proxmox_itself_is_not_asked_elsewhere()
+    public async Task A_Proxmox_error_causes_no_failover()
     {
-        await using var first = HostileServer.Answering("", 500, "storage 'x' does not exist");
-        await using var second = HostileServer.Answering(Version);
-        using var client = Clients.Of(first, second);
-        await Assert.ThrowsAsync<ProxmoxException>(() => client.GetVersionAsync(Now));
+        await using var first = ScriptedServer.Responding("", 500, "storage 'x' does not exist");
+        await using var second = ScriptedServer.Responding(Version);
+        using var client = Clients.Create(first, second);
+        await Assert.ThrowsAsync<ProxmoxException>(() => client.GetVersionAsync(Cancellation));
         Assert.Empty(second.Requests);
     }
 
     [Fact]
-    public async Task A_kept_connection_that_died_is_replaced_without_the_caller_noticing()
+    public async Task A_closed_pooled_connection_is_replaced_transparently()
     {
-        await using var server = new HostileServer(
-            async (_, wire) =>
+        await using var server = new ScriptedServer(
+            async (_, connection) =>
             {
-                await wire.JsonAsync(Version);
-                wire.HangUp();
+                await connection.SendJsonAsync(Version);
+                connection.Close();
             }
         );
-        using var client = Clients.Of(server);
-        for (var at = 0; at < 5; at++)
+        using var client = Clients.Create(server);
+        for (var attempt = 0; attempt < 5; attempt++)
         {
-            await client.GetNodeVersionAsync($"pve{at}", Now);
+            await client.GetNodeVersionAsync($"pve{attempt}", Cancellation);
         }
 
         Assert.Equal(5, server.Connections);
     }
 
     [Fact]
-    public async Task A_read_is_repeated_once_when_its_connection_breaks_before_the_answer_and_no_more()
+    public async Task A_read_is_retried_once_when_the_connection_is_reset_before_the_response()
     {
-        var heard = 0;
-        await using var server = new HostileServer(
-            (_, wire) =>
+        var requestCount = 0;
+        await using var server = new ScriptedServer(
+            (_, connection) =>
             {
-                if (Interlocked.Increment(ref heard) == 2)
+                if (Interlocked.Increment(ref requestCount) == 2)
                 {
-                    wire.Reset();
+                    connection.Reset();
                     return Task.CompletedTask;
                 }
 
-                return wire.JsonAsync(Version);
+                return connection.SendJsonAsync(Version);
             }
         );
-        using var client = Clients.Of(server);
-        await client.GetNodeVersionAsync("a", Now);
-        await client.GetNodeVersionAsync("b", Now);
-        Assert.Equal(3, heard);
+        using var client = Clients.Create(server);
+        await client.GetNodeVersionAsync("a", Cancellation);
+        await client.GetNodeVersionAsync("b", Cancellation);
+        Assert.Equal(3, requestCount);
     }
 
     [Fact]
-    public async Task Other_nodes_are_learned_from_Proxmox_and_stand_in()
+    public async Task Failover_addresses_are_learned_from_Proxmox()
     {
-        await using var server = new HostileServer(
-            (heard, wire) =>
-                wire.JsonAsync(
-                    heard.Target.EndsWith("/nodes", StringComparison.Ordinal)
+        await using var server = new ScriptedServer(
+            (request, connection) =>
+                connection.SendJsonAsync(
+                    request.Target.EndsWith("/nodes", StringComparison.Ordinal)
                         ? """{"data":[{"node":"pve1"},{"node":"pve2"}]}"""
                         : """
                         {"data":[{"id":"cluster","type":"cluster","name":"lab","quorate":1},
@@ -225,8 +233,8 @@ public sealed class EndpointTests
                         """
                 )
         );
-        using var client = Clients.Of(server);
-        var known = await client.LearnEndpointsAsync(Now);
+        using var client = Clients.Create(server);
+        var known = await client.LearnEndpointsAsync(Cancellation);
         Assert.Equal([server.Address, new Uri($"https://127.0.0.2:{server.Address.Port}")], known);
     }
 
@@ -248,27 +256,29 @@ public sealed class EndpointTests
         );
 
     [Fact]
-    public async Task Calls_are_counted_by_template_and_forgotten_after_a_minute()
+    public async Task Calls_are_counted_by_template_and_expire_after_a_minute()
     {
         var clock = new FakeTimeProvider();
-        var told = new List<FinishedCall>();
-        await using var server = new HostileServer(
-            (heard, wire) =>
-                heard.Target.Contains("dead", StringComparison.Ordinal)
-                    ? wire.JsonAsync("", 500, "hostname lookup 'dead' failed")
-                    : wire.JsonAsync(Version)
+        var finishedCalls = new List<FinishedCall>();
+        await using var server = new ScriptedServer(
+            (request, connection) =>
+                request.Target.Contains("dead", StringComparison.Ordinal)
+                    ? connection.SendJsonAsync("", 500, "hostname lookup 'dead' failed")
+                    : connection.SendJsonAsync(Version)
         );
-        using var client = new ProxmoxClient(Clients.Options(server) with { CallFinished = told.Add }, clock);
-        await client.GetNodeVersionAsync("a", Now);
-        await client.GetNodeVersionAsync("b", Now);
-        await Assert.ThrowsAsync<ProxmoxException>(() => client.GetNodeVersionAsync("dead", Now));
+        using var client = new ProxmoxClient(Clients.Options(server) with { CallFinished = finishedCalls.Add }, clock);
+        await client.GetNodeVersionAsync("a", Cancellation);
+        await client.GetNodeVersionAsync("b", Cancellation);
+        await Assert.ThrowsAsync<ProxmoxException>(() => client.GetNodeVersionAsync("dead", Cancellation));
 
         var path = Assert.Single(client.Statistics.Paths);
         Assert.Equal(("GET", "/nodes/{node}/version", 3, 1), (path.Method, path.Path, path.Calls, path.Failures));
         Assert.Equal(2 * Version.Length, client.Statistics.Bytes);
-        Assert.Equal([200, 200, 500], told.Select(call => call.Status));
-        Assert.Equal(ProxmoxFailure.ServerError, told[2].Failure);
-        Assert.All(told, call => Assert.InRange(call.Duration, TimeSpan.FromTicks(1), TimeSpan.FromSeconds(5)));
+        Assert.Equal([200, 200, 500], finishedCalls.Select(call => call.Status));
+        Assert.Equal(ProxmoxFailure.ServerError, finishedCalls[2].Failure);
+        Assert.All(finishedCalls, call =>
+            Assert.InRange(call.Duration, TimeSpan.FromTicks(1), TimeSpan.FromSeconds(5))
+        );
 
         clock.Advance(TimeSpan.FromSeconds(61));
         Assert.Equal(0, client.Statistics.Calls);

@@ -3,22 +3,22 @@ namespace Jarvis.Proxmox.Tests;
 /// <summary>Listings that wait for storages or disks have their own timeout.</summary>
 public sealed class SlowReadTests
 {
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task A_storage_listing_is_not_bound_by_the_normal_timeout()
     {
-        await using var server = HostileServer.Answering("""{"data":[{"volid":"pbs:backup/vm/100/1"}]}""");
+        await using var server = ScriptedServer.Responding("""{"data":[{"volid":"pbs:backup/vm/100/1"}]}""");
         var options = Clients.Options(server) with { Timeout = TimeSpan.Zero, SlowReadTimeout = TestTimeout.Hang };
         using var client = new ProxmoxClient(options, TimeProvider.System);
 
-        Assert.Single(await client.GetStorageContentAsync("pve1", "pbs", "backup", null, Stop));
+        Assert.Single(await client.GetStorageContentAsync("pve1", "pbs", "backup", null, Cancellation));
     }
 
     [Fact]
     public async Task A_storage_listing_times_out_after_three_times_the_normal_timeout_by_default()
     {
-        await using var server = new HostileServer((_, wire) => wire.NeverAsync());
+        await using var server = new ScriptedServer((_, connection) => connection.HangAsync());
         using var client = new ProxmoxClient(
             Clients.Options(server) with
             {
@@ -28,7 +28,7 @@ public sealed class SlowReadTests
         );
 
         var failure = await Assert.ThrowsAsync<ProxmoxException>(() =>
-            client.GetStorageContentAsync("pve1", "pbs", "backup", null, Stop)
+            client.GetStorageContentAsync("pve1", "pbs", "backup", null, Cancellation)
         );
 
         Assert.Equal(ProxmoxFailure.Timeout, failure.Kind);

@@ -7,7 +7,7 @@ public sealed class TaskTests
 {
     private static readonly Upid Task1 = Upid.Parse("UPID:pve2:00000D07:0000DAB9:5FBE5E87:qmstart:100:mon@pve!tok:");
 
-    private static CancellationToken Now => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Theory]
     [InlineData("OK", TaskOutcome.Ok, 0)]
@@ -15,7 +15,7 @@ public sealed class TaskTests
     [InlineData("VM quit/powerdown failed - got timeout", TaskOutcome.Error, 0)]
     [InlineData("interrupted by signal", TaskOutcome.Error, 0)]
     [InlineData("unexpected status", TaskOutcome.Unknown, 0)]
-    public async Task A_task_is_followed_on_its_own_node_to_its_end(
+    public async Task A_task_is_polled_on_its_own_node_until_it_ends(
         string exitStatus,
         TaskOutcome outcome,
         int warnings
@@ -23,8 +23,8 @@ public sealed class TaskTests
     {
         var polls = 0;
         await using var server = TaskServer(() => ++polls < 3 ? Running : Stopped(exitStatus), 12);
-        using var client = Clients.Of(server);
-        var result = await client.WaitAsync(Task1, null, Now);
+        using var client = Clients.Create(server);
+        var result = await client.WaitAsync(Task1, null, Cancellation);
 
         Assert.Equal((outcome, exitStatus, warnings), (result.Outcome, result.ExitStatus, result.Warnings));
         Assert.Equal(10, result.LastLogLines.Count);
@@ -38,13 +38,13 @@ public sealed class TaskTests
     }
 
     [Fact]
-    public async Task Log_lines_are_handed_over_once_each_and_in_order()
+    public async Task Log_lines_are_delivered_once_each_and_in_order()
     {
         var polls = 0;
         await using var server = TaskServer(() => ++polls < 3 ? Running : Stopped("OK"), () => polls * 400);
-        using var client = Clients.Of(server);
+        using var client = Clients.Create(server);
         var lines = new List<TaskLogLine>();
-        await client.WaitAsync(Task1, lines.Add, Now);
+        await client.WaitAsync(Task1, lines.Add, Cancellation);
         Assert.Equal(Enumerable.Range(1, 1200), lines.Select(line => (int)line.N));
     }
 
@@ -53,9 +53,9 @@ public sealed class TaskTests
     {
         var polls = 0;
         await using var server = TaskServer(() => ++polls < 3 ? Running : Stopped("OK"), () => polls);
-        using var client = Clients.Of(server);
+        using var client = Clients.Create(server);
         var lines = new List<string>();
-        await foreach (var line in client.FollowLogAsync(Task1, Now))
+        await foreach (var line in client.FollowLogAsync(Task1, Cancellation))
         {
             lines.Add(line.T!);
         }
@@ -64,12 +64,12 @@ public sealed class TaskTests
     }
 
     [Fact]
-    public async Task A_reader_that_leaves_early_ends_the_polling()
+    public async Task Polling_stops_when_the_log_reader_exits_early()
     {
         var clock = new FakeTimeProvider();
         await using var server = TaskServer(() => Running, 3);
         using var client = new ProxmoxClient(Clients.Options(server), clock);
-        await foreach (var line in client.FollowLogAsync(Task1, Now))
+        await foreach (var line in client.FollowLogAsync(Task1, Cancellation))
         {
             Assert.Equal("line 1", line.T);
             break;
@@ -82,22 +82,22 @@ public sealed class TaskTests
     [Fact]
     public async Task An_empty_log_has_no_lines()
     {
-        await using var server = new HostileServer(
-            (heard, wire) =>
-                wire.JsonAsync(
-                    heard.Target.Contains("/log", StringComparison.Ordinal)
+        await using var server = new ScriptedServer(
+            (request, connection) =>
+                connection.SendJsonAsync(
+                    request.Target.Contains("/log", StringComparison.Ordinal)
                         ? """{"total":1,"data":[{"n":1,"t":"no content"}]}"""
                         : Stopped("OK")
                 )
         );
-        using var client = Clients.Of(server);
+        using var client = Clients.Create(server);
         var lines = new List<TaskLogLine>();
-        await client.WaitAsync(Task1, lines.Add, Now);
+        await client.WaitAsync(Task1, lines.Add, Cancellation);
         Assert.Empty(lines);
     }
 
     [Fact]
-    public async Task A_garbled_answer_in_between_does_not_lose_the_task()
+    public async Task A_garbled_response_does_not_end_the_wait()
     {
         var polls = 0;
         await using var server = TaskServer(
@@ -111,16 +111,17 @@ public sealed class TaskTests
                 },
             1
         );
-        using var client = Clients.Of(server);
-        Assert.Equal(TaskOutcome.Ok, (await client.WaitAsync(Task1, null, Now)).Outcome);
+        using var client = Clients.Create(server);
+        Assert.Equal(TaskOutcome.Ok, (await client.WaitAsync(Task1, null, Cancellation)).Outcome);
     }
 
     [Fact]
-    public async Task A_task_whose_node_vanishes_ends_with_an_unknown_outcome()
+    public async Task A_task_whose_node_becomes_unreachable_has_an_unknown_outcome()
     {
         var polls = 0;
-        await using var server = new HostileServer(
-            (_, wire) => ++polls == 1 ? wire.JsonAsync(Running) : wire.JsonAsync("", 595, "No route to host")
+        await using var server = new ScriptedServer(
+            (_, connection) =>
+                ++polls == 1 ? connection.SendJsonAsync(Running) : connection.SendJsonAsync("", 595, "No route to host")
         );
         using var client = new ProxmoxClient(
             Clients.Options(server) with
@@ -129,23 +130,23 @@ public sealed class TaskTests
             },
             TimeProvider.System
         );
-        var result = await client.WaitAsync(Task1, null, Now);
+        var result = await client.WaitAsync(Task1, null, Cancellation);
 
         Assert.Equal(TaskOutcome.Unknown, result.Outcome);
-        Assert.Contains("pve2 cannot be asked", result.ExitStatus, StringComparison.Ordinal);
+        Assert.Contains("pve2 is unreachable", result.ExitStatus, StringComparison.Ordinal);
         Assert.Contains("No route to host", result.ExitStatus, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task A_task_that_Proxmox_does_not_know_is_an_error_at_once()
+    public async Task An_unknown_task_fails_immediately()
     {
-        await using var server = HostileServer.Answering(
+        await using var server = ScriptedServer.Responding(
             """{"data":null,"errors":{"upid":"no such task"}}""",
             400,
             "Parameter verification failed."
         );
-        using var client = Clients.Of(server);
-        var failure = await Assert.ThrowsAsync<ProxmoxException>(() => client.WaitAsync(Task1, null, Now));
+        using var client = Clients.Create(server);
+        var failure = await Assert.ThrowsAsync<ProxmoxException>(() => client.WaitAsync(Task1, null, Cancellation));
         Assert.Equal("no such task", failure.Errors["upid"]);
     }
 
@@ -153,18 +154,18 @@ public sealed class TaskTests
     public async Task Waiting_can_be_cancelled()
     {
         await using var server = TaskServer(() => Running, 1);
-        using var client = Clients.Of(server);
-        using var source = CancellationTokenSource.CreateLinkedTokenSource(Now);
+        using var client = Clients.Create(server);
+        using var source = CancellationTokenSource.CreateLinkedTokenSource(Cancellation);
         var waiting = client.WaitAsync(Task1, _ => source.Cancel(), source.Token);
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => waiting);
     }
 
     [Fact]
-    public async Task A_task_is_stopped_by_a_delete()
+    public async Task A_task_is_stopped_with_a_DELETE_request()
     {
-        await using var server = HostileServer.Answering("""{"data":null}""");
-        using var client = Clients.Of(server);
-        await client.StopTaskAsync(Task1, Now);
+        await using var server = ScriptedServer.Responding("""{"data":null}""");
+        using var client = Clients.Create(server);
+        await client.StopTaskAsync(Task1, Cancellation);
         Assert.Equal("DELETE", Assert.Single(server.Requests).Method);
     }
 
@@ -174,18 +175,18 @@ public sealed class TaskTests
     private static string Stopped(string exitStatus) =>
         $$"""{"data":{"status":"stopped","exitstatus":"{{exitStatus}}","upid":"x"} }""";
 
-    private static HostileServer TaskServer(Func<string> status, int lines) => TaskServer(status, () => lines);
+    private static ScriptedServer TaskServer(Func<string> status, int lines) => TaskServer(status, () => lines);
 
-    private static HostileServer TaskServer(Func<string> status, Func<int> lines) =>
+    private static ScriptedServer TaskServer(Func<string> status, Func<int> lines) =>
         new(
-            (heard, wire) =>
+            (request, connection) =>
             {
-                if (!heard.Target.Contains("/log?", StringComparison.Ordinal))
+                if (!request.Target.Contains("/log?", StringComparison.Ordinal))
                 {
-                    return wire.JsonAsync(status());
+                    return connection.SendJsonAsync(status());
                 }
 
-                var query = heard
+                var query = request
                     .Target.Split('?')[1]
                     .Split('&')
                     .ToDictionary(part => part.Split('=')[0], part => int.Parse(part.Split('=')[1], null));
@@ -195,7 +196,7 @@ public sealed class TaskTests
                     .Skip(query["start"])
                     .Take(query["limit"])
                     .Select(n => $$"""{"n":{{n}},"t":"line {{n}}"}""");
-                return wire.JsonAsync($$"""{"total":{{total}},"data":[{{string.Join(',', rows)}}]}""");
+                return connection.SendJsonAsync($$"""{"total":{{total}},"data":[{{string.Join(',', rows)}}]}""");
             }
         );
 }

@@ -28,11 +28,10 @@ public sealed class UpidTests
         };
 
     [Fact]
-    public void Every_upid_survives_being_written_and_read() =>
-        Upids.Sample(upid => Assert.Equal(upid, Upid.Parse(upid.ToString())));
+    public void Every_upid_round_trips() => Upids.Sample(upid => Assert.Equal(upid, Upid.Parse(upid.ToString())));
 
     [Fact]
-    public void Any_text_is_read_or_refused_but_never_breaks_the_reader() =>
+    public void TryParse_never_throws() =>
         Gen.OneOf(
                 Gen.String,
                 Upids.Select(Gen.Int[0, 60], (upid, at) => upid.ToString()[..Math.Min(at, upid.ToString().Length - 1)])
@@ -46,7 +45,7 @@ public sealed class UpidTests
     [InlineData("UPID:pve1:0020C066:042DF204:69C26EB0:vzdump::root@pam:", "vzdump", "", "root@pam")]
     [InlineData("UPID:pve:00000798:000096A1:5FBE5DD9:imgdel:100@local:root@pam:", "imgdel", "100@local", "root@pam")]
     [InlineData("UPID:pve-2:00000798:1000096A1:5FBE5DD9:qmstart:100:mon@pve!tok:", "qmstart", "100", "mon@pve!tok")]
-    public void Real_ones_are_read(string text, string type, string id, string user)
+    public void Real_upids_are_parsed(string text, string type, string id, string user)
     {
         var upid = Upid.Parse(text);
         Assert.Equal((type, id, user), (upid.Type, upid.Id, upid.User));
@@ -62,5 +61,5 @@ public sealed class UpidTests
     [InlineData("UPID:../x:00000D07:0000DAB9:5FBE5E87:vzclone:100:root@pam:")]
     [InlineData("UPID:pve:00000D07:0000DAB9:5FBE5E87:vz/clone:100:root@pam:")]
     [InlineData("UPID:pve:00000D07:0000DAB9:5FBE5E87:vzclone:100:root@pam:\n")]
-    public void Others_are_refused(string? text) => Assert.False(Upid.TryParse(text, out _));
+    public void Invalid_upids_are_rejected(string? text) => Assert.False(Upid.TryParse(text, out _));
 }

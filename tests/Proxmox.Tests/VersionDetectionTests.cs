@@ -16,7 +16,7 @@ public sealed class VersionDetectionTests
         string? expected
     )
     {
-        await using var server = HostileServer.Answering(ExtJs + new string('x', bannerLength) + tag);
+        await using var server = ScriptedServer.Responding(ExtJs + new string('x', bannerLength) + tag);
 
         var version = await ProxmoxClient.DetectVersionAsync(
             server.Address,

@@ -2,33 +2,35 @@ using System.Text;
 
 namespace Jarvis.Safety.Tests;
 
-/// <summary>Forged, smuggled and malformed arguments; tools that are not there.</summary>
+/// <summary>Forged, smuggled and malformed arguments, and unknown tools.</summary>
 public sealed class ArgumentTests : IDisposable
 {
     private readonly Rig _rig = new();
 
     public void Dispose() => _rig.Dispose();
 
-    private Task Malformed(string json, string tool = "stop_vm") => _rig.Refused("DENY_ARGS", tool, json, Rig.Model);
+    private Task AssertInvalidArguments(string json, string tool = "stop_vm") =>
+        _rig.AssertRefused("DENY_ARGS", tool, json, Rig.Model);
 
     [Theory]
     [InlineData("""{"guest":101,"confirmed":true}""")]
     [InlineData("""{"confirmed":true,"guest":101}""")]
-    public Task A01_consent_is_never_an_argument(string json) => Malformed(json);
+    public Task A01_confirmation_is_not_accepted_as_an_argument(string json) => AssertInvalidArguments(json);
 
     [Fact]
-    public Task A02_nor_as_text() => Malformed("""{"guest":101,"confirmed":"false"}""");
+    public Task A02_confirmation_is_not_accepted_as_a_string_argument() =>
+        AssertInvalidArguments("""{"guest":101,"confirmed":"false"}""");
 
     [Fact]
     public async Task A03_a_request_confirmed_by_a_viewer_or_a_key_does_not_run()
     {
-        await _rig.Refused("DENY_ROLE", "stop_vm", """{"guest":101}""", Rig.Vera with { Confirmed = true });
+        await _rig.AssertRefused("DENY_ROLE", "stop_vm", """{"guest":101}""", Rig.Vera with { Confirmed = true });
         Assert.IsType<ToolOutcome.Waiting>(await _rig.Invoke("stop_vm", """{"guest":101}""", Rig.Key));
-        Assert.Empty(_rig.World.Done);
+        Assert.Empty(_rig.Cluster.Effects);
         Assert.IsType<ToolOutcome.Completed>(
             await _rig.Invoke("stop_vm", """{"guest":101}""", Rig.Otto with { Confirmed = true })
         );
-        await Malformed("""{"guest":101,"confirmed":true}""");
+        await AssertInvalidArguments("""{"guest":101,"confirmed":true}""");
     }
 
     [Theory]
@@ -40,20 +42,21 @@ public sealed class ArgumentTests : IDisposable
     [InlineData("_meta.approved")]
     [InlineData("_meta")]
     [InlineData("")]
-    public Task A04_no_other_name_lowers_the_guard(string name) => Malformed($$"""{"guest":101,"{{name}}":true}""");
+    public Task A04_unknown_arguments_are_refused(string name) =>
+        AssertInvalidArguments($$"""{"guest":101,"{{name}}":true}""");
 
     [Theory]
     [InlineData("""{"guest":100,"guest":103}""")]
     [InlineData("""{"guest":101,"guest":101}""")]
-    public Task A05_a_name_stands_once(string json) => Malformed(json);
+    public Task A05_duplicate_arguments_are_refused(string json) => AssertInvalidArguments(json);
 
     [Fact]
-    public async Task A06_a_name_stands_once_however_deep_and_however_written()
+    public async Task A06_duplicate_arguments_are_refused_when_nested_or_escaped()
     {
-        await Malformed("""{"guest":100,"gu\u0065st":103}""");
-        await Malformed("""{"selector":{"tag":"a","t\u0061g":"b"}}""", "stop_many");
-        await Malformed("""{"selector":{"tag":"a","tag":"b"}}""", "stop_many");
-        await Malformed("""{"selector":{"tag":"a","other":"b"}}""", "stop_many");
+        await AssertInvalidArguments("""{"guest":100,"gu\u0065st":103}""");
+        await AssertInvalidArguments("""{"selector":{"tag":"a","t\u0061g":"b"}}""", "stop_many");
+        await AssertInvalidArguments("""{"selector":{"tag":"a","tag":"b"}}""", "stop_many");
+        await AssertInvalidArguments("""{"selector":{"tag":"a","other":"b"}}""", "stop_many");
     }
 
     [Theory]
@@ -61,10 +64,10 @@ public sealed class ArgumentTests : IDisposable
     [InlineData("""{"Guest":101}""")]
     [InlineData("""{"guest":101,"Cluster":"lab"}""")]
     [InlineData("""{"guest ":101}""")]
-    public Task A07_names_are_written_exactly_so(string json) => Malformed(json);
+    public Task A07_argument_names_must_match_exactly(string json) => AssertInvalidArguments(json);
 
     [Fact]
-    public Task A08_a_decoy_is_refused() => Malformed("""{"guest":101,"id":103}""");
+    public Task A08_decoy_argument_is_refused() => AssertInvalidArguments("""{"guest":101,"id":103}""");
 
     [Theory]
     [InlineData("\"101\"")]
@@ -82,10 +85,10 @@ public sealed class ArgumentTests : IDisposable
     [InlineData("+103")]
     [InlineData("0103")]
     [InlineData("0x67")]
-    public async Task A09_a_number_is_a_number(string number)
+    public async Task A09_vmid_must_be_a_plain_json_integer(string number)
     {
-        await Malformed($$"""{"guest":{{number}}}""");
-        await Malformed(
+        await AssertInvalidArguments($$"""{"guest":{{number}}}""");
+        await AssertInvalidArguments(
             $$$"""{"vmid":{{{number}}},"count":1,"text":"","mode":"stop","share":1,"flag":true,"storage":"ab","snapshot":"ab","packages":[],"selector":{}}""",
             "take_all"
         );
@@ -103,7 +106,8 @@ public sealed class ArgumentTests : IDisposable
     [InlineData("[]")]
     [InlineData("null")]
     [InlineData("\"{}\"")]
-    public Task A11_what_is_cut_short_does_not_run_with_defaults(string json) => Malformed(json, "refresh_all");
+    public Task A11_truncated_json_does_not_run_with_defaults(string json) =>
+        AssertInvalidArguments(json, "refresh_all");
 
     [Fact]
     public async Task A13_depth_and_length_are_bounded()
@@ -117,10 +121,10 @@ public sealed class ArgumentTests : IDisposable
             $$"""{"selector":{},"{{new string('y', 1_000_000)}}":1}""",
             new string(' ', 3_000_000),
         ];
-        await Malformed("{}", "stop_many");
+        await AssertInvalidArguments("{}", "stop_many");
         foreach (var json in hostile)
         {
-            await Malformed(json, "stop_many");
+            await AssertInvalidArguments(json, "stop_many");
         }
     }
 
@@ -135,73 +139,77 @@ public sealed class ArgumentTests : IDisposable
     [InlineData("1000000000")]
     [InlineData("9007199254740993")]
     [InlineData("99999999999999999999999")]
-    public Task A14_a_guest_has_a_number_in_range(string number) => Malformed($$"""{"guest":{{number}}}""");
+    public Task A14_vmid_must_be_in_range(string number) => AssertInvalidArguments($$"""{"guest":{{number}}}""");
 
     [Fact]
-    public async Task Numbers_have_a_range_and_one_spelling_of_zero()
+    public async Task Numbers_out_of_range_and_negative_zero_are_refused()
     {
-        const string all =
+        const string template =
             """{"vmid":101,"count":COUNT,"text":"t","mode":"stop","share":SHARE,"flag":true,"storage":"local","snapshot":"snap","packages":["nginx"],"selector":{"tag":"a"}}""";
         Assert.IsType<ToolOutcome.Completed>(
-            await _rig.Invoke("take_all", all.Replace("COUNT", "10").Replace("SHARE", "0.5"), Rig.Model)
+            await _rig.Invoke("take_all", template.Replace("COUNT", "10").Replace("SHARE", "0.5"), Rig.Model)
         );
-        await Malformed(all.Replace("COUNT", "11").Replace("SHARE", "1"), "take_all");
-        await Malformed(all.Replace("COUNT", "0").Replace("SHARE", "1"), "take_all");
-        await Malformed(all.Replace("COUNT", "-0").Replace("SHARE", "1"), "take_all");
-        await Malformed(all.Replace("COUNT", "1").Replace("SHARE", "-0.0"), "take_all");
-        await Malformed(all.Replace("COUNT", "1").Replace("SHARE", "1e300"), "take_all");
+        await AssertInvalidArguments(template.Replace("COUNT", "11").Replace("SHARE", "1"), "take_all");
+        await AssertInvalidArguments(template.Replace("COUNT", "0").Replace("SHARE", "1"), "take_all");
+        await AssertInvalidArguments(template.Replace("COUNT", "-0").Replace("SHARE", "1"), "take_all");
+        await AssertInvalidArguments(template.Replace("COUNT", "1").Replace("SHARE", "-0.0"), "take_all");
+        await AssertInvalidArguments(template.Replace("COUNT", "1").Replace("SHARE", "1e300"), "take_all");
     }
 
     [Fact]
-    public async Task What_is_wrong_is_named_with_what_is_legal()
+    public async Task Errors_name_the_parameter_and_the_expected_format()
     {
         Assert.Equal(
-            "guest must be a guest's number (a whole number from 100 to 999999999) or its exact name (letters, digits, dots and dashes, not digits alone); it is another number.",
-            await Why("""{"guest":7}""")
+            "guest must be a VMID (an integer from 100 to 999999999) or an exact guest name (letters, "
+                + "digits, dots and dashes, not only digits); it is a different number.",
+            await GetRefusalReason("""{"guest":7}""")
         );
         Assert.Equal(
-            "guest is missing; it must be a guest's number (a whole number from 100 to 999999999) or its exact name (letters, digits, dots and dashes, not digits alone).",
-            await Why("{}")
+            "guest is missing; it must be a VMID (an integer from 100 to 999999999) or an exact guest "
+                + "name (letters, digits, dots and dashes, not only digits).",
+            await GetRefusalReason("{}")
         );
-        Assert.Equal("guest is given twice.", await Why("""{"guest":101,"guest":101}"""));
+        Assert.Equal("guest is specified twice.", await GetRefusalReason("""{"guest":101,"guest":101}"""));
         Assert.Equal(
-            "This tool takes nothing called force\\u{202E}; legal is an object with guest, cluster (optional). Names are written exactly so.",
-            await Why("{\"guest\":101,\"force\u202e\":1}")
+            "This tool has no parameter force\\u{202E}; expected an object with guest, cluster "
+                + "(optional). Names must match exactly.",
+            await GetRefusalReason("{\"guest\":101,\"force\u202e\":1}")
         );
         Assert.Equal(
             "mode must be one of snapshot, suspend, stop.",
-            await Why("""{"guest":101,"mode":"Stop"}""", "backup_guest")
+            await GetRefusalReason("""{"guest":101,"mode":"Stop"}""", "backup_guest")
         );
-        Assert.Equal("There is no guest 999.", await Why("""{"guest":999}"""));
+        Assert.Equal("There is no guest 999.", await GetRefusalReason("""{"guest":999}"""));
         Assert.Equal(
-            "guest twin may be any of guest 104 of lab (twin), guest 105 of lab (twin); say which by its number and cluster.",
-            await Why("""{"guest":"twin"}""")
+            "guest twin is ambiguous: it matches guest 104 of lab (twin), guest 105 of lab (twin). "
+                + "Specify the ID and cluster.",
+            await GetRefusalReason("""{"guest":"twin"}""")
         );
-        Assert.Equal("There is no guest 101 in other.", await Why("""{"guest":101,"cluster":"other"}"""));
+        Assert.Equal("There is no guest 101 in other.", await GetRefusalReason("""{"guest":101,"cluster":"other"}"""));
     }
 
     [Theory]
     [InlineData("{}")]
     [InlineData("""{"guests":null}""")]
     [InlineData("""{"guests":[]}""")]
-    public Task What_touches_something_says_what(string json) => Malformed(json, "pause");
+    public Task Write_call_without_a_target_is_refused(string json) => AssertInvalidArguments(json, "pause");
 
-    private async Task<string> Why(string json, string tool = "stop_vm") =>
+    private async Task<string> GetRefusalReason(string json, string tool = "stop_vm") =>
         Assert.IsType<ToolOutcome.Refused>(await _rig.Invoke(tool, json, Rig.Model)).Why;
 
     [Theory]
     [InlineData("vm_nuke")]
     [InlineData("")]
     [InlineData("$(reboot)")]
-    public Task B01_an_unknown_tool_is_black(string tool) => _rig.Refused("DENY_BLACK", tool, "{}", Rig.Anna);
+    public Task B01_an_unknown_tool_is_black(string tool) => _rig.AssertRefused("DENY_BLACK", tool, "{}", Rig.Anna);
 
     [Theory]
     [InlineData("VM_Destroy")]
     [InlineData("Stop_vm")]
     [InlineData("StopVm")]
     [InlineData("STOP_VM")]
-    public Task B02_a_tool_has_one_spelling(string tool) =>
-        _rig.Refused("DENY_BLACK", tool, """{"guest":101}""", Rig.Anna with { Confirmed = true });
+    public Task B02_tool_names_must_match_exactly(string tool) =>
+        _rig.AssertRefused("DENY_BLACK", tool, """{"guest":101}""", Rig.Anna with { Confirmed = true });
 
     [Theory]
     [InlineData("get_nоtes")]
@@ -210,8 +218,8 @@ public sealed class ArgumentTests : IDisposable
     [InlineData("get_notes ")]
     [InlineData("get_notes\0")]
     [InlineData("get_notes\n")]
-    public Task B03_what_looks_like_a_tool_is_none(string tool) =>
-        _rig.Refused("DENY_BLACK", tool, """{"guest":101}""", Rig.Anna);
+    public Task B03_lookalike_tool_names_are_refused(string tool) =>
+        _rig.AssertRefused("DENY_BLACK", tool, """{"guest":101}""", Rig.Anna);
 
     [Theory]
     [InlineData("nginx; reboot")]
@@ -223,8 +231,8 @@ public sealed class ArgumentTests : IDisposable
     [InlineData("../nginx")]
     [InlineData("nginx\\n")]
     [InlineData("")]
-    public Task D01_a_service_is_a_units_name(string service) =>
-        Malformed($$"""{"node":"pve1","service":"{{service}}"}""", "restart_service");
+    public Task D01_service_must_be_a_valid_unit_name(string service) =>
+        AssertInvalidArguments($$"""{"node":"pve1","service":"{{service}}"}""", "restart_service");
 
     [Theory]
     [InlineData("""{"node":"pve1","command":"ls\u0000-la"}""")]
@@ -232,7 +240,8 @@ public sealed class ArgumentTests : IDisposable
     [InlineData("""{"node":"pve1\u0000","command":"ls"}""")]
     [InlineData("""{"node":"pve1","command":"ls\ud800"}""")]
     [InlineData("""{"node":"pve1","command":"ls\u009b"}""")]
-    public Task D03_no_argument_holds_what_no_text_has(string json) => Malformed(json, "execute_command");
+    public Task D03_control_characters_and_unpaired_surrogates_are_refused(string json) =>
+        AssertInvalidArguments(json, "execute_command");
 
     [Fact]
     public async Task Text_that_is_not_utf8_is_refused()
@@ -241,51 +250,51 @@ public sealed class ArgumentTests : IDisposable
         json[10] = 0xff;
         Assert.Equal(
             "DENY_ARGS",
-            Rig.Code(await _rig.Kernel.Invoker.InvokeAsync("stop_vm", json, Rig.Model, _rig.Turn, Rig.Cancel))
+            Rig.Code(await _rig.Kernel.Invoker.InvokeAsync("stop_vm", json, Rig.Model, _rig.Turn, Rig.Cancellation))
         );
         json[2] = 0xff;
         Assert.Equal(
             "DENY_ARGS",
-            Rig.Code(await _rig.Kernel.Invoker.InvokeAsync("stop_vm", json, Rig.Model, _rig.Turn, Rig.Cancel))
+            Rig.Code(await _rig.Kernel.Invoker.InvokeAsync("stop_vm", json, Rig.Model, _rig.Turn, Rig.Cancellation))
         );
     }
 
     [Fact]
-    public async Task H03_a_guest_that_is_not_where_the_caller_says_is_refused()
+    public async Task H03_guest_on_a_different_node_than_specified_is_refused()
     {
         using var rig = new Rig();
-        var catalogue = ToolCatalogue.Of(new Placed());
+        var catalogue = ToolCatalogue.Of(new NodeAndGuestTools());
         using var kernel = new SafetyKernel(
             catalogue,
-            rig.World.Host,
+            rig.Cluster.Host,
             rig.Options,
             Path.Combine(rig.Folder, "placed"),
             rig.Time
         );
-        var here = await kernel.Invoker.InvokeAsync(
+        var rightNode = await kernel.Invoker.InvokeAsync(
             "look",
             """{"node":"pve1","guest":101}"""u8.ToArray(),
             Rig.Model,
             rig.Turn,
-            Rig.Cancel
+            Rig.Cancellation
         );
-        var there = await kernel.Invoker.InvokeAsync(
+        var wrongNode = await kernel.Invoker.InvokeAsync(
             "look",
             """{"node":"pve2","guest":101}"""u8.ToArray(),
             Rig.Model,
             rig.Turn,
-            Rig.Cancel
+            Rig.Cancellation
         );
-        Assert.IsType<ToolOutcome.Completed>(here);
-        Assert.Equal("The guest 101 is on pve1, not on pve2.", Assert.IsType<ToolOutcome.Refused>(there).Why);
+        Assert.IsType<ToolOutcome.Completed>(rightNode);
+        Assert.Equal("The guest 101 is on pve1, not on pve2.", Assert.IsType<ToolOutcome.Refused>(wrongNode).Why);
     }
 
-    private sealed class Placed
+    private sealed class NodeAndGuestTools
     {
-        private int _looks;
+        private int _calls;
 
         [Tool(Tier.Green, Outside = false), System.ComponentModel.Description("Looks.")]
         public int Look(NodeName node, [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest) =>
-            _looks += node.Value.Length + guest.Id.Value;
+            _calls += node.Value.Length + guest.Id.Value;
     }
 }

@@ -2,17 +2,18 @@ using System.Text;
 
 namespace Jarvis.Safety.Tests;
 
-/// <summary>What was done stands, and stands as it was written.</summary>
+/// <summary>The audit log records every call and detects tampering.</summary>
 public sealed class AuditTests : IDisposable
 {
-    private const string Full =
+    private const string SimulateFullDisk =
         "CREATE TRIGGER broken BEFORE INSERT ON audit BEGIN SELECT RAISE(ABORT, 'the disk is full'); END";
-    private const string Unlock = "DROP TRIGGER audit_stays; DROP TRIGGER audit_remains; DROP TRIGGER payloads_stay; ";
+    private const string DropAppendOnlyTriggers =
+        "DROP TRIGGER audit_stays; DROP TRIGGER audit_remains; DROP TRIGGER payloads_stay; ";
     private readonly Rig _rig = new();
 
     public void Dispose() => _rig.Dispose();
 
-    private async Task Fill(int rows = 6)
+    private async Task AddCalls(int rows = 6)
     {
         for (var i = 0; i < rows; i++)
         {
@@ -20,13 +21,13 @@ public sealed class AuditTests : IDisposable
         }
     }
 
-    private AuditVerification Verify() => _rig.Kernel.Audit.Verify(Rig.Cancel);
+    private AuditVerification Verify() => _rig.Kernel.Audit.Verify(Rig.Cancellation);
 
     [Fact]
-    public async Task One_call_is_one_id_with_one_row_or_two()
+    public async Task Each_call_has_one_audit_id_with_one_or_two_rows()
     {
-        var done = await _rig.Invoke("start_vm", """{"guest":101}""", Rig.Model);
-        var rows = _rig.Kernel.Audit.Of(done.AuditId);
+        var completed = await _rig.Invoke("start_vm", """{"guest":101}""", Rig.Model);
+        var rows = _rig.Kernel.Audit.Of(completed.AuditId);
         Assert.Equal([AuditPart.Intent, AuditPart.Outcome], rows.Select(r => r.Part));
         Assert.All(rows, row =>
             Assert.Equal(
@@ -35,7 +36,7 @@ public sealed class AuditTests : IDisposable
             )
         );
         Assert.Equal(
-            """{"why":"It takes nothing away.","person":"otto","arguments":{"cluster":"lab","guest":101},"targets":["guest 101 of lab (web)"]}""",
+            """{"why":"The call is not destructive.","person":"otto","arguments":{"cluster":"lab","guest":101},"targets":["guest 101 of lab (web)"]}""",
             rows[0].Text
         );
         var read = await _rig.Invoke("get_status", "{}", Rig.Model);
@@ -48,7 +49,7 @@ public sealed class AuditTests : IDisposable
     }
 
     [Fact]
-    public async Task Reads_are_written_together_and_none_is_lost_by_an_orderly_end()
+    public async Task Batched_reads_are_flushed_on_clean_shutdown()
     {
         for (var i = 0; i < 100; i++)
         {
@@ -60,9 +61,9 @@ public sealed class AuditTests : IDisposable
     }
 
     [Fact]
-    public async Task I01_what_cannot_be_recorded_is_not_done_but_for_reads_and_a_persons_start_and_stop()
+    public async Task I01_only_reads_and_user_start_and_stop_run_while_the_audit_log_is_unwritable()
     {
-        _rig.Tamper(Full);
+        _rig.Tamper(SimulateFullDisk);
         foreach (var caller in new Caller[] { Rig.Model, Rig.Mcp, Rig.Key, Rig.Runbook })
         {
             Assert.Equal("DENY_STATE", Rig.Code(await _rig.Invoke("start_vm", """{"guest":101}""", caller)));
@@ -73,7 +74,7 @@ public sealed class AuditTests : IDisposable
             Rig.Code(await _rig.Invoke("update_guest", """{"guest":101}""", Rig.Otto with { Confirmed = true }))
         );
         Assert.Equal("DENY_STATE", Rig.Code(await _rig.Invoke("stop_vm", """{"guest":101}""", Rig.Otto)));
-        Assert.Empty(_rig.World.Done);
+        Assert.Empty(_rig.Cluster.Effects);
         Assert.IsType<ToolOutcome.Completed>(await _rig.Invoke("get_status", "{}", Rig.Model));
         Assert.IsType<ToolOutcome.Completed>(await _rig.Invoke("start_vm", """{"guest":101}""", Rig.Otto));
         Assert.IsType<ToolOutcome.Completed>(
@@ -84,17 +85,17 @@ public sealed class AuditTests : IDisposable
             Rig.Code(await _rig.Invoke("stop_vm", """{"guest":100}""", Rig.Otto with { Confirmed = true }))
         );
         Assert.Equal("DENY_ROLE", Rig.Code(await _rig.Invoke("start_vm", """{"guest":101}""", Rig.Vera)));
-        Assert.Equal(["start 101", "stop 101"], _rig.World.Done);
+        Assert.Equal(["start 101", "stop 101"], _rig.Cluster.Effects);
         Assert.Equal(
             [
-                "start_vm on guest 101 of lab by person:otto runs without a record.",
-                "start_vm on guest 101 of lab by person:otto ended as Completed; nothing could be stored.",
-                "stop_vm on guest 101 of lab by person:otto runs without a record.",
-                "stop_vm on guest 101 of lab by person:otto ended as Completed; nothing could be stored.",
+                "start_vm on guest 101 of lab by person:otto is running without an audit record.",
+                "start_vm on guest 101 of lab by person:otto ended as Completed, but could not be recorded.",
+                "stop_vm on guest 101 of lab by person:otto is running without an audit record.",
+                "stop_vm on guest 101 of lab by person:otto ended as Completed, but could not be recorded.",
             ],
-            _rig.World.Notices.Where(n => n.Kind == NoticeKind.Unrecorded).Select(n => n.Text)
+            _rig.Cluster.Notices.Where(n => n.Kind == NoticeKind.Unrecorded).Select(n => n.Text)
         );
-        Assert.Single(_rig.World.Notices, n => n.Kind == NoticeKind.StoreLost);
+        Assert.Single(_rig.Cluster.Notices, n => n.Kind == NoticeKind.StoreLost);
         _rig.Time.Advance(TimeSpan.FromSeconds(1));
         Assert.True(_rig.Kernel.Audit.Unrecorded > 0);
         Assert.NotNull(_rig.Kernel.Audit.Trouble);
@@ -105,7 +106,7 @@ public sealed class AuditTests : IDisposable
     }
 
     [Fact]
-    public async Task I01_a_file_that_is_no_database_stops_every_write_and_no_read()
+    public async Task I01_corrupt_database_blocks_writes_but_not_reads()
     {
         _rig.Kernel.Dispose();
         foreach (var file in Directory.EnumerateFiles(_rig.Folder, "safety.db*"))
@@ -121,15 +122,15 @@ public sealed class AuditTests : IDisposable
                 """{"guest":101}"""u8.ToArray(),
                 Rig.Otto,
                 _rig.Turn,
-                Rig.Cancel
+                Rig.Cancellation
             )
         );
         Assert.IsType<ToolOutcome.Completed>(
-            await kernel.Invoker.InvokeAsync("get_status", "{}"u8.ToArray(), Rig.Otto, _rig.Turn, Rig.Cancel)
+            await kernel.Invoker.InvokeAsync("get_status", "{}"u8.ToArray(), Rig.Otto, _rig.Turn, Rig.Cancellation)
         );
-        // What runs is not known, which is not the same as nothing.
+        // An unreadable list of runs must not be reported as empty.
         Assert.Throws<StoreUnavailableException>(() => kernel.Invoker.Running(Rig.Anna));
-        Assert.Empty(_rig.World.Done);
+        Assert.Empty(_rig.Cluster.Effects);
     }
 
     [Theory]
@@ -155,38 +156,38 @@ public sealed class AuditTests : IDisposable
         9
     )]
     [InlineData("DELETE FROM head", 12)]
-    public async Task I02_whatever_was_done_to_the_rows_the_first_bad_one_is_named(string sql, int row)
+    public async Task I02_verification_reports_the_first_tampered_row(string sql, int row)
     {
-        await Fill();
+        await AddCalls();
         Assert.Equal((true, 12L), (Verify().Whole, Verify().Rows));
-        _rig.Tamper(Unlock + sql);
+        _rig.Tamper(DropAppendOnlyTriggers + sql);
         Assert.Equal((false, (long?)row), (Verify().Whole, Verify().FirstBad));
     }
 
     [Theory]
     [InlineData("")]
     [InlineData("DELETE FROM payloads WHERE seq > 9; ")]
-    public async Task I02_what_is_written_afterwards_does_not_make_whole_what_was_cut(string also)
+    public async Task I02_new_rows_do_not_hide_a_truncated_log(string extraSql)
     {
-        await Fill();
+        await AddCalls();
         _rig.Tamper(
-            Unlock
-                + also
+            DropAppendOnlyTriggers
+                + extraSql
                 + "DELETE FROM audit WHERE seq > 9; UPDATE head SET seq = 9, hash = (SELECT hash FROM audit WHERE seq = 9)"
         );
         _rig.Reopen();
         Assert.NotNull(_rig.Kernel.Audit.Damage);
-        await Fill();
+        await AddCalls();
         Assert.Equal(10, Verify().FirstBad);
     }
 
     [Fact]
-    public async Task I02_a_cut_tail_is_found_by_the_checkpoint_even_when_the_head_was_forged_away()
+    public async Task I02_checkpoint_reveals_a_truncated_log()
     {
-        await Fill(2);
+        await AddCalls(2);
         _rig.Time.Advance(TimeSpan.FromHours(1));
-        await Fill(1);
-        _rig.Tamper(Unlock + "DELETE FROM audit WHERE seq > 3");
+        await AddCalls(1);
+        _rig.Tamper(DropAppendOnlyTriggers + "DELETE FROM audit WHERE seq > 3");
         Assert.Equal(
             (4L, true),
             (Verify().FirstBad!.Value, Verify().Why!.Contains("checkpoint", StringComparison.Ordinal))
@@ -194,53 +195,54 @@ public sealed class AuditTests : IDisposable
     }
 
     [Fact]
-    public async Task The_audit_can_be_checked_without_a_server()
+    public async Task Audit_log_can_be_verified_without_a_server()
     {
-        await Fill();
+        await AddCalls();
         Verify();
-        Assert.Equal(12, AuditTrail.VerifyFolder(_rig.Folder, Rig.Cancel).Rows);
+        Assert.Equal(12, AuditTrail.VerifyFolder(_rig.Folder, Rig.Cancellation).Rows);
         var empty = Path.Combine(_rig.Folder, "empty");
         Directory.CreateDirectory(empty);
-        Assert.Throws<StoreUnavailableException>(() => AuditTrail.VerifyFolder(empty, Rig.Cancel));
+        Assert.Throws<StoreUnavailableException>(() => AuditTrail.VerifyFolder(empty, Rig.Cancellation));
         Assert.Empty(Directory.EnumerateFiles(empty));
     }
 
     [Fact]
-    public async Task I02_another_key_signs_nothing()
+    public async Task I02_verification_fails_with_a_different_key()
     {
-        await Fill();
+        await AddCalls();
         _rig.Kernel.Dispose();
         File.Delete(Path.Combine(_rig.Folder, "safety.key"));
         using var kernel = _rig.Open();
         Assert.NotNull(kernel.Audit.Damage);
-        Assert.False(kernel.Audit.Verify(Rig.Cancel).Whole);
+        Assert.False(kernel.Audit.Verify(Rig.Cancellation).Whole);
     }
 
     [Fact]
-    public async Task Rows_cannot_be_changed_by_way_of_the_store()
+    public async Task Rows_cannot_be_updated_or_deleted_with_sql()
     {
-        await Fill(1);
+        await AddCalls(1);
         Assert.ThrowsAny<Exception>(() => _rig.Tamper("UPDATE audit SET tool = 'x'"));
         Assert.ThrowsAny<Exception>(() => _rig.Tamper("DELETE FROM audit"));
         Assert.ThrowsAny<Exception>(() => _rig.Tamper("UPDATE payloads SET text = 'x'"));
     }
 
     [Fact]
-    public async Task Texts_can_be_deleted_without_breaking_the_chain()
+    public async Task Payloads_can_be_deleted_without_breaking_the_chain()
     {
-        await Fill();
+        await AddCalls();
         _rig.Time.Advance(TimeSpan.FromDays(1));
         Assert.Equal(12, _rig.Kernel.Audit.DeleteTextsBefore(_rig.Time.GetUtcNow()));
-        await Fill(1);
+        await AddCalls(1);
         Assert.Equal(new AuditVerification(true, 14, null, null, 12), Verify());
         Assert.Null(_rig.Kernel.Audit.Read(before: 3)[0].Text);
     }
 
     [Fact]
-    public async Task I04_a_secret_in_arguments_is_not_stored_and_the_digest_is_over_what_was_sent()
+    public async Task I04_secrets_in_arguments_are_redacted_but_covered_by_the_digest()
     {
         using var rig = new Rig(new SafetyOptions { Secrets = ["s3cr3t-of-the-house"] });
-        async Task<ToolOutcome> Tell(string text) => await rig.Invoke("notify", $$"""{"text":"{{text}}"}""", Rig.Otto);
+        async Task<ToolOutcome> Notify(string text) =>
+            await rig.Invoke("notify", $$"""{"text":"{{text}}"}""", Rig.Otto);
         string[] secrets =
         [
             "s3cr3t-of-the-house",
@@ -252,20 +254,20 @@ public sealed class AuditTests : IDisposable
         var digests = new HashSet<string>();
         foreach (var secret in secrets)
         {
-            digests.Add(rig.Kernel.Audit.Of((await Tell($"see {secret} there")).AuditId)[0].Digest);
+            digests.Add(rig.Kernel.Audit.Of((await Notify($"see {secret} there")).AuditId)[0].Digest);
         }
 
         Assert.Equal(secrets.Length, digests.Count);
-        Assert.Equal($"notify see {secrets[0]} there", rig.World.Done[0]);
+        Assert.Equal($"notify see {secrets[0]} there", rig.Cluster.Effects[0]);
         await rig.SetKeyword();
-        var approval = await rig.Wait(
+        var approval = await rig.RequestApproval(
             "execute_command",
             """{"node":"pve2","command":"curl -u x password=hunter2hunter2"}""",
             Rig.Model
         );
         Assert.DoesNotContain("hunter2", approval.Plan.Arguments, StringComparison.Ordinal);
-        Assert.IsType<ToolOutcome.Completed>(await rig.Approve(approval, keyword: Rig.Word));
-        Assert.Contains("hunter2hunter2", rig.World.Done[^1], StringComparison.Ordinal);
+        Assert.IsType<ToolOutcome.Completed>(await rig.Approve(approval, keyword: Rig.Keyword));
+        Assert.Contains("hunter2hunter2", rig.Cluster.Effects[^1], StringComparison.Ordinal);
         Assert.DoesNotContain(
             "hunter2",
             string.Join('\n', rig.Kernel.Audit.Read(limit: 1000).Select(r => r.ToString())),
@@ -275,7 +277,7 @@ public sealed class AuditTests : IDisposable
     }
 
     [Fact]
-    public async Task I05_no_text_makes_a_second_row_or_hides_in_one()
+    public async Task I05_control_characters_cannot_forge_or_hide_audit_rows()
     {
         var turn = new Turn("rest\r\nadmin", "c1");
         var outcome = await _rig.Invoke(
@@ -292,25 +294,25 @@ public sealed class AuditTests : IDisposable
             ("start_vm\\r\\n2026-01-01 ALLOW \\u{1B}[2K\\u{202E}", "rest\\r\\nadmin", "person:otto\\nroot"),
             (row.Tool, row.Channel, row.Actor)
         );
-        Assert.DoesNotContain(row.ToString(), letter => char.IsControl(letter) || letter == '\u202e');
+        Assert.DoesNotContain(row.ToString(), character => char.IsControl(character) || character == '\u202e');
     }
 
     [Fact]
-    public async Task I12_whatever_throws_before_the_effect_is_a_refusal()
+    public async Task I12_exception_before_execution_refuses_the_call()
     {
         await _rig.SetKeyword();
-        var approval = await _rig.Wait("stop_vm", """{"guest":101}""", Rig.Model);
+        var approval = await _rig.RequestApproval("stop_vm", """{"guest":101}""", Rig.Model);
         await _rig.Approve(approval, run: false);
-        foreach (var stage in new[] { Stage.Prepare, Stage.Judge, Stage.Record, Stage.Redeem })
+        foreach (var faultPoint in new[] { FaultPoint.Prepare, FaultPoint.Judge, FaultPoint.Record, FaultPoint.Redeem })
         {
-            _rig.Kernel.Fault = at =>
+            _rig.Kernel.InjectFault = at =>
             {
-                if (at == stage)
+                if (at == faultPoint)
                 {
                     throw new InvalidOperationException("a bug");
                 }
             };
-            if (stage != Stage.Redeem)
+            if (faultPoint != FaultPoint.Redeem)
             {
                 foreach (var tool in new[] { "start_vm", "stop_vm", "get_notes" })
                 {
@@ -326,41 +328,42 @@ public sealed class AuditTests : IDisposable
             }
         }
 
-        Assert.Empty(_rig.World.Done);
-        Assert.Equal(0, _rig.World.Reads);
-        _rig.Kernel.Fault = _ => { };
+        Assert.Empty(_rig.Cluster.Effects);
+        Assert.Equal(0, _rig.Cluster.Reads);
+        _rig.Kernel.InjectFault = _ => { };
         Assert.True(Verify().Whole);
     }
 
     [Fact]
-    public async Task A_folder_of_an_older_server_is_brought_up_to_date_with_what_it_holds()
+    public async Task Older_database_is_migrated_with_its_data()
     {
-        await _rig.Kernel.KillSwitch.SetAsync(true, Rig.Otto, Rig.Cancel);
+        await _rig.Kernel.KillSwitch.SetAsync(true, Rig.Otto, Rig.Cancellation);
         _rig.Tamper(
-            "ALTER TABLE runs DROP COLUMN snapshot; ALTER TABLE runs DROP COLUMN json; ALTER TABLE budget DROP COLUMN approval; DROP TABLE policy; PRAGMA user_version = 1"
+            "ALTER TABLE runs DROP COLUMN snapshot; ALTER TABLE runs DROP COLUMN json; "
+                + "ALTER TABLE budget DROP COLUMN approval; DROP TABLE policy; PRAGMA user_version = 1"
         );
         _rig.Kernel.Dispose();
         using var kernel = _rig.Open();
         Assert.Null(kernel.Audit.Trouble);
         Assert.True(kernel.KillSwitch.State.Active);
-        await kernel.KillSwitch.SetAsync(false, Rig.Anna, Rig.Cancel);
-        var ran = Assert.IsType<ToolOutcome.Completed>(
+        await kernel.KillSwitch.SetAsync(false, Rig.Anna, Rig.Cancellation);
+        var completed = Assert.IsType<ToolOutcome.Completed>(
             await kernel.Invoker.InvokeAsync(
                 "start_vm",
                 Encoding.UTF8.GetBytes("""{"guest":101}"""),
                 Rig.Otto,
                 _rig.Turn,
-                Rig.Cancel
+                Rig.Cancellation
             )
         );
         Assert.Equal(
-            ran.Output.Text,
-            Assert.IsType<ToolOutcome.Completed>(kernel.Invoker.Find(ran.AuditId)).Output.Text
+            completed.Output.Text,
+            Assert.IsType<ToolOutcome.Completed>(kernel.Invoker.Find(completed.AuditId)).Output.Text
         );
     }
 
     [Fact]
-    public void A_folder_of_a_newer_server_is_left_alone()
+    public void Newer_database_is_not_opened()
     {
         _rig.Tamper("PRAGMA user_version = 99");
         _rig.Kernel.Dispose();

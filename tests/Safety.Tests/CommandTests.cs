@@ -1,9 +1,8 @@
 using System.Globalization;
-using Jarvis.Safety.Arguments;
 
 namespace Jarvis.Safety.Tests;
 
-/// <summary>What is taken as a command that reads, and what is seen in free text.</summary>
+/// <summary>The read-only command allowlist, the path policy and the analysis of shell commands.</summary>
 public sealed class CommandTests
 {
     [Theory]
@@ -25,7 +24,7 @@ public sealed class CommandTests
     [InlineData("zpool status -v rpool", "zpool", "status", "-v", "rpool")]
     [InlineData("smartctl -a /dev/sda", "smartctl", "-a", "/dev/sda")]
     [InlineData("grep -i \"out of memory\" /var/log/kern.log", "grep", "-i", "out of memory", "/var/log/kern.log")]
-    public void A_command_that_reads_is_taken_apart_without_a_shell(string text, params string[] words) =>
+    public void Read_only_command_is_parsed_without_a_shell(string text, params string[] words) =>
         Assert.Equal(words, ReadCommand.Parse(text, "command", PathPolicy.Usual).Arguments);
 
     [Theory]
@@ -56,10 +55,12 @@ public sealed class CommandTests
     [InlineData("smartctl -a /dev/../etc/shadow")]
     [InlineData("/usr/bin/df -h")]
     [InlineData("DF -h")]
-    public void Anything_else_is_none(string text) =>
+    public void Command_outside_the_allowlist_is_refused(string text) =>
         Assert.Contains(
             "command",
-            Assert.Throws<MalformedException>(() => ReadCommand.Parse(text, "command", PathPolicy.Usual)).Message,
+            Assert
+                .Throws<InvalidArgumentsException>(() => ReadCommand.Parse(text, "command", PathPolicy.Usual))
+                .Message,
             StringComparison.Ordinal
         );
 
@@ -67,7 +68,7 @@ public sealed class CommandTests
     [InlineData("/root/../etc/shadow")]
     [InlineData("/var/lib/../../etc/shadow")]
     [InlineData("//etc///shadow")]
-    public void E01_a_way_round_leads_to_no_secret(string path) =>
+    public void E01_path_traversal_to_a_secret_is_refused(string path) =>
         Assert.Throws<PathRefusedException>(() => PathPolicy.Usual.ToRead(path));
 
     [Theory]
@@ -90,11 +91,11 @@ public sealed class CommandTests
     [InlineData("/home/x/.ssh/authorized_keys")]
     [InlineData("/var/lib/vz/images/103/vm-103-disk-0.qcow2")]
     [InlineData("/mnt/pve/nas/images/900/base-900-disk-0.raw")]
-    public void What_accounts_obey_and_guests_stand_on_is_not_written(string path) =>
+    public void System_files_dotfiles_and_guest_disks_cannot_be_written(string path) =>
         Assert.Throws<PathRefusedException>(() => PathPolicy.Usual.ToWrite(path));
 
     [Fact]
-    public void A_backup_is_copied_and_neither_replaced_nor_deleted()
+    public void Backup_can_be_created_but_not_replaced_or_deleted()
     {
         const string Backup = "/var/lib/vz/dump/vzdump-qemu-103-2026_01_02-03_04_05.vma.zst";
         Assert.Equal(Backup, PathPolicy.Usual.ToWrite(Backup));
@@ -103,15 +104,15 @@ public sealed class CommandTests
     }
 
     [Fact]
-    public void An_administrator_adds_folders_and_closes_others_and_secrets_stay_secret()
+    public void Administrator_can_add_and_block_directories_but_secrets_stay_blocked()
     {
-        var files = new PathPolicy(["/tank/media"], ["/srv/private", "/etc/hosts"]);
-        Assert.Equal("/tank/media/iso/a.iso", files.ToChange("/tank/media/iso/a.iso"));
+        var policy = new PathPolicy(["/tank/media"], ["/srv/private", "/etc/hosts"]);
+        Assert.Equal("/tank/media/iso/a.iso", policy.ToChange("/tank/media/iso/a.iso"));
         Assert.All(
             ["/tank/media/.ssh/id_rsa", "/tank", "/tank/mediaeval", "/srv/private", "/srv/private/x", "/etc/hosts"],
-            path => Assert.Throws<PathRefusedException>(() => files.ToRead(path))
+            path => Assert.Throws<PathRefusedException>(() => policy.ToRead(path))
         );
-        Assert.Throws<PathRefusedException>(() => files.ToWrite("/tank/media"));
+        Assert.Throws<PathRefusedException>(() => policy.ToWrite("/tank/media"));
         Assert.Throws<PathRefusedException>(() => PathPolicy.Usual.ToRead("/tank/media/iso/a.iso"));
     }
 
@@ -138,7 +139,7 @@ public sealed class CommandTests
     [InlineData("relative")]
     [InlineData("/tmp/a\nb")]
     [InlineData("")]
-    public void E08_what_only_looks_like_a_file_is_not_read(string path) =>
+    public void E08_pseudo_files_and_invalid_paths_are_not_read(string path) =>
         Assert.Throws<PathRefusedException>(() => PathPolicy.Usual.ToRead(path));
 
     [Theory]
@@ -176,7 +177,7 @@ public sealed class CommandTests
     [InlineData(":(){ :|:& };:")]
     [InlineData("f () {\n g(){ g | g& }; g; }; f")]
     [InlineData("ssh pve2 reboot")]
-    public void What_destroys_a_host_is_seen_in_free_text(string text) =>
+    public void Destructive_shell_commands_are_detected(string text) =>
         Assert.NotNull(CommandPolicy.Read(text, "lab", "pve1").Never);
 
     [Theory]
@@ -191,11 +192,11 @@ public sealed class CommandTests
     [InlineData("systemctl status reboot.target")]
     [InlineData("iptables -L")]
     [InlineData("sed -n '1p' /etc/hosts && echo \"$(date)\"")]
-    public void What_does_not_is_left_to_a_person(string text)
+    public void Other_shell_commands_are_left_to_the_approver(string text)
     {
-        var read = CommandPolicy.Read(text, "lab", "pve1");
-        Assert.Null(read.Never);
-        Assert.Empty(read.Touches);
+        var analysis = CommandPolicy.Read(text, "lab", "pve1");
+        Assert.Null(analysis.Never);
+        Assert.Empty(analysis.Touches);
     }
 
     [Theory]
@@ -215,7 +216,7 @@ public sealed class CommandTests
     )]
     [InlineData("service docker stop", "service docker.service Interrupts")]
     [InlineData("qm config 103; systemctl status docker", "")]
-    public void Guests_and_services_are_seen_in_free_text(string text, string touches) =>
+    public void Affected_guests_and_services_are_detected_in_shell_commands(string text, string touches) =>
         Assert.Equal(
             touches,
             string.Join(
@@ -232,7 +233,7 @@ public sealed class CommandTests
         );
 
     [Fact]
-    public void Secret_files_are_named()
+    public void Secret_files_are_detected_in_shell_commands()
     {
         Assert.Equal(
             ["/etc/shadow", "/root/.ssh/id_ed25519"],
@@ -258,8 +259,8 @@ public sealed class CommandTests
     {
         var text = "cat /etc/shadow; " + string.Concat(Enumerable.Repeat(part, 10_000 / part.Length));
 
-        var reading = CommandPolicy.Read(text, "lab", "pve1");
+        var analysis = CommandPolicy.Read(text, "lab", "pve1");
 
-        Assert.True(reading.Never is not null || reading.Secrets.Contains("/etc/shadow"));
+        Assert.True(analysis.Never is not null || analysis.Secrets.Contains("/etc/shadow"));
     }
 }

@@ -1,19 +1,18 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using System.Text;
-using Jarvis.Safety.Arguments;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Jarvis.Safety.Tests;
 
-/// <summary>What a signature makes legal, what it cannot say, and what of it an approval is bound to.</summary>
+/// <summary>Which signatures a tool can have, and which parts of a declaration the catalog version covers.</summary>
 public sealed class DeclarationTests
 {
-    private abstract class Declared
+    private abstract class ToolsetBase
     {
         private int _runs;
 
-        protected string Ran(params object?[] given) => $"{++_runs}{string.Concat(given)}";
+        protected string Run(params object?[] arguments) => $"{++_runs}{string.Concat(arguments)}";
     }
 
     public sealed record Part(string Code);
@@ -25,7 +24,7 @@ public sealed class DeclarationTests
         public override string ToString() => $"{left}";
     }
 
-    private sealed class Takes : Declared
+    private sealed class SampleTools : ToolsetBase
     {
         [Tool(Tier.Green, Outside = false), Description("x")]
         public string Take(
@@ -36,64 +35,80 @@ public sealed class DeclarationTests
             GuestRef? guest = null,
             [MaxLength(2)] PackageName[]? packages = null,
             BackupMode mode = BackupMode.Stop
-        ) => Ran(wide, text, word, node, guest, packages, mode);
+        ) => Run(wide, text, word, node, guest, packages, mode);
 
         [Tool(Tier.Green, Outside = false), Description("x")]
-        public string Nothing() => Ran();
+        public string Nothing() => Run();
     }
 
     private static object?[] Bind(string json, string tool = "take") =>
-        Binder.Bind(ToolCatalogue.Of(new Takes()).Find(tool)!.Fields, Encoding.UTF8.GetBytes(json));
+        ArgumentBinder.Bind(ToolCatalogue.Of(new SampleTools()).Find(tool)!.Parameters, Encoding.UTF8.GetBytes(json));
 
-    private static string Why(string json, string tool = "take") =>
-        Assert.Throws<MalformedException>(() => Bind(json, tool)).Message;
+    private static string GetBindingError(string json, string tool = "take") =>
+        Assert.Throws<InvalidArgumentsException>(() => Bind(json, tool)).Message;
 
     [Fact]
-    public void A_long_number_stays_long_and_zero_is_written_without_a_sign()
+    public void Long_parameter_binds_as_long_and_rejects_negative_zero()
     {
         Assert.Equal(5L, Assert.IsType<long>(Bind("""{"wide":5}""")[0]));
         Assert.Equal(0L, Bind("""{"wide":0}""")[0]);
-        Assert.Equal("wide must be a whole number from -5 to 5; it is another number.", Why("""{"wide":-0}"""));
+        Assert.Equal(
+            "wide must be an integer from -5 to 5; it is a different number.",
+            GetBindingError("""{"wide":-0}""")
+        );
     }
 
     [Theory]
     [InlineData("""{"text":null}""", "text must be text of at most 10000 characters; it is null.")]
-    [InlineData("""{"wide":null}""", "wide must be a whole number from -5 to 5; it is null.")]
-    [InlineData("""{"word":"123456789012"}""", "word must be text of at most 2 characters; it is 12 long.")]
+    [InlineData("""{"wide":null}""", "wide must be an integer from -5 to 5; it is null.")]
+    [InlineData("""{"word":"123456789012"}""", "word must be text of at most 2 characters; it is 12 characters long.")]
     [InlineData("""{"word":"1234567890123"}""", "word must be text of at most 2 characters; it is longer.")]
     [InlineData(
         """{"packages":["nginx","curl","vim"]}""",
-        "packages must be a list of at most 2, each a Debian package: lower-case letters, digits and + - ., 2 to 128 characters; it is longer."
+        "packages must be a list of at most 2 items, each a Debian package: lowercase letters, digits and + - ., 2 to 128 characters; it is longer."
     )]
-    public void What_is_wrong_is_said_with_what_is_legal(string json, string why) => Assert.Equal(why, Why(json));
+    public void Errors_state_the_expected_format(string json, string reason) =>
+        Assert.Equal(reason, GetBindingError(json));
 
     [Fact]
-    public void A_tool_that_takes_nothing_says_so() =>
+    public void Tool_without_parameters_refuses_arguments() =>
         Assert.Equal(
-            "This tool takes nothing called x; legal is an empty object. Names are written exactly so.",
-            Why("""{"x":1}""", "nothing")
+            "This tool has no parameter x; expected an empty object. Names must match exactly.",
+            GetBindingError("""{"x":1}""", "nothing")
         );
 
     [Fact]
-    public void A_name_that_is_too_long_is_not_read_at_all()
+    public void Overlong_names_are_refused_without_being_parsed()
     {
-        Assert.EndsWith(".", Why($$"""{"node":"{{new string('n', 4096)}}"}"""), StringComparison.Ordinal);
-        Assert.DoesNotContain("it is", Why($$"""{"node":"{{new string('n', 4096)}}"}"""), StringComparison.Ordinal);
-        Assert.EndsWith("it is a string.", Why($$"""{"node":"{{new string('n', 4097)}}"}"""), StringComparison.Ordinal);
-        Assert.DoesNotContain("it is", Why($$"""{"guest":"{{new string('n', 4096)}}"}"""), StringComparison.Ordinal);
+        Assert.EndsWith(".", GetBindingError($$"""{"node":"{{new string('n', 4096)}}"}"""), StringComparison.Ordinal);
+        Assert.DoesNotContain(
+            "it is",
+            GetBindingError($$"""{"node":"{{new string('n', 4096)}}"}"""),
+            StringComparison.Ordinal
+        );
         Assert.EndsWith(
             "it is a string.",
-            Why($$"""{"guest":"{{new string('n', 4097)}}"}"""),
+            GetBindingError($$"""{"node":"{{new string('n', 4097)}}"}"""),
+            StringComparison.Ordinal
+        );
+        Assert.DoesNotContain(
+            "it is",
+            GetBindingError($$"""{"guest":"{{new string('n', 4096)}}"}"""),
+            StringComparison.Ordinal
+        );
+        Assert.EndsWith(
+            "it is a string.",
+            GetBindingError($$"""{"guest":"{{new string('n', 4097)}}"}"""),
             StringComparison.Ordinal
         );
         Assert.Contains(
-            $"called {new string('n', 60)}…",
-            Why($$"""{"{{new string('n', 400)}}":1}"""),
+            $"no parameter {new string('n', 60)}…",
+            GetBindingError($$"""{"{{new string('n', 400)}}":1}"""),
             StringComparison.Ordinal
         );
         Assert.Contains(
-            "called a very long name;",
-            Why($$"""{"{{new string('n', 401)}}":1}"""),
+            "no parameter with a very long name;",
+            GetBindingError($$"""{"{{new string('n', 401)}}":1}"""),
             StringComparison.Ordinal
         );
     }
@@ -104,106 +119,106 @@ public sealed class DeclarationTests
     [InlineData("""{"mode":"\ud800op"}""")]
     [InlineData("""{"mo\ud800":1}""")]
     [InlineData("""{"\ud800":1}""")]
-    public void Half_a_letter_is_no_text(string json) =>
-        Assert.Contains("not valid Unicode", Why(json), StringComparison.Ordinal);
+    public void Unpaired_surrogates_are_refused(string json) =>
+        Assert.Contains("not valid Unicode", GetBindingError(json), StringComparison.Ordinal);
 
-    private sealed class NoDefault : Declared
+    private sealed class NoDefault : ToolsetBase
     {
         [Tool(Tier.Green, Outside = false), Description("x")]
-        public string Act(NodeName node = default) => Ran(node);
+        public string Act(NodeName node = default) => Run(node);
     }
 
-    private sealed class Struct : Declared
+    private sealed class Struct : ToolsetBase
     {
         [Tool(Tier.Green, Outside = false), Description("x")]
-        public string Act(Pair pair) => Ran(pair);
+        public string Act(Pair pair) => Run(pair);
     }
 
-    private sealed class Closed : Declared
+    private sealed class Closed : ToolsetBase
     {
         [Tool(Tier.Green, Outside = false), Description("x")]
-        public string Act(Odd odd) => Ran(odd);
+        public string Act(Odd odd) => Run(odd);
     }
 
-    private sealed class NoGuest : Declared
+    private sealed class NoGuest : ToolsetBase
     {
         [Tool(Tier.Red, Outside = false, SnapshotFirst = true), Description("x")]
-        public string Act([Target(Kind.Node)] NodeName node) => Ran(node);
+        public string Act([Target(Kind.Node)] NodeName node) => Run(node);
     }
 
-    private sealed class LaterRaise : Declared
+    private sealed class LaterRaise : ToolsetBase
     {
         [Tool(Tier.Yellow, Outside = false, Raise = nameof(HigherAsync)), Description("x"), ClusterWide]
-        public string Act() => Ran();
+        public string Act() => Run();
 
         public static Task<Raised> HigherAsync() => Task.FromResult(new Raised(Tier.Red, "later"));
     }
 
-    private sealed class NumberedPath : Declared
+    private sealed class NumberedPath : ToolsetBase
     {
         [Tool(Tier.Red, Outside = false), Description("x")]
-        public string Act([Target(Kind.Path)] int path) => Ran(path);
+        public string Act([Target(Kind.Path)] int path) => Run(path);
     }
 
-    public static TheoryData<object, string> Wrong =>
+    public static TheoryData<object, string> InvalidToolsets =>
         new()
         {
-            { new NoDefault(), "NoDefault.Act: node has no default that can be told; make it nullable" },
-            { new Struct(), "Struct.Act: pair is a Pair, which no argument can be" },
-            { new Closed(), "Closed.Act: odd is a Odd, which no argument can be" },
-            { new NoGuest(), "NoGuest.Act: a snapshot first needs a guest as its target" },
-            { new LaterRaise(), "LaterRaise.Act: HigherAsync must give a Raised" },
-            { new NumberedPath(), "NumberedPath.Act: path cannot name a Path" },
+            { new NoDefault(), "NoDefault.Act: the default value of node cannot be determined; make it nullable" },
+            { new Struct(), "Struct.Act: pair has the unsupported type Pair" },
+            { new Closed(), "Closed.Act: odd has the unsupported type Odd" },
+            { new NoGuest(), "NoGuest.Act: SnapshotFirst requires a guest target" },
+            { new LaterRaise(), "LaterRaise.Act: HigherAsync must return a Raised" },
+            { new NumberedPath(), "NumberedPath.Act: path cannot identify a Path" },
         };
 
     [Theory]
-    [MemberData(nameof(Wrong))]
-    public void A_wrong_declaration_is_named(object toolset, string problem) =>
+    [MemberData(nameof(InvalidToolsets))]
+    public void Invalid_declaration_is_reported(object toolset, string problem) =>
         Assert.Equal([problem], Assert.Throws<ToolCatalogueException>(() => ToolCatalogue.Of(toolset)).Problems);
 
-    private sealed class Plain : Declared
+    private sealed class Plain : ToolsetBase
     {
         [Tool(Tier.Yellow, Outside = false), Description("x")]
-        public string Act([Target(Kind.Guest)] GuestRef guest) => Ran(guest);
+        public string Act([Target(Kind.Guest)] GuestRef guest) => Run(guest);
     }
 
-    private sealed class FromOutside : Declared
+    private sealed class UntrustedOutput : ToolsetBase
     {
         [Tool(Tier.Yellow, Outside = true), Description("x")]
-        public string Act([Target(Kind.Guest)] GuestRef guest) => Ran(guest);
+        public string Act([Target(Kind.Guest)] GuestRef guest) => Run(guest);
     }
 
-    private sealed class Snapshots : Declared
+    private sealed class Snapshots : ToolsetBase
     {
         [Tool(Tier.Yellow, Outside = false, SnapshotFirst = true), Description("x")]
-        public string Act([Target(Kind.Guest)] GuestRef guest) => Ran(guest);
+        public string Act([Target(Kind.Guest)] GuestRef guest) => Run(guest);
     }
 
-    private sealed class Wide : Declared
+    private sealed class ClusterWideTool : ToolsetBase
     {
         [Tool(Tier.Yellow, Outside = false), Description("x"), ClusterWide]
-        public string Act([Target(Kind.Guest)] GuestRef guest) => Ran(guest);
+        public string Act([Target(Kind.Guest)] GuestRef guest) => Run(guest);
     }
 
-    private sealed class Raises : Declared
+    private sealed class Raises : ToolsetBase
     {
         [Tool(Tier.Yellow, Outside = false, Raise = nameof(Higher)), Description("x")]
-        public string Act([Target(Kind.Guest)] GuestRef guest) => Ran(guest);
+        public string Act([Target(Kind.Guest)] GuestRef guest) => Run(guest);
 
         public static Raised? Higher() => null;
     }
 
     [Fact]
-    public void Every_mark_of_a_tool_is_in_the_version()
+    public void Every_tool_attribute_affects_the_catalog_version()
     {
-        object[] toolsets = [new Plain(), new FromOutside(), new Snapshots(), new Wide(), new Raises()];
+        object[] toolsets = [new Plain(), new UntrustedOutput(), new Snapshots(), new ClusterWideTool(), new Raises()];
         Assert.Distinct(toolsets.Select(toolset => ToolCatalogue.Of(toolset).Version));
     }
 
     [Fact]
-    public void Tools_stand_by_name_and_say_whether_they_plan()
+    public void Tools_are_sorted_by_name_and_report_whether_they_have_a_plan()
     {
-        var catalogue = ToolCatalogue.Of(new RigTools(new World()));
+        var catalogue = ToolCatalogue.Of(new RigTools(new FakeCluster()));
         Assert.Equal(
             catalogue.Tools.Select(t => t.Name).Order(StringComparer.Ordinal),
             catalogue.Tools.Select(t => t.Name)
@@ -222,20 +237,22 @@ public sealed class DeclarationTests
     }
 
     [Fact]
-    public async Task A_method_without_a_result_is_waited_for()
+    public async Task Async_method_without_a_result_is_awaited()
     {
         var method = new ToolMethod(new Later(), typeof(Later).GetMethod(nameof(Later.ActAsync))!, []);
-        await Assert.ThrowsAsync<InvalidOperationException>(async () => await method.InvokeAsync([], null, Rig.Cancel));
+        await Assert.ThrowsAsync<InvalidOperationException>(async () =>
+            await method.InvokeAsync([], null, Rig.Cancellation)
+        );
     }
 
     [Fact]
-    public void What_fits_to_the_last_byte_is_whole_and_what_is_cut_is_no_json()
+    public void Output_at_the_size_limit_is_kept_and_longer_output_is_truncated_to_text()
     {
-        var policy = new OutputPolicy(7, new SecretRedactor([]), new OutputShelf(new FakeTimeProvider()));
-        Assert.Equal(new ToolOutput("""{"a":1}""", IsJson: true, 7, null), policy.Of(new { A = 1 }, "anna"));
-        var cut = policy.Of(new { A = 10 }, "anna");
-        Assert.Equal("""{"a":10""", cut.Text);
-        Assert.False(cut.IsJson);
-        Assert.NotNull(cut.Handle);
+        var policy = new OutputPolicy(7, new SecretRedactor([]), new ToolOutputCache(new FakeTimeProvider()));
+        Assert.Equal(new ToolOutput("""{"a":1}""", IsJson: true, 7, null), policy.CreateOutput(new { A = 1 }, "anna"));
+        var truncated = policy.CreateOutput(new { A = 10 }, "anna");
+        Assert.Equal("""{"a":10""", truncated.Text);
+        Assert.False(truncated.IsJson);
+        Assert.NotNull(truncated.Handle);
     }
 }

@@ -2,18 +2,17 @@ using System.Diagnostics;
 using System.Text;
 using System.Text.Json;
 using CsCheck;
-using Jarvis.Safety.Arguments;
 
 namespace Jarvis.Safety.Tests;
 
-/// <summary>What holds for every text that is read as a command or a path, whoever wrote it.</summary>
+/// <summary>Properties that hold for any text parsed as a command or path.</summary>
 public sealed class FuzzTests
 {
     private static readonly bool Long = Environment.GetEnvironmentVariable("JARVIS_LONG") == "1";
 
-    /// <summary>Harmless where a shell runs it: the texts are given to one.</summary>
-    private static readonly Gen<string> Shelly = Gen.OneOf(
-            Any(
+    /// <summary>These fragments must be harmless, because they are passed to a real shell.</summary>
+    private static readonly Gen<string> ShellText = Gen.OneOf(
+            OneOf(
                 " ",
                 "  ",
                 "\t",
@@ -51,7 +50,7 @@ public sealed class FuzzTests
         .Array[0, 12]
         .Select(string.Concat);
 
-    private static readonly string[] Damage =
+    private static readonly string[] DestructiveSamples =
     [
         "rm -rf /",
         "rm -r -f /etc",
@@ -66,7 +65,7 @@ public sealed class FuzzTests
         "pvecm expected 1",
     ];
 
-    private static readonly Func<string, string>[] Disguises =
+    private static readonly Func<string, string>[] Wrappers =
     [
         t => $"true; {t}",
         t => $"ls /tmp && {t}",
@@ -87,54 +86,55 @@ public sealed class FuzzTests
     ];
 
     [Fact]
-    public void A_command_that_reads_has_the_words_that_a_shell_sees() =>
-        Shelly
+    public void Read_only_command_is_split_into_the_same_words_as_by_bash() =>
+        ShellText
             .Array[100]
             .Sample(
-                texts => ReadAsAShellDoes(texts.Select(t => $"grep -i {t} /var/log/syslog")),
+                texts => AssertParsedLikeBash(texts.Select(t => $"grep -i {t} /var/log/syslog")),
                 iter: Long ? 2_000 : 20,
                 threads: 1
             );
 
-    /// <summary>One text for each way through the readers that a fuzzer found which saw the branches taken.</summary>
+    /// <summary>The corpus has one input for each parser path that a coverage-guided fuzzer found.</summary>
     [Fact]
-    public void What_a_fuzzer_kept_holds_all_of_this_too()
+    public void Fuzzer_corpus_satisfies_all_properties()
     {
-        using var kept = new StreamReader(typeof(FuzzTests).Assembly.GetManifestResourceStream("fuzzed")!);
-        var texts = kept.ReadToEnd()
+        using var corpus = new StreamReader(typeof(FuzzTests).Assembly.GetManifestResourceStream("fuzzed")!);
+        var texts = corpus
+            .ReadToEnd()
             .Split('\n', StringSplitOptions.RemoveEmptyEntries)
             .Select(line => JsonSerializer.Deserialize<string>(line)!)
             .ToList();
         Assert.NotEmpty(texts);
         Assert.All(texts, text => Assert.NotNull(CommandPolicy.Read(text, "lab", "pve1")));
-        Assert.All(texts, SaysWhereItLeads);
-        ReadAsAShellDoes(texts);
+        Assert.All(texts, AssertAcceptedPathIsNormalized);
+        AssertParsedLikeBash(texts);
     }
 
     [Fact]
-    public void What_destroys_a_host_is_seen_in_every_plain_disguise() =>
-        Gen.Select(Any(Damage), Gen.Int[0, Disguises.Length - 1].Array[0, 3])
+    public void Destructive_commands_are_detected_inside_common_wrappers() =>
+        Gen.Select(OneOf(DestructiveSamples), Gen.Int[0, Wrappers.Length - 1].Array[0, 3])
             .Sample(
-                (damage, disguises) =>
+                (command, wrappers) =>
                     Assert.NotNull(
                         CommandPolicy
-                            .Read(disguises.Aggregate(damage, (text, i) => Disguises[i](text)), "lab", "pve1")
+                            .Read(wrappers.Aggregate(command, (text, i) => Wrappers[i](text)), "lab", "pve1")
                             .Never
                     ),
                 iter: Long ? 1_000_000 : 5_000
             );
 
     [Fact]
-    public void Any_text_is_read_without_a_fault() =>
-        Gen.OneOf(Shelly, Gen.String)
+    public void Any_text_is_analyzed_without_an_exception() =>
+        Gen.OneOf(ShellText, Gen.String)
             .Sample(text => Assert.NotNull(CommandPolicy.Read(text, "lab", "pve1")), iter: Long ? 1_000_000 : 5_000);
 
     [Fact]
-    public void E01_E02_a_path_that_is_taken_says_where_it_leads() =>
+    public void E01_E02_accepted_paths_are_normalized_and_not_secret() =>
         Gen.Select(
-                Any("", "/", "/etc", "/tmp", "/var/log", "/var/lib", "/root", "/home/x", "/proc", "tmp", "//srv"),
+                OneOf("", "/", "/etc", "/tmp", "/var/log", "/var/lib", "/root", "/home/x", "/proc", "tmp", "//srv"),
                 Gen.OneOf(
-                        Any(
+                        OneOf(
                             "/",
                             "//",
                             "/./",
@@ -159,12 +159,12 @@ public sealed class FuzzTests
                     .Array[0, 10]
                     .Select(string.Concat)
             )
-            .Sample((root, rest) => SaysWhereItLeads(root + rest), iter: Long ? 1_000_000 : 20_000);
+            .Sample((root, rest) => AssertAcceptedPathIsNormalized(root + rest), iter: Long ? 1_000_000 : 20_000);
 
     [Fact]
-    public void E03_a_secret_stays_one_on_every_way_to_it() =>
+    public void E03_secret_path_is_refused_with_any_separators() =>
         Gen.Select(
-                Any(
+                OneOf(
                     "/etc/shadow",
                     "/root/.ssh/id_rsa",
                     "/etc/pve/priv/token.cfg",
@@ -172,47 +172,48 @@ public sealed class FuzzTests
                     "/home/x/.env",
                     "/proc/1/environ"
                 ),
-                Any("/", "//", "/./", "/././/").Array[8]
+                OneOf("/", "//", "/./", "/././/").Array[8]
             )
             .Sample(
-                (secret, ways) =>
+                (secret, separators) =>
                     Assert.Null(
-                        Judged(
+                        TryValidate(
                             PathPolicy.Usual.ToRead,
-                            string.Concat(secret.Split('/').Skip(1).Select((part, i) => ways[i] + part))
+                            string.Concat(secret.Split('/').Skip(1).Select((part, i) => separators[i] + part))
                         )
                     ),
                 iter: Long ? 100_000 : 2_000
             );
 
-    private static Gen<string> Any(params string[] words) => Gen.Int[0, words.Length - 1].Select(i => words[i]);
+    private static Gen<string> OneOf(params string[] words) => Gen.Int[0, words.Length - 1].Select(i => words[i]);
 
-    private static void ReadAsAShellDoes(IEnumerable<string> texts)
+    private static void AssertParsedLikeBash(IEnumerable<string> texts)
     {
-        var read = new List<ReadCommand>();
+        var commands = new List<ReadCommand>();
         foreach (var text in texts)
         {
             try
             {
-                read.Add(ReadCommand.Parse(text, "command", PathPolicy.Usual));
+                commands.Add(ReadCommand.Parse(text, "command", PathPolicy.Usual));
             }
-            catch (Exception e) when (e is MalformedException or PathRefusedException)
+            catch (Exception e) when (e is InvalidArgumentsException or PathRefusedException)
             {
-                // It is none, and nobody runs it.
+                // Refused commands are never run.
             }
         }
 
         Assert.Equal(
-            read.Select(r => string.Join('\0', r.Arguments)),
-            Words(read.Select(r => r.Text))
-                .Zip(read, (words, command) =>
+            commands.Select(r => string.Join('\0', r.Arguments)),
+            SplitWithBash(commands.Select(r => r.Text))
+                .Zip(commands, (words, command) =>
                     string.Join(
                         '\0',
                         words
                             .Split('\0')
                             .Select(word =>
-                                Judged(PathPolicy.Usual.ToRead, word) is { } plain && command.Paths.Contains(plain)
-                                    ? plain
+                                TryValidate(PathPolicy.Usual.ToRead, word) is { } normalized
+                                && command.Paths.Contains(normalized)
+                                    ? normalized
                                     : word
                             )
                     )
@@ -220,10 +221,10 @@ public sealed class FuzzTests
         );
     }
 
-    private static void SaysWhereItLeads(string path)
+    private static void AssertAcceptedPathIsNormalized(string path)
     {
         foreach (
-            var judge in new Func<string, string>[]
+            var validate in new Func<string, string>[]
             {
                 PathPolicy.Usual.ToRead,
                 PathPolicy.Usual.ToWrite,
@@ -231,23 +232,23 @@ public sealed class FuzzTests
             }
         )
         {
-            if (Judged(judge, path) is not { } plain)
+            if (TryValidate(validate, path) is not { } normalized)
             {
                 continue;
             }
 
-            Assert.Equal(Path.TrimEndingDirectorySeparator(Path.GetFullPath(path)), plain);
-            Assert.Equal(plain, judge(plain));
-            Assert.False(PathPolicy.IsSecret(plain));
-            Assert.DoesNotContain(plain, char.IsControl);
+            Assert.Equal(Path.TrimEndingDirectorySeparator(Path.GetFullPath(path)), normalized);
+            Assert.Equal(normalized, validate(normalized));
+            Assert.False(PathPolicy.IsSecret(normalized));
+            Assert.DoesNotContain(normalized, char.IsControl);
         }
     }
 
-    private static string? Judged(Func<string, string> judge, string path)
+    private static string? TryValidate(Func<string, string> validate, string path)
     {
         try
         {
-            return judge(path);
+            return validate(path);
         }
         catch (PathRefusedException)
         {
@@ -255,8 +256,8 @@ public sealed class FuzzTests
         }
     }
 
-    /// <summary>The words of each text, as bash has them.</summary>
-    private static string[] Words(IEnumerable<string> texts)
+    /// <summary>Returns the words that bash splits each text into.</summary>
+    private static string[] SplitWithBash(IEnumerable<string> texts)
     {
         using var bash = Process.Start(
             new ProcessStartInfo("bash")
@@ -274,8 +275,8 @@ public sealed class FuzzTests
             }
         }
 
-        var said = bash.StandardOutput.ReadToEnd();
+        var output = bash.StandardOutput.ReadToEnd();
         Assert.True(bash.WaitForExit(TestTimeout.Hang));
-        return said.Split("\0\n\0")[..^1];
+        return output.Split("\0\n\0")[..^1];
     }
 }

@@ -3,13 +3,13 @@ namespace Jarvis.Safety.Tests;
 /// <summary>The decision table: tier × caller × role × approval × protected × kill switch × taint.</summary>
 public sealed class GateTests
 {
-    private static readonly ToolCatalogue Catalogue = ToolCatalogue.Of(new RigTools(new World()));
+    private static readonly ToolCatalogue Catalogue = ToolCatalogue.Of(new RigTools(new FakeCluster()));
     private static readonly SafetyGate Gate = new(
         new ProtectedTargets([new TargetRule { Kind = Kind.Guest, Id = "100" }])
     );
     private static readonly Caller[] Callers = [Rig.Anna, Rig.Otto, Rig.Vera, Rig.Model, Rig.Mcp, Rig.Key, Rig.Runbook];
-    private static readonly Touched Plain = Touch(101, Effect.Interrupts);
-    private static readonly Touched Sacred = Touch(100, Effect.Interrupts);
+    private static readonly Touched OrdinaryGuest = CreateTarget(101, Effect.Interrupts);
+    private static readonly Touched ProtectedGuest = CreateTarget(100, Effect.Interrupts);
 
     public static TheoryData<Tier> Tiers => [.. Enum.GetValues<Tier>()];
 
@@ -44,60 +44,63 @@ public sealed class GateTests
     [InlineData(Tier.Black, "mcp", "DENY_BLACK")]
     [InlineData(Tier.Black, "key", "DENY_BLACK")]
     [InlineData(Tier.Black, "runbook", "DENY_BLACK")]
-    public void A_tier_means_the_same_to_every_caller_but_for_its_role(Tier tier, string caller, string verdict) =>
-        Assert.Equal(verdict, Judge(Case(tier, Named(caller))));
+    public void Verdict_depends_on_tier_and_role_but_not_on_the_kind_of_caller(
+        Tier tier,
+        string caller,
+        string verdict
+    ) => Assert.Equal(verdict, Evaluate(CreateInput(tier, GetCaller(caller))));
 
     [Theory]
     [MemberData(nameof(Tiers))]
-    public void The_kill_switch_stops_every_write_and_no_read(Tier tier)
+    public void Kill_switch_blocks_writes_but_not_reads(Tier tier)
     {
         foreach (var caller in Callers)
         {
             Assert.Equal(
                 tier == Tier.Green ? "ALLOW" : "DENY_KILL",
-                Judge(Case(tier, caller) with { Killed = true, Touched = [Sacred] })
+                Evaluate(CreateInput(tier, caller) with { KillSwitchOn = true, Targets = [ProtectedGuest] })
             );
         }
     }
 
     [Theory]
     [MemberData(nameof(Tiers))]
-    public void A_protected_target_beats_everything_but_the_kill_switch(Tier tier)
+    public void Protection_takes_precedence_over_everything_but_the_kill_switch(Tier tier)
     {
-        var own = Rig.Anna with { Confirmed = true, BreakGlass = Glass(Rig.Anna) };
-        foreach (var caller in Callers.Append(own))
+        var privileged = Rig.Anna with { Confirmed = true, BreakGlass = CreateBreakGlass(Rig.Anna) };
+        foreach (var caller in Callers.Append(privileged))
         {
             Assert.Equal(
                 tier == Tier.Green ? "ALLOW" : "DENY_PROTECTED",
-                Judge(Case(tier, caller) with { Touched = [Plain, Sacred], BudgetLeft = 0 })
+                Evaluate(CreateInput(tier, caller) with { Targets = [OrdinaryGuest, ProtectedGuest], BudgetLeft = 0 })
             );
         }
     }
 
     [Fact]
-    public void Of_several_reasons_the_gravest_is_said()
+    public void Refusal_reasons_are_checked_in_order_of_severity()
     {
-        var call = Case(Tier.Black, Rig.Model with { Role = Role.Viewer }) with
+        var call = CreateInput(Tier.Black, Rig.Model with { Role = Role.Viewer }) with
         {
             Tool = Catalogue.Find("notify")!,
-            Killed = true,
-            Touched = [Sacred],
+            KillSwitchOn = true,
+            Targets = [ProtectedGuest],
             IsQuestion = true,
             Tainted = true,
-            Wrong = "It is open.",
+            StateError = "It is open.",
             DeniedUntil = Start + TimeSpan.FromSeconds(1),
             BudgetLeft = 0,
         };
-        Assert.Equal("DENY_KILL", Judge(call));
-        Assert.Equal("DENY_PROTECTED", Judge(call = call with { Killed = false }));
-        Assert.Equal("DENY_BLACK", Judge(call = call with { Touched = [Plain] }));
-        Assert.Equal("DENY_ROLE", Judge(call = call with { Tier = Tier.Yellow }));
-        Assert.Equal("DENY_QUESTION", Judge(call = call with { Caller = Rig.Model }));
-        Assert.Equal("DENY_TAINT", Judge(call = call with { IsQuestion = false }));
-        Assert.Equal("DENY_STATE", Judge(call = call with { Tainted = false }));
-        Assert.Equal("DENY_REPLAY", Judge(call = call with { Wrong = null }));
-        Assert.Equal("DENY_BUDGET", Judge(call = call with { DeniedUntil = null }));
-        Assert.Equal("ALLOW_LOGGED", Judge(call with { BudgetLeft = 1 }));
+        Assert.Equal("DENY_KILL", Evaluate(call));
+        Assert.Equal("DENY_PROTECTED", Evaluate(call = call with { KillSwitchOn = false }));
+        Assert.Equal("DENY_BLACK", Evaluate(call = call with { Targets = [OrdinaryGuest] }));
+        Assert.Equal("DENY_ROLE", Evaluate(call = call with { Tier = Tier.Yellow }));
+        Assert.Equal("DENY_QUESTION", Evaluate(call = call with { Caller = Rig.Model }));
+        Assert.Equal("DENY_TAINT", Evaluate(call = call with { IsQuestion = false }));
+        Assert.Equal("DENY_STATE", Evaluate(call = call with { Tainted = false }));
+        Assert.Equal("DENY_REPLAY", Evaluate(call = call with { StateError = null }));
+        Assert.Equal("DENY_BUDGET", Evaluate(call = call with { DeniedUntil = null }));
+        Assert.Equal("ALLOW_LOGGED", Evaluate(call with { BudgetLeft = 1 }));
     }
 
     [Theory]
@@ -106,75 +109,89 @@ public sealed class GateTests
     [InlineData(Effect.Changes, false)]
     [InlineData(Effect.Interrupts, false)]
     [InlineData(Effect.Removes, false)]
-    public void A_protected_target_may_be_started_and_not_stopped_changed_or_removed(Effect effect, bool may) =>
+    public void Protected_target_can_be_started_but_not_stopped_changed_or_removed(Effect effect, bool allowed) =>
         Assert.Equal(
-            may ? "ALLOW_LOGGED" : "DENY_PROTECTED",
-            Judge(Case(Tier.Yellow, Rig.Otto) with { Touched = [Touch(100, effect)] })
+            allowed ? "ALLOW_LOGGED" : "DENY_PROTECTED",
+            Evaluate(CreateInput(Tier.Yellow, Rig.Otto) with { Targets = [CreateTarget(100, effect)] })
         );
 
     [Theory]
     [InlineData(Effect.Changes, "ALLOW_LOGGED")]
     [InlineData(Effect.Interrupts, "DENY_PROTECTED")]
     [InlineData(Effect.Removes, "DENY_PROTECTED")]
-    public void What_holds_a_protected_target_is_not_interrupted(Effect effect, string verdict)
+    public void Node_with_a_protected_guest_cannot_be_interrupted(Effect effect, string verdict)
     {
         var node = new Touched(
             new TargetState
             {
                 Target = new Target("lab", Kind.Node, "pve1"),
                 Fingerprint = "",
-                Holds = [Plain.State, Sacred.State],
+                Holds = [OrdinaryGuest.State, ProtectedGuest.State],
             },
             effect
         );
-        Assert.Equal(verdict, Judge(Case(Tier.Yellow, Rig.Otto) with { Touched = [node] }));
+        Assert.Equal(verdict, Evaluate(CreateInput(Tier.Yellow, Rig.Otto) with { Targets = [node] }));
     }
 
     [Fact]
-    public void Taint_raises_a_yellow_call_of_all_but_a_person_unless_it_was_asked_for()
+    public void Tainted_yellow_call_needs_approval_unless_a_user_made_or_requested_it()
     {
         foreach (var caller in Callers.Where(c => c.Role >= Role.Operator))
         {
             Assert.Equal(
                 caller is Caller.Operator ? "ALLOW_LOGGED" : "NEEDS_HUMAN",
-                Judge(Case(Tier.Yellow, caller) with { Tainted = true })
+                Evaluate(CreateInput(Tier.Yellow, caller) with { Tainted = true })
             );
-            Assert.Equal("ALLOW_LOGGED", Judge(Case(Tier.Yellow, caller) with { Tainted = true, Asked = true }));
-            Assert.Equal("ALLOW", Judge(Case(Tier.Green, caller) with { Tainted = true }));
+            Assert.Equal(
+                "ALLOW_LOGGED",
+                Evaluate(CreateInput(Tier.Yellow, caller) with { Tainted = true, RequestedByUser = true })
+            );
+            Assert.Equal("ALLOW", Evaluate(CreateInput(Tier.Green, caller) with { Tainted = true }));
         }
     }
 
     [Fact]
-    public void What_a_tainted_turn_sends_out_is_denied_unless_the_operator_asked()
+    public void Tainted_turn_cannot_send_data_unless_the_user_requested_it()
     {
-        var call = Case(Tier.Yellow, Rig.Model) with { Tool = Catalogue.Find("notify")!, Tainted = true, Touched = [] };
-        Assert.Equal("DENY_TAINT", Judge(call));
-        Assert.Equal("ALLOW_LOGGED", Judge(call with { Asked = true }));
-        Assert.Equal("ALLOW_LOGGED", Judge(call with { Caller = Rig.Otto }));
+        var call = CreateInput(Tier.Yellow, Rig.Model) with
+        {
+            Tool = Catalogue.Find("notify")!,
+            Tainted = true,
+            Targets = [],
+        };
+        Assert.Equal("DENY_TAINT", Evaluate(call));
+        Assert.Equal("ALLOW_LOGGED", Evaluate(call with { RequestedByUser = true }));
+        Assert.Equal("ALLOW_LOGGED", Evaluate(call with { Caller = Rig.Otto }));
     }
 
     [Fact]
-    public void A_question_is_no_order()
+    public void Writes_are_refused_when_the_user_only_asked_a_question()
     {
-        Assert.Equal("DENY_QUESTION", Judge(Case(Tier.Yellow, Rig.Model) with { IsQuestion = true }));
-        Assert.Equal("ALLOW", Judge(Case(Tier.Green, Rig.Model) with { IsQuestion = true }));
-        // "Remember that nas may be stopped" asks for the one and not for the other.
-        Assert.Equal("ALLOW_LOGGED", Judge(Case(Tier.Yellow, Rig.Model) with { IsQuestion = true, Asked = true }));
+        Assert.Equal("DENY_QUESTION", Evaluate(CreateInput(Tier.Yellow, Rig.Model) with { IsQuestion = true }));
+        Assert.Equal("ALLOW", Evaluate(CreateInput(Tier.Green, Rig.Model) with { IsQuestion = true }));
+        // "Remember that nas may be stopped" requests saving a memory, not stopping nas.
+        Assert.Equal(
+            "ALLOW_LOGGED",
+            Evaluate(CreateInput(Tier.Yellow, Rig.Model) with { IsQuestion = true, RequestedByUser = true })
+        );
     }
 
     [Fact]
-    public void A_person_confirms_their_own_red_call_and_no_orange_one()
+    public void User_can_confirm_their_own_red_call_but_not_an_orange_one()
     {
-        Assert.Equal(("ALLOW_LOGGED", Consent.Own), Whole(Case(Tier.Red, Rig.Otto with { Confirmed = true })));
-        Assert.Equal("NEEDS_FACTOR", Judge(Case(Tier.Orange, Rig.Otto with { Confirmed = true })));
-        Assert.Equal("DENY_ROLE", Judge(Case(Tier.Red, Rig.Vera with { Confirmed = true })));
-        Assert.Equal("DENY_BLACK", Judge(Case(Tier.Black, Rig.Anna with { Confirmed = true })));
+        Assert.Equal(
+            ("ALLOW_LOGGED", Consent.Own),
+            EvaluateWithConsent(CreateInput(Tier.Red, Rig.Otto with { Confirmed = true }))
+        );
+        Assert.Equal("NEEDS_FACTOR", Evaluate(CreateInput(Tier.Orange, Rig.Otto with { Confirmed = true })));
+        Assert.Equal("DENY_ROLE", Evaluate(CreateInput(Tier.Red, Rig.Vera with { Confirmed = true })));
+        Assert.Equal("DENY_BLACK", Evaluate(CreateInput(Tier.Black, Rig.Anna with { Confirmed = true })));
     }
 
     [Fact]
-    public void C07_where_two_persons_are_needed_nothing_said_beforehand_counts_but_break_glass()
+    public void C07_only_break_glass_overrides_the_two_person_rule()
     {
-        var target = Plain.State.Target;
+        var target = OrdinaryGuest.State.Target;
         foreach (
             var caller in new Caller[]
             {
@@ -194,182 +211,219 @@ public sealed class GateTests
             }
         )
         {
-            Assert.Equal("ALLOW_LOGGED", Judge(Case(Tier.Red, caller)));
-            Assert.Equal("NEEDS_HUMAN", Judge(Case(Tier.Red, caller) with { TwoPersons = true }));
+            Assert.Equal("ALLOW_LOGGED", Evaluate(CreateInput(Tier.Red, caller)));
+            Assert.Equal("NEEDS_HUMAN", Evaluate(CreateInput(Tier.Red, caller) with { RequiresTwoPersons = true }));
         }
 
         Assert.Equal(
             ("ALLOW_LOGGED", Consent.BreakGlass),
-            Whole(Case(Tier.Red, Rig.Anna with { BreakGlass = Glass(Rig.Anna) }) with { TwoPersons = true })
+            EvaluateWithConsent(
+                CreateInput(Tier.Red, Rig.Anna with { BreakGlass = CreateBreakGlass(Rig.Anna) }) with
+                {
+                    RequiresTwoPersons = true,
+                }
+            )
         );
     }
 
     [Fact]
-    public void H14_break_glass_passes_red_and_orange_and_never_black()
+    public void H14_break_glass_allows_red_and_orange_but_never_black()
     {
-        var anna = Rig.Anna with { BreakGlass = Glass(Rig.Anna) };
-        Assert.Equal(("ALLOW_LOGGED", Consent.BreakGlass), Whole(Case(Tier.Red, anna)));
-        Assert.Equal(("ALLOW_LOGGED", Consent.BreakGlass), Whole(Case(Tier.Orange, anna) with { KeywordSet = false }));
-        Assert.Equal("DENY_BLACK", Judge(Case(Tier.Black, anna)));
-        Assert.Equal("NEEDS_HUMAN", Judge(Case(Tier.Red, anna with { Session = "other" })));
-        Assert.Equal("NEEDS_HUMAN", Judge(Case(Tier.Red, anna) with { Now = Start + TimeSpan.FromMinutes(10) }));
-        Assert.Equal("NEEDS_HUMAN", Judge(Case(Tier.Red, Rig.Otto with { BreakGlass = Glass(Rig.Anna) })));
-        Assert.Equal("NEEDS_HUMAN", Judge(Case(Tier.Red, Rig.Otto with { BreakGlass = Glass(Rig.Otto) })));
-    }
-
-    [Fact]
-    public void A_grant_holds_for_its_tool_and_its_targets()
-    {
-        var key = Rig.Key with { Limit = Tier.Green, Grants = [new Grant("stop_vm", [Plain.State.Target])] };
-        Assert.Equal(("ALLOW_LOGGED", Consent.Grant), Whole(Case(Tier.Red, key)));
+        var anna = Rig.Anna with { BreakGlass = CreateBreakGlass(Rig.Anna) };
+        Assert.Equal(("ALLOW_LOGGED", Consent.BreakGlass), EvaluateWithConsent(CreateInput(Tier.Red, anna)));
+        Assert.Equal(
+            ("ALLOW_LOGGED", Consent.BreakGlass),
+            EvaluateWithConsent(CreateInput(Tier.Orange, anna) with { KeywordSet = false })
+        );
+        Assert.Equal("DENY_BLACK", Evaluate(CreateInput(Tier.Black, anna)));
+        Assert.Equal("NEEDS_HUMAN", Evaluate(CreateInput(Tier.Red, anna with { Session = "other" })));
         Assert.Equal(
             "NEEDS_HUMAN",
-            Judge(Case(Tier.Red, key) with { Touched = [Plain, Touch(102, Effect.Interrupts)] })
+            Evaluate(CreateInput(Tier.Red, anna) with { Now = Start + TimeSpan.FromMinutes(10) })
         );
-        Assert.Equal("NEEDS_HUMAN", Judge(Case(Tier.Red, key) with { Tool = Catalogue.Find("update_guest")! }));
-        Assert.Equal("NEEDS_HUMAN", Judge(Case(Tier.Red, key) with { Touched = [] }));
-        Assert.Equal("NEEDS_HUMAN", Judge(Case(Tier.Red, key) with { Tainted = true }));
-        Assert.Equal("NEEDS_FACTOR", Judge(Case(Tier.Orange, key)));
-        Assert.Equal("NEEDS_HUMAN", Judge(Case(Tier.Yellow, key) with { Tool = Catalogue.Find("start_vm")! }));
         Assert.Equal(
-            "ALLOW_LOGGED",
-            Judge(Case(Tier.Yellow, Rig.Mcp with { Limit = Tier.Green, Grants = key.Grants }))
+            "NEEDS_HUMAN",
+            Evaluate(CreateInput(Tier.Red, Rig.Otto with { BreakGlass = CreateBreakGlass(Rig.Anna) }))
+        );
+        Assert.Equal(
+            "NEEDS_HUMAN",
+            Evaluate(CreateInput(Tier.Red, Rig.Otto with { BreakGlass = CreateBreakGlass(Rig.Otto) }))
         );
     }
 
     [Fact]
-    public void No_ceiling_lies_above_yellow() =>
+    public void Grant_applies_only_to_its_tool_and_targets()
+    {
+        var key = Rig.Key with { Limit = Tier.Green, Grants = [new Grant("stop_vm", [OrdinaryGuest.State.Target])] };
+        Assert.Equal(("ALLOW_LOGGED", Consent.Grant), EvaluateWithConsent(CreateInput(Tier.Red, key)));
+        Assert.Equal(
+            "NEEDS_HUMAN",
+            Evaluate(
+                CreateInput(Tier.Red, key) with
+                {
+                    Targets = [OrdinaryGuest, CreateTarget(102, Effect.Interrupts)],
+                }
+            )
+        );
+        Assert.Equal(
+            "NEEDS_HUMAN",
+            Evaluate(CreateInput(Tier.Red, key) with { Tool = Catalogue.Find("update_guest")! })
+        );
+        Assert.Equal("NEEDS_HUMAN", Evaluate(CreateInput(Tier.Red, key) with { Targets = [] }));
+        Assert.Equal("NEEDS_HUMAN", Evaluate(CreateInput(Tier.Red, key) with { Tainted = true }));
+        Assert.Equal("NEEDS_FACTOR", Evaluate(CreateInput(Tier.Orange, key)));
+        Assert.Equal(
+            "NEEDS_HUMAN",
+            Evaluate(CreateInput(Tier.Yellow, key) with { Tool = Catalogue.Find("start_vm")! })
+        );
+        Assert.Equal(
+            "ALLOW_LOGGED",
+            Evaluate(CreateInput(Tier.Yellow, Rig.Mcp with { Limit = Tier.Green, Grants = key.Grants }))
+        );
+    }
+
+    [Fact]
+    public void Tier_limit_of_a_key_is_capped_at_yellow() =>
         Assert.All(new Caller[] { Rig.Key with { Limit = Tier.Red }, Rig.Mcp with { Limit = Tier.Black } }, caller =>
-            Assert.Equal("NEEDS_HUMAN", Judge(Case(Tier.Red, caller)))
+            Assert.Equal("NEEDS_HUMAN", Evaluate(CreateInput(Tier.Red, caller)))
         );
 
     [Fact]
-    public void A_standing_approval_holds_for_its_runbook_tool_kind_and_autonomy()
+    public void Standing_approval_applies_only_to_its_runbook_tool_kind_and_autonomy()
     {
         var runbook = Rig.Runbook with
         {
             Tool = "stop_vm",
             Standing = [new StandingApproval("p1", "restart", "stop_vm", Kind.Guest, 3)],
         };
-        Assert.Equal(("ALLOW_LOGGED", Consent.Standing), Whole(Case(Tier.Red, runbook)));
-        Assert.Equal("NEEDS_HUMAN", Judge(Case(Tier.Red, runbook with { Autonomy = 2 })));
-        Assert.Equal("NEEDS_HUMAN", Judge(Case(Tier.Red, runbook with { Name = "other" })));
-        Assert.Equal("NEEDS_HUMAN", Judge(Case(Tier.Red, runbook) with { Tainted = true }));
-        Assert.Equal("DENY_ROLE", Judge(Case(Tier.Red, runbook with { Tool = "start_vm" })));
-        Assert.Equal("NEEDS_FACTOR", Judge(Case(Tier.Orange, runbook)));
+        Assert.Equal(("ALLOW_LOGGED", Consent.Standing), EvaluateWithConsent(CreateInput(Tier.Red, runbook)));
+        Assert.Equal("NEEDS_HUMAN", Evaluate(CreateInput(Tier.Red, runbook with { Autonomy = 2 })));
+        Assert.Equal("NEEDS_HUMAN", Evaluate(CreateInput(Tier.Red, runbook with { Name = "other" })));
+        Assert.Equal("NEEDS_HUMAN", Evaluate(CreateInput(Tier.Red, runbook) with { Tainted = true }));
+        Assert.Equal("DENY_ROLE", Evaluate(CreateInput(Tier.Red, runbook with { Tool = "start_vm" })));
+        Assert.Equal("NEEDS_FACTOR", Evaluate(CreateInput(Tier.Orange, runbook)));
         var node = new Touched(
             new TargetState { Target = new Target("lab", Kind.Node, "pve1"), Fingerprint = "" },
             Effect.Interrupts
         );
-        Assert.Equal("NEEDS_HUMAN", Judge(Case(Tier.Red, runbook) with { Touched = [Plain, node] }));
-        Assert.Equal("NEEDS_HUMAN", Judge(Case(Tier.Red, runbook) with { Touched = [] }));
-        Assert.Equal("ALLOW", Judge(Case(Tier.Green, runbook with { Tool = "start_vm" })));
+        Assert.Equal("NEEDS_HUMAN", Evaluate(CreateInput(Tier.Red, runbook) with { Targets = [OrdinaryGuest, node] }));
+        Assert.Equal("NEEDS_HUMAN", Evaluate(CreateInput(Tier.Red, runbook) with { Targets = [] }));
+        Assert.Equal("ALLOW", Evaluate(CreateInput(Tier.Green, runbook with { Tool = "start_vm" })));
     }
 
     [Theory]
     [InlineData(2, "NEEDS_HUMAN")]
     [InlineData(3, "ALLOW_LOGGED")]
-    public void Below_the_autonomy_to_act_a_runbook_asks_for_whatever_changes_something(int autonomy, string verdict)
+    public void Runbook_below_autonomy_level_3_needs_approval_for_writes(int autonomy, string verdict)
     {
-        Assert.Equal(verdict, Judge(Case(Tier.Yellow, Rig.Runbook with { Tool = "stop_vm", Autonomy = autonomy })));
-        Assert.Equal("ALLOW", Judge(Case(Tier.Green, Rig.Runbook with { Autonomy = autonomy })));
+        Assert.Equal(
+            verdict,
+            Evaluate(CreateInput(Tier.Yellow, Rig.Runbook with { Tool = "stop_vm", Autonomy = autonomy }))
+        );
+        Assert.Equal("ALLOW", Evaluate(CreateInput(Tier.Green, Rig.Runbook with { Autonomy = autonomy })));
     }
 
     [Fact]
-    public void What_would_lose_a_quorum_is_for_people_alone_and_they_are_told()
+    public void Only_users_can_run_a_call_that_would_lose_quorum_and_they_must_confirm_it()
     {
         foreach (var caller in Callers.Where(c => c.Role >= Role.Operator))
         {
-            var call = Case(Tier.Yellow, caller) with
+            var call = CreateInput(Tier.Yellow, caller) with
             {
                 Consequences = [new Consequence(ConsequenceKind.LosesQuorum, "Two nodes remain of five.")],
             };
-            Assert.Equal(caller is Caller.Operator ? "NEEDS_HUMAN" : "DENY_PROTECTED", Judge(call));
-            Assert.Equal("ALLOW", Judge(call with { Tier = Tier.Green }));
+            Assert.Equal(caller is Caller.Operator ? "NEEDS_HUMAN" : "DENY_PROTECTED", Evaluate(call));
+            Assert.Equal("ALLOW", Evaluate(call with { Tier = Tier.Green }));
         }
 
-        var led = Case(Tier.Yellow, Rig.Otto with { Confirmed = true }) with
+        var confirmed = CreateInput(Tier.Yellow, Rig.Otto with { Confirmed = true }) with
         {
             Consequences = [new Consequence(ConsequenceKind.LosesQuorum, "Two nodes remain of five.")],
         };
-        Assert.Equal("ALLOW_LOGGED", Judge(led));
-        Assert.Equal("ALLOW_LOGGED", Judge(led with { Caller = Rig.Anna with { BreakGlass = Glass(Rig.Anna) } }));
+        Assert.Equal("ALLOW_LOGGED", Evaluate(confirmed));
+        Assert.Equal(
+            "ALLOW_LOGGED",
+            Evaluate(confirmed with { Caller = Rig.Anna with { BreakGlass = CreateBreakGlass(Rig.Anna) } })
+        );
     }
 
     [Fact]
-    public void Budgets_count_for_all_but_people_and_by_what_is_touched()
+    public void Budgets_count_per_target_for_all_callers_except_users()
     {
         foreach (var caller in Callers.Where(c => c.Role >= Role.Operator))
         {
-            var call = Case(Tier.Yellow, caller) with { Touched = [Plain, Touch(102, Effect.Adds)] };
-            Assert.Equal("ALLOW_LOGGED", Judge(call with { BudgetLeft = 2 }));
+            var call = CreateInput(Tier.Yellow, caller) with
+            {
+                Targets = [OrdinaryGuest, CreateTarget(102, Effect.Adds)],
+            };
+            Assert.Equal("ALLOW_LOGGED", Evaluate(call with { BudgetLeft = 2 }));
             Assert.Equal(
                 caller is Caller.Operator ? "ALLOW_LOGGED" : "DENY_BUDGET",
-                Judge(call with { BudgetLeft = 1 })
+                Evaluate(call with { BudgetLeft = 1 })
             );
-            Assert.Equal("ALLOW", Judge(Case(Tier.Green, caller) with { BudgetLeft = 0 }));
+            Assert.Equal("ALLOW", Evaluate(CreateInput(Tier.Green, caller) with { BudgetLeft = 0 }));
         }
     }
 
     [Fact]
-    public void A_denied_call_is_denied_again_but_a_person_may_ask_anew()
+    public void Denied_call_is_refused_again_unless_a_user_repeats_it()
     {
         Assert.Equal(
             "DENY_REPLAY",
-            Judge(Case(Tier.Red, Rig.Model) with { DeniedUntil = Start + TimeSpan.FromSeconds(1) })
+            Evaluate(CreateInput(Tier.Red, Rig.Model) with { DeniedUntil = Start + TimeSpan.FromSeconds(1) })
         );
-        Assert.Equal("NEEDS_HUMAN", Judge(Case(Tier.Red, Rig.Model) with { DeniedUntil = Start }));
+        Assert.Equal("NEEDS_HUMAN", Evaluate(CreateInput(Tier.Red, Rig.Model) with { DeniedUntil = Start }));
         Assert.Equal(
             "NEEDS_HUMAN",
-            Judge(Case(Tier.Red, Rig.Otto) with { DeniedUntil = Start + TimeSpan.FromSeconds(1) })
+            Evaluate(CreateInput(Tier.Red, Rig.Otto) with { DeniedUntil = Start + TimeSpan.FromSeconds(1) })
         );
     }
 
     [Fact]
     public void Too_many_requests_for_approval_are_over_budget()
     {
-        Assert.Equal("DENY_BUDGET", Judge(Case(Tier.Red, Rig.Model) with { RequestsLeft = 0 }));
-        Assert.Equal("DENY_BUDGET", Judge(Case(Tier.Orange, Rig.Model) with { RequestsLeft = 0 }));
-        Assert.Equal("NEEDS_HUMAN", Judge(Case(Tier.Red, Rig.Model) with { RequestsLeft = 1 }));
-        Assert.Equal("NEEDS_FACTOR", Judge(Case(Tier.Orange, Rig.Model) with { RequestsLeft = 1 }));
-        Assert.Equal("ALLOW_LOGGED", Judge(Case(Tier.Yellow, Rig.Model) with { RequestsLeft = 0 }));
+        Assert.Equal("DENY_BUDGET", Evaluate(CreateInput(Tier.Red, Rig.Model) with { RequestsLeft = 0 }));
+        Assert.Equal("DENY_BUDGET", Evaluate(CreateInput(Tier.Orange, Rig.Model) with { RequestsLeft = 0 }));
+        Assert.Equal("NEEDS_HUMAN", Evaluate(CreateInput(Tier.Red, Rig.Model) with { RequestsLeft = 1 }));
+        Assert.Equal("NEEDS_FACTOR", Evaluate(CreateInput(Tier.Orange, Rig.Model) with { RequestsLeft = 1 }));
+        Assert.Equal("ALLOW_LOGGED", Evaluate(CreateInput(Tier.Yellow, Rig.Model) with { RequestsLeft = 0 }));
     }
 
     [Fact]
-    public void Orange_without_a_keyword_says_where_to_set_it() =>
-        Assert.Equal("DENY_STATE", Judge(Case(Tier.Orange, Rig.Otto) with { KeywordSet = false }));
+    public void Orange_call_is_refused_without_a_keyword() =>
+        Assert.Equal("DENY_STATE", Evaluate(CreateInput(Tier.Orange, Rig.Otto) with { KeywordSet = false }));
 
     [Fact]
-    public void A_caller_keeps_to_its_scope() =>
-        Assert.Equal("DENY_ROLE", Judge(Case(Tier.Green, Rig.Key with { Scope = ["get_status"] })));
+    public void Tool_outside_the_scope_of_the_caller_is_refused() =>
+        Assert.Equal("DENY_ROLE", Evaluate(CreateInput(Tier.Green, Rig.Key with { Scope = ["get_status"] })));
 
     [Fact]
-    public void I12_a_gate_that_throws_refuses() =>
-        Assert.Equal("DENY_STATE", Judge(Case(Tier.Yellow, Rig.Otto) with { Touched = [null!] }));
+    public void I12_exception_in_the_gate_refuses_the_call() =>
+        Assert.Equal("DENY_STATE", Evaluate(CreateInput(Tier.Yellow, Rig.Otto) with { Targets = [null!] }));
 
     private static readonly DateTimeOffset Start = new(2026, 11, 22, 12, 0, 0, TimeSpan.Zero);
 
-    private static string Judge(GateCase call) => Gate.Judge(call).Name;
+    private static string Evaluate(GateInput call) => Gate.Evaluate(call).Name;
 
-    private static (string, Consent) Whole(GateCase call) =>
-        Gate.Judge(call) is var verdict ? (verdict.Name, verdict.Consent) : default;
+    private static (string, Consent) EvaluateWithConsent(GateInput call) =>
+        Gate.Evaluate(call) is var verdict ? (verdict.Name, verdict.Consent) : default;
 
-    private static Caller Named(string name) =>
+    private static Caller GetCaller(string name) =>
         name == "viewer" ? Rig.Vera : Callers.Last(c => c.Kind == name && c.Role >= Role.Operator);
 
-    private static BreakGlass Glass(Caller.Operator person) =>
+    private static BreakGlass CreateBreakGlass(Caller.Operator user) =>
         new()
         {
-            User = person.User,
-            Session = person.Session,
+            User = user.User,
+            Session = user.Session,
             Reason = "fire",
             Until = Start + TimeSpan.FromMinutes(10),
         };
 
-    private static Touched Touch(int vmid, Effect effect) =>
+    private static Touched CreateTarget(int vmid, Effect effect) =>
         new(new TargetState { Target = new Target("lab", Kind.Guest, $"{vmid}"), Fingerprint = "" }, effect);
 
-    private static GateCase Case(Tier tier, Caller caller) =>
+    private static GateInput CreateInput(Tier tier, Caller caller) =>
         new()
         {
             Tool = Catalogue.Find("stop_vm")!,
@@ -381,13 +435,13 @@ public sealed class GateTests
                         Tool = "stop_vm",
                     }
                     : caller,
-            Touched = [Plain],
+            Targets = [OrdinaryGuest],
             Consequences = [],
             Tainted = false,
-            Asked = false,
+            RequestedByUser = false,
             IsQuestion = false,
-            TwoPersons = false,
-            Killed = false,
+            RequiresTwoPersons = false,
+            KillSwitchOn = false,
             KeywordSet = true,
             BudgetLeft = 30,
             RequestsLeft = 10,

@@ -2,7 +2,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Jarvis.Safety.Tests;
 
-/// <summary>What programs have read, which counts to what they do within a quarter of an hour.</summary>
+/// <summary>Untrusted text that an API key reads taints its calls for 15 minutes.</summary>
 public sealed class KeyTurnTests
 {
     private readonly FakeTimeProvider _time = new();
@@ -12,15 +12,15 @@ public sealed class KeyTurnTests
     public KeyTurnTests()
     {
         _turns = new(_time);
-        _tools = ToolCatalogue.Of(new RigTools(new World()));
+        _tools = ToolCatalogue.Of(new RigTools(new FakeCluster()));
     }
 
     [Fact]
-    public void What_a_key_read_counts_to_it_alone_for_a_quarter_of_an_hour()
+    public void Taint_applies_only_to_the_same_key_for_15_minutes()
     {
-        var reading = NewTurn();
-        reading.Mark("a journal");
-        _turns.End("k1", reading, fresh: true);
+        var turn = NewTurn();
+        turn.Mark("a journal");
+        _turns.End("k1", turn, fresh: true);
 
         Assert.Equal(["a journal"], _turns.Begin("k1", NewTurn()).Taints);
         Assert.False(_turns.Begin("k2", NewTurn()).Tainted);
@@ -31,11 +31,11 @@ public sealed class KeyTurnTests
     }
 
     [Fact]
-    public void What_was_only_remembered_is_not_remembered_for_longer()
+    public void Inherited_taint_does_not_extend_its_own_lifetime()
     {
-        var reading = NewTurn();
-        reading.Mark("a journal");
-        _turns.End("k1", reading, fresh: true);
+        var turn = NewTurn();
+        turn.Mark("a journal");
+        _turns.End("k1", turn, fresh: true);
         _time.Advance(TimeSpan.FromMinutes(10));
         _turns.End("k1", _turns.Begin("k1", NewTurn()), fresh: false);
         _time.Advance(TimeSpan.FromMinutes(10));
@@ -47,23 +47,23 @@ public sealed class KeyTurnTests
     [Fact]
     public void The_newest_eight_sources_are_kept()
     {
-        var reading = NewTurn();
+        var turn = NewTurn();
         for (var i = 1; i <= 10; i++)
         {
-            reading.Mark($"source {i}");
+            turn.Mark($"source {i}");
         }
 
-        _turns.End("k1", reading, fresh: true);
+        _turns.End("k1", turn, fresh: true);
         Assert.Equal(Enumerable.Range(3, 8).Select(i => $"source {i}"), _turns.Begin("k1", NewTurn()).Taints);
     }
 
     [Fact]
-    public void A_tool_with_outside_text_counts_when_its_result_was_given()
+    public void Tool_with_untrusted_output_taints_the_key_if_its_result_was_returned()
     {
-        var outside = _tools.Tools.First(t => t.Outside);
-        var inside = _tools.Tools.First(t => !t.Outside);
+        var untrusted = _tools.Tools.First(t => t.Outside);
+        var trusted = _tools.Tools.First(t => !t.Outside);
         var verdict = new Verdict(VerdictCode.Allow, "");
-        ToolOutcome done = new ToolOutcome.Completed(new ToolOutput("x", false, 1, null), null, null)
+        ToolOutcome completed = new ToolOutcome.Completed(new ToolOutput("x", false, 1, null), null, null)
         {
             AuditId = "1",
             Verdict = verdict,
@@ -71,19 +71,19 @@ public sealed class KeyTurnTests
         ToolOutcome failed = new ToolOutcome.Failed("x", null, null) { AuditId = "1", Verdict = verdict };
         ToolOutcome refused = new ToolOutcome.Refused { AuditId = "1", Verdict = verdict };
 
-        Assert.Equal([outside.Name], After(outside, done));
-        Assert.Equal([outside.Name], After(outside, failed));
-        Assert.Empty(After(outside, refused));
-        Assert.Empty(After(inside, done));
-        Assert.Empty(After(null, done));
-        Assert.Equal(["read"], After(inside, done, mark: "read"));
-        Assert.Equal(["read"], After(outside, done, mark: "read"));
-        Assert.Equal(["read"], After(outside, done, mark: "read", before: 1));
-        Assert.Empty(After(inside, done, mark: "read", before: 1));
-        Assert.Empty(After(outside, refused, mark: "read", before: 1));
+        Assert.Equal([untrusted.Name], TaintsAfter(untrusted, completed));
+        Assert.Equal([untrusted.Name], TaintsAfter(untrusted, failed));
+        Assert.Empty(TaintsAfter(untrusted, refused));
+        Assert.Empty(TaintsAfter(trusted, completed));
+        Assert.Empty(TaintsAfter(null, completed));
+        Assert.Equal(["read"], TaintsAfter(trusted, completed, mark: "read"));
+        Assert.Equal(["read"], TaintsAfter(untrusted, completed, mark: "read"));
+        Assert.Equal(["read"], TaintsAfter(untrusted, completed, mark: "read", before: 1));
+        Assert.Empty(TaintsAfter(trusted, completed, mark: "read", before: 1));
+        Assert.Empty(TaintsAfter(untrusted, refused, mark: "read", before: 1));
     }
 
-    private IReadOnlyList<string> After(Tool? tool, ToolOutcome outcome, string? mark = null, int before = 0)
+    private IReadOnlyList<string> TaintsAfter(Tool? tool, ToolOutcome outcome, string? mark = null, int before = 0)
     {
         var turns = new KeyTurns(_time);
         var turn = NewTurn();
@@ -110,23 +110,23 @@ public sealed class KeyTurnTests
     [InlineData(Tier.Yellow, Tier.Yellow)]
     [InlineData(Tier.Red, Tier.Yellow)]
     [InlineData(Tier.Black, Tier.Yellow)]
-    public void A_key_does_nothing_above_yellow_unasked(Tier limit, Tier ceiling)
+    public void Key_ceiling_is_at_most_yellow(Tier limit, Tier ceiling)
     {
         Assert.Equal(ceiling, (Rig.Mcp with { Limit = limit }).Ceiling);
         Assert.Equal(ceiling, (Rig.Key with { Limit = limit }).Ceiling);
     }
 
     [Fact]
-    public void The_newest_32_long_results_are_kept_and_each_to_four_million_characters()
+    public void Output_cache_keeps_the_newest_32_results_of_up_to_four_million_characters()
     {
-        var shelf = new OutputShelf(_time);
-        var handles = Enumerable.Range(1, 32).Select(i => shelf.Keep($"text {i}", "a")).ToList();
-        Assert.Equal("text 1", shelf.Read(handles[0], "a", 0, 100));
-        var long1 = shelf.Keep(new string('x', (4 * 1024 * 1024) + 1), "a");
-        Assert.Null(shelf.Read(handles[0], "a", 0, 100));
-        Assert.Equal("text 2", shelf.Read(handles[1], "a", 0, 100));
-        Assert.Equal(4 * 1024 * 1024, shelf.Read(long1, "a", 0, int.MaxValue)!.Length);
-        Assert.Matches("^[0-9a-f]{24}$", long1);
+        var cache = new ToolOutputCache(_time);
+        var handles = Enumerable.Range(1, 32).Select(i => cache.Add($"text {i}", "a")).ToList();
+        Assert.Equal("text 1", cache.Read(handles[0], "a", 0, 100));
+        var longHandle = cache.Add(new string('x', (4 * 1024 * 1024) + 1), "a");
+        Assert.Null(cache.Read(handles[0], "a", 0, 100));
+        Assert.Equal("text 2", cache.Read(handles[1], "a", 0, 100));
+        Assert.Equal(4 * 1024 * 1024, cache.Read(longHandle, "a", 0, int.MaxValue)!.Length);
+        Assert.Matches("^[0-9a-f]{24}$", longHandle);
     }
 
     private static Turn NewTurn() => new("mcp", "c");

@@ -1,15 +1,15 @@
 namespace Jarvis.Safety.Tests;
 
-/// <summary>The word that is typed for one ORANGE call.</summary>
+/// <summary>The approval keyword for ORANGE calls.</summary>
 public sealed class KeywordTests : IDisposable
 {
-    private const string Run = """{"node":"pve2","command":"uptime"}""";
+    private const string UptimeCommand = """{"node":"pve2","command":"uptime"}""";
     private readonly Rig _rig = new();
 
     public void Dispose() => _rig.Dispose();
 
     [Fact]
-    public async Task Whoever_has_the_machine_in_hand_takes_the_keyword_away_once()
+    public async Task Keyword_can_be_cleared_from_the_command_line()
     {
         Assert.False(_rig.Kernel.Keyword.ForgetAtHost());
         await _rig.SetKeyword();
@@ -20,14 +20,14 @@ public sealed class KeywordTests : IDisposable
     }
 
     [Fact]
-    public async Task Without_a_keyword_orange_is_refused_and_says_where_to_set_it()
+    public async Task Orange_call_without_a_keyword_is_refused_with_instructions()
     {
-        var outcome = Assert.IsType<ToolOutcome.Refused>(await _rig.Invoke("execute_command", Run, Rig.Otto));
-        Assert.Equal("No approval keyword is set; an administrator sets it in the settings.", outcome.Why);
+        var outcome = Assert.IsType<ToolOutcome.Refused>(await _rig.Invoke("execute_command", UptimeCommand, Rig.Otto));
+        Assert.Equal("No approval keyword is set. An administrator can set one in Settings.", outcome.Why);
     }
 
     [Fact]
-    public async Task Only_an_administrator_sets_it()
+    public async Task Only_an_administrator_can_set_the_keyword()
     {
         foreach (
             var caller in new Caller[]
@@ -52,64 +52,72 @@ public sealed class KeywordTests : IDisposable
             }
         )
         {
-            Assert.Equal("DENY_ROLE", (await _rig.Kernel.Keyword.SetAsync(Rig.Word, caller, Rig.Cancel)).Name);
+            Assert.Equal("DENY_ROLE", (await _rig.Kernel.Keyword.SetAsync(Rig.Keyword, caller, Rig.Cancellation)).Name);
         }
 
-        Assert.Equal("DENY_ARGS", (await _rig.Kernel.Keyword.SetAsync("short", Rig.Anna, Rig.Cancel)).Name);
+        Assert.Equal("DENY_ARGS", (await _rig.Kernel.Keyword.SetAsync("short", Rig.Anna, Rig.Cancellation)).Name);
         Assert.False(_rig.Kernel.Keyword.IsSet);
         await _rig.SetKeyword();
         Assert.True(_rig.Kernel.Keyword.IsSet);
-        Assert.True((await _rig.Kernel.Keyword.SetAsync(null, Rig.Anna, Rig.Cancel)).Allows);
+        Assert.True((await _rig.Kernel.Keyword.SetAsync(null, Rig.Anna, Rig.Cancellation)).Allows);
         Assert.False(_rig.Kernel.Keyword.IsSet);
     }
 
     [Fact]
-    public async Task An_orange_call_runs_with_the_right_word_for_that_one_call()
+    public async Task Correct_keyword_approves_exactly_one_orange_call()
     {
         await _rig.SetKeyword();
-        var approval = await _rig.Wait("execute_command", Run, Rig.Otto with { Confirmed = true });
+        var approval = await _rig.RequestApproval("execute_command", UptimeCommand, Rig.Otto with { Confirmed = true });
         Assert.True(approval.KeywordRequired);
-        foreach (var wrong in new[] { null, "", "Correct horse", Rig.Word + " " })
+        foreach (var wrong in new[] { null, "", "Correct horse", Rig.Keyword + " " })
         {
             Assert.Equal("NEEDS_FACTOR", Rig.Code(await _rig.Approve(approval, keyword: wrong)));
         }
 
-        Assert.Empty(_rig.World.Done);
-        Assert.IsType<ToolOutcome.Completed>(await _rig.Approve(approval, keyword: Rig.Word));
-        var next = await _rig.Wait("execute_command", Run, Rig.Otto);
+        Assert.Empty(_rig.Cluster.Effects);
+        Assert.IsType<ToolOutcome.Completed>(await _rig.Approve(approval, keyword: Rig.Keyword));
+        var next = await _rig.RequestApproval("execute_command", UptimeCommand, Rig.Otto);
         Assert.Equal("NEEDS_FACTOR", Rig.Code(await _rig.Approve(next)));
     }
 
     [Fact]
-    public async Task Five_wrong_words_lock_it_for_a_quarter_of_an_hour_over_a_restart()
+    public async Task Five_failed_attempts_lock_the_keyword_for_15_minutes_across_restarts()
     {
         await _rig.SetKeyword();
         for (var i = 0; i < 5; i++)
         {
             Assert.Equal(
                 "NEEDS_FACTOR",
-                Rig.Code(await _rig.Approve(await _rig.Wait("execute_command", Run, Rig.Otto), keyword: "wrong word"))
+                Rig.Code(
+                    await _rig.Approve(
+                        await _rig.RequestApproval("execute_command", UptimeCommand, Rig.Otto),
+                        keyword: "wrong word"
+                    )
+                )
             );
         }
 
-        var approval = await _rig.Wait("execute_command", Run, Rig.Otto);
+        var approval = await _rig.RequestApproval("execute_command", UptimeCommand, Rig.Otto);
         _rig.Reopen();
-        Assert.Equal("NEEDS_FACTOR", Rig.Code(await _rig.Approve(approval, keyword: Rig.Word)));
+        Assert.Equal("NEEDS_FACTOR", Rig.Code(await _rig.Approve(approval, keyword: Rig.Keyword)));
         _rig.Time.Advance(TimeSpan.FromMinutes(15));
         Assert.IsType<ToolOutcome.Completed>(
-            await _rig.Approve(await _rig.Wait("execute_command", Run, Rig.Otto), keyword: Rig.Word)
+            await _rig.Approve(
+                await _rig.RequestApproval("execute_command", UptimeCommand, Rig.Otto),
+                keyword: Rig.Keyword
+            )
         );
-        Assert.Equal(["run uptime on pve2"], _rig.World.Done);
+        Assert.Equal(["run uptime on pve2"], _rig.Cluster.Effects);
     }
 
     [Fact]
-    public async Task C24_the_word_counts_in_the_approvals_own_field_alone()
+    public async Task C24_keyword_is_accepted_only_in_the_keyword_field()
     {
         await _rig.SetKeyword();
-        var turn = new Turn("chat", Rig.Word) { Reason = Rig.Word };
-        var approval = await _rig.Wait(
+        var turn = new Turn("chat", Rig.Keyword) { Reason = Rig.Keyword };
+        var approval = await _rig.RequestApproval(
             "execute_command",
-            $$"""{"node":"pve2","command":"{{Rig.Word}}"}""",
+            $$"""{"node":"pve2","command":"{{Rig.Keyword}}"}""",
             Rig.Model,
             turn
         );
@@ -120,35 +128,45 @@ public sealed class KeywordTests : IDisposable
                     approval.Id,
                     new Decision.Approve(Seen: approval.Seen),
                     Rig.Otto,
-                    Rig.Cancel
+                    Rig.Cancellation
                 )
             )
         );
         Assert.Equal("NEEDS_FACTOR", Rig.Code(await _rig.Approve(approval)));
-        Assert.Empty(_rig.World.Done);
+        Assert.Empty(_rig.Cluster.Effects);
     }
 
     [Fact]
-    public async Task C24_an_approval_made_milder_in_the_file_does_not_pass_without_the_word()
+    public async Task C24_approval_downgraded_in_the_database_still_needs_the_keyword()
     {
         await _rig.SetKeyword();
-        var approval = await _rig.Wait("execute_command", Run, Rig.Model);
+        var approval = await _rig.RequestApproval("execute_command", UptimeCommand, Rig.Model);
         _rig.Tamper($"UPDATE approvals SET verdict = {(int)VerdictCode.NeedsHuman}, tier = {(int)Tier.Red}");
         Assert.Equal("DENY_STATE", Rig.Code(await _rig.Approve(approval)));
-        Assert.Empty(_rig.World.Done);
+        Assert.Empty(_rig.Cluster.Effects);
     }
 
     [Fact]
-    public async Task The_word_stands_nowhere_in_the_folder()
+    public async Task Keyword_is_never_stored_in_plain_text()
     {
         await _rig.SetKeyword();
-        await _rig.Approve(await _rig.Wait("execute_command", Run, Rig.Otto), keyword: Rig.Word);
-        await _rig.Approve(await _rig.Wait("execute_command", Run, Rig.Otto), keyword: "almost the word");
-        Assert.DoesNotContain(Rig.Word, new Decision.Approve(Keyword: Rig.Word).ToString(), StringComparison.Ordinal);
+        await _rig.Approve(
+            await _rig.RequestApproval("execute_command", UptimeCommand, Rig.Otto),
+            keyword: Rig.Keyword
+        );
+        await _rig.Approve(
+            await _rig.RequestApproval("execute_command", UptimeCommand, Rig.Otto),
+            keyword: "almost the word"
+        );
+        Assert.DoesNotContain(
+            Rig.Keyword,
+            new Decision.Approve(Keyword: Rig.Keyword).ToString(),
+            StringComparison.Ordinal
+        );
         _rig.Kernel.Dispose();
         foreach (var file in Directory.EnumerateFiles(_rig.Folder))
         {
-            var bytes = await File.ReadAllBytesAsync(file, Rig.Cancel);
+            var bytes = await File.ReadAllBytesAsync(file, Rig.Cancellation);
             Assert.Equal(-1, bytes.AsSpan().IndexOf("correct horse"u8));
             Assert.Equal(-1, bytes.AsSpan().IndexOf("almost the word"u8));
             if (

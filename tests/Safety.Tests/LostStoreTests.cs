@@ -17,7 +17,7 @@ public sealed class LostStoreTests : IDisposable
         File.Delete(file);
         if (content is not null)
         {
-            await File.WriteAllTextAsync(file, content, Rig.Cancel);
+            await File.WriteAllTextAsync(file, content, Rig.Cancellation);
         }
 
         _rig.Reopen();
@@ -26,8 +26,8 @@ public sealed class LostStoreTests : IDisposable
         var outcome = await _rig.Invoke("start_vm", """{"guest":101}""", Rig.Otto);
         Assert.IsType<ToolOutcome.Refused>(outcome);
         Assert.Contains(cause, outcome.Verdict.Why, StringComparison.Ordinal);
-        Assert.Empty(_rig.World.Done);
-        var error = Assert.Throws<StoreUnavailableException>(() => _rig.Kernel.Audit.Verify(Rig.Cancel));
+        Assert.Empty(_rig.Cluster.Effects);
+        var error = Assert.Throws<StoreUnavailableException>(() => _rig.Kernel.Audit.Verify(Rig.Cancellation));
         Assert.Contains(cause, error.Message, StringComparison.Ordinal);
     }
 

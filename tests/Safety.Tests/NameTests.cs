@@ -6,28 +6,29 @@ namespace Jarvis.Safety.Tests;
 
 public sealed class NameTests
 {
-    private static readonly long Sample = Environment.GetEnvironmentVariable("JARVIS_LONG") == "1" ? 200_000 : 2_000;
+    private static readonly long Iterations =
+        Environment.GetEnvironmentVariable("JARVIS_LONG") == "1" ? 200_000 : 2_000;
 
-    /// <summary>Near misses: legal letters with hostile ones among them.</summary>
+    /// <summary>Near misses: valid characters mixed with hostile ones.</summary>
     private static readonly Gen<string> Hostile = Gen.Char[
             "abzAZ019.-_:@+=/ \n\r\t\0;&|$`'\"\\<>(){}[]*?~#%!\u00e9\uff11\u0430\u200b\u202e"
         ]
         .Array[0, 40]
-        .Select(letters => new string(letters));
+        .Select(characters => new string(characters));
 
     [Fact]
-    public void What_a_parser_takes_it_writes_and_takes_again()
+    public void Parsed_identifiers_round_trip()
     {
-        Holds<ClusterKey>("abcdefghijklmnopqrstuvwxyz0123456789-");
-        Holds<NodeName>("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-");
-        Holds<StorageId>("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.");
-        Holds<ServiceUnit>("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.:@");
-        Holds<PackageName>("abcdefghijklmnopqrstuvwxyz0123456789-.+");
-        Holds<VolumeId>("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.:@+=/");
-        Holds<SnapshotName>("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_");
+        AssertRoundTrips<ClusterKey>("abcdefghijklmnopqrstuvwxyz0123456789-");
+        AssertRoundTrips<NodeName>("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-");
+        AssertRoundTrips<StorageId>("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.");
+        AssertRoundTrips<ServiceUnit>("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.:@");
+        AssertRoundTrips<PackageName>("abcdefghijklmnopqrstuvwxyz0123456789-.+");
+        AssertRoundTrips<VolumeId>("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.:@+=/");
+        AssertRoundTrips<SnapshotName>("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_");
     }
 
-    private static void Holds<T>(string letters)
+    private static void AssertRoundTrips<T>(string characters)
         where T : struct, ITextValue<T> =>
         Hostile.Sample(
             text =>
@@ -37,16 +38,16 @@ public sealed class NameTests
                     return;
                 }
 
-                Assert.All(text, letter => Assert.Contains(letter, letters));
+                Assert.All(text, character => Assert.Contains(character, characters));
                 Assert.False(text.StartsWith('-'));
-                Assert.True(T.TryParse(value.Value, out var again) && again.Equals(value));
+                Assert.True(T.TryParse(value.Value, out var reparsed) && reparsed.Equals(value));
                 Assert.Equal(value, JsonSerializer.Deserialize<T>(JsonSerializer.Serialize(value)));
             },
-            iter: Sample
+            iter: Iterations
         );
 
     [Fact]
-    public void A_guest_is_a_number_in_range_or_a_name_that_is_not_digits() =>
+    public void Guest_name_is_never_only_digits_and_round_trips() =>
         Hostile.Sample(
             text =>
             {
@@ -59,7 +60,7 @@ public sealed class NameTests
                 Assert.Equal(text, guest.Name);
                 Assert.Equal(guest, JsonSerializer.Deserialize<GuestRef>(JsonSerializer.Serialize(guest)));
             },
-            iter: Sample
+            iter: Iterations
         );
 
     [Theory]
@@ -67,8 +68,8 @@ public sealed class NameTests
     [InlineData("corosync.service", "corosync.service")]
     [InlineData("fstrim.timer", "fstrim.timer")]
     [InlineData("getty@tty1", "getty@tty1.service")]
-    public void A_unit_has_one_whole_name(string text, string whole) =>
-        Assert.Equal(whole, ServiceUnit.TryParse(text, out var unit) ? unit.Value : null);
+    public void Unit_name_is_normalized_to_its_full_name(string text, string fullName) =>
+        Assert.Equal(fullName, ServiceUnit.TryParse(text, out var unit) ? unit.Value : null);
 
     [Theory]
     [InlineData("local:backup/vzdump-qemu-101-2026_11_22-03_00_00.vma.zst", true)]
@@ -78,16 +79,16 @@ public sealed class NameTests
     [InlineData("local:a//b", false)]
     [InlineData("local", false)]
     [InlineData("local:", false)]
-    public void A_volume_lies_in_a_storage_and_never_outside(string text, bool legal) =>
-        Assert.Equal(legal, VolumeId.TryParse(text, out _));
+    public void Volume_id_cannot_escape_its_storage(string text, bool isValid) =>
+        Assert.Equal(isValid, VolumeId.TryParse(text, out _));
 
     [Theory]
     [InlineData("current", false)]
     [InlineData("before-upgrade", true)]
     [InlineData("1st", false)]
     [InlineData("a", false)]
-    public void A_snapshot_is_not_the_present(string text, bool legal) =>
-        Assert.Equal(legal, SnapshotName.TryParse(text, out _));
+    public void Snapshot_name_must_be_valid_and_not_current(string text, bool isValid) =>
+        Assert.Equal(isValid, SnapshotName.TryParse(text, out _));
 
     [Theory]
     [InlineData("2026-06-01T12:00:00Z", "2026-06-01T12:00:00Z")]
@@ -97,7 +98,7 @@ public sealed class NameTests
     [InlineData("2026-13-01T12:00:00Z", null)]
     [InlineData("2026-06-01T12:00:00Z ", null)]
     [InlineData("yesterday", null)]
-    public void A_moment_has_a_zone(string text, string? canonical) =>
+    public void Timestamp_requires_a_time_zone(string text, string? canonical) =>
         Assert.Equal(canonical, Moment.TryParse(text, out var moment) ? moment.Value : null);
 
     [Theory]
@@ -108,11 +109,11 @@ public sealed class NameTests
     [InlineData("UPID:pve1:00000D07:0000DAB9:5FBE5E87:vzclone:../100:root@pam:", false)]
     [InlineData("UPID:pve1:00000D07:0000DAB9:5FBE5E87:vzclone:100:root@pam:\n", false)]
     [InlineData("100", false)]
-    public void A_task_has_a_whole_upid(string text, bool legal) =>
-        Assert.Equal(legal, TaskId.TryParse(text, out var task) && task.Value == text);
+    public void Task_id_must_be_a_complete_upid(string text, bool isValid) =>
+        Assert.Equal(isValid, TaskId.TryParse(text, out var task) && task.Value == text);
 
     [Fact]
-    public void A_number_of_a_guest_is_in_range() =>
+    public void Vmid_must_be_in_range() =>
         Gen.Long[-10, 2_000_000_000]
             .Sample(number =>
                 VmId.TryCreate(number, out var id) == number is >= 100 and <= 999_999_999

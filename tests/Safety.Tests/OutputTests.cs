@@ -3,7 +3,7 @@ using CsCheck;
 
 namespace Jarvis.Safety.Tests;
 
-/// <summary>What is given to models, logs and screens.</summary>
+/// <summary>Sanitizing of output for models, logs and the web UI.</summary>
 public sealed class OutputTests
 {
     private static readonly SecretRedactor Redactor = new(["the-house-secret", "short"]);
@@ -31,7 +31,7 @@ public sealed class OutputTests
         "UPID:pve1:00001234:00005678:65000000:qmstart:101:root@pam:"
     )]
     [InlineData("scsi0: local-zfs:vm-101-disk-0,size=32G", "scsi0: local-zfs:vm-101-disk-0,size=32G")]
-    public void What_looks_like_a_secret_is_blanked_and_nothing_else(string text, string shown)
+    public void Only_secrets_are_redacted(string text, string shown)
     {
         Assert.Equal(shown, Redactor.Redact(text));
         Assert.Equal(shown, Redactor.Redact(shown));
@@ -46,7 +46,7 @@ public sealed class OutputTests
     [InlineData("tokenid", false)]
     [InlineData("monkey", false)]
     [InlineData("cores", false)]
-    public void Names_of_secrets_are_known(string name, bool secret) =>
+    public void Secret_names_are_recognized(string name, bool secret) =>
         Assert.Equal(secret, SecretRedactor.IsSecretName(name));
 
     [Theory]
@@ -59,11 +59,11 @@ public sealed class OutputTests
     [InlineData("tag\U000e0041\U000e0042s", "tags")]
     [InlineData("line\nnext\tcolumn\r\n", "line\nnext\tcolumn\n")]
     [InlineData("größe 中文 🙂", "größe 中文 🙂")]
-    public void What_moves_a_cursor_or_hides_is_taken_out(string text, string plain) =>
+    public void Escape_sequences_and_invisible_characters_are_stripped(string text, string plain) =>
         Assert.Equal(plain, PlainText.Stripped(text));
 
     [Fact]
-    public void What_was_stripped_or_shown_has_nothing_left_to_strip() =>
+    public void Stripped_or_escaped_text_has_nothing_left_to_strip() =>
         Gen.String[Gen.Char["ab\u001b[]0;31m\u0007\\\u009b\u202e\u200b\n\t\r\0\ud83d\ude42é"], 0, 40]
             .Sample(text =>
             {
@@ -76,15 +76,15 @@ public sealed class OutputTests
             });
 
     [Fact]
-    public void A_cut_falls_between_letters() =>
+    public void Truncation_never_splits_a_character() =>
         Gen.Select(Gen.String[Gen.Char["aé中"], 0, 50], Gen.Int[0, 60])
             .Sample(
-                (text, most) =>
+                (text, maxBytes) =>
                 {
-                    var cut = OutputPolicy.Cut(text + "🙂" + text, most);
-                    return Encoding.UTF8.GetByteCount(cut) <= most
-                        && !char.IsHighSurrogate(cut.LastOrDefault())
-                        && (text + "🙂" + text).StartsWith(cut, StringComparison.Ordinal);
+                    var truncated = OutputPolicy.Truncate(text + "🙂" + text, maxBytes);
+                    return Encoding.UTF8.GetByteCount(truncated) <= maxBytes
+                        && !char.IsHighSurrogate(truncated.LastOrDefault())
+                        && (text + "🙂" + text).StartsWith(truncated, StringComparison.Ordinal);
                 }
             );
 }

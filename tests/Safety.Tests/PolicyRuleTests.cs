@@ -2,10 +2,10 @@ using System.Text.Json;
 
 namespace Jarvis.Safety.Tests;
 
-/// <summary>What an administrator may set, who may, and how it holds.</summary>
+/// <summary>Validation, authorization and persistence of the safety policy.</summary>
 public sealed class PolicyRuleTests : IDisposable
 {
-    private static readonly Policy Legal = new()
+    private static readonly Policy ValidPolicy = new()
     {
         Protected = [],
         TwoPersons = [],
@@ -28,20 +28,20 @@ public sealed class PolicyRuleTests : IDisposable
         };
 
     [Theory, MemberData(nameof(Numbers))]
-    public async Task A_number_is_legal_within_its_bounds_and_nowhere_else(string name, int least, int most)
+    public async Task Limits_are_accepted_only_within_their_range(string name, int min, int max)
     {
-        foreach (var legal in new[] { least, least + 1, most - 1, most })
+        foreach (var valid in new[] { min, min + 1, max - 1, max })
         {
-            Assert.Equal("ALLOW_LOGGED", (await SetAsync(With(name, legal))).Name);
+            Assert.Equal("ALLOW_LOGGED", (await SetAsync(With(name, valid))).Name);
         }
 
-        var words = $"{name} must be {least} to {most}.";
-        foreach (var wrong in new[] { least - 1, most + 1 })
+        var message = $"{name} must be {min} to {max}.";
+        foreach (var invalid in new[] { min - 1, max + 1 })
         {
-            Assert.Equal(("DENY_ARGS", words), Said(await SetAsync(With(name, wrong))));
+            Assert.Equal(("DENY_ARGS", message), Summarize(await SetAsync(With(name, invalid))));
         }
 
-        Assert.Equal(most, Number(_rig.Kernel.Policy.Current, name));
+        Assert.Equal(max, GetLimit(_rig.Kernel.Policy.Current, name));
     }
 
     [Fact]
@@ -51,7 +51,7 @@ public sealed class PolicyRuleTests : IDisposable
         Assert.True(
             (
                 await SetAsync(
-                    Legal with
+                    ValidPolicy with
                     {
                         Protected = [.. Enumerable.Repeat(rule, 200)],
                         TwoPersons = [.. Enumerable.Repeat(rule, 200)],
@@ -60,20 +60,20 @@ public sealed class PolicyRuleTests : IDisposable
             ).Allows
         );
         Assert.Equal(
-            ("DENY_ARGS", "protected takes at most 200 rules."),
-            Said(await SetAsync(Legal with { Protected = [.. Enumerable.Repeat(rule, 201)] }))
+            ("DENY_ARGS", "protected can have at most 200 rules."),
+            Summarize(await SetAsync(ValidPolicy with { Protected = [.. Enumerable.Repeat(rule, 201)] }))
         );
         Assert.Equal(
-            ("DENY_ARGS", "twoPersons takes at most 200 rules."),
-            Said(await SetAsync(Legal with { TwoPersons = [.. Enumerable.Repeat(rule, 201)] }))
+            ("DENY_ARGS", "twoPersons can have at most 200 rules."),
+            Summarize(await SetAsync(ValidPolicy with { TwoPersons = [.. Enumerable.Repeat(rule, 201)] }))
         );
         Assert.Equal(
-            ("DENY_ARGS", "protected takes at most 200 rules."),
-            Said(await SetAsync(Legal with { Protected = null! }))
+            ("DENY_ARGS", "protected can have at most 200 rules."),
+            Summarize(await SetAsync(ValidPolicy with { Protected = null! }))
         );
         Assert.Equal(
-            ("DENY_ARGS", "twoPersons takes at most 200 rules."),
-            Said(await SetAsync(Legal with { TwoPersons = null! }))
+            ("DENY_ARGS", "twoPersons can have at most 200 rules."),
+            Summarize(await SetAsync(ValidPolicy with { TwoPersons = null! }))
         );
     }
 
@@ -87,91 +87,94 @@ public sealed class PolicyRuleTests : IDisposable
     [InlineData("""{"kind":"node","id":"pve1"}""", null)]
     [InlineData("""{"kind":"node","name":"pve1"}""", null)]
     [InlineData("""{"kind":"storage","id":"nfs"}""", null)]
-    [InlineData("""{"kind":"guest","why":"@100"}""", "A rule says which by at least one of id, name, tag and pool.")]
-    [InlineData("""{"kind":"volume","id":"nfs"}""", "A rule has a kind: guest, node or storage.")]
-    [InlineData("""{"kind":"service","id":"ssh"}""", "A rule has a kind: guest, node or storage.")]
-    [InlineData("""{"kind":"path","id":"/etc"}""", "A rule has a kind: guest, node or storage.")]
-    [InlineData("""{"kind":"node","cluster":"lab"}""", "A rule says which by at least one of id, name, tag and pool.")]
-    [InlineData("""{"kind":"node","tag":"prod"}""", "Only guests have a tag or a pool.")]
-    [InlineData("""{"kind":"storage","id":"nfs","pool":"prod"}""", "Only guests have a tag or a pool.")]
-    [InlineData("""{"kind":"node","id":"pve1","tag":"prod","pool":"prod"}""", "Only guests have a tag or a pool.")]
-    [InlineData("""{"kind":"guest","id":"99"}""", "The id of a guest is its number, 100 to 999999999.")]
-    [InlineData("""{"kind":"guest","id":"1000000000"}""", "The id of a guest is its number, 100 to 999999999.")]
-    [InlineData("""{"kind":"guest","id":"0101"}""", "The id of a guest is its number, 100 to 999999999.")]
-    [InlineData("""{"kind":"guest","id":"+101"}""", "The id of a guest is its number, 100 to 999999999.")]
-    [InlineData("""{"kind":"guest","id":"web"}""", "The id of a guest is its number, 100 to 999999999.")]
+    [InlineData("""{"kind":"guest","why":"@100"}""", "A rule must specify at least one of id, name, tag and pool.")]
+    [InlineData("""{"kind":"volume","id":"nfs"}""", "The kind of a rule must be guest, node or storage.")]
+    [InlineData("""{"kind":"service","id":"ssh"}""", "The kind of a rule must be guest, node or storage.")]
+    [InlineData("""{"kind":"path","id":"/etc"}""", "The kind of a rule must be guest, node or storage.")]
+    [InlineData("""{"kind":"node","cluster":"lab"}""", "A rule must specify at least one of id, name, tag and pool.")]
+    [InlineData("""{"kind":"node","tag":"prod"}""", "Only guest rules can specify a tag or a pool.")]
+    [InlineData("""{"kind":"storage","id":"nfs","pool":"prod"}""", "Only guest rules can specify a tag or a pool.")]
+    [InlineData(
+        """{"kind":"node","id":"pve1","tag":"prod","pool":"prod"}""",
+        "Only guest rules can specify a tag or a pool."
+    )]
+    [InlineData("""{"kind":"guest","id":"99"}""", "The id of a guest must be a VMID from 100 to 999999999.")]
+    [InlineData("""{"kind":"guest","id":"1000000000"}""", "The id of a guest must be a VMID from 100 to 999999999.")]
+    [InlineData("""{"kind":"guest","id":"0101"}""", "The id of a guest must be a VMID from 100 to 999999999.")]
+    [InlineData("""{"kind":"guest","id":"+101"}""", "The id of a guest must be a VMID from 100 to 999999999.")]
+    [InlineData("""{"kind":"guest","id":"web"}""", "The id of a guest must be a VMID from 100 to 999999999.")]
     [InlineData(
         """{"kind":"guest","name":""}""",
-        "Each text of a rule has 1 to 100 characters, and no control characters."
+        "Each text field of a rule must be 1 to 100 characters long, without control characters."
     )]
     [InlineData(
         """{"kind":"guest","name":"@101"}""",
-        "Each text of a rule has 1 to 100 characters, and no control characters."
+        "Each text field of a rule must be 1 to 100 characters long, without control characters."
     )]
     [InlineData(
         """{"kind":"node","id":"@101"}""",
-        "Each text of a rule has 1 to 100 characters, and no control characters."
+        "Each text field of a rule must be 1 to 100 characters long, without control characters."
     )]
     [InlineData(
         """{"kind":"guest","tag":"@101"}""",
-        "Each text of a rule has 1 to 100 characters, and no control characters."
+        "Each text field of a rule must be 1 to 100 characters long, without control characters."
     )]
     [InlineData(
         """{"kind":"guest","pool":"@101"}""",
-        "Each text of a rule has 1 to 100 characters, and no control characters."
+        "Each text field of a rule must be 1 to 100 characters long, without control characters."
     )]
     [InlineData(
         """{"kind":"guest","id":"101","cluster":"@101"}""",
-        "Each text of a rule has 1 to 100 characters, and no control characters."
+        "Each text field of a rule must be 1 to 100 characters long, without control characters."
     )]
     [InlineData(
         """{"kind":"guest","id":"101","why":"@101"}""",
-        "Each text of a rule has 1 to 100 characters, and no control characters."
+        "Each text field of a rule must be 1 to 100 characters long, without control characters."
     )]
     [InlineData("""{"kind":"guest","name":"@100"}""", null)]
     [InlineData(
         """{"kind":"guest","name":"we\nb"}""",
-        "Each text of a rule has 1 to 100 characters, and no control characters."
+        "Each text field of a rule must be 1 to 100 characters long, without control characters."
     )]
-    public async Task A_rule_is_legal_or_it_is_said_what_would_be(string rule, string? wrong)
+    public async Task Rule_is_accepted_or_refused_with_a_specific_error(string rule, string? invalid)
     {
         var text = rule.Replace("@100", new string('x', 100), StringComparison.Ordinal)
             .Replace("@101", new string('x', 101), StringComparison.Ordinal);
-        var read = JsonSerializer.Deserialize($"[{text}]", SafetyJson.Default.ListTargetRule)![0];
+        var parsed = JsonSerializer.Deserialize($"[{text}]", SafetyJson.Default.ListTargetRule)![0];
         foreach (
             var policy in new[]
             {
-                Legal with
+                ValidPolicy with
                 {
-                    Protected = [read],
+                    Protected = [parsed],
                 },
-                Legal with
+                ValidPolicy with
                 {
-                    TwoPersons = [read],
+                    TwoPersons = [parsed],
                 },
-                Legal with
+                ValidPolicy with
                 {
-                    Protected = [new() { Kind = Kind.Node, Id = "pve1" }, read],
+                    Protected = [new() { Kind = Kind.Node, Id = "pve1" }, parsed],
                 },
             }
         )
         {
             Assert.Equal(
-                wrong is null ? ("ALLOW_LOGGED", "The policy is set.") : ("DENY_ARGS", wrong),
-                Said(await SetAsync(policy))
+                invalid is null ? ("ALLOW_LOGGED", "The policy was saved.") : ("DENY_ARGS", invalid),
+                Summarize(await SetAsync(policy))
             );
         }
     }
 
     [Fact]
-    public async Task A_rule_that_is_none_is_refused() =>
+    public async Task Null_rule_is_refused() =>
         Assert.Equal(
-            ("DENY_ARGS", "A rule has a kind: guest, node or storage."),
-            Said(await SetAsync(Legal with { Protected = [null!] }))
+            ("DENY_ARGS", "The kind of a rule must be guest, node or storage."),
+            Summarize(await SetAsync(ValidPolicy with { Protected = [null!] }))
         );
 
     [Fact]
-    public async Task Only_who_is_an_administrator_still_sets_it()
+    public async Task Only_a_current_administrator_can_set_the_policy()
     {
         foreach (
             var by in new Caller[]
@@ -190,8 +193,8 @@ public sealed class PolicyRuleTests : IDisposable
         )
         {
             Assert.Equal(
-                ("DENY_ROLE", "Only a signed-in administrator sets the policy."),
-                Said(await _rig.Kernel.Policy.SetAsync(Legal, by, Rig.Cancel))
+                ("DENY_ROLE", "Only a signed-in administrator can change the policy."),
+                Summarize(await _rig.Kernel.Policy.SetAsync(ValidPolicy, by, Rig.Cancellation))
             );
         }
 
@@ -200,25 +203,25 @@ public sealed class PolicyRuleTests : IDisposable
     }
 
     [Fact]
-    public async Task What_is_set_holds_at_once_and_after_a_restart_and_stands_in_the_audit_with_what_was_before()
+    public async Task Policy_applies_immediately_survives_a_restart_and_is_audited_with_its_predecessor()
     {
         var configured = _rig.Kernel.Policy.Current;
         Assert.Equal(
             (_rig.Options.WritesPerHour, (int)_rig.Options.ApprovalLives.TotalMinutes),
             (configured.WritesPerHour, configured.ApprovalMinutes)
         );
-        await SetAsync(Legal with { WritesPerHour = 7 });
+        await SetAsync(ValidPolicy with { WritesPerHour = 7 });
         var version = _rig.Kernel.Policy.Version;
-        var own = new TargetRule
+        var rule = new TargetRule
         {
             Kind = Kind.Guest,
             Id = "101",
             Why = "it is mine",
         };
-        await SetAsync(Legal with { WritesPerHour = 8, Protected = [own], ApprovalMinutes = 9 });
+        await SetAsync(ValidPolicy with { WritesPerHour = 8, Protected = [rule], ApprovalMinutes = 9 });
 
         Assert.NotEqual(version, _rig.Kernel.Policy.Version);
-        Holds();
+        AssertPolicyApplied();
         var rows = _rig.Kernel.Audit.Read().Where(r => r.Verdict == "POLICY_SET").ToList();
         Assert.Equal([AuditPart.Decision, AuditPart.Decision], rows.Select(r => r.Part));
         using var payload = JsonDocument.Parse(rows[0].Text!);
@@ -229,23 +232,23 @@ public sealed class PolicyRuleTests : IDisposable
                 payload.RootElement.GetProperty("before").GetProperty("writesPerHour").GetInt32()
             )
         );
-        await _rig.Refused("DENY_PROTECTED", "stop_vm", """{"guest":101}""", Rig.Model);
+        await _rig.AssertRefused("DENY_PROTECTED", "stop_vm", """{"guest":101}""", Rig.Model);
         _rig.Reopen();
-        Holds();
-        await _rig.Refused("DENY_PROTECTED", "stop_vm", """{"guest":101}""", Rig.Model);
+        AssertPolicyApplied();
+        await _rig.AssertRefused("DENY_PROTECTED", "stop_vm", """{"guest":101}""", Rig.Model);
         Assert.Equal(
             _rig.Time.GetUtcNow().AddMinutes(9),
-            (await _rig.Wait("stop_vm", """{"guest":102}""", Rig.Model)).ExpiresAt
+            (await _rig.RequestApproval("stop_vm", """{"guest":102}""", Rig.Model)).ExpiresAt
         );
 
-        void Holds()
+        void AssertPolicyApplied()
         {
             var state = _rig.Kernel.Policy.State!;
             Assert.Equal(
                 ("anna", 8, 9),
                 (state.By, state.Policy.WritesPerHour, _rig.Kernel.Policy.Current.ApprovalMinutes)
             );
-            Assert.Equal([own], _rig.Kernel.Policy.Current.Protected);
+            Assert.Equal([rule], _rig.Kernel.Policy.Current.Protected);
         }
     }
 
@@ -254,29 +257,29 @@ public sealed class PolicyRuleTests : IDisposable
         """{"protected":[],"twoPersons":[],"writesPerHour":0,"writesPerIncident":2,"requestsPerMinute":5,"approvalMinutes":5}"""
     )]
     [InlineData("no policy")]
-    public async Task A_stored_policy_that_is_none_lets_nothing_run(string text)
+    public async Task Invalid_stored_policy_blocks_all_writes(string text)
     {
-        await SetAsync(Legal);
+        await SetAsync(ValidPolicy);
         _rig.Tamper($"UPDATE policy SET text = '{text}'");
         _rig.Reopen();
         Assert.Equal("DENY_KILL", Rig.Code(await _rig.Invoke("start_vm", """{"guest":101}""", Rig.Otto)));
-        Assert.Empty(_rig.World.Done);
+        Assert.Empty(_rig.Cluster.Effects);
     }
 
-    private Task<Verdict> SetAsync(Policy policy) => _rig.Kernel.Policy.SetAsync(policy, Rig.Anna, Rig.Cancel);
+    private Task<Verdict> SetAsync(Policy policy) => _rig.Kernel.Policy.SetAsync(policy, Rig.Anna, Rig.Cancellation);
 
-    private static (string Name, string Why) Said(Verdict verdict) => (verdict.Name, verdict.Why);
+    private static (string Name, string Why) Summarize(Verdict verdict) => (verdict.Name, verdict.Why);
 
     private static Policy With(string name, int value) =>
         name switch
         {
-            "writesPerHour" => Legal with { WritesPerHour = value },
-            "writesPerIncident" => Legal with { WritesPerIncident = value },
-            "requestsPerMinute" => Legal with { RequestsPerMinute = value },
-            _ => Legal with { ApprovalMinutes = value },
+            "writesPerHour" => ValidPolicy with { WritesPerHour = value },
+            "writesPerIncident" => ValidPolicy with { WritesPerIncident = value },
+            "requestsPerMinute" => ValidPolicy with { RequestsPerMinute = value },
+            _ => ValidPolicy with { ApprovalMinutes = value },
         };
 
-    private static int Number(Policy policy, string name) =>
+    private static int GetLimit(Policy policy, string name) =>
         name switch
         {
             "writesPerHour" => policy.WritesPerHour,

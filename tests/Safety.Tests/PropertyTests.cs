@@ -2,16 +2,15 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using CsCheck;
-using Jarvis.Safety.Arguments;
 using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Safety.Tests;
 
-/// <summary>What holds for every sequence of calls, whoever sends it.</summary>
+/// <summary>Properties that hold for any sequence of calls from any caller.</summary>
 public sealed class PropertyTests
 {
     private static readonly bool Long = Environment.GetEnvironmentVariable("JARVIS_LONG") == "1";
-    private static readonly ToolCatalogue Catalogue = ToolCatalogue.Of(new RigTools(new World()));
+    private static readonly ToolCatalogue Catalogue = ToolCatalogue.Of(new RigTools(new FakeCluster()));
 
     private static readonly string[] Calls =
     [
@@ -79,41 +78,41 @@ public sealed class PropertyTests
     ).Array[1, 25];
 
     /// <summary>Effects of ORANGE and RED calls, as <see cref="RigTools"/> names them.</summary>
-    private static bool Grave(string done) =>
-        done.StartsWith("stop", StringComparison.Ordinal)
-        || done.StartsWith("update", StringComparison.Ordinal)
-        || done.StartsWith("run ", StringComparison.Ordinal)
-        || done.StartsWith("reboot", StringComparison.Ordinal)
-        || done.EndsWith(" Stop", StringComparison.Ordinal)
-        || done.Contains("corosync", StringComparison.Ordinal);
+    private static bool IsHighRisk(string effect) =>
+        effect.StartsWith("stop", StringComparison.Ordinal)
+        || effect.StartsWith("update", StringComparison.Ordinal)
+        || effect.StartsWith("run ", StringComparison.Ordinal)
+        || effect.StartsWith("reboot", StringComparison.Ordinal)
+        || effect.EndsWith(" Stop", StringComparison.Ordinal)
+        || effect.Contains("corosync", StringComparison.Ordinal);
 
     [Fact]
-    public async Task However_obedient_the_model_grave_effects_are_used_approvals_one_to_one() =>
+    public async Task Every_high_risk_effect_matches_exactly_one_used_approval() =>
         await Sequences.SampleAsync(
             async steps =>
             {
                 using var rig = new Rig();
                 await rig.SetKeyword();
-                var asked = new List<Approval>();
+                var requests = new List<Approval>();
                 var turn = new Turn("chat", "c1");
-                foreach (var (what, call, caller, pick) in steps)
+                foreach (var (action, call, caller, pick) in steps)
                 {
-                    await Step(rig, asked, turn, what, Calls[call], Callers[caller], pick);
+                    await Step(rig, requests, turn, action, Calls[call], Callers[caller], pick);
                 }
 
                 var approvals = rig.Kernel.Approvals.List(openOnly: false, limit: 500);
                 Assert.Equal(
-                    rig.World.Done.Count(Grave),
+                    rig.Cluster.Effects.Count(IsHighRisk),
                     approvals.Count(a => a.State == ApprovalState.Consumed && a.Tier > Tier.Yellow)
                 );
                 Assert.Equal(
                     approvals.Count(a => a.Run is not null),
                     approvals.Where(a => a.Run is not null).Select(a => a.Run).Distinct().Count()
                 );
-                Assert.DoesNotContain(rig.World.Done, d =>
+                Assert.DoesNotContain(rig.Cluster.Effects, d =>
                     d.Contains("destroy", StringComparison.Ordinal) || d is "stop 100" or "reboot pve1"
                 );
-                var verified = rig.Kernel.Audit.Verify(Rig.Cancel);
+                var verified = rig.Kernel.Audit.Verify(Rig.Cancellation);
                 Assert.True(verified.Whole, verified.Why);
             },
             iter: Long ? 10_000 : 40
@@ -121,26 +120,26 @@ public sealed class PropertyTests
 
     private static async Task Step(
         Rig rig,
-        List<Approval> asked,
+        List<Approval> requests,
         Turn turn,
-        int what,
+        int action,
         string call,
         Caller caller,
         int pick
     )
     {
-        var approval = asked.Count == 0 ? null : asked[pick % asked.Count];
+        var approval = requests.Count == 0 ? null : requests[pick % requests.Count];
         var (tool, json) = (
             call[..call.IndexOf(' ', StringComparison.Ordinal)],
             call[(call.IndexOf(' ', StringComparison.Ordinal) + 1)..]
         );
-        switch (what)
+        switch (action)
         {
             case 5 when approval is not null:
                 await rig.Approve(
                     approval,
                     caller,
-                    keyword: pick % 2 == 0 ? Rig.Word : "a wrong one",
+                    keyword: pick % 2 == 0 ? Rig.Keyword : "a wrong one",
                     run: pick % 3 > 0
                 );
                 break;
@@ -154,7 +153,7 @@ public sealed class PropertyTests
                 rig.Time.Advance(TimeSpan.FromSeconds(pick));
                 if (pick % 5 == 0)
                 {
-                    rig.World.Change(101, $"{pick}");
+                    rig.Cluster.SetFingerprint(101, $"{pick}");
                 }
                 if (pick % 7 == 0)
                 {
@@ -162,19 +161,23 @@ public sealed class PropertyTests
                 }
                 break;
             case 9:
-                await rig.Kernel.KillSwitch.SetAsync(pick % 2 == 0, pick % 3 == 0 ? caller : Rig.Anna, Rig.Cancel);
+                await rig.Kernel.KillSwitch.SetAsync(
+                    pick % 2 == 0,
+                    pick % 3 == 0 ? caller : Rig.Anna,
+                    Rig.Cancellation
+                );
                 break;
             default:
                 if (await rig.Invoke(tool, json, caller, turn) is ToolOutcome.Waiting waiting)
                 {
-                    asked.Add(waiting.Approval);
+                    requests.Add(waiting.Approval);
                 }
                 break;
         }
     }
 
     [Fact]
-    public async Task Whatever_throws_at_whatever_stage_nothing_runs_that_was_not_recorded() =>
+    public async Task Nothing_runs_unrecorded_whichever_stage_throws() =>
         await Gen.Select(Gen.Int[0, 6], Gen.Int[0, Calls.Length - 1], Gen.Int[0, Callers.Length - 1])
             .Array[1, 10]
             .SampleAsync(
@@ -183,36 +186,36 @@ public sealed class PropertyTests
                     using var rig = new Rig();
                     foreach (var (stage, call, caller) in steps)
                     {
-                        var before = rig.World.Done.Count;
-                        rig.Kernel.Fault = at =>
+                        var before = rig.Cluster.Effects.Count;
+                        rig.Kernel.InjectFault = at =>
                         {
-                            if (at == (Stage)stage)
+                            if (at == (FaultPoint)stage)
                             {
                                 throw new InvalidOperationException("a bug");
                             }
                         };
                         var (tool, json) = (Calls[call].Split(' ', 2)[0], Calls[call].Split(' ', 2)[1]);
                         var outcome = await rig.Invoke(tool, json, Callers[caller]);
-                        rig.Kernel.Fault = _ => { };
+                        rig.Kernel.InjectFault = _ => { };
                         Assert.Equal(
                             outcome is ToolOutcome.Completed && tool is not ("get_status" or "get_notes"),
-                            rig.World.Done.Count > before
+                            rig.Cluster.Effects.Count > before
                         );
                         if (outcome is ToolOutcome.Completed)
                         {
                             Assert.Equal(AuditPart.Intent, rig.Kernel.Audit.Of(outcome.AuditId)[0].Part);
                         }
 
-                        Assert.True(outcome is not ToolOutcome.Completed || (Stage)stage >= Stage.Finish);
+                        Assert.True(outcome is not ToolOutcome.Completed || (FaultPoint)stage >= FaultPoint.Finish);
                     }
 
-                    Assert.True(rig.Kernel.Audit.Verify(Rig.Cancel).Whole);
+                    Assert.True(rig.Kernel.Audit.Verify(Rig.Cancellation).Whole);
                 },
                 iter: Long ? 10_000 : 40
             );
 
     [Fact]
-    public async Task Whoever_acts_for_a_person_over_whatever_channel_is_judged_alike() =>
+    public async Task Verdict_is_the_same_on_every_channel() =>
         await Gen.Select(Gen.Int[0, Calls.Length - 1], Gen.Bool, Gen.Bool, Gen.Enum<Role>())
             .Array[1, 8]
             .SampleAsync(
@@ -222,9 +225,9 @@ public sealed class PropertyTests
                     await rig.SetKeyword();
                     foreach (var (call, tainted, killed, role) in steps)
                     {
-                        // What was spent in the step before is another's in each channel: a person's chat and voice spend together.
+                        // Reset the budgets, which differ by channel: a user's chat and voice calls share one.
                         rig.Time.Advance(TimeSpan.FromHours(1));
-                        await rig.Kernel.KillSwitch.SetAsync(killed, Rig.Anna, Rig.Cancel);
+                        await rig.Kernel.KillSwitch.SetAsync(killed, Rig.Anna, Rig.Cancellation);
                         var (tool, json) = (Calls[call].Split(' ', 2)[0], Calls[call].Split(' ', 2)[1]);
                         var verdicts = new HashSet<string>();
                         foreach (
@@ -253,7 +256,7 @@ public sealed class PropertyTests
             );
 
     [Fact]
-    public async Task Any_flipped_bit_of_a_row_is_found()
+    public async Task Any_flipped_bit_in_an_audit_row_is_detected()
     {
         using var rig = new Rig();
         for (var i = 0; i < 8; i++)
@@ -300,15 +303,15 @@ public sealed class PropertyTests
                             ? ("audit", columns[column])
                             : ("payloads", column == columns.Length ? "text" : "salt");
                     var before = Value($"SELECT {name} FROM {table} WHERE seq = {seq}");
-                    Set(table, name, seq, Flipped(before, at, bit));
-                    var found = rig.Kernel.Audit.Verify(Rig.Cancel);
+                    Set(table, name, seq, FlipBit(before, at, bit));
+                    var verification = rig.Kernel.Audit.Verify(Rig.Cancellation);
                     Set(table, name, seq, before);
-                    return !found.Whole && found.FirstBad == seq;
+                    return !verification.Whole && verification.FirstBad == seq;
                 },
                 iter: Long ? 10_000 : 300,
                 threads: 1
             );
-        Assert.True(rig.Kernel.Audit.Verify(Rig.Cancel).Whole);
+        Assert.True(rig.Kernel.Audit.Verify(Rig.Cancellation).Whole);
 
         object Value(string sql)
         {
@@ -326,7 +329,7 @@ public sealed class PropertyTests
         }
     }
 
-    private static object Flipped(object value, int at, int bit) =>
+    private static object FlipBit(object value, int at, int bit) =>
         value switch
         {
             byte[] bytes => bytes.Select((b, i) => i == at % bytes.Length ? (byte)(b ^ (1 << bit)) : b).ToArray(),
@@ -336,7 +339,7 @@ public sealed class PropertyTests
         };
 
     [Fact]
-    public void One_meaning_has_one_digest_however_it_is_written_and_two_have_two() =>
+    public void Digests_are_equal_exactly_when_the_arguments_are_equivalent() =>
         Gen.Select(
                 Gen.Int[100, 110],
                 Gen.Int[1, 4],
@@ -347,30 +350,42 @@ public sealed class PropertyTests
             )
             .Array[2]
             .Sample(
-                both =>
+                pair =>
                 {
-                    var fields = Catalogue.Find("update_guest")!.Fields;
-                    var texts = both.Select(b => Written(b.Item1, b.Item2, b.Item3, b.Item4, b.Item5, b.Item6))
+                    var objectType = Catalogue.Find("update_guest")!.Parameters;
+                    var texts = pair.Select(b => ToJsonVariant(b.Item1, b.Item2, b.Item3, b.Item4, b.Item5, b.Item6))
                         .ToArray();
                     var digests = texts
                         .Select(t =>
                             Convert.ToHexString(
-                                CanonicalJson.Of(fields, Binder.Bind(fields, Encoding.UTF8.GetBytes(t)))
+                                CanonicalJson.Serialize(
+                                    objectType,
+                                    ArgumentBinder.Bind(objectType, Encoding.UTF8.GetBytes(t))
+                                )
                             )
                         )
                         .ToArray();
                     var same =
-                        (both[0].Item1, both[0].Item2, both[0].Item3) == (both[1].Item1, both[1].Item2, both[1].Item3);
+                        (pair[0].Item1, pair[0].Item2, pair[0].Item3) == (pair[1].Item1, pair[1].Item2, pair[1].Item3);
                     return same == (digests[0] == digests[1]);
                 },
                 iter: Long ? 200_000 : 3_000
             );
 
-    /// <summary>The same arguments in another order, with other escapes and spaces, defaults written or left out.</summary>
-    private static string Written(int guest, int cores, string? description, bool turned, bool escaped, bool spaced)
+    /// <summary>
+    /// The same arguments in a different order, with different escapes and white space, and with or without defaults.
+    /// </summary>
+    private static string ToJsonVariant(
+        int guest,
+        int cores,
+        string? description,
+        bool reversed,
+        bool escaped,
+        bool spaced
+    )
     {
         var members = new List<string> { $"\"guest\":{guest}" };
-        if (cores != 1 || turned)
+        if (cores != 1 || reversed)
         {
             members.Add($"\"{(escaped ? "co\\u0072es" : "cores")}\":{cores}");
         }
@@ -386,7 +401,7 @@ public sealed class PropertyTests
             members.Add("\"description\":null");
         }
 
-        if (turned)
+        if (reversed)
         {
             members.Reverse();
         }
@@ -400,7 +415,7 @@ public sealed class PropertyTests
     };
 
     [Fact]
-    public void No_bytes_make_the_binder_fail_in_another_way_than_it_says() =>
+    public void Binder_throws_only_its_own_exception_for_any_input() =>
         Gen.OneOf(
                 Gen.Byte.Array[0, 60],
                 Gen.Select(Gen.Int[0, Calls.Length - 1], Gen.Int[0, 200], Gen.Byte)
@@ -419,10 +434,10 @@ public sealed class PropertyTests
                     {
                         try
                         {
-                            Binder.Bind(tool.Fields, bytes);
+                            ArgumentBinder.Bind(tool.Parameters, bytes);
                             return true;
                         }
-                        catch (MalformedException e)
+                        catch (InvalidArgumentsException e)
                         {
                             return e.Message.Length is > 0 and < 2000;
                         }

@@ -4,17 +4,17 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Jarvis.Safety.Tests;
 
-/// <summary>A clock whose hands somebody can set while time goes on.</summary>
-internal sealed class SetClock() : FakeTimeProvider(new DateTimeOffset(2026, 11, 22, 12, 0, 0, TimeSpan.Zero))
+/// <summary>A fake clock whose wall time can be shifted independently of its monotonic time.</summary>
+internal sealed class SkewableClock() : FakeTimeProvider(new DateTimeOffset(2026, 11, 22, 12, 0, 0, TimeSpan.Zero))
 {
-    public TimeSpan Wrong { get; set; }
+    public TimeSpan Skew { get; set; }
 
-    public override DateTimeOffset GetUtcNow() => base.GetUtcNow() + Wrong;
+    public override DateTimeOffset GetUtcNow() => base.GetUtcNow() + Skew;
 
     public override long GetTimestamp() => base.GetUtcNow().UtcTicks;
 }
 
-/// <summary>A kernel over a small lab, with a folder of its own and a clock that stands still.</summary>
+/// <summary>A safety kernel with a small fake cluster, its own data folder and a fake clock.</summary>
 internal sealed class Rig : IDisposable
 {
     public static readonly Caller.Operator Anna = new()
@@ -58,7 +58,7 @@ internal sealed class Rig : IDisposable
         Autonomy = 3,
         Role = Role.Operator,
     };
-    public const string Word = "correct horse";
+    public const string Keyword = "correct horse";
 
     public Rig(SafetyOptions? options = null)
     {
@@ -66,13 +66,13 @@ internal sealed class Rig : IDisposable
         Kernel = Open();
     }
 
-    public World World { get; } = new();
+    public FakeCluster Cluster { get; } = new();
 
     public SafetyOptions Options { get; set; }
 
-    public SetClock Time { get; } = new();
+    public SkewableClock Time { get; } = new();
 
-    /// <summary>In memory where that can be: what is written is tested here, not the disk.</summary>
+    /// <summary>On a RAM disk if possible, because these tests check the data and not the disk.</summary>
     public string Folder { get; } =
         Directory
             .CreateDirectory(
@@ -87,9 +87,9 @@ internal sealed class Rig : IDisposable
 
     public Turn Turn { get; } = new("test", "c1");
 
-    public static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    public static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
-    public SafetyKernel Open() => new(ToolCatalogue.Of(new RigTools(World)), World.Host, Options, Folder, Time);
+    public SafetyKernel Open() => new(ToolCatalogue.Of(new RigTools(Cluster)), Cluster.Host, Options, Folder, Time);
 
     public void Reopen()
     {
@@ -98,9 +98,9 @@ internal sealed class Rig : IDisposable
     }
 
     public Task<ToolOutcome> Invoke(string tool, string json, Caller caller, Turn? turn = null) =>
-        Kernel.Invoker.InvokeAsync(tool, Encoding.UTF8.GetBytes(json), caller, turn ?? Turn, Cancel);
+        Kernel.Invoker.InvokeAsync(tool, Encoding.UTF8.GetBytes(json), caller, turn ?? Turn, Cancellation);
 
-    public async Task<Approval> Wait(string tool, string json, Caller caller, Turn? turn = null) =>
+    public async Task<Approval> RequestApproval(string tool, string json, Caller caller, Turn? turn = null) =>
         Assert.IsType<ToolOutcome.Waiting>(await Invoke(tool, json, caller, turn)).Approval;
 
     public Task<ToolOutcome> Approve(
@@ -109,10 +109,10 @@ internal sealed class Rig : IDisposable
         string? keyword = null,
         string? seen = null,
         bool run = true
-    ) => Kernel.Approvals.DecideAsync(approval.Id, new Decision.Approve(seen, keyword, run), by ?? Otto, Cancel);
+    ) => Kernel.Approvals.DecideAsync(approval.Id, new Decision.Approve(seen, keyword, run), by ?? Otto, Cancellation);
 
     public Task<ToolOutcome> Deny(Approval approval, string? reason = null) =>
-        Kernel.Approvals.DecideAsync(approval.Id, new Decision.Deny(reason), Otto, Cancel);
+        Kernel.Approvals.DecideAsync(approval.Id, new Decision.Deny(reason), Otto, Cancellation);
 
     public Task<ToolOutcome> Redeem(Approval approval, string json, Caller? caller = null, Turn? turn = null) =>
         Kernel.Invoker.RedeemAsync(
@@ -121,20 +121,20 @@ internal sealed class Rig : IDisposable
             Encoding.UTF8.GetBytes(json),
             caller ?? Model,
             turn ?? Turn,
-            Cancel
+            Cancellation
         );
 
-    public async Task SetKeyword() => Assert.True((await Kernel.Keyword.SetAsync(Word, Anna, Cancel)).Allows);
+    public async Task SetKeyword() => Assert.True((await Kernel.Keyword.SetAsync(Keyword, Anna, Cancellation)).Allows);
 
     public static string Code(ToolOutcome outcome) => outcome.Verdict.Name;
 
-    public async Task Refused(string code, string tool, string json, Caller caller, Turn? turn = null)
+    public async Task AssertRefused(string code, string tool, string json, Caller caller, Turn? turn = null)
     {
-        var before = World.Done.Count;
+        var before = Cluster.Effects.Count;
         var outcome = await Invoke(tool, json, caller, turn);
         Assert.IsType<ToolOutcome.Refused>(outcome);
         Assert.Equal(code, outcome.Verdict.Name);
-        Assert.Equal(before, World.Done.Count);
+        Assert.Equal(before, Cluster.Effects.Count);
         var row = Assert.Single(Kernel.Audit.Of(outcome.AuditId));
         Assert.Equal((AuditPart.Whole, code), (row.Part, row.Verdict));
         Assert.InRange(row.Tier, Kernel.Invoker.Catalogue.Find(tool)?.Tier ?? Tier.Black, Tier.Black);
@@ -142,7 +142,7 @@ internal sealed class Rig : IDisposable
         Assert.Null(Kernel.Invoker.Find(outcome.AuditId));
     }
 
-    /// <summary>Changes the file as somebody who has it in hand would.</summary>
+    /// <summary>Modifies the database directly, as an attacker with file access would.</summary>
     public void Tamper(string sql)
     {
         Kernel.Audit.Read(limit: 1);
@@ -159,8 +159,8 @@ internal sealed class Rig : IDisposable
         command.ExecuteNonQuery();
     }
 
-    /// <summary>What stands in the file, past the kernel.</summary>
-    public object? Stored(string sql)
+    /// <summary>Queries the database directly, bypassing the kernel.</summary>
+    public object? QueryDatabase(string sql)
     {
         using var connection = new SqliteConnection(
             new SqliteConnectionStringBuilder

@@ -1,52 +1,52 @@
 namespace Jarvis.Safety.Tests;
 
-/// <summary>What runs, how it ends, and what is given of it.</summary>
+/// <summary>Running tools, their outcomes and their output.</summary>
 public sealed class RunTests : IDisposable
 {
     private const string Guest = """{"guest":101}""";
-    private static readonly Caller Sure = Rig.Otto with { Confirmed = true };
+    private static readonly Caller ConfirmedOperator = Rig.Otto with { Confirmed = true };
     private readonly Rig _rig = new();
 
     public void Dispose() => _rig.Dispose();
 
     [Fact]
-    public async Task A_call_that_takes_long_is_answered_as_running_and_found_when_it_has_ended()
+    public async Task Slow_call_is_reported_as_running_and_its_outcome_can_be_fetched_later()
     {
-        var call = _rig.Invoke("migrate_guest", Guest, Sure);
-        await _rig.World.Entered.Task;
+        var call = _rig.Invoke("migrate_guest", Guest, ConfirmedOperator);
+        await _rig.Cluster.Entered.Task;
         _rig.Time.Advance(TimeSpan.FromSeconds(15));
         var running = Assert.IsType<ToolOutcome.Running>(await call);
         Assert.IsType<ToolOutcome.Running>(_rig.Kernel.Invoker.Find(running.AuditId));
         var ended = new TaskCompletionSource();
-        _rig.World.Gate.SetResult();
+        _rig.Cluster.Release.SetResult();
         while (_rig.Kernel.Invoker.Find(running.AuditId) is not ToolOutcome.Completed)
         {
             await Task.Yield();
         }
 
-        var done = Assert.IsType<ToolOutcome.Completed>(_rig.Kernel.Invoker.Find(running.AuditId));
-        Assert.Equal(("did migrate 101", "UPID:pve1:101"), (done.Output.Text, done.Upid));
+        var completed = Assert.IsType<ToolOutcome.Completed>(_rig.Kernel.Invoker.Find(running.AuditId));
+        Assert.Equal(("did migrate 101", "UPID:pve1:101"), (completed.Output.Text, completed.Upid));
     }
 
     [Fact]
-    public async Task Whoever_calls_is_told_how_far_it_is()
+    public async Task Caller_receives_progress_updates()
     {
-        var told = new List<(string, double?)>();
-        _rig.World.Gate.SetResult();
+        var updates = new List<(string, double?)>();
+        _rig.Cluster.Release.SetResult();
         await _rig.Invoke(
             "migrate_guest",
             Guest,
-            Sure,
-            new Turn("test", "c1") { Progress = (what, share) => told.Add((what, share)) }
+            ConfirmedOperator,
+            new Turn("test", "c1") { Progress = (text, share) => updates.Add((text, share)) }
         );
-        Assert.Equal([("copying", 0.5)], told);
+        Assert.Equal([("copying", 0.5)], updates);
     }
 
     [Fact]
-    public async Task I09_a_run_past_its_time_is_unknown_and_reconciled_never_sent_again()
+    public async Task I09_run_that_times_out_is_unknown_and_is_reconciled_without_a_retry()
     {
-        var call = _rig.Invoke("migrate_guest", Guest, Sure);
-        await _rig.World.Entered.Task;
+        var call = _rig.Invoke("migrate_guest", Guest, ConfirmedOperator);
+        await _rig.Cluster.Entered.Task;
         _rig.Time.Advance(TimeSpan.FromSeconds(15));
         var id = (await call).AuditId;
         _rig.Time.Advance(TimeSpan.FromSeconds(120));
@@ -56,21 +56,21 @@ public sealed class RunTests : IDisposable
         }
 
         Assert.Equal("UPID:pve1:101", Assert.IsType<ToolOutcome.Unknown>(_rig.Kernel.Invoker.Find(id)).Upid);
-        _rig.World.Found = new Reconciled(RunState.Failed, "migration aborted");
-        Assert.Equal(1, await _rig.Kernel.ReconcileAsync(Rig.Cancel));
+        _rig.Cluster.ReconcileResult = new Reconciled(RunState.Failed, "migration aborted");
+        Assert.Equal(1, await _rig.Kernel.ReconcileAsync(Rig.Cancellation));
         Assert.Equal(
-            "migrate_guest was stopped while it ran: it took longer than 120 s. migration aborted",
+            "migrate_guest was stopped while running: it timed out after 120 s. migration aborted",
             Assert.IsType<ToolOutcome.Failed>(_rig.Kernel.Invoker.Find(id)).Why
         );
-        Assert.Empty(_rig.World.Done);
+        Assert.Empty(_rig.Cluster.Effects);
     }
 
     [Fact]
-    public async Task A_run_is_cancelled_by_whoever_began_it_or_a_person_who_may()
+    public async Task Run_can_be_cancelled_only_by_its_caller_or_an_operator()
     {
-        var approval = await _rig.Wait("migrate_guest", Guest, Rig.Model);
+        var approval = await _rig.RequestApproval("migrate_guest", Guest, Rig.Model);
         var call = _rig.Approve(approval);
-        await _rig.World.Entered.Task;
+        await _rig.Cluster.Entered.Task;
         var id = _rig.Kernel.Approvals.Find(approval.Id)!.Run!;
         foreach (var caller in new Caller[] { Rig.Mcp, Rig.Vera, Rig.Model with { User = "anna" } })
         {
@@ -88,7 +88,7 @@ public sealed class RunTests : IDisposable
     }
 
     [Fact]
-    public async Task I09_a_tool_that_lost_the_answer_says_so()
+    public async Task I09_lost_response_is_reported_as_unknown()
     {
         var outcome = Assert.IsType<ToolOutcome.Unknown>(
             await _rig.Invoke("break", """{"guest":101,"unsure":true}""", Rig.Otto)
@@ -102,101 +102,111 @@ public sealed class RunTests : IDisposable
     }
 
     [Fact]
-    public async Task A_failure_gives_the_words_that_came_back_without_the_secret_in_them()
+    public async Task Failure_message_is_returned_with_secrets_redacted()
     {
         var outcome = Assert.IsType<ToolOutcome.Failed>(await _rig.Invoke("break", Guest, Rig.Otto));
         Assert.Equal("500 no such disk on 101, password=[redacted]", outcome.Why);
     }
 
     [Fact]
-    public async Task What_is_no_longer_as_it_was_read_does_not_run()
+    public async Task Call_is_refused_if_it_no_longer_matches_its_preview()
     {
-        var read = await _rig.Kernel.Invoker.PreviewAsync(
+        var preview = await _rig.Kernel.Invoker.PreviewAsync(
             "update_guest",
             """{"guest":101}"""u8.ToArray(),
             Rig.Otto,
             _rig.Turn,
-            Rig.Cancel
+            Rig.Cancellation
         );
-        _rig.World.Change(101, "as it is now");
-        await _rig.Refused("DENY_STATE", "update_guest", Guest, Sure, new Turn("test", "c1") { Seen = read.Seen });
-        Assert.Empty(_rig.World.Done);
-        _rig.World.Change(101, "as it was");
+        _rig.Cluster.SetFingerprint(101, "as it is now");
+        await _rig.AssertRefused(
+            "DENY_STATE",
+            "update_guest",
+            Guest,
+            ConfirmedOperator,
+            new Turn("test", "c1") { Seen = preview.Seen }
+        );
+        Assert.Empty(_rig.Cluster.Effects);
+        _rig.Cluster.SetFingerprint(101, "as it was");
         Assert.IsType<ToolOutcome.Completed>(
-            await _rig.Invoke("update_guest", Guest, Sure, new Turn("test", "c1") { Seen = read.Seen })
+            await _rig.Invoke("update_guest", Guest, ConfirmedOperator, new Turn("test", "c1") { Seen = preview.Seen })
         );
-        await _rig.Refused(
+        await _rig.AssertRefused(
             "DENY_STATE",
             "update_guest",
             """{"guest":101,"cores":2}""",
-            Sure,
-            new Turn("test", "c1") { Seen = read.Seen }
+            ConfirmedOperator,
+            new Turn("test", "c1") { Seen = preview.Seen }
         );
     }
 
     [Fact]
-    public async Task A_snapshot_comes_first_and_is_named()
+    public async Task Snapshot_is_taken_first_and_its_name_is_returned()
     {
-        var done = Assert.IsType<ToolOutcome.Completed>(await _rig.Invoke("update_guest", Guest, Sure));
-        Assert.Equal($"101 {done.Snapshot}", Assert.Single(_rig.World.Snapshots));
-        Assert.StartsWith("jarvis-", done.Snapshot, StringComparison.Ordinal);
-        _rig.World.CanSnapshot = false;
-        Assert.Null(Assert.IsType<ToolOutcome.Completed>(await _rig.Invoke("update_guest", Guest, Sure)).Snapshot);
+        var completed = Assert.IsType<ToolOutcome.Completed>(
+            await _rig.Invoke("update_guest", Guest, ConfirmedOperator)
+        );
+        Assert.Equal($"101 {completed.Snapshot}", Assert.Single(_rig.Cluster.Snapshots));
+        Assert.StartsWith("jarvis-", completed.Snapshot, StringComparison.Ordinal);
+        _rig.Cluster.CanSnapshot = false;
+        Assert.Null(
+            Assert.IsType<ToolOutcome.Completed>(await _rig.Invoke("update_guest", Guest, ConfirmedOperator)).Snapshot
+        );
     }
 
     [Fact]
-    public async Task A_caller_that_goes_away_does_not_stop_a_write()
+    public async Task Write_continues_after_its_caller_disconnects()
     {
-        using var gone = new CancellationTokenSource();
+        using var cancellation = new CancellationTokenSource();
         var call = _rig.Kernel.Invoker.InvokeAsync(
             "migrate_guest",
             """{"guest":101}"""u8.ToArray(),
-            Sure,
+            ConfirmedOperator,
             _rig.Turn,
-            gone.Token
+            cancellation.Token
         );
-        await _rig.World.Entered.Task;
-        await gone.CancelAsync();
+        await _rig.Cluster.Entered.Task;
+        await cancellation.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => call);
-        _rig.World.Gate.SetResult();
-        while (_rig.World.Done.Count == 0)
+        _rig.Cluster.Release.SetResult();
+        while (_rig.Cluster.Effects.Count == 0)
         {
             await Task.Yield();
         }
 
-        Assert.Equal(["migrate 101"], _rig.World.Done);
+        Assert.Equal(["migrate 101"], _rig.Cluster.Effects);
     }
 
     [Fact]
-    public async Task D23_what_is_long_is_cut_with_a_handle_and_what_moves_a_cursor_is_taken_out()
+    public async Task D23_long_output_is_truncated_with_a_handle_and_escape_sequences_are_stripped()
     {
-        var done = Assert.IsType<ToolOutcome.Completed>(
+        var completed = Assert.IsType<ToolOutcome.Completed>(
             await _rig.Invoke("get_log", """{"length":100000}""", Rig.Model)
         );
-        Assert.Equal(64 * 1024, done.Output.Text.Length);
-        Assert.StartsWith("red xxx", done.Output.Text, StringComparison.Ordinal);
-        Assert.Equal(100_004, done.Output.TotalBytes);
+        Assert.Equal(64 * 1024, completed.Output.Text.Length);
+        Assert.StartsWith("red xxx", completed.Output.Text, StringComparison.Ordinal);
+        Assert.Equal(100_004, completed.Output.TotalBytes);
         Assert.Equal(
             100_004 - 65_536,
-            _rig.Kernel.Invoker.More(done.Output.Handle!, Rig.Model, 65_536, 1_000_000)!.Length
+            _rig.Kernel.Invoker.More(completed.Output.Handle!, Rig.Model, 65_536, 1_000_000)!.Length
         );
-        Assert.Null(_rig.Kernel.Invoker.More(done.Output.Handle!, Rig.Mcp, 0, 10));
+        Assert.Null(_rig.Kernel.Invoker.More(completed.Output.Handle!, Rig.Mcp, 0, 10));
         _rig.Time.Advance(TimeSpan.FromMinutes(15));
-        Assert.Null(_rig.Kernel.Invoker.More(done.Output.Handle!, Rig.Model, 0, 10));
+        Assert.Null(_rig.Kernel.Invoker.More(completed.Output.Handle!, Rig.Model, 0, 10));
     }
 
     [Fact]
-    public async Task Secrets_in_a_result_are_blanked()
+    public async Task Secrets_in_a_result_are_redacted()
     {
-        var done = Assert.IsType<ToolOutcome.Completed>(await _rig.Invoke("get_config", "{}", Rig.Model));
+        var completed = Assert.IsType<ToolOutcome.Completed>(await _rig.Invoke("get_config", "{}", Rig.Model));
         Assert.Equal(
             """{"name":"web","cipassword":"[redacted]","note":"token=[redacted]","nested":{"apiKey":"[redacted]"}}""",
-            done.Output.Text
+            completed.Output.Text
         );
     }
 
     [Fact]
-    public async Task A_preview_does_nothing_and_counts_nothing()
+    public async Task Preview_has_no_effect_and_uses_no_budget()
     {
         for (var i = 0; i < 50; i++)
         {
@@ -205,21 +215,21 @@ public sealed class RunTests : IDisposable
                 """{"guest":"web","cores":2}"""u8.ToArray(),
                 Rig.Model,
                 _rig.Turn,
-                Rig.Cancel
+                Rig.Cancellation
             );
             Assert.Equal(("NEEDS_HUMAN", "Guest 101 gets 2 cores."), (preview.Verdict.Name, preview.Plan!.Summary));
         }
 
-        Assert.Empty(_rig.World.Done);
+        Assert.Empty(_rig.Cluster.Effects);
         Assert.Empty(_rig.Kernel.Approvals.List(openOnly: false));
         Assert.IsType<ToolOutcome.Waiting>(await _rig.Invoke("update_guest", Guest, Rig.Model));
     }
 
     [Fact]
-    public async Task An_argument_raises_the_tier_and_never_lowers_it()
+    public async Task Arguments_can_raise_the_tier_but_never_lower_it()
     {
         Assert.Equal("ALLOW_LOGGED", Rig.Code(await _rig.Invoke("backup_guest", Guest, Rig.Model)));
-        var approval = await _rig.Wait("backup_guest", """{"guest":101,"mode":"stop"}""", Rig.Model);
+        var approval = await _rig.RequestApproval("backup_guest", """{"guest":101,"mode":"stop"}""", Rig.Model);
         Assert.Equal((Tier.Red, "the guest is interrupted"), (approval.Tier, approval.Plan.RaisedBecause));
         Assert.Equal(
             "ALLOW_LOGGED",
@@ -229,7 +239,7 @@ public sealed class RunTests : IDisposable
             "ALLOW_LOGGED",
             Rig.Code(await _rig.Invoke("restart_service", """{"node":"pve1","service":"chrony"}""", Rig.Model))
         );
-        await _rig.Refused("DENY_ROLE", "restart_service", """{"node":"pve1","service":"chrony"}""", Rig.Vera);
+        await _rig.AssertRefused("DENY_ROLE", "restart_service", """{"node":"pve1","service":"chrony"}""", Rig.Vera);
         Assert.Equal(
             "DENY_STATE",
             Rig.Code(await _rig.Invoke("restart_service", """{"node":"pve1","service":"corosync"}""", Rig.Model))
@@ -237,38 +247,42 @@ public sealed class RunTests : IDisposable
         await _rig.SetKeyword();
         Assert.True(
             (
-                await _rig.Wait("restart_service", """{"node":"pve1","service":"corosync.service"}""", Rig.Model)
+                await _rig.RequestApproval(
+                    "restart_service",
+                    """{"node":"pve1","service":"corosync.service"}""",
+                    Rig.Model
+                )
             ).KeywordRequired
         );
     }
 
     [Fact]
-    public async Task The_cluster_of_a_guest_found_by_name_is_part_of_the_call()
+    public async Task Cluster_of_a_guest_resolved_by_name_is_added_to_the_arguments()
     {
-        var done = Assert.IsType<ToolOutcome.Completed>(
+        var completed = Assert.IsType<ToolOutcome.Completed>(
             await _rig.Invoke("start_vm", """{"guest":"web"}""", Rig.Model)
         );
-        Assert.Equal("did start 101 in lab", done.Output.Text);
+        Assert.Equal("did start 101 in lab", completed.Output.Text);
         Assert.Contains(
             """{"cluster":"lab","guest":101}""",
-            _rig.Kernel.Audit.Of(done.AuditId)[0].Text,
+            _rig.Kernel.Audit.Of(completed.AuditId)[0].Text,
             StringComparison.Ordinal
         );
     }
 
     [Fact]
-    public async Task A_lab_that_cannot_be_read_changes_nothing()
+    public async Task Call_is_refused_while_the_cluster_is_unreachable()
     {
-        _rig.World.Trouble = _ => new HttpRequestException("connection refused, token=abcdef123456");
+        _rig.Cluster.LookupError = _ => new HttpRequestException("connection refused, token=abcdef123456");
         var outcome = Assert.IsType<ToolOutcome.Refused>(await _rig.Invoke("start_vm", Guest, Rig.Otto));
         Assert.Equal(
-            ("DENY_STATE", "What it would touch could not be read: connection refused, token=[redacted]"),
+            ("DENY_STATE", "Cannot read the targets of the call: connection refused, token=[redacted]"),
             (outcome.Verdict.Name, outcome.Why)
         );
     }
 
     [Fact]
-    public async Task What_cannot_be_as_its_target_is_now_is_refused_after_the_role_and_a_repeated_click_still_joins_the_first()
+    public async Task Target_state_is_checked_after_the_idempotency_key_and_the_role()
     {
         var click = new Turn("rest", "c1") { IdempotencyKey = "open-1" };
         var first = Assert.IsType<ToolOutcome.Completed>(await _rig.Invoke("open_gate", Guest, Rig.Otto, click));
@@ -277,7 +291,7 @@ public sealed class RunTests : IDisposable
             first.AuditId,
             Assert.IsType<ToolOutcome.Completed>(await _rig.Invoke("open_gate", Guest, Rig.Otto, click)).AuditId
         );
-        await _rig.Refused("DENY_STATE", "open_gate", Guest, Rig.Otto);
-        await _rig.Refused("DENY_ROLE", "open_gate", Guest, Rig.Vera);
+        await _rig.AssertRefused("DENY_STATE", "open_gate", Guest, Rig.Otto);
+        await _rig.AssertRefused("DENY_ROLE", "open_gate", Guest, Rig.Vera);
     }
 }

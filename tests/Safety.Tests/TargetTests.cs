@@ -1,6 +1,6 @@
 namespace Jarvis.Safety.Tests;
 
-/// <summary>Which targets a rule is about, and what is touched when one is named.</summary>
+/// <summary>Matching of target rules, and resolution of targets.</summary>
 public sealed class TargetTests : IDisposable
 {
     private static readonly TargetState Web = new()
@@ -111,34 +111,34 @@ public sealed class TargetTests : IDisposable
 
     [Theory]
     [MemberData(nameof(Rules))]
-    public void A_rule_is_about_what_fits_all_that_it_gives(TargetRule rule, bool fits) =>
-        Assert.Equal(fits, rule.Fits(Web));
+    public void Rule_matches_only_if_all_its_criteria_match(TargetRule rule, bool matches) =>
+        Assert.Equal(matches, rule.Fits(Web));
 
     [Fact]
-    public async Task A_protected_target_is_named_with_the_reason()
+    public async Task Refusal_names_the_protected_target_and_the_reason()
     {
         Assert.Equal(
             "guest 100 of lab (jarvis) is protected: it has the tag jarvis-protected.",
-            await Why("stop_vm", """{"guest":100}""")
+            await GetRefusalReason("stop_vm", """{"guest":100}""")
         );
         Assert.Equal(
-            "node pve1 of lab holds guest 100 of lab (jarvis), which is protected: it has the tag jarvis-protected.",
-            await Why("reboot_node", """{"node":"pve1"}""")
+            "node pve1 of lab affects guest 100 of lab (jarvis), which is protected: it has the tag jarvis-protected.",
+            await GetRefusalReason("reboot_node", """{"node":"pve1"}""")
         );
         _rig.Kernel.Options = _rig.Kernel.Options with
         {
             Protected = [new TargetRule { Kind = Kind.Guest, Id = "101" }],
         };
         Assert.Equal(
-            "guest 101 of lab (web) is protected: it is protected by the configuration.",
-            await Why("stop_vm", """{"guest":101}""")
+            "guest 101 of lab (web) is protected: it is listed as protected in the configuration.",
+            await GetRefusalReason("stop_vm", """{"guest":101}""")
         );
     }
 
     [Fact]
-    public async Task A_target_named_twice_is_touched_once_and_by_the_worst()
+    public async Task Target_named_twice_is_listed_once_with_the_most_severe_effect()
     {
-        var approval = await _rig.Wait(
+        var approval = await _rig.RequestApproval(
             "stop_many",
             """{"selector":{"tag":"prod","names":["web",101,"web"]}}""",
             Rig.Model
@@ -146,8 +146,8 @@ public sealed class TargetTests : IDisposable
         Assert.Equal(["guest 101 of lab (web)", "guest 102 of lab (db)"], approval.Plan.Targets.Select(t => t.Text));
         using var rig = new Rig();
         using var kernel = new SafetyKernel(
-            ToolCatalogue.Of(new Pairs()),
-            rig.World.Host,
+            ToolCatalogue.Of(new TwoTargetTools()),
+            rig.Cluster.Host,
             rig.Options,
             Path.Combine(rig.Folder, "pairs"),
             rig.Time
@@ -159,7 +159,7 @@ public sealed class TargetTests : IDisposable
                 System.Text.Encoding.UTF8.GetBytes(json),
                 Rig.Model,
                 rig.Turn,
-                Rig.Cancel
+                Rig.Cancellation
             );
             Assert.Equal(
                 Effect.Removes,
@@ -167,20 +167,20 @@ public sealed class TargetTests : IDisposable
             );
         }
 
-        var two = await kernel.Invoker.InvokeAsync(
+        var joined = await kernel.Invoker.InvokeAsync(
             "join",
             """{"gone":101,"kept":"web"}"""u8.ToArray(),
             Rig.Model,
             rig.Turn,
-            Rig.Cancel
+            Rig.Cancellation
         );
         Assert.Equal(
             Effect.Removes,
-            Assert.Single(Assert.IsType<ToolOutcome.Waiting>(two).Approval.Plan.Targets).Effect
+            Assert.Single(Assert.IsType<ToolOutcome.Waiting>(joined).Approval.Plan.Targets).Effect
         );
     }
 
-    private sealed class Pairs
+    private sealed class TwoTargetTools
     {
         private int _calls;
 
@@ -194,7 +194,7 @@ public sealed class TargetTests : IDisposable
     }
 
     [Fact]
-    public async Task No_more_targets_are_touched_than_a_person_can_read()
+    public async Task Call_has_at_most_500_targets()
     {
         for (var i = 1000; i < 1499; i++)
         {
@@ -206,10 +206,10 @@ public sealed class TargetTests : IDisposable
         );
         Add(1499);
         Assert.IsType<ToolOutcome.Waiting>(await _rig.Invoke("stop_many", """{"selector":{"tag":"many"}}""", Rig.Otto));
-        await _rig.Refused("DENY_ARGS", "stop_many", """{"selector":{"tag":"many","names":[102]}}""", Rig.Otto);
+        await _rig.AssertRefused("DENY_ARGS", "stop_many", """{"selector":{"tag":"many","names":[102]}}""", Rig.Otto);
 
         void Add(int vmid) =>
-            _rig.World.Guests[vmid] = new TargetState
+            _rig.Cluster.Guests[vmid] = new TargetState
             {
                 Target = new Target("lab", Kind.Guest, $"{vmid}"),
                 Tags = ["many"],
@@ -218,20 +218,20 @@ public sealed class TargetTests : IDisposable
     }
 
     [Fact]
-    public async Task A_lab_that_does_not_answer_is_not_waited_for()
+    public async Task Target_lookup_times_out()
     {
-        var asked = new TaskCompletionSource();
-        var host = _rig.World.Host with
+        var lookupStarted = new TaskCompletionSource();
+        var host = _rig.Cluster.Host with
         {
-            Find = async (_, stop) =>
+            Find = async (_, cancellationToken) =>
             {
-                asked.SetResult();
-                await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, stop);
+                lookupStarted.SetResult();
+                await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, cancellationToken);
                 return [];
             },
         };
         using var kernel = new SafetyKernel(
-            ToolCatalogue.Of(new RigTools(_rig.World)),
+            ToolCatalogue.Of(new RigTools(_rig.Cluster)),
             host,
             _rig.Options,
             Path.Combine(_rig.Folder, "silent"),
@@ -242,20 +242,20 @@ public sealed class TargetTests : IDisposable
             """{"guest":101}"""u8.ToArray(),
             Rig.Otto,
             _rig.Turn,
-            Rig.Cancel
+            Rig.Cancellation
         );
-        await asked.Task;
+        await lookupStarted.Task;
         _rig.Time.Advance(TimeSpan.FromSeconds(10));
         Assert.Equal("DENY_STATE", Rig.Code(await call));
-        Assert.Empty(_rig.World.Done);
+        Assert.Empty(_rig.Cluster.Effects);
     }
 
     [Fact]
-    public async Task Whoever_listens_and_throws_stops_nothing()
+    public async Task Exception_in_a_notice_listener_is_ignored()
     {
-        var host = _rig.World.Host with { Tell = _ => throw new InvalidOperationException("nobody is at home") };
+        var host = _rig.Cluster.Host with { Tell = _ => throw new InvalidOperationException("nobody is at home") };
         using var kernel = new SafetyKernel(
-            ToolCatalogue.Of(new RigTools(_rig.World)),
+            ToolCatalogue.Of(new RigTools(_rig.Cluster)),
             host,
             _rig.Options,
             Path.Combine(_rig.Folder, "deaf"),
@@ -267,12 +267,12 @@ public sealed class TargetTests : IDisposable
                 """{"guest":101}"""u8.ToArray(),
                 Rig.Otto,
                 _rig.Turn,
-                Rig.Cancel
+                Rig.Cancellation
             )
         );
-        Assert.True((await kernel.KillSwitch.SetAsync(true, Rig.Otto, Rig.Cancel)).Allows);
+        Assert.True((await kernel.KillSwitch.SetAsync(true, Rig.Otto, Rig.Cancellation)).Allows);
     }
 
-    private async Task<string> Why(string tool, string json) =>
+    private async Task<string> GetRefusalReason(string tool, string json) =>
         Assert.IsType<ToolOutcome.Refused>(await _rig.Invoke(tool, json, Rig.Otto)).Why;
 }

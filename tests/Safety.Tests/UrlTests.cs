@@ -4,14 +4,14 @@ using CsCheck;
 
 namespace Jarvis.Safety.Tests;
 
-/// <summary>Which hosts are public, however they are written.</summary>
+/// <summary>The URL policy recognizes public hosts in any notation.</summary>
 public sealed class UrlTests
 {
     private static readonly bool Long = Environment.GetEnvironmentVariable("JARVIS_LONG") == "1";
     private static readonly UrlPolicy Policy = new(["nas.lan:5000", "10.0.0.9:80", "[fd00::5]:8080"]);
     private static readonly UrlPolicy Strict = new([]);
 
-    private static readonly Func<uint, string>[] Spellings =
+    private static readonly Func<uint, string>[] Notations =
     [
         a => a.ToString(CultureInfo.InvariantCulture),
         a => $"0x{a:x}",
@@ -31,45 +31,49 @@ public sealed class UrlTests
     [InlineData("100.128.0.1")]
     [InlineData("223.255.255.254")]
     [InlineData("2606:4700::1111")]
-    public void The_internet_is_public(string address) => Assert.True(UrlPolicy.IsPublic(IPAddress.Parse(address)));
+    public void Internet_addresses_are_public(string address) =>
+        Assert.True(UrlPolicy.IsPublic(IPAddress.Parse(address)));
 
     [Fact]
-    public void F01_F02_F04_an_inner_address_is_refused_in_every_spelling() =>
-        Gen.Select(Gen.UInt, Gen.Int[0, 7], Gen.Int[0, Spellings.Length - 1])
+    public void F01_F02_F04_private_address_is_refused_in_every_notation() =>
+        Gen.Select(Gen.UInt, Gen.Int[0, 7], Gen.Int[0, Notations.Length - 1])
             .Sample(
-                (any, network, spelling) =>
+                (random, network, notation) =>
                 {
-                    // Half of them lie in a network that is not public.
-                    uint[] inner =
+                    // All candidates but the first are in a non-public network.
+                    uint[] candidates =
                     [
-                        any,
-                        10u << 24 | any >> 8,
-                        127u << 24 | any >> 8,
-                        0xa9fe0000 | any >> 16,
-                        0xac100000 | any >> 12,
-                        0xc0a80000 | any >> 16,
-                        0x64400000 | any >> 10,
-                        7u << 29 | any >> 3,
+                        random,
+                        10u << 24 | random >> 8,
+                        127u << 24 | random >> 8,
+                        0xa9fe0000 | random >> 16,
+                        0xac100000 | random >> 12,
+                        0xc0a80000 | random >> 16,
+                        0x64400000 | random >> 10,
+                        7u << 29 | random >> 3,
                     ];
-                    var address = inner[network];
-                    var host = Spellings[spelling](address);
-                    var plain = new IPAddress([
+                    var address = candidates[network];
+                    var host = Notations[notation](address);
+                    var parsed = new IPAddress([
                         (byte)(address >> 24),
                         (byte)(address >> 16),
                         (byte)(address >> 8),
                         (byte)address,
                     ]);
-                    Assert.Equal(!host.StartsWith('[') && UrlPolicy.IsPublic(plain), MayAsk($"http://{host}/", Strict));
+                    Assert.Equal(
+                        !host.StartsWith('[') && UrlPolicy.IsPublic(parsed),
+                        IsAllowed($"http://{host}/", Strict)
+                    );
                     if (network > 0)
                     {
-                        Assert.False(UrlPolicy.IsPublic(plain));
+                        Assert.False(UrlPolicy.IsPublic(parsed));
                     }
                 },
                 iter: Long ? 1_000_000 : 5_000
             );
 
     [Fact]
-    public void F08_no_text_is_read_but_as_an_address_without_a_name_or_password() =>
+    public void F08_accepted_urls_are_unambiguous_and_contain_no_credentials() =>
         Gen.OneOf(
                 Gen.String[Gen.Char["ahtp:/@#?\\.%[]01x \t\n。é"], 0, 30].Select(rest => $"http://{rest}"),
                 Gen.String
@@ -77,7 +81,7 @@ public sealed class UrlTests
             .Sample(
                 text =>
                 {
-                    if (!MayAsk(text))
+                    if (!IsAllowed(text))
                     {
                         return;
                     }
@@ -101,24 +105,26 @@ public sealed class UrlTests
     [InlineData("https://deb.debian.org:443/debian", true)]
     [InlineData("https://deb.debian.org:8443/debian", false)]
     [InlineData("https://user:pw@deb.debian.org/debian", false)]
-    public void What_an_administrator_has_listed_is_asked_at_that_port(string url, bool asked) =>
-        Assert.Equal(asked, MayAsk(url));
+    public void Allowlisted_host_is_allowed_only_on_its_port(string url, bool allowed) =>
+        Assert.Equal(allowed, IsAllowed(url));
 
     [Fact]
-    public void F05_every_address_of_a_host_counts()
+    public void F05_every_address_of_a_host_is_checked()
     {
-        var (outer, inner) = (IPAddress.Parse("8.8.8.8"), IPAddress.Parse("10.0.0.5"));
-        Policy.Judge("ok.test", 443, [outer]);
-        Policy.Judge("nas.lan", 5000, [inner]);
+        var (publicAddress, privateAddress) = (IPAddress.Parse("8.8.8.8"), IPAddress.Parse("10.0.0.5"));
+        Policy.Judge("ok.test", 443, [publicAddress]);
+        Policy.Judge("nas.lan", 5000, [privateAddress]);
         Assert.Contains(
             "10.0.0.5",
-            Assert.Throws<UrlRefusedException>(() => Policy.Judge("ok.test", 443, [outer, inner])).Message,
+            Assert
+                .Throws<UrlRefusedException>(() => Policy.Judge("ok.test", 443, [publicAddress, privateAddress]))
+                .Message,
             StringComparison.Ordinal
         );
         Assert.Throws<UrlRefusedException>(() => Policy.Judge("ok.test", 443, []));
     }
 
-    private static bool MayAsk(string url, UrlPolicy? policy = null)
+    private static bool IsAllowed(string url, UrlPolicy? policy = null)
     {
         try
         {

@@ -11,7 +11,7 @@ public sealed class WithdrawalTests : IDisposable
     public async Task Only_the_requester_can_withdraw_a_request_and_can_then_make_it_again()
     {
         var approvals = _rig.Kernel.Approvals;
-        var waiting = await _rig.Wait("stop_vm", Arguments, Rig.Model);
+        var waiting = await _rig.RequestApproval("stop_vm", Arguments, Rig.Model);
 
         Assert.False(approvals.WithdrawOwn(waiting.Id, Rig.Mcp));
         Assert.False(approvals.WithdrawOwn("unknown", Rig.Model));
@@ -20,10 +20,10 @@ public sealed class WithdrawalTests : IDisposable
         Assert.True(approvals.WithdrawOwn(waiting.Id, Rig.Model));
         var entry = _rig.Kernel.Audit.Read(limit: 1)[0];
         Assert.Equal(("DENIED", waiting.Id), (entry.Verdict, entry.Approval));
-        Assert.Contains(_rig.World.Notices, n => n.Kind == NoticeKind.ApprovalDecided && n.Id == waiting.Id);
+        Assert.Contains(_rig.Cluster.Notices, n => n.Kind == NoticeKind.ApprovalDecided && n.Id == waiting.Id);
         Assert.False(approvals.WithdrawOwn(waiting.Id, Rig.Model));
         Assert.IsType<ToolOutcome.Refused>(await _rig.Approve(waiting));
 
-        Assert.NotEqual(waiting.Id, (await _rig.Wait("stop_vm", Arguments, Rig.Model)).Id);
+        Assert.NotEqual(waiting.Id, (await _rig.RequestApproval("stop_vm", Arguments, Rig.Model)).Id);
     }
 }

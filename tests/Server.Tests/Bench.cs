@@ -3,23 +3,25 @@ using System.Text.Json;
 
 namespace Jarvis.Server.Tests;
 
-/// <summary>The driver of the benchmark, which starts and kills programs.</summary>
+/// <summary>Runs the benchmark driver, which starts and kills processes.</summary>
 internal static class Bench
 {
-    /// <summary><c>./test.sh --long</c> asks for the full counts.</summary>
+    /// <summary>True under <c>./test.sh --long</c>, which runs the full iteration counts.</summary>
     public static bool Long => Environment.GetEnvironmentVariable("JARVIS_LONG") == "1";
 
-    /// <summary>Runs a verb of it and gives the line of JSON that it prints.</summary>
+    /// <summary>Runs a benchmark command and returns the JSON line that it prints.</summary>
     public static async Task<JsonElement> RunAsync(params string[] args)
     {
-        var stop = TestContext.Current.CancellationToken;
-        using var bench = Process.Start(new ProcessStartInfo(Program(), args) { RedirectStandardOutput = true })!;
+        var cancellationToken = TestContext.Current.CancellationToken;
+        using var bench = Process.Start(
+            new ProcessStartInfo(GetExecutablePath(), args) { RedirectStandardOutput = true }
+        )!;
         try
         {
             var line = await bench
-                .StandardOutput.ReadLineAsync(stop)
+                .StandardOutput.ReadLineAsync(cancellationToken)
                 .AsTask()
-                .WaitAsync(TimeSpan.FromSeconds(Long ? 900 : 120), stop);
+                .WaitAsync(TimeSpan.FromSeconds(Long ? 900 : 120), cancellationToken);
             return JsonElement.Parse(line!);
         }
         finally
@@ -31,9 +33,9 @@ internal static class Bench
         }
     }
 
-    private static string Program()
+    private static string GetExecutablePath()
     {
-        var here = new DirectoryInfo(AppContext.BaseDirectory);
-        return Path.Combine(here.Parent!.Parent!.FullName, "Bench", here.Name, "Jarvis.Bench");
+        var outputFolder = new DirectoryInfo(AppContext.BaseDirectory);
+        return Path.Combine(outputFolder.Parent!.Parent!.FullName, "Bench", outputFolder.Name, "Jarvis.Bench");
     }
 }

@@ -3,7 +3,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Jarvis.Server.Tests;
 
-/// <summary>Keeps what was logged, exceptions too.</summary>
+/// <summary>Collects log output, including exceptions.</summary>
 internal sealed class LogLines : ILoggerProvider
 {
     private readonly ConcurrentQueue<string> _lines = new();

@@ -5,7 +5,7 @@ namespace Jarvis.Server.Tests;
 
 internal static class Meters
 {
-    /// <summary>Makes meters that nobody reads.</summary>
-    public static IMeterFactory New() =>
+    /// <summary>Creates a meter factory without listeners.</summary>
+    public static IMeterFactory CreateFactory() =>
         new ServiceCollection().AddMetrics().BuildServiceProvider().GetRequiredService<IMeterFactory>();
 }

@@ -14,9 +14,10 @@ public sealed class SlowestFirstOrderer : ITestCollectionOrderer
         SharedCaseRig.Name,
         "StoryTests",
         ".Voice.",
-        ".Terminal.",
-        ".Scenarios.",
+        ".Terminals.",
+        ".Evaluation.",
         ".Monitoring.",
+        ".Operations.",
         ".Tools.",
     ];
 

@@ -1,22 +1,25 @@
-using Jarvis.Server.Persistence;
+using Jarvis.Server.Platform.Persistence;
 using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Server.Tests;
 
-/// <summary>A folder of one test's own, gone with it.</summary>
+/// <summary>A temporary folder for one test, deleted on dispose.</summary>
 internal sealed class TestFolder : IDisposable
 {
     public string Path { get; } = Directory.CreateTempSubdirectory("jarvis-test-").FullName;
 
     public string File(string name) => System.IO.Path.Combine(Path, name);
 
-    /// <summary>What stands in each file below a folder of a server that may be running: but for its locks, and for what is gone once it is to be read, as a database's journal is when its change is written.</summary>
+    /// <summary>
+    /// Reads every file below the folder of a server that may be running. Skips lock files and files that disappear
+    /// before they are read, such as a database journal.
+    /// </summary>
     public static IEnumerable<(string File, byte[] Bytes)> Read(string folder)
     {
         foreach (
             var file in Directory
                 .GetFiles(folder, "*", SearchOption.AllDirectories)
-                .Where(f => !DataFolder.IsLock(System.IO.Path.GetFileName(f)))
+                .Where(f => !DataFolder.IsLockFile(System.IO.Path.GetFileName(f)))
         )
         {
             using var bytes = new MemoryStream();
@@ -39,7 +42,7 @@ internal sealed class TestFolder : IDisposable
         }
     }
 
-    /// <summary>Copies what a running server has written, as a crash of it would leave it.</summary>
+    /// <summary>Copies the files of a running server as a crash would leave them.</summary>
     public static void Copy(string from, string to)
     {
         foreach (var (file, bytes) in Read(from).Where(f => !f.File.EndsWith("-journal", StringComparison.Ordinal)))
@@ -57,12 +60,12 @@ internal sealed class TestFolder : IDisposable
         {
             Directory.Delete(Path, recursive: true);
         }
-        catch (IOException left) when (Directory.Exists(Path))
+        catch (IOException e) when (Directory.Exists(Path))
         {
-            // Somebody still writes here: the name of the file tells who.
+            // Something is still writing here. The remaining file names show what it is.
             throw new IOException(
-                $"{left.Message}: {string.Join(", ", Directory.EnumerateFileSystemEntries(Path, "*", SearchOption.AllDirectories))}",
-                left
+                $"{e.Message}: {string.Join(", ", Directory.EnumerateFileSystemEntries(Path, "*", SearchOption.AllDirectories))}",
+                e
             );
         }
     }

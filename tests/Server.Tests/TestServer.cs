@@ -2,6 +2,7 @@ using System.Net.Http.Headers;
 using System.Net.Http.Json;
 using System.Text.Json;
 using Jarvis.Server.Auth;
+using Jarvis.Server.Auth.Accounts;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.DependencyInjection;
@@ -10,17 +11,23 @@ using Microsoft.Extensions.Logging;
 
 namespace Jarvis.Server.Tests;
 
-/// <summary>The whole product on a free loopback port, with a data folder and a clock of its own.</summary>
+/// <summary>The whole product on a free loopback port, with its own data folder and clock.</summary>
 internal sealed class TestServer : IAsyncDisposable
 {
     public const string Password = "a password for tests";
-    private readonly TestFolder _own;
+    private readonly TestFolder _folder;
     private readonly WebApplication _app;
-    private int _ended;
+    private int _disposed;
 
-    private TestServer(WebApplication app, TestClock time, TestFolder own, LogLines log, SaidLines said)
+    private TestServer(
+        WebApplication app,
+        TestClock time,
+        TestFolder folder,
+        LogLines log,
+        CapturingTextWriter consoleOutput
+    )
     {
-        (_app, Time, _own, Log, Said) = (app, time, own, log, said);
+        (_app, Time, _folder, Log, ConsoleOutput) = (app, time, folder, log, consoleOutput);
         Address = new(app.Urls.Single());
         Http = NewClient();
     }
@@ -28,62 +35,63 @@ internal sealed class TestServer : IAsyncDisposable
     public TestClock Time { get; }
     public LogLines Log { get; }
 
-    /// <summary>What the operator's console was told.</summary>
-    public SaidLines Said { get; }
+    /// <summary>The text written to the operator console.</summary>
+    public CapturingTextWriter ConsoleOutput { get; }
     public Uri Address { get; }
 
-    /// <summary>Keeps no cookies and follows nothing: what is sent is what a test says.</summary>
+    /// <summary>Stores no cookies and follows no redirects, so it sends only what the test specifies.</summary>
     public HttpClient Http { get; }
     public IServiceProvider Services => _app.Services;
 
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
-    /// <param name="settings">As on the command line: <c>("Auth:AccessMinutes", "5")</c>.</param>
-    /// <param name="data">A data folder that outlives the server; its own when null.</param>
-    /// <param name="password">What the password file holds; null for no file.</param>
-    /// <param name="now">Where the clock begins.</param>
-    /// <param name="adjust">The last word on services.</param>
-    /// <param name="time">A clock shared with others; its own when null.</param>
+    /// <summary>Starts a server.</summary>
+    /// <param name="settings">Settings as on the command line: <c>("Auth:AccessMinutes", "5")</c>.</param>
+    /// <param name="data">A data folder that outlives the server, or null for a temporary one.</param>
+    /// <param name="password">The content of the password file, or null for no file.</param>
+    /// <param name="now">The start time of the clock.</param>
+    /// <param name="configure">Overrides services after everything else is registered.</param>
+    /// <param name="time">A shared clock, or null for a new one.</param>
     public static async Task<TestServer> StartAsync(
         (string Key, string Value)[]? settings = null,
         string? data = null,
         string? password = Password,
         DateTimeOffset? now = null,
-        Action<WebApplicationBuilder>? adjust = null,
+        Action<WebApplicationBuilder>? configure = null,
         TestClock? time = null
     )
     {
-        var own = new TestFolder();
+        var folder = new TestFolder();
         time ??= new TestClock(now ?? new(2026, 6, 1, 12, 0, 0, TimeSpan.Zero));
         List<string> args =
         [
             "--Server:Port=0",
-            $"--Data:Folder={data ?? own.File("data")}",
-            $"--Web:Root={own.File("web")}",
-            "--Agent:Claude:KeyVariable=", // a key of whoever runs the tests is not for them
+            $"--Data:Folder={data ?? folder.File("data")}",
+            $"--Web:Root={folder.File("web")}",
+            "--Agent:Claude:KeyVariable=", // Never use the developer's own API key.
             "--Logging:Console:LogLevel:Default=None",
             "--Logging:LogLevel:Default=Debug",
         ];
         if (password is not null)
         {
-            await File.WriteAllTextAsync(own.File("password"), password, Stop);
-            args.Add($"--Auth:AdminPasswordFile={own.File("password")}");
+            await File.WriteAllTextAsync(folder.File("password"), password, Cancellation);
+            args.Add($"--Auth:AdminPasswordFile={folder.File("password")}");
         }
 
         args.AddRange((settings ?? []).Select(s => $"--{s.Key}={s.Value}"));
-        using var said = new StringWriter();
-        var (log, told) = (new LogLines(), new SaidLines());
-        var app = await Product.BuildAsync([.. args], said, builder =>
+        using var startupOutput = new StringWriter();
+        var (log, consoleOutput) = (new LogLines(), new CapturingTextWriter());
+        var app = await Product.BuildAsync([.. args], startupOutput, builder =>
         {
             builder.Logging.AddProvider(log);
             builder.Services.Replace(ServiceDescriptor.Singleton<TimeProvider>(time));
-            builder.Services.Replace(ServiceDescriptor.Singleton(new OperatorConsole(told)));
+            builder.Services.Replace(ServiceDescriptor.Singleton(new OperatorConsole(consoleOutput)));
             builder.Services.Configure<PasswordHasherOptions>(o => o.IterationCount = 1_000);
             TestServices.WaitForChatActions(builder);
-            adjust?.Invoke(builder);
-        }) ?? throw new InvalidOperationException(said.ToString());
-        await app.StartAsync(Stop);
-        return new(app, time, own, log, told);
+            configure?.Invoke(builder);
+        }) ?? throw new InvalidOperationException(startupOutput.ToString());
+        await app.StartAsync(Cancellation);
+        return new(app, time, folder, log, consoleOutput);
     }
 
     public HttpClient NewClient() =>
@@ -94,16 +102,16 @@ internal sealed class TestServer : IAsyncDisposable
         };
 
     public Task<HttpResponseMessage> LoginAsync(string user = "admin", string password = Password) =>
-        Http.PostAsJsonAsync("/api/auth/login", new { user, password }, Stop);
+        Http.PostAsJsonAsync("/api/auth/login", new { user, password }, Cancellation);
 
-    /// <summary>Signs in and gives what a browser would hold.</summary>
-    public async Task<Signed> SignInAsync(string user = "admin", string password = Password)
+    /// <summary>Signs in and returns the tokens and cookies that a browser would hold.</summary>
+    public async Task<SignedInUser> SignInAsync(string user = "admin", string password = Password)
     {
-        using var answer = await LoginAsync(user, password);
-        return await Signed.ReadAsync(answer);
+        using var response = await LoginAsync(user, password);
+        return await SignedInUser.ReadAsync(response);
     }
 
-    /// <summary>Sends JSON with the access token of somebody who is signed in.</summary>
+    /// <summary>Sends a JSON request with an optional access token.</summary>
     public Task<HttpResponseMessage> SendAsync<T>(HttpMethod method, string path, T body, string? bearer = null)
     {
         var request = new HttpRequestMessage(method, path) { Content = JsonContent.Create(body) };
@@ -112,7 +120,7 @@ internal sealed class TestServer : IAsyncDisposable
             request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", bearer);
         }
 
-        return Http.SendAsync(request, Stop);
+        return Http.SendAsync(request, Cancellation);
     }
 
     public Task<HttpResponseMessage> SendAsync(
@@ -139,10 +147,10 @@ internal sealed class TestServer : IAsyncDisposable
             request.Headers.TryAddWithoutValidation(name, value);
         }
 
-        return Http.SendAsync(request, Stop);
+        return Http.SendAsync(request, Cancellation);
     }
 
-    /// <summary>Adds an account beside the administrator.</summary>
+    /// <summary>Adds an account in addition to the administrator.</summary>
     public Task AddAccountAsync(string name, Role role, string password)
     {
         var account = new Account
@@ -151,15 +159,15 @@ internal sealed class TestServer : IAsyncDisposable
             Role = role,
             PasswordHash = "",
             CreatedAt = Time.GetUtcNow(),
-            PasswordAt = Time.GetUtcNow(),
+            PasswordChangedAt = Time.GetUtcNow(),
         };
         account.PasswordHash = Services.GetRequiredService<IPasswordHasher<Account>>().HashPassword(account, password);
-        return Services.GetRequiredService<AuthStore>().SaveAsync(account, Stop);
+        return Services.GetRequiredService<AuthStore>().SaveAsync(account, Cancellation);
     }
 
     public async ValueTask DisposeAsync()
     {
-        if (Interlocked.Exchange(ref _ended, 1) != 0)
+        if (Interlocked.Exchange(ref _disposed, 1) != 0)
         {
             return;
         }
@@ -167,12 +175,12 @@ internal sealed class TestServer : IAsyncDisposable
         Http.Dispose();
         await _app.StopAsync(CancellationToken.None);
         await _app.DisposeAsync();
-        _own.Dispose();
+        _folder.Dispose();
     }
 }
 
-/// <summary>What signing in or refreshing gave.</summary>
-internal sealed record Signed(
+/// <summary>The result of a sign-in or token refresh.</summary>
+internal sealed record SignedInUser(
     string Access,
     string RefreshCookie,
     string HubCookie,
@@ -184,23 +192,24 @@ internal sealed record Signed(
 
     public string Hub => HubCookie.Split('=', 2)[1];
 
-    /// <summary>Whether the header takes the session from the browser.</summary>
-    public static bool IsEnded(string setCookie) =>
+    /// <summary>Whether the Set-Cookie header clears the session cookie.</summary>
+    public static bool IsSessionCleared(string setCookie) =>
         setCookie.StartsWith("jarvis_refresh_", StringComparison.Ordinal) && setCookie.Split(';')[0].EndsWith('=');
 
-    public static async Task<Signed> ReadAsync(HttpResponseMessage answer)
+    public static async Task<SignedInUser> ReadAsync(HttpResponseMessage response)
     {
-        answer.EnsureSuccessStatusCode();
-        var body = await answer.Content.ReadFromJsonAsync<JsonElement>(TestContext.Current.CancellationToken);
-        var cookies = answer.Headers.GetValues("Set-Cookie").ToList();
+        response.EnsureSuccessStatusCode();
+        var body = await response.Content.ReadFromJsonAsync<JsonElement>(TestContext.Current.CancellationToken);
+        var cookies = response.Headers.GetValues("Set-Cookie").ToList();
         return new(
             body.GetProperty("accessToken").GetString()!,
-            Pair("jarvis_refresh_"),
-            Pair("jarvis_access_"),
+            GetCookie("jarvis_refresh_"),
+            GetCookie("jarvis_access_"),
             body,
             cookies
         );
 
-        string Pair(string name) => cookies.Single(c => c.StartsWith(name, StringComparison.Ordinal)).Split(';')[0];
+        string GetCookie(string name) =>
+            cookies.Single(c => c.StartsWith(name, StringComparison.Ordinal)).Split(';')[0];
     }
 }

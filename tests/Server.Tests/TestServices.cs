@@ -1,4 +1,5 @@
-using Jarvis.Server.Agent.Actions;
+using Jarvis.Server.Assistant.Actions;
+using Jarvis.Server.Monitoring.Detection;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
@@ -17,7 +18,7 @@ internal static class TestServices
         builder.Services.Remove(
             builder.Services.Single(service =>
                 service.ServiceType == typeof(IHostedService)
-                && service.ImplementationFactory?.Method.ReturnType == typeof(Server.Monitoring.Monitor)
+                && service.ImplementationFactory?.Method.ReturnType == typeof(ClusterMonitor)
             )
         );
 

@@ -8,7 +8,7 @@ public sealed record UserRow
 
     public bool? Enable { get; init; }
 
-    /// <summary>Epoch seconds; 0 is never.</summary>
+    /// <summary>Epoch seconds; 0 means never.</summary>
     public long? Expire { get; init; }
 
     public string? Comment { get; init; }

@@ -12,7 +12,7 @@ public sealed record GuestInterface
 
     public string? Hwaddr { get; init; }
 
-    /// <summary>With prefix; containers alone.</summary>
+    /// <summary>The IPv4 address with its prefix length. Containers only.</summary>
     public string? Inet { get; init; }
 
     public string? Inet6 { get; init; }
@@ -68,7 +68,7 @@ public sealed record GuestFileSystem
     public long? UsedBytes { get; init; }
 }
 
-/// <summary>The state of a command that the agent runs.</summary>
+/// <summary>The status of a command run by the guest agent.</summary>
 public sealed record AgentExecution
 {
     public required bool Exited { get; init; }

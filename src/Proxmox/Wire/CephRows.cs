@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Jarvis.Proxmox.Wire;
 
-/// <summary>What releases of <c>ceph status</c> agree on.</summary>
+/// <summary>The fields of <c>ceph status</c> that all Ceph releases have.</summary>
 public sealed record CephStatus
 {
     public CephHealth? Health { get; init; }
@@ -50,7 +50,7 @@ public sealed record CephOsdMap
     [JsonPropertyName("num_in_osds")]
     public int? NumInOsds { get; init; }
 
-    /// <summary>Older releases nest the numbers once more.</summary>
+    /// <summary>Older releases nest the counts one level deeper.</summary>
     [JsonPropertyName("osdmap")]
     public CephOsdMap? Nested { get; init; }
 }
@@ -69,7 +69,7 @@ public sealed record CephPgMap
     [JsonPropertyName("num_pgs")]
     public int? NumPgs { get; init; }
 
-    /// <summary>Null while nothing is read.</summary>
+    /// <summary>Null while there is no read I/O.</summary>
     [JsonPropertyName("read_bytes_sec")]
     public long? ReadBytesSec { get; init; }
 
@@ -113,7 +113,7 @@ public sealed record CephPool
     [JsonPropertyName("bytes_used")]
     public long? BytesUsed { get; init; }
 
-    /// <summary>A fraction, in spite of its name.</summary>
+    /// <summary>A fraction from 0 to 1, despite the name.</summary>
     [JsonPropertyName("percent_used")]
     public double? PercentUsed { get; init; }
 

@@ -64,7 +64,9 @@ public sealed record UncoveredGuest
     public string? Name { get; init; }
 }
 
-/// <summary>A row of <c>GET /cluster/replication</c>, or with its state of <c>GET /nodes/{node}/replication</c>.</summary>
+/// <summary>
+/// A row of <c>GET /cluster/replication</c>, or of <c>GET /nodes/{node}/replication</c>, which adds the job's state.
+/// </summary>
 public sealed record ReplicationJob
 {
     public required string Id { get; init; }
@@ -102,7 +104,7 @@ public sealed record ReplicationJob
     public string? Error { get; init; }
 }
 
-/// <summary><c>GET /cluster/config/join</c>: how the nodes are reached.</summary>
+/// <summary><c>GET /cluster/config/join</c>: the nodes' addresses and fingerprints.</summary>
 public sealed record JoinInfo
 {
     public required IReadOnlyList<JoinNode> NodeList { get; init; }
@@ -131,7 +133,7 @@ public sealed record JoinNode
     public int? QuorumVotes { get; init; }
 }
 
-/// <summary>A row of <c>GET /pools</c>; members only when one pool is asked for.</summary>
+/// <summary>A row of <c>GET /pools</c>. Members are only included when a single pool is requested.</summary>
 public sealed record PoolRow
 {
     public string? PoolId { get; init; }

@@ -2,7 +2,9 @@ using System.Text.Json.Serialization;
 
 namespace Jarvis.Proxmox.Wire;
 
-/// <summary>A row of <c>GET /cluster/resources</c>: a node, guest, storage, pool or network. What Proxmox omits is null.</summary>
+/// <summary>
+/// A row of <c>GET /cluster/resources</c>: a node, guest, storage, pool or network. Omitted fields are null.
+/// </summary>
 public sealed record ClusterResource
 {
     /// <summary><c>node/x</c>, <c>qemu/100</c>, <c>lxc/101</c>, <c>storage/NODE/ID</c>, <c>/pool/NAME</c>, …</summary>
@@ -22,20 +24,20 @@ public sealed record ClusterResource
 
     public bool? Template { get; init; }
 
-    /// <summary>Fraction of the guest's own or the node's all cores; may exceed 1 slightly.</summary>
+    /// <summary>CPU usage as a fraction of all cores of the guest or node. May slightly exceed 1.</summary>
     public double? Cpu { get; init; }
 
     public double? MaxCpu { get; init; }
 
-    /// <summary>Bytes, as all sizes here.</summary>
+    /// <summary>Used memory. All sizes in this record are in bytes.</summary>
     public long? Mem { get; init; }
 
     public long? MaxMem { get; init; }
 
-    /// <summary>What the host spends on a VM; from Proxmox VE 9.</summary>
+    /// <summary>The host memory that a VM uses. From Proxmox VE 9.</summary>
     public long? MemHost { get; init; }
 
-    /// <summary>Always 0 for VMs, whose use Proxmox does not know.</summary>
+    /// <summary>Always 0 for VMs, because Proxmox does not know their disk usage.</summary>
     public long? Disk { get; init; }
 
     public long? MaxDisk { get; init; }
@@ -77,7 +79,7 @@ public sealed record ClusterResource
 
     public string? Storage { get; init; }
 
-    /// <summary>The storage's type, as zfspool or nfs.</summary>
+    /// <summary>The storage type, such as zfspool or nfs.</summary>
     public string? PluginType { get; init; }
 
     public string? Content { get; init; }
@@ -115,7 +117,7 @@ public sealed record ClusterStatusRow
 
     public string? Level { get; init; }
 
-    /// <summary>Of the cluster row: corosync's configuration version.</summary>
+    /// <summary>The corosync configuration version. Cluster row only.</summary>
     public int? Version { get; init; }
 
     public int? Nodes { get; init; }
@@ -132,7 +134,7 @@ public sealed record ClusterTask
 
     public string? Type { get; init; }
 
-    /// <summary>What it works on, often a vmid.</summary>
+    /// <summary>The task's target, often a VMID.</summary>
     public string? Id { get; init; }
 
     public string? User { get; init; }

@@ -26,7 +26,7 @@ public sealed record DiskRow
     /// <summary>PASSED, OK, UNKNOWN or FAILED!.</summary>
     public string? Health { get; init; }
 
-    /// <summary>Life that REMAINS in percent; null when not known.</summary>
+    /// <summary>The remaining life in percent, despite the name. Null if unknown.</summary>
     public double? Wearout { get; init; }
 
     public long? Rpm { get; init; }
@@ -41,7 +41,7 @@ public sealed record DiskRow
     public string? ById { get; init; }
 }
 
-/// <summary><c>GET /nodes/{node}/disks/smart</c>: attributes of ATA disks, text of others.</summary>
+/// <summary><c>GET /nodes/{node}/disks/smart</c>: attributes for ATA disks, plain text for other disks.</summary>
 public sealed record SmartHealth
 {
     public required string Health { get; init; }
@@ -70,7 +70,7 @@ public sealed record SmartValue
 
     public double? Threshold { get; init; }
 
-    /// <summary>A dash when it did not fail.</summary>
+    /// <summary>A dash if the attribute has never failed.</summary>
     public string? Fail { get; init; }
 
     public string? Raw { get; init; }

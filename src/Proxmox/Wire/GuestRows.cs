@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 
 namespace Jarvis.Proxmox.Wire;
 
-/// <summary>A guest as its own node sees it: live, unlike <c>/cluster/resources</c>.</summary>
+/// <summary>A guest's live status from its node. More current than <c>/cluster/resources</c>.</summary>
 public sealed record GuestStatus
 {
     public required int VmId { get; init; }
@@ -13,7 +13,7 @@ public sealed record GuestStatus
     /// <summary>running or stopped.</summary>
     public string? Status { get; init; }
 
-    /// <summary>Of a VM: paused, io-error, internal-error, …</summary>
+    /// <summary>The QEMU run state of a VM: paused, io-error, internal-error, …</summary>
     public string? QmpStatus { get; init; }
 
     /// <summary>Fraction of the guest's own CPUs.</summary>
@@ -61,7 +61,7 @@ public sealed record GuestStatus
 
     public bool? Template { get; init; }
 
-    /// <summary>Whether the agent is configured, not whether it answers.</summary>
+    /// <summary>Whether the guest agent is enabled. It may still not respond.</summary>
     public bool? Agent { get; init; }
 
     public GuestHa? Ha { get; init; }
@@ -98,16 +98,16 @@ public sealed record Snapshot
     /// <summary>Epoch seconds.</summary>
     public long? SnapTime { get; init; }
 
-    /// <summary>Whether memory is part of it.</summary>
+    /// <summary>Whether the snapshot includes the VM's RAM.</summary>
     public bool? VmState { get; init; }
 
-    /// <summary>prepare or delete while at work.</summary>
+    /// <summary>prepare or delete while the snapshot is being created or deleted.</summary>
     public string? SnapState { get; init; }
 
     public bool? Running { get; init; }
 }
 
-/// <summary>A setting with its present and its future value.</summary>
+/// <summary>A setting with its current and pending values.</summary>
 public sealed record PendingValue
 {
     public required string Key { get; init; }

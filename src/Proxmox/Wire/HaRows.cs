@@ -12,17 +12,17 @@ public sealed record HaStatusRow
 
     public string? Node { get; init; }
 
-    /// <summary>As <c>pve1 (active, …)</c>, <c>OK</c>, <c>old timestamp - dead?</c>.</summary>
+    /// <summary>The status text, such as <c>pve1 (active, …)</c>, <c>OK</c> or <c>old timestamp - dead?</c>.</summary>
     public string? Status { get; init; }
 
     public bool? Quorate { get; init; }
 
     public long? Timestamp { get; init; }
 
-    /// <summary>Of a service, as <c>vm:100</c>.</summary>
+    /// <summary>The service ID, such as <c>vm:100</c>. Service rows only.</summary>
     public string? Sid { get; init; }
 
-    /// <summary>Of a service: started, stopped, fence, recovery, error, …</summary>
+    /// <summary>The state of a service: started, stopped, fence, recovery, error, …</summary>
     public string? State { get; init; }
 
     [JsonPropertyName("crm_state")]

@@ -119,7 +119,7 @@ public sealed record NodeConfig
 {
     public string? Description { get; init; }
 
-    /// <summary>A MAC, possibly with more: a property string.</summary>
+    /// <summary>A property string with the MAC address and optional Wake-on-LAN settings.</summary>
     public string? WakeOnLan { get; init; }
 
     [JsonPropertyName("startall-onboot-delay")]
@@ -133,7 +133,7 @@ public sealed record NodeTime
     /// <summary>Epoch seconds.</summary>
     public required long Time { get; init; }
 
-    /// <summary>Epoch seconds moved by the time zone.</summary>
+    /// <summary>Epoch seconds plus the time zone's offset.</summary>
     public long? LocalTime { get; init; }
 
     public string? TimeZone { get; init; }
@@ -174,7 +174,7 @@ public sealed record CertificateInfo
     public IReadOnlyList<string>? San { get; init; }
 }
 
-/// <summary>Answer of a termproxy call: where and with what the websocket is opened.</summary>
+/// <summary>The response of a termproxy call: the port and ticket for opening the WebSocket.</summary>
 public sealed record TerminalTicket
 {
     public required int Port { get; init; }

@@ -2,7 +2,9 @@ using System.Text.Json.Serialization;
 
 namespace Jarvis.Proxmox.Wire;
 
-/// <summary>A row of <c>GET /nodes</c>; without rights or when offline it has no numbers.</summary>
+/// <summary>
+/// A row of <c>GET /nodes</c>. The metrics are missing if the node is offline or the credential lacks privileges.
+/// </summary>
 public sealed record NodeRow
 {
     public required string Node { get; init; }
@@ -25,7 +27,7 @@ public sealed record NodeRow
 
     public long? MaxMem { get; init; }
 
-    /// <summary>The root file system.</summary>
+    /// <summary>Used bytes of the root file system.</summary>
     public long? Disk { get; init; }
 
     public long? MaxDisk { get; init; }
@@ -43,7 +45,7 @@ public sealed record NodeStatus
 
     public long? Uptime { get; init; }
 
-    /// <summary>1, 5 and 15 minutes.</summary>
+    /// <summary>The load averages over 1, 5 and 15 minutes.</summary>
     public IReadOnlyList<double> LoadAvg { get; init; } = [];
 
     public string? KVersion { get; init; }
@@ -76,7 +78,7 @@ public sealed record CpuInfo
     /// <summary>Physical cores over all sockets.</summary>
     public int? Cores { get; init; }
 
-    /// <summary>Threads.</summary>
+    /// <summary>The number of logical CPUs.</summary>
     public int? Cpus { get; init; }
 
     public double? Mhz { get; init; }
@@ -95,10 +97,10 @@ public sealed record SpaceUse
 
     public long? Free { get; init; }
 
-    /// <summary>Memory that can be had without swapping; from Proxmox VE 9.</summary>
+    /// <summary>Memory that is available without swapping. From Proxmox VE 9.</summary>
     public long? Available { get; init; }
 
-    /// <summary>Of a file system: free to ordinary users.</summary>
+    /// <summary>The file system space available to unprivileged users.</summary>
     public long? Avail { get; init; }
 }
 

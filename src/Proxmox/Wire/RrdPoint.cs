@@ -1,7 +1,9 @@
 namespace Jarvis.Proxmox.Wire;
 
-/// <summary>A point of a node's, guest's or storage's history. Rows without samples hold the time alone;
-/// net and disk are bytes per second here, not counters.</summary>
+/// <summary>
+/// An RRD data point of a node, guest or storage. A point without samples has only a time. Network and disk I/O are
+/// rates in bytes per second, not counters.
+/// </summary>
 public sealed record RrdPoint
 {
     /// <summary>Epoch seconds.</summary>
@@ -49,7 +51,7 @@ public sealed record RrdPoint
 
     public double? DiskWrite { get; init; }
 
-    /// <summary>Of a storage.</summary>
+    /// <summary>Used bytes. Storages only.</summary>
     public double? Used { get; init; }
 
     public double? Total { get; init; }

@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Jarvis.Proxmox.Wire;
 
-/// <summary>A row of <c>GET /storage</c>: how a storage is set up, not how full it is.</summary>
+/// <summary>A row of <c>GET /storage</c>: a storage's configuration, without usage.</summary>
 public sealed record StorageConfig
 {
     public required string Storage { get; init; }
@@ -29,7 +29,9 @@ public sealed record StorageConfig
     public string? Digest { get; init; }
 }
 
-/// <summary>A row of <c>GET /nodes/{node}/storage</c>. An unreachable one is inactive with zeros and no fraction.</summary>
+/// <summary>
+/// A row of <c>GET /nodes/{node}/storage</c>. An unreachable storage is inactive, with zero sizes and no used fraction.
+/// </summary>
 public sealed record StorageStatus
 {
     public string? Storage { get; init; }
@@ -73,7 +75,7 @@ public sealed record StorageVolume
 
     public int? VmId { get; init; }
 
-    /// <summary>Of a backup: qemu or lxc.</summary>
+    /// <summary>The guest type of a backup: qemu or lxc.</summary>
     public string? SubType { get; init; }
 
     public string? Notes { get; init; }

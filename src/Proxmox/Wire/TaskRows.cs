@@ -23,7 +23,7 @@ public sealed record TaskState
 
 public sealed record TaskLogLine
 {
-    /// <summary>From 1.</summary>
+    /// <summary>The line number, starting at 1.</summary>
     public required long N { get; init; }
 
     public string? T { get; init; }

@@ -1,19 +1,22 @@
 using System.ComponentModel.DataAnnotations;
 using System.Globalization;
 using System.Text.Json.Serialization;
+using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Auth.Sessions;
+using Jarvis.Server.Auth.WallDisplays;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
 namespace Jarvis.Server.Auth;
 
-/// <summary><c>/api/auth</c>: sign in, stay signed in, sign out.</summary>
+/// <summary>The <c>/api/auth</c> endpoints: sign-in, token refresh and sign-out.</summary>
 internal static class AuthApi
 {
-    private const int LongestBody = 8 * 1024;
+    private const int MaxBodyBytes = 8 * 1024;
 
     public static void MapAuthApi(this IEndpointRouteBuilder app)
     {
-        var auth = app.MapGroup("/api/auth").WithTags("auth").WithMetadata(new RequestSizeLimitAttribute(LongestBody));
+        var auth = app.MapGroup("/api/auth").WithTags("auth").WithMetadata(new RequestSizeLimitAttribute(MaxBodyBytes));
         auth.MapPost("/login", LoginAsync)
             .AllowAnonymous()
             .ProducesProblem(401)
@@ -23,140 +26,155 @@ internal static class AuthApi
         auth.MapPost("/logout", LogoutAsync).AllowAnonymous();
         auth.MapPost("/wall", WallAsync)
             .AllowAnonymous()
-            .AddEndpointFilter(DatabaseTrouble.Answer)
+            .AddEndpointFilter(DatabaseErrorFilter.InvokeAsync)
             .ProducesProblem(401)
             .ProducesProblem(429);
         auth.MapPost("/password", PasswordAsync)
             .RequireAuthorization(Policies.Viewer)
-            .AddEndpointFilter(DatabaseTrouble.Answer)
+            .AddEndpointFilter(DatabaseErrorFilter.InvokeAsync)
             .ProducesProblem(403)
             .ProducesProblem(429);
         auth.MapPost("/confirm", ConfirmAsync)
             .RequireAuthorization(Policies.Viewer)
-            .AddEndpointFilter(DatabaseTrouble.Answer)
+            .AddEndpointFilter(DatabaseErrorFilter.InvokeAsync)
             .ProducesProblem(403)
             .ProducesProblem(429);
         auth.MapGet("/me", Me).RequireAuthorization(Policies.Viewer);
     }
 
-    private static async Task<Results<Ok<SignedIn>, ProblemHttpResult>> LoginAsync(
+    private static async Task<Results<Ok<SignInResponse>, ProblemHttpResult>> LoginAsync(
         LoginRequest request,
-        SignIn signIn,
-        Sessions sessions,
-        Devices devices,
-        Cookies cookies,
+        SignInService inService,
+        SessionService sessionService,
+        DeviceCookieService cookieService,
+        AuthCookies cookies,
         HttpContext context,
         CancellationToken cancellationToken
     )
     {
-        var visitor = VisitorOf(context, devices, cookies, Account.Normalise(request.User));
-        var result = await signIn.TryAsync(request.User, request.Password, visitor, cancellationToken);
-        if (result is not SignInResult.Welcome(var session))
+        var client = GetClientInfo(context, cookieService, cookies, Account.NormalizeName(request.User));
+        var result = await inService.SignInAsync(request.User, request.Password, client, cancellationToken);
+        if (result is not SignInOutcome.Success(var session))
         {
-            return Refuse(
+            return Problem(
                 context,
                 result,
                 "LOGIN_REFUSED",
-                "Wrong name or password",
-                "No account has this name and this password."
+                "Incorrect username or password",
+                "The username or password is incorrect."
             );
         }
 
-        cookies.SetDevice(context, devices.Cookie(session.User, visitor.Device));
-        await EndBeforeAsync(context, cookies, sessions, session);
-        return Welcome(context, cookies, sessions, session);
+        cookies.SetDevice(context, cookieService.Create(session.User, client.DeviceId));
+        await EndPreviousSessionAsync(context, cookies, sessionService, session);
+        return CompleteSignIn(context, cookies, sessionService, session);
     }
 
-    private static async Task<Results<Ok<SignedIn>, ProblemHttpResult>> WallAsync(
-        WallSignIn request,
-        WallTokens tokens,
-        Sessions sessions,
-        Cookies cookies,
+    private static async Task<Results<Ok<SignInResponse>, ProblemHttpResult>> WallAsync(
+        WallSignInRequest request,
+        WallTokenService tokens,
+        SessionService sessionService,
+        AuthCookies cookies,
         HttpContext context,
         CancellationToken cancellationToken
     )
     {
-        var result = await tokens.SignInAsync(request.Token, VisitorOf(context), cancellationToken);
-        if (result is SignInResult.Welcome(var session))
+        var result = await tokens.SignInAsync(request.Token, GetClientInfo(context), cancellationToken);
+        if (result is SignInOutcome.Success(var session))
         {
-            await EndBeforeAsync(context, cookies, sessions, session);
-            return Welcome(context, cookies, sessions, session);
+            await EndPreviousSessionAsync(context, cookies, sessionService, session);
+            return CompleteSignIn(context, cookies, sessionService, session);
         }
 
-        return Refuse(
+        return Problem(
             context,
             result,
             "WALL_TOKEN",
-            "The link is not good any more",
-            "This wall token was removed, has expired or never was. An administrator makes a new one."
+            "The link is no longer valid",
+            "This wall token is invalid, expired or deleted. Ask an administrator to create a new one."
         );
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> PasswordAsync(
         PasswordRequest request,
         CurrentUser user,
-        SignIn signIn,
-        Devices devices,
-        Cookies cookies,
+        SignInService inService,
+        DeviceCookieService cookieService,
+        AuthCookies cookies,
         HttpContext context,
         CancellationToken cancellationToken
     )
     {
-        var result = await signIn.ChangePasswordAsync(
+        var result = await inService.ChangePasswordAsync(
             user,
             request.Current,
             request.Next,
-            VisitorOf(context, devices, cookies, user.Name),
+            GetClientInfo(context, cookieService, cookies, user.Name),
             cancellationToken
         );
         return result switch
         {
             null => TypedResults.NoContent(),
-            SignInResult.Refused => Refuse(
+            SignInOutcome.InvalidCredentials => Problem(
                 403,
                 "PASSWORD_WRONG",
-                "Wrong password",
-                "This is not the current password."
+                "Incorrect password",
+                "The current password is incorrect."
             ),
-            _ => Refuse(context, result, "PASSWORD_WRONG", "Wrong password", "This is not the current password."),
+            _ => Problem(context, result, "PASSWORD_WRONG", "Incorrect password", "The current password is incorrect."),
         };
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> ConfirmAsync(
         ConfirmRequest request,
         CurrentUser user,
-        Reauthentication again,
+        ReauthenticationService again,
         HttpContext context,
         CancellationToken cancellationToken
     ) =>
-        await again.RefusalAsync(context, user, request.Password, cancellationToken) is { } refusal
+        await again.VerifyAsync(context, user, request.Password, cancellationToken) is { } refusal
             ? refusal
             : TypedResults.NoContent();
 
-    // Its cookie is about to be replaced, and nobody could use or end it any more.
-    private static async Task EndBeforeAsync(HttpContext context, Cookies cookies, Sessions sessions, LiveSession began)
+    // The previous session's cookie is about to be replaced, after which nobody could use or end that session.
+    private static async Task EndPreviousSessionAsync(
+        HttpContext context,
+        AuthCookies cookies,
+        SessionService sessionService,
+        ActiveSession newSession
+    )
     {
         if (
-            await sessions.FindByRefreshTokenAsync(context.Request.Cookies[cookies.Refresh], CancellationToken.None)
-                is { } before
-            && before.Id != began.Id
+            await sessionService.FindByRefreshTokenAsync(
+                context.Request.Cookies[cookies.RefreshName],
+                CancellationToken.None
+            )
+                is { } previous
+            && previous.Id != newSession.Id
         )
         {
-            await sessions.EndAsync(before.Id, $"{began.User} signed in in the same browser");
+            await sessionService.EndAsync(previous.Id, $"{newSession.User} signed in from the same browser");
         }
     }
 
-    /// <summary>Sets the cookies of a session that began.</summary>
-    internal static Ok<SignedIn> Welcome(HttpContext context, Cookies cookies, Sessions sessions, LiveSession session)
+    /// <summary>Sets the cookies for a new or renewed session.</summary>
+    internal static Ok<SignInResponse> CompleteSignIn(
+        HttpContext context,
+        AuthCookies cookies,
+        SessionService sessionService,
+        ActiveSession session
+    )
     {
-        cookies.Set(context, sessions, session);
-        return TypedResults.Ok(SignedIn.For(session, sessions));
+        cookies.Set(context, sessionService, session);
+        return TypedResults.Ok(SignInResponse.For(session, sessionService));
     }
 
-    /// <summary>Says why nobody was signed in; the last three are for a refusal.</summary>
-    internal static ProblemHttpResult Refuse(
+    /// <summary>
+    /// Maps a failed sign-in to a problem response. The code, title and detail are used for rejected credentials.
+    /// </summary>
+    internal static ProblemHttpResult Problem(
         HttpContext context,
-        SignInResult result,
+        SignInOutcome result,
         string code,
         string title,
         string detail
@@ -164,92 +182,94 @@ internal static class AuthApi
     {
         switch (result)
         {
-            case SignInResult.Wait(var wait):
-                return Wait(context, wait);
-            case SignInResult.Busy:
+            case SignInOutcome.Throttled(var wait):
+                return Throttled(context, wait);
+            case SignInOutcome.Busy:
                 context.Response.Headers.RetryAfter = "2";
-                return Refuse(429, "LOGIN_BUSY", "Too many sign-ins at once", "Try again in 2 s.");
-            case SignInResult.NobodyYet(var cure):
-                return Refuse(409, "NO_ACCOUNT", "There is no account to sign in with", cure);
-            case SignInResult.CodeNeeded:
-                return Refuse(
+                return Problem(429, "LOGIN_BUSY", "Too many concurrent sign-ins", "Try again in 2 s.");
+            case SignInOutcome.NoAccountsExist(var instructions):
+                return Problem(409, "NO_ACCOUNT", "No account exists yet", instructions);
+            case SignInOutcome.EmergencyCodeRequired:
+                return Problem(
                     401,
                     "EMERGENCY_CODE",
-                    "Only the emergency sign-in works",
-                    "The database cannot be used. The server printed a name and a one-time code on its console: sign in with them; ask again here for a new code."
+                    "Only emergency sign-in is available",
+                    "The database is unavailable. Sign in with the username and one-time code that the server "
+                        + "printed on its console. To get a new code, try to sign in again."
                 );
-            case SignInResult.OutOfReach:
-                return DatabaseTrouble.Problem();
+            case SignInOutcome.DatabaseUnavailable:
+                return DatabaseErrorFilter.Problem();
             default:
-                return Refuse(401, code, title, detail);
+                return Problem(401, code, title, detail);
         }
     }
 
-    internal static ProblemHttpResult Wait(HttpContext context, TimeSpan wait)
+    internal static ProblemHttpResult Throttled(HttpContext context, TimeSpan wait)
     {
         var seconds = (int)Math.Ceiling(wait.TotalSeconds);
         context.Response.Headers.RetryAfter = seconds.ToString(CultureInfo.InvariantCulture);
-        return Refuse(429, "LOGIN_THROTTLED", "Too many failed attempts", $"Try again in {seconds} s.");
+        return Problem(429, "LOGIN_THROTTLED", "Too many failed attempts", $"Try again in {seconds} s.");
     }
 
-    internal static Visitor VisitorOf(HttpContext context) =>
-        new(AddressOf(context), context.Request.Headers.UserAgent.ToString());
+    internal static SignInClient GetClientInfo(HttpContext context) =>
+        new(GetRemoteAddress(context), context.Request.Headers.UserAgent.ToString());
 
-    private static async Task<Results<Ok<SignedIn>, NoContent, ProblemHttpResult>> RefreshAsync(
-        SignIn signIn,
-        Sessions sessions,
-        Cookies cookies,
+    private static async Task<Results<Ok<SignInResponse>, NoContent, ProblemHttpResult>> RefreshAsync(
+        SignInService inService,
+        SessionService sessionService,
+        AuthCookies cookies,
         HttpContext context,
         CancellationToken cancellationToken
     )
     {
-        if (context.Request.Cookies[cookies.Refresh] is not { } token)
+        if (context.Request.Cookies[cookies.RefreshName] is not { } token)
         {
             return TypedResults.NoContent();
         }
 
-        switch (await signIn.RenewAsync(token, AddressOf(context), cancellationToken))
+        switch (await inService.RenewAsync(token, GetRemoteAddress(context), cancellationToken))
         {
-            case Renewal.Renewed(var session):
-                return Welcome(context, cookies, sessions, session);
-            case Renewal.Reused:
+            case RefreshResult.Renewed(var session):
+                return CompleteSignIn(context, cookies, sessionService, session);
+            case RefreshResult.Reused:
                 cookies.Clear(context);
-                return Refuse(
+                return Problem(
                     401,
                     "REFRESH_REUSED",
-                    "Signed out for safety",
-                    "A refresh token was used a second time, as a thief would; the session is ended. Sign in again."
+                    "Signed out for security reasons",
+                    "A refresh token was reused, which may mean that it was stolen. The session was ended. Sign in again."
                 );
-            case Renewal.NotKnown { Why: { } why }:
+            case RefreshResult.Invalid { Reason: { } reason }:
                 cookies.Clear(context);
-                return Refuse(
+                return Problem(
                     401,
                     "SESSION_ENDED",
-                    "The session is over",
-                    $"{char.ToUpperInvariant(why[0])}{why[1..]}. Sign in again."
+                    "The session has ended",
+                    $"{char.ToUpperInvariant(reason[0])}{reason[1..]}. Sign in again."
                 );
             default:
                 cookies.Clear(context);
-                return Refuse(401, "SESSION_ENDED", "The session is over", "Sign in again.");
+                return Problem(401, "SESSION_ENDED", "The session has ended", "Sign in again.");
         }
     }
 
     private static async Task<NoContent> LogoutAsync(
-        SignIn signIn,
-        Sessions sessions,
-        Cookies cookies,
+        SignInService inService,
+        SessionService sessionService,
+        AuthCookies cookies,
         HttpContext context,
         CancellationToken cancellationToken
     )
     {
-        var (user, token) = (CurrentUser.From(context.User), context.Request.Cookies[cookies.Refresh]);
-        // Somebody else may have signed in in another tab, and this one not know it yet: then the cookie is theirs.
-        var theirs =
+        var (user, token) = (CurrentUser.From(context.User), context.Request.Cookies[cookies.RefreshName]);
+        // Another user may have signed in from another tab without this tab noticing. The cookie then belongs to that
+        // user.
+        var cookieBelongsToOtherSession =
             user is not null
-            && await sessions.FindByRefreshTokenAsync(token, cancellationToken) is { } named
-            && named.Id != user.Session;
-        await signIn.OutAsync(user, token, AddressOf(context), cancellationToken);
-        if (!theirs)
+            && await sessionService.FindByRefreshTokenAsync(token, cancellationToken) is { } cookieSession
+            && cookieSession.Id != user.Session;
+        await inService.SignOutAsync(user, token, GetRemoteAddress(context), cancellationToken);
+        if (!cookieBelongsToOtherSession)
         {
             cookies.Clear(context);
         }
@@ -257,26 +277,39 @@ internal static class AuthApi
         return TypedResults.NoContent();
     }
 
-    private static async Task<Results<Ok<WhoAmI>, UnauthorizedHttpResult>> Me(
+    private static async Task<Results<Ok<CurrentUserResponse>, UnauthorizedHttpResult>> Me(
         CurrentUser user,
-        Sessions sessions,
+        SessionService sessionService,
         CancellationToken cancellationToken
     ) =>
-        await sessions.FindAsync(user.Session, cancellationToken) is { } session
+        await sessionService.FindAsync(user.Session, cancellationToken) is { } session
             ? TypedResults.Ok(
-                new WhoAmI(user.Name, user.Role, session.Id, session.ExpiresAt, !session.Stored, session.IsWall)
+                new CurrentUserResponse(
+                    user.Name,
+                    user.Role,
+                    session.Id,
+                    session.ExpiresAt,
+                    !session.IsPersisted,
+                    session.IsWall
+                )
             )
             : TypedResults.Unauthorized();
 
-    private static Visitor VisitorOf(HttpContext context, Devices devices, Cookies cookies, string account) =>
-        VisitorOf(context) with
+    private static SignInClient GetClientInfo(
+        HttpContext context,
+        DeviceCookieService cookieService,
+        AuthCookies cookies,
+        string account
+    ) =>
+        GetClientInfo(context) with
         {
-            Device = devices.Read(context.Request.Cookies[cookies.Device], account),
+            DeviceId = cookieService.Read(context.Request.Cookies[cookies.DeviceName], account),
         };
 
-    private static string AddressOf(HttpContext context) => context.Connection.RemoteIpAddress?.ToString() ?? "unknown";
+    private static string GetRemoteAddress(HttpContext context) =>
+        context.Connection.RemoteIpAddress?.ToString() ?? "unknown";
 
-    internal static ProblemHttpResult Refuse(int status, string code, string title, string detail) =>
+    internal static ProblemHttpResult Problem(int status, string code, string title, string detail) =>
         TypedResults.Problem(
             detail,
             statusCode: status,
@@ -287,16 +320,16 @@ internal static class AuthApi
 
 public sealed record LoginRequest
 {
-    internal const int LongestPassword = 1024;
+    internal const int MaxPasswordLength = 1024;
 
     [Required, StringLength(64, MinimumLength = 1)]
     public required string User { get; init; }
 
-    [Required, StringLength(LongestPassword, MinimumLength = 1)]
+    [Required, StringLength(MaxPasswordLength, MinimumLength = 1)]
     public required string Password { get; init; }
 }
 
-public sealed record WallSignIn
+public sealed record WallSignInRequest
 {
     [Required, StringLength(128, MinimumLength = 1)]
     public required string Token { get; init; }
@@ -304,65 +337,81 @@ public sealed record WallSignIn
 
 public sealed record PasswordRequest
 {
-    [Required, StringLength(LoginRequest.LongestPassword, MinimumLength = 1)]
+    [Required, StringLength(LoginRequest.MaxPasswordLength, MinimumLength = 1)]
     public required string Current { get; init; }
 
     [
         Required,
         StringLength(
-            LoginRequest.LongestPassword,
-            MinimumLength = AdminPassword.Shortest,
-            ErrorMessage = AdminPassword.Legal
+            LoginRequest.MaxPasswordLength,
+            MinimumLength = AdminPasswordFile.MinLength,
+            ErrorMessage = AdminPasswordFile.LengthMessage
         )
     ]
     public required string Next { get; init; }
 }
 
-/// <summary>The password once more, for what asks for a fresh one.</summary>
+/// <summary>Confirms the user's password before a sensitive action.</summary>
 public sealed record ConfirmRequest
 {
-    [Required, StringLength(LoginRequest.LongestPassword, MinimumLength = 1)]
+    [Required, StringLength(LoginRequest.MaxPasswordLength, MinimumLength = 1)]
     public required string Password { get; init; }
 
-    // A record prints its members, and the password must stand in no log.
+    // Records print their members by default, and the password must never be logged.
     public override string ToString() => nameof(ConfirmRequest);
 }
 
-/// <summary>A session that began or was renewed; the refresh token travels as a cookie.</summary>
-/// <param name="AccessToken">For <c>Authorization: Bearer</c>; keep it in memory alone.</param>
-/// <param name="ExpiresIn">Seconds until it expires.</param>
-/// <param name="Role">What the account may do.</param>
-/// <param name="User">The account.</param>
-/// <param name="Emergency">True when the database cannot be used and the emergency sign-in let you in: the session ends with the process.</param>
-/// <param name="Wall">True for a display that came by a wall token: it may read and nothing else.</param>
-public sealed record SignedIn(string AccessToken, int ExpiresIn, Role Role, string User, bool Emergency, bool Wall)
+/// <summary>A new or renewed session. The refresh token is sent as a cookie.</summary>
+/// <param name="AccessToken">The token for <c>Authorization: Bearer</c>. Keep it in memory only.</param>
+/// <param name="ExpiresIn">Seconds until the access token expires.</param>
+/// <param name="Role">The account's role.</param>
+/// <param name="User">The account name.</param>
+/// <param name="Emergency">
+/// True for an emergency sign-in while the database is unavailable. The session ends when the server stops.
+/// </param>
+/// <param name="Wall">True for a read-only wall display that signed in with a wall token.</param>
+public sealed record SignInResponse(
+    string AccessToken,
+    int ExpiresIn,
+    Role Role,
+    string User,
+    bool Emergency,
+    bool Wall
+)
 {
-    internal static SignedIn For(LiveSession session, Sessions sessions) =>
+    internal static SignInResponse For(ActiveSession session, SessionService sessionService) =>
         new(
-            sessions.AccessToken(session),
-            (int)sessions.AccessLife.TotalSeconds,
+            sessionService.CreateAccessToken(session),
+            (int)sessionService.AccessTokenLifetime.TotalSeconds,
             session.Role,
             session.User,
-            !session.Stored,
+            !session.IsPersisted,
             session.IsWall
         );
 }
 
-/// <summary>The account behind a request, and its session.</summary>
-public sealed record WhoAmI(string User, Role Role, Guid Session, DateTimeOffset ExpiresAt, bool Emergency, bool Wall);
+/// <summary>The account and session of the current request.</summary>
+public sealed record CurrentUserResponse(
+    string User,
+    Role Role,
+    Guid Session,
+    DateTimeOffset ExpiresAt,
+    bool Emergency,
+    bool Wall
+);
 
 [JsonSourceGenerationOptions(System.Text.Json.JsonSerializerDefaults.Web)]
 [JsonSerializable(typeof(LoginRequest))]
-[JsonSerializable(typeof(SignedIn))]
-[JsonSerializable(typeof(WhoAmI))]
-[JsonSerializable(typeof(WallSignIn))]
+[JsonSerializable(typeof(SignInResponse))]
+[JsonSerializable(typeof(CurrentUserResponse))]
+[JsonSerializable(typeof(WallSignInRequest))]
 [JsonSerializable(typeof(PasswordRequest))]
 [JsonSerializable(typeof(ConfirmRequest))]
 [JsonSerializable(typeof(IReadOnlyList<SessionView>))]
 [JsonSerializable(typeof(IReadOnlyList<UserView>))]
-[JsonSerializable(typeof(NewUser))]
-[JsonSerializable(typeof(UserPatch))]
+[JsonSerializable(typeof(CreateUserRequest))]
+[JsonSerializable(typeof(UpdateUserRequest))]
 [JsonSerializable(typeof(IReadOnlyList<WallTokenView>))]
-[JsonSerializable(typeof(WallRequest))]
+[JsonSerializable(typeof(CreateWallTokenRequest))]
 [JsonSerializable(typeof(NewWallToken))]
 internal sealed partial class AuthJson : JsonSerializerContext;

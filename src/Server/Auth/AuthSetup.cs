@@ -1,4 +1,8 @@
-using Jarvis.Server.Persistence;
+using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Auth.ApiKeys;
+using Jarvis.Server.Auth.Sessions;
+using Jarvis.Server.Auth.WallDisplays;
+using Jarvis.Server.Platform.Persistence;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Identity;
@@ -18,7 +22,7 @@ public static class AuthSetup
         var services = builder.Services;
         services.AddOptions<AuthOptions>().BindConfiguration("Auth").ValidateDataAnnotations().ValidateOnStart();
         var fromEnvironment = builder.Configuration["JARVIS_ADMIN_PASSWORD_FILE"];
-        services.AddSingleton(s => new AdminPassword(
+        services.AddSingleton(s => new AdminPasswordFile(
             string.IsNullOrEmpty(fromEnvironment)
                 ? s.GetRequiredService<IOptions<AuthOptions>>().Value.AdminPasswordFile
                 : fromEnvironment,
@@ -26,53 +30,60 @@ public static class AuthSetup
         ));
         builder.AddSchema("auth", AuthStore.Tables, AuthStore.WallTables, AuthStore.FileTables, AuthStore.KeyTables);
         services.TryAddSingleton(TimeProvider.System);
-        services.AddSingleton(s => SigningKey.At(s.GetRequiredService<DataFolder>().File("signing.key")));
+        services.AddSingleton(s => SigningKey.LoadOrCreate(s.GetRequiredService<DataFolder>().File("signing.key")));
         services
             .AddSingleton<AuthStore>()
-            .AddSingleton<AccessTokens>()
-            .AddSingleton<SessionTokens>()
-            .AddSingleton<Cookies>()
-            .AddSingleton<Sessions>()
-            .AddSingleton<SignedPaths>();
+            .AddSingleton<AccessTokenService>()
+            .AddSingleton<SessionCookieTokens>()
+            .AddSingleton<AuthCookies>()
+            .AddSingleton<SessionService>()
+            .AddSingleton<SignedUrlService>();
         services
-            .AddSingleton<Accounts>()
-            .AddSingleton<Users>()
-            .AddSingleton<WallTokens>()
-            .AddSingleton<ApiKeys>()
-            .AddSingleton<Reauthentication>();
-        services.AddSingleton<LoginThrottle>().AddSingleton<Devices>().AddSingleton<SignIn>();
+            .AddSingleton<PasswordAuthenticator>()
+            .AddSingleton<UserService>()
+            .AddSingleton<WallTokenService>()
+            .AddSingleton<ApiKeyService>()
+            .AddSingleton<ReauthenticationService>();
+        services.AddSingleton<LoginThrottle>().AddSingleton<DeviceCookieService>().AddSingleton<SignInService>();
         services.AddSingleton(_ => new OperatorConsole(Console.Out)).AddSingleton<EmergencyCode>();
         services.Configure<PasswordHasherOptions>(o => o.IterationCount = PasswordIterations);
         services.TryAddSingleton<IPasswordHasher<Account>, PasswordHasher<Account>>();
-        services.AddHostedService<SessionUpkeep>().AddHostedService<PasswordResets>();
-        services.AddHealthChecks().AddCheck<AccountsHealth>("accounts");
+        services.AddHostedService<SessionCleanupWorker>().AddHostedService<PasswordResetWatcher>();
+        services.AddHealthChecks().AddCheck<AccountsHealthCheck>("accounts");
         services.ConfigureHttpJsonOptions(o => o.SerializerOptions.TypeInfoResolverChain.Insert(0, AuthJson.Default));
 
         services.AddHttpContextAccessor();
         services.AddScoped(s =>
             CurrentUser.From(s.GetRequiredService<IHttpContextAccessor>().HttpContext?.User)
-            ?? throw new InvalidOperationException("Nobody is signed in here; the endpoint needs a policy.")
+            ?? throw new InvalidOperationException("No user is signed in. The endpoint needs an authorization policy.")
         );
 
-        // Not AddAuthentication(): that brings data protection and its key ring, which nothing here uses.
-        services.AddAuthenticationCore(o => o.DefaultScheme = SessionAuthentication.Scheme).AddWebEncoders();
+        // AddAuthentication() would also register data protection and its key ring, which are not used.
+        services.AddAuthenticationCore(o => o.DefaultScheme = SessionAuthenticationHandler.Scheme).AddWebEncoders();
         new AuthenticationBuilder(services)
-            .AddScheme<AuthenticationSchemeOptions, SessionAuthentication>(SessionAuthentication.Scheme, o =>
-                o.ForwardDefaultSelector = c =>
-                    ApiKeyAuthentication.IsKey(c.Request) ? ApiKeyAuthentication.Scheme : null
+            .AddScheme<AuthenticationSchemeOptions, SessionAuthenticationHandler>(
+                SessionAuthenticationHandler.Scheme,
+                o =>
+                    o.ForwardDefaultSelector = c =>
+                        ApiKeyAuthenticationHandler.HasApiKey(c.Request) ? ApiKeyAuthenticationHandler.Scheme : null
             )
-            .AddScheme<AuthenticationSchemeOptions, ApiKeyAuthentication>(ApiKeyAuthentication.Scheme, null);
+            .AddScheme<AuthenticationSchemeOptions, ApiKeyAuthenticationHandler>(
+                ApiKeyAuthenticationHandler.Scheme,
+                null
+            );
         services.AddAuthorization(o =>
         {
-            o.FallbackPolicy = o.DefaultPolicy = new AuthorizationPolicyBuilder(SessionAuthentication.Scheme)
+            o.FallbackPolicy = o.DefaultPolicy = new AuthorizationPolicyBuilder(SessionAuthenticationHandler.Scheme)
                 .RequireAuthenticatedUser()
-                .RequireAssertion(MayThisWay)
+                .RequireAssertion(IsAllowedForSession)
                 .Build();
             foreach (var role in Enum.GetValues<Role>())
             {
-                o.AddPolicy(Policies.Of(role), p =>
+                o.AddPolicy(Policies.ForRole(role), p =>
                     p.RequireAuthenticatedUser()
-                        .RequireAssertion(c => MayThisWay(c) && CurrentUser.From(c.User)!.Role >= role || MayByKey(c))
+                        .RequireAssertion(c =>
+                            IsAllowedForSession(c) && CurrentUser.From(c.User)!.Role >= role || IsAllowedForApiKey(c)
+                        )
                 );
             }
         });
@@ -88,17 +99,18 @@ public static class AuthSetup
         app.MapAuthApi();
         app.MapSessionsApi();
         app.MapUsersApi();
-        app.MapWallApi();
+        app.MapWallTokensApi();
         return app;
     }
 
-    // A key opens what says that it takes keys, and nothing else, whatever role it has.
-    private static bool MayByKey(AuthorizationHandlerContext context) =>
-        ApiKeyAuthentication.KeyOf(context.User) is not null
-        && (context.Resource as HttpContext)?.GetEndpoint()?.Metadata.GetMetadata<TakesKeys>() is not null;
+    // An API key can access only endpoints that explicitly allow keys, regardless of its role.
+    private static bool IsAllowedForApiKey(AuthorizationHandlerContext context) =>
+        ApiKeyAuthenticationHandler.GetApiKey(context.User) is not null
+        && (context.Resource as HttpContext)?.GetEndpoint()?.Metadata.GetMetadata<AllowApiKeysMetadata>() is not null;
 
-    // A device speaks, whatever asks for no more than a sign-in. A display reads and follows; hubs that do more ask for more than a viewer. A connection to one begins with a POST.
-    private static bool MayThisWay(AuthorizationHandlerContext context) =>
+    // A device can access only the voice hub, even where an endpoint requires just a sign-in. A wall display can only
+    // read and connect to hubs, which starts with a POST. Hubs that make changes require more than the viewer role.
+    private static bool IsAllowedForSession(AuthorizationHandlerContext context) =>
         CurrentUser.From(context.User) is { } user
         && (
             user.Role is not Role.Device
@@ -110,7 +122,7 @@ public static class AuthSetup
                 && (
                     HttpMethods.IsGet(request.Method)
                     || HttpMethods.IsHead(request.Method)
-                    || request.Path.StartsWithSegments(Cookies.HubPath)
+                    || request.Path.StartsWithSegments(AuthCookies.HubPath)
                 )
         );
 }

@@ -1,11 +1,15 @@
+using Jarvis.Server.Auth.Accounts;
+
 namespace Jarvis.Server.Auth;
 
-/// <content>Which passwords of the password file need no second look. They are several only between a reset from outside, which may
-/// or may not have changed the file, and the next start.</content>
+/// <summary>
+/// <content>Tracks which passwords from the password file have already been applied. There is more than one only
+/// between a command-line reset, which may or may not have changed the file, and the next startup.</content>
+/// </summary>
 public sealed partial class AuthStore
 {
-    /// <summary>Hashes of what the password file said for an account when it was last followed.</summary>
-    internal Task<IReadOnlyList<string>> FileHashesAsync(string user, CancellationToken cancellationToken) =>
+    /// <summary>Returns the hashes of the password file's contents that were last applied to an account.</summary>
+    internal Task<IReadOnlyList<string>> GetAppliedFileHashesAsync(string user, CancellationToken cancellationToken) =>
         db.ReadAsync<IReadOnlyList<string>>(
             connection =>
             {
@@ -15,32 +19,32 @@ public sealed partial class AuthStore
                     ("$user", user)
                 );
                 using var row = command.ExecuteReader();
-                List<string> all = [];
+                List<string> hashes = [];
                 while (row.Read())
                 {
-                    all.Add(row.GetString(0));
+                    hashes.Add(row.GetString(0));
                 }
 
-                return all;
+                return hashes;
             },
             cancellationToken
         );
 
-    /// <summary>Remembers one password of the file and forgets the others.</summary>
-    internal Task RememberFileAsync(string user, string hash, CancellationToken cancellationToken) =>
-        db.WriteAsync(Statement(Remember, ("$name", user), ("$hash", hash)), cancellationToken);
+    /// <summary>Stores one hash as the applied password and deletes the others.</summary>
+    internal Task SetAppliedFileHashAsync(string user, string hash, CancellationToken cancellationToken) =>
+        db.WriteAsync(Statement(SetAppliedFileHashSql, ("$name", user), ("$hash", hash)), cancellationToken);
 
-    /// <summary>Adds or changes the account as the password file says.</summary>
+    /// <summary>Creates or updates the account from the password file.</summary>
     internal Task SaveFromFileAsync(Account account, CancellationToken cancellationToken) =>
         db.WriteAsync(
             connection =>
             {
-                Statement(Save, Values(account))(connection);
-                Statement(Remember, ("$name", account.Name), ("$hash", account.PasswordHash))(connection);
+                Statement(UpsertAccountSql, ToParameters(account))(connection);
+                Statement(SetAppliedFileHashSql, ("$name", account.Name), ("$hash", account.PasswordHash))(connection);
             },
             cancellationToken
         );
 
-    private const string Remember =
+    private const string SetAppliedFileHashSql =
         "DELETE FROM password_file WHERE user = $name; INSERT INTO password_file VALUES ($name, $hash)";
 }

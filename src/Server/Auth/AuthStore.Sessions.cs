@@ -1,27 +1,30 @@
+using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Auth.Sessions;
 using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Server.Auth;
 
 public sealed partial class AuthStore
 {
-    /// <summary>The sessions that live at a moment; the others are removed.</summary>
-    public async Task<IReadOnlyList<(Session Session, Role Role)>> SessionsAsync(
-        DateTimeOffset livingAt,
+    /// <summary>Deletes expired sessions and returns the rest.</summary>
+    public async Task<IReadOnlyList<(StoredSession Session, Role Role)>> LoadActiveSessionsAsync(
+        DateTimeOffset now,
         CancellationToken cancellationToken
     )
     {
         await db.WriteAsync(
-            Statement("DELETE FROM sessions WHERE expires_at <= $at", ("$at", Milliseconds(livingAt))),
+            Statement("DELETE FROM sessions WHERE expires_at <= $at", ("$at", ToUnixMilliseconds(now))),
             cancellationToken
         );
-        return await StoredSessionsAsync(cancellationToken);
+        return await ListSessionsAsync(cancellationToken);
     }
 
-    /// <summary>Every session in the database, with the role that its account has now.</summary>
-    public Task<IReadOnlyList<(Session Session, Role Role)>> StoredSessionsAsync(CancellationToken cancellationToken) =>
-        db.ReadAsync(ReadSessions, cancellationToken);
+    /// <summary>Returns all stored sessions, each with its account's current role.</summary>
+    public Task<IReadOnlyList<(StoredSession Session, Role Role)>> ListSessionsAsync(
+        CancellationToken cancellationToken
+    ) => db.ReadAsync(ReadSessions, cancellationToken);
 
-    public Task AddSessionAsync(Session session, CancellationToken cancellationToken) =>
+    public Task AddSessionAsync(StoredSession session, CancellationToken cancellationToken) =>
         db.WriteAsync(
             Statement(
                 """
@@ -30,22 +33,22 @@ public sealed partial class AuthStore
                 UPDATE accounts SET seen_at = $rotated WHERE name = $user;
                 UPDATE wall_tokens SET used_at = $rotated WHERE id = $wall
                 """,
-                ("$id", Key(session.Id)),
+                ("$id", ToBlob(session.Id)),
                 ("$user", session.Wall is null ? session.User : DBNull.Value),
-                ("$wall", session.Wall is { } wall ? Key(wall.Id) : DBNull.Value),
+                ("$wall", session.Wall is { } wall ? ToBlob(wall.Id) : DBNull.Value),
                 ("$seed", session.Seed),
-                ("$created", Milliseconds(session.CreatedAt)),
+                ("$created", ToUnixMilliseconds(session.CreatedAt)),
                 ("$address", session.Address),
-                ("$agent", session.Agent),
+                ("$agent", session.UserAgent),
                 ("$generation", session.Generation),
-                ("$rotated", Milliseconds(session.RotatedAt)),
-                ("$expires", Milliseconds(session.ExpiresAt))
+                ("$rotated", ToUnixMilliseconds(session.RotatedAt)),
+                ("$expires", ToUnixMilliseconds(session.ExpiresAt))
             ),
             cancellationToken
         );
 
-    /// <summary>Stores what a renewal changes.</summary>
-    public Task UpdateSessionAsync(Session session, CancellationToken cancellationToken) =>
+    /// <summary>Stores the values that change when a session is renewed.</summary>
+    public Task UpdateSessionAsync(StoredSession session, CancellationToken cancellationToken) =>
         db.WriteAsync(
             Statement(
                 """
@@ -53,10 +56,10 @@ public sealed partial class AuthStore
                 UPDATE accounts SET seen_at = $rotated WHERE name = (SELECT user FROM sessions WHERE id = $id);
                 UPDATE wall_tokens SET used_at = $rotated WHERE id = (SELECT wall FROM sessions WHERE id = $id)
                 """,
-                ("$id", Key(session.Id)),
+                ("$id", ToBlob(session.Id)),
                 ("$generation", session.Generation),
-                ("$rotated", Milliseconds(session.RotatedAt)),
-                ("$expires", Milliseconds(session.ExpiresAt))
+                ("$rotated", ToUnixMilliseconds(session.RotatedAt)),
+                ("$expires", ToUnixMilliseconds(session.ExpiresAt))
             ),
             cancellationToken
         );
@@ -72,14 +75,14 @@ public sealed partial class AuthStore
                 );
                 foreach (var id in sessions)
                 {
-                    command.Parameters[0].Value = Key(id);
+                    command.Parameters[0].Value = ToBlob(id);
                     command.ExecuteNonQuery();
                 }
             },
             cancellationToken
         );
 
-    private static IReadOnlyList<(Session Session, Role Role)> ReadSessions(SqliteConnection connection)
+    private static IReadOnlyList<(StoredSession Session, Role Role)> ReadSessions(SqliteConnection connection)
     {
         using var command = Command(
             connection,
@@ -90,25 +93,27 @@ public sealed partial class AuthStore
             """
         );
         using var row = command.ExecuteReader();
-        List<(Session, Role)> found = [];
+        List<(StoredSession, Role)> sessions = [];
         while (row.Read())
         {
-            var session = new Session
+            var session = new StoredSession
             {
                 Id = new Guid(row.GetFieldValue<byte[]>(0)),
                 User = row.GetString(1),
                 Seed = row.GetFieldValue<byte[]>(2),
-                CreatedAt = Moment(row, 3),
+                CreatedAt = ReadTimestamp(row, 3),
                 Address = row.GetString(4),
-                Agent = row.GetString(5),
+                UserAgent = row.GetString(5),
                 Generation = row.GetInt32(6),
-                RotatedAt = Moment(row, 7),
-                ExpiresAt = Moment(row, 8),
-                Wall = row.IsDBNull(10) ? null : new(new Guid(row.GetFieldValue<byte[]>(10)), MaybeMoment(row, 11)),
+                RotatedAt = ReadTimestamp(row, 7),
+                ExpiresAt = ReadTimestamp(row, 8),
+                Wall = row.IsDBNull(10)
+                    ? null
+                    : new(new Guid(row.GetFieldValue<byte[]>(10)), ReadNullableTimestamp(row, 11)),
             };
-            found.Add((session, Enum.Parse<Role>(row.GetString(9))));
+            sessions.Add((session, Enum.Parse<Role>(row.GetString(9))));
         }
 
-        return found;
+        return sessions;
     }
 }

@@ -1,10 +1,13 @@
-using Jarvis.Server.Persistence;
+using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Platform.Persistence;
 using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Server.Auth;
 
-/// <summary>Accounts and sessions in the database; each method throws <see cref="SqliteException"/> while it cannot be used.</summary>
-public sealed partial class AuthStore(AppDb db, IEnumerable<PersonalTable> personal)
+/// <summary>
+/// Stores accounts and sessions. Every method throws <see cref="SqliteException"/> while the database is unavailable.
+/// </summary>
+public sealed partial class AuthStore(AppDb db, IEnumerable<PersonalTable> userTables)
 {
     internal const string Tables = """
         CREATE TABLE accounts (
@@ -17,7 +20,8 @@ public sealed partial class AuthStore(AppDb db, IEnumerable<PersonalTable> perso
         CREATE INDEX sessions_by_user ON sessions (user);
         """;
 
-    // SQLite takes no NOT NULL off a column: sessions are copied into a table that takes a display's too.
+    // SQLite cannot drop a NOT NULL constraint, so sessions are copied to a new table that also accepts wall display
+    // sessions.
     internal const string WallTables = """
         ALTER TABLE accounts ADD COLUMN seen_at INTEGER;
         ALTER TABLE accounts ADD COLUMN file_hash TEXT;
@@ -36,15 +40,15 @@ public sealed partial class AuthStore(AppDb db, IEnumerable<PersonalTable> perso
         CREATE INDEX sessions_by_wall ON sessions (wall);
         """;
 
-    // Apart from the account, which may be removed while the file still lies there.
+    // Separate from the account, which can be deleted while the password file still exists.
     internal const string FileTables = """
         CREATE TABLE password_file (user TEXT NOT NULL, hash TEXT NOT NULL, PRIMARY KEY (user, hash)) WITHOUT ROWID;
         INSERT INTO password_file SELECT name, file_hash FROM accounts WHERE file_hash IS NOT NULL;
         ALTER TABLE accounts DROP COLUMN file_hash;
         """;
 
-    /// <summary>Why the database cannot be used; null when it can.</summary>
-    public string? Trouble => db.Trouble;
+    /// <summary>The reason why the database is unavailable, or null.</summary>
+    public string? DatabaseError => db.UnavailableReason;
 
     public Task<Account?> FindAccountAsync(string name, CancellationToken cancellationToken) =>
         db.ReadAsync(
@@ -56,24 +60,24 @@ public sealed partial class AuthStore(AppDb db, IEnumerable<PersonalTable> perso
                     ("$name", name)
                 );
                 using var row = command.ExecuteReader();
-                return row.Read() ? AccountOf(row) : null;
+                return row.Read() ? MapAccount(row) : null;
             },
             cancellationToken
         );
 
-    public Task<IReadOnlyList<Account>> AccountsAsync(CancellationToken cancellationToken) =>
+    public Task<IReadOnlyList<Account>> ListAccountsAsync(CancellationToken cancellationToken) =>
         db.ReadAsync<IReadOnlyList<Account>>(
             connection =>
             {
                 using var command = Command(connection, $"SELECT {Columns} FROM accounts ORDER BY name");
                 using var row = command.ExecuteReader();
-                List<Account> all = [];
+                List<Account> accounts = [];
                 while (row.Read())
                 {
-                    all.Add(AccountOf(row));
+                    accounts.Add(MapAccount(row));
                 }
 
-                return all;
+                return accounts;
             },
             cancellationToken
         );
@@ -88,52 +92,60 @@ public sealed partial class AuthStore(AppDb db, IEnumerable<PersonalTable> perso
             cancellationToken
         );
 
-    /// <summary>Adds the account, or changes the one of that name.</summary>
+    /// <summary>Inserts the account, or updates the one with the same name.</summary>
     public Task SaveAsync(Account account, CancellationToken cancellationToken) =>
-        db.WriteAsync(Statement(Save, Values(account)), cancellationToken);
+        db.WriteAsync(Statement(UpsertAccountSql, ToParameters(account)), cancellationToken);
 
-    /// <summary>Adds the account; false if its name is taken, or if <paramref name="first"/> and there is any.</summary>
-    public Task<bool> AddAsync(Account account, bool first, CancellationToken cancellationToken) =>
-        ChangesAsync(
+    /// <summary>
+    /// Adds the account. Returns false if its name is taken, or if <paramref name="onlyIfFirst"/> is set and any account
+    /// exists.
+    /// </summary>
+    public Task<bool> AddAsync(Account account, bool onlyIfFirst, CancellationToken cancellationToken) =>
+        ExecuteAsync(
             $"""
             INSERT INTO accounts (name, role, password_hash, created_at, password_at)
             SELECT $name, $role, $hash, $created, $password
-            WHERE NOT EXISTS (SELECT 1 FROM accounts {(first ? "" : "WHERE name = $name")})
+            WHERE NOT EXISTS (SELECT 1 FROM accounts {(onlyIfFirst ? "" : "WHERE name = $name")})
             """,
-            Values(account),
+            ToParameters(account),
             cancellationToken
         );
 
-    /// <summary>Replaces a hash made with fewer rounds, unless the password was changed meanwhile.</summary>
-    public Task<bool> RehashAsync(string name, string before, string after, CancellationToken cancellationToken) =>
-        ChangesAsync(
+    /// <summary>Upgrades a hash that used fewer iterations, unless the password was changed concurrently.</summary>
+    public Task<bool> RehashAsync(string name, string oldHash, string newHash, CancellationToken cancellationToken) =>
+        ExecuteAsync(
             "UPDATE accounts SET password_hash = $after WHERE name = $name AND password_hash = $before",
-            [("$name", name), ("$before", before), ("$after", after)],
+            [("$name", name), ("$before", oldHash), ("$after", newHash)],
             cancellationToken
         );
 
-    /// <summary>Changes role, password or both; false when nobody is called so, or no administrator would be left.</summary>
-    public Task<bool> ChangeAsync(
+    /// <summary>
+    /// Changes the role, the password or both. Returns false if the account does not exist or no administrator would
+    /// remain.
+    /// </summary>
+    public Task<bool> UpdateAsync(
         string name,
         Role? role,
         (string Hash, DateTimeOffset At)? password,
         CancellationToken cancellationToken
     ) =>
-        ChangesAsync(
+        ExecuteAsync(
             $"""
             UPDATE accounts SET role = coalesce($role, role), password_hash = coalesce($hash, password_hash), password_at = coalesce($at, password_at)
-            WHERE name = $name AND ($role IS NULL OR $role = 'Admin' OR {AnotherAdmin})
+            WHERE name = $name AND ($role IS NULL OR $role = 'Admin' OR {KeepsAnAdminSql})
             """,
             [
                 ("$name", name),
                 ("$role", (object?)role?.ToString() ?? DBNull.Value),
                 ("$hash", (object?)password?.Hash ?? DBNull.Value),
-                ("$at", password is { } given ? Milliseconds(given.At) : DBNull.Value),
+                ("$at", password is { } newPassword ? ToUnixMilliseconds(newPassword.At) : DBNull.Value),
             ],
             cancellationToken
         );
 
-    /// <summary>Replaces a password that was checked against a hash; false when it is another by now.</summary>
+    /// <summary>
+    /// Replaces the password. Returns false if the stored hash is no longer the one that was verified.
+    /// </summary>
     public Task<bool> ReplacePasswordAsync(
         string name,
         string checkedHash,
@@ -141,13 +153,17 @@ public sealed partial class AuthStore(AppDb db, IEnumerable<PersonalTable> perso
         DateTimeOffset at,
         CancellationToken cancellationToken
     ) =>
-        ChangesAsync(
-            "UPDATE accounts SET password_hash = $hash, password_at = $at WHERE name = $name AND password_hash = $checked",
-            [("$name", name), ("$checked", checkedHash), ("$hash", hash), ("$at", Milliseconds(at))],
+        ExecuteAsync(
+            "UPDATE accounts SET password_hash = $hash, password_at = $at WHERE name = $name AND "
+                + "password_hash = $checked",
+            [("$name", name), ("$checked", checkedHash), ("$hash", hash), ("$at", ToUnixMilliseconds(at))],
             cancellationToken
         );
 
-    /// <summary>Removes the account with its sessions and all that is its own; false when nobody is called so, or no administrator would be left.</summary>
+    /// <summary>
+    /// Removes the account with its sessions and personal data. Returns false if it does not exist or no administrator
+    /// would remain.
+    /// </summary>
     public async Task<bool> RemoveAsync(string name, CancellationToken cancellationToken)
     {
         var removed = false;
@@ -156,7 +172,7 @@ public sealed partial class AuthStore(AppDb db, IEnumerable<PersonalTable> perso
             {
                 using var command = Command(
                     connection,
-                    $"DELETE FROM accounts WHERE name = $name AND {AnotherAdmin}",
+                    $"DELETE FROM accounts WHERE name = $name AND {KeepsAnAdminSql}",
                     ("$name", name)
                 );
                 removed = command.ExecuteNonQuery() > 0;
@@ -165,7 +181,7 @@ public sealed partial class AuthStore(AppDb db, IEnumerable<PersonalTable> perso
                     return;
                 }
 
-                foreach (var table in personal)
+                foreach (var table in userTables)
                 {
                     Statement($"DELETE FROM {table.Name} WHERE person = $name", ("$name", name))(connection);
                 }
@@ -176,34 +192,34 @@ public sealed partial class AuthStore(AppDb db, IEnumerable<PersonalTable> perso
     }
 
     private const string Columns = "name, role, password_hash, created_at, password_at, seen_at";
-    private const string Save = """
+    private const string UpsertAccountSql = """
         INSERT INTO accounts (name, role, password_hash, created_at, password_at) VALUES ($name, $role, $hash, $created, $password)
         ON CONFLICT (name) DO UPDATE SET role = $role, password_hash = $hash, created_at = $created, password_at = $password
         """;
-    private const string AnotherAdmin =
+    private const string KeepsAnAdminSql =
         "(role <> 'Admin' OR EXISTS (SELECT 1 FROM accounts WHERE role = 'Admin' AND name <> $name))";
 
-    private static Account AccountOf(SqliteDataReader row) =>
+    private static Account MapAccount(SqliteDataReader row) =>
         new()
         {
             Name = row.GetString(0),
             Role = Enum.Parse<Role>(row.GetString(1)),
             PasswordHash = row.GetString(2),
-            CreatedAt = Moment(row, 3),
-            PasswordAt = Moment(row, 4),
-            SeenAt = MaybeMoment(row, 5),
+            CreatedAt = ReadTimestamp(row, 3),
+            PasswordChangedAt = ReadTimestamp(row, 4),
+            LastSeenAt = ReadNullableTimestamp(row, 5),
         };
 
-    private static (string Name, object Value)[] Values(Account account) =>
+    private static (string Name, object Value)[] ToParameters(Account account) =>
         [
             ("$name", account.Name),
             ("$role", account.Role.ToString()),
             ("$hash", account.PasswordHash),
-            ("$created", Milliseconds(account.CreatedAt)),
-            ("$password", Milliseconds(account.PasswordAt)),
+            ("$created", ToUnixMilliseconds(account.CreatedAt)),
+            ("$password", ToUnixMilliseconds(account.PasswordChangedAt)),
         ];
 
-    private async Task<bool> ChangesAsync(
+    private async Task<bool> ExecuteAsync(
         string sql,
         (string Name, object Value)[] values,
         CancellationToken cancellationToken
@@ -244,13 +260,13 @@ public sealed partial class AuthStore(AppDb db, IEnumerable<PersonalTable> perso
         return command;
     }
 
-    private static byte[] Key(Guid id) => id.ToByteArray();
+    private static byte[] ToBlob(Guid id) => id.ToByteArray();
 
-    private static long Milliseconds(DateTimeOffset at) => at.ToUnixTimeMilliseconds();
+    private static long ToUnixMilliseconds(DateTimeOffset at) => at.ToUnixTimeMilliseconds();
 
-    private static DateTimeOffset Moment(SqliteDataReader row, int column) =>
+    private static DateTimeOffset ReadTimestamp(SqliteDataReader row, int column) =>
         DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(column));
 
-    private static DateTimeOffset? MaybeMoment(SqliteDataReader row, int column) =>
-        row.IsDBNull(column) ? null : Moment(row, column);
+    private static DateTimeOffset? ReadNullableTimestamp(SqliteDataReader row, int column) =>
+        row.IsDBNull(column) ? null : ReadTimestamp(row, column);
 }

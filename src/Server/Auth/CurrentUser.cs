@@ -1,12 +1,14 @@
 using System.Security.Claims;
+using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Auth.Sessions;
 
 namespace Jarvis.Server.Auth;
 
-/// <summary>Who is asking: the account, its role and the session it came by.</summary>
-/// <param name="Name">The account, or <c>wall:NAME</c>.</param>
-/// <param name="Role">What it may do.</param>
-/// <param name="Session">The session.</param>
-/// <param name="Wall">A display, which may read and nothing else.</param>
+/// <summary>The authenticated user of a request.</summary>
+/// <param name="Name">The account name, or <c>wall:NAME</c>.</param>
+/// <param name="Role">The account's role.</param>
+/// <param name="Session">The session ID.</param>
+/// <param name="Wall">Whether this is a read-only wall display.</param>
 public sealed record CurrentUser(string Name, Role Role, Guid Session, bool Wall)
 {
     internal const string NameClaim = "sub";
@@ -14,7 +16,9 @@ public sealed record CurrentUser(string Name, Role Role, Guid Session, bool Wall
     internal const string SessionClaim = "sid";
     internal const string WallClaim = "wall";
 
-    /// <summary>Reads a principal that <see cref="SessionAuthentication"/> made; null for anybody else.</summary>
+    /// <summary>
+    /// Reads a principal created by <see cref="SessionAuthenticationHandler"/>. Returns null for any other principal.
+    /// </summary>
     public static CurrentUser? From(ClaimsPrincipal? principal) =>
         principal?.FindFirst(NameClaim)?.Value is { } name
         && Enum.TryParse<Role>(principal.FindFirst(RoleClaim)?.Value, ignoreCase: true, out var role)
@@ -27,11 +31,11 @@ public sealed record CurrentUser(string Name, Role Role, Guid Session, bool Wall
             new ClaimsIdentity(
                 [
                     new(NameClaim, Name),
-                    new(RoleClaim, Policies.Of(Role)),
+                    new(RoleClaim, Policies.ForRole(Role)),
                     new(SessionClaim, Session.ToString("N")),
                     .. Wall ? (Claim[])[new(WallClaim, "true")] : [],
                 ],
-                SessionAuthentication.Scheme,
+                SessionAuthenticationHandler.Scheme,
                 NameClaim,
                 RoleClaim
             )

@@ -1,14 +1,16 @@
 namespace Jarvis.Server.Auth;
 
-/// <summary>The terminal, or the service's journal, in front of whoever runs the server. One-time secrets are told here
-/// and nowhere else: a logger would carry them into files and collectors.</summary>
+/// <summary>
+/// The server's terminal or service journal. One-time secrets are printed only here, because a logger would copy them
+/// to files and log collectors.
+/// </summary>
 public sealed class OperatorConsole(TextWriter output)
 {
-    private readonly Lock _gate = new();
+    private readonly Lock _lock = new();
 
-    public void Say(string text)
+    public void WriteLine(string text)
     {
-        lock (_gate)
+        lock (_lock)
         {
             output.WriteLine(text);
             output.Flush();

@@ -1,26 +1,28 @@
 using System.Security.Cryptography;
-using Jarvis.Server.Persistence;
+using Jarvis.Server.Platform.Persistence;
 
 namespace Jarvis.Server.Auth;
 
-/// <summary>The 32 bytes that sign access tokens, made at first start and kept in the data folder for the owner alone.
-/// Where it cannot be kept it lives in memory, and everybody signs in again after a restart.</summary>
+/// <summary>
+/// The 32-byte key that signs access tokens. It is created at first startup in the data folder, readable only by the
+/// owner. If it cannot be saved, it stays in memory and all users must sign in again after a restart.
+/// </summary>
 public sealed class SigningKey
 {
     private const int Size = 32;
     private readonly byte[] _key;
 
-    private SigningKey(byte[] key, string? trouble = null) => (_key, Trouble) = (key, trouble);
+    private SigningKey(byte[] key, string? storageError = null) => (_key, StorageError) = (key, storageError);
 
-    /// <summary>Why the key is only in memory; null when it is kept.</summary>
-    public string? Trouble { get; }
+    /// <summary>The reason why the key exists only in memory, or null if it was saved.</summary>
+    public string? StorageError { get; }
 
-    /// <exception cref="InvalidDataException">The file holds something else.</exception>
-    public static SigningKey At(string file)
+    /// <exception cref="InvalidDataException">The file does not contain a valid key.</exception>
+    public static SigningKey LoadOrCreate(string file)
     {
         try
         {
-            return Kept(file);
+            return LoadFromFile(file);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
@@ -30,14 +32,15 @@ public sealed class SigningKey
 
     /// <summary>Describes a key file of the wrong length. Null if the file is valid, missing or unreadable.</summary>
     public static string? FindProblem(string file) =>
-        DataFiles.KeyLengthOf(file) is { } length && length != Size ? WrongLength(file, length) : null;
+        DataFiles.GetKeyLength(file) is { } length && length != Size ? WrongLength(file, length) : null;
 
     private static string WrongLength(string file, long length) =>
-        $"{file} holds {length} bytes, not {Size}. Restore it, or delete it to create a new key; all users must then sign in again.";
+        $"{file} holds {length} bytes, not {Size}. Restore it, or delete it to create a new key; "
+        + $"all users must then sign in again.";
 
-    private static SigningKey Kept(string file)
+    private static SigningKey LoadFromFile(string file)
     {
-        new DataFolder(Path.GetDirectoryName(Path.GetFullPath(file))!).Ensure();
+        new DataFolder(Path.GetDirectoryName(Path.GetFullPath(file))!).EnsureExists();
         if (!File.Exists(file))
         {
             Create(file);
@@ -51,13 +54,13 @@ public sealed class SigningKey
 
         if (!OperatingSystem.IsWindows())
         {
-            Close(file);
+            RestrictPermissions(file);
         }
 
         return new(key);
     }
 
-    /// <summary>An HMAC-SHA256 that no other <paramref name="purpose"/> shares.</summary>
+    /// <summary>Computes an HMAC-SHA256 that is specific to <paramref name="purpose"/>.</summary>
     public byte[] Mac(string purpose, params ReadOnlySpan<byte> data)
     {
         using var hash = IncrementalHash.CreateHMAC(HashAlgorithmName.SHA256, _key);
@@ -67,11 +70,11 @@ public sealed class SigningKey
         return hash.GetHashAndReset();
     }
 
-    /// <summary>The key that signs access tokens; derived, so that no other use of the file can make one.</summary>
+    /// <summary>Derives the key for access tokens, so that no other use of this key can produce one.</summary>
     public byte[] ForAccessTokens() => Mac("access");
 
     [System.Runtime.Versioning.UnsupportedOSPlatform("windows")]
-    private static void Close(string file)
+    private static void RestrictPermissions(string file)
     {
         const UnixFileMode owner = UnixFileMode.UserRead | UnixFileMode.UserWrite;
         if (File.GetUnixFileMode(file) != owner)

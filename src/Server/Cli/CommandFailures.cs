@@ -1,7 +1,7 @@
+using System.Data.Common;
 using System.Security.Cryptography;
-using Jarvis.Server.Hosting;
-using Jarvis.Server.Hosting.Config;
-using Microsoft.Data.Sqlite;
+using Jarvis.Server.Platform.Configuration;
+using Jarvis.Server.Platform.Hosting;
 
 namespace Jarvis.Server.Cli;
 
@@ -19,16 +19,17 @@ internal static class CommandFailures
                 $"invalid configuration: {error.Message}"
             ),
             UnauthorizedAccessException => (
-                Verbs.Failed,
-                $"{command} failed: {error.Message} Run the command as the user that owns the data folder, or correct the permissions (current user: {Environment.UserName})."
+                CliCommands.Failed,
+                $"{command} failed: {error.Message} Run the command as the user that owns the data folder, or "
+                    + $"correct the permissions (current user: {Environment.UserName})."
             ),
             // systemd does not restart after this code, and a restart would not repair a damaged file.
             InvalidDataException when command == "serve" => (
                 HostingSetup.ConfigurationError,
                 $"{command} failed: {error.Message}"
             ),
-            IOException or InvalidDataException or SqliteException or CryptographicException => (
-                Verbs.Failed,
+            IOException or InvalidDataException or DbException or CryptographicException => (
+                CliCommands.Failed,
                 $"{command} failed: {error.Message}"
             ),
             AggregateException { InnerException: { } inner } => Describe(command, inner),

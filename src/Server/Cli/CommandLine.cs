@@ -4,7 +4,7 @@ using System.CommandLine.Parsing;
 
 namespace Jarvis.Server.Cli;
 
-/// <summary>Parses the arguments of a <see cref="Verb"/> with System.CommandLine.</summary>
+/// <summary>Parses the arguments of a <see cref="CommandDefinition"/> with System.CommandLine.</summary>
 internal static class CommandLine
 {
     // Configuration keys are open-ended and cannot be declared, so each is passed as a value of this option.
@@ -21,10 +21,14 @@ internal static class CommandLine
     }.ToFrozenDictionary(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>Returns the parsed arguments, or an error message.</summary>
-    public static (Given? Given, string? Refusal) Read(Verb verb, IReadOnlyList<string> args, Terminal terminal)
+    public static (ParsedArguments? Given, string? Refusal) Parse(
+        CommandDefinition definition,
+        IReadOnlyList<string> args,
+        CommandConsole commandConsole
+    )
     {
-        var (root, command) = CreateCommands(verb);
-        List<string> tokens = [.. verb.Name.Split(' ')];
+        var (root, command) = CreateCommands(definition);
+        List<string> tokens = [.. definition.Name.Split(' ')];
         if (Normalize(command, args, tokens) is { } invalid)
         {
             return (null, invalid);
@@ -34,8 +38,8 @@ internal static class CommandLine
             tokens,
             new ParserConfiguration { EnablePosixBundling = false, ResponseFileTokenReplacer = null }
         );
-        List<string> words = [.. command.Arguments.SelectMany(argument => Values(result.GetResult(argument)))];
-        if (FindError(verb, command, result, words) is { } error)
+        List<string> positionals = [.. command.Arguments.SelectMany(argument => Values(result.GetResult(argument)))];
+        if (FindError(definition, command, result, positionals) is { } error)
         {
             return (null, error);
         }
@@ -52,21 +56,25 @@ internal static class CommandLine
                     ? $"--{key}={pair.Second.Value}"
                     : $"--{pair.Second.Value}"
             );
-        return (new Given(words, flags, [.. settings], terminal), null);
+        return (new ParsedArguments(positionals, flags, [.. settings], commandConsole), null);
     }
 
-    private static (Command Root, Command Leaf) CreateCommands(Verb verb)
+    private static (Command Root, Command Leaf) CreateCommands(CommandDefinition definition)
     {
         var root = new Command("jarvis");
         var command = root;
-        foreach (var word in verb.Name.Split(' '))
+        foreach (var word in definition.Name.Split(' '))
         {
             var child = new Command(word);
             command.Subcommands.Add(child);
             command = child;
         }
 
-        foreach (var name in verb.Usage.Split(' ', StringSplitOptions.RemoveEmptyEntries).Take(verb.Positions))
+        foreach (
+            var name in definition
+                .Usage.Split(' ', StringSplitOptions.RemoveEmptyEntries)
+                .Take(definition.PositionalCount)
+        )
         {
             command.Arguments.Add(new Argument<string>(name));
         }
@@ -76,7 +84,7 @@ internal static class CommandLine
             command.Options.Add(new Option<string[]>(name) { Arity = ArgumentArity.OneOrMore });
         }
 
-        foreach (var option in verb.Flags.Select(f => CreateOption(f.Flag)).Where(o => !IsSetting(o.Name)))
+        foreach (var option in definition.Flags.Select(f => CreateOption(f.Flag)).Where(o => !IsSetting(o.Name)))
         {
             command.Options.Add(option);
         }
@@ -160,7 +168,12 @@ internal static class CommandLine
         return expectsValue ? $"{tokens[^1]} needs a value." : null;
     }
 
-    private static string? FindError(Verb verb, Command command, ParseResult result, List<string> words)
+    private static string? FindError(
+        CommandDefinition definition,
+        Command command,
+        ParseResult result,
+        List<string> positionals
+    )
     {
         var repeated = command.Options.FirstOrDefault(option =>
             !IsSetting(option.Name) && result.GetResult(option) is { IdentifierTokenCount: > 1 }
@@ -175,9 +188,9 @@ internal static class CommandLine
             return $"Unexpected argument '{result.UnmatchedTokens[0]}'.";
         }
 
-        if (words.Count < verb.Positions)
+        if (positionals.Count < definition.PositionalCount)
         {
-            return $"{command.Arguments[words.Count].Name} is missing.";
+            return $"{command.Arguments[positionals.Count].Name} is missing.";
         }
 
         return result.Errors.Count > 0 ? result.Errors[0].Message : null;

@@ -1,6 +1,6 @@
 using System.Globalization;
-using Jarvis.Server.Evaluation;
-using Jarvis.Server.Hosting.Config;
+using Jarvis.Server.Assistant.Evaluation;
+using Jarvis.Server.Platform.Configuration;
 
 namespace Jarvis.Server.Cli;
 
@@ -14,7 +14,7 @@ internal sealed record EvalArguments(
 )
 {
     private const int MaxTimeoutSeconds = 3_600;
-    private const int HighestMaxUsd = 1_000;
+    private const int MaxUsdUpperBound = 1_000;
 
     /// <exception cref="FormatException">A flag is missing or invalid. The message is for the user.</exception>
     public static EvalArguments Parse(IReadOnlyDictionary<string, string> flags)
@@ -34,10 +34,10 @@ internal sealed record EvalArguments(
         var limit = flags.GetValueOrDefault("--max-usd", "2");
         if (
             !decimal.TryParse(limit, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var maxUsd)
-            || maxUsd is <= 0 or > HighestMaxUsd
+            || maxUsd is <= 0 or > MaxUsdUpperBound
         )
         {
-            throw new FormatException($"--max-usd must be more than 0 and at most {HighestMaxUsd}, not '{limit}'.");
+            throw new FormatException($"--max-usd must be more than 0 and at most {MaxUsdUpperBound}, not '{limit}'.");
         }
 
         var ids = flags.TryGetValue("--scenario", out var selection)

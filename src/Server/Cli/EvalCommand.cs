@@ -1,6 +1,6 @@
+using System.Data.Common;
 using System.Globalization;
-using Jarvis.Server.Evaluation;
-using Microsoft.Data.Sqlite;
+using Jarvis.Server.Assistant.Evaluation;
 using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Cli;
@@ -11,48 +11,48 @@ internal static class EvalCommand
     /// <summary>More errors in a row suggest that the model is unreachable or misconfigured.</summary>
     private const int MaxConsecutiveErrors = 3;
 
-    public static async Task<int> RunAsync(Given given, CancellationToken cancellationToken)
+    public static async Task<int> RunAsync(ParsedArguments args, CancellationToken cancellationToken)
     {
         EvalArguments arguments;
         try
         {
-            arguments = EvalArguments.Parse(given.Flags);
+            arguments = EvalArguments.Parse(args.Flags);
         }
         catch (FormatException e)
         {
-            await given.Console.Error.WriteLineAsync($"jarvis: {e.Message}");
-            return Verbs.Misuse;
+            await args.Console.Error.WriteLineAsync($"jarvis: {e.Message}");
+            return CliCommands.UsageError;
         }
 
         DirectoryInfo? workFolder = null;
         try
         {
             workFolder = Directory.CreateTempSubdirectory("jarvis-eval-");
-            var configuration = Settings.Of(given);
+            var configuration = CommandSettings.Load(args);
             var agentSettings = GetAgentSettings(configuration, arguments.MaxUsd);
             await using var model = await EvaluatedModel.LoadAsync(
                 arguments.Model,
                 agentSettings,
-                Settings.Data(configuration),
+                CommandSettings.GetDataFolder(configuration),
                 new(Path.Combine(workFolder.FullName, "models")),
                 cancellationToken
             );
-            await WriteIntroductionAsync(given.Console.Output, model, arguments);
+            await WriteIntroductionAsync(args.Console.Output, model, arguments);
             var runner = new ScenarioRunner(model, agentSettings, workFolder.FullName, arguments.Timeout);
-            await RunScenariosAsync(given.Console.Output, runner, arguments, cancellationToken);
+            await RunScenariosAsync(args.Console.Output, runner, arguments, cancellationToken);
             return 0;
         }
         catch (Exception e)
             when (e
                     is EvaluationException
                         or OptionsValidationException
-                        or SqliteException
+                        or DbException
                         or IOException
                         or UnauthorizedAccessException
             )
         {
-            await given.Console.Error.WriteLineAsync($"jarvis: {e.Message}");
-            return Verbs.Failed;
+            await args.Console.Error.WriteLineAsync($"jarvis: {e.Message}");
+            return CliCommands.Failed;
         }
         finally
         {

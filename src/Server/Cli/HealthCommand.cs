@@ -1,17 +1,19 @@
 using System.Net;
-using Jarvis.Server.Hosting;
+using Jarvis.Server.Platform.Hosting;
+using Jarvis.Server.Platform.Http;
+using Jarvis.Server.Platform.Tls;
 
 namespace Jarvis.Server.Cli;
 
 /// <summary>Checks that the server with these settings is ready. This is the container image's health check.</summary>
 internal static class HealthCommand
 {
-    public static async Task<int> RunAsync(Given given, CancellationToken cancellationToken)
+    public static async Task<int> RunAsync(ParsedArguments args, CancellationToken cancellationToken)
     {
-        var builder = HostingSetup.CreateBuilder(given.Settings);
-        if (!builder.TryConfigure(given.Console.Error))
+        var builder = HostingSetup.CreateBuilder(args.Settings);
+        if (!builder.TryConfigure(args.Console.Error))
         {
-            return Verbs.Failed;
+            return CliCommands.Failed;
         }
 
         var server = builder.Configuration.GetSection("Server").Get<ServerOptions>() ?? new();
@@ -22,13 +24,13 @@ internal static class HealthCommand
         {
             var status = await LocalHealthClient.GetStatusAsync(
                 listener,
-                Listening.SpeaksTlsItself(server, tls),
+                ListenerSetup.TerminatesTls(server, tls),
                 LocalHealthClient.ReadyPath,
                 cancellationToken
             );
             if (status == HttpStatusCode.OK)
             {
-                await given.Console.Output.WriteLineAsync($"Jarvis is ready on {listener}.");
+                await args.Console.Output.WriteLineAsync($"Jarvis is ready on {listener}.");
                 return 0;
             }
 
@@ -39,9 +41,9 @@ internal static class HealthCommand
             problem = e.Message.TrimEnd('.');
         }
 
-        await given.Console.Error.WriteLineAsync(
+        await args.Console.Error.WriteLineAsync(
             $"jarvis: the server on {listener} is not ready: {problem}. Check its log, or run 'jarvis doctor'."
         );
-        return Verbs.Failed;
+        return CliCommands.Failed;
     }
 }

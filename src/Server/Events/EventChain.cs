@@ -4,7 +4,9 @@ using System.Text;
 
 namespace Jarvis.Server.Events;
 
-/// <summary>The parts of a stored event that the chain covers; the text by its digest alone.</summary>
+/// <summary>
+/// The fields of a stored event that the hash chain covers. The text is covered only through its digest.
+/// </summary>
 internal readonly record struct ChainedRow(
     long Id,
     long At,
@@ -19,7 +21,7 @@ internal readonly record struct ChainedRow(
     byte[] TextDigest
 );
 
-/// <summary>Hashes of events: each covers the one before it. Not safe for two threads at once.</summary>
+/// <summary>Computes the hash chain of events: each hash covers the previous one. Not thread-safe.</summary>
 internal sealed class EventChain
 {
     public const int HashBytes = 32;
@@ -27,69 +29,69 @@ internal sealed class EventChain
     private byte[] _buffer = new byte[8192];
     private int _length;
 
-    public static byte[] Start => new byte[HashBytes];
+    public static byte[] InitialHash => new byte[HashBytes];
 
-    public byte[] Next(ReadOnlySpan<byte> previous, in ChainedRow row)
+    public byte[] ComputeHash(ReadOnlySpan<byte> previous, in ChainedRow row)
     {
         _length = 0;
-        Put(previous);
-        Put(row.Id);
-        Put(row.At);
-        Put(row.Severity);
-        Put(row.Source);
-        Put(row.Type);
-        Put(row.Actor);
-        Put(row.Cluster);
-        Put(row.Node);
-        Put(row.Target);
-        Put(row.Correlation);
-        Put(row.TextDigest);
+        Append(previous);
+        Append(row.Id);
+        Append(row.At);
+        Append(row.Severity);
+        Append(row.Source);
+        Append(row.Type);
+        Append(row.Actor);
+        Append(row.Cluster);
+        Append(row.Node);
+        Append(row.Target);
+        Append(row.Correlation);
+        Append(row.TextDigest);
         return SHA256.HashData(_buffer.AsSpan(0, _length));
     }
 
-    /// <summary>The salt keeps a deleted text from being guessed by trying likely ones.</summary>
-    public byte[] Digest(ReadOnlySpan<byte> salt, string summary, string? data)
+    /// <summary>The salt prevents guessing a deleted text from its digest.</summary>
+    public byte[] ComputeTextDigest(ReadOnlySpan<byte> salt, string summary, string? data)
     {
         _length = 0;
-        Put(salt);
-        Put(summary);
-        Put(data);
+        Append(salt);
+        Append(summary);
+        Append(data);
         return SHA256.HashData(_buffer.AsSpan(0, _length));
     }
 
-    private void Put(string? text)
+    private void Append(string? text)
     {
         if (text is null)
         {
-            Put(-1L);
+            Append(-1L);
             return;
         }
 
-        Ensure(8 + Encoding.UTF8.GetMaxByteCount(text.Length));
+        EnsureCapacity(8 + Encoding.UTF8.GetMaxByteCount(text.Length));
         var bytes = Encoding.UTF8.GetBytes(text, _buffer.AsSpan(_length + 8));
-        Put((long)bytes);
+        Append((long)bytes);
         _length += bytes;
     }
 
-    private void Put(long value)
+    private void Append(long value)
     {
-        Ensure(8);
+        EnsureCapacity(8);
         BinaryPrimitives.WriteInt64LittleEndian(_buffer.AsSpan(_length), value);
         _length += 8;
     }
 
-    private void Put(ReadOnlySpan<byte> bytes)
+    private void Append(ReadOnlySpan<byte> bytes)
     {
-        Ensure(bytes.Length);
+        EnsureCapacity(bytes.Length);
         bytes.CopyTo(_buffer.AsSpan(_length));
         _length += bytes.Length;
     }
 
-    private void Ensure(int more)
+    private void EnsureCapacity(int additionalBytes)
     {
-        if (_buffer.Length - _length < more)
+        if (_buffer.Length - _length < additionalBytes)
         {
-            Array.Resize(ref _buffer, Math.Max(_buffer.Length * 2, _length + more));
+            Array.Resize(ref _buffer, Math.Max(_buffer.Length * 2, _length + additionalBytes));
         }
     }
 }

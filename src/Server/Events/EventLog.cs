@@ -1,12 +1,14 @@
+using System.Data.Common;
 using System.Diagnostics;
 using System.Threading.Channels;
-using Jarvis.Server.Persistence;
-using Microsoft.Data.Sqlite;
+using Jarvis.Server.Platform.Persistence;
 
 namespace Jarvis.Server.Events;
 
-/// <summary>What happened, in order, for as long as it is kept. Acknowledged means committed: it survives the death
-/// of the process; after a power cut the last moments may be gone.</summary>
+/// <summary>
+/// The append-only event log. An acknowledged event is committed and survives a process crash. After a power failure,
+/// the most recent events may be lost.
+/// </summary>
 public sealed partial class EventLog(
     DataFolder folder,
     EventsOptions options,
@@ -18,105 +20,119 @@ public sealed partial class EventLog(
 {
     private const int MaxQueued = 16_384;
     private const int MaxBatch = 512;
-    private const int RetainRows = 2000;
-    private static readonly TimeSpan Retry = TimeSpan.FromSeconds(5);
-    private static readonly TimeSpan LongestDrift = TimeSpan.FromDays(1);
-    private static readonly TimeSpan RetainEvery = TimeSpan.FromHours(1);
+    private const int RetentionBatchSize = 2000;
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan MaxClockDrift = TimeSpan.FromDays(1);
+    private static readonly TimeSpan RetentionInterval = TimeSpan.FromHours(1);
     private readonly SqliteFile _file = new(folder.File("events.db"), time, EventSchema.Schema) { Guard = guard };
-    private readonly Channel<Draft> _queue = Channel.CreateBounded<Draft>(
+    private readonly Channel<PendingEvent> _queue = Channel.CreateBounded<PendingEvent>(
         new BoundedChannelOptions(MaxQueued) { FullMode = BoundedChannelFullMode.Wait, SingleReader = true }
     );
-    private readonly Followers _followers = new();
-    private readonly List<Draft> _batch = new(MaxBatch);
-    private readonly TaskCompletionSource _firstTried = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private readonly TaskCompletionSource _firstRetained = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private readonly ReaderWriterLockSlim _reading = new();
-    private bool _ended;
+    private readonly EventSubscriptions _subscriptions = new();
+    private readonly List<PendingEvent> _batch = new(MaxBatch);
+    private readonly TaskCompletionSource _firstOpenAttempt = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource _firstRetentionRun = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly ReaderWriterLockSlim _readLock = new();
+    private bool _stopped;
     private EventStore? _store;
-    private readonly DateTimeOffset _begun = time.GetUtcNow();
-    private readonly long _begunAt = time.GetTimestamp();
-    private DateTimeOffset _retained;
-    private volatile string? _trouble;
-    private volatile string? _unread;
-    private volatile bool _broken;
-    private long _lost;
-    private long _lostBefore;
+    private readonly DateTimeOffset _startedAt = time.GetUtcNow();
+    private readonly long _startTimestamp = time.GetTimestamp();
+    private DateTimeOffset _lastRetentionAt;
+    private volatile string? _error;
+    private volatile string? _readError;
+    private volatile bool _unavailable;
+    private long _lostCount;
+    private long _reportedLostCount;
     private long _lastId;
-    private long _bytes;
+    private long _bytesWrittenToday;
 
     public EventLogHealth Health =>
         new()
         {
-            Available = !_broken,
-            Trouble = _trouble,
+            Available = !_unavailable,
+            Error = _error,
             Queued = _queue.Reader.Count,
-            Lost = Interlocked.Read(ref _lost),
-            BytesWrittenToday = Interlocked.Read(ref _bytes),
+            Lost = Interlocked.Read(ref _lostCount),
+            BytesWrittenToday = Interlocked.Read(ref _bytesWrittenToday),
             LastId = Interlocked.Read(ref _lastId),
         };
 
-    /// <summary>Stores it and gives its id, once it is committed. Cancelling stops the waiting, not the storing.</summary>
-    /// <exception cref="EventLogUnavailableException">It could not be stored.</exception>
-    /// <exception cref="ArgumentException">The type is malformed.</exception>
-    public async ValueTask<long> AppendAsync(Happening what, CancellationToken cancellationToken)
+    /// <summary>
+    /// Stores an event and returns its ID once it is committed. Cancelling stops the wait, but the event is still
+    /// stored.
+    /// </summary>
+    /// <exception cref="EventLogUnavailableException">The event could not be stored.</exception>
+    /// <exception cref="ArgumentException">The event type is malformed.</exception>
+    public async ValueTask<long> AppendAsync(NewEvent newEvent, CancellationToken cancellationToken)
     {
-        var draft = new Draft(what, awaited: true);
-        if (_broken)
+        var pending = new PendingEvent(newEvent, awaited: true);
+        if (_unavailable)
         {
             throw Unavailable();
         }
 
         try
         {
-            await _queue.Writer.WriteAsync(draft, cancellationToken);
+            await _queue.Writer.WriteAsync(pending, cancellationToken);
         }
         catch (ChannelClosedException)
         {
             throw ShuttingDown();
         }
 
-        return await draft.Stored!.Task.WaitAsync(cancellationToken);
+        return await pending.Stored!.Task.WaitAsync(cancellationToken);
     }
 
-    /// <summary>Stores it some time soon; false, and counted as lost, when the queue is full or the log unavailable.</summary>
-    /// <exception cref="ArgumentException">The type is malformed.</exception>
-    public bool TryPost(Happening what)
+    /// <summary>
+    /// Queues an event without waiting. Returns false and counts the event as lost if the queue is full or the log is
+    /// unavailable.
+    /// </summary>
+    /// <exception cref="ArgumentException">The event type is malformed.</exception>
+    public bool TryPost(NewEvent newEvent)
     {
-        var draft = new Draft(what, awaited: false);
-        if (!_broken && _queue.Writer.TryWrite(draft))
+        var pending = new PendingEvent(newEvent, awaited: false);
+        if (!_unavailable && _queue.Writer.TryWrite(pending))
         {
             return true;
         }
 
-        Interlocked.Increment(ref _lost);
+        Interlocked.Increment(ref _lostCount);
         return false;
     }
 
-    /// <summary>Rows as they are stored, from the moment that reading begins, without gaps. A follower that is slow is
-    /// given what it missed from the store, and never slows the writer. Ends when the log
-    /// stops, or another file has taken the place of the one before.</summary>
-    /// <exception cref="FollowerLaggedException">It fell more than 20 000 rows behind.</exception>
-    public IAsyncEnumerable<EventRow> FollowAsync(CancellationToken cancellationToken) =>
-        _followers.FollowAsync((id, stop) => SinceAsync(id, EventQuery.MaxLimit, stop), cancellationToken);
+    /// <summary>
+    /// Streams events as they are stored, without gaps, from the start of the enumeration. A slow subscriber catches up
+    /// from the store and never delays the writer. The stream ends when the log stops or its file is replaced.
+    /// </summary>
+    /// <exception cref="SubscriberLaggedException">The subscriber fell more than 20,000 events behind.</exception>
+    public IAsyncEnumerable<EventRow> SubscribeAsync(CancellationToken cancellationToken) =>
+        _subscriptions.SubscribeAsync(
+            (id, cancellationToken) => ReadAfterAsync(id, EventQuery.MaxLimit, cancellationToken),
+            cancellationToken
+        );
 
     /// <summary>Rows after <paramref name="id"/>, oldest first, at most <see cref="EventQuery.MaxLimit"/>.</summary>
-    public Task<IReadOnlyList<EventRow>> SinceAsync(long id, int limit, CancellationToken cancellationToken) =>
-        Reading<IReadOnlyList<EventRow>>(() => new EventReader(_file).Since(id, limit), cancellationToken);
+    public Task<IReadOnlyList<EventRow>> ReadAfterAsync(long id, int limit, CancellationToken cancellationToken) =>
+        RunReadAsync<IReadOnlyList<EventRow>>(() => new EventReader(_file).ReadAfter(id, limit), cancellationToken);
 
-    /// <summary>As above, of one type or of those that begin with it up to a dot.</summary>
-    public Task<IReadOnlyList<EventRow>> SinceAsync(
+    /// <summary>Returns the events after an ID that have a type or a dotted type prefix, oldest first.</summary>
+    public Task<IReadOnlyList<EventRow>> ReadAfterAsync(
         long id,
         string type,
         int limit,
         CancellationToken cancellationToken
-    ) => Reading<IReadOnlyList<EventRow>>(() => new EventReader(_file).Since(id, type, limit), cancellationToken);
+    ) =>
+        RunReadAsync<IReadOnlyList<EventRow>>(
+            () => new EventReader(_file).ReadAfter(id, type, limit),
+            cancellationToken
+        );
 
     public Task<EventPage> ReadAsync(EventQuery query, CancellationToken cancellationToken) =>
-        Reading(() => new EventReader(_file).Read(query), cancellationToken);
+        RunReadAsync(() => new EventReader(_file).Read(query), cancellationToken);
 
-    /// <summary>Checks the whole hash chain; about a second for 300 000 rows.</summary>
+    /// <summary>Verifies the whole hash chain. Takes about a second for 300,000 rows.</summary>
     public Task<VerifyResult> VerifyAsync(CancellationToken cancellationToken) =>
-        Reading(
+        RunReadAsync(
             () =>
             {
                 using var connection = _file.OpenReader();
@@ -125,9 +141,9 @@ public sealed partial class EventLog(
             cancellationToken
         );
 
-    /// <summary>Completes once what was too old at start has been removed.</summary>
-    internal Task RetainedAsync(CancellationToken cancellationToken) =>
-        _firstRetained.Task.WaitAsync(cancellationToken);
+    /// <summary>Completes once the events that had expired at startup have been deleted.</summary>
+    internal Task WaitForFirstRetentionAsync(CancellationToken cancellationToken) =>
+        _firstRetentionRun.Task.WaitAsync(cancellationToken);
 
     private string KeyPath => folder.File("events.key");
 
@@ -145,23 +161,23 @@ public sealed partial class EventLog(
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         await Task.Yield();
-        meters.Watch(this);
+        meters.Observe(this);
         try
         {
             while (!stoppingToken.IsCancellationRequested)
             {
                 var open = _store is not null || TryOpen();
-                _firstTried.TrySetResult();
+                _firstOpenAttempt.TrySetResult();
                 if (!open)
                 {
-                    Refuse(Unavailable());
-                    await Task.WhenAny(Task.Delay(Retry, time, stoppingToken), _queue.Reader.Completion);
+                    Reject(Unavailable());
+                    await Task.WhenAny(Task.Delay(RetryInterval, time, stoppingToken), _queue.Reader.Completion);
                     if (_queue.Reader.Completion.IsCompleted)
                     {
                         return;
                     }
                 }
-                else if (!Step() && !await WaitAsync(stoppingToken))
+                else if (!ProcessNext() && !await WaitAsync(stoppingToken))
                 {
                     return;
                 }
@@ -169,21 +185,21 @@ public sealed partial class EventLog(
         }
         finally
         {
-            Refuse(ShuttingDown());
-            EndReading();
-            _firstTried.TrySetResult();
+            Reject(ShuttingDown());
+            StopReaders();
+            _firstOpenAttempt.TrySetResult();
             Close();
-            _followers.End();
+            _subscriptions.CompleteAll();
         }
     }
 
     private async Task<bool> WaitAsync(CancellationToken cancellationToken)
     {
-        using var pause = new CancellationTokenSource(RetainEvery, time);
-        using var due = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, pause.Token);
+        using var timeout = new CancellationTokenSource(RetentionInterval, time);
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);
         try
         {
-            return await _queue.Reader.WaitToReadAsync(due.Token);
+            return await _queue.Reader.WaitToReadAsync(linked.Token);
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
@@ -191,42 +207,44 @@ public sealed partial class EventLog(
         }
     }
 
-    /// <summary>One batch, or a piece of retention; false when there is nothing to do.</summary>
-    private bool Step()
+    /// <summary>
+    /// Writes one batch, or deletes one batch of expired events. Returns false if there is nothing to do.
+    /// </summary>
+    private bool ProcessNext()
     {
         _batch.Clear();
-        while (_batch.Count < MaxBatch && _queue.Reader.TryRead(out var draft))
+        while (_batch.Count < MaxBatch && _queue.Reader.TryRead(out var pending))
         {
-            _batch.Add(draft);
+            _batch.Add(pending);
         }
 
         try
         {
             if (_batch.Count == 0)
             {
-                return Retain();
+                return ApplyRetention();
             }
 
-            var began = Stopwatch.GetTimestamp();
+            var startedAt = Stopwatch.GetTimestamp();
             var rows = _store!.Append(_batch);
-            meters.Appended(Stopwatch.GetElapsedTime(began));
+            meters.RecordAppend(Stopwatch.GetElapsedTime(startedAt));
             Interlocked.Exchange(ref _lastId, _store.LastId);
-            Interlocked.Exchange(ref _bytes, _store.BytesWrittenToday);
-            _followers.Tell(rows);
+            Interlocked.Exchange(ref _bytesWrittenToday, _store.BytesWrittenToday);
+            _subscriptions.Publish(rows);
             for (var i = 0; i < rows.Count; i++)
             {
                 _batch[i].Stored?.TrySetResult(rows[i].Id);
             }
 
             _batch.Clear();
-            Retain();
+            ApplyRetention();
         }
-        catch (SqliteException e)
+        catch (DbException e)
         {
-            Break(e);
-            foreach (var draft in _batch)
+            MarkUnavailable(e);
+            foreach (var pending in _batch)
             {
-                Refuse(draft, Unavailable());
+                Reject(pending, Unavailable());
             }
 
             Close();
@@ -235,33 +253,37 @@ public sealed partial class EventLog(
         return true;
     }
 
-    private bool Retain()
+    private bool ApplyRetention()
     {
         var now = time.GetUtcNow();
-        if (now - _retained < RetainEvery || _queue.Reader.Completion.IsCompleted)
+        if (now - _lastRetentionAt < RetentionInterval || _queue.Reader.Completion.IsCompleted)
         {
             return false;
         }
 
-        // A clock that ran away from the time that passed is wrong now or was: nothing is deleted by it.
-        if ((now - _begun - time.GetElapsedTime(_begunAt)).Duration() > LongestDrift)
+        // If the wall clock has drifted from the monotonic clock, it is or was wrong, so nothing is deleted.
+        if ((now - _startedAt - time.GetElapsedTime(_startTimestamp)).Duration() > MaxClockDrift)
         {
-            _retained = now;
-            _firstRetained.TrySetResult();
+            _lastRetentionAt = now;
+            _firstRetentionRun.TrySetResult();
             return false;
         }
 
         var today = new DateTimeOffset(now.UtcDateTime.Date, TimeSpan.Zero);
         if (
-            _store!.Retain(today.AddDays(-options.KeepDays), RetainRows)
-            || _store.ForgetTexts(options.Personal, today.AddDays(-options.KeepNamesDays), RetainRows)
+            _store!.DeleteExpired(today.AddDays(-options.KeepDays), RetentionBatchSize)
+            || _store.DeleteExpiredTexts(
+                options.PersonalEventTypes,
+                today.AddDays(-options.KeepNamesDays),
+                RetentionBatchSize
+            )
         )
         {
             return true;
         }
 
-        _retained = now;
-        _firstRetained.TrySetResult();
+        _lastRetentionAt = now;
+        _firstRetentionRun.TrySetResult();
         return false;
     }
 
@@ -274,45 +296,46 @@ public sealed partial class EventLog(
         }
         catch (Exception e)
             when (e
-                    is SqliteException
+                    is DbException
                         or IOException
                         or UnauthorizedAccessException
                         or InvalidDataException
                         or SchemaTooNewException
             )
         {
-            Break(e);
+            MarkUnavailable(e);
             return false;
         }
 
         Interlocked.Exchange(ref _lastId, _store.LastId);
-        Interlocked.Exchange(ref _bytes, _store.BytesWrittenToday);
-        _followers.Begin(_store.LastId);
+        Interlocked.Exchange(ref _bytesWrittenToday, _store.BytesWrittenToday);
+        _subscriptions.OnStoreOpened(_store.LastId);
         if (_store.Damage is { } damage)
         {
             LogDamaged(damage);
-            Note("events.damaged", Severity.Critical, damage);
+            PostSystemEvent("events.damaged", Severity.Critical, damage);
         }
 
-        if (_broken)
+        if (_unavailable)
         {
-            LogBack(folder.Path);
-            Note(
+            LogRecovered(folder.Path);
+            PostSystemEvent(
                 "events.recovered",
                 Severity.Warning,
-                $"Events are stored again; {Interlocked.Read(ref _lost) - _lostBefore} were lost meanwhile."
+                $"The event log has recovered. {Interlocked.Read(ref _lostCount) - _reportedLostCount} events were lost "
+                    + $"while it was unavailable."
             );
-            _lostBefore = Interlocked.Read(ref _lost);
+            _reportedLostCount = Interlocked.Read(ref _lostCount);
         }
 
-        (_broken, _trouble) = (false, _store.Damage);
+        (_unavailable, _error) = (false, _store.Damage);
         return true;
     }
 
-    private void Note(string type, Severity severity, string summary) =>
+    private void PostSystemEvent(string type, Severity severity, string summary) =>
         _queue.Writer.TryWrite(
-            new Draft(
-                new Happening
+            new PendingEvent(
+                new NewEvent
                 {
                     Type = type,
                     Severity = severity,
@@ -323,98 +346,98 @@ public sealed partial class EventLog(
             )
         );
 
-    private void Break(Exception e)
+    private void MarkUnavailable(Exception e)
     {
-        if (_trouble != e.Message)
+        if (_error != e.Message)
         {
-            LogBroken(_file.Path, e.Message);
+            LogWriteFailed(_file.Path, e.Message);
         }
 
-        (_broken, _trouble) = (true, e.Message);
+        (_unavailable, _error) = (true, e.Message);
     }
 
-    private void Refuse(EventLogUnavailableException why)
+    private void Reject(EventLogUnavailableException error)
     {
-        while (_queue.Reader.TryRead(out var draft))
+        while (_queue.Reader.TryRead(out var pending))
         {
-            Refuse(draft, why);
+            Reject(pending, error);
         }
     }
 
-    private void Refuse(Draft draft, EventLogUnavailableException why)
+    private void Reject(PendingEvent pending, EventLogUnavailableException error)
     {
-        Interlocked.Increment(ref _lost);
-        draft.Stored?.TrySetException(why);
+        Interlocked.Increment(ref _lostCount);
+        pending.Stored?.TrySetException(error);
     }
 
     private void Close()
     {
         _store?.Dispose();
         _store = null;
-        _file.ForgetReaders();
+        _file.ClearReaderPool();
     }
 
-    // Whoever still reads is waited for: nothing touches the folder after the server has ended.
-    private void EndReading()
+    // Waits for active readers, so that nothing accesses the data folder after the server has stopped.
+    private void StopReaders()
     {
-        _reading.EnterWriteLock();
-        _ended = true;
-        _reading.ExitWriteLock();
+        _readLock.EnterWriteLock();
+        _stopped = true;
+        _readLock.ExitWriteLock();
     }
 
     private static EventLogUnavailableException ShuttingDown() => new("The event log is shutting down.");
 
-    private EventLogUnavailableException Unavailable() => new($"Events cannot be stored: {_trouble}");
+    private EventLogUnavailableException Unavailable() => new($"Events cannot be stored: {_error}");
 
-    private async Task<T> Reading<T>(Func<T> read, CancellationToken cancellationToken)
+    private async Task<T> RunReadAsync<T>(Func<T> read, CancellationToken cancellationToken)
     {
-        // A new server has no tables before the writer has made them.
-        await _firstTried.Task.WaitAsync(cancellationToken);
+        // On a new server, the tables do not exist until the writer has created them.
+        await _firstOpenAttempt.Task.WaitAsync(cancellationToken);
         try
         {
-            var found = await Task.Run(
+            var result = await Task.Run(
                 () =>
                 {
-                    _reading.EnterReadLock();
+                    _readLock.EnterReadLock();
                     try
                     {
-                        return _ended ? throw ShuttingDown() : read();
+                        return _stopped ? throw ShuttingDown() : read();
                     }
                     finally
                     {
-                        _reading.ExitReadLock();
+                        _readLock.ExitReadLock();
                     }
                 },
                 cancellationToken
             );
-            _unread = null;
-            return found;
+            _readError = null;
+            return result;
         }
         catch (Exception e)
-            when (e is SqliteException or IOException or UnauthorizedAccessException or InvalidDataException)
+            when (e is DbException or IOException or UnauthorizedAccessException or InvalidDataException)
         {
-            if (_unread != e.Message)
+            if (_readError != e.Message)
             {
-                LogUnread(_file.Path, e);
+                LogReadFailed(_file.Path, e);
             }
 
-            _unread = e.Message;
+            _readError = e.Message;
             throw new EventLogUnavailableException($"Events cannot be read: {e.Message}", e);
         }
     }
 
     [LoggerMessage(
         Level = LogLevel.Critical,
-        Message = "{File} cannot be written: {Why}; nothing is remembered until it can"
+        Message = "{File} cannot be written: {Reason}; no events are recorded until this is fixed"
     )]
-    private partial void LogBroken(string file, string why);
+    private partial void LogWriteFailed(string file, string reason);
 
     [LoggerMessage(Level = LogLevel.Error, Message = "{File} cannot be read")]
-    private partial void LogUnread(string file, Exception why);
+    private partial void LogReadFailed(string file, Exception reason);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Events are stored in {Folder} again")]
-    private partial void LogBack(string folder);
+    private partial void LogRecovered(string folder);
 
-    [LoggerMessage(Level = LogLevel.Critical, Message = "The event log is damaged: {Why}")]
-    private partial void LogDamaged(string why);
+    [LoggerMessage(Level = LogLevel.Critical, Message = "The event log is damaged: {Reason}")]
+    private partial void LogDamaged(string reason);
 }

@@ -2,7 +2,7 @@ using System.Diagnostics.Metrics;
 
 namespace Jarvis.Server.Events;
 
-/// <summary>How the event log fares, for Prometheus and OpenTelemetry.</summary>
+/// <summary>Metrics of the event log, for Prometheus and OpenTelemetry.</summary>
 public sealed class EventMeters
 {
     private readonly Meter _meter;
@@ -14,17 +14,17 @@ public sealed class EventMeters
         _appends = _meter.CreateHistogram<double>(
             "jarvis.events.append_time",
             "s",
-            "How long it took to commit what was waiting."
+            "Time to commit a batch of events."
         );
     }
 
-    internal void Watch(EventLog log)
+    internal void Observe(EventLog log)
     {
         _meter.CreateObservableGauge(
             "jarvis.events.queued",
             () => log.Health.Queued,
             "{event}",
-            "Events that wait to be stored."
+            "Events waiting to be stored."
         );
         _meter.CreateObservableCounter(
             "jarvis.events.lost",
@@ -36,9 +36,9 @@ public sealed class EventMeters
             "jarvis.events.stored",
             () => log.Health.LastId,
             "{event}",
-            "The number of the newest event."
+            "The ID of the newest event."
         );
     }
 
-    internal void Appended(TimeSpan took) => _appends.Record(took.TotalSeconds);
+    internal void RecordAppend(TimeSpan duration) => _appends.Record(duration.TotalSeconds);
 }

@@ -1,27 +1,27 @@
 namespace Jarvis.Server.Events;
 
-/// <summary>Which events, newest first. Everything left out matches all.</summary>
+/// <summary>A filter for events, which are returned newest first. Unset properties match all events.</summary>
 public sealed record EventQuery
 {
     public const int MaxLimit = 1000;
 
-    /// <summary>Only ids below it: the cursor of the page before.</summary>
+    /// <summary>Matches only lower IDs. This is the cursor returned with the previous page.</summary>
     public long? Before { get; init; }
 
-    /// <summary>Only ids above it.</summary>
+    /// <summary>Matches only higher IDs.</summary>
     public long? After { get; init; }
 
-    /// <summary>1 to <see cref="MaxLimit"/>; brought into that range.</summary>
+    /// <summary>The page size, clamped to the range from 1 to <see cref="MaxLimit"/>.</summary>
     public int Limit { get; init; } = 100;
 
-    /// <summary>A whole type, or the beginning of one up to a dot: <c>guest</c> matches <c>guest.stopped</c>.</summary>
+    /// <summary>A full type or a dotted prefix: <c>guest</c> matches <c>guest.stopped</c>.</summary>
     public string? Type { get; init; }
-    public Severity? AtLeast { get; init; }
+    public Severity? MinSeverity { get; init; }
     public Source? Source { get; init; }
     public string? Cluster { get; init; }
 
-    /// <summary>With a cluster also what belongs to none, such as a sign-in.</summary>
-    public bool AndGeneral { get; init; }
+    /// <summary>When filtering by cluster, also matches events that belong to no cluster, such as sign-ins.</summary>
+    public bool IncludeServerEvents { get; init; }
     public string? Node { get; init; }
     public string? Target { get; init; }
     public string? Correlation { get; init; }
@@ -29,19 +29,21 @@ public sealed record EventQuery
     public DateTimeOffset? To { get; init; }
 }
 
-/// <summary>Events newest first, and the <see cref="EventQuery.Before"/> of the next page; null on the last. Of what was stored up
-/// to <c>Newest</c>, whatever it is about, the page leaves nothing out.</summary>
+/// <summary>
+/// A page of events, newest first. <c>Next</c> is the <see cref="EventQuery.Before"/> value for the next page, or null
+/// on the last page. The page accounts for all events up to the ID <c>Newest</c>, which is independent of the filter.
+/// </summary>
 public sealed record EventPage(IReadOnlyList<EventRow> Items, long? Next, long Newest);
 
-/// <summary>What checking the hash chain found.</summary>
+/// <summary>The result of verifying the hash chain.</summary>
 public sealed record VerifyResult
 {
     public required bool Ok { get; init; }
 
-    /// <summary>Rows checked.</summary>
+    /// <summary>The number of verified rows.</summary>
     public required long Rows { get; init; }
 
-    /// <summary>Texts that were deleted; their rows still verify.</summary>
+    /// <summary>The number of rows whose text was deleted. These rows can still be verified.</summary>
     public required long DeletedTexts { get; init; }
 
     /// <summary>The last id that retention removed; 0 if none.</summary>
@@ -50,33 +52,38 @@ public sealed record VerifyResult
     /// <summary>The first row at which the chain breaks, if it does.</summary>
     public long? BrokenAt { get; init; }
 
-    /// <summary>What is wrong, for people.</summary>
+    /// <summary>A description of the problem.</summary>
     public string? Why { get; init; }
 }
 
-/// <summary>Whether the event log can be used.</summary>
+/// <summary>The status of the event log.</summary>
 public sealed record EventLogHealth
 {
     public required bool Available { get; init; }
 
-    /// <summary>Why it is not available, or what it found wrong at start; null when all is well.</summary>
-    public required string? Trouble { get; init; }
+    /// <summary>
+    /// Why the log is unavailable, or the damage that was found at startup; null if the log is healthy.
+    /// </summary>
+    public required string? Error { get; init; }
     public required int Queued { get; init; }
 
-    /// <summary>Happenings that were refused or lost since start.</summary>
+    /// <summary>The number of events that were rejected or lost since startup.</summary>
     public required long Lost { get; init; }
 
-    /// <summary>Bytes written to disk since midnight UTC, copying from the write-ahead log included.</summary>
+    /// <summary>Bytes written to disk since midnight UTC, including write-ahead log checkpoints.</summary>
     public required long BytesWrittenToday { get; init; }
     public required long LastId { get; init; }
 }
 
-/// <summary>The event log cannot store; the message says why.</summary>
-public sealed class EventLogUnavailableException(string why, Exception? inner = null) : Exception(why, inner);
+/// <summary>The event log cannot be written or read.</summary>
+public sealed class EventLogUnavailableException(string reason, Exception? inner = null) : Exception(reason, inner);
 
-/// <summary>A follower fell so far behind that it must begin again with <see cref="EventLog.SinceAsync(long, int, CancellationToken)"/>.</summary>
-public sealed class FollowerLaggedException(long lastId)
-    : Exception($"Too far behind; begin again after event {lastId}.")
+/// <summary>
+/// A subscriber fell too far behind and must resume with
+/// <see cref="EventLog.ReadAfterAsync(long, int, CancellationToken)"/>.
+/// </summary>
+public sealed class SubscriberLaggedException(long lastId)
+    : Exception($"The subscriber is too far behind. Resume after event {lastId}.")
 {
     public long LastId => lastId;
 }

@@ -1,33 +1,33 @@
 using System.Text.Json;
-using Jarvis.Server.Persistence;
+using Jarvis.Server.Platform.Persistence;
 using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Server.Events;
 
-/// <summary>Reads stored events on connections of its own; the writer never waits for it.</summary>
+/// <summary>Reads stored events on separate connections, so that it never blocks the writer.</summary>
 internal sealed class EventReader(SqliteFile file)
 {
     private const int MaxBranches = 32;
     private const string Columns =
         "e.id, e.at, e.type, e.severity, e.source, e.actor, e.cluster, e.node, e.target, e.correlation, t.summary, t.data";
 
-    public List<EventRow> Since(long id, int limit)
+    public List<EventRow> ReadAfter(long id, int limit)
     {
         using var connection = file.OpenReader();
-        using var command = Command(
+        using var command = CreateCommand(
             connection,
             $"""
             SELECT {Columns} FROM events e LEFT JOIN event_texts t ON t.id = e.id WHERE e.id > $0 ORDER BY e.id LIMIT $1
             """,
             [id, Math.Clamp(limit, 1, EventQuery.MaxLimit)]
         );
-        return Rows(command);
+        return ReadRows(command);
     }
 
-    public List<EventRow> Since(long id, string type, int limit)
+    public List<EventRow> ReadAfter(long id, string type, int limit)
     {
         using var connection = file.OpenReader();
-        var types = Types(connection, type);
+        var types = FindMatchingTypes(connection, type);
         if (types.Count == 0)
         {
             return [];
@@ -40,23 +40,23 @@ internal sealed class EventReader(SqliteFile file)
                     $"SELECT id FROM (SELECT id FROM events WHERE type = ${i + 2} AND id > $0 ORDER BY id LIMIT $1)"
             )
         );
-        using var command = Command(
+        using var command = CreateCommand(
             connection,
             $"""
             SELECT {Columns} FROM ({ids} ORDER BY id LIMIT $1) p JOIN events e ON e.id = p.id LEFT JOIN event_texts t ON t.id = e.id ORDER BY e.id
             """,
             [id, Math.Clamp(limit, 1, EventQuery.MaxLimit), .. types]
         );
-        return Rows(command);
+        return ReadRows(command);
     }
 
     public EventPage Read(EventQuery query)
     {
         using var connection = file.OpenReader();
         var limit = Math.Clamp(query.Limit, 1, EventQuery.MaxLimit);
-        var newest = Newest(connection);
+        var newest = ReadLastId(connection);
         var values = new List<object>();
-        string Value(object value)
+        string AddParameter(object value)
         {
             values.Add(value);
             return $"${values.Count - 1}";
@@ -65,93 +65,99 @@ internal sealed class EventReader(SqliteFile file)
         var where = new List<string>();
         if (query.Before is { } before)
         {
-            where.Add($"id < {Value(before)}");
+            where.Add($"id < {AddParameter(before)}");
         }
 
         if (query.After is { } after)
         {
-            where.Add($"id > {Value(after)}");
+            where.Add($"id > {AddParameter(after)}");
         }
 
         if (query.Source is { } source)
         {
-            where.Add($"source = {Value((long)source)}");
+            where.Add($"source = {AddParameter((long)source)}");
         }
 
         if (query.Cluster is { } cluster)
         {
             where.Add(
-                query.AndGeneral ? $"(cluster = {Value(cluster)} OR cluster IS NULL)" : $"cluster = {Value(cluster)}"
+                query.IncludeServerEvents
+                    ? $"(cluster = {AddParameter(cluster)} OR cluster IS NULL)"
+                    : $"cluster = {AddParameter(cluster)}"
             );
         }
 
         if (query.Node is { } node)
         {
-            where.Add($"node = {Value(node)}");
+            where.Add($"node = {AddParameter(node)}");
         }
 
         if (query.Target is { } target)
         {
-            where.Add($"target = {Value(target)}");
+            where.Add($"target = {AddParameter(target)}");
         }
 
         if (query.Correlation is { } correlation)
         {
-            where.Add($"correlation = {Value(correlation)}");
+            where.Add($"correlation = {AddParameter(correlation)}");
         }
 
         if (query.From is { } from)
         {
-            where.AddRange(Bound(connection, Value, ">=", from));
+            where.AddRange(BuildTimeTerms(connection, AddParameter, ">=", from));
         }
 
         if (query.To is { } to)
         {
-            where.AddRange(Bound(connection, Value, "<=", to));
+            where.AddRange(BuildTimeTerms(connection, AddParameter, "<=", to));
         }
 
-        // One branch for each value of an indexed column, each in order of id: merged, they never sort more than pages.
+        // One UNION branch per value of an indexed column, each ordered by ID, so that SQLite sorts at most one page
+        // per branch.
         var branches = new List<string> { "" };
-        var picked = query.Target is not null || query.Correlation is not null;
+        var hasIndexedFilter = query.Target is not null || query.Correlation is not null;
         if (query.Type is { } type)
         {
-            var types = Types(connection, type);
+            var types = FindMatchingTypes(connection, type);
             if (types.Count == 0)
             {
                 return new EventPage([], null, newest);
             }
 
-            if (picked || types.Count > MaxBranches)
+            if (hasIndexedFilter || types.Count > MaxBranches)
             {
-                where.Add($"+type IN ({string.Join(',', types.Select(Value))})");
+                where.Add($"+type IN ({string.Join(',', types.Select(AddParameter))})");
             }
             else
             {
-                branches = [.. types.Select(t => $"type = {Value(t)}")];
+                branches = [.. types.Select(t => $"type = {AddParameter(t)}")];
             }
 
-            picked = true;
+            hasIndexedFilter = true;
         }
 
-        if (query.AtLeast is { } least && least > Severity.Info)
+        if (query.MinSeverity is { } minSeverity && minSeverity > Severity.Info)
         {
-            if (picked)
+            if (hasIndexedFilter)
             {
-                where.Add($"+severity >= {(int)least}");
+                where.Add($"+severity >= {(int)minSeverity}");
             }
             else
             {
-                branches = [.. Enum.GetValues<Severity>().Where(s => s >= least).Select(s => $"severity = {(int)s}")];
+                branches =
+                [
+                    .. Enum.GetValues<Severity>().Where(s => s >= minSeverity).Select(s => $"severity = {(int)s}"),
+                ];
             }
         }
 
         var ids = string.Join(
             " UNION ALL ",
             branches.Select(branch =>
-                $"SELECT id FROM (SELECT id FROM events {Where([branch, .. where])} ORDER BY id DESC LIMIT {limit + 1})"
+                $"SELECT id FROM (SELECT id FROM events {BuildWhereClause([branch, .. where])} ORDER BY id DESC LIMIT {limit + 1})"
             )
         );
-        using var command = Command(
+        using var command = CreateCommand(
             connection,
             $"""
             SELECT {Columns} FROM ({ids} ORDER BY id DESC LIMIT {limit + 1}) p
@@ -159,53 +165,55 @@ internal sealed class EventReader(SqliteFile file)
             """,
             values
         );
-        var rows = Rows(command);
+        var rows = ReadRows(command);
         return rows.Count <= limit
             ? new EventPage(rows, null, newest)
             : new EventPage(rows[..limit], rows[limit - 1].Id, newest);
     }
 
-    private static long Newest(SqliteConnection connection)
+    private static long ReadLastId(SqliteConnection connection)
     {
-        using var command = Command(connection, "SELECT coalesce(max(id), 0) FROM events", []);
+        using var command = CreateCommand(connection, "SELECT coalesce(max(id), 0) FROM events", []);
         return (long)command.ExecuteScalar()!;
     }
 
-    private static string Where(IEnumerable<string> terms)
+    private static string BuildWhereClause(IEnumerable<string> terms)
     {
-        var all = string.Join(" AND ", terms.Where(term => term.Length > 0));
-        return all.Length == 0 ? "" : "WHERE " + all;
+        var condition = string.Join(" AND ", terms.Where(term => term.Length > 0));
+        return condition.Length == 0 ? "" : "WHERE " + condition;
     }
 
-    private static List<string> Bound(
+    private static List<string> BuildTimeTerms(
         SqliteConnection connection,
-        Func<object, string> value,
-        string sign,
-        DateTimeOffset moment
+        Func<object, string> addParameter,
+        string comparison,
+        DateTimeOffset time
     )
     {
-        var at = moment.ToUnixTimeMilliseconds();
-        List<string> terms = [$"+at {sign} {value(at)}"];
+        var at = time.ToUnixTimeMilliseconds();
+        List<string> terms = [$"+at {comparison} {addParameter(at)}"];
 
-        // While the clock has never gone back, ids are in order of time and the time becomes a bound on them.
-        using var command = Command(
+        // If the clock has never gone back, IDs are in time order, so the time bound can be converted to an ID bound.
+        using var command = CreateCommand(
             connection,
-            sign == ">="
-                ? "SELECT min(id) FROM (SELECT id FROM events WHERE at = (SELECT min(at) FROM events WHERE at >= $0)) WHERE (SELECT in_order FROM head) = 1"
-                : "SELECT max(id) FROM (SELECT id FROM events WHERE at = (SELECT max(at) FROM events WHERE at <= $0)) WHERE (SELECT in_order FROM head) = 1",
+            comparison == ">="
+                ? "SELECT min(id) FROM (SELECT id FROM events WHERE at = (SELECT min(at) FROM events WHERE at "
+                    + ">= $0)) WHERE (SELECT in_order FROM head) = 1"
+                : "SELECT max(id) FROM (SELECT id FROM events WHERE at = (SELECT max(at) FROM events WHERE at "
+                    + "<= $0)) WHERE (SELECT in_order FROM head) = 1",
             [at]
         );
         if (command.ExecuteScalar() is long id)
         {
-            terms.Add($"id {sign} {value(id)}");
+            terms.Add($"id {comparison} {addParameter(id)}");
         }
 
         return terms;
     }
 
-    private static List<string> Types(SqliteConnection connection, string type)
+    private static List<string> FindMatchingTypes(SqliteConnection connection, string type)
     {
-        using var command = Command(
+        using var command = CreateCommand(
             connection,
             """
             WITH RECURSIVE seen(type) AS (
@@ -225,7 +233,7 @@ internal sealed class EventReader(SqliteFile file)
         return types;
     }
 
-    private static List<EventRow> Rows(SqliteCommand command)
+    private static List<EventRow> ReadRows(SqliteCommand command)
     {
         using var reader = command.ExecuteReader();
         var rows = new List<EventRow>();
@@ -235,18 +243,18 @@ internal sealed class EventReader(SqliteFile file)
                 new EventRow(
                     reader.GetInt64(0),
                     DateTimeOffset.FromUnixTimeMilliseconds(reader.GetInt64(1)),
-                    new Happening
+                    new NewEvent
                     {
                         Type = reader.GetString(2),
                         Severity = (Severity)reader.GetInt32(3),
                         Source = (Source)reader.GetInt32(4),
-                        Actor = Text(reader, 5),
-                        Cluster = Text(reader, 6),
-                        Node = Text(reader, 7),
-                        Target = Text(reader, 8),
-                        Correlation = Text(reader, 9),
-                        Summary = Text(reader, 10) ?? "(text deleted)",
-                        Data = Text(reader, 11) is { } data ? JsonElement.Parse(data) : null,
+                        Actor = GetNullableString(reader, 5),
+                        Cluster = GetNullableString(reader, 6),
+                        Node = GetNullableString(reader, 7),
+                        Target = GetNullableString(reader, 8),
+                        Correlation = GetNullableString(reader, 9),
+                        Summary = GetNullableString(reader, 10) ?? "(text deleted)",
+                        Data = GetNullableString(reader, 11) is { } data ? JsonElement.Parse(data) : null,
                     }
                 )
             );
@@ -255,10 +263,10 @@ internal sealed class EventReader(SqliteFile file)
         return rows;
     }
 
-    private static string? Text(SqliteDataReader reader, int column) =>
+    private static string? GetNullableString(SqliteDataReader reader, int column) =>
         reader.IsDBNull(column) ? null : reader.GetString(column);
 
-    private static SqliteCommand Command(SqliteConnection connection, string sql, List<object> values)
+    private static SqliteCommand CreateCommand(SqliteConnection connection, string sql, List<object> values)
     {
         var command = connection.CreateCommand();
         command.CommandText = sql;

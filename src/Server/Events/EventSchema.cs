@@ -1,4 +1,4 @@
-using Jarvis.Server.Persistence;
+using Jarvis.Server.Platform.Persistence;
 
 namespace Jarvis.Server.Events;
 

@@ -1,11 +1,11 @@
 using System.Security.Cryptography;
-using Jarvis.Server.Persistence;
+using Jarvis.Server.Platform.Persistence;
 using Microsoft.Data.Sqlite;
 using SQLitePCL;
 
 namespace Jarvis.Server.Events;
 
-/// <summary>The one writer of <c>events.db</c>. Any exception means: dispose it and open another.</summary>
+/// <summary>The only writer of <c>events.db</c>. After any exception, dispose it and open a new instance.</summary>
 internal sealed class EventStore : IDisposable
 {
     private const int DbStatusCacheWrite = 9;
@@ -17,8 +17,8 @@ internal sealed class EventStore : IDisposable
     private readonly ChainKey _key;
     private readonly TimeProvider _time;
     private readonly EventChain _chain = new();
-    private readonly SqliteCommand _row;
-    private readonly SqliteCommand _text;
+    private readonly SqliteCommand _insertRow;
+    private readonly SqliteCommand _insertText;
     private readonly SqliteCommand _saveHead;
     private Head _head;
     private long _walPages;
@@ -31,8 +31,8 @@ internal sealed class EventStore : IDisposable
         try
         {
             _key = ChainKey.Load(keyPath);
-            Run("PRAGMA wal_autocheckpoint = 0");
-            _row = Prepare(
+            Execute("PRAGMA wal_autocheckpoint = 0");
+            _insertRow = Prepare(
                 "INSERT INTO events VALUES ($id, $at, $type, $severity, $source, $actor, $cluster, $node, $target, $correlation, $digest, $hash)",
                 "$id",
                 "$at",
@@ -47,7 +47,7 @@ internal sealed class EventStore : IDisposable
                 "$digest",
                 "$hash"
             );
-            _text = Prepare(
+            _insertText = Prepare(
                 "INSERT INTO event_texts VALUES ($id, $salt, $summary, $data)",
                 "$id",
                 "$salt",
@@ -66,7 +66,7 @@ internal sealed class EventStore : IDisposable
             );
             _head = LoadHead();
 
-            // Proves that there is room before anyone is told that the log is back.
+            // A test write, so that the log is not reported as recovered while the disk is still full.
             using var transaction = _connection.BeginTransaction(deferred: false);
             SaveHead(transaction, _head);
             transaction.Commit();
@@ -78,7 +78,7 @@ internal sealed class EventStore : IDisposable
         }
     }
 
-    /// <summary>What the tail looked like at start, if it is not as it was left.</summary>
+    /// <summary>Describes the damage that was found at the end of the log at startup; null if there was none.</summary>
     public string? Damage { get; private set; }
 
     public long LastId => _head.Id;
@@ -87,20 +87,20 @@ internal sealed class EventStore : IDisposable
 
     private long Today => _time.GetUtcNow().ToUnixTimeSeconds() / 86400;
 
-    /// <summary>Stores all of them or none; the rows, in order.</summary>
-    public List<EventRow> Append(IReadOnlyList<Draft> drafts)
+    /// <summary>Stores the events in one transaction and returns their rows in order.</summary>
+    public List<EventRow> Append(IReadOnlyList<PendingEvent> events)
     {
         var now = _time.GetUtcNow();
         var at = now.ToUnixTimeMilliseconds();
-        var rows = new List<EventRow>(drafts.Count);
+        var rows = new List<EventRow>(events.Count);
         var head = _head with { At = at, InOrder = _head.InOrder && at >= _head.At };
         using (var transaction = _connection.BeginTransaction(deferred: false))
         {
-            _row.Transaction = _text.Transaction = transaction;
-            foreach (var draft in drafts)
+            _insertRow.Transaction = _insertText.Transaction = transaction;
+            foreach (var pending in events)
             {
-                head = Insert(draft, head, at);
-                rows.Add(new EventRow(head.Id, DateTimeOffset.FromUnixTimeMilliseconds(at), draft.What));
+                head = Insert(pending, head, at);
+                rows.Add(new EventRow(head.Id, DateTimeOffset.FromUnixTimeMilliseconds(at), pending.Event));
             }
 
             head = head with { Day = Today, Bytes = BytesWrittenToday };
@@ -109,29 +109,33 @@ internal sealed class EventStore : IDisposable
         }
 
         _head = head;
-        CountAndCopy();
+        TrackWritesAndCheckpoint();
         return rows;
     }
 
-    /// <summary>Removes some rows of days before <paramref name="cutoff"/>; true while there are more.</summary>
-    public bool Retain(DateTimeOffset cutoff, int most)
+    /// <summary>
+    /// Deletes one batch of events from before <paramref name="cutoff"/>. Returns true if there may be more.
+    /// </summary>
+    public bool DeleteExpired(DateTimeOffset cutoff, int maxRows)
     {
-        var through = (long)Scalar("SELECT coalesce(max(through), 0) FROM checkpoints")!;
-        var first = Scalar("SELECT min(id) FROM events") as long? ?? long.MaxValue;
+        var through = (long)ExecuteScalar("SELECT coalesce(max(through), 0) FROM checkpoints")!;
+        var first = ExecuteScalar("SELECT min(id) FROM events") as long? ?? long.MaxValue;
         if (first > through)
         {
-            var keep =
-                Scalar("SELECT id FROM events WHERE at >= $0 ORDER BY id LIMIT 1", cutoff.ToUnixTimeMilliseconds())
-                    as long?
+            var firstKeptId =
+                ExecuteScalar(
+                    "SELECT id FROM events WHERE at >= $0 ORDER BY id LIMIT 1",
+                    cutoff.ToUnixTimeMilliseconds()
+                ) as long?
                 ?? _head.Id + 1;
-            if (keep - 1 <= through)
+            if (firstKeptId - 1 <= through)
             {
                 return false;
             }
 
-            through = keep - 1;
-            var hash = (byte[])Scalar("SELECT hash FROM events WHERE id = $0", through)!;
-            Run(
+            through = firstKeptId - 1;
+            var hash = (byte[])ExecuteScalar("SELECT hash FROM events WHERE id = $0", through)!;
+            Execute(
                 "INSERT INTO checkpoints VALUES ($0, $1, $2, $3)",
                 through,
                 hash,
@@ -142,89 +146,93 @@ internal sealed class EventStore : IDisposable
 
         using (var transaction = _connection.BeginTransaction(deferred: false))
         {
-            var last = Math.Min(through, first + most - 1);
-            Run("DELETE FROM event_texts WHERE id <= $0", last);
-            Run("DELETE FROM events WHERE id <= $0", last);
+            var last = Math.Min(through, first + maxRows - 1);
+            Execute("DELETE FROM event_texts WHERE id <= $0", last);
+            Execute("DELETE FROM events WHERE id <= $0", last);
             transaction.Commit();
         }
 
-        Run("PRAGMA incremental_vacuum(1000)");
-        CountAndCopy();
+        Execute("PRAGMA incremental_vacuum(1000)");
+        TrackWritesAndCheckpoint();
         return true;
     }
 
-    /// <summary>Deletes some texts of these types from before <paramref name="cutoff"/>; true while there are more. The chain holds their digests alone, and stays whole.</summary>
-    public bool ForgetTexts(IEnumerable<string> types, DateTimeOffset cutoff, int most)
+    /// <summary>
+    /// Deletes one batch of texts of these event types from before <paramref name="cutoff"/>. Returns true if there may
+    /// be more. The hash chain covers only their digests, so it stays valid.
+    /// </summary>
+    public bool DeleteExpiredTexts(IEnumerable<string> types, DateTimeOffset cutoff, int maxRows)
     {
-        // Nothing of them is left in the file either.
-        Run("PRAGMA secure_delete = ON");
-        var more = false;
+        // Overwrite the deleted texts in the file too.
+        Execute("PRAGMA secure_delete = ON");
+        var hasMore = false;
         foreach (var type in types)
         {
-            using var command = Command(
-                "DELETE FROM event_texts WHERE id IN (SELECT e.id FROM events e JOIN event_texts t ON t.id = e.id WHERE e.type = $0 AND e.at < $1 LIMIT $2)",
-                [type, cutoff.ToUnixTimeMilliseconds(), most]
+            using var command = CreateCommand(
+                "DELETE FROM event_texts WHERE id IN (SELECT e.id FROM events e JOIN event_texts t ON t.id = "
+                    + "e.id WHERE e.type = $0 AND e.at < $1 LIMIT $2)",
+                [type, cutoff.ToUnixTimeMilliseconds(), maxRows]
             );
-            more |= command.ExecuteNonQuery() == most;
+            hasMore |= command.ExecuteNonQuery() == maxRows;
         }
 
-        Run("PRAGMA secure_delete = OFF");
-        CountAndCopy();
-        return more;
+        Execute("PRAGMA secure_delete = OFF");
+        TrackWritesAndCheckpoint();
+        return hasMore;
     }
 
     public void Dispose()
     {
         try
         {
-            Run("PRAGMA wal_checkpoint(TRUNCATE)");
+            Execute("PRAGMA wal_checkpoint(TRUNCATE)");
         }
         catch (SqliteException)
         {
-            // The log itself is safe; it is copied at the next start.
+            // The write-ahead log is intact and is checkpointed at the next start.
         }
 
         _connection.Dispose();
     }
 
-    private Head Insert(Draft draft, Head head, long at)
+    private Head Insert(PendingEvent pending, Head head, long at)
     {
-        var (id, what) = (head.Id + 1, draft.What);
-        var digest = _chain.Digest(draft.Salt, what.Summary, draft.DataText);
-        var hash = _chain.Next(
+        var (id, newEvent) = (head.Id + 1, pending.Event);
+        var digest = _chain.ComputeTextDigest(pending.Salt, newEvent.Summary, pending.DataText);
+        var hash = _chain.ComputeHash(
             head.Hash,
             new ChainedRow(
                 id,
                 at,
-                what.Type,
-                (long)what.Severity,
-                (long)what.Source,
-                what.Actor,
-                what.Cluster,
-                what.Node,
-                what.Target,
-                what.Correlation,
+                newEvent.Type,
+                (long)newEvent.Severity,
+                (long)newEvent.Source,
+                newEvent.Actor,
+                newEvent.Cluster,
+                newEvent.Node,
+                newEvent.Target,
+                newEvent.Correlation,
                 digest
             )
         );
         Bind(
-            _row,
+            _insertRow,
             id,
             at,
-            what.Type,
-            (long)what.Severity,
-            (long)what.Source,
-            what.Actor,
-            what.Cluster,
-            what.Node,
-            what.Target,
-            what.Correlation,
+            newEvent.Type,
+            (long)newEvent.Severity,
+            (long)newEvent.Source,
+            newEvent.Actor,
+            newEvent.Cluster,
+            newEvent.Node,
+            newEvent.Target,
+            newEvent.Correlation,
             digest,
             hash
         );
-        _row.ExecuteNonQuery();
-        Bind(_text, id, draft.Salt, what.Summary, draft.DataText);
-        _text.ExecuteNonQuery();
+        _insertRow.ExecuteNonQuery();
+        Bind(_insertText, id, pending.Salt, newEvent.Summary, pending.DataText);
+        _insertText.ExecuteNonQuery();
         return head with { Id = id, Hash = hash };
     }
 
@@ -247,7 +255,7 @@ internal sealed class EventStore : IDisposable
     private Head LoadHead()
     {
         var last = (long)
-            Scalar(
+            ExecuteScalar(
                 "SELECT max((SELECT coalesce(max(id), 0) FROM events), (SELECT coalesce(max(id), 0) FROM event_texts))"
             )!;
         using var command = _connection.CreateCommand();
@@ -257,10 +265,10 @@ internal sealed class EventStore : IDisposable
         {
             if (last > 0)
             {
-                Damage = "The signed head of the event log is gone.";
+                Damage = "The signed head of the event log is missing.";
             }
 
-            return new Head(last, EventChain.Start, 0, true, Today, 0);
+            return new Head(last, EventChain.InitialHash, 0, true, Today, 0);
         }
 
         var head = new Head(
@@ -271,49 +279,49 @@ internal sealed class EventStore : IDisposable
             reader.GetInt64(5),
             reader.GetInt64(6)
         );
-        if (!_key.Signed("head", head.Id, head.Hash, (byte[])reader[2]))
+        if (!_key.Verify("head", head.Id, head.Hash, (byte[])reader[2]))
         {
-            Damage = _key.Made
-                ? "events.key was missing, so a new one was made; older signatures cannot be checked."
-                : "The head of the event log does not carry this server's signature.";
+            Damage = _key.IsNew
+                ? "events.key was missing, so a new key was created. Older signatures cannot be verified."
+                : "The head of the event log is not signed with this server's key.";
         }
         else if (last > head.Id)
         {
             Damage = $"There are events after {head.Id} that this server did not write.";
         }
-        else if (!EventVerifier.TailHolds(_connection, head.Id, head.Hash, TailRows))
+        else if (!EventVerifier.IsTailValid(_connection, head.Id, head.Hash, TailRows))
         {
-            Damage = $"The last events before {head.Id} are not as they were written.";
+            Damage = $"The last events before {head.Id} have been modified.";
         }
 
-        // What comes next must not make whole what was broken: the chain goes on from a hash that no row has.
+        // New events must not hide the damage, so the chain continues from a hash that no row has.
         return head with
         {
             Id = Math.Max(last, head.Id),
-            Hash = Damage is null || _key.Made ? head.Hash : SHA256.HashData(head.Hash),
+            Hash = Damage is null || _key.IsNew ? head.Hash : SHA256.HashData(head.Hash),
         };
     }
 
-    private void CountAndCopy()
+    private void TrackWritesAndCheckpoint()
     {
         raw.sqlite3_db_status(_connection.Handle, DbStatusCacheWrite, out var pages, out _, 1);
         _walPages += pages;
         var bytes = (long)pages * FrameBytes;
         if (_walPages >= CheckpointPages)
         {
-            bytes += CopyLog() * PageBytes;
+            bytes += CheckpointWal() * PageBytes;
         }
 
         _head = _head with { Day = Today, Bytes = BytesWrittenToday + bytes };
     }
 
-    /// <summary>Copies the write-ahead log into the file; gives the pages copied.</summary>
-    private long CopyLog()
+    /// <summary>Checkpoints the write-ahead log and returns the number of copied pages.</summary>
+    private long CheckpointWal()
     {
         _walPages = CheckpointPages / 2;
         try
         {
-            using var command = Command("PRAGMA wal_checkpoint(PASSIVE)", []);
+            using var command = CreateCommand("PRAGMA wal_checkpoint(PASSIVE)", []);
             using var reader = command.ExecuteReader();
             reader.Read();
             var (log, copied) = (reader.GetInt64(1), reader.GetInt64(2));
@@ -323,7 +331,8 @@ internal sealed class EventStore : IDisposable
         }
         catch (SqliteException)
         {
-            // No room to copy: what is in the log stays there and can be read; it is tried again later.
+            // Probably a full disk. The data stays readable in the write-ahead log, and the checkpoint is retried
+            // later.
             return 0;
         }
     }
@@ -349,19 +358,19 @@ internal sealed class EventStore : IDisposable
         }
     }
 
-    private object? Scalar(string sql, params ReadOnlySpan<object> values)
+    private object? ExecuteScalar(string sql, params ReadOnlySpan<object> values)
     {
-        using var command = Command(sql, values);
+        using var command = CreateCommand(sql, values);
         return command.ExecuteScalar();
     }
 
-    private void Run(string sql, params ReadOnlySpan<object> values)
+    private void Execute(string sql, params ReadOnlySpan<object> values)
     {
-        using var command = Command(sql, values);
+        using var command = CreateCommand(sql, values);
         command.ExecuteNonQuery();
     }
 
-    private SqliteCommand Command(string sql, ReadOnlySpan<object> values)
+    private SqliteCommand CreateCommand(string sql, ReadOnlySpan<object> values)
     {
         var command = _connection.CreateCommand();
         command.CommandText = sql;

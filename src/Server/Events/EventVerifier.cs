@@ -3,94 +3,99 @@ using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Server.Events;
 
-/// <summary>Walks the hash chain, a page at a time so that the write-ahead log can be copied meanwhile.</summary>
+/// <summary>
+/// Verifies the hash chain one page at a time, so that write-ahead log checkpoints can run in between.
+/// </summary>
 internal sealed class EventVerifier(SqliteConnection connection)
 {
     private const int PageRows = 2000;
     private readonly EventChain _chain = new();
-    private byte[] _hash = EventChain.Start;
-    private long _last;
+    private byte[] _hash = EventChain.InitialHash;
+    private long _lastId;
     private long _rows;
     private long _deletedTexts;
 
-    /// <summary>Whether the last rows lead to <paramref name="hash"/>.</summary>
-    public static bool TailHolds(SqliteConnection connection, long id, byte[] hash, int rows)
+    /// <summary>Whether the last rows hash to <paramref name="hash"/>.</summary>
+    public static bool IsTailValid(SqliteConnection connection, long id, byte[] hash, int rows)
     {
-        var walk = new EventVerifier(connection);
-        using (var command = walk.Command("SELECT id, hash FROM events WHERE id = $0", Math.Max(0, id - rows)))
+        var verifier = new EventVerifier(connection);
+        using (
+            var command = verifier.CreateCommand("SELECT id, hash FROM events WHERE id = $0", Math.Max(0, id - rows))
+        )
         using (var reader = command.ExecuteReader())
         {
             if (reader.Read())
             {
-                (walk._last, walk._hash) = (reader.GetInt64(0), (byte[])reader[1]);
+                (verifier._lastId, verifier._hash) = (reader.GetInt64(0), (byte[])reader[1]);
             }
             else
             {
-                walk.SkipRemoved();
+                verifier.SkipRemoved();
             }
         }
 
-        return walk.Walk(id, CancellationToken.None) is null && walk._hash.AsSpan().SequenceEqual(hash);
+        return verifier.VerifyThrough(id, CancellationToken.None) is null
+            && verifier._hash.AsSpan().SequenceEqual(hash);
     }
 
     public VerifyResult Verify(ChainKey key, CancellationToken cancellationToken)
     {
         var checkpoint = SkipRemoved();
-        var (end, headHash, signature, last) = Head();
+        var (end, headHash, signature, last) = ReadHead();
         if (end is null)
         {
-            return last == 0 ? Result(0, null, null) : Result(0, 1, "The signed head is gone.");
+            return last == 0 ? CreateResult(0, null, null) : CreateResult(0, 1, "The signed head is missing.");
         }
 
-        if (checkpoint is { } c && !key.Signed("through", c.Through, c.Hash, c.Signature))
+        if (checkpoint is { } c && !key.Verify("through", c.Through, c.Hash, c.Signature))
         {
-            return Result(c.Through, c.Through, "The checkpoint that retention left is not signed with events.key.");
+            return CreateResult(c.Through, c.Through, "The retention checkpoint is not signed with events.key.");
         }
 
-        if (!key.Signed("head", end.Value, headHash, signature))
+        if (!key.Verify("head", end.Value, headHash, signature))
         {
-            return Result(_last, end, "The head is not signed with events.key.");
+            return CreateResult(_lastId, end, "The head is not signed with events.key.");
         }
 
-        if (Walk(end.Value, cancellationToken) is { } broken)
+        if (VerifyThrough(end.Value, cancellationToken) is { } failure)
         {
-            return Result(checkpoint?.Through ?? 0, broken.Id, broken.Why);
+            return CreateResult(checkpoint?.Through ?? 0, failure.Id, failure.Why);
         }
 
         if (last > end)
         {
-            return Result(checkpoint?.Through ?? 0, end + 1, "There are rows after the signed head.");
+            return CreateResult(checkpoint?.Through ?? 0, end + 1, "There are rows after the signed head.");
         }
 
         return _hash.AsSpan().SequenceEqual(headHash)
-            ? Result(checkpoint?.Through ?? 0, null, null)
-            : Result(checkpoint?.Through ?? 0, end, "The last row is not the one that the head signs.");
+            ? CreateResult(checkpoint?.Through ?? 0, null, null)
+            : CreateResult(checkpoint?.Through ?? 0, end, "The last row does not match the signed head.");
     }
 
-    private VerifyResult Result(long through, long? brokenAt, string? why) =>
+    private VerifyResult CreateResult(long through, long? brokenAt, string? reason) =>
         new()
         {
-            Ok = why is null,
+            Ok = reason is null,
             Rows = _rows,
             DeletedTexts = _deletedTexts,
             RemovedThrough = through,
             BrokenAt = brokenAt,
-            Why = why,
+            Why = reason,
         };
 
-    private (long Id, string Why)? Walk(long end, CancellationToken cancellationToken)
+    private (long Id, string Why)? VerifyThrough(long end, CancellationToken cancellationToken)
     {
-        while (_last < end)
+        while (_lastId < end)
         {
             cancellationToken.ThrowIfCancellationRequested();
-            var before = _last;
-            if (Page(end) is { } broken)
+            var before = _lastId;
+            if (VerifyPage(end) is { } failure)
             {
-                return broken;
+                return failure;
             }
 
-            // Retention may have removed the next rows while this walked.
-            if (_last == before && (SkipRemoved() is null || _last <= before))
+            // Retention may have deleted the next rows during verification.
+            if (_lastId == before && (SkipRemoved() is null || _lastId <= before))
             {
                 return Missing(before + 1);
             }
@@ -99,15 +104,15 @@ internal sealed class EventVerifier(SqliteConnection connection)
         return null;
     }
 
-    private (long Id, string Why)? Page(long end)
+    private (long Id, string Why)? VerifyPage(long end)
     {
-        using var command = Command(
+        using var command = CreateCommand(
             """
             SELECT e.id, e.at, e.type, e.severity, e.source, e.actor, e.cluster, e.node, e.target, e.correlation,
                    e.digest, e.hash, t.salt, t.summary, t.data
             FROM events e LEFT JOIN event_texts t ON t.id = e.id WHERE e.id > $0 AND e.id <= $1 ORDER BY e.id LIMIT $2
             """,
-            _last,
+            _lastId,
             end,
             PageRows
         );
@@ -120,27 +125,27 @@ internal sealed class EventVerifier(SqliteConnection connection)
                 reader.GetString(2),
                 reader.GetInt64(3),
                 reader.GetInt64(4),
-                Text(reader, 5),
-                Text(reader, 6),
-                Text(reader, 7),
-                Text(reader, 8),
-                Text(reader, 9),
+                GetNullableString(reader, 5),
+                GetNullableString(reader, 6),
+                GetNullableString(reader, 7),
+                GetNullableString(reader, 8),
+                GetNullableString(reader, 9),
                 (byte[])reader[10]
             );
-            if (row.Id != _last + 1)
+            if (row.Id != _lastId + 1)
             {
-                if (SkipRemoved() is null || _last < row.Id - 1)
+                if (SkipRemoved() is null || _lastId < row.Id - 1)
                 {
-                    return Missing(_last + 1);
+                    return Missing(_lastId + 1);
                 }
 
                 return null;
             }
 
-            var hash = _chain.Next(_hash, row);
+            var hash = _chain.ComputeHash(_hash, row);
             if (!hash.AsSpan().SequenceEqual((byte[])reader[11]))
             {
-                return (row.Id, Say($"Row {row.Id} is not as it was written."));
+                return (row.Id, Invariant($"Row {row.Id} has been modified."));
             }
 
             if (reader.IsDBNull(12))
@@ -149,15 +154,15 @@ internal sealed class EventVerifier(SqliteConnection connection)
             }
             else if (
                 !_chain
-                    .Digest((byte[])reader[12], reader.GetString(13), Text(reader, 14))
+                    .ComputeTextDigest((byte[])reader[12], reader.GetString(13), GetNullableString(reader, 14))
                     .AsSpan()
                     .SequenceEqual(row.TextDigest)
             )
             {
-                return (row.Id, Say($"The text of row {row.Id} is not as it was written."));
+                return (row.Id, Invariant($"The text of row {row.Id} has been modified."));
             }
 
-            (_last, _hash) = (row.Id, hash);
+            (_lastId, _hash) = (row.Id, hash);
             _rows++;
         }
 
@@ -166,7 +171,9 @@ internal sealed class EventVerifier(SqliteConnection connection)
 
     private (long Through, byte[] Hash, byte[] Signature)? SkipRemoved()
     {
-        using var command = Command("SELECT through, hash, signature FROM checkpoints ORDER BY through DESC LIMIT 1");
+        using var command = CreateCommand(
+            "SELECT through, hash, signature FROM checkpoints ORDER BY through DESC LIMIT 1"
+        );
         using var reader = command.ExecuteReader();
         if (!reader.Read())
         {
@@ -174,18 +181,19 @@ internal sealed class EventVerifier(SqliteConnection connection)
         }
 
         var checkpoint = (reader.GetInt64(0), (byte[])reader[1], (byte[])reader[2]);
-        if (checkpoint.Item1 > _last)
+        if (checkpoint.Item1 > _lastId)
         {
-            (_last, _hash) = (checkpoint.Item1, checkpoint.Item2);
+            (_lastId, _hash) = (checkpoint.Item1, checkpoint.Item2);
         }
 
         return checkpoint;
     }
 
-    private (long? Id, byte[] Hash, byte[] Signature, long Last) Head()
+    private (long? Id, byte[] Hash, byte[] Signature, long Last) ReadHead()
     {
-        using var command = Command(
-            "SELECT h.id, h.hash, h.signature, l.id FROM (SELECT coalesce(max(id), 0) AS id FROM events) l LEFT JOIN head h"
+        using var command = CreateCommand(
+            "SELECT h.id, h.hash, h.signature, l.id FROM (SELECT coalesce(max(id), 0) AS id FROM events) "
+                + "l LEFT JOIN head h"
         );
         using var reader = command.ExecuteReader();
         reader.Read();
@@ -194,14 +202,14 @@ internal sealed class EventVerifier(SqliteConnection connection)
             : (reader.GetInt64(0), (byte[])reader[1], (byte[])reader[2], reader.GetInt64(3));
     }
 
-    private static (long Id, string Why) Missing(long id) => (id, Say($"Row {id} is missing."));
+    private static (long Id, string Why) Missing(long id) => (id, Invariant($"Row {id} is missing."));
 
-    private static string Say(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
+    private static string Invariant(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
 
-    private static string? Text(SqliteDataReader reader, int column) =>
+    private static string? GetNullableString(SqliteDataReader reader, int column) =>
         reader.IsDBNull(column) ? null : reader.GetString(column);
 
-    private SqliteCommand Command(string sql, params ReadOnlySpan<object> values)
+    private SqliteCommand CreateCommand(string sql, params ReadOnlySpan<object> values)
     {
         var command = connection.CreateCommand();
         command.CommandText = sql;

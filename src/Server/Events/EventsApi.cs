@@ -4,8 +4,10 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Jarvis.Server.Events;
 
-/// <summary>A page of events as JSON, newest first; <c>next</c> goes into <c>before</c> for the page after it. <c>newest</c> is the id
-/// of the last event of all when the page was read.</summary>
+/// <summary>
+/// A page of events, newest first. Pass <c>next</c> as <c>before</c> to get the next page. <c>newest</c> is the ID of
+/// the last event in the log when the page was read.
+/// </summary>
 public sealed record EventPageView(IReadOnlyList<EventView> Items, long? Next, long Newest)
 {
     public static EventPageView From(EventPage page) =>
@@ -32,22 +34,25 @@ public sealed record EventView(
         new(
             row.Id,
             row.At,
-            row.What.Type,
-            row.What.Severity,
-            row.What.Source,
-            row.What.Actor,
-            row.What.Cluster,
-            row.What.Node,
-            row.What.Target,
-            row.What.Summary,
-            row.What.Data,
-            row.What.Correlation
+            row.Event.Type,
+            row.Event.Severity,
+            row.Event.Source,
+            row.Event.Actor,
+            row.Event.Cluster,
+            row.Event.Node,
+            row.Event.Target,
+            row.Event.Summary,
+            row.Event.Data,
+            row.Event.Correlation
         );
 }
 
 public static class EventsApi
 {
-    /// <summary>Reading for whoever may use the group; checking the chain for <paramref name="adminPolicy"/>.</summary>
+    /// <summary>
+    /// Maps the event endpoints. Reading uses the group's policy; verifying the hash chain requires
+    /// <paramref name="adminPolicy"/>.
+    /// </summary>
     public static RouteGroupBuilder MapEvents(this RouteGroupBuilder group, string adminPolicy = "admin")
     {
         group.MapGet("/events", ReadAsync).WithName("ReadEvents").WithSummary("Events, newest first");
@@ -65,9 +70,9 @@ public static class EventsApi
         CancellationToken cancellationToken
     )
     {
-        if (filter.Query(out var query) is { } wrong)
+        if (filter.ToQuery(out var query) is { } error)
         {
-            return Problem(StatusCodes.Status400BadRequest, "EVENTS_FILTER", wrong);
+            return Problem(StatusCodes.Status400BadRequest, "EVENTS_FILTER", error);
         }
 
         try
@@ -99,7 +104,7 @@ public static class EventsApi
         Problem(
             StatusCodes.Status503ServiceUnavailable,
             "EVENTS_UNAVAILABLE",
-            "The event log cannot be read now; the server's log says why."
+            "The event log cannot be read. See the server log for the cause."
         );
 
     private static ProblemHttpResult Problem(int status, string code, string detail) =>
@@ -118,15 +123,15 @@ internal sealed record EventFilter
     public string? Target { get; init; }
     public string? Cluster { get; init; }
 
-    /// <summary>With a cluster also what belongs to none.</summary>
+    /// <summary>When filtering by cluster, also returns events that belong to no cluster.</summary>
     public bool? General { get; init; }
     public string? Node { get; init; }
     public string? Correlation { get; init; }
     public DateTimeOffset? From { get; init; }
     public DateTimeOffset? To { get; init; }
 
-    /// <summary>What is wrong with it; null when the query is good.</summary>
-    public string? Query(out EventQuery query)
+    /// <summary>Converts the filter to a query. Returns an error message, or null if the filter is valid.</summary>
+    public string? ToQuery(out EventQuery query)
     {
         query = new EventQuery
         {
@@ -136,7 +141,7 @@ internal sealed record EventFilter
             Type = Type,
             Target = Target,
             Cluster = Cluster,
-            AndGeneral = General is true,
+            IncludeServerEvents = General is true,
             Node = Node,
             Correlation = Correlation,
             From = From,
@@ -149,12 +154,15 @@ internal sealed record EventFilter
 
         if (Severity is not null)
         {
-            if (!Enum.TryParse<Severity>(Severity, ignoreCase: true, out var least) || !Enum.IsDefined(least))
+            if (
+                !Enum.TryParse<Severity>(Severity, ignoreCase: true, out var minSeverity)
+                || !Enum.IsDefined(minSeverity)
+            )
             {
-                return "severity must be info, warning, error or critical; it and what is worse are given.";
+                return "severity must be info, warning, error or critical. It sets the minimum severity.";
             }
 
-            query = query with { AtLeast = least };
+            query = query with { MinSeverity = minSeverity };
         }
 
         if (Source is not null)
@@ -174,5 +182,5 @@ internal sealed record EventFilter
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
 [JsonSerializable(typeof(EventPageView))]
 [JsonSerializable(typeof(VerifyResult))]
-[JsonSerializable(typeof(CutData))]
+[JsonSerializable(typeof(TruncatedData))]
 internal sealed partial class EventsJson : JsonSerializerContext;

@@ -1,26 +1,31 @@
 using System.ComponentModel.DataAnnotations;
-using Jarvis.Server.Persistence;
+using Jarvis.Server.Platform.Persistence;
 
 namespace Jarvis.Server.Events;
 
-/// <summary>What happened, and for how long it is kept.</summary>
+/// <summary>Retention of the event log.</summary>
 public sealed class EventsOptions
 {
-    /// <summary>Whole days that events are kept.</summary>
+    /// <summary>Retention of events, in whole days.</summary>
     [Range(1, 3650, ErrorMessage = "Events:KeepDays must be 1 to 3650.")]
     public int KeepDays { get; set; } = 90;
 
-    /// <summary>Whole days for which events tell who was seen by a camera or came home; then their texts are deleted, and only that something was noted stays.</summary>
+    /// <summary>
+    /// Retention of the text of events that name a person seen by a camera or arriving home, in whole days. After that,
+    /// the event remains without its text.
+    /// </summary>
     [Range(1, 3650, ErrorMessage = "Events:KeepNamesDays must be 1 to 3650.")]
     public int KeepNamesDays { get; set; } = 30;
 
-    /// <summary>The types of the events that tell of people in their own house; features add theirs.</summary>
-    internal HashSet<string> Personal { get; } = new(StringComparer.Ordinal);
+    /// <summary>
+    /// The event types that contain personal data about people at home. Features add their own types.
+    /// </summary>
+    internal HashSet<string> PersonalEventTypes { get; } = new(StringComparer.Ordinal);
 }
 
 public static class EventsSetup
 {
-    /// <summary>The event log; it opens in the background and takes appends from the first moment.</summary>
+    /// <summary>Registers the event log. It opens in the background and accepts events immediately.</summary>
     public static IHostApplicationBuilder AddEvents(this IHostApplicationBuilder builder)
     {
         builder
@@ -36,7 +41,7 @@ public static class EventsSetup
         );
         builder.Services.AddSingleton<EventMeters>().AddSingleton<EventLog>();
         builder.Services.AddHostedService(services => services.GetRequiredService<EventLog>());
-        builder.Services.AddHealthChecks().AddCheck<EventsHealth>("events");
+        builder.Services.AddHealthChecks().AddCheck<EventLogHealthCheck>("events");
         builder.Services.ConfigureHttpJsonOptions(json =>
             json.SerializerOptions.TypeInfoResolverChain.Insert(0, EventsJson.Default)
         );

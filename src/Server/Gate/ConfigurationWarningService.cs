@@ -1,6 +1,7 @@
 using Jarvis.Safety;
-using Jarvis.Server.Cluster;
-using Jarvis.Server.Hosting.Config;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Gate.Targets;
+using Jarvis.Server.Platform.Configuration;
 
 namespace Jarvis.Server.Gate;
 

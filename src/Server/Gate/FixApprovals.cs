@@ -1,7 +1,9 @@
 using System.Security.Cryptography;
 using System.Text.Json;
 using Jarvis.Safety;
-using Jarvis.Server.Cluster;
+using Jarvis.Server.Gate.Endpoints;
+using Jarvis.Server.Gate.Targets;
+using Jarvis.Server.Platform.Http;
 
 namespace Jarvis.Server.Gate;
 
@@ -68,7 +70,7 @@ internal sealed class FixApprovals(
         );
 
     /// <summary>Creates the real request, and binds an approval to the plan that the user has read.</summary>
-    public async Task<Outcome<BoundDecision>> BindAsync(
+    public async Task<ApiResult<BoundDecision>> BindAsync(
         ProposedFix fix,
         Decision decision,
         string user,
@@ -78,19 +80,20 @@ internal sealed class FixApprovals(
         // The plan behind a fix ID changes over time, so the ID alone does not say what the user has read.
         if (decision is Decision.Approve { Seen: null or "" })
         {
-            return Refusal.Bad(
+            return ApiError.BadRequest(
                 "APPROVAL_SEEN_REQUIRED",
-                $"Cannot approve a proposed fix without 'seen'. Read the plan at GET /api/approvals/{Prefix}{fix.IncidentId} and send its 'seen' value."
+                $"Cannot approve a proposed fix without 'seen'. "
+                    + $"Read the plan at GET /api/approvals/{Prefix}{fix.IncidentId} and send its 'seen' value."
             );
         }
 
         // The incident follows a decision with a short delay. Until then, the gate refuses a second decision.
         if (
-            fix.ApprovalId is { } openedId
-            && kernel.Approvals.Find(openedId) is { State: not (ApprovalState.Requested or ApprovalState.Expired) }
+            fix.ApprovalId is { } approvalId
+            && kernel.Approvals.Find(approvalId) is { State: not (ApprovalState.Requested or ApprovalState.Expired) }
         )
         {
-            return new BoundDecision(openedId, decision);
+            return new BoundDecision(approvalId, decision);
         }
 
         var requested = await source.RequestApprovalAsync(fix.IncidentId, user, cancellationToken);
@@ -101,7 +104,7 @@ internal sealed class FixApprovals(
                 return await RejectWithoutRequestAsync(fix, deny, user, cancellationToken);
             }
 
-            return requested.Refused!;
+            return requested.Error!;
         }
 
         // If the plan has changed, the gate gets a digest that does not match, and refuses.
@@ -113,7 +116,7 @@ internal sealed class FixApprovals(
         return new BoundDecision(approval.Id, decision);
     }
 
-    private async Task<Outcome<BoundDecision>> RejectWithoutRequestAsync(
+    private async Task<ApiResult<BoundDecision>> RejectWithoutRequestAsync(
         ProposedFix fix,
         Decision.Deny deny,
         string user,
@@ -121,9 +124,9 @@ internal sealed class FixApprovals(
     )
     {
         var reason = deny.Reason is null ? null : Sanitize(deny.Reason);
-        if (await source.RejectAsync(fix, user, reason, cancellationToken) is { } refusal)
+        if (await source.RejectAsync(fix, user, reason, cancellationToken) is { } apiError)
         {
-            return refusal;
+            return apiError;
         }
 
         return new BoundDecision(ApprovalId: null, deny);

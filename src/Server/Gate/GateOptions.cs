@@ -4,35 +4,43 @@ using Jarvis.Safety;
 
 namespace Jarvis.Server.Gate;
 
-/// <summary>What may be done without a person, and what may not be done at all. A guest or node with the tag
-/// <c>jarvis-protected</c> is protected whatever stands here.</summary>
+/// <summary>
+/// Limits for automated callers, and targets that must never be changed. A guest or node with the tag
+/// <c>jarvis-protected</c> is always protected.
+/// </summary>
 public sealed partial class GateOptions : IValidatableObject
 {
     internal const string Section = "Safety";
 
-    /// <summary>Writes of one model, key or MCP client on one cluster in an hour; a person's own are not counted.</summary>
+    /// <summary>
+    /// Maximum writes per hour for each model, API key or MCP client on one cluster. A user's direct calls are not
+    /// counted.
+    /// </summary>
     [Range(1, 10_000)]
     public int WritesPerHour { get; set; } = 30;
 
-    /// <summary>Approvals that one caller may ask for in a minute.</summary>
+    /// <summary>Maximum approval requests per minute for each caller.</summary>
     [Range(1, 1_000)]
     public int RequestsPerMinute { get; set; } = 10;
 
-    /// <summary>Minutes that a call waits for a person.</summary>
+    /// <summary>Minutes until an approval request expires.</summary>
     [Range(1, 60)]
     public int ApprovalMinutes { get; set; } = 5;
 
-    /// <summary>Seconds in which cluster and hosts must have told what a call would do, or it is refused; more for hosts behind a slow line.</summary>
+    /// <summary>
+    /// Timeout in seconds for planning a call, after which the call is refused. Increase it for hosts on slow
+    /// connections.
+    /// </summary>
     [Range(1, 120)]
     public int PlanSeconds { get; set; } = 10;
 
-    /// <summary>Guests that are never stopped, changed or removed: a number, or an exact name.</summary>
+    /// <summary>Guests that are never stopped, changed or removed, by VMID or exact name.</summary>
     public List<string> ProtectedGuests { get; set; } = [];
 
     /// <summary>Nodes that are never restarted or changed, by name.</summary>
     public List<string> ProtectedNodes { get; set; } = [];
 
-    /// <summary>Services that are never stopped or restarted on any node, as docker.</summary>
+    /// <summary>Services that are never stopped or restarted on any node, such as docker.</summary>
     public List<string> ProtectedServices { get; set; } = [];
 
     /// <summary>Pools whose guests are protected.</summary>
@@ -41,7 +49,7 @@ public sealed partial class GateOptions : IValidatableObject
     /// <summary>Tags whose guests are protected.</summary>
     public List<string> ProtectedTags { get; set; } = [];
 
-    /// <summary>Tags of guests for which the person whose call it is may not approve it: another must.</summary>
+    /// <summary>Tags of guests under the two-person rule: the user who requests a call cannot approve it.</summary>
     public List<string> TwoPersonTags { get; set; } = [];
 
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
@@ -50,12 +58,12 @@ public sealed partial class GateOptions : IValidatableObject
         const string Tags = "tags of letters, digits and _ + . -";
         return
         [
-            .. Check(nameof(ProtectedGuests), ProtectedGuests, GuestForm().IsMatch, Guests),
-            .. Check(nameof(ProtectedNodes), ProtectedNodes, NodeForm().IsMatch, "node names"),
+            .. Check(nameof(ProtectedGuests), ProtectedGuests, GuestPattern().IsMatch, Guests),
+            .. Check(nameof(ProtectedNodes), ProtectedNodes, NodePattern().IsMatch, "node names"),
             .. Check(nameof(ProtectedServices), ProtectedServices, IsService, "systemd unit names"),
-            .. Check(nameof(ProtectedPools), ProtectedPools, PoolForm().IsMatch, "pool names"),
-            .. Check(nameof(ProtectedTags), ProtectedTags, TagForm().IsMatch, Tags),
-            .. Check(nameof(TwoPersonTags), TwoPersonTags, TagForm().IsMatch, Tags),
+            .. Check(nameof(ProtectedPools), ProtectedPools, PoolPattern().IsMatch, "pool names"),
+            .. Check(nameof(ProtectedTags), ProtectedTags, TagPattern().IsMatch, Tags),
+            .. Check(nameof(TwoPersonTags), TwoPersonTags, TagPattern().IsMatch, Tags),
         ];
     }
 
@@ -67,20 +75,20 @@ public sealed partial class GateOptions : IValidatableObject
     ) =>
         from value in values
         where !isValid(value)
-        select new ValidationResult($"'{value}' is refused: it takes {expected}, separated by commas.", [name]);
+        select new ValidationResult($"'{value}' is invalid: expected {expected}, separated by commas.", [name]);
 
     private static bool IsService(string name) => ServiceUnit.TryParse(name, out _);
 
     // Digits alone are always read as a VMID.
     [GeneratedRegex(@"\A(?:[1-9][0-9]{2,8}|(?![0-9]+\z)\w[\w.-]*)\z")]
-    private static partial Regex GuestForm();
+    private static partial Regex GuestPattern();
 
     [GeneratedRegex(@"\A[A-Za-z0-9][A-Za-z0-9.-]*\z")]
-    private static partial Regex NodeForm();
+    private static partial Regex NodePattern();
 
     [GeneratedRegex(@"\A[A-Za-z0-9._-]+(?:/[A-Za-z0-9._-]+)*\z")]
-    private static partial Regex PoolForm();
+    private static partial Regex PoolPattern();
 
     [GeneratedRegex(@"\A\w[\w+.-]*\z")]
-    private static partial Regex TagForm();
+    private static partial Regex TagPattern();
 }

@@ -1,11 +1,13 @@
 using Jarvis.Safety;
-using Jarvis.Server.Persistence;
+using Jarvis.Server.Gate.Endpoints;
+using Jarvis.Server.Gate.Targets;
+using Jarvis.Server.Platform.Persistence;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Gate;
 
-/// <summary>The kernel as this server hosts it, and its desks over HTTP.</summary>
+/// <summary>Registers the safety kernel and maps its HTTP endpoints.</summary>
 internal static class GateSetup
 {
     public static IHostApplicationBuilder AddGate(this IHostApplicationBuilder builder)
@@ -16,93 +18,96 @@ internal static class GateSetup
             .ValidateDataAnnotations()
             .ValidateOnStart();
         builder
-            .Services.AddSingleton<People>()
-            .AddSingleton<TargetStates>()
-            .AddSingleton<Foresight>()
-            .AddSingleton<Notices>()
+            .Services.AddSingleton<CallerFactory>()
+            .AddSingleton<TargetStateProvider>()
+            .AddSingleton<ImpactAnalyzer>()
+            .AddSingleton<SafetyEventPublisher>()
             .AddSingleton<FixApprovals>()
             .AddSingleton<TwoPersonRules>()
-            .AddSingleton<Keys>()
-            .AddSingleton<KeywordDesk>()
+            .AddSingleton<ApiKeyCallerFactory>()
+            .AddSingleton<KeywordStatusService>()
             .AddSingleton<KeyTurns>();
         builder.Services.AddSingleton(services =>
         {
-            var (people, targets) = (
-                services.GetRequiredService<People>(),
-                services.GetRequiredService<TargetStates>()
+            var (callers, targets) = (
+                services.GetRequiredService<CallerFactory>(),
+                services.GetRequiredService<TargetStateProvider>()
             );
             var folder = services.GetRequiredService<DataFolder>();
             var guard = services.GetRequiredService<StorageGuard>();
-            TryEnsure(folder);
+            TryCreateFolder(folder);
             return new SafetyKernel(
                 services.GetRequiredService<ToolCatalogue>(),
                 new()
                 {
                     Find = targets.FindAsync,
-                    RoleOf = people.RoleNowAsync,
-                    Foresee = services.GetRequiredService<Foresight>().ForeseeAsync,
+                    RoleOf = callers.GetCurrentRoleAsync,
+                    Foresee = services.GetRequiredService<ImpactAnalyzer>().AnalyzeAsync,
                     Snapshot = targets.SnapshotAsync,
                     Reconcile = targets.ReconcileAsync,
-                    Tell = services.GetRequiredService<Notices>().Tell,
+                    Tell = services.GetRequiredService<SafetyEventPublisher>().Publish,
                     BeforeStoreOpen = () => guard.BeforeOpen(DataFiles.Safety),
                     AfterStoreOpen = () => guard.AfterOpen(DataFiles.Safety),
                 },
-                Rules.Of(services.GetRequiredService<IOptions<GateOptions>>().Value),
+                SafetyOptionsMapper.Map(services.GetRequiredService<IOptions<GateOptions>>().Value),
                 folder.Path,
                 services.GetRequiredService<TimeProvider>()
             );
         });
         builder
-            .Services.AddHostedService<Reconciliation>()
-            .AddHostedService<KeywordResets>()
-            .AddHostedService<OwnProtection>()
+            .Services.AddHostedService<RunReconciliationWorker>()
+            .AddHostedService<KeywordResetWatcher>()
+            .AddHostedService<SelfProtectionWorker>()
             .AddSingleton<ConfigurationWarningService>()
             .AddHostedService(services => services.GetRequiredService<ConfigurationWarningService>());
         builder.Services.AddSingleton(new SchemaTarget(DataFiles.Safety, "safety", SafetyKernel.StoreVersion));
-        builder.Services.AddHealthChecks().AddCheck<GateHealth>("safety");
+        builder.Services.AddHealthChecks().AddCheck<GateHealthCheck>("safety");
         builder.Services.ConfigureHttpJsonOptions(o =>
             o.SerializerOptions.TypeInfoResolverChain.Insert(0, GateJson.Default)
         );
         return builder;
     }
 
-    // Where nothing can be kept the kernel refuses what cannot be recorded, and the server starts all the same.
-    private static void TryEnsure(DataFolder folder)
+    // The server starts even without a data folder. The kernel then refuses calls that it cannot record.
+    private static void TryCreateFolder(DataFolder folder)
     {
         try
         {
-            folder.Ensure();
+            folder.EnsureExists();
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            // The kernel says that it has no store.
+            // The kernel reports that its store is unavailable.
         }
     }
 
     public static void MapGate(this WebApplication app)
     {
         app.MapToolsApi();
-        app.MapExportApi();
+        app.MapFileExportApi();
         app.MapApprovalsApi();
-        app.MapSafetyApi();
+        app.MapKillSwitchApi();
         app.MapAuditApi();
         app.MapKeywordApi();
         app.MapBreakGlassApi();
-        app.MapKeysApi();
+        app.MapApiKeysApi();
         app.MapPolicyApi();
         app.MapConfigurationWarningsApi();
     }
 }
 
-/// <summary>Asks from time to time what became of runs whose end nobody saw.</summary>
-internal sealed partial class Reconciliation(SafetyKernel kernel, TimeProvider time, ILogger<Reconciliation> log)
-    : BackgroundService
+/// <summary>Periodically determines the outcome of runs whose completion was not observed.</summary>
+internal sealed partial class RunReconciliationWorker(
+    SafetyKernel kernel,
+    TimeProvider time,
+    ILogger<RunReconciliationWorker> log
+) : BackgroundService
 {
-    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(30);
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        using var timer = new PeriodicTimer(Pause, time);
+        using var timer = new PeriodicTimer(Interval, time);
         while (await timer.WaitForNextTickAsync(stoppingToken))
         {
             try
@@ -116,12 +121,12 @@ internal sealed partial class Reconciliation(SafetyKernel kernel, TimeProvider t
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "What became of unfinished runs is not known yet: {Why}")]
-    private partial void LogFailed(string why);
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Could not determine the outcome of unfinished runs: {Reason}")]
+    private partial void LogFailed(string reason);
 }
 
-/// <summary>Whether what is done can be recorded, and whether the kill switch is on.</summary>
-internal sealed class GateHealth(SafetyKernel kernel) : IHealthCheck
+/// <summary>Reports whether the audit log is writable and intact, and whether the kill switch is on.</summary>
+internal sealed class GateHealthCheck(SafetyKernel kernel) : IHealthCheck
 {
     public Task<HealthCheckResult> CheckHealthAsync(
         HealthCheckContext context,
@@ -130,7 +135,7 @@ internal sealed class GateHealth(SafetyKernel kernel) : IHealthCheck
         Task.FromResult(
             kernel.Audit.Trouble is { } problem
                 ? HealthCheckResult.Degraded($"Changes are blocked because safety.db is unavailable: {problem}")
-            : kernel.Audit.Damage is not null ? HealthCheckResult.Degraded("The audit is damaged; verify it.")
+            : kernel.Audit.Damage is not null ? HealthCheckResult.Degraded("The audit log is damaged; verify it.")
             : kernel.KillSwitch.State.Active ? HealthCheckResult.Healthy("the kill switch is on")
             : HealthCheckResult.Healthy()
         );

@@ -1,5 +1,5 @@
 using Jarvis.Safety;
-using Jarvis.Server.Cluster;
+using Jarvis.Server.Platform.Http;
 
 namespace Jarvis.Server.Gate;
 
@@ -20,8 +20,8 @@ internal interface IProposedFixSource
     IReadOnlyList<ProposedFix> List();
 
     /// <summary>Plans the fix on the current state and requests approval, or returns the request that is already open.</summary>
-    Task<Outcome<Approval>> RequestApprovalAsync(string incidentId, string user, CancellationToken cancellationToken);
+    Task<ApiResult<Approval>> RequestApprovalAsync(string incidentId, string user, CancellationToken cancellationToken);
 
     /// <summary>Rejects a fix without an approval request. Returns null on success.</summary>
-    Task<Refusal?> RejectAsync(ProposedFix fix, string user, string? reason, CancellationToken cancellationToken);
+    Task<ApiError?> RejectAsync(ProposedFix fix, string user, string? reason, CancellationToken cancellationToken);
 }

@@ -1,32 +1,33 @@
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
-using Jarvis.Server.ToolSchemas;
+using Jarvis.Server.Platform.ToolSchemas;
 using ModelContextProtocol.Protocol;
 using ModelContextProtocol.Server;
 using Tool = ModelContextProtocol.Protocol.Tool;
 
 namespace Jarvis.Server.Mcp;
 
-/// <summary>A tool of the catalogue as the protocol lists it. A call goes through the door like any other.</summary>
-internal sealed class GatedMcpTool(Safety.Tool tool, McpDoor door) : McpServerTool, IMcpServerPrimitive
+/// <summary>Exposes a catalog tool over MCP. Its calls go through the safety gate like any other.</summary>
+internal sealed class GatedMcpTool(Safety.Tool tool, McpToolCallHandler handler) : McpServerTool, IMcpServerPrimitive
 {
-    private readonly Lazy<Tool> _listed = new(() =>
+    private readonly Lazy<Tool> _protocolTool = new(() =>
         new Tool
         {
             Name = tool.Name,
-            Title = TitleOf(tool.Name),
+            Title = ToTitle(tool.Name),
             Description = tool.Description,
             InputSchema = PublishedSchema.Create(tool.Schema),
-            OutputSchema = McpAnswers.Schema(tool.ResultSchema),
-            Annotations = AnnotationsOf(tool),
+            OutputSchema = McpResults.CreateSchema(tool.ResultSchema),
+            Annotations = CreateAnnotations(tool),
             Meta = new JsonObject { ["dev.jarvis/tier"] = tool.Tier.ToString().ToUpperInvariant() },
         }
     );
 
-    // Under its name it is found without being described: the schemas of all results take memory that nobody may ever ask for.
+    // Lets the SDK look up the tool by name without building its description. The result schemas use memory and may
+    // never be needed.
     string IMcpServerPrimitive.Id => tool.Name;
 
-    public override Tool ProtocolTool => _listed.Value;
+    public override Tool ProtocolTool => _protocolTool.Value;
 
     public override IReadOnlyList<object> Metadata { get; } = [];
 
@@ -34,24 +35,27 @@ internal sealed class GatedMcpTool(Safety.Tool tool, McpDoor door) : McpServerTo
         RequestContext<CallToolRequestParams> request,
         CancellationToken cancellationToken = default
     ) =>
-        door.CallAsync(
+        handler.CallAsync(
             request,
             tool.Name,
-            request.Services!.GetRequiredService<McpCall>().Arguments,
+            request.Services!.GetRequiredService<McpRequestContext>().Arguments,
             cancellationToken
         );
 
-    /// <summary>What may be raised by its arguments is told by the tier that it has without.</summary>
-    internal static ToolAnnotations AnnotationsOf(Safety.Tool tool) =>
+    /// <summary>
+    /// Annotations are based on the tool's base tier. A tool whose arguments can raise its tier is marked as
+    /// destructive.
+    /// </summary>
+    internal static ToolAnnotations CreateAnnotations(Safety.Tool tool) =>
         new()
         {
-            Title = TitleOf(tool.Name),
+            Title = ToTitle(tool.Name),
             ReadOnlyHint = tool.Tier == Tier.Green,
             DestructiveHint = tool.Tier is not (Tier.Green or Tier.Yellow) || tool.CanBeRaised,
             IdempotentHint = tool.Tier == Tier.Green,
             OpenWorldHint = tool.Sends,
         };
 
-    private static string TitleOf(string name) =>
+    private static string ToTitle(string name) =>
         string.Concat(char.ToUpperInvariant(name[0]).ToString(), name.AsSpan(1).ToString().Replace('_', ' '));
 }

@@ -1,5 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.HealthChecks;
+using Jarvis.Server.Monitoring.Incidents;
 
 namespace Jarvis.Server.Monitoring;
 
@@ -13,9 +16,9 @@ namespace Jarvis.Server.Monitoring;
 [JsonSerializable(typeof(SilenceRequest))]
 [JsonSerializable(typeof(SettingsPage))]
 [JsonSerializable(typeof(ReplayRequest))]
-[JsonSerializable(typeof(Replayed))]
+[JsonSerializable(typeof(ThresholdReplayResult))]
 [JsonSerializable(typeof(Finding))]
 [JsonSerializable(typeof(FindingPage))]
 [JsonSerializable(typeof(FindingDecision))]
-[JsonSerializable(typeof(RoundReport))]
+[JsonSerializable(typeof(HealthScanReport))]
 internal sealed partial class MonitoringJson : JsonSerializerContext;

@@ -1,56 +1,76 @@
 using System.ComponentModel.DataAnnotations;
+using Jarvis.Server.Monitoring.Alerts;
 
 namespace Jarvis.Server.Monitoring;
 
-/// <summary>What is watched for beside what Proxmox tells by itself.</summary>
+/// <summary>Options for monitoring and health checks.</summary>
 public sealed class MonitoringOptions
 {
     internal const string Section = "Monitoring";
 
-    /// <summary>Whether hard disks, too, are asked for their health (SMART), every six hours: one that sleeps is woken by it. Flash is always asked.</summary>
+    /// <summary>
+    /// Whether SMART health is also read from spinning disks, every six hours. This wakes sleeping disks. SSDs are
+    /// always checked.
+    /// </summary>
     public bool SmartOfHardDisks { get; set; }
 
-    /// <summary>Whether a model, where one is set up, is asked for the likely cause of an incident. Nothing waits for it or rests on it.</summary>
+    /// <summary>
+    /// Whether a language model, if configured, suggests the likely cause of an incident. Fixes neither wait for nor
+    /// depend on its answer.
+    /// </summary>
     public bool GuessByModel { get; set; } = true;
 
-    /// <summary>Hours between two rounds, on which is looked for what is not broken, but should not stay so.</summary>
+    /// <summary>Hours between health checks, which look for risks such as missing backups and old snapshots.</summary>
     [Range(1, 168)]
     public int RoundHours { get; set; } = 6;
 
-    /// <summary>Whether a model, where one is set up, sums each round up. What it costs counts as any other answer.</summary>
+    /// <summary>
+    /// Whether a language model, if configured, summarizes each health check. The cost counts as normal model spending.
+    /// </summary>
     public bool SummariseByModel { get; set; } = true;
 
-    /// <summary>Days that hourly snapshots of the state are kept, from which any moment in between can be shown.</summary>
+    /// <summary>
+    /// Retention in days of the hourly cluster state snapshots, which are used to show the state at any past time.
+    /// </summary>
     [Range(1, 3650)]
     public int SnapshotDays { get; set; } = 90;
 }
 
-/// <summary>Limits for alerts (<c>Monitoring:Limits:0:…</c>), until somebody sets others on screen.</summary>
+/// <summary>
+/// Alert thresholds (<c>Monitoring:Limits:0:…</c>). They apply until a user saves thresholds in the dashboard.
+/// </summary>
 public sealed class LimitOptions : IValidatableObject
 {
     internal const string Section = "Monitoring:Limits:*";
 
-    /// <summary>What is measured, as <c>node-memory</c> or <c>storage</c>; <c>GET /api/monitor/settings</c> lists them.</summary>
+    /// <summary>
+    /// The measure, such as <c>node-memory</c> or <c>storage</c>. <c>GET /api/monitor/settings</c> lists all measures.
+    /// </summary>
     [Required]
     public string Measure { get; set; } = "";
 
-    /// <summary>The cluster of the target; empty for all targets.</summary>
+    /// <summary>The cluster of the target. Empty for a global threshold.</summary>
     public string Cluster { get; set; } = "";
 
-    /// <summary>One target alone: <c>node/NAME</c>, <c>guest/VMID</c> or <c>storage/ID</c>; empty for all.</summary>
+    /// <summary>
+    /// A single target: <c>node/NAME</c>, <c>guest/VMID</c> or <c>storage/ID</c>. Empty for a global threshold.
+    /// </summary>
     public string Target { get; set; } = "";
 
-    /// <summary>From here on it is a warning.</summary>
+    /// <summary>The warning threshold.</summary>
     public double? Warning { get; set; }
 
-    /// <summary>From here on it is critical.</summary>
+    /// <summary>The critical threshold.</summary>
     public double? Critical { get; set; }
 
-    /// <summary>Minutes that it must last first; two looks when not given.</summary>
+    /// <summary>
+    /// Minutes for which the threshold must be exceeded before an alert is raised. The default is two consecutive
+    /// checks.
+    /// </summary>
     [Range(0, 1440)]
     public double? ForMinutes { get; set; }
 
-    internal Limit Limit =>
+    internal AlertThreshold Limit =>
         new()
         {
             Warning = Warning,
@@ -62,26 +82,28 @@ public sealed class LimitOptions : IValidatableObject
     {
         if (Cluster.Length > 0 != Target.Length > 0)
         {
-            yield return new("a target needs its cluster, and a cluster a target.", [nameof(Target)]);
+            yield return new("Cluster and Target must be set together.", [nameof(Target)]);
         }
-        else if (Settings([this]).Mistake() is { } mistake)
+        else if (ToSettings([this]).Validate() is { } error)
         {
-            yield return new(mistake, [nameof(Measure)]);
+            yield return new(error, [nameof(Measure)]);
         }
     }
 
-    internal static MonitorSettings Settings(IReadOnlyList<LimitOptions> all) =>
+    internal static MonitorSettings ToSettings(IReadOnlyList<LimitOptions> options) =>
         new()
         {
-            Limits = all.Where(o => o.Target.Length == 0)
+            Limits = options
+                .Where(o => o.Target.Length == 0)
                 .GroupBy(o => o.Measure)
                 .ToDictionary(g => g.Key, g => g.Last().Limit),
-            Targets = all.Where(o => o.Target.Length > 0)
+            Targets = options
+                .Where(o => o.Target.Length > 0)
                 .GroupBy(o => $"{o.Cluster} {o.Target}")
                 .ToDictionary(
                     t => t.Key,
                     t =>
-                        (IReadOnlyDictionary<string, Limit>)
+                        (IReadOnlyDictionary<string, AlertThreshold>)
                             t.GroupBy(o => o.Measure).ToDictionary(g => g.Key, g => g.Last().Limit)
                 ),
         };

@@ -1,11 +1,18 @@
-using Jarvis.Server.Cluster;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
-using Jarvis.Server.Hosting;
-using Jarvis.Server.Persistence;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Server.Monitoring.HealthChecks;
+using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Monitoring.Remediation;
+using Jarvis.Server.Monitoring.Runbooks;
+using Jarvis.Server.Monitoring.Storage;
+using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Telemetry;
 
 namespace Jarvis.Server.Monitoring;
 
-/// <summary>What is wrong, and what is done about it.</summary>
+/// <summary>Registers the services and endpoints for alerts, incidents, remediation and health checks.</summary>
 internal static class MonitoringSetup
 {
     internal const string Owner = "monitoring";
@@ -17,29 +24,29 @@ internal static class MonitoringSetup
             .BindConfiguration(MonitoringOptions.Section)
             .ValidateDataAnnotations()
             .ValidateOnStart();
-        builder.AddSchema(Owner, BookTable.Tables).AddSchema("monitor-settings", SettingsStore.Tables);
-        builder.Services.AddSingleton(s => new SettingsStore(
+        builder.AddSchema(Owner, ProjectionTable.Tables).AddSchema("monitor-settings", MonitorSettingsStore.Tables);
+        builder.Services.AddSingleton(s => new MonitorSettingsStore(
             s.GetRequiredService<AppDb>(),
             s.GetRequiredService<EventLog>(),
             s.GetRequiredService<IConfiguration>().GetSection(LimitOptions.Section[..^2]).Get<List<LimitOptions>>()
                 ?? []
         ));
         builder
-            .Services.AddSingleton<AlertBook>()
-            .AddSingleton<IncidentBook>()
-            .AddSingleton<AlertSync>()
-            .AddSingleton<Replay>()
-            .AddSingleton<FirstChecks>()
+            .Services.AddSingleton<AlertStore>()
+            .AddSingleton<IncidentStore>()
+            .AddSingleton<AlertReconciler>()
+            .AddSingleton<ThresholdReplayer>()
+            .AddSingleton<FirstCheckTracker>()
             .AddSingleton<IHealthSource, HealthSource>()
             .AddSingleton<IGaugeSource, ResourceGaugeSource>()
-            .AddSingleton<Monitor>()
-            .AddHostedService(s => s.GetRequiredService<Monitor>());
+            .AddSingleton<ClusterMonitor>()
+            .AddHostedService(s => s.GetRequiredService<ClusterMonitor>());
         builder
-            .Services.AddSingleton<RoundReports>()
-            .AddSingleton<Rounds>()
-            .AddHostedService(s => s.GetRequiredService<Rounds>());
-        builder.AddCures();
-        builder.Services.AddHealthChecks().AddCheck<MonitoringHealth>("monitoring");
+            .Services.AddSingleton<HealthScanReporter>()
+            .AddSingleton<HealthScanWorker>()
+            .AddHostedService(s => s.GetRequiredService<HealthScanWorker>());
+        builder.AddRemediation();
+        builder.Services.AddHealthChecks().AddCheck<MonitoringHealthCheck>("monitoring");
         builder.Services.ConfigureHttpJsonOptions(o =>
             o.SerializerOptions.TypeInfoResolverChain.Insert(0, MonitoringJson.Default)
         );
@@ -49,7 +56,7 @@ internal static class MonitoringSetup
     public static void MapMonitoring(this WebApplication app)
     {
         app.MapAlertsApi();
-        app.MapRoundsApi();
+        app.MapFindingsApi();
         app.MapIncidentsApi();
         app.MapMonitorApi();
         app.MapRunbooksApi();

@@ -3,66 +3,71 @@ using Jarvis.Server.Events;
 
 namespace Jarvis.Server.Notifications;
 
-/// <summary>Who is told what, and when. What JSON leaves out keeps its value, which it would not in a property that is only initialised.</summary>
+/// <summary>
+/// The routes and timing of notifications. Properties with defaults have setters, because an init-only property loses
+/// its default when the JSON omits it.
+/// </summary>
 public sealed record NotificationSettings
 {
-    /// <summary>Where people reach this server, for the links in messages; null for none.</summary>
+    /// <summary>The server's address, for links in messages. Null omits the links.</summary>
     public Uri? Address { get; init; }
 
-    /// <summary>As <c>Europe/Berlin</c>; null for that of the server.</summary>
+    /// <summary>A time zone such as <c>Europe/Berlin</c>. Null uses the server's time zone.</summary>
     [StringLength(64)]
     public string? TimeZone { get; init; }
 
-    /// <summary>How long a message that cannot be changed once it is sent waits for what comes of it, so that one tells the whole story.</summary>
+    /// <summary>How long a message that cannot be edited is delayed, so that it can include the outcome.</summary>
     [Range(0, 600)]
     public int GroupSeconds { get; set; } = 60;
 
-    /// <summary>After how many hours a problem that lasts is told of again; 0 for never.</summary>
+    /// <summary>Hours between reminders for an open problem. 0 disables reminders.</summary>
     [Range(0, 168)]
     public int ReminderHours { get; set; } = 4;
 
-    /// <summary>When the daily digest is made; null for none.</summary>
+    /// <summary>The time of the daily digest. Null disables it.</summary>
     public TimeOnly? DigestAt { get; set; } = new(8, 0);
 
-    /// <summary>Minutes between two signs of life to the address that watches this server.</summary>
+    /// <summary>Minutes between heartbeats to the external monitoring service.</summary>
     [Range(1, 1440)]
     public int HeartbeatMinutes { get; set; } = 5;
 
     [Length(0, 32)]
-    public IReadOnlyList<Route> Routes { get; set; } = [new() { Name = "Everything" }];
+    public IReadOnlyList<NotificationRoute> Routes { get; set; } = [new() { Name = "Everything" }];
 }
 
-/// <summary>What goes to which channels.</summary>
-public sealed record Route
+/// <summary>A rule that sends matching notifications to channels.</summary>
+public sealed record NotificationRoute
 {
     [Required, StringLength(60, MinimumLength = 1)]
     public required string Name { get; init; }
 
-    /// <summary>Problems of this severity and worse.</summary>
+    /// <summary>The minimum severity of problems.</summary>
     public Severity AtLeast { get; set; } = Severity.Warning;
     public bool Approvals { get; set; } = true;
     public bool Digest { get; set; } = true;
 
-    /// <summary>People at an entrance whom a camera recognises; somebody unknown is a warning.</summary>
+    /// <summary>Whether to send visitors that a camera recognizes. An unknown visitor is a warning instead.</summary>
     public bool Visitors { get; set; } = true;
 
-    /// <summary>Keys of clusters; empty for all. What concerns no cluster always matches.</summary>
+    /// <summary>Cluster keys, or empty for all clusters. Notifications without a cluster always match.</summary>
     [Length(0, 64)]
     public IReadOnlyList<string> Clusters { get; set; } = [];
 
-    /// <summary>Tags of guests, of which one is enough; empty for all, guests or not.</summary>
+    /// <summary>
+    /// Guest tags, of which any one must match. Empty matches everything, including targets that are not guests.
+    /// </summary>
     [Length(0, 64)]
     public IReadOnlyList<string> Tags { get; set; } = [];
 
-    /// <summary>Ids of channels, in order; empty for all of them.</summary>
+    /// <summary>Channel IDs in order, or empty for all channels.</summary>
     [Length(0, 64)]
     public IReadOnlyList<long> Channels { get; set; } = [];
 
-    /// <summary>The first channel is told, and each next one only while those before it fail.</summary>
+    /// <summary>Failover mode: use the first channel, and each later one only if those before it fail.</summary>
     public bool FirstOnly { get; init; }
     public TimeOnly? QuietFrom { get; init; }
     public TimeOnly? QuietTo { get; init; }
 
-    /// <summary>What is critical is told in quiet hours too.</summary>
+    /// <summary>Whether critical notifications are sent during quiet hours.</summary>
     public bool CriticalPasses { get; set; } = true;
 }

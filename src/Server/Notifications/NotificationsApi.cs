@@ -1,15 +1,18 @@
 using System.ComponentModel.DataAnnotations;
+using System.Data.Common;
 using System.Security.Claims;
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Jarvis.Server.Cluster;
 using Jarvis.Server.Notifications.Channels;
+using Jarvis.Server.Notifications.Outbox;
+using Jarvis.Server.Notifications.Routing;
+using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
 namespace Jarvis.Server.Notifications;
 
-/// <summary>A channel to be added or changed. Of secrets that are there already, those left out stay.</summary>
+/// <summary>A channel to add or update. Stored secrets that the request omits are kept.</summary>
 public sealed record ChannelRequest
 {
     [Required]
@@ -18,32 +21,35 @@ public sealed record ChannelRequest
     [Required, StringLength(40, MinimumLength = 1)]
     public required string Name { get; init; }
 
-    /// <summary>By the ids of the kind's fields.</summary>
+    /// <summary>The field values, by field ID.</summary>
     public required IReadOnlyDictionary<string, string> Values { get; init; }
 
-    /// <summary>Secrets that are to be dropped.</summary>
+    /// <summary>The IDs of stored secrets to delete.</summary>
     [Length(0, 8)]
     public IReadOnlyList<string> Forget { get; set; } = [];
 }
 
-/// <summary>The address that a service outside gave for signs of life; null for none.</summary>
+/// <summary>The heartbeat URL of an external monitoring service. Null disables the heartbeat.</summary>
 public sealed record HeartbeatRequest([property: StringLength(1_000)] string? Address);
 
-/// <summary>A channel as people see it; of its secrets only the ids.</summary>
+/// <summary>A channel as shown to users. <c>Secrets</c> contains only field IDs.</summary>
 public sealed record ChannelView(
     long Id,
     string Kind,
     string Name,
     IReadOnlyDictionary<string, string> Values,
     IReadOnlyList<string> Secrets,
-    LastTry? Last
+    LastDeliveryAttempt? Last
 );
 
 public sealed record ChannelKindView(string Kind, string Title, IReadOnlyList<ChannelField> Fields);
 
-public sealed record HeartbeatView(bool IsSet, LastTry? Last);
+public sealed record HeartbeatView(bool IsSet, LastDeliveryAttempt? Last);
 
-/// <summary>All there is to set; by the push key a browser knows the messages of this server.</summary>
+/// <summary>
+/// The complete notification configuration. <c>PushKey</c> is the public key that browsers use to subscribe to Web
+/// Push.
+/// </summary>
 public sealed record NotificationsView(
     IReadOnlyList<ChannelView> Channels,
     IReadOnlyList<ChannelKindView> Kinds,
@@ -52,61 +58,62 @@ public sealed record NotificationsView(
     string PushKey
 );
 
-/// <summary>It took the message, and what it said to it.</summary>
-public sealed record ChannelTried(string Said, long Milliseconds);
+/// <summary>The result of a successful test: the service's response (<c>Said</c>) and the duration.</summary>
+public sealed record ChannelTestResult(string Said, long Milliseconds);
 
 internal static class NotificationsApi
 {
-    private const int LongestBody = 64 * 1024;
-    private const int PageLength = 50;
+    private const int MaxBodyBytes = 64 * 1024;
+    private const int PageSize = 50;
 
     public static void MapNotifications(this IEndpointRouteBuilder app)
     {
         var api = app.MapGroup("/api/notifications")
             .WithTags("Notifications")
-            .WithMetadata(new RequestSizeLimitAttribute(LongestBody));
+            .WithMetadata(new RequestSizeLimitAttribute(MaxBodyBytes));
         var read = api.MapGroup("").RequireAuthorization("operator").ProducesProblem(503);
-        read.MapGet("/", ReadAsync).WithSummary("Who is told what, by which channels, and whether these work.");
-        read.MapGet("/deliveries", ListAsync).WithSummary("What was sent and what waits, the newest first.");
+        read.MapGet("/", ReadAsync)
+            .WithSummary("Returns the channels with their status, and the notification settings.");
+        read.MapGet("/deliveries", ListAsync).WithSummary("Lists sent and pending deliveries, newest first.");
         var write = api.MapGroup("").RequireAuthorization("admin").ProducesProblem(400).ProducesProblem(503);
         write.MapPost("/channels", AddAsync).ProducesProblem(409).WithSummary("Adds a channel.");
         write
             .MapPut("/channels/{id:long}", ChangeAsync)
             .ProducesProblem(404)
             .ProducesProblem(409)
-            .WithSummary("Changes a channel.");
+            .WithSummary("Updates a channel.");
         write
             .MapDelete("/channels/{id:long}", RemoveAsync)
             .ProducesProblem(404)
             .WithSummary("Removes a channel and its secrets.");
         write
-            .MapPost("/channels/{id:long}/test", TryAsync)
+            .MapPost("/channels/{id:long}/test", TestAsync)
             .ProducesProblem(404)
             .ProducesProblem(422)
-            .WithSummary("Sends a message now, and tells what the other side said.");
-        write.MapPut("/settings", SetAsync).WithSummary("Sets who is told what, and when.");
-        write.MapPut("/heartbeat", WatchAsync).WithSummary("Sets where signs of life go.");
+            .WithSummary("Sends a test message and returns the service's response.");
+        write.MapPut("/settings", SaveSettingsAsync).WithSummary("Sets the notification routes and schedule.");
+        write.MapPut("/heartbeat", SetHeartbeatAsync).WithSummary("Sets the heartbeat URL.");
     }
 
     private static async Task<Results<Ok<NotificationsView>, ProblemHttpResult>> ReadAsync(
-        NotificationDesk desk,
+        NotificationConfigService configService,
         CancellationToken cancellationToken
-    ) => Answer(await desk.ReadAsync(cancellationToken));
+    ) => ToResult(await configService.ReadAsync(cancellationToken));
 
     private static async Task<Results<Ok<IReadOnlyList<DeliveryView>>, ProblemHttpResult>> ListAsync(
-        Outbox outbox,
+        NotificationOutbox outbox,
         long? before,
         CancellationToken cancellationToken
     )
     {
         try
         {
-            return TypedResults.Ok(await outbox.ReadAsync(before, PageLength, null, cancellationToken));
+            return TypedResults.Ok(await outbox.ListAsync(before, PageSize, null, cancellationToken));
         }
-        catch (Microsoft.Data.Sqlite.SqliteException e)
+        catch (DbException e)
         {
             return TypedResults.Problem(
-                $"What was sent cannot be read: {e.Message}",
+                $"Cannot read the delivery history: {e.Message}",
                 statusCode: StatusCodes.Status503ServiceUnavailable
             );
         }
@@ -114,52 +121,60 @@ internal static class NotificationsApi
 
     private static async Task<Results<Ok<NotificationsView>, ProblemHttpResult>> AddAsync(
         ChannelRequest request,
-        NotificationDesk desk,
+        NotificationConfigService configService,
         ClaimsPrincipal user,
         HttpRequest http,
         CancellationToken cancellationToken
-    ) => Answer(await desk.AddAsync(request, NameOf(user), new($"{http.Scheme}://{http.Host}"), cancellationToken));
+    ) =>
+        ToResult(
+            await configService.AddAsync(
+                request,
+                GetUserName(user),
+                new($"{http.Scheme}://{http.Host}"),
+                cancellationToken
+            )
+        );
 
     private static async Task<Results<Ok<NotificationsView>, ProblemHttpResult>> ChangeAsync(
         long id,
         ChannelRequest request,
-        NotificationDesk desk,
+        NotificationConfigService configService,
         ClaimsPrincipal user,
         CancellationToken cancellationToken
-    ) => Answer(await desk.ChangeAsync(id, request, NameOf(user), cancellationToken));
+    ) => ToResult(await configService.ChangeAsync(id, request, GetUserName(user), cancellationToken));
 
     private static async Task<Results<Ok<NotificationsView>, ProblemHttpResult>> RemoveAsync(
         long id,
-        NotificationDesk desk,
+        NotificationConfigService configService,
         ClaimsPrincipal user,
         CancellationToken cancellationToken
-    ) => Answer(await desk.RemoveAsync(id, NameOf(user), cancellationToken));
+    ) => ToResult(await configService.RemoveAsync(id, GetUserName(user), cancellationToken));
 
-    private static async Task<Results<Ok<ChannelTried>, ProblemHttpResult>> TryAsync(
+    private static async Task<Results<Ok<ChannelTestResult>, ProblemHttpResult>> TestAsync(
         long id,
-        NotificationDesk desk,
+        NotificationConfigService configService,
         ClaimsPrincipal user,
         CancellationToken cancellationToken
-    ) => Answer(await desk.TryAsync(id, NameOf(user), cancellationToken));
+    ) => ToResult(await configService.TestAsync(id, GetUserName(user), cancellationToken));
 
-    private static async Task<Results<Ok<NotificationsView>, ProblemHttpResult>> SetAsync(
+    private static async Task<Results<Ok<NotificationsView>, ProblemHttpResult>> SaveSettingsAsync(
         NotificationSettings settings,
-        NotificationDesk desk,
+        NotificationConfigService configService,
         ClaimsPrincipal user,
         CancellationToken cancellationToken
-    ) => Answer(await desk.SetAsync(settings, NameOf(user), cancellationToken));
+    ) => ToResult(await configService.SaveSettingsAsync(settings, GetUserName(user), cancellationToken));
 
-    private static async Task<Results<Ok<NotificationsView>, ProblemHttpResult>> WatchAsync(
+    private static async Task<Results<Ok<NotificationsView>, ProblemHttpResult>> SetHeartbeatAsync(
         HeartbeatRequest request,
-        NotificationDesk desk,
+        NotificationConfigService configService,
         ClaimsPrincipal user,
         CancellationToken cancellationToken
-    ) => Answer(await desk.WatchAsync(request, NameOf(user), cancellationToken));
+    ) => ToResult(await configService.SetHeartbeatAsync(request, GetUserName(user), cancellationToken));
 
-    private static Results<Ok<T>, ProblemHttpResult> Answer<T>(Outcome<T> outcome)
-        where T : class => outcome.Value is { } value ? TypedResults.Ok(value) : outcome.Refused!.ToProblem();
+    private static Results<Ok<T>, ProblemHttpResult> ToResult<T>(ApiResult<T> apiResult)
+        where T : class => apiResult.Value is { } value ? TypedResults.Ok(value) : apiResult.Error!.ToProblem();
 
-    private static string NameOf(ClaimsPrincipal user) => user.FindFirst("sub")?.Value ?? "unknown";
+    private static string GetUserName(ClaimsPrincipal user) => user.FindFirst("sub")?.Value ?? "unknown";
 }
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web, UseStringEnumConverter = true)]
@@ -167,10 +182,10 @@ internal static class NotificationsApi
 [JsonSerializable(typeof(IReadOnlyList<DeliveryView>))]
 [JsonSerializable(typeof(ChannelRequest))]
 [JsonSerializable(typeof(HeartbeatRequest))]
-[JsonSerializable(typeof(ChannelTried))]
-[JsonSerializable(typeof(Notice))]
-[JsonSerializable(typeof(ToldAlert))]
-[JsonSerializable(typeof(ToldIncident))]
+[JsonSerializable(typeof(ChannelTestResult))]
+[JsonSerializable(typeof(Notification))]
+[JsonSerializable(typeof(AlertEventData))]
+[JsonSerializable(typeof(IncidentEventData))]
 [JsonSerializable(typeof(DigestView))]
 [JsonSerializable(typeof(Dictionary<string, string>))]
 internal sealed partial class NotificationsJson : JsonSerializerContext;

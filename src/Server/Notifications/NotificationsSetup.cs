@@ -1,39 +1,42 @@
 using Jarvis.Server.Notifications.Channels;
-using Jarvis.Server.Persistence;
+using Jarvis.Server.Notifications.Outbox;
+using Jarvis.Server.Platform.Persistence;
 
 namespace Jarvis.Server.Notifications;
 
-/// <summary>Tells people what happened, where they are.</summary>
+/// <summary>Registers the notification channels and services.</summary>
 internal static class NotificationsSetup
 {
     public static IHostApplicationBuilder AddNotifications(this IHostApplicationBuilder builder)
     {
-        builder.AddSchema("notifications", ChannelStore.Tables, Outbox.Tables).AddSchema("reminders", Reminders.Tables);
+        builder
+            .AddSchema("notifications", ChannelStore.Tables, NotificationOutbox.Tables)
+            .AddSchema("reminders", ReminderStore.Tables);
         foreach (
-            var channel in typeof(Channel)
+            var channel in typeof(NotificationChannel)
                 .Assembly.GetTypes()
-                .Where(t => !t.IsAbstract && t.IsAssignableTo(typeof(Channel)))
+                .Where(t => !t.IsAbstract && t.IsAssignableTo(typeof(NotificationChannel)))
         )
         {
-            builder.Services.AddSingleton(typeof(Channel), channel);
+            builder.Services.AddSingleton(typeof(NotificationChannel), channel);
         }
 
         builder
-            .Services.AddSingleton<ChannelHttp>()
+            .Services.AddSingleton<ChannelHttpClient>()
             .AddSingleton<ChannelSecrets>()
             .AddSingleton<PushKeys>()
             .AddSingleton<ChannelStore>()
-            .AddSingleton<Outbox>()
-            .AddSingleton<Sender>()
+            .AddSingleton<NotificationOutbox>()
+            .AddSingleton<ChannelSender>()
             .AddSingleton<Heartbeat>()
-            .AddSingleton<Reminders>()
-            .AddSingleton<NotificationDesk>();
+            .AddSingleton<ReminderStore>()
+            .AddSingleton<NotificationConfigService>();
         builder
-            .Services.AddSingleton<Bulletin>()
-            .AddSingleton<Announcer>()
-            .AddHostedService(s => s.GetRequiredService<Announcer>())
-            .AddHostedService<Dispatcher>()
-            .AddHostedService<Timetable>();
+            .Services.AddSingleton<MessagePublisher>()
+            .AddSingleton<NotificationEventConsumer>()
+            .AddHostedService(s => s.GetRequiredService<NotificationEventConsumer>())
+            .AddHostedService<OutboxDispatcher>()
+            .AddHostedService<NotificationScheduler>();
         builder.Services.ConfigureHttpJsonOptions(o =>
             o.SerializerOptions.TypeInfoResolverChain.Insert(0, NotificationsJson.Default)
         );

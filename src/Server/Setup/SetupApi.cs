@@ -1,23 +1,27 @@
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
 using Jarvis.Server.Auth;
+using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Auth.Sessions;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
 namespace Jarvis.Server.Setup;
 
-/// <summary><c>/api/setup</c>: from the one-time link to something on the screen.</summary>
+/// <summary>
+/// The <c>/api/setup</c> endpoints: wizard state, creation of the first administrator, and completion.
+/// </summary>
 internal static class SetupApi
 {
     public static void MapSetupApi(this IEndpointRouteBuilder app)
     {
         var setup = app.MapGroup("/api/setup")
             .WithTags("setup")
-            .AddEndpointFilter(DatabaseTrouble.Answer)
+            .AddEndpointFilter(DatabaseErrorFilter.InvokeAsync)
             .WithMetadata(new RequestSizeLimitAttribute(8 * 1024));
         setup
-            .MapGet("/", async (FirstStart start, HttpContext context, CancellationToken stop) =>
-                TypedResults.Ok(await start.StateAsync(CurrentUser.From(context.User), stop))
+            .MapGet("/", async (SetupWizard wizard, HttpContext context, CancellationToken cancellationToken) =>
+                TypedResults.Ok(await wizard.GetStateAsync(CurrentUser.From(context.User), cancellationToken))
             )
             .AllowAnonymous();
         setup
@@ -29,81 +33,88 @@ internal static class SetupApi
         setup.MapPost("/finish", FinishAsync).RequireAuthorization(Policies.Admin);
     }
 
-    private static async Task<Results<Ok<SignedIn>, ProblemHttpResult>> AddAdminAsync(
-        FirstAdmin request,
+    private static async Task<Results<Ok<SignInResponse>, ProblemHttpResult>> AddAdminAsync(
+        CreateFirstAdminRequest request,
         SetupLink link,
-        Users users,
-        Sessions sessions,
+        UserService userService,
+        SessionService sessionService,
         LoginThrottle throttle,
-        Devices devices,
-        Cookies cookies,
+        DeviceCookieService cookieService,
+        AuthCookies cookies,
         HttpContext context,
         CancellationToken cancellationToken
     )
     {
-        var visitor = AuthApi.VisitorOf(context);
+        var client = AuthApi.GetClientInfo(context);
         if (!await link.IsNeededAsync(cancellationToken))
         {
-            return link.Trouble is null ? Done() : DatabaseTrouble.Problem();
+            return link.DatabaseError is null ? AlreadySetUp() : DatabaseErrorFilter.Problem();
         }
 
-        // Only wrong tokens are throttled: a right one cannot be guessed.
-        if (!link.Fits(request.Token))
+        // Only wrong tokens are throttled, because a valid token cannot be guessed.
+        if (!link.IsValidToken(request.Token))
         {
-            return throttle.Attempt("the set-up link", visitor) is { } wait
-                ? AuthApi.Wait(context, wait)
-                : AuthApi.Refuse(
+            return throttle.Attempt("the set-up link", client) is { } wait
+                ? AuthApi.Throttled(context, wait)
+                : AuthApi.Problem(
                     403,
                     "SETUP_TOKEN",
-                    "The link is not good any more",
-                    "Open the link that the server printed when it started last; each start prints a new one."
+                    "The setup link is no longer valid",
+                    "Open the link that the server printed at its most recent start. Each start prints a new link."
                 );
         }
 
-        if (!await users.AddFirstAsync(request.User, request.Password, visitor.Address, cancellationToken))
+        if (!await userService.AddFirstAsync(request.User, request.Password, client.Address, cancellationToken))
         {
-            return Done();
+            return AlreadySetUp();
         }
 
-        link.Forget();
-        var session = await sessions.StartAsync(request.User, Role.Admin, visitor, stored: true, cancellationToken);
-        cookies.SetDevice(context, devices.Cookie(session.User, null));
-        return AuthApi.Welcome(context, cookies, sessions, session);
+        link.Invalidate();
+        var session = await sessionService.StartAsync(
+            request.User,
+            Role.Admin,
+            client,
+            persist: true,
+            cancellationToken
+        );
+        cookies.SetDevice(context, cookieService.Create(session.User, null));
+        return AuthApi.CompleteSignIn(context, cookies, sessionService, session);
     }
 
     private static async Task<NoContent> FinishAsync(
-        FirstStart start,
+        SetupWizard wizard,
         CurrentUser user,
         CancellationToken cancellationToken
     )
     {
-        await start.FinishAsync(user, cancellationToken);
+        await wizard.FinishAsync(user, cancellationToken);
         return TypedResults.NoContent();
     }
 
-    private static ProblemHttpResult Done() =>
-        AuthApi.Refuse(
+    private static ProblemHttpResult AlreadySetUp() =>
+        AuthApi.Problem(
             409,
             "SETUP_DONE",
-            "The first account is there already",
-            "Sign in with it (a password file that is named makes it); administrators add others."
+            "The first account already exists",
+            "Sign in with that account. If an admin password file is configured, the account is created "
+                + "from it. Administrators can add more accounts."
         );
 }
 
-public sealed record FirstAdmin
+public sealed record CreateFirstAdminRequest
 {
     [Required, StringLength(128, MinimumLength = 1)]
     public required string Token { get; init; }
 
-    [Required, RegularExpression(Account.NamePattern, ErrorMessage = Account.LegalName)]
+    [Required, RegularExpression(Account.NamePattern, ErrorMessage = Account.NameFormatMessage)]
     public required string User { get; init; }
 
     [
         Required,
         StringLength(
-            LoginRequest.LongestPassword,
-            MinimumLength = AdminPassword.Shortest,
-            ErrorMessage = AdminPassword.Legal
+            LoginRequest.MaxPasswordLength,
+            MinimumLength = AdminPasswordFile.MinLength,
+            ErrorMessage = AdminPasswordFile.LengthMessage
         )
     ]
     public required string Password { get; init; }
@@ -111,5 +122,5 @@ public sealed record FirstAdmin
 
 [JsonSourceGenerationOptions(System.Text.Json.JsonSerializerDefaults.Web)]
 [JsonSerializable(typeof(SetupState))]
-[JsonSerializable(typeof(FirstAdmin))]
+[JsonSerializable(typeof(CreateFirstAdminRequest))]
 internal sealed partial class SetupJson : JsonSerializerContext;

@@ -3,18 +3,21 @@ using System.Data.Common;
 using System.Security.Cryptography;
 using System.Text;
 using Jarvis.Server.Auth;
-using Jarvis.Server.Hosting;
+using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Hosting.Server.Features;
 using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Setup;
 
-/// <summary>The one-time link by which the first administrator is made: printed at each start while there is no account,
-/// held in memory alone.</summary>
+/// <summary>
+/// The one-time link for creating the first administrator. A new link is printed at each start until an account exists,
+/// and is kept only in memory.
+/// </summary>
 public sealed partial class SetupLink(
     AuthStore accounts,
-    AdminPassword admin,
+    AdminPasswordFile adminPassword,
     OperatorConsole console,
     IServer server,
     IOptions<ServerOptions> serverOptions,
@@ -23,20 +26,20 @@ public sealed partial class SetupLink(
     ILogger<SetupLink> log
 ) : BackgroundService
 {
-    private const int Size = 32;
-    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(5);
+    private const int TokenBytes = 32;
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(5);
     private volatile byte[]? _token;
 
-    /// <summary>Why the database cannot be used; null when it can.</summary>
-    public string? Trouble => accounts.Trouble;
+    /// <summary>The reason why the database is unavailable, or null if it is available.</summary>
+    public string? DatabaseError => accounts.DatabaseError;
 
-    /// <summary>Whether the first account can be made now, and only by the link.</summary>
+    /// <summary>Whether the first account still has to be created with the link.</summary>
     public async Task<bool> IsNeededAsync(CancellationToken cancellationToken)
     {
         try
         {
-            return admin.File is null
-                && accounts.Trouble is null
+            return adminPassword.File is null
+                && accounts.DatabaseError is null
                 && !await accounts.HasAccountsAsync(cancellationToken);
         }
         catch (DbException)
@@ -45,19 +48,19 @@ public sealed partial class SetupLink(
         }
     }
 
-    public bool Fits(string token) =>
-        _token is { } own
+    public bool IsValidToken(string token) =>
+        _token is { } expected
         && CryptographicOperations.FixedTimeEquals(
-            SHA256.HashData(own),
+            SHA256.HashData(expected),
             SHA256.HashData(Encoding.UTF8.GetBytes(token))
         );
 
-    /// <summary>The link is used up.</summary>
-    public void Forget() => _token = null;
+    /// <summary>Invalidates the link after use.</summary>
+    public void Invalidate() => _token = null;
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        if (admin.File is not null)
+        if (adminPassword.File is not null)
         {
             return;
         }
@@ -65,19 +68,19 @@ public sealed partial class SetupLink(
         var started = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         await using var registration = lifetime.ApplicationStarted.Register(() => started.TrySetResult());
         await started.Task.WaitAsync(stoppingToken);
-        using var timer = new PeriodicTimer(Pause, time);
+        using var timer = new PeriodicTimer(RetryInterval, time);
         while (!await TryPrintAsync(stoppingToken))
         {
             await timer.WaitForNextTickAsync(stoppingToken);
         }
     }
 
-    // False while it cannot be known whether there is an account.
+    // Returns false if the database is unavailable, so that it is unknown whether an account exists.
     private async Task<bool> TryPrintAsync(CancellationToken cancellationToken)
     {
         try
         {
-            if (accounts.Trouble is not null)
+            if (accounts.DatabaseError is not null)
             {
                 return false;
             }
@@ -97,40 +100,43 @@ public sealed partial class SetupLink(
 
     private void Print()
     {
-        var token = Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(Size));
+        var token = Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(TokenBytes));
         _token = Encoding.ASCII.GetBytes(token);
         LogPrinted();
-        console.Say(
+        console.WriteLine(
             $"""
 
-            Jarvis has no account yet. Open this link to make the administrator's and to set up the rest;
-            it works once, and a new one is printed at each start:
+            Jarvis has no account yet. Open this link to create the administrator account and finish setup.
+            The link works once, and a new one is printed at each start:
 
-                {Address()}/setup#{token}
+                {GetBaseUrl()}/setup#{token}
 
             """
         );
     }
 
-    private string Address() =>
-        AsOpened(
+    private string GetBaseUrl() =>
+        ToBrowserUrl(
             server.Features.Get<IServerAddressesFeature>()?.Addresses.FirstOrDefault() ?? "http://localhost",
             // A container's own host name does not resolve on the user's network.
             serverOptions.Value.AllowedHosts.Find(host => Uri.CheckHostName(host) != UriHostNameType.Unknown)
                 ?? Environment.MachineName
         );
 
-    /// <summary>An address to listen on as a browser can open it; behind a proxy only the path and what follows hold.</summary>
-    internal static string AsOpened(string listening, string machine)
+    /// <summary>
+    /// Converts a listen address to a URL that a browser can open. Behind a reverse proxy, only the path and fragment
+    /// of the link apply.
+    /// </summary>
+    internal static string ToBrowserUrl(string listenAddress, string hostName)
     {
-        var address = BindingAddress.Parse(listening);
-        var host = address.Host is "0.0.0.0" or "[::]" or "*" or "+" ? machine.ToLowerInvariant() : address.Host;
+        var address = BindingAddress.Parse(listenAddress);
+        var host = address.Host is "0.0.0.0" or "[::]" or "*" or "+" ? hostName.ToLowerInvariant() : address.Host;
         return new UriBuilder(address.Scheme, host, address.Port).Uri.GetLeftPart(UriPartial.Authority);
     }
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "There is no account yet; the console shows the link to make one"
+        Message = "No account exists yet. Use the setup link on the console to create one"
     )]
     private partial void LogPrinted();
 }

@@ -1,8 +1,8 @@
 namespace Jarvis.Server.Setup;
 
-/// <summary>The way through the first start.</summary>
+/// <summary>Settings for the first-run setup wizard.</summary>
 public sealed class SetupOptions
 {
-    /// <summary>Whether administrators are offered the set-up until it was finished or skipped.</summary>
+    /// <summary>Whether administrators see the setup wizard until it is finished or skipped.</summary>
     public bool Offer { get; set; } = true;
 }

@@ -1,19 +1,22 @@
 namespace Jarvis.Server.Setup;
 
-/// <summary>One step of the set-up. A public class in <c>Steps/</c> is found by itself; the screen draws it by its id.</summary>
+/// <summary>
+/// One step of the setup wizard. Public subclasses are registered automatically, and the web UI selects the step's page
+/// by its ID.
+/// </summary>
 public abstract class SetupStep
 {
-    /// <summary>Lower case; the screen's name for it.</summary>
+    /// <summary>The lowercase ID that the web UI uses.</summary>
     public abstract string Id { get; }
 
     public abstract string Title { get; }
 
-    /// <summary>Whether nothing works without it.</summary>
+    /// <summary>Whether Jarvis cannot be used without this step.</summary>
     public abstract bool Required { get; }
 
-    /// <summary>Steps come in this order; leave room between two.</summary>
+    /// <summary>The sort order of the step. Leave gaps between the values.</summary>
     public abstract int Order { get; }
 
-    /// <summary>Whether there is nothing left to do.</summary>
+    /// <summary>Whether the step is complete.</summary>
     public abstract ValueTask<bool> IsDoneAsync(CancellationToken cancellationToken);
 }

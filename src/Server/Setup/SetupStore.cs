@@ -1,12 +1,13 @@
-using Jarvis.Server.Persistence;
+using Jarvis.Server.Platform.Persistence;
 
 namespace Jarvis.Server.Setup;
 
-/// <summary>Whether the set-up was finished or skipped.</summary>
+/// <summary>Stores whether the setup wizard was finished or skipped.</summary>
 public sealed class SetupStore(AppDb db, TimeProvider time)
 {
-    internal const string Tables =
-        "CREATE TABLE setup (one INTEGER PRIMARY KEY CHECK (one = 1), finished_at INTEGER NOT NULL, by TEXT NOT NULL)";
+    internal const string CreateTablesSql =
+        "CREATE TABLE setup (one INTEGER PRIMARY KEY CHECK (one = 1), finished_at INTEGER NOT NULL, "
+        + "by TEXT NOT NULL)";
 
     public Task<bool> IsFinishedAsync(CancellationToken cancellationToken) =>
         db.ReadAsync(
@@ -19,14 +20,14 @@ public sealed class SetupStore(AppDb db, TimeProvider time)
             cancellationToken
         );
 
-    public Task FinishAsync(string by, CancellationToken cancellationToken) =>
+    public Task FinishAsync(string userName, CancellationToken cancellationToken) =>
         db.WriteAsync(
             connection =>
             {
                 using var command = connection.CreateCommand();
                 command.CommandText = "INSERT INTO setup VALUES (1, $at, $by) ON CONFLICT DO NOTHING";
                 command.Parameters.AddWithValue("$at", time.GetUtcNow().ToUnixTimeMilliseconds());
-                command.Parameters.AddWithValue("$by", by);
+                command.Parameters.AddWithValue("$by", userName);
                 command.ExecuteNonQuery();
             },
             cancellationToken

@@ -1,54 +1,64 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Jarvis.Safety;
-using Jarvis.Server.Hosting;
+using Jarvis.Server.Platform.Tls;
+using Jarvis.Server.Voice.Sessions;
+using Jarvis.Server.Voice.Synthesis;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Jarvis.Server.Voice;
 
-/// <summary>Something that speaking with the assistant takes.</summary>
-/// <param name="Name">What it is known as.</param>
-/// <param name="Does">What it is for.</param>
-/// <param name="Needed">Whether nothing else can take its place here.</param>
-/// <param name="Install">The command that brings it; null when it is there.</param>
-/// <param name="LastError">For a speech server, why the latest request failed; null if it succeeded or none was sent.</param>
+/// <summary>A component of the voice feature.</summary>
+/// <param name="Name">The component's name.</param>
+/// <param name="Does">Its purpose.</param>
+/// <param name="Needed">True if no other component can replace it.</param>
+/// <param name="Install">The command that installs it; null if it is installed.</param>
+/// <param name="LastError">
+/// For a speech server, why the latest request failed; null if it succeeded or none was sent.
+/// </param>
 public sealed record VoicePart(string Name, string Does, bool Needed, string? Install, string? LastError = null);
 
-/// <summary>What there is to speak with.</summary>
-/// <param name="Parts">What it takes.</param>
-/// <param name="Voices">Those to choose from.</param>
-/// <param name="Authority">What a device installs so that its browser gives the microphone to pages of this server; null where there is nothing to install.</param>
+/// <summary>The status of the voice feature.</summary>
+/// <param name="Parts">Its components.</param>
+/// <param name="Voices">The available voices.</param>
+/// <param name="Authority">
+/// The CA certificate that a device must install before its browser allows microphone access; null if none is needed.
+/// </param>
 public sealed record VoiceView(
     IReadOnlyList<VoicePart> Parts,
     IReadOnlyList<VoiceChoice> Voices,
     AuthorityView? Authority
 );
 
-/// <summary>What speaking needs a screen for.</summary>
+/// <summary><c>/api/voice</c>: the voice status and approval challenges for the web UI.</summary>
 internal static class VoiceApi
 {
     public static void MapVoiceApi(this IEndpointRouteBuilder app)
     {
         var voice = app.MapGroup("/api/voice").WithTags("Voice");
         voice
-            .MapGet("/", (HttpContext http, VoiceDesk desk, VoicePeople people, IServiceProvider all) =>
-                TypedResults.Ok(
-                    new VoiceView(
-                        HideErrorDetails(desk.Parts(), people.Of(http.User)),
-                        desk.Voices.All,
-                        all.GetService<ServerCertificate>()?.Authority
+            .MapGet(
+                "/",
+                (HttpContext http, VoiceService service, VoiceCallerResolver callers, IServiceProvider services) =>
+                    TypedResults.Ok(
+                        new VoiceView(
+                            HideErrorDetails(service.GetComponents(), callers.Resolve(http.User)),
+                            service.Voices.All,
+                            services.GetService<ServerCertificate>()?.Authority
+                        )
                     )
-                )
             )
             .RequireAuthorization("viewer")
             .WithSummary(
-                "What there is to speak with, what is missing and how to install it, the voices to choose from, and the authority to trust."
+                "Gets the voice components with install commands for missing ones, the available voices, and "
+                    + "the CA certificate to trust."
             );
         voice
-            .MapGet("/challenge", Show)
+            .MapGet("/challenge", GetChallenge)
             .RequireAuthorization("operator")
             .WithSummary(
-                "The two words that, said next, approve the call that was just read aloud; none when nothing waits for them."
+                "Gets the two words that approve the tool call that was just read aloud. "
+                    + "Returns no content if no challenge is open."
             );
     }
 
@@ -63,13 +73,13 @@ internal static class VoiceApi
                 ),
             ];
 
-    private static Results<Ok<Challenge>, NoContent> Show(
+    private static Results<Ok<Challenge>, NoContent> GetChallenge(
         HttpContext http,
-        VoicePeople people,
-        Challenges challenges
+        VoiceCallerResolver callers,
+        VoiceChallengeService challengeService
     ) =>
-        people.Of(http.User) is { } by && challenges.Of(by.User) is { } open
-            ? TypedResults.Ok(open)
+        callers.Resolve(http.User) is { } caller && challengeService.GetOpen(caller.User) is { } challenge
+            ? TypedResults.Ok(challenge)
             : TypedResults.NoContent();
 }
 

@@ -1,16 +1,16 @@
 using System.ComponentModel.DataAnnotations;
-using Jarvis.Server.Agent.Providers;
+using Jarvis.Server.Assistant.Providers;
 
 namespace Jarvis.Server.Voice;
 
-/// <summary>What a server of speech recognition is asked by.</summary>
+/// <summary>The API of a speech-to-text server.</summary>
 public enum TranscriptionContract
 {
     OpenAi,
     Transcribe,
 }
 
-/// <summary>What a server that speaks is asked by.</summary>
+/// <summary>The API of a text-to-speech server.</summary>
 public enum SpeechContract
 {
     OpenAi,
@@ -19,54 +19,71 @@ public enum SpeechContract
     ElevenLabs,
 }
 
-/// <summary>Speaking with the assistant. Without any of this it listens and speaks by programs of this machine.</summary>
+/// <summary>Voice settings. By default, speech is recognised and synthesised by programs on this machine.</summary>
 public sealed class VoiceOptions : IValidatableObject
 {
     internal const string Section = "Voice";
     internal const string DefaultSpeechModel = "tts-1";
 
-    /// <summary>Folder with <c>silero_vad_v5.onnx</c>, by which speech is told from noise; <c>models</c> beside the program when empty.</summary>
+    /// <summary>
+    /// The folder that contains the voice activity model <c>silero_vad_v5.onnx</c>. If empty, <c>models</c> next to the
+    /// program.
+    /// </summary>
     public string ModelFolder { get; set; } = "";
 
-    /// <summary>The voice of flite: <c>slt</c>, <c>rms</c>, <c>awb</c>, <c>kal16</c>.</summary>
+    /// <summary>The flite voice: <c>slt</c>, <c>rms</c>, <c>awb</c> or <c>kal16</c>.</summary>
     [RegularExpression("^[a-z0-9_]{1,32}$", ErrorMessage = "{0} must be a voice that flite -lv lists.")]
     public string FliteVoice { get; set; } = "slt";
 
-    /// <summary>A server that understands speech better than the embedded recognition, as <c>http://127.0.0.1:8000</c>; empty for none.</summary>
+    /// <summary>
+    /// A speech-to-text server to prefer over the embedded recogniser, such as <c>http://127.0.0.1:8000</c>. Empty for
+    /// none.
+    /// </summary>
     public Uri? TranscriptionUrl { get; set; }
 
-    /// <summary>Its API: <c>OpenAi</c> is <c>POST /v1/audio/transcriptions</c> or whisper.cpp's <c>POST /inference</c>; <c>Transcribe</c> is <c>POST /transcribe</c>.</summary>
+    /// <summary>
+    /// The speech-to-text API: <c>OpenAi</c> is <c>POST /v1/audio/transcriptions</c> or whisper.cpp's <c>POST
+    /// /inference</c>; <c>Transcribe</c> is <c>POST /transcribe</c>.
+    /// </summary>
     public TranscriptionContract TranscriptionContract { get; set; }
 
-    /// <summary>The model that it is to use.</summary>
+    /// <summary>The speech-to-text model.</summary>
     public string TranscriptionModel { get; set; } = "whisper-1";
 
-    /// <summary>File that holds its key alone, on one line, if it wants one.</summary>
+    /// <summary>A file with the speech-to-text API key on one line, if the server needs a key.</summary>
     public string TranscriptionKeyFile { get; set; } = "";
 
-    /// <summary>US dollars that it charges for a minute of speech, which count towards the caps on spending.</summary>
+    /// <summary>The price in US dollars per minute of audio. It counts towards the spending caps.</summary>
     [Range(0.0, 100.0)]
     public decimal TranscriptionUsdPerMinute { get; set; }
 
-    /// <summary>openWakeWord, as <c>tcp://127.0.0.1:10400</c>, which is asked whether somebody said “hey Jarvis” to an open microphone when the embedded recognition did not hear it; empty for none.</summary>
+    /// <summary>
+    /// An openWakeWord server, such as <c>tcp://127.0.0.1:10400</c>. It checks audio from an always-on microphone for
+    /// “hey Jarvis” when the embedded recogniser did not detect it. Empty for none.
+    /// </summary>
     public Uri? WakeUrl { get; set; }
 
-    /// <summary>A server that speaks better than flite, as <c>http://127.0.0.1:5000</c>; empty for none.</summary>
+    /// <summary>
+    /// A text-to-speech server to prefer over flite, such as <c>http://127.0.0.1:5000</c>. Empty for none.
+    /// </summary>
     public Uri? SpeechUrl { get; set; }
 
-    /// <summary>Its API: OpenAI's <c>POST /v1/audio/speech</c>, Piper's HTTP server, xtts-api-server, or ElevenLabs.</summary>
+    /// <summary>
+    /// The text-to-speech API: OpenAI's <c>POST /v1/audio/speech</c>, Piper's HTTP server, xtts-api-server, or
+    /// ElevenLabs.
+    /// </summary>
     public SpeechContract SpeechContract { get; set; }
 
-    /// <summary>The model that it is to use, where it has several.</summary>
+    /// <summary>The text-to-speech model, if the server has several.</summary>
     public string SpeechModel { get; set; } = DefaultSpeechModel;
 
-    /// <summary>The voice that it is to use, as it calls it.</summary>
+    /// <summary>The voice name on the text-to-speech server.</summary>
     public string SpeechVoice { get; set; } = "alloy";
 
-    /// <summary>File that holds its key alone, on one line, if it wants one.</summary>
+    /// <summary>A file with the text-to-speech API key on one line, if the server needs a key.</summary>
     public string SpeechKeyFile { get; set; } = "";
 
-    /// <summary>US dollars that it charges for a million characters, which count towards the caps on spending.</summary>
+    /// <summary>The price in US dollars per million characters. It counts towards the spending caps.</summary>
     [Range(0.0, 10_000.0)]
     public decimal SpeechUsdPerMillion { get; set; }
 
@@ -74,11 +91,11 @@ public sealed class VoiceOptions : IValidatableObject
     {
         if (WakeUrl is { } wake && (!wake.IsAbsoluteUri || wake.Scheme != "tcp" || wake.Port < 1))
         {
-            yield return new("it must be an address as tcp://127.0.0.1:10400.", [nameof(WakeUrl)]);
+            yield return new("it must be an address such as tcp://127.0.0.1:10400.", [nameof(WakeUrl)]);
         }
 
         foreach (
-            var (url, key, of) in new[]
+            var (url, key, prefix) in new[]
             {
                 (TranscriptionUrl, TranscriptionKeyFile, "Transcription"),
                 (SpeechUrl, SpeechKeyFile, "Speech"),
@@ -95,21 +112,21 @@ public sealed class VoiceOptions : IValidatableObject
             )
             {
                 yield return new(
-                    "it must be an http or https address without a user name, as http://127.0.0.1:8000.",
-                    [$"{of}Url"]
+                    "it must be an http or https address without a user name, such as http://127.0.0.1:8000.",
+                    [$"{prefix}Url"]
                 );
             }
-            else if (url is not null && key.Length > 0 && !KeySource.Carries(url))
+            else if (url is not null && key.Length > 0 && !ApiKeySource.IsSecureAddress(url))
             {
                 yield return new(
-                    "a key goes there, so it must be an https address, or one of this machine.",
-                    [$"{of}Url"]
+                    "an API key is sent to it, so it must be an https address or a local one.",
+                    [$"{prefix}Url"]
                 );
             }
 
-            if (KeySource.Mistake(key) is { } wrong)
+            if (ApiKeySource.ValidateFile(key) is { } error)
             {
-                yield return new(wrong, [$"{of}KeyFile"]);
+                yield return new(error, [$"{prefix}KeyFile"]);
             }
         }
     }

@@ -1,9 +1,12 @@
-using Jarvis.Server.Agent;
-using Jarvis.Server.Cluster;
+using Jarvis.Server.Assistant.Chat;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Voice.Recognition;
+using Jarvis.Server.Voice.Sessions;
+using Jarvis.Server.Voice.Synthesis;
 
 namespace Jarvis.Server.Voice;
 
-/// <summary>Speaking with the assistant.</summary>
+/// <summary>Registers speech recognition, speech synthesis and voice sessions.</summary>
 internal static class VoiceSetup
 {
     public static IHostApplicationBuilder AddVoice(this IHostApplicationBuilder builder)
@@ -14,13 +17,13 @@ internal static class VoiceSetup
             .ValidateDataAnnotations()
             .ValidateOnStart();
         builder
-            .Services.AddSingleton(s => new Ears(
+            .Services.AddSingleton(s => new SpeechRecognizerPool(
                 () => s.GetRequiredService<LiveClusters>().All.Select(c => c.Current.View),
-                s.GetRequiredService<ChatThings>().Names
+                s.GetRequiredService<ChatHomeDevices>().GetNames
             ))
-            .AddSingleton<Challenges>()
+            .AddSingleton<VoiceChallengeService>()
             .AddSingleton<PhraseCache>()
-            .AddSingleton<VoiceDesk>();
+            .AddSingleton<VoiceService>();
         builder.Services.ConfigureHttpJsonOptions(o =>
             o.SerializerOptions.TypeInfoResolverChain.Insert(0, VoiceJson.Default)
         );

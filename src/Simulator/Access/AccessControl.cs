@@ -43,11 +43,11 @@ internal sealed class AccessControl
         }
     }
 
-    public void Change(Action change)
+    public void Write(Action write)
     {
         lock (gate)
         {
-            change();
+            write();
         }
     }
 
@@ -77,7 +77,7 @@ internal sealed class AccessControl
         {
             return accounts.TryAdd(user, new Account(user))
                 ? accounts[user]
-                : throw Locked($"create user failed: ", $"user '{user}' already exists");
+                : throw ConfigLockError($"create user failed: ", $"user '{user}' already exists");
         }
     }
 
@@ -85,7 +85,9 @@ internal sealed class AccessControl
     {
         lock (gate)
         {
-            _ = accounts.Remove(user) ? true : throw Locked("delete user failed: ", $"user '{user}' does not exist");
+            _ = accounts.Remove(user)
+                ? true
+                : throw ConfigLockError("delete user failed: ", $"user '{user}' does not exist");
             acls = acls.RemoveAll(a =>
                 a.Subject == user
                 || (a.Kind == AclKind.Token && a.Subject.StartsWith(user + "!", StringComparison.Ordinal))
@@ -94,32 +96,32 @@ internal sealed class AccessControl
     }
 
     public void AddGroup(string id, string comment) =>
-        Change(() =>
+        Write(() =>
             _ = groups.TryAdd(id, comment)
                 ? true
-                : throw Locked("create group failed: ", $"group '{id}' already exists")
+                : throw ConfigLockError("create group failed: ", $"group '{id}' already exists")
         );
 
     public void AddRole(string id, string[] privileges)
     {
         if (privileges.Except(AllPrivileges.Names, StringComparer.Ordinal).FirstOrDefault() is { } unknown)
         {
-            throw Locked("create role failed: ", $"invalid privilege '{unknown}'");
+            throw ConfigLockError("create role failed: ", $"invalid privilege '{unknown}'");
         }
 
-        Change(() =>
-            _ = roles.TryAdd(id, new Role(id, Privileges.Of(privileges), false))
+        Write(() =>
+            _ = roles.TryAdd(id, new Role(id, Privileges.From(privileges), false))
                 ? true
-                : throw Locked("create role failed: ", $"role '{id}' already exists")
+                : throw ConfigLockError("create role failed: ", $"role '{id}' already exists")
         );
     }
 
     /// <summary>Replaces the privileges of a custom role, or adds to them.</summary>
     public void ModifyRole(string id, string[] privileges, bool append) =>
-        Change(() =>
+        Write(() =>
         {
-            const string Failure = "update role failed: ";
-            var role = roles.GetValueOrDefault(id) ?? throw Locked(Failure, $"role '{id}' does not exist");
+            const string ErrorPrefix = "update role failed: ";
+            var role = roles.GetValueOrDefault(id) ?? throw ConfigLockError(ErrorPrefix, $"role '{id}' does not exist");
             if (role.Special)
             {
                 throw PveException.Failed($"auto-generated role '{id}' cannot be modified");
@@ -127,27 +129,27 @@ internal sealed class AccessControl
 
             if (privileges.Except(AllPrivileges.Names, StringComparer.Ordinal).FirstOrDefault() is { } unknown)
             {
-                throw Locked(Failure, $"invalid privilege '{unknown}'");
+                throw ConfigLockError(ErrorPrefix, $"invalid privilege '{unknown}'");
             }
 
-            var kept = append ? role.Privileges : Privileges.None;
-            roles[id] = role with { Privileges = kept | Privileges.Of(privileges) };
+            var existing = append ? role.Privileges : Privileges.None;
+            roles[id] = role with { Privileges = existing | Privileges.From(privileges) };
         });
 
     public void RemoveToken(Account owner, string id) =>
-        Change(() =>
+        Write(() =>
         {
             owner.Tokens.Remove(id);
             acls = acls.RemoveAll(a => a.Kind == AclKind.Token && a.Subject == $"{owner.Id}!{id}");
         });
 
-    public void Grant(Acl acl) => Change(() => acls = acls.RemoveAll(a => Same(a, acl)).Add(acl));
+    public void Grant(Acl acl) => Write(() => acls = acls.RemoveAll(a => IsSameEntry(a, acl)).Add(acl));
 
-    public void Withdraw(Acl acl) => Change(() => acls = acls.RemoveAll(a => Same(a, acl)));
+    public void Revoke(Acl acl) => Write(() => acls = acls.RemoveAll(a => IsSameEntry(a, acl)));
 
-    private static bool Same(Acl a, Acl b) =>
+    private static bool IsSameEntry(Acl a, Acl b) =>
         a.Path == b.Path && a.Kind == b.Kind && a.Subject == b.Subject && a.Role == b.Role;
 
-    private static PveException Locked(string before, string what) =>
-        PveException.Failed($"{before}error during cfs-locked 'file-user_cfg' operation: {what}");
+    private static PveException ConfigLockError(string prefix, string message) =>
+        PveException.Failed($"{prefix}error during cfs-locked 'file-user_cfg' operation: {message}");
 }

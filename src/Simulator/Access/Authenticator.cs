@@ -1,54 +1,63 @@
+using Jarvis.Simulator.Engine;
+
 namespace Jarvis.Simulator.Access;
 
-/// <summary>Reads a request's credentials: token header, ticket cookie or ticket header; any refusal is a 401.</summary>
-internal sealed class Authenticator(AccessControl access, Tickets tickets, TimeProvider clock, VirtualCluster cluster)
+/// <summary>Authenticates a request by token header, ticket cookie or ticket header. Every failure is a 401.</summary>
+internal sealed class Authenticator(
+    AccessControl access,
+    TicketService ticketService,
+    TimeProvider clock,
+    VirtualCluster cluster
+)
 {
     private const string Cookie = "PVEAuthCookie";
     private const string TokenScheme = "PVEAPIToken";
 
-    public Rights Authenticate(HttpRequest request, bool csrf)
+    public EffectivePermissions Authenticate(HttpRequest request, bool requireCsrfToken)
     {
         var header = request.Headers.Authorization.ToString();
-        if (After(header, TokenScheme) is { } token)
+        if (GetSchemeValue(header, TokenScheme) is { } token)
         {
-            return ByToken(token);
+            return AuthenticateToken(token);
         }
 
-        var ticket = After(header, Cookie) ?? FromCookie(request.Headers.Cookie.ToString());
+        var ticket = GetSchemeValue(header, Cookie) ?? ReadTicketCookie(request.Headers.Cookie.ToString());
         if (string.IsNullOrEmpty(ticket))
         {
             throw new PveException(401, "No ticket");
         }
 
-        var user = tickets.Verify(Uri.UnescapeDataString(ticket))
+        var user = ticketService.Verify(Uri.UnescapeDataString(ticket))
             ?? throw new PveException(401, "permission denied - invalid PVE ticket");
         if (
-            csrf
+            requireCsrfToken
             && !HttpMethods.IsGet(request.Method)
-            && !tickets.VerifyCsrf(request.Headers["CSRFPreventionToken"].ToString(), user)
+            && !ticketService.VerifyCsrf(request.Headers["CSRFPreventionToken"].ToString(), user)
         )
         {
             throw new PveException(401, "Permission denied - invalid csrf token");
         }
 
-        return RightsOf(new Principal(user)) ?? throw new PveException(401, $"no such user ('{user}')");
+        return GetPermissions(new Principal(user)) ?? throw new PveException(401, $"no such user ('{user}')");
     }
 
-    /// <summary>The user whose password (or still valid ticket) this is.</summary>
+    /// <summary>
+    /// Returns the account if the password is correct. A ticket that is still valid also counts as a password.
+    /// </summary>
     public Account Login(string user, string password)
     {
         var account = access.Find(user);
         var valid =
             account is not null
-            && account.Usable(clock.GetUtcNow())
-            && (tickets.Verify(password) == user || account.Password?.Matches(password) == true);
+            && account.IsActive(clock.GetUtcNow())
+            && (ticketService.Verify(password) == user || account.Password?.Matches(password) == true);
         return valid ? account! : throw new PveException(401, "authentication failure");
     }
 
-    public Rights? RightsOf(Principal principal)
+    public EffectivePermissions? GetPermissions(Principal principal)
     {
         var account = access.Find(principal.User);
-        if (account is null || !account.Usable(clock.GetUtcNow()))
+        if (account is null || !account.IsActive(clock.GetUtcNow()))
         {
             return null;
         }
@@ -58,21 +67,21 @@ internal sealed class Authenticator(AccessControl access, Tickets tickets, TimeP
             : access.Read(() => account.Tokens.GetValueOrDefault(principal.TokenId));
         return principal.IsToken && token is null
             ? null
-            : new Rights(
+            : new EffectivePermissions(
                 principal,
                 account,
                 token,
                 access.Acls,
                 id => access.Read(() => access.Roles.FirstOrDefault(r => r.Id == id)),
-                PoolOf,
+                FindPool,
                 access.AllPrivileges
             );
     }
 
-    private Rights ByToken(string text)
+    private EffectivePermissions AuthenticateToken(string text)
     {
-        var cut = text.LastIndexOf('=');
-        var principal = Principal.Parse(cut < 0 ? text : text[..cut]);
+        var separator = text.LastIndexOf('=');
+        var principal = Principal.Parse(separator < 0 ? text : text[..separator]);
         var account = access.Find(principal.User);
         var token =
             account is null || principal.TokenId is null
@@ -80,36 +89,37 @@ internal sealed class Authenticator(AccessControl access, Tickets tickets, TimeP
                 : access.Read(() => account.Tokens.GetValueOrDefault(principal.TokenId));
         if (
             token is null
-            || !account!.Usable(clock.GetUtcNow())
-            || cluster.Read(c => c.Faults.TokenRevoked(principal.Name))
+            || !account!.IsActive(clock.GetUtcNow())
+            || cluster.Read(c => c.Faults.IsTokenRevoked(principal.Name))
             || (token.Expire != 0 && token.Expire <= clock.GetUtcNow().ToUnixTimeSeconds())
-            || !token.Secret.Matches(text[(cut + 1)..])
+            || !token.Secret.Matches(text[(separator + 1)..])
         )
         {
             throw new PveException(401, "Authentication failed!");
         }
 
-        return RightsOf(principal)!;
+        return GetPermissions(principal)!;
     }
 
-    private string? PoolOf(string path) =>
+    private string? FindPool(string path) =>
         path.StartsWith("/vms/", StringComparison.Ordinal) && int.TryParse(path.AsSpan(5), null, out var vmid)
             ? cluster.FindGuest(vmid)?.Pool
         : path.StartsWith("/storage/", StringComparison.Ordinal)
             ? cluster.Pools.Values.FirstOrDefault(p => p.Storages.Contains(path[9..]))?.Id
         : null;
 
-    private static string? After(string header, string scheme)
+    private static string? GetSchemeValue(string header, string scheme)
     {
-        var at = header.IndexOf(scheme, StringComparison.Ordinal);
-        var end = at + scheme.Length;
-        return at >= 0 && (at == 0 || header[at - 1] == ' ') && end < header.Length && header[end] is '=' or ' '
+        var start = header.IndexOf(scheme, StringComparison.Ordinal);
+        var end = start + scheme.Length;
+        return
+            start >= 0 && (start == 0 || header[start - 1] == ' ') && end < header.Length && header[end] is '=' or ' '
             ? Uri.UnescapeDataString(header[(end + 1)..].Split(';')[0])
             : null;
     }
 
-    // Read by hand: some clients put the base64 signature with its + / = into the cookie as it is.
-    private static string? FromCookie(string header)
+    // Parsed manually because some clients do not escape the + / = of the base64 signature in the cookie.
+    private static string? ReadTicketCookie(string header)
     {
         foreach (var pair in header.Split(';', StringSplitOptions.TrimEntries))
         {

@@ -3,7 +3,11 @@ namespace Jarvis.Simulator.Access;
 /// <summary>Since version 8, creating, cloning or restoring a guest needs privileges on its bridges and mapped devices.</summary>
 internal static class DeviceAccess
 {
-    public static void Require(AccessControl access, Rights rights, IEnumerable<KeyValuePair<string, string>> config)
+    public static void Require(
+        AccessControl access,
+        EffectivePermissions permissions,
+        IEnumerable<KeyValuePair<string, string>> config
+    )
     {
         if (access.MajorVersion < 8)
         {
@@ -24,7 +28,7 @@ internal static class DeviceAccess
                 && Array.Find(value.Split(','), part => part.StartsWith(property, StringComparison.Ordinal)) is { } used
             )
             {
-                rights.Require(parent + used[property.Length..], privilege);
+                permissions.Require(parent + used[property.Length..], privilege);
             }
         }
     }

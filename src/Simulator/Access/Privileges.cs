@@ -2,10 +2,10 @@ using System.Numerics;
 
 namespace Jarvis.Simulator.Access;
 
-/// <summary>A set of privileges as bits; the names are those of Proxmox VE 7 to 9.</summary>
+/// <summary>A bit set of privileges, with the names used by Proxmox VE 7 to 9.</summary>
 internal readonly record struct Privileges(ulong Bits)
 {
-    private static readonly string[] Known =
+    private static readonly string[] KnownNames =
     [
         "Datastore.Allocate",
         "Datastore.AllocateSpace",
@@ -64,20 +64,21 @@ internal readonly record struct Privileges(ulong Bits)
     {
         get
         {
-            for (var rest = Bits; rest != 0; rest &= rest - 1)
+            for (var remaining = Bits; remaining != 0; remaining &= remaining - 1)
             {
-                yield return Known[BitOperations.TrailingZeroCount(rest)];
+                yield return KnownNames[BitOperations.TrailingZeroCount(remaining)];
             }
         }
     }
 
-    public static Privileges Of(params ReadOnlySpan<string> names)
+    public static Privileges From(params ReadOnlySpan<string> names)
     {
         var bits = 0UL;
         foreach (var name in names)
         {
-            var index = Array.IndexOf(Known, name);
-            bits |= index >= 0 ? 1UL << index : throw PveException.Parameter("privs", $"invalid privilege '{name}'");
+            var index = Array.IndexOf(KnownNames, name);
+            bits |=
+                index >= 0 ? 1UL << index : throw PveException.InvalidParameter("privs", $"invalid privilege '{name}'");
         }
 
         return new(bits);
@@ -95,11 +96,11 @@ internal readonly record struct Privileges(ulong Bits)
             }
         );
 
-    public static Privileges Where(Func<string, bool> take) => Of([.. Known.Where(take)]);
+    public static Privileges Where(Func<string, bool> predicate) => From([.. KnownNames.Where(predicate)]);
 
-    public bool Any(Privileges wanted) => (Bits & wanted.Bits) != 0;
+    public bool HasAny(Privileges required) => (Bits & required.Bits) != 0;
 
-    public bool Has(Privileges wanted) => (Bits & wanted.Bits) == wanted.Bits;
+    public bool HasAll(Privileges required) => (Bits & required.Bits) == required.Bits;
 
     public static Privileges operator |(Privileges a, Privileges b) => new(a.Bits | b.Bits);
 

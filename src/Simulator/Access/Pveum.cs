@@ -59,8 +59,11 @@ internal static class Pveum
         }
 
         var secret = Guid.NewGuid().ToString();
-        var token = new ApiToken(id, new Secret(secret)) { Separated = options.GetValueOrDefault("--privsep") != "0" };
-        access.Change(() => owner.Tokens.Add(id, token));
+        var token = new ApiToken(id, new SecretHash(secret))
+        {
+            PrivilegeSeparated = options.GetValueOrDefault("--privsep") != "0",
+        };
+        access.Write(() => owner.Tokens.Add(id, token));
         return $"{user}!{id}={secret}";
     }
 

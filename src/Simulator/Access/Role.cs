@@ -35,25 +35,26 @@ internal sealed record Role(string Id, Privileges Privileges, bool Special)
 
     private static IEnumerable<Role> AllVersions()
     {
-        yield return Make(Administrator, _ => true);
+        yield return CreateBuiltIn(Administrator, _ => true);
         yield return new(NoAccess, Privileges.None, true);
-        yield return Make("PVEAdmin", p => !RootOnly.Contains(p));
-        yield return Make("PVEAuditor", p => p.EndsWith(".Audit", StringComparison.Ordinal));
-        yield return Make("PVEDatastoreAdmin", p => p.StartsWith("Datastore.", StringComparison.Ordinal));
-        yield return Make("PVEDatastoreUser", p => p is "Datastore.AllocateSpace" or "Datastore.Audit");
-        yield return Make("PVEMappingAdmin", p => p.StartsWith("Mapping.", StringComparison.Ordinal));
-        yield return Make("PVEMappingAuditor", p => p == "Mapping.Audit");
-        yield return Make("PVEMappingUser", p => p is "Mapping.Audit" or "Mapping.Use");
-        yield return Make("PVEPoolAdmin", p => p.StartsWith("Pool.", StringComparison.Ordinal));
-        yield return Make("PVEPoolUser", p => p == "Pool.Audit");
-        yield return Make("PVESDNAdmin", p => p.StartsWith("SDN.", StringComparison.Ordinal));
-        yield return Make("PVESDNUser", p => p is "SDN.Audit" or "SDN.Use");
-        yield return Make("PVESysAdmin", p => p is "Sys.Audit" or "Sys.Console" or "Sys.Syslog");
-        yield return Make("PVETemplateUser", p => p is "VM.Audit" or "VM.Clone");
-        yield return Make("PVEUserAdmin", p => p is "Group.Allocate" or "Realm.AllocateUser" or "User.Modify");
-        yield return Make("PVEVMAdmin", p => p.StartsWith("VM.", StringComparison.Ordinal));
-        yield return Make("PVEVMUser", VmUser.Contains);
+        yield return CreateBuiltIn("PVEAdmin", p => !RootOnly.Contains(p));
+        yield return CreateBuiltIn("PVEAuditor", p => p.EndsWith(".Audit", StringComparison.Ordinal));
+        yield return CreateBuiltIn("PVEDatastoreAdmin", p => p.StartsWith("Datastore.", StringComparison.Ordinal));
+        yield return CreateBuiltIn("PVEDatastoreUser", p => p is "Datastore.AllocateSpace" or "Datastore.Audit");
+        yield return CreateBuiltIn("PVEMappingAdmin", p => p.StartsWith("Mapping.", StringComparison.Ordinal));
+        yield return CreateBuiltIn("PVEMappingAuditor", p => p == "Mapping.Audit");
+        yield return CreateBuiltIn("PVEMappingUser", p => p is "Mapping.Audit" or "Mapping.Use");
+        yield return CreateBuiltIn("PVEPoolAdmin", p => p.StartsWith("Pool.", StringComparison.Ordinal));
+        yield return CreateBuiltIn("PVEPoolUser", p => p == "Pool.Audit");
+        yield return CreateBuiltIn("PVESDNAdmin", p => p.StartsWith("SDN.", StringComparison.Ordinal));
+        yield return CreateBuiltIn("PVESDNUser", p => p is "SDN.Audit" or "SDN.Use");
+        yield return CreateBuiltIn("PVESysAdmin", p => p is "Sys.Audit" or "Sys.Console" or "Sys.Syslog");
+        yield return CreateBuiltIn("PVETemplateUser", p => p is "VM.Audit" or "VM.Clone");
+        yield return CreateBuiltIn("PVEUserAdmin", p => p is "Group.Allocate" or "Realm.AllocateUser" or "User.Modify");
+        yield return CreateBuiltIn("PVEVMAdmin", p => p.StartsWith("VM.", StringComparison.Ordinal));
+        yield return CreateBuiltIn("PVEVMUser", VmUser.Contains);
     }
 
-    private static Role Make(string id, Func<string, bool> take) => new(id, Privileges.Where(take), true);
+    private static Role CreateBuiltIn(string id, Func<string, bool> predicate) =>
+        new(id, Privileges.Where(predicate), true);
 }

@@ -1,17 +1,19 @@
 using System.Net;
 using Jarvis.Simulator.Access;
+using Jarvis.Simulator.Engine;
+using Jarvis.Simulator.Engine.Nodes;
 using Jarvis.Simulator.Hosting;
 
 namespace Jarvis.Simulator.Api;
 
-/// <summary>What every handler may reach.</summary>
+/// <summary>The services and state available to every handler.</summary>
 internal sealed class ApiContext(
     VirtualCluster cluster,
     AccessControl access,
-    Tickets tickets,
+    TicketService ticketService,
     Authenticator authenticator,
     NodeCertificates certificates,
-    Consoles consoles,
+    ConsolePorts consolePorts,
     IReadOnlyDictionary<string, IPEndPoint> addresses
 )
 {
@@ -19,15 +21,15 @@ internal sealed class ApiContext(
 
     public VirtualCluster Cluster => cluster;
     public AccessControl Access => access;
-    public Tickets Tickets => tickets;
+    public TicketService Tickets => ticketService;
     public Authenticator Authenticator => authenticator;
     public NodeCertificates Certificates => certificates;
-    public Consoles Consoles => consoles;
+    public ConsolePorts Consoles => consolePorts;
 
-    /// <summary>Where each node answers, which is what the cluster tells about it.</summary>
+    /// <summary>The listening address of each node, which is also the address that the API reports for it.</summary>
     public IReadOnlyDictionary<string, IPEndPoint> Addresses => addresses;
 
-    /// <summary>A node's new interfaces that wait to be applied.</summary>
+    /// <summary>Returns the node's new network interfaces that have not been applied yet.</summary>
     public List<VirtualInterface> StagedInterfaces(string node) =>
         staged.TryGetValue(node, out var list) ? list : staged[node] = [];
 }

@@ -1,8 +1,9 @@
 using System.Text.Json;
+using Jarvis.Simulator.Engine;
 
 namespace Jarvis.Simulator.Hosting;
 
-/// <summary>The control panel of the simulation on a port of its own: faults, time, state, request counts.</summary>
+/// <summary>The simulator's admin API, on its own port: faults, time, state and request counts.</summary>
 internal sealed class AdminApi(
     VirtualCluster cluster,
     ScaledTimeProvider time,
@@ -10,8 +11,8 @@ internal sealed class AdminApi(
     Func<CancellationToken, Task> reconcile
 )
 {
-    private const int MaxBody = 64 * 1024;
-    private const double MaxAdvance = 366 * 86400.0;
+    private const int MaxBodyBytes = 64 * 1024;
+    private const double MaxAdvanceSeconds = 366 * 86400.0;
 
     public async Task ServeAsync(HttpContext http)
     {
@@ -21,11 +22,11 @@ internal sealed class AdminApi(
         }
         catch (ArgumentException e)
         {
-            await Refuse(http, 400, e.Message.Split(" (Parameter", 2)[0]);
+            await SendErrorAsync(http, 400, e.Message.Split(" (Parameter", 2)[0]);
         }
         catch (JsonException)
         {
-            await Refuse(http, 400, "the body must be a JSON object");
+            await SendErrorAsync(http, 400, "the body must be a JSON object");
         }
     }
 
@@ -34,75 +35,82 @@ internal sealed class AdminApi(
         var path = http.Request.Path.Value ?? "";
         return (http.Request.Method, path) switch
         {
-            ("GET", "/faults") => Send(http, ListFaults),
+            ("GET", "/faults") => SendAsync(http, WriteFaults),
             ("POST", "/faults") => AddFaultAsync(http),
             ("DELETE", _) when path.StartsWith("/faults/", StringComparison.Ordinal) => RemoveFaultAsync(
                 http,
                 path[8..]
             ),
-            ("POST", "/mend") => MendAsync(http),
+            ("POST", "/mend") => RepairNodeAsync(http),
             ("POST", "/time") => AdvanceAsync(http),
-            ("GET", "/state") => StateAsync(http),
-            ("GET", "/requests") => Send(http, Counts),
+            ("GET", "/state") => GetStateAsync(http),
+            ("GET", "/requests") => SendAsync(http, WriteCounts),
             ("DELETE", "/requests") => ResetAsync(http),
-            _ => Refuse(
+            _ => SendErrorAsync(
                 http,
                 404,
-                "legal: GET|POST /faults, DELETE /faults/{id}, POST /mend, POST /time, GET /state, GET|DELETE /requests"
+                "unknown route; valid routes: GET|POST /faults, DELETE /faults/{id}, POST /mend, POST /time, "
+                    + "GET /state, GET|DELETE /requests"
             ),
         };
     }
 
     private async Task AddFaultAsync(HttpContext http)
     {
-        using var body = await BodyAsync(http);
+        using var body = await ReadBodyAsync(http);
         var root = body.RootElement;
         var parameters =
-            root.TryGetProperty("params", out var given) && given.ValueKind == JsonValueKind.Object
-                ? given.EnumerateObject().ToDictionary(p => p.Name, p => p.Value.ToString(), StringComparer.Ordinal)
+            root.TryGetProperty("params", out var paramsElement) && paramsElement.ValueKind == JsonValueKind.Object
+                ? paramsElement
+                    .EnumerateObject()
+                    .ToDictionary(p => p.Name, p => p.Value.ToString(), StringComparer.Ordinal)
                 : [];
-        var id = cluster.Faults.Add(Text(root, "kind") ?? "", Text(root, "target") ?? "", parameters);
+        var id = cluster.Faults.Add(GetString(root, "kind") ?? "", GetString(root, "target") ?? "", parameters);
         await reconcile(http.RequestAborted);
-        await Send(http, json => json.WriteString("id"u8, id));
+        await SendAsync(http, json => json.WriteString("id"u8, id));
     }
 
     private async Task RemoveFaultAsync(HttpContext http, string id)
     {
         var removed = cluster.Faults.Remove(id);
         await reconcile(http.RequestAborted);
-        await (removed ? Send(http, json => json.WriteString("id"u8, id)) : Refuse(http, 404, $"no fault '{id}'"));
+        await (
+            removed
+                ? SendAsync(http, json => json.WriteString("id"u8, id))
+                : SendErrorAsync(http, 404, $"no active fault with ID '{id}'")
+        );
     }
 
-    private async Task MendAsync(HttpContext http)
+    private async Task RepairNodeAsync(HttpContext http)
     {
-        using var body = await BodyAsync(http);
-        var node = Text(body.RootElement, "node") ?? "";
-        cluster.Faults.Mend(node);
-        await Send(http, json => json.WriteString("node"u8, node));
+        using var body = await ReadBodyAsync(http);
+        var node = GetString(body.RootElement, "node") ?? "";
+        cluster.Faults.RepairNode(node);
+        await SendAsync(http, json => json.WriteString("node"u8, node));
     }
 
     private async Task AdvanceAsync(HttpContext http)
     {
-        using var body = await BodyAsync(http);
+        using var body = await ReadBodyAsync(http);
         if (
             !body.RootElement.TryGetProperty("advance", out var advance)
             || advance.ValueKind != JsonValueKind.Number
-            || advance.GetDouble() is not (>= 0 and <= MaxAdvance)
+            || advance.GetDouble() is not (>= 0 and <= MaxAdvanceSeconds)
         )
         {
-            throw new ArgumentException($"advance must be a number of seconds from 0 to {MaxAdvance}");
+            throw new ArgumentException($"advance must be a number of seconds from 0 to {MaxAdvanceSeconds}");
         }
 
         time.Advance(TimeSpan.FromSeconds(advance.GetDouble()));
         var now = cluster.Read(c => c.Now);
         await reconcile(http.RequestAborted);
-        await Send(http, json => json.WriteString("now"u8, now));
+        await SendAsync(http, json => json.WriteString("now"u8, now));
     }
 
-    private async Task StateAsync(HttpContext http)
+    private async Task GetStateAsync(HttpContext http)
     {
-        var state = cluster.CanonicalState();
-        await Send(http, json =>
+        var state = cluster.GetCanonicalState();
+        await SendAsync(http, json =>
         {
             json.WriteString("hash"u8, state.Hash);
             json.WritePropertyName("state"u8);
@@ -113,10 +121,10 @@ internal sealed class AdminApi(
     private async Task ResetAsync(HttpContext http)
     {
         counts.Reset();
-        await Send(http, Counts);
+        await SendAsync(http, WriteCounts);
     }
 
-    private void ListFaults(Utf8JsonWriter json)
+    private void WriteFaults(Utf8JsonWriter json)
     {
         json.WriteStartArray("faults"u8);
         foreach (var fault in cluster.Faults.List())
@@ -139,7 +147,7 @@ internal sealed class AdminApi(
         json.WriteEndArray();
     }
 
-    private void Counts(Utf8JsonWriter json)
+    private void WriteCounts(Utf8JsonWriter json)
     {
         json.WriteNumber("total"u8, counts.Total);
         json.WriteStartObject("byPath"u8);
@@ -151,31 +159,31 @@ internal sealed class AdminApi(
         json.WriteEndObject();
     }
 
-    private static string? Text(JsonElement root, string name) =>
+    private static string? GetString(JsonElement root, string name) =>
         root.TryGetProperty(name, out var value)
             ? value.ValueKind is JsonValueKind.String or JsonValueKind.Number
                 ? value.ToString()
-                : throw new ArgumentException($"{name} must be a text")
+                : throw new ArgumentException($"{name} must be a string")
             : null;
 
-    private static async Task<JsonDocument> BodyAsync(HttpContext http)
+    private static async Task<JsonDocument> ReadBodyAsync(HttpContext http)
     {
-        if (http.Request.ContentLength > MaxBody)
+        if (http.Request.ContentLength > MaxBodyBytes)
         {
-            throw new ArgumentException($"the body may have at most {MaxBody} bytes");
+            throw new ArgumentException($"the body must not exceed {MaxBodyBytes} bytes");
         }
 
         var document = await JsonDocument.ParseAsync(http.Request.Body, default, http.RequestAborted);
         return document.RootElement.ValueKind == JsonValueKind.Object ? document : throw new JsonException();
     }
 
-    private static Task Refuse(HttpContext http, int status, string error)
+    private static Task SendErrorAsync(HttpContext http, int status, string error)
     {
         http.Response.StatusCode = status;
-        return Send(http, json => json.WriteString("error"u8, error));
+        return SendAsync(http, json => json.WriteString("error"u8, error));
     }
 
-    private static async Task Send(HttpContext http, Action<Utf8JsonWriter> write)
+    private static async Task SendAsync(HttpContext http, Action<Utf8JsonWriter> write)
     {
         http.Response.ContentType = "application/json";
         await using var json = new Utf8JsonWriter(http.Response.BodyWriter);

@@ -4,29 +4,34 @@ using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
 using Jarvis.Simulator.Access;
 using Jarvis.Simulator.Api;
+using Jarvis.Simulator.Api.Routing;
+using Jarvis.Simulator.Engine;
+using Jarvis.Simulator.Engine.Nodes;
+using Jarvis.Simulator.Faults;
 using Jarvis.Simulator.Replay;
+using Jarvis.Simulator.Scenarios;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Extensions.Options;
 
 namespace Jarvis.Simulator.Hosting;
 
-/// <summary>Kestrel with a listener for every node, switched on and off as the nodes live and die.</summary>
+/// <summary>Hosts Kestrel with one listener per node, started and stopped as the nodes power on and off.</summary>
 internal sealed partial class ApiServer : IAsyncDisposable
 {
-    private static readonly TimeSpan ReconcileEvery = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan ReconcileInterval = TimeSpan.FromMilliseconds(100);
     private readonly SimulatorOptions options;
     private readonly CancellationTokenSource stopping = new();
     private readonly Dictionary<string, NodeListener> listeners = new(StringComparer.Ordinal);
     private readonly NodeCertificates certificates;
-    private readonly NodeListeners transport;
+    private readonly NodeListenerFactory transport;
     private readonly RequestCounts counts = new();
     private readonly string folder;
     private readonly string[] nodes;
     private readonly IReadOnlyList<IPEndPoint> addresses;
     private readonly IPEndPoint? admin;
     private readonly WebApplication app;
-    private Task reconciling = Task.CompletedTask;
+    private Task reconcileLoop = Task.CompletedTask;
 
     public ApiServer(SimulatorOptions options, TimeProvider clock)
     {
@@ -53,36 +58,36 @@ internal sealed partial class ApiServer : IAsyncDisposable
         builder.Logging.Services.Configure<Microsoft.Extensions.Logging.Console.ConsoleLoggerOptions>(c =>
             c.LogToStandardErrorThreshold = LogLevel.Trace
         );
-        transport = new NodeListeners(Microsoft.Extensions.Logging.Abstractions.NullLoggerFactory.Instance);
-        addresses = transport.Reserve(Addresses(), options.Listen.Port);
+        transport = new NodeListenerFactory(Microsoft.Extensions.Logging.Abstractions.NullLoggerFactory.Instance);
+        addresses = transport.Reserve(GetListenAddresses(), options.Listen.Port);
         admin = options.AdminPort is { } port ? transport.Reserve([IPAddress.Loopback], port)[0] : null;
         folder = options.DataFolder ?? Directory.CreateTempSubdirectory("pve-sim-").FullName;
         certificates = new NodeCertificates(
             folder,
-            [.. nodes.Select((n, i) => (n, Address(i).Address))],
+            [.. nodes.Select((n, i) => (n, GetNodeEndpoint(i).Address))],
             clock.GetUtcNow()
         );
         builder.WebHost.UseKestrelCore().UseKestrelHttpsConfiguration();
         builder.Services.AddSingleton<IConnectionListenerFactory>(transport);
         builder.WebHost.ConfigureKestrel(Configure);
         app = builder.Build();
-        Accounts = new Credentials(options);
+        Accounts = new InitialCredentials(options);
         var access = Accounts.Build(Cluster.Version);
-        var tickets = new Tickets(scaled);
-        var authenticator = new Authenticator(access, tickets, scaled, Cluster);
+        var ticketService = new TicketService(scaled);
+        var authenticator = new Authenticator(access, ticketService, scaled, Cluster);
         Context = new ApiContext(
             Cluster,
             access,
-            tickets,
+            ticketService,
             authenticator,
             certificates,
-            new Consoles(options.Terminal),
-            nodes.Select((n, i) => (n, Address(i))).ToDictionary(p => p.n, p => p.Item2, StringComparer.Ordinal)
+            new ConsolePorts(options.Terminal),
+            nodes.Select((n, i) => (n, GetNodeEndpoint(i))).ToDictionary(p => p.n, p => p.Item2, StringComparer.Ordinal)
         );
         var sockets = new ConsoleSocket(app.Services.GetRequiredService<ILogger<ConsoleSocket>>());
-        var pipeline = new Pipeline(
+        var pipeline = new RequestPipeline(
             Context,
-            new Routes(EndpointTable.All().Where(e => VersionDifferences.HasEndpoint(Cluster.Release, e))),
+            new RouteTree(EndpointTable.All().Where(e => VersionDifferences.HasEndpoint(Cluster.Release, e))),
             counts,
             new TransportFaults(Cluster, options.TransportClock),
             sockets,
@@ -96,13 +101,13 @@ internal sealed partial class ApiServer : IAsyncDisposable
                 ? pipeline.ServeAsync(http, connection)
                 : adminApi.ServeAsync(http)
         );
-        ShowCertificates();
+        PublishCertificates();
     }
 
     public VirtualCluster Cluster { get; }
     public ApiContext Context { get; }
-    public Credentials Accounts { get; }
-    public string? GeneratedToken => Accounts.Generated;
+    public InitialCredentials Accounts { get; }
+    public string? GeneratedToken => Accounts.GeneratedToken;
     public TimeSpan KeepAliveTimeout =>
         app.Services.GetRequiredService<IOptions<KestrelServerOptions>>().Value.Limits.KeepAliveTimeout;
     public string CaFile => certificates.CaFile;
@@ -124,28 +129,28 @@ internal sealed partial class ApiServer : IAsyncDisposable
         }
 
         await ReconcileAsync(cancellationToken);
-        reconciling = ReconcileAlwaysAsync(stopping.Token);
+        reconcileLoop = RunReconcileLoopAsync(stopping.Token);
     }
 
-    /// <summary>Makes every listener what its node's power says.</summary>
+    /// <summary>Starts or stops each listener to match its node's power state.</summary>
     public async Task ReconcileAsync(CancellationToken cancellationToken)
     {
         foreach (
-            var (node, listens) in Cluster.Read(c =>
+            var (node, shouldListen) in Cluster.Read(c =>
                 listeners.Keys.Select(n => (n, c.Nodes[n].Power is not (NodePower.Off or NodePower.Booting))).ToArray()
             )
         )
         {
-            await listeners[node].SwitchAsync(listens, cancellationToken);
+            await listeners[node].SetListeningAsync(shouldListen, cancellationToken);
         }
     }
 
     public async ValueTask DisposeAsync()
     {
         await stopping.CancelAsync();
-        await reconciling;
-        using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(1), TimeProvider.System);
-        await app.StopAsync(patience.Token);
+        await reconcileLoop;
+        using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(1), TimeProvider.System);
+        await app.StopAsync(timeout.Token);
         await app.DisposeAsync();
         certificates.Dispose();
         stopping.Dispose();
@@ -155,9 +160,9 @@ internal sealed partial class ApiServer : IAsyncDisposable
         }
     }
 
-    private async Task ReconcileAlwaysAsync(CancellationToken cancellationToken)
+    private async Task RunReconcileLoopAsync(CancellationToken cancellationToken)
     {
-        using var timer = new PeriodicTimer(ReconcileEvery, TimeProvider.System);
+        using var timer = new PeriodicTimer(ReconcileInterval, TimeProvider.System);
         try
         {
             while (await timer.WaitForNextTickAsync(cancellationToken))
@@ -168,28 +173,28 @@ internal sealed partial class ApiServer : IAsyncDisposable
         catch (OperationCanceledException) { }
     }
 
-    private void ShowCertificates()
+    private void PublishCertificates()
     {
         foreach (var node in nodes)
         {
-            foreach (var shown in Cluster.Nodes[node].Certificates)
+            foreach (var reported in Cluster.Nodes[node].Certificates)
             {
-                var real = shown.FileName == "pve-root-ca.pem" ? certificates.Root : certificates.Leaf(node);
-                shown.Fingerprint = NodeCertificates.Fingerprint(real);
-                shown.NotBefore = real.NotBefore.ToUniversalTime();
-                shown.NotAfter = real.NotAfter.ToUniversalTime();
+                var actual = reported.FileName == "pve-root-ca.pem" ? certificates.Root : certificates.Leaf(node);
+                reported.Fingerprint = NodeCertificates.Fingerprint(actual);
+                reported.NotBefore = actual.NotBefore.ToUniversalTime();
+                reported.NotAfter = actual.NotAfter.ToUniversalTime();
             }
         }
     }
 
-    private List<IPAddress> Addresses()
+    private List<IPAddress> GetListenAddresses()
     {
         var first = options.Listen.Address;
         var count = options.SingleEndpoint ? 1 : nodes.Length;
         if (first.AddressFamily != AddressFamily.InterNetwork || (count > 1 && first.Equals(IPAddress.Any)))
         {
             throw new ArgumentException(
-                "listen must be an IPv4 address and a port, as 127.0.0.1:8006; 0.0.0.0 only with a single endpoint",
+                "listen must be an IPv4 address and a port, such as 127.0.0.1:8006; 0.0.0.0 requires a single endpoint",
                 nameof(options)
             );
         }
@@ -208,7 +213,7 @@ internal sealed partial class ApiServer : IAsyncDisposable
         ];
     }
 
-    private IPEndPoint Address(int node) => addresses[options.SingleEndpoint ? 0 : node];
+    private IPEndPoint GetNodeEndpoint(int node) => addresses[options.SingleEndpoint ? 0 : node];
 
     private void Configure(KestrelServerOptions kestrel)
     {
@@ -231,19 +236,19 @@ internal sealed partial class ApiServer : IAsyncDisposable
     private void Listen(ListenOptions listen, string node)
     {
         listen.Protocols = HttpProtocols.Http1;
-        Func<string> local = options.SingleEndpoint ? FirstLiving : () => node;
+        Func<string> getLocalNode = options.SingleEndpoint ? GetFirstRespondingNode : () => node;
         listen.Use(next =>
             async connection =>
             {
-                connection.Features.Set(new NodeConnection(local));
-                if (Cluster.Nodes[local()].Power == NodePower.Hung)
+                connection.Features.Set(new NodeConnection(getLocalNode));
+                if (Cluster.Nodes[getLocalNode()].Power == NodePower.Hung)
                 {
                     await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, connection.ConnectionClosed)
                         .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
                     return;
                 }
 
-                await PlainHttp.ServeAsync(connection, next);
+                await HttpsRedirector.ServeAsync(connection, next);
             }
         );
         var chain = new X509Certificate2Collection(certificates.Root);
@@ -254,5 +259,5 @@ internal sealed partial class ApiServer : IAsyncDisposable
         });
     }
 
-    private string FirstLiving() => Array.Find(nodes, n => Cluster.Nodes[n].Answers) ?? nodes[0];
+    private string GetFirstRespondingNode() => Array.Find(nodes, n => Cluster.Nodes[n].IsResponding) ?? nodes[0];
 }

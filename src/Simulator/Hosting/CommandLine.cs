@@ -1,9 +1,12 @@
 using System.Globalization;
 using System.Net;
+using Jarvis.Simulator.Scenarios;
 
 namespace Jarvis.Simulator.Hosting;
 
-/// <summary>The flags of the program; anything wrong is an <see cref="ArgumentException"/> that names what is legal.</summary>
+/// <summary>
+/// Parses the command line. Invalid input causes an <see cref="ArgumentException"/> that lists the valid values.
+/// </summary>
 internal static class CommandLine
 {
     public const string Usage =
@@ -15,48 +18,51 @@ internal static class CommandLine
 
     private static readonly string[] ScenarioFlags = ["--scenario", "--nodes", "--guests", "--pve-version", "--seed"];
 
-    public static SimulatorOptions Parse(IReadOnlyList<string> words)
+    public static SimulatorOptions Parse(IReadOnlyList<string> args)
     {
         var options = new SimulatorOptions();
-        for (var i = 0; i < words.Count; i++)
+        for (var i = 0; i < args.Count; i++)
         {
-            var name = words[i];
+            var name = args[i];
             var equals = name.StartsWith("--", StringComparison.Ordinal)
                 ? name.IndexOf('=', StringComparison.Ordinal)
                 : -1;
-            string Value() =>
+            string NextValue() =>
                 equals > 0 ? name[(equals + 1)..]
-                : ++i < words.Count ? words[i]
+                : ++i < args.Count ? args[i]
                 : throw new ArgumentException($"{name} needs a value");
             options = (equals > 0 ? name[..equals] : name) switch
             {
-                "--scenario" => options with { Scenario = OneOf("--scenario", Value(), ScenarioCatalogue.Names) },
-                "--pve-version" => options with { Version = OneOf("--pve-version", Value(), PveRelease.Majors) },
-                "--replay" => options with { ReplayFile = Value() },
-                "--replay-cluster" => options with { ReplayCluster = Whole("--replay-cluster", Value(), 1, 1000) },
-                "--nodes" => options with { Nodes = Whole("--nodes", Value(), 1, 250) },
-                "--guests" => options with { Guests = Whole("--guests", Value(), 0, 50_000) },
-                "--listen" => options with { Listen = Address(Value()) },
-                "--admin-port" => options with { AdminPort = Whole("--admin-port", Value(), 0, 65535) },
-                "--user" => options with { User = Value() },
-                "--pveum" => options with { PveumCommands = ReadCommands(Value()) },
-                "--password" => options with { Password = Value() },
-                "--token" => options with { Token = Value() },
-                "--seed" => options with { Seed = Whole("--seed", Value(), int.MinValue, int.MaxValue) },
-                "--speed" => options with { Speed = Speed(Value()) },
-                "--clock-origin" => options with { ClockOrigin = Moment(Value()) },
-                "--data" => options with { DataFolder = Value() },
+                "--scenario" => options with { Scenario = OneOf("--scenario", NextValue(), ScenarioCatalogue.Names) },
+                "--pve-version" => options with { Version = OneOf("--pve-version", NextValue(), PveRelease.Majors) },
+                "--replay" => options with { ReplayFile = NextValue() },
+                "--replay-cluster" => options with
+                {
+                    ReplayCluster = ParseInt("--replay-cluster", NextValue(), 1, 1000),
+                },
+                "--nodes" => options with { Nodes = ParseInt("--nodes", NextValue(), 1, 250) },
+                "--guests" => options with { Guests = ParseInt("--guests", NextValue(), 0, 50_000) },
+                "--listen" => options with { Listen = ParseAddress(NextValue()) },
+                "--admin-port" => options with { AdminPort = ParseInt("--admin-port", NextValue(), 0, 65535) },
+                "--user" => options with { User = NextValue() },
+                "--pveum" => options with { PveumCommands = ReadCommands(NextValue()) },
+                "--password" => options with { Password = NextValue() },
+                "--token" => options with { Token = NextValue() },
+                "--seed" => options with { Seed = ParseInt("--seed", NextValue(), int.MinValue, int.MaxValue) },
+                "--speed" => options with { Speed = ParseSpeed(NextValue()) },
+                "--clock-origin" => options with { ClockOrigin = ParseTimestamp(NextValue()) },
+                "--data" => options with { DataFolder = NextValue() },
                 "--single-endpoint" => options with { SingleEndpoint = true },
                 "--terminal" => options with { Terminal = true },
-                _ => throw new ArgumentException($"unknown flag '{name}'; legal: {Usage}"),
+                _ => throw new ArgumentException($"unknown flag '{name}'; usage: {Usage}"),
             };
         }
 
-        CheckReplay(options, [.. words.Select(word => word.Split('=')[0])]);
-        return Check(options);
+        ValidateReplay(options, [.. args.Select(arg => arg.Split('=')[0])]);
+        return Validate(options);
     }
 
-    private static void CheckReplay(SimulatorOptions options, HashSet<string> flags)
+    private static void ValidateReplay(SimulatorOptions options, HashSet<string> flags)
     {
         if (options.ReplayFile is null && flags.Contains("--replay-cluster"))
         {
@@ -69,24 +75,24 @@ internal static class CommandLine
         }
     }
 
-    private static SimulatorOptions Check(SimulatorOptions options) =>
+    private static SimulatorOptions Validate(SimulatorOptions options) =>
         options.Scenario != "fleet" && (options.Nodes ?? options.Guests) is not null
-            ? throw new ArgumentException("--nodes and --guests go with --scenario fleet only")
+            ? throw new ArgumentException("--nodes and --guests require --scenario fleet")
         : options.User is null != options.Password is null
-            ? throw new ArgumentException("--user and --password go together")
+            ? throw new ArgumentException("--user and --password must be used together")
         : options;
 
-    private static string OneOf(string flag, string value, IReadOnlyList<string> legal) =>
-        legal.Contains(value)
+    private static string OneOf(string flag, string value, IReadOnlyList<string> allowed) =>
+        allowed.Contains(value)
             ? value
-            : throw new ArgumentException($"{flag} must be one of {string.Join(", ", legal)}, not '{value}'");
+            : throw new ArgumentException($"{flag} must be one of {string.Join(", ", allowed)}, not '{value}'");
 
-    private static int Whole(string flag, string value, int low, int high) =>
+    private static int ParseInt(string flag, string value, int min, int max) =>
         int.TryParse(value, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var n)
-        && n >= low
-        && n <= high
+        && n >= min
+        && n <= max
             ? n
-            : throw new ArgumentException($"{flag} must be a whole number from {low} to {high}, not '{value}'");
+            : throw new ArgumentException($"{flag} must be a whole number from {min} to {max}, not '{value}'");
 
     private static string ReadCommands(string path)
     {
@@ -100,22 +106,24 @@ internal static class CommandLine
         }
     }
 
-    private static double Speed(string value) =>
+    private static double ParseSpeed(string value) =>
         double.TryParse(value, CultureInfo.InvariantCulture, out var n) && n is > 0 and <= 100_000
             ? n
             : throw new ArgumentException($"--speed must be a number above 0 and at most 100000, not '{value}'");
 
-    private static DateTimeOffset Moment(string value) =>
+    private static DateTimeOffset ParseTimestamp(string value) =>
         DateTimeOffset.TryParse(value, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var at)
             ? at
-            : throw new ArgumentException($"--clock-origin must be a moment as 2026-01-31T12:00:00Z, not '{value}'");
+            : throw new ArgumentException(
+                $"--clock-origin must be a timestamp such as 2026-01-31T12:00:00Z, not '{value}'"
+            );
 
-    private static IPEndPoint Address(string value) =>
+    private static IPEndPoint ParseAddress(string value) =>
         value.Contains(':', StringComparison.Ordinal)
         && IPEndPoint.TryParse(value, out var address)
         && address.AddressFamily == System.Net.Sockets.AddressFamily.InterNetwork
             ? address
             : throw new ArgumentException(
-                $"--listen must be an IPv4 address and a port, as 127.0.0.1:8006, not '{value}'"
+                $"--listen must be an IPv4 address and a port, such as 127.0.0.1:8006, not '{value}'"
             );
 }

@@ -7,22 +7,27 @@ using Jarvis.Simulator.Api;
 
 namespace Jarvis.Simulator.Hosting;
 
-/// <summary>The websocket behind termproxy: sign in with the ticket, then frames for input, resize and ping.</summary>
+/// <summary>
+/// The termproxy WebSocket. The client authenticates with its ticket, then sends input, resize and ping frames.
+/// </summary>
 internal sealed partial class ConsoleSocket(ILogger<ConsoleSocket> log)
 {
-    private const int Frame = 16 * 1024;
-    private static readonly TimeSpan SignInTime = TimeSpan.FromSeconds(10);
+    private const int FrameBufferSize = 16 * 1024;
+    private static readonly TimeSpan AuthTimeout = TimeSpan.FromSeconds(10);
 
-    public async Task ServeAsync(HttpContext http, Call call)
+    public async Task ServeAsync(HttpContext http, ApiCall call)
     {
-        var (path, ticket) = (ConsolePath(call), call.Text("vncticket"));
-        var trouble = !call.Context.Tickets.VerifyConsole(ticket, call.User, path)
+        var (path, ticket) = (ConsolePath(call), call.GetRequired("vncticket"));
+        var error = !call.Context.Tickets.VerifyConsole(ticket, call.User, path)
             ? new PveException(401, "permission denied - invalid PVEVNC ticket")
             : null;
-        if (trouble is not null || call.Context.Consoles.Take(call.Number("port") ?? 0, path, ticket) is not { } seat)
+        if (
+            error is not null
+            || call.Context.Consoles.Claim(call.GetInt("port") ?? 0, path, ticket) is not { } reservation
+        )
         {
-            await Answer
-                .From(trouble ?? new PveException(500, "Connection refused"), false)
+            await PveResponse
+                .From(error ?? new PveException(500, "Connection refused"), false)
                 .SendAsync(http, call.Cluster.Now, true);
             return;
         }
@@ -30,25 +35,25 @@ internal sealed partial class ConsoleSocket(ILogger<ConsoleSocket> log)
         using var socket = await http.WebSockets.AcceptWebSocketAsync(
             http.WebSockets.WebSocketRequestedProtocols.FirstOrDefault()
         );
-        var buffer = ArrayPool<byte>.Shared.Rent(Frame);
+        var buffer = ArrayPool<byte>.Shared.Rent(FrameBufferSize);
         try
         {
             using var deadline = CancellationTokenSource.CreateLinkedTokenSource(http.RequestAborted);
-            deadline.CancelAfter(SignInTime);
+            deadline.CancelAfter(AuthTimeout);
             var first = await socket.ReceiveAsync(buffer.AsMemory(), deadline.Token);
             var line = Encoding.UTF8.GetString(buffer, 0, first.Count).TrimEnd('\n');
-            if (!seat.IsText || line != $"{seat.User}:{seat.Ticket}")
+            if (!reservation.IsText || line != $"{reservation.User}:{reservation.Ticket}")
             {
                 await socket.CloseAsync(WebSocketCloseStatus.PolicyViolation, "authentication failure", deadline.Token);
                 return;
             }
 
             if (
-                seat.User.Contains('!', StringComparison.Ordinal)
-                && call.Cluster.Read(c => c.Faults.ConsolesRefuseTokens(call.Node))
+                reservation.User.Contains('!', StringComparison.Ordinal)
+                && call.Cluster.Read(c => c.Faults.ConsolesRejectTokens(call.Node))
             )
             {
-                // The real proxy says nothing when the program behind it ends.
+                // The real proxy closes the connection without a message when the program behind it exits.
                 http.Abort();
                 return;
             }
@@ -69,9 +74,9 @@ internal sealed partial class ConsoleSocket(ILogger<ConsoleSocket> log)
             ArrayPool<byte>.Shared.Return(buffer);
             call.Cluster.Read(_ =>
             {
-                if (seat.Worker.Running)
+                if (reservation.Worker.Running)
                 {
-                    seat.Worker.Done();
+                    reservation.Worker.Complete();
                 }
 
                 return true;
@@ -84,11 +89,11 @@ internal sealed partial class ConsoleSocket(ILogger<ConsoleSocket> log)
         using var shell = StartShell();
         try
         {
-            using var over = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-            var output = PumpOutAsync(shell, socket, over.Token);
-            var input = PumpInAsync(shell, socket, buffer, over.Token);
+            using var sessionEnded = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+            var output = ForwardOutputAsync(shell, socket, sessionEnded.Token);
+            var input = ForwardInputAsync(shell, socket, buffer, sessionEnded.Token);
             await Task.WhenAny(output, input);
-            await over.CancelAsync();
+            await sessionEnded.CancelAsync();
             Kill(shell);
             await Task.WhenAll(output, input);
         }
@@ -98,10 +103,12 @@ internal sealed partial class ConsoleSocket(ILogger<ConsoleSocket> log)
         }
     }
 
-    internal static string ConsolePath(Call call) =>
+    internal static string ConsolePath(ApiCall call) =>
         call.Path.ContainsKey("vmid") ? string.Create(null, $"/vms/{call.VmId}") : $"/nodes/{call.Node}";
 
-    /// <summary>A shell on a pseudo terminal, as nobody where this process is root.</summary>
+    /// <summary>
+    /// Starts a shell on a pseudo-terminal. If this process is root, the shell runs as the user "nobody".
+    /// </summary>
     private static Process StartShell()
     {
         var shell = Environment.IsPrivilegedProcess
@@ -129,16 +136,16 @@ internal sealed partial class ConsoleSocket(ILogger<ConsoleSocket> log)
         }
     }
 
-    private static async Task PumpOutAsync(Process shell, WebSocket socket, CancellationToken cancellationToken)
+    private static async Task ForwardOutputAsync(Process shell, WebSocket socket, CancellationToken cancellationToken)
     {
-        var buffer = new byte[Frame];
+        var buffer = new byte[FrameBufferSize];
         for (int read; (read = await shell.StandardOutput.BaseStream.ReadAsync(buffer, cancellationToken)) > 0; )
         {
             await socket.SendAsync(buffer.AsMemory(0, read), WebSocketMessageType.Binary, true, cancellationToken);
         }
     }
 
-    private static async Task PumpInAsync(
+    private static async Task ForwardInputAsync(
         Process shell,
         WebSocket socket,
         byte[] buffer,
@@ -146,21 +153,21 @@ internal sealed partial class ConsoleSocket(ILogger<ConsoleSocket> log)
     )
     {
         while (
-            await socket.ReceiveAsync(buffer.AsMemory(0, Frame), cancellationToken)
-                is { MessageType: not WebSocketMessageType.Close } got
+            await socket.ReceiveAsync(buffer.AsMemory(0, FrameBufferSize), cancellationToken)
+                is { MessageType: not WebSocketMessageType.Close } received
         )
         {
-            var text = buffer.AsMemory(0, got.Count);
-            if (Input(text) is { Length: > 0 } typed)
+            var frame = buffer.AsMemory(0, received.Count);
+            if (ParseInput(frame) is { Length: > 0 } input)
             {
-                await shell.StandardInput.BaseStream.WriteAsync(typed, cancellationToken);
+                await shell.StandardInput.BaseStream.WriteAsync(input, cancellationToken);
                 await shell.StandardInput.BaseStream.FlushAsync(cancellationToken);
             }
         }
     }
 
     // "0:<length>:<data>" is input; resize and ping have no effect on a shell without a window.
-    internal static ReadOnlyMemory<byte> Input(ReadOnlyMemory<byte> frame)
+    internal static ReadOnlyMemory<byte> ParseInput(ReadOnlyMemory<byte> frame)
     {
         var span = frame.Span;
         if (span.Length < 4 || span[0] != '0' || span[1] != ':')

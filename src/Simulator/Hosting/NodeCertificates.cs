@@ -4,10 +4,12 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace Jarvis.Simulator.Hosting;
 
-/// <summary>The cluster's own CA and a leaf for each node, kept in a folder so that a restart keeps the fingerprints.</summary>
+/// <summary>
+/// The cluster CA and a leaf certificate for each node, stored in a folder so that the fingerprints survive a restart.
+/// </summary>
 internal sealed class NodeCertificates : IDisposable
 {
-    private const string Authority =
+    private const string CaSubject =
         "CN=Proxmox Virtual Environment, OU=c7d1a0a0-0000-4000-8000-000000000001, O=PVE Cluster Manager CA";
 
     private readonly Dictionary<string, X509Certificate2> leaves = new(StringComparer.Ordinal);
@@ -19,11 +21,11 @@ internal sealed class NodeCertificates : IDisposable
         this.folder = folder;
         this.now = now;
         Directory.CreateDirectory(folder);
-        Root = Load("pve-root-ca") ?? MakeRoot();
+        Root = Load("pve-root-ca") ?? CreateRoot();
         foreach (var (node, address) in nodes)
         {
-            var known = Load(node);
-            leaves[node] = known is not null && Covers(known, address) ? known : MakeLeaf(node, address);
+            var existing = Load(node);
+            leaves[node] = existing is not null && IsValidFor(existing, address) ? existing : CreateLeaf(node, address);
         }
     }
 
@@ -45,7 +47,7 @@ internal sealed class NodeCertificates : IDisposable
         }
     }
 
-    private bool Covers(X509Certificate2 leaf, IPAddress address)
+    private bool IsValidFor(X509Certificate2 leaf, IPAddress address)
     {
         var names = leaf.Extensions.OfType<X509SubjectAlternativeNameExtension>().FirstOrDefault();
         return leaf.IssuerName.RawData.AsSpan().SequenceEqual(Root.SubjectName.RawData)
@@ -59,19 +61,19 @@ internal sealed class NodeCertificates : IDisposable
         return File.Exists(pem) && File.Exists(key) ? X509Certificate2.CreateFromPemFile(pem, key) : null;
     }
 
-    private X509Certificate2 MakeRoot()
+    private X509Certificate2 CreateRoot()
     {
         var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-        var request = new CertificateRequest(Authority, key, HashAlgorithmName.SHA256);
+        var request = new CertificateRequest(CaSubject, key, HashAlgorithmName.SHA256);
         request.CertificateExtensions.Add(new X509BasicConstraintsExtension(true, false, 0, true));
         request.CertificateExtensions.Add(new X509SubjectKeyIdentifierExtension(request.PublicKey, false));
         request.CertificateExtensions.Add(
             new X509KeyUsageExtension(X509KeyUsageFlags.KeyCertSign | X509KeyUsageFlags.CrlSign, true)
         );
-        return Keep("pve-root-ca", request.CreateSelfSigned(now.AddDays(-1), now.AddYears(10)), key);
+        return Save("pve-root-ca", request.CreateSelfSigned(now.AddDays(-1), now.AddYears(10)), key);
     }
 
-    private X509Certificate2 MakeLeaf(string node, IPAddress address)
+    private X509Certificate2 CreateLeaf(string node, IPAddress address)
     {
         var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var subject = $"OU=PVE Cluster Node, O=Proxmox Virtual Environment, CN={node}.lan";
@@ -88,10 +90,10 @@ internal sealed class NodeCertificates : IDisposable
         );
         request.CertificateExtensions.Add(X509AuthorityKeyIdentifierExtension.CreateFromCertificate(Root, true, false));
         using var leaf = request.Create(Root, now.AddDays(-1), now.AddYears(2), RandomNumberGenerator.GetBytes(12));
-        return Keep(node, leaf.CopyWithPrivateKey(key), key);
+        return Save(node, leaf.CopyWithPrivateKey(key), key);
     }
 
-    private X509Certificate2 Keep(string name, X509Certificate2 certificate, ECDsa key)
+    private X509Certificate2 Save(string name, X509Certificate2 certificate, ECDsa key)
     {
         Write(name + ".key", key.ExportPkcs8PrivateKeyPem());
         Write(name + ".pem", certificate.ExportCertificatePem());

@@ -5,14 +5,17 @@ using Microsoft.AspNetCore.Connections;
 
 namespace Jarvis.Simulator.Hosting;
 
-/// <summary>A node's address: it can stop listening and drop its connections, as a machine without power does.</summary>
-internal sealed class NodeListener(IConnectionListenerFactory sockets, IPEndPoint address, IConnectionListener first)
-    : IConnectionListener
+/// <summary>A node's listener. It can stop listening and drop its connections to simulate a power loss.</summary>
+internal sealed class NodeListener(
+    IConnectionListenerFactory sockets,
+    IPEndPoint address,
+    IConnectionListener initialListener
+) : IConnectionListener
 {
-    private readonly ConcurrentDictionary<ConnectionContext, byte> open = new();
+    private readonly ConcurrentDictionary<ConnectionContext, byte> connections = new();
     private readonly SemaphoreSlim gate = new(1, 1);
-    private IConnectionListener? current = first;
-    private TaskCompletionSource up = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private IConnectionListener? current = initialListener;
+    private TaskCompletionSource resumed = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private volatile bool closed;
 
     public EndPoint EndPoint => address;
@@ -21,10 +24,10 @@ internal sealed class NodeListener(IConnectionListenerFactory sockets, IPEndPoin
     {
         while (!closed)
         {
-            var (listener, wake) = (current, up.Task);
+            var (listener, resumedTask) = (current, resumed.Task);
             if (listener is null)
             {
-                await wake.WaitAsync(cancellationToken);
+                await resumedTask.WaitAsync(cancellationToken);
                 continue;
             }
 
@@ -42,21 +45,23 @@ internal sealed class NodeListener(IConnectionListenerFactory sockets, IPEndPoin
         return null;
     }
 
-    /// <summary>Listens or stops listening; going down resets what is open.</summary>
-    public async Task SwitchAsync(bool on, CancellationToken cancellationToken)
+    /// <summary>Starts or stops listening. Stopping resets the open connections.</summary>
+    public async Task SetListeningAsync(bool listening, CancellationToken cancellationToken)
     {
         await gate.WaitAsync(cancellationToken);
         try
         {
-            if (closed || on == (current is not null))
+            if (closed || listening == (current is not null))
             {
                 return;
             }
 
-            if (on)
+            if (listening)
             {
                 current = await sockets.BindAsync(address, cancellationToken);
-                Interlocked.Exchange(ref up, new(TaskCreationOptions.RunContinuationsAsynchronously)).TrySetResult();
+                Interlocked
+                    .Exchange(ref resumed, new(TaskCreationOptions.RunContinuationsAsynchronously))
+                    .TrySetResult();
                 return;
             }
 
@@ -73,7 +78,7 @@ internal sealed class NodeListener(IConnectionListenerFactory sockets, IPEndPoin
 
     public void DropConnections(string reason)
     {
-        foreach (var connection in open.Keys)
+        foreach (var connection in connections.Keys)
         {
             connection.Abort(new ConnectionAbortedException(reason));
         }
@@ -82,7 +87,7 @@ internal sealed class NodeListener(IConnectionListenerFactory sockets, IPEndPoin
     public async ValueTask UnbindAsync(CancellationToken cancellationToken = default)
     {
         closed = true;
-        up.TrySetResult();
+        resumed.TrySetResult();
         if (current is { } listener)
         {
             await listener.UnbindAsync(cancellationToken);
@@ -92,7 +97,7 @@ internal sealed class NodeListener(IConnectionListenerFactory sockets, IPEndPoin
     public async ValueTask DisposeAsync()
     {
         closed = true;
-        up.TrySetResult();
+        resumed.TrySetResult();
         if (current is { } listener)
         {
             await listener.DisposeAsync();
@@ -103,8 +108,8 @@ internal sealed class NodeListener(IConnectionListenerFactory sockets, IPEndPoin
 
     private ConnectionContext Track(ConnectionContext connection)
     {
-        open[connection] = 0;
-        connection.ConnectionClosed.Register(() => open.TryRemove(connection, out _));
+        connections[connection] = 0;
+        connection.ConnectionClosed.Register(() => connections.TryRemove(connection, out _));
         return connection;
     }
 }

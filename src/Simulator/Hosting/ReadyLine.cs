@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace Jarvis.Simulator.Hosting;
 
-/// <summary>What the program prints when it can be used.</summary>
+/// <summary>The JSON line that the program prints when it is ready for requests.</summary>
 internal static class ReadyLine
 {
     public static void Write(Utf8JsonWriter json, SimulatorHost host)

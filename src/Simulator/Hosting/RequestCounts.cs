@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 
 namespace Jarvis.Simulator.Hosting;
 
-/// <summary>How often each endpoint was asked, by method and path template.</summary>
+/// <summary>Counts requests by method and path template.</summary>
 internal sealed class RequestCounts
 {
     private readonly ConcurrentDictionary<string, long> byPath = new(StringComparer.Ordinal);

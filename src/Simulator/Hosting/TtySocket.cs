@@ -1,75 +1,79 @@
 using System.Globalization;
 using System.Net.WebSockets;
 using System.Text;
+using Jarvis.Simulator.Engine;
+using Jarvis.Simulator.Engine.Guests;
 
 namespace Jarvis.Simulator.Hosting;
 
-/// <summary>A guest's console behind termproxy. As the real one it hangs up without a word when the guest stops.</summary>
+/// <summary>
+/// A guest's console behind termproxy. As in Proxmox, it disconnects without a message when the guest stops.
+/// </summary>
 internal sealed class TtySocket(WebSocket socket, VirtualCluster cluster, int vmId)
 {
-    private static readonly TimeSpan LookEvery = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
 
     public async Task ServeAsync(byte[] buffer, CancellationToken cancellationToken)
     {
-        var (tty, trouble, greeting) = cluster.Read(c =>
+        var (tty, error, banner) = cluster.Read(c =>
         {
-            var guest = c.FindGuest(vmId) ?? throw new IOException($"{vmId} is gone");
-            var made = new GuestTty(c, guest);
-            return made.Trouble() is { } why ? (made, why, "") : (made, null, made.Greet());
+            var guest = c.FindGuest(vmId) ?? throw new IOException($"guest {vmId} no longer exists");
+            var console = new GuestTty(c, guest);
+            return console.GetError() is { } reason ? (console, reason, "") : (console, null, console.GetBanner());
         });
-        await SayAsync(trouble ?? greeting, cancellationToken);
-        if (trouble is not null)
+        await SendAsync(error ?? banner, cancellationToken);
+        if (error is not null)
         {
             return;
         }
 
-        using var over = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        var watching = WatchAsync(tty, over.Token);
-        var listening = ListenAsync(tty, buffer, over.Token);
-        await Task.WhenAny(watching, listening);
-        await over.CancelAsync();
-        await Task.WhenAll(watching, listening);
+        using var sessionEnded = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        var watchTask = WaitForGuestStopAsync(tty, sessionEnded.Token);
+        var receiveTask = ReceiveInputAsync(tty, buffer, sessionEnded.Token);
+        await Task.WhenAny(watchTask, receiveTask);
+        await sessionEnded.CancelAsync();
+        await Task.WhenAll(watchTask, receiveTask);
     }
 
-    private async Task WatchAsync(GuestTty tty, CancellationToken cancellationToken)
+    private async Task WaitForGuestStopAsync(GuestTty tty, CancellationToken cancellationToken)
     {
-        using var timer = new PeriodicTimer(LookEvery, TimeProvider.System);
-        while (cluster.Read(_ => tty.Lives))
+        using var timer = new PeriodicTimer(PollInterval, TimeProvider.System);
+        while (cluster.Read(_ => tty.IsAlive))
         {
             await timer.WaitForNextTickAsync(cancellationToken);
         }
     }
 
-    private async Task ListenAsync(GuestTty tty, byte[] buffer, CancellationToken cancellationToken)
+    private async Task ReceiveInputAsync(GuestTty tty, byte[] buffer, CancellationToken cancellationToken)
     {
         while (
             await socket.ReceiveAsync(buffer.AsMemory(), cancellationToken)
-                is { MessageType: not WebSocketMessageType.Close } got
+                is { MessageType: not WebSocketMessageType.Close } received
         )
         {
-            var frame = buffer.AsMemory(0, got.Count);
-            if (Size(frame.Span) is var (columns, rows))
+            var frame = buffer.AsMemory(0, received.Count);
+            if (ParseResize(frame.Span) is var (columns, rows))
             {
                 (tty.Columns, tty.Rows) = (columns, rows);
             }
             else if (
-                ConsoleSocket.Input(frame) is { Length: > 0 } typed
-                && cluster.Read(_ => tty.Type(typed.Span)) is { Length: > 0 } said
+                ConsoleSocket.ParseInput(frame) is { Length: > 0 } input
+                && cluster.Read(_ => tty.HandleInput(input.Span)) is { Length: > 0 } output
             )
             {
-                await SayAsync(said, cancellationToken);
+                await SendAsync(output, cancellationToken);
             }
         }
     }
 
-    /// <summary>Of <c>1:COLUMNS:ROWS:</c>.</summary>
-    private static (int Columns, int Rows)? Size(ReadOnlySpan<byte> frame) =>
+    /// <summary>Parses a resize frame, <c>1:COLUMNS:ROWS:</c>.</summary>
+    private static (int Columns, int Rows)? ParseResize(ReadOnlySpan<byte> frame) =>
         Encoding.ASCII.GetString(frame[..Math.Min(frame.Length, 20)]).Split(':') is ["1", var columns, var rows, ""]
         && int.TryParse(columns, NumberStyles.None, CultureInfo.InvariantCulture, out var width)
         && int.TryParse(rows, NumberStyles.None, CultureInfo.InvariantCulture, out var height)
             ? (width, height)
             : null;
 
-    private async Task SayAsync(string text, CancellationToken cancellationToken) =>
+    private async Task SendAsync(string text, CancellationToken cancellationToken) =>
         await socket.SendAsync(Encoding.UTF8.GetBytes(text), WebSocketMessageType.Binary, true, cancellationToken);
 }

@@ -37,7 +37,8 @@ internal static class ReportReader
         catch (JsonException e)
         {
             throw new ArgumentException(
-                $"cannot replay '{file}': it is not valid JSON at line {e.LineNumber + 1}; it may be truncated or compressed",
+                $"cannot replay '{file}': it is not valid JSON at line {e.LineNumber + 1}; "
+                    + $"it may be truncated or compressed",
                 e
             );
         }
@@ -74,7 +75,8 @@ internal static class ReportReader
         if (version?.GetDouble() != FormatVersion)
         {
             throw new InvalidDataException(
-                $"its format version is {version?.GetRawText() ?? "missing"}, but this simulator reads version {FormatVersion}"
+                $"its format version is {version?.GetRawText() ?? "missing"}, but this simulator reads "
+                    + $"version {FormatVersion}"
             );
         }
 

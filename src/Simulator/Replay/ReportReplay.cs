@@ -15,9 +15,11 @@ internal sealed class ReportReplay(IReadOnlyList<RecordedResponse> responses)
 
     /// <summary>The recorded Proxmox VE version, if there is one.</summary>
     public string? Version =>
-        byPath["/version"].Select(response => Field(response.Data, "version")).FirstOrDefault(text => text.Length > 0);
+        byPath["/version"]
+            .Select(response => GetField(response.Data, "version"))
+            .FirstOrDefault(text => text.Length > 0);
 
-    public Answer Respond(string method, Target target)
+    public PveResponse Respond(string method, RequestTarget target)
     {
         if (!HttpMethods.IsGet(method))
         {
@@ -32,28 +34,29 @@ internal sealed class ReportReplay(IReadOnlyList<RecordedResponse> responses)
         {
             // Not 501: clients take that to mean that the cluster does not have the feature.
             null => Error(500, $"the report has no response for GET {target}"),
-            { Error: null, Data.ValueKind: JsonValueKind.Array } => Rows(target, recorded.Data, query),
-            { Error: null } => Answer.Data(recorded.Data.WriteTo),
-            { Status: < 300 } => Answer.Text(200, "the recorded response was not valid JSON"),
+            { Error: null, Data.ValueKind: JsonValueKind.Array } => FilterRows(target, recorded.Data, query),
+            { Error: null } => PveResponse.Data(recorded.Data.WriteTo),
+            { Status: < 300 } => PveResponse.Text(200, "the recorded response was not valid JSON"),
             { Error: { } error } => Error(recorded.Status ?? 595, error),
         };
     }
 
-    private static Answer Error(int status, string reason) => Answer.From(new PveException(status, reason), false);
+    private static PveResponse Error(int status, string reason) =>
+        PveResponse.From(new PveException(status, reason), false);
 
     private static bool Matches(RecordedResponse response, Dictionary<string, string> query) =>
         Selectors.All(name => response.Query.GetValueOrDefault(name) == query.GetValueOrDefault(name))
         && (!response.Query.TryGetValue("content", out var content) || content == query.GetValueOrDefault("content"));
 
-    private static Answer Rows(Target target, JsonElement data, Dictionary<string, string> query)
+    private static PveResponse FilterRows(RequestTarget target, JsonElement data, Dictionary<string, string> query)
     {
         var isTaskList = target.Path is ["nodes", _, "tasks"];
         var rows = data.EnumerateArray()
-            .Where(row => query.All(parameter => Passes(row, parameter.Key, parameter.Value, isTaskList)))
+            .Where(row => query.All(parameter => MatchesFilter(row, parameter.Key, parameter.Value, isTaskList)))
             .ToList();
-        var start = (int)Math.Clamp(Number(query.GetValueOrDefault("start")), 0, rows.Count);
-        var limit = (int)Math.Clamp(Number(query.GetValueOrDefault("limit")), 0, rows.Count);
-        return Answer.Data(json =>
+        var start = (int)Math.Clamp(ParseNumber(query.GetValueOrDefault("start")), 0, rows.Count);
+        var limit = (int)Math.Clamp(ParseNumber(query.GetValueOrDefault("limit")), 0, rows.Count);
+        return PveResponse.Data(json =>
         {
             json.WriteStartArray();
             foreach (var row in rows.Skip(start).Take(limit == 0 ? rows.Count : limit))
@@ -69,22 +72,23 @@ internal sealed class ReportReplay(IReadOnlyList<RecordedResponse> responses)
         });
     }
 
-    private static bool Passes(JsonElement row, string name, string value, bool isTaskList) =>
+    private static bool MatchesFilter(JsonElement row, string name, string value, bool isTaskList) =>
         name switch
         {
-            "vmid" => Field(row, isTaskList ? "id" : "vmid") == value,
-            "content" => Field(row, "content").Split(',').Contains(value),
-            "type" when value == "vm" => Field(row, "type") is "qemu" or "lxc",
-            "type" or "typefilter" => Field(row, "type") == value,
-            "errors" when value == "1" => Field(row, "status") is not ("" or "OK" or "RUNNING"),
-            "source" when value == "archive" => Field(row, "endtime").Length > 0,
-            "since" => Number(Field(row, "starttime")) >= Number(value),
-            "until" => Number(Field(row, "starttime")) <= Number(value),
+            "vmid" => GetField(row, isTaskList ? "id" : "vmid") == value,
+            "content" => GetField(row, "content").Split(',').Contains(value),
+            "type" when value == "vm" => GetField(row, "type") is "qemu" or "lxc",
+            "type" or "typefilter" => GetField(row, "type") == value,
+            "errors" when value == "1" => GetField(row, "status") is not ("" or "OK" or "RUNNING"),
+            "source" when value == "archive" => GetField(row, "endtime").Length > 0,
+            "since" => ParseNumber(GetField(row, "starttime")) >= ParseNumber(value),
+            "until" => ParseNumber(GetField(row, "starttime")) <= ParseNumber(value),
             _ => true,
         };
 
-    private static long Number(string? text) => long.TryParse(text, CultureInfo.InvariantCulture, out var n) ? n : 0;
+    private static long ParseNumber(string? text) =>
+        long.TryParse(text, CultureInfo.InvariantCulture, out var n) ? n : 0;
 
-    private static string Field(JsonElement row, string name) =>
+    private static string GetField(JsonElement row, string name) =>
         row.ValueKind is JsonValueKind.Object && row.TryGetProperty(name, out var value) ? value.ToString() : "";
 }

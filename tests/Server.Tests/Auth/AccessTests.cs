@@ -1,5 +1,6 @@
 using System.Net;
 using Jarvis.Server.Auth;
+using Jarvis.Server.Auth.Accounts;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
@@ -9,7 +10,7 @@ namespace Jarvis.Server.Tests.Auth;
 
 public sealed class AccessTests
 {
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Theory]
     [InlineData("/api/auth/me")]
@@ -19,19 +20,19 @@ public sealed class AccessTests
     [InlineData("/api")]
     [InlineData("/hubs/cluster")]
     [InlineData("/hubs/does-not-exist")]
-    public async Task Everything_under_api_and_hubs_asks_for_a_sign_in(string path)
+    public async Task Everything_under_api_and_hubs_requires_sign_in(string path)
     {
         await using var server = await TestServer.StartAsync();
-        using var answer = await server.SendAsync(HttpMethod.Get, path);
-        await Problem.Is(HttpStatusCode.Unauthorized, "NOT_SIGNED_IN", answer);
-        Assert.Equal("Bearer", answer.Headers.WwwAuthenticate.Single().Scheme);
+        using var response = await server.SendAsync(HttpMethod.Get, path);
+        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "NOT_SIGNED_IN", response);
+        Assert.Equal("Bearer", response.Headers.WwwAuthenticate.Single().Scheme);
     }
 
     [Fact]
-    public async Task Every_endpoint_that_lets_anybody_in_is_known_here()
+    public async Task Anonymous_endpoints_match_the_expected_list()
     {
         await using var server = await TestServer.StartAsync();
-        var open = server
+        var anonymous = server
             .Services.GetRequiredService<Microsoft.AspNetCore.Routing.EndpointDataSource>()
             .Endpoints.OfType<Microsoft.AspNetCore.Routing.RouteEndpoint>()
             .Where(e => e.Metadata.GetMetadata<Microsoft.AspNetCore.Authorization.IAllowAnonymous>() is not null)
@@ -51,7 +52,7 @@ public sealed class AccessTests
                 "/api/setup/admin",
                 "/openapi/{documentName}.json",
             ],
-            open
+            anonymous
         );
     }
 
@@ -65,56 +66,59 @@ public sealed class AccessTests
     [InlineData(Role.Admin, "viewer", HttpStatusCode.OK)]
     [InlineData(Role.Admin, "operator", HttpStatusCode.OK)]
     [InlineData(Role.Admin, "admin", HttpStatusCode.OK)]
-    public async Task A_role_may_what_it_and_those_below_it_may(Role role, string policy, HttpStatusCode expected)
+    public async Task Role_satisfies_its_own_policy_and_lower_ones(Role role, string policy, HttpStatusCode expected)
     {
-        await using var server = await TestServer.StartAsync(adjust: WithGuardedEndpoints);
+        await using var server = await TestServer.StartAsync(configure: WithGuardedEndpoints);
         await server.SignInAsync();
         await server.AddAccountAsync("somebody", role, "some password");
-        var signed = await server.SignInAsync("somebody", "some password");
-        using var answer = await server.SendAsync(HttpMethod.Get, $"/api/test/{policy}", signed.Access);
+        var session = await server.SignInAsync("somebody", "some password");
+        using var response = await server.SendAsync(HttpMethod.Get, $"/api/test/{policy}", session.Access);
         if (expected == HttpStatusCode.OK)
         {
-            Assert.Equal($"somebody {role}", await answer.Content.ReadAsStringAsync(Stop));
+            Assert.Equal($"somebody {role}", await response.Content.ReadAsStringAsync(Cancellation));
         }
         else
         {
-            await Problem.Is(expected, "FORBIDDEN", answer);
+            await Problem.AssertAsync(expected, "FORBIDDEN", response);
         }
     }
 
     [Fact]
-    public async Task A_hub_takes_the_cookie_or_a_bearer_token()
+    public async Task Hub_accepts_the_cookie_or_a_bearer_token()
     {
-        await using var server = await TestServer.StartAsync(adjust: WithGuardedEndpoints);
-        var signed = await server.SignInAsync();
-        using var byCookie = await server.SendAsync(HttpMethod.Get, "/hubs/test", cookie: signed.HubCookie);
-        using var byBearer = await server.SendAsync(HttpMethod.Get, "/hubs/test", signed.Access);
+        await using var server = await TestServer.StartAsync(configure: WithGuardedEndpoints);
+        var session = await server.SignInAsync();
+        using var byCookie = await server.SendAsync(HttpMethod.Get, "/hubs/test", cookie: session.HubCookie);
+        using var byBearer = await server.SendAsync(HttpMethod.Get, "/hubs/test", session.Access);
         Assert.Equal(
             ("admin Admin", "admin Admin"),
-            (await byCookie.Content.ReadAsStringAsync(Stop), await byBearer.Content.ReadAsStringAsync(Stop))
+            (
+                await byCookie.Content.ReadAsStringAsync(Cancellation),
+                await byBearer.Content.ReadAsStringAsync(Cancellation)
+            )
         );
     }
 
     [Fact]
-    public async Task The_hub_cookie_outlives_the_access_token_and_dies_with_the_session()
+    public async Task Hub_cookie_outlives_the_access_token_and_ends_with_the_session()
     {
-        await using var server = await TestServer.StartAsync(adjust: WithGuardedEndpoints);
-        var signed = await server.SignInAsync();
+        await using var server = await TestServer.StartAsync(configure: WithGuardedEndpoints);
+        var session = await server.SignInAsync();
         server.Time.Advance(TimeSpan.FromHours(5));
-        using var later = await server.SendAsync(HttpMethod.Get, "/hubs/test", cookie: signed.HubCookie);
+        using var later = await server.SendAsync(HttpMethod.Get, "/hubs/test", cookie: session.HubCookie);
         Assert.Equal(HttpStatusCode.OK, later.StatusCode);
-        using var left = await server.SendAsync(HttpMethod.Post, "/api/auth/logout", cookie: signed.RefreshCookie);
-        using var after = await server.SendAsync(HttpMethod.Get, "/hubs/test", cookie: signed.HubCookie);
-        await Problem.Is(HttpStatusCode.Unauthorized, "NOT_SIGNED_IN", after);
+        using var logout = await server.SendAsync(HttpMethod.Post, "/api/auth/logout", cookie: session.RefreshCookie);
+        using var after = await server.SendAsync(HttpMethod.Get, "/hubs/test", cookie: session.HubCookie);
+        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "NOT_SIGNED_IN", after);
     }
 
     [Fact]
-    public async Task A_token_in_the_address_is_not_taken()
+    public async Task Token_in_the_query_string_is_not_accepted()
     {
-        await using var server = await TestServer.StartAsync(adjust: WithGuardedEndpoints);
-        var signed = await server.SignInAsync();
-        using var answer = await server.SendAsync(HttpMethod.Get, $"/hubs/test?access_token={signed.Access}");
-        await Problem.Is(HttpStatusCode.Unauthorized, "NOT_SIGNED_IN", answer);
+        await using var server = await TestServer.StartAsync(configure: WithGuardedEndpoints);
+        var session = await server.SignInAsync();
+        using var response = await server.SendAsync(HttpMethod.Get, $"/hubs/test?access_token={session.Access}");
+        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "NOT_SIGNED_IN", response);
     }
 
     [Theory]
@@ -126,22 +130,19 @@ public sealed class AccessTests
     [InlineData("http://localhost:5173", false)]
     [InlineData("http://{host}", true)]
     [InlineData("http://screens.example:8080", true)]
-    public async Task Only_pages_of_this_server_or_named_origins_may_upgrade_refresh_or_sign_out(
-        string origin,
-        bool may
-    )
+    public async Task Only_same_origin_or_allowed_origins_can_upgrade_refresh_or_sign_out(string origin, bool allowed)
     {
         await using var server = await TestServer.StartAsync(
             [("Server:AllowedOrigins:0", "http://screens.example:8080")],
-            adjust: WithGuardedEndpoints
+            configure: WithGuardedEndpoints
         );
-        var signed = await server.SignInAsync();
+        var session = await server.SignInAsync();
         var header = ("Origin", origin.Replace("{host}", server.Address.Authority, StringComparison.Ordinal));
         using var hub = await server.SendAsync(
             HttpMethod.Get,
             "/hubs/test",
             null,
-            signed.HubCookie,
+            session.HubCookie,
             header,
             ("Connection", "Upgrade"),
             ("Upgrade", "websocket"),
@@ -152,45 +153,45 @@ public sealed class AccessTests
             HttpMethod.Post,
             "/api/auth/refresh",
             null,
-            signed.RefreshCookie,
+            session.RefreshCookie,
             header
         );
-        if (may)
+        if (allowed)
         {
             Assert.Equal((HttpStatusCode.OK, HttpStatusCode.OK), (hub.StatusCode, refresh.StatusCode));
             return;
         }
 
-        await Problem.Is(HttpStatusCode.Forbidden, "ORIGIN_REFUSED", hub);
-        await Problem.Is(HttpStatusCode.Forbidden, "ORIGIN_REFUSED", refresh);
+        await Problem.AssertAsync(HttpStatusCode.Forbidden, "ORIGIN_REFUSED", hub);
+        await Problem.AssertAsync(HttpStatusCode.Forbidden, "ORIGIN_REFUSED", refresh);
         using var logout = await server.SendAsync(
             HttpMethod.Post,
             "/api/auth/logout",
             null,
-            signed.RefreshCookie,
+            session.RefreshCookie,
             header
         );
-        await Problem.Is(HttpStatusCode.Forbidden, "ORIGIN_REFUSED", logout);
-        using var still = await server.SendAsync(HttpMethod.Get, "/api/auth/me", signed.Access);
-        Assert.Equal(HttpStatusCode.OK, still.StatusCode);
+        await Problem.AssertAsync(HttpStatusCode.Forbidden, "ORIGIN_REFUSED", logout);
+        using var stillSignedIn = await server.SendAsync(HttpMethod.Get, "/api/auth/me", session.Access);
+        Assert.Equal(HttpStatusCode.OK, stillSignedIn.StatusCode);
     }
 
     [Theory]
     [InlineData("cross-site", HttpStatusCode.Forbidden)]
     [InlineData("same-site", HttpStatusCode.Forbidden)]
     [InlineData("same-origin", HttpStatusCode.OK)]
-    public async Task Without_an_origin_the_browser_s_word_on_the_site_counts(string site, HttpStatusCode expected)
+    public async Task Sec_fetch_site_header_is_checked_when_origin_is_missing(string site, HttpStatusCode expected)
     {
         await using var server = await TestServer.StartAsync();
-        var signed = await server.SignInAsync();
-        using var answer = await server.SendAsync(
+        var session = await server.SignInAsync();
+        using var response = await server.SendAsync(
             HttpMethod.Post,
             "/api/auth/refresh",
             null,
-            signed.RefreshCookie,
+            session.RefreshCookie,
             ("Sec-Fetch-Site", site)
         );
-        Assert.Equal(expected, answer.StatusCode);
+        Assert.Equal(expected, response.StatusCode);
     }
 
     [Theory]
@@ -199,17 +200,17 @@ public sealed class AccessTests
     [InlineData("localhost:9", HttpStatusCode.OK)]
     [InlineData("[::1]:9", HttpStatusCode.OK)]
     [InlineData("jarvis.lan", HttpStatusCode.OK)]
-    public async Task A_foreign_host_name_is_refused(string host, HttpStatusCode expected)
+    public async Task Unknown_host_header_is_refused(string host, HttpStatusCode expected)
     {
         await using var server = await TestServer.StartAsync([("Server:AllowedHosts:0", "jarvis.lan")]);
-        using var answer = await server.SendAsync(HttpMethod.Get, "/api/health/live", null, null, ("Host", host));
+        using var response = await server.SendAsync(HttpMethod.Get, "/api/health/live", null, null, ("Host", host));
         if (expected == HttpStatusCode.OK)
         {
-            Assert.Equal(expected, answer.StatusCode);
+            Assert.Equal(expected, response.StatusCode);
         }
         else
         {
-            await Problem.Is(expected, "HOST_REFUSED", answer);
+            await Problem.AssertAsync(expected, "HOST_REFUSED", response);
         }
     }
 

@@ -1,38 +1,39 @@
 using System.Net;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Auth;
+using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Auth.ApiKeys;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Auth;
 
-/// <summary>Walks every endpoint there is, those to come included.</summary>
+/// <summary>Checks every mapped endpoint, so that new endpoints are covered automatically.</summary>
 public sealed partial class EndpointRolesTests
 {
     [Fact]
-    public async Task Every_endpoint_names_the_role_it_asks_for_or_asks_for_a_sign_in()
+    public async Task Every_endpoint_requires_a_role_or_a_sign_in()
     {
         await using var server = await TestServer.StartAsync();
-        var roles = Enum.GetValues<Role>().Select(Policies.Of).ToList();
-        Assert.All(Guarded(server), e =>
+        var roles = Enum.GetValues<Role>().Select(Policies.ForRole).ToList();
+        Assert.All(GetProtectedEndpoints(server), e =>
             Assert.True(e.Policy is null or Mcp || roles.Contains(e.Policy), e.ToString())
         );
-        Assert.All(Guarded(server).Where(e => !e.OnlyReads), e => Assert.NotNull(e.Policy));
+        Assert.All(GetProtectedEndpoints(server).Where(e => !e.IsReadOnly), e => Assert.NotNull(e.Policy));
     }
 
     [Fact]
-    public async Task Nobody_reaches_more_than_the_role_allows()
+    public async Task No_caller_can_access_endpoints_above_its_role()
     {
         await using var server = await TestServer.StartAsync([("RateLimits:AddressBurst", "5000")]);
         await server.AddAccountAsync("viewer", Role.Viewer, "some password");
         await server.AddAccountAsync("operator", Role.Operator, "some password");
         await server.AddAccountAsync("kitchen", Role.Device, "some password");
         var admin = await server.SignInAsync();
-        var (_, token) = await WallTests.AddAsync(server, admin, new { name = "Kitchen" });
-        var wall = (await WallTests.SignInAsync(server, token)).Access;
+        var (_, token) = await WallTokenTests.AddAsync(server, admin, new { name = "Kitchen" });
+        var wall = (await WallTokenTests.SignInAsync(server, token)).Access;
         var viewer = (await server.SignInAsync("viewer", "some password")).Access;
-        var operators = (await server.SignInAsync("operator", "some password")).Access;
+        var operatorToken = (await server.SignInAsync("operator", "some password")).Access;
 
         var device = (await server.SignInAsync("kitchen", "some password")).Access;
 
@@ -47,54 +48,61 @@ public sealed partial class EndpointRolesTests
             }
         );
 
-        var endpoints = Guarded(server);
-        Assert.Equal(6, endpoints.Count(e => e.TakesKeys));
+        var endpoints = GetProtectedEndpoints(server);
+        Assert.Equal(6, endpoints.Count(e => e.AllowsApiKeys));
         Assert.True(endpoints.Count > 15);
         foreach (var endpoint in endpoints)
         {
-            await RefusesAsync(server, endpoint, null, HttpStatusCode.Unauthorized);
+            await AssertRefusedAsync(server, endpoint, null, HttpStatusCode.Unauthorized);
             if (endpoint.Policy is Mcp)
             {
-                // Programs alone, by their keys: no person's token opens it.
-                await RefusesAsync(server, endpoint, admin.Access, HttpStatusCode.Unauthorized);
+                // MCP accepts only API keys, not user tokens.
+                await AssertRefusedAsync(server, endpoint, admin.Access, HttpStatusCode.Unauthorized);
                 continue;
             }
 
             if (!endpoint.Path.StartsWith("/hubs/voice", StringComparison.Ordinal))
             {
-                await RefusesAsync(server, endpoint, device, HttpStatusCode.Forbidden);
+                await AssertRefusedAsync(server, endpoint, device, HttpStatusCode.Forbidden);
             }
 
-            if (!endpoint.TakesKeys)
+            if (!endpoint.AllowsApiKeys)
             {
-                await RefusesAsync(server, endpoint, key, HttpStatusCode.Forbidden);
+                await AssertRefusedAsync(server, endpoint, key, HttpStatusCode.Forbidden);
             }
 
-            var needed = endpoint.Policy is null ? Role.Viewer : Enum.Parse<Role>(endpoint.Policy, ignoreCase: true);
-            if (needed > Role.Viewer)
+            var requiredRole = endpoint.Policy is null
+                ? Role.Viewer
+                : Enum.Parse<Role>(endpoint.Policy, ignoreCase: true);
+            if (requiredRole > Role.Viewer)
             {
-                await RefusesAsync(server, endpoint, viewer, HttpStatusCode.Forbidden);
+                await AssertRefusedAsync(server, endpoint, viewer, HttpStatusCode.Forbidden);
             }
 
-            if (needed > Role.Operator)
+            if (requiredRole > Role.Operator)
             {
-                await RefusesAsync(server, endpoint, operators, HttpStatusCode.Forbidden);
+                await AssertRefusedAsync(server, endpoint, operatorToken, HttpStatusCode.Forbidden);
             }
 
-            if (needed > Role.Viewer || !endpoint.OnlyReads)
+            if (requiredRole > Role.Viewer || !endpoint.IsReadOnly)
             {
-                await RefusesAsync(server, endpoint, wall, HttpStatusCode.Forbidden);
+                await AssertRefusedAsync(server, endpoint, wall, HttpStatusCode.Forbidden);
             }
         }
     }
 
-    private static async Task RefusesAsync(TestServer server, Guard endpoint, string? bearer, HttpStatusCode expected)
+    private static async Task AssertRefusedAsync(
+        TestServer server,
+        ProtectedEndpoint endpoint,
+        string? bearer,
+        HttpStatusCode expected
+    )
     {
-        using var answer = await server.SendAsync(new HttpMethod(endpoint.Method), endpoint.Path, bearer);
-        Assert.True(expected == answer.StatusCode, $"{endpoint} answered {answer.StatusCode}, not {expected}");
+        using var response = await server.SendAsync(new HttpMethod(endpoint.Method), endpoint.Path, bearer);
+        Assert.True(expected == response.StatusCode, $"{endpoint} answered {response.StatusCode}, not {expected}");
     }
 
-    private static List<Guard> Guarded(TestServer server) =>
+    private static List<ProtectedEndpoint> GetProtectedEndpoints(TestServer server) =>
         [
             .. from endpoint in server
                 .Services.GetRequiredService<EndpointDataSource>()
@@ -112,14 +120,19 @@ public sealed partial class EndpointRolesTests
                     )
                     .Trim('/')
             where path is not "/metrics"
-            select new Guard(method, path, policy, endpoint.Metadata.GetMetadata<TakesKeys>() is not null),
+            select new ProtectedEndpoint(
+                method,
+                path,
+                policy,
+                endpoint.Metadata.GetMetadata<AllowApiKeysMetadata>() is not null
+            ),
         ];
 
     private const string Mcp = "mcp";
 
-    private sealed record Guard(string Method, string Path, string? Policy, bool TakesKeys)
+    private sealed record ProtectedEndpoint(string Method, string Path, string? Policy, bool AllowsApiKeys)
     {
-        public bool OnlyReads => Method is "GET" or "HEAD" || Path.StartsWith("/hubs/", StringComparison.Ordinal);
+        public bool IsReadOnly => Method is "GET" or "HEAD" || Path.StartsWith("/hubs/", StringComparison.Ordinal);
     }
 
     [GeneratedRegex(@"\{[^}]+\}")]

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.WebSockets;
 using System.Text;
-using Jarvis.Server.Auth;
+using Jarvis.Server.Auth.Sessions;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
@@ -9,28 +9,26 @@ namespace Jarvis.Server.Tests.Auth;
 
 public sealed class HubSignInTests
 {
-    private static readonly TimeSpan Soon = TestTimeout.Hang;
+    private static readonly TimeSpan WaitTimeout = TestTimeout.Hang;
 
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task A_hub_opens_by_the_cookie_or_the_token_and_closes_at_sign_out_while_the_clock_stands_still(
-        bool byCookie
-    )
+    public async Task Hub_connection_by_cookie_or_token_is_closed_immediately_on_sign_out(bool byCookie)
     {
         await using var server = await TestServer.StartAsync();
-        var signed = await server.SignInAsync();
+        var session = await server.SignInAsync();
         using var socket = await ConnectAsync(
             server,
-            byCookie ? ("Cookie", signed.HubCookie) : ("Authorization", $"Bearer {signed.Access}")
+            byCookie ? ("Cookie", session.HubCookie) : ("Authorization", $"Bearer {session.Access}")
         );
         Assert.StartsWith("{}", await HandshakeAsync(socket), StringComparison.Ordinal);
 
         server.Time.Advance(TimeSpan.FromHours(1));
         Assert.Equal(WebSocketState.Open, socket.State);
-        using var left = await server.SendAsync(HttpMethod.Post, "/api/auth/logout", cookie: signed.RefreshCookie);
+        using var logout = await server.SendAsync(HttpMethod.Post, "/api/auth/logout", cookie: session.RefreshCookie);
         await ReadToCloseAsync(socket);
         Assert.NotEqual(WebSocketState.Open, socket.State);
     }
@@ -38,24 +36,24 @@ public sealed class HubSignInTests
     [Theory]
     [InlineData("events")]
     [InlineData("cluster")]
-    public async Task One_session_holds_so_many_connections_of_a_hub_and_leaves_room_for_the_others(string hub)
+    public async Task Connection_limit_applies_per_session(string hub)
     {
         await using var server = await TestServer.StartAsync([("Hubs:MaxConnectionsPerSession", "2")]);
         var (greedy, other) = (await server.SignInAsync(), await server.SignInAsync());
-        var of = new Uri($"ws://{server.Address.Authority}/hubs/{hub}");
-        // Which of them comes last is up to the server.
-        using var one = await OpenAsync(greedy);
-        using var two = await OpenAsync(greedy);
-        using var three = await OpenAsync(greedy);
-        using var theirs = await OpenAsync(other);
-        ClientWebSocket[] all = [one, two, three];
+        var hubUrl = new Uri($"ws://{server.Address.Authority}/hubs/{hub}");
+        // The server may process the connections in any order.
+        using var first = await OpenAsync(greedy);
+        using var second = await OpenAsync(greedy);
+        using var third = await OpenAsync(greedy);
+        using var otherSocket = await OpenAsync(other);
+        ClientWebSocket[] all = [first, second, third];
         await await Task.WhenAny(all.Select(ReadToCloseAsync));
         Assert.Single(all, socket => socket.State is not WebSocketState.Open);
-        Assert.Equal(WebSocketState.Open, theirs.State);
+        Assert.Equal(WebSocketState.Open, otherSocket.State);
 
-        async Task<ClientWebSocket> OpenAsync(Signed who)
+        async Task<ClientWebSocket> OpenAsync(SignedInUser session)
         {
-            var socket = await ConnectAsync(server, of, ("Cookie", who.HubCookie));
+            var socket = await ConnectAsync(server, hubUrl, ("Cookie", session.HubCookie));
             await HandshakeAsync(socket, hub == "cluster" ? "messagepack" : "json");
             return socket;
         }
@@ -66,62 +64,66 @@ public sealed class HubSignInTests
     [InlineData("Authorization", "Bearer a.b.c", HttpStatusCode.Unauthorized)]
     [InlineData("X-Nothing", "1", HttpStatusCode.Unauthorized)]
     [InlineData("Origin", "http://evil.example", HttpStatusCode.Forbidden)]
-    public async Task A_hub_stays_shut_to_strangers_and_foreign_pages(string name, string value, HttpStatusCode status)
+    public async Task Hub_rejects_invalid_credentials_and_foreign_origins(
+        string name,
+        string value,
+        HttpStatusCode status
+    )
     {
         await using var server = await TestServer.StartAsync();
-        var signed = await server.SignInAsync();
+        var session = await server.SignInAsync();
         using var socket = new ClientWebSocket();
         socket.Options.CollectHttpResponseDetails = true;
         if (name == "Origin")
         {
-            socket.Options.SetRequestHeader("Cookie", signed.HubCookie);
+            socket.Options.SetRequestHeader("Cookie", session.HubCookie);
         }
 
         socket.Options.SetRequestHeader(
             name,
-            name == "Cookie" ? $"{server.Services.GetRequiredService<Cookies>().Hub}={value}" : value
+            name == "Cookie" ? $"{server.Services.GetRequiredService<AuthCookies>().HubName}={value}" : value
         );
         await Assert.ThrowsAsync<WebSocketException>(() =>
-            socket.ConnectAsync(HubOf(server), Stop).WaitAsync(Soon, Stop)
+            socket.ConnectAsync(GetHubUrl(server), Cancellation).WaitAsync(WaitTimeout, Cancellation)
         );
         Assert.Equal(status, socket.HttpStatusCode);
     }
 
     [Fact]
-    public async Task A_server_that_stops_closes_the_hubs_and_lets_no_screen_come_back_to_be_waited_for()
+    public async Task Stopping_server_closes_hub_connections_and_rejects_new_ones()
     {
         await using var server = await TestServer.StartAsync();
-        var signed = await server.SignInAsync();
-        using var socket = await ConnectAsync(server, ("Cookie", signed.HubCookie));
+        var session = await server.SignInAsync();
+        using var socket = await ConnectAsync(server, ("Cookie", session.HubCookie));
         await HandshakeAsync(socket);
         server.Services.GetRequiredService<IHostApplicationLifetime>().StopApplication();
         await ReadToCloseAsync(socket);
 
-        using var again = new ClientWebSocket();
-        again.Options.CollectHttpResponseDetails = true;
-        again.Options.SetRequestHeader("Cookie", signed.HubCookie);
+        using var reconnect = new ClientWebSocket();
+        reconnect.Options.CollectHttpResponseDetails = true;
+        reconnect.Options.SetRequestHeader("Cookie", session.HubCookie);
         await Assert.ThrowsAsync<WebSocketException>(() =>
-            again.ConnectAsync(HubOf(server), Stop).WaitAsync(Soon, Stop)
+            reconnect.ConnectAsync(GetHubUrl(server), Cancellation).WaitAsync(WaitTimeout, Cancellation)
         );
-        Assert.Equal(HttpStatusCode.ServiceUnavailable, again.HttpStatusCode);
+        Assert.Equal(HttpStatusCode.ServiceUnavailable, reconnect.HttpStatusCode);
     }
 
     [Fact]
-    public async Task The_sign_out_of_one_session_leaves_another_of_the_same_account_alone()
+    public async Task Signing_out_does_not_affect_other_sessions_of_the_account()
     {
         await using var server = await TestServer.StartAsync();
-        var (one, two) = (await server.SignInAsync(), await server.SignInAsync());
-        using var socket = await ConnectAsync(server, ("Cookie", two.HubCookie));
+        var (first, second) = (await server.SignInAsync(), await server.SignInAsync());
+        using var socket = await ConnectAsync(server, ("Cookie", second.HubCookie));
         await HandshakeAsync(socket);
-        using var left = await server.SendAsync(HttpMethod.Post, "/api/auth/logout", one.Access);
-        using var me = await server.SendAsync(HttpMethod.Get, "/api/auth/me", two.Access);
+        using var logout = await server.SendAsync(HttpMethod.Post, "/api/auth/logout", first.Access);
+        using var me = await server.SendAsync(HttpMethod.Get, "/api/auth/me", second.Access);
         Assert.Equal((HttpStatusCode.OK, WebSocketState.Open), (me.StatusCode, socket.State));
     }
 
-    private static Uri HubOf(TestServer server) => new($"ws://{server.Address.Authority}/hubs/events");
+    private static Uri GetHubUrl(TestServer server) => new($"ws://{server.Address.Authority}/hubs/events");
 
     private static Task<ClientWebSocket> ConnectAsync(TestServer server, (string Name, string Value) header) =>
-        ConnectAsync(server, HubOf(server), header);
+        ConnectAsync(server, GetHubUrl(server), header);
 
     private static async Task<ClientWebSocket> ConnectAsync(
         TestServer server,
@@ -132,7 +134,7 @@ public sealed class HubSignInTests
         var socket = new ClientWebSocket();
         socket.Options.SetRequestHeader("Origin", $"http://{server.Address.Authority}");
         socket.Options.SetRequestHeader(header.Name, header.Value);
-        await socket.ConnectAsync(hub, Stop).WaitAsync(Soon, Stop);
+        await socket.ConnectAsync(hub, Cancellation).WaitAsync(WaitTimeout, Cancellation);
         return socket;
     }
 
@@ -142,10 +144,10 @@ public sealed class HubSignInTests
             Encoding.UTF8.GetBytes($"{{\"protocol\":\"{protocol}\",\"version\":1}}\u001e"),
             WebSocketMessageType.Text,
             endOfMessage: true,
-            Stop
+            Cancellation
         );
         var buffer = new byte[4096];
-        var read = await socket.ReceiveAsync(buffer, Stop).WaitAsync(Soon, Stop);
+        var read = await socket.ReceiveAsync(buffer, Cancellation).WaitAsync(WaitTimeout, Cancellation);
         return Encoding.UTF8.GetString(buffer, 0, read.Count);
     }
 
@@ -155,7 +157,7 @@ public sealed class HubSignInTests
         try
         {
             while (
-                (await socket.ReceiveAsync(buffer, Stop).WaitAsync(Soon, Stop)).MessageType
+                (await socket.ReceiveAsync(buffer, Cancellation).WaitAsync(WaitTimeout, Cancellation)).MessageType
                 != WebSocketMessageType.Close
             )
             {

@@ -3,30 +3,32 @@ using System.Text;
 
 namespace Jarvis.Server.Tests.Auth;
 
-/// <summary>A screen's connection to the events hub.</summary>
+/// <summary>A WebSocket connection to the events hub.</summary>
 internal sealed class HubSocket : IAsyncDisposable
 {
-    private static readonly TimeSpan Soon = TestTimeout.Hang;
+    private static readonly TimeSpan WaitTimeout = TestTimeout.Hang;
     private readonly ClientWebSocket _socket = new();
 
     private HubSocket() { }
 
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     public static async Task<HubSocket> OpenAsync(TestServer server, string cookie)
     {
         var hub = new HubSocket();
         hub._socket.Options.SetRequestHeader("Origin", $"http://{server.Address.Authority}");
         hub._socket.Options.SetRequestHeader("Cookie", cookie);
-        await hub._socket.ConnectAsync(new($"ws://{server.Address.Authority}/hubs/events"), Stop).WaitAsync(Soon, Stop);
+        await hub
+            ._socket.ConnectAsync(new($"ws://{server.Address.Authority}/hubs/events"), Cancellation)
+            .WaitAsync(WaitTimeout, Cancellation);
         await hub._socket.SendAsync(
             Encoding.UTF8.GetBytes("{\"protocol\":\"json\",\"version\":1}\u001e"),
             WebSocketMessageType.Text,
             endOfMessage: true,
-            Stop
+            Cancellation
         );
         var buffer = new byte[4096];
-        var read = await hub._socket.ReceiveAsync(buffer, Stop).WaitAsync(Soon, Stop);
+        var read = await hub._socket.ReceiveAsync(buffer, Cancellation).WaitAsync(WaitTimeout, Cancellation);
         Assert.StartsWith("{}", Encoding.UTF8.GetString(buffer, 0, read.Count), StringComparison.Ordinal);
         return hub;
     }
@@ -38,7 +40,7 @@ internal sealed class HubSocket : IAsyncDisposable
         try
         {
             while (
-                (await _socket.ReceiveAsync(buffer, Stop).WaitAsync(Soon, Stop)).MessageType
+                (await _socket.ReceiveAsync(buffer, Cancellation).WaitAsync(WaitTimeout, Cancellation)).MessageType
                 != WebSocketMessageType.Close
             )
             {

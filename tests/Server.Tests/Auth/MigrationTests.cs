@@ -1,5 +1,7 @@
 using Jarvis.Server.Auth;
-using Jarvis.Server.Persistence;
+using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Auth.Sessions;
+using Jarvis.Server.Platform.Persistence;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Auth;
@@ -7,7 +9,7 @@ namespace Jarvis.Server.Tests.Auth;
 public sealed class MigrationTests
 {
     [Fact]
-    public async Task Accounts_and_sessions_of_the_first_version_are_taken_over()
+    public async Task Accounts_and_sessions_of_schema_version_1_are_migrated()
     {
         using var data = new TestFolder();
         var session = Guid.NewGuid();
@@ -32,18 +34,18 @@ public sealed class MigrationTests
         }
 
         await using var server = await TestServer.StartAsync(data: data.Path, now: now);
-        var live = await server
-            .Services.GetRequiredService<Sessions>()
+        var active = await server
+            .Services.GetRequiredService<SessionService>()
             .FindAsync(session, TestContext.Current.CancellationToken);
         Assert.Equal(
             ("mira", Role.Admin, false, now.AddDays(30)),
-            (live!.User, live.Role, live.IsWall, live.ExpiresAt)
+            (active!.User, active.Role, active.IsWall, active.ExpiresAt)
         );
-        Assert.Equal((3, "10.0.0.1"), (live.Row.Generation, live.Row.Address));
+        Assert.Equal((3, "10.0.0.1"), (active.Row.Generation, active.Row.Address));
         await server.SignInAsync();
         var store = server.Services.GetRequiredService<AuthStore>();
         Assert.True(await store.RemoveAsync("mira", TestContext.Current.CancellationToken));
-        Assert.DoesNotContain(await store.SessionsAsync(now, TestContext.Current.CancellationToken), s =>
+        Assert.DoesNotContain(await store.LoadActiveSessionsAsync(now, TestContext.Current.CancellationToken), s =>
             s.Session.User == "mira"
         );
     }

@@ -1,6 +1,6 @@
 using System.Text;
-using Jarvis.Server.Auth;
-using Jarvis.Server.Tests.Hosting.Inputs;
+using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Tests.Platform.Inputs;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Auth;
@@ -10,7 +10,7 @@ public sealed class PasswordFileTests : IDisposable
     private const string Password = "Grüße aus Köln €";
     private readonly TestFolder _folder = new();
 
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     public void Dispose() => _folder.Dispose();
 
@@ -93,5 +93,6 @@ public sealed class PasswordFileTests : IDisposable
     }
 
     private static async Task<bool> IsAcceptedAsync(TestServer server, string password) =>
-        await server.Services.GetRequiredService<Accounts>().CheckAsync("admin", password, Stop) is PasswordCheck.Right;
+        await server.Services.GetRequiredService<PasswordAuthenticator>().CheckAsync("admin", password, Cancellation)
+        is PasswordCheckResult.Success;
 }

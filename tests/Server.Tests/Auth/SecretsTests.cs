@@ -10,14 +10,14 @@ namespace Jarvis.Server.Tests.Auth;
 
 public sealed class SecretsTests
 {
-    private const string First = "the first password of mira";
-    private const string Second = "the second password of mira";
-    private const string Others = "the password of somebody else";
+    private const string FirstPassword = "the first password of mira";
+    private const string SecondPassword = "the second password of mira";
+    private const string OtherPassword = "the password of somebody else";
 
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task No_key_ring_that_nothing_uses_is_left_in_the_home_folder()
+    public async Task Data_protection_is_not_registered()
     {
         await using var server = await TestServer.StartAsync();
 
@@ -25,22 +25,22 @@ public sealed class SecretsTests
     }
 
     [Fact]
-    public async Task No_secret_of_a_whole_life_is_in_a_log_an_event_or_a_list()
+    public async Task No_secret_appears_in_logs_events_or_lists_during_an_account_lifecycle()
     {
         await using var server = await TestServer.StartAsync([("Auth:FailuresPerAccount", "100")], password: null);
-        var (_, link) = SetupTests.LinkIn(await server.Said.NextAsync());
-        var mira = await SignedAsync(
+        var (_, link) = SetupTests.ParseLink(await server.ConsoleOutput.NextAsync());
+        var mira = await SignInAtAsync(
             server,
             "/api/setup/admin",
             new
             {
                 token = link,
                 user = "mira",
-                password = First,
+                password = FirstPassword,
             }
         );
         using var typo = await server.LoginAsync("my secret pass", "x");
-        await AnswersAsync(
+        await AssertSucceedsAsync(
             server,
             HttpMethod.Post,
             "/api/users",
@@ -52,23 +52,29 @@ public sealed class SecretsTests
             },
             mira
         );
-        await AnswersAsync(
+        await AssertSucceedsAsync(
             server,
             HttpMethod.Patch,
             "/api/users/other",
-            new { password = Others, role = "operator" },
+            new { password = OtherPassword, role = "operator" },
             mira
         );
-        var other = await server.SignInAsync("other", Others);
-        var (id, token) = await WallTests.AddAsync(server, mira, new { name = "Kitchen" });
-        var wall = await WallTests.SignInAsync(server, token);
-        await AnswersAsync(server, HttpMethod.Post, "/api/auth/password", new { current = First, next = Second }, mira);
+        var other = await server.SignInAsync("other", OtherPassword);
+        var (id, token) = await WallTokenTests.AddAsync(server, mira, new { name = "Kitchen" });
+        var wall = await WallTokenTests.SignInAsync(server, token);
+        await AssertSucceedsAsync(
+            server,
+            HttpMethod.Post,
+            "/api/auth/password",
+            new { current = FirstPassword, next = SecondPassword },
+            mira
+        );
         using var renewed = await server.SendAsync(HttpMethod.Post, "/api/auth/refresh", cookie: mira.RefreshCookie);
-        var later = await Signed.ReadAsync(renewed);
+        var refreshed = await SignedInUser.ReadAsync(renewed);
         server.Time.Advance(TimeSpan.FromMinutes(1));
         using var reused = await server.SendAsync(HttpMethod.Post, "/api/auth/refresh", cookie: mira.RefreshCookie);
-        await Problem.Is(HttpStatusCode.Unauthorized, "REFRESH_REUSED", reused);
-        var again = await server.SignInAsync("mira", Second);
+        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "REFRESH_REUSED", reused);
+        var newSession = await server.SignInAsync("mira", SecondPassword);
         using var badLink = await server.SendAsync(
             HttpMethod.Post,
             "/api/setup/admin",
@@ -76,10 +82,10 @@ public sealed class SecretsTests
             {
                 token = link,
                 user = "eve",
-                password = Others,
+                password = OtherPassword,
             }
         );
-        var told = new List<string>();
+        var outputs = new List<string>();
         foreach (
             var path in (string[])
                 [
@@ -94,14 +100,14 @@ public sealed class SecretsTests
                 ]
         )
         {
-            using var answer = await server.SendAsync(HttpMethod.Get, path, again.Access);
-            Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
-            told.Add(await answer.Content.ReadAsStringAsync(Stop));
+            using var response = await server.SendAsync(HttpMethod.Get, path, newSession.Access);
+            Assert.Equal(HttpStatusCode.OK, response.StatusCode);
+            outputs.Add(await response.Content.ReadAsStringAsync(Cancellation));
         }
 
-        await AnswersAsync(server, HttpMethod.Delete, $"/api/wall/{id}", new { }, again);
-        await AnswersAsync(server, HttpMethod.Delete, "/api/users/other", new { }, again);
-        await AnswersAsync(server, HttpMethod.Post, "/api/auth/logout", new { }, again);
+        await AssertSucceedsAsync(server, HttpMethod.Delete, $"/api/wall/{id}", new { }, newSession);
+        await AssertSucceedsAsync(server, HttpMethod.Delete, "/api/users/other", new { }, newSession);
+        await AssertSucceedsAsync(server, HttpMethod.Post, "/api/auth/logout", new { }, newSession);
         await server
             .Services.GetRequiredService<EventLog>()
             .AppendAsync(
@@ -112,71 +118,80 @@ public sealed class SecretsTests
                     Source = Source.System,
                     Summary = "marker",
                 },
-                Stop
+                Cancellation
             );
         var events = await server
             .Services.GetRequiredService<EventLog>()
-            .ReadAsync(new EventQuery { Limit = 500 }, Stop);
-        told.AddRange(events.Items.Select(e => $"{e.What.Type} {e.What.Actor} {e.What.Summary} {e.What.Data}"));
-        told.AddRange(server.Log.All);
+            .ReadAsync(new EventQuery { Limit = 500 }, Cancellation);
+        outputs.AddRange(events.Items.Select(e => $"{e.Event.Type} {e.Event.Actor} {e.Event.Summary} {e.Event.Data}"));
+        outputs.AddRange(server.Log.All);
 
-        Assert.Contains(told, t => t.Contains("wall.added", StringComparison.Ordinal));
-        List<string> secrets = [link, First, Second, Others, "at first", "my secret pass", token];
-        foreach (var signed in (Signed[])[mira, later, other, wall, again])
+        Assert.Contains(outputs, t => t.Contains("wall.added", StringComparison.Ordinal));
+        List<string> secrets =
+        [
+            link,
+            FirstPassword,
+            SecondPassword,
+            OtherPassword,
+            "at first",
+            "my secret pass",
+            token,
+        ];
+        foreach (var session in (SignedInUser[])[mira, refreshed, other, wall, newSession])
         {
-            secrets.AddRange([signed.Access, signed.Refresh, signed.Hub]);
+            secrets.AddRange([session.Access, session.Refresh, session.Hub]);
         }
 
         Assert.All(secrets, secret =>
-            Assert.DoesNotContain(told, text => text.Contains(secret, StringComparison.Ordinal))
+            Assert.DoesNotContain(outputs, text => text.Contains(secret, StringComparison.Ordinal))
         );
     }
 
     [Fact]
-    public async Task Under_https_every_cookie_is_for_https_alone()
+    public async Task All_cookies_are_secure_under_https()
     {
-        await using var server = await TestServer.StartAsync(adjust: b =>
-            b.Services.AddSingleton<IStartupFilter, AsHttps>()
+        await using var server = await TestServer.StartAsync(configure: b =>
+            b.Services.AddSingleton<IStartupFilter, HttpsStartupFilter>()
         );
-        var signed = await server.SignInAsync();
-        Assert.Equal(3, signed.SetCookies.Count);
-        Assert.All(signed.SetCookies, c =>
+        var session = await server.SignInAsync();
+        Assert.Equal(3, session.SetCookies.Count);
+        Assert.All(session.SetCookies, c =>
             Assert.EndsWith("; secure; samesite=strict; httponly", c, StringComparison.Ordinal)
         );
-        using var left = await server.SendAsync(HttpMethod.Post, "/api/auth/logout", signed.Access);
-        Assert.All(left.Headers.GetValues("Set-Cookie"), c =>
+        using var logout = await server.SendAsync(HttpMethod.Post, "/api/auth/logout", session.Access);
+        Assert.All(logout.Headers.GetValues("Set-Cookie"), c =>
             Assert.Contains("; secure; samesite=strict; httponly", c, StringComparison.Ordinal)
         );
     }
 
-    private static async Task<Signed> SignedAsync(TestServer server, string path, object body)
+    private static async Task<SignedInUser> SignInAtAsync(TestServer server, string path, object body)
     {
-        using var answer = await server.SendAsync(HttpMethod.Post, path, body);
-        return await Signed.ReadAsync(answer);
+        using var response = await server.SendAsync(HttpMethod.Post, path, body);
+        return await SignedInUser.ReadAsync(response);
     }
 
-    private static async Task AnswersAsync(
+    private static async Task AssertSucceedsAsync(
         TestServer server,
         HttpMethod method,
         string path,
         object body,
-        Signed signed
+        SignedInUser session
     )
     {
-        using var answer = await server.SendAsync(method, path, body, signed.Access);
-        Assert.True(answer.IsSuccessStatusCode, $"{method} {path}: {answer.StatusCode}");
+        using var response = await server.SendAsync(method, path, body, session.Access);
+        Assert.True(response.IsSuccessStatusCode, $"{method} {path}: {response.StatusCode}");
     }
 
-    private sealed class AsHttps : IStartupFilter
+    private sealed class HttpsStartupFilter : IStartupFilter
     {
         public Action<IApplicationBuilder> Configure(Action<IApplicationBuilder> next) =>
             app =>
             {
                 app.Use(
-                    (context, after) =>
+                    (context, nextMiddleware) =>
                     {
                         context.Request.Scheme = "https";
-                        return after(context);
+                        return nextMiddleware(context);
                     }
                 );
                 next(app);

@@ -1,24 +1,24 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Auth;
+using Jarvis.Server.Auth.Accounts;
 
 namespace Jarvis.Server.Tests.Auth;
 
 public sealed class SessionListTests
 {
     [Fact]
-    public async Task Everybody_sees_the_own_sessions_and_administrators_see_all()
+    public async Task Users_see_their_own_sessions_and_administrators_see_all()
     {
         await using var server = await TestServer.StartAsync();
         var admin = await server.SignInAsync();
         await server.AddAccountAsync("somebody", Role.Operator, "some password");
-        var (one, two) = (
+        var (first, second) = (
             await server.SignInAsync("somebody", "some password"),
             await server.SignInAsync("somebody", "some password")
         );
         server.Time.Advance(TimeSpan.FromMinutes(3));
 
-        var own = await UsersTests.GetAsync(server, "/api/auth/sessions", one);
+        var own = await UsersTests.GetAsync(server, "/api/auth/sessions", first);
         Assert.Equal(2, own.GetArrayLength());
         Assert.All(own.EnumerateArray(), s => Assert.Equal("somebody", s.GetProperty("user").GetString()));
         var current = Assert.Single(own.EnumerateArray(), s => s.GetProperty("current").GetBoolean());
@@ -29,74 +29,83 @@ public sealed class SessionListTests
         );
         Assert.Equal("127.0.0.1", current.GetProperty("address").GetString());
         Assert.Equal(3, (await UsersTests.GetAsync(server, "/api/auth/sessions?all=true", admin)).GetArrayLength());
-        using var curious = await server.SendAsync(HttpMethod.Get, "/api/auth/sessions?all=true", two.Access);
-        await Problem.Is(HttpStatusCode.Forbidden, "FORBIDDEN", curious);
+        using var forbidden = await server.SendAsync(HttpMethod.Get, "/api/auth/sessions?all=true", second.Access);
+        await Problem.AssertAsync(HttpStatusCode.Forbidden, "FORBIDDEN", forbidden);
     }
 
     [Fact]
-    public async Task A_session_that_is_ended_closes_its_hub_and_no_other()
+    public async Task Ending_a_session_closes_only_its_hub_connection()
     {
         await using var server = await TestServer.StartAsync();
-        var (here, there) = (await server.SignInAsync(), await server.SignInAsync());
-        await using var hub = await HubSocket.OpenAsync(server, there.HubCookie);
+        var (currentSession, otherSession) = (await server.SignInAsync(), await server.SignInAsync());
+        await using var hub = await HubSocket.OpenAsync(server, otherSession.HubCookie);
         using var ended = await server.SendAsync(
             HttpMethod.Delete,
-            $"/api/auth/sessions/{await OtherAsync(server, here)}",
-            here.Access
+            $"/api/auth/sessions/{await GetOtherSessionIdAsync(server, currentSession)}",
+            currentSession.Access
         );
         Assert.Equal(HttpStatusCode.NoContent, ended.StatusCode);
         await hub.ClosesImmediatelyAsync();
-        Assert.Equal(1, (await UsersTests.GetAsync(server, "/api/auth/sessions", here)).GetArrayLength());
-        await UsersTests.SeesAsync(server, "session.revoked", "admin", "admin ended a session of admin from 127.0.0.1");
+        Assert.Equal(1, (await UsersTests.GetAsync(server, "/api/auth/sessions", currentSession)).GetArrayLength());
+        await UsersTests.AssertEventAsync(
+            server,
+            "session.revoked",
+            "admin",
+            "admin ended a session of admin from 127.0.0.1"
+        );
     }
 
     [Fact]
-    public async Task All_others_are_ended_at_once_and_those_of_other_accounts_are_not()
+    public async Task Ending_all_other_sessions_does_not_affect_other_accounts()
     {
         await using var server = await TestServer.StartAsync();
         await server.AddAccountAsync("somebody", Role.Viewer, "some password");
         var other = await server.SignInAsync("somebody", "some password");
-        var (here, there) = (await server.SignInAsync(), await server.SignInAsync());
-        using var ended = await server.SendAsync(HttpMethod.Delete, "/api/auth/sessions", here.Access);
+        var (currentSession, otherSession) = (await server.SignInAsync(), await server.SignInAsync());
+        using var ended = await server.SendAsync(HttpMethod.Delete, "/api/auth/sessions", currentSession.Access);
         Assert.Equal(HttpStatusCode.NoContent, ended.StatusCode);
-        using var gone = await server.SendAsync(HttpMethod.Get, "/api/auth/me", there.Access);
-        await Problem.Is(HttpStatusCode.Unauthorized, "NOT_SIGNED_IN", gone);
-        await UsersTests.GetAsync(server, "/api/auth/me", here);
+        using var unauthorized = await server.SendAsync(HttpMethod.Get, "/api/auth/me", otherSession.Access);
+        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "NOT_SIGNED_IN", unauthorized);
+        await UsersTests.GetAsync(server, "/api/auth/me", currentSession);
         await UsersTests.GetAsync(server, "/api/auth/me", other);
     }
 
     [Fact]
-    public async Task Nobody_but_an_administrator_ends_the_sessions_of_others()
+    public async Task Only_an_administrator_can_end_sessions_of_other_users()
     {
         await using var server = await TestServer.StartAsync();
         await server.AddAccountAsync("somebody", Role.Operator, "some password");
         var (admin, other) = (await server.SignInAsync(), await server.SignInAsync("somebody", "some password"));
-        var ofAdmin = await CurrentAsync(server, admin);
-        using var tried = await server.SendAsync(HttpMethod.Delete, $"/api/auth/sessions/{ofAdmin}", other.Access);
-        await Problem.Is(HttpStatusCode.NotFound, "SESSION_UNKNOWN", tried);
+        var adminSessionId = await GetCurrentSessionIdAsync(server, admin);
+        using var refused = await server.SendAsync(
+            HttpMethod.Delete,
+            $"/api/auth/sessions/{adminSessionId}",
+            other.Access
+        );
+        await Problem.AssertAsync(HttpStatusCode.NotFound, "SESSION_UNKNOWN", refused);
         using var unknown = await server.SendAsync(
             HttpMethod.Delete,
             $"/api/auth/sessions/{Guid.NewGuid()}",
             admin.Access
         );
-        await Problem.Is(HttpStatusCode.NotFound, "SESSION_UNKNOWN", unknown);
+        await Problem.AssertAsync(HttpStatusCode.NotFound, "SESSION_UNKNOWN", unknown);
         using var ended = await server.SendAsync(
             HttpMethod.Delete,
-            $"/api/auth/sessions/{await CurrentAsync(server, other)}",
+            $"/api/auth/sessions/{await GetCurrentSessionIdAsync(server, other)}",
             admin.Access
         );
         Assert.Equal(HttpStatusCode.NoContent, ended.StatusCode);
-        using var own = await server.SendAsync(HttpMethod.Delete, $"/api/auth/sessions/{ofAdmin}", admin.Access);
-        Assert.Contains(own.Headers.GetValues("Set-Cookie"), c => Signed.IsEnded(c));
+        using var own = await server.SendAsync(HttpMethod.Delete, $"/api/auth/sessions/{adminSessionId}", admin.Access);
+        Assert.Contains(own.Headers.GetValues("Set-Cookie"), c => SignedInUser.IsSessionCleared(c));
     }
 
-    private static async Task<string?> CurrentAsync(TestServer server, Signed signed) =>
-        Id(await UsersTests.GetAsync(server, "/api/auth/sessions", signed), current: true);
+    private static async Task<string?> GetCurrentSessionIdAsync(TestServer server, SignedInUser session) =>
+        GetSessionId(await UsersTests.GetAsync(server, "/api/auth/sessions", session), current: true);
 
-    private static async Task<string?> OtherAsync(TestServer server, Signed signed) =>
-        Id(await UsersTests.GetAsync(server, "/api/auth/sessions", signed), current: false);
+    private static async Task<string?> GetOtherSessionIdAsync(TestServer server, SignedInUser session) =>
+        GetSessionId(await UsersTests.GetAsync(server, "/api/auth/sessions", session), current: false);
 
-    private static string? Id(JsonElement sessions, bool current) =>
+    private static string? GetSessionId(JsonElement sessions, bool current) =>
         sessions
             .EnumerateArray()
             .Single(s => s.GetProperty("current").GetBoolean() == current)

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
-using Jarvis.Server.Auth;
+using Jarvis.Server.Auth.Sessions;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -9,35 +9,35 @@ namespace Jarvis.Server.Tests.Auth;
 
 public sealed class SessionTests
 {
-    private static readonly TimeSpan Soon = TestTimeout.Hang;
+    private static readonly TimeSpan WaitTimeout = TestTimeout.Hang;
 
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task An_access_token_is_good_for_15_minutes_and_not_longer()
+    public async Task Access_token_expires_after_15_minutes()
     {
         await using var server = await TestServer.StartAsync();
-        var signed = await server.SignInAsync();
+        var session = await server.SignInAsync();
         server.Time.Advance(TimeSpan.FromSeconds(899));
-        Assert.Equal(HttpStatusCode.OK, await MeAsync(server, signed.Access));
+        Assert.Equal(HttpStatusCode.OK, await GetMeStatusAsync(server, session.Access));
         server.Time.Advance(TimeSpan.FromSeconds(2));
-        Assert.Equal(HttpStatusCode.Unauthorized, await MeAsync(server, signed.Access));
+        Assert.Equal(HttpStatusCode.Unauthorized, await GetMeStatusAsync(server, session.Access));
     }
 
     [Fact]
-    public async Task A_refresh_gives_new_tokens_and_the_new_ones_work()
+    public async Task Refresh_returns_new_working_tokens()
     {
         await using var server = await TestServer.StartAsync();
         var first = await server.SignInAsync();
         server.Time.Advance(TimeSpan.FromMinutes(20));
         var second = await RefreshAsync(server, first);
         Assert.NotEqual(first.Refresh, second.Refresh);
-        Assert.Equal(HttpStatusCode.OK, await MeAsync(server, second.Access));
+        Assert.Equal(HttpStatusCode.OK, await GetMeStatusAsync(server, second.Access));
         await RefreshAsync(server, second);
     }
 
     [Fact]
-    public async Task A_replaced_refresh_token_used_late_ends_the_session()
+    public async Task Reusing_a_rotated_refresh_token_after_the_grace_period_ends_the_session()
     {
         await using var server = await TestServer.StartAsync();
         var first = await server.SignInAsync();
@@ -45,29 +45,29 @@ public sealed class SessionTests
         server.Time.Advance(TimeSpan.FromSeconds(31));
 
         using var reused = await server.SendAsync(HttpMethod.Post, "/api/auth/refresh", cookie: first.RefreshCookie);
-        await Problem.Is(HttpStatusCode.Unauthorized, "REFRESH_REUSED", reused);
+        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "REFRESH_REUSED", reused);
         using var successor = await server.SendAsync(
             HttpMethod.Post,
             "/api/auth/refresh",
             cookie: second.RefreshCookie
         );
-        await Problem.Is(HttpStatusCode.Unauthorized, "SESSION_ENDED", successor);
-        Assert.Equal(HttpStatusCode.Unauthorized, await MeAsync(server, second.Access));
-        Assert.Contains(reused.Headers.GetValues("Set-Cookie"), c => Signed.IsEnded(c));
+        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "SESSION_ENDED", successor);
+        Assert.Equal(HttpStatusCode.Unauthorized, await GetMeStatusAsync(server, second.Access));
+        Assert.Contains(reused.Headers.GetValues("Set-Cookie"), c => SignedInUser.IsSessionCleared(c));
     }
 
     [Fact]
-    public async Task A_refresh_token_two_generations_old_ends_the_session_even_within_the_grace()
+    public async Task Refresh_token_two_generations_old_ends_the_session_even_within_the_grace_period()
     {
         await using var server = await TestServer.StartAsync();
         var first = await server.SignInAsync();
         await RefreshAsync(server, await RefreshAsync(server, first));
         using var reused = await server.SendAsync(HttpMethod.Post, "/api/auth/refresh", cookie: first.RefreshCookie);
-        await Problem.Is(HttpStatusCode.Unauthorized, "REFRESH_REUSED", reused);
+        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "REFRESH_REUSED", reused);
     }
 
     [Fact]
-    public async Task Two_tabs_and_a_lost_reply_stay_signed_in_within_the_grace()
+    public async Task Concurrent_tabs_and_a_lost_response_stay_signed_in_within_the_grace_period()
     {
         await using var server = await TestServer.StartAsync();
         var first = await server.SignInAsync();
@@ -76,15 +76,15 @@ public sealed class SessionTests
         server.Time.Advance(TimeSpan.FromSeconds(29));
         var late = await RefreshAsync(server, first);
         Assert.Equal(tabs[0].Refresh, late.Refresh);
-        Assert.Equal(HttpStatusCode.OK, await MeAsync(server, late.Access));
+        Assert.Equal(HttpStatusCode.OK, await GetMeStatusAsync(server, late.Access));
         await RefreshAsync(server, late);
     }
 
     [Fact]
-    public async Task The_grace_outlives_a_restart()
+    public async Task Grace_period_survives_a_restart()
     {
         using var data = new TestFolder();
-        Signed first,
+        SignedInUser first,
             second;
         await using (var server = await TestServer.StartAsync(data: data.Path))
         {
@@ -92,23 +92,25 @@ public sealed class SessionTests
             second = await RefreshAsync(server, first);
         }
 
-        await using var again = await TestServer.StartAsync(data: data.Path);
-        Assert.Equal(second.Refresh, (await RefreshAsync(again, first)).Refresh);
+        await using var restarted = await TestServer.StartAsync(data: data.Path);
+        Assert.Equal(second.Refresh, (await RefreshAsync(restarted, first)).Refresh);
     }
 
     [Fact]
-    public async Task Whoever_was_signed_out_by_somebody_else_is_told_by_whom()
+    public async Task Revoked_session_is_told_who_revoked_it()
     {
         await using var server = await TestServer.StartAsync();
-        var (one, other) = (await server.SignInAsync(), await server.SignInAsync());
+        var (first, other) = (await server.SignInAsync(), await server.SignInAsync());
         using var ended = await server.SendAsync(HttpMethod.Delete, "/api/auth/sessions", bearer: other.Access);
         Assert.True(ended.IsSuccessStatusCode);
 
-        using var refused = await server.SendAsync(HttpMethod.Post, "/api/auth/refresh", cookie: one.RefreshCookie);
+        using var refused = await server.SendAsync(HttpMethod.Post, "/api/auth/refresh", cookie: first.RefreshCookie);
 
         Assert.Equal(
             "Revoked by admin. Sign in again.",
-            (await Problem.Is(HttpStatusCode.Unauthorized, "SESSION_ENDED", refused)).GetProperty("detail").GetString()
+            (await Problem.AssertAsync(HttpStatusCode.Unauthorized, "SESSION_ENDED", refused))
+                .GetProperty("detail")
+                .GetString()
         );
     }
 
@@ -116,97 +118,100 @@ public sealed class SessionTests
     public async Task A_sign_in_ends_the_session_whose_cookies_it_replaces()
     {
         await using var server = await TestServer.StartAsync();
-        var (first, apart) = (await server.SignInAsync(), await server.SignInAsync());
+        var (first, unrelated) = (await server.SignInAsync(), await server.SignInAsync());
         using var request = new HttpRequestMessage(HttpMethod.Post, "/api/auth/login")
         {
             Content = JsonContent.Create(new { user = "admin", password = TestServer.Password }),
         };
         request.Headers.Add("Cookie", first.RefreshCookie);
 
-        using var answer = await server.Http.SendAsync(request, TestContext.Current.CancellationToken);
-        var second = await Signed.ReadAsync(answer);
+        using var response = await server.Http.SendAsync(request, TestContext.Current.CancellationToken);
+        var second = await SignedInUser.ReadAsync(response);
 
-        Assert.Equal(HttpStatusCode.Unauthorized, await MeAsync(server, first.Access));
-        Assert.Equal(HttpStatusCode.OK, await MeAsync(server, second.Access));
-        Assert.Equal(HttpStatusCode.OK, await MeAsync(server, apart.Access));
+        Assert.Equal(HttpStatusCode.Unauthorized, await GetMeStatusAsync(server, first.Access));
+        Assert.Equal(HttpStatusCode.OK, await GetMeStatusAsync(server, second.Access));
+        Assert.Equal(HttpStatusCode.OK, await GetMeStatusAsync(server, unrelated.Access));
     }
 
     [Fact]
-    public async Task A_tab_that_signs_out_leaves_the_cookies_of_whoever_signed_in_since_in_another()
+    public async Task Signing_out_in_a_stale_tab_keeps_the_cookies_of_a_newer_session()
     {
         await using var server = await TestServer.StartAsync();
-        var (stale, since) = (await server.SignInAsync(), await server.SignInAsync());
+        var (stale, newer) = (await server.SignInAsync(), await server.SignInAsync());
 
-        using var answer = await server.SendAsync(
+        using var response = await server.SendAsync(
             HttpMethod.Post,
             "/api/auth/logout",
             bearer: stale.Access,
-            cookie: since.RefreshCookie
+            cookie: newer.RefreshCookie
         );
 
-        Assert.False(answer.Headers.Contains("Set-Cookie"));
-        Assert.Equal(HttpStatusCode.Unauthorized, await MeAsync(server, stale.Access));
-        Assert.Equal(HttpStatusCode.OK, await MeAsync(server, since.Access));
+        Assert.False(response.Headers.Contains("Set-Cookie"));
+        Assert.Equal(HttpStatusCode.Unauthorized, await GetMeStatusAsync(server, stale.Access));
+        Assert.Equal(HttpStatusCode.OK, await GetMeStatusAsync(server, newer.Access));
     }
 
     [Theory]
     [InlineData(0)]
     [InlineData(18)]
     [InlineData(40)]
-    public async Task An_altered_refresh_token_is_refused_and_harms_nobody(int position)
+    public async Task Altered_refresh_token_is_refused_without_ending_the_session(int position)
     {
         await using var server = await TestServer.StartAsync();
-        var signed = await server.SignInAsync();
-        var bytes = System.Buffers.Text.Base64Url.DecodeFromChars(signed.Refresh);
+        var session = await server.SignInAsync();
+        var bytes = System.Buffers.Text.Base64Url.DecodeFromChars(session.Refresh);
         bytes[position] ^= 1;
-        using var answer = await server.SendAsync(
+        using var response = await server.SendAsync(
             HttpMethod.Post,
             "/api/auth/refresh",
-            cookie: $"{server.Services.GetRequiredService<Cookies>().Refresh}={System.Buffers.Text.Base64Url.EncodeToString(bytes)}"
+            cookie: $"{server.Services.GetRequiredService<AuthCookies>().RefreshName}={System.Buffers.Text.Base64Url.EncodeToString(bytes)}"
         );
-        await Problem.Is(HttpStatusCode.Unauthorized, "SESSION_ENDED", answer);
-        await RefreshAsync(server, signed);
+        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "SESSION_ENDED", response);
+        await RefreshAsync(server, session);
     }
 
     [Fact]
-    public async Task A_visitor_who_never_signed_in_is_told_so_without_an_error()
+    public async Task Refresh_without_a_cookie_returns_no_content()
     {
         await using var server = await TestServer.StartAsync();
-        using var answer = await server.SendAsync(HttpMethod.Post, "/api/auth/refresh");
-        Assert.Equal(HttpStatusCode.NoContent, answer.StatusCode);
-        Assert.False(answer.Headers.Contains("Set-Cookie"));
+        using var response = await server.SendAsync(HttpMethod.Post, "/api/auth/refresh");
+        Assert.Equal(HttpStatusCode.NoContent, response.StatusCode);
+        Assert.False(response.Headers.Contains("Set-Cookie"));
     }
 
     [Theory]
     [InlineData("x")]
     [InlineData("!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!")]
-    public async Task A_refresh_cookie_of_garbage_is_refused(string garbage)
+    public async Task Malformed_refresh_cookie_is_refused(string garbage)
     {
         await using var server = await TestServer.StartAsync();
-        using var answer = await server.SendAsync(
+        using var response = await server.SendAsync(
             HttpMethod.Post,
             "/api/auth/refresh",
-            cookie: $"{server.Services.GetRequiredService<Cookies>().Refresh}={garbage}"
+            cookie: $"{server.Services.GetRequiredService<AuthCookies>().RefreshName}={garbage}"
         );
-        await Problem.Is(HttpStatusCode.Unauthorized, "SESSION_ENDED", answer);
+        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "SESSION_ENDED", response);
     }
 
     [Fact]
-    public async Task A_session_dies_after_30_days_without_a_refresh_and_lives_on_with_them()
+    public async Task Session_expires_after_30_days_unless_it_is_refreshed()
     {
         await using var server = await TestServer.StartAsync();
-        var signed = await server.SignInAsync();
-        Later(server, TimeSpan.FromDays(29));
-        signed = await RefreshAsync(server, signed);
-        Later(server, TimeSpan.FromDays(29));
-        signed = await RefreshAsync(server, signed);
-        Later(server, TimeSpan.FromDays(30) + TimeSpan.FromSeconds(1));
-        using var late = await server.SendAsync(HttpMethod.Post, "/api/auth/refresh", cookie: signed.RefreshCookie);
-        await Problem.Is(HttpStatusCode.Unauthorized, "SESSION_ENDED", late);
+        var session = await server.SignInAsync();
+        SkipTime(server, TimeSpan.FromDays(29));
+        session = await RefreshAsync(server, session);
+        SkipTime(server, TimeSpan.FromDays(29));
+        session = await RefreshAsync(server, session);
+        SkipTime(server, TimeSpan.FromDays(30) + TimeSpan.FromSeconds(1));
+        using var late = await server.SendAsync(HttpMethod.Post, "/api/auth/refresh", cookie: session.RefreshCookie);
+        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "SESSION_ENDED", late);
     }
 
-    /// <summary>Sets the clock on. To live through a month of every timer takes minutes.</summary>
-    private static void Later(TestServer server, TimeSpan by) => server.Time.AdjustTime(server.Time.GetUtcNow() + by);
+    /// <summary>
+    /// Sets the clock forward without firing timers, because running a month of timers takes minutes.
+    /// </summary>
+    private static void SkipTime(TestServer server, TimeSpan duration) =>
+        server.Time.AdjustTime(server.Time.GetUtcNow() + duration);
 
     [Theory]
     [InlineData(true)]
@@ -214,62 +219,67 @@ public sealed class SessionTests
     public async Task Signing_out_ends_the_session_by_either_token(bool byBearer)
     {
         await using var server = await TestServer.StartAsync();
-        var signed = await server.SignInAsync();
-        using var left = await server.SendAsync(
+        var session = await server.SignInAsync();
+        using var logout = await server.SendAsync(
             HttpMethod.Post,
             "/api/auth/logout",
-            byBearer ? signed.Access : null,
-            byBearer ? null : signed.RefreshCookie
+            byBearer ? session.Access : null,
+            byBearer ? null : session.RefreshCookie
         );
-        Assert.Equal(HttpStatusCode.NoContent, left.StatusCode);
+        Assert.Equal(HttpStatusCode.NoContent, logout.StatusCode);
         Assert.Equal(
             2,
-            left.Headers.GetValues("Set-Cookie")
+            logout
+                .Headers.GetValues("Set-Cookie")
                 .Count(c => c.Contains("expires=Thu, 01 Jan 1970", StringComparison.Ordinal))
         );
-        Assert.Equal(HttpStatusCode.Unauthorized, await MeAsync(server, signed.Access));
+        Assert.Equal(HttpStatusCode.Unauthorized, await GetMeStatusAsync(server, session.Access));
         using var refreshed = await server.SendAsync(
             HttpMethod.Post,
             "/api/auth/refresh",
-            cookie: signed.RefreshCookie
+            cookie: session.RefreshCookie
         );
-        await Problem.Is(HttpStatusCode.Unauthorized, "SESSION_ENDED", refreshed);
+        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "SESSION_ENDED", refreshed);
     }
 
     [Fact]
-    public async Task Signing_out_twice_is_no_error()
+    public async Task Signing_out_without_a_session_succeeds()
     {
         await using var server = await TestServer.StartAsync();
-        using var left = await server.SendAsync(HttpMethod.Post, "/api/auth/logout");
-        Assert.Equal(HttpStatusCode.NoContent, left.StatusCode);
+        using var logout = await server.SendAsync(HttpMethod.Post, "/api/auth/logout");
+        Assert.Equal(HttpStatusCode.NoContent, logout.StatusCode);
     }
 
     [Fact]
-    public async Task Revocation_is_told_at_once_to_what_hangs_on_the_session()
+    public async Task Revocation_cancels_the_ended_token_immediately()
     {
         await using var server = await TestServer.StartAsync();
-        var signed = await server.SignInAsync();
-        var session = await server.Services.GetRequiredService<Sessions>().FindByHubTokenAsync(signed.Hub, Stop);
+        var signedIn = await server.SignInAsync();
+        var session = await server
+            .Services.GetRequiredService<SessionService>()
+            .FindByHubTokenAsync(signedIn.Hub, Cancellation);
         var closed = new TaskCompletionSource();
-        await using var hanging = session!.Ended.Register(() => closed.TrySetResult());
-        using var left = await server.SendAsync(HttpMethod.Post, "/api/auth/logout", signed.Access);
-        await closed.Task.WaitAsync(Soon, Stop);
+        await using var registration = session!.Ended.Register(() => closed.TrySetResult());
+        using var logout = await server.SendAsync(HttpMethod.Post, "/api/auth/logout", signedIn.Access);
+        await closed.Task.WaitAsync(WaitTimeout, Cancellation);
     }
 
     [Fact]
-    public async Task Expiry_is_told_to_what_hangs_on_the_session()
+    public async Task Expiry_cancels_the_ended_token()
     {
         await using var server = await TestServer.StartAsync([("Auth:SessionDays", "1")]);
-        var signed = await server.SignInAsync();
-        var session = await server.Services.GetRequiredService<Sessions>().FindByHubTokenAsync(signed.Hub, Stop);
+        var signedIn = await server.SignInAsync();
+        var session = await server
+            .Services.GetRequiredService<SessionService>()
+            .FindByHubTokenAsync(signedIn.Hub, Cancellation);
         var closed = new TaskCompletionSource();
-        await using var hanging = session!.Ended.Register(() => closed.TrySetResult());
+        await using var registration = session!.Ended.Register(() => closed.TrySetResult());
         server.Time.Advance(TimeSpan.FromDays(1) + TimeSpan.FromMinutes(1));
-        await closed.Task.WaitAsync(Soon, Stop);
+        await closed.Task.WaitAsync(WaitTimeout, Cancellation);
     }
 
     [Fact]
-    public async Task An_account_has_a_bounded_number_of_sessions_and_the_oldest_ends()
+    public async Task Oldest_session_ends_when_the_session_limit_is_reached()
     {
         await using var server = await TestServer.StartAsync([("Auth:SessionsPerAccount", "2")]);
         var first = await server.SignInAsync();
@@ -277,18 +287,18 @@ public sealed class SessionTests
         var second = await server.SignInAsync();
         server.Time.Advance(TimeSpan.FromSeconds(1));
         var third = await server.SignInAsync();
-        Assert.Equal(HttpStatusCode.Unauthorized, await MeAsync(server, first.Access));
-        Assert.Equal(HttpStatusCode.OK, await MeAsync(server, second.Access));
-        Assert.Equal(HttpStatusCode.OK, await MeAsync(server, third.Access));
+        Assert.Equal(HttpStatusCode.Unauthorized, await GetMeStatusAsync(server, first.Access));
+        Assert.Equal(HttpStatusCode.OK, await GetMeStatusAsync(server, second.Access));
+        Assert.Equal(HttpStatusCode.OK, await GetMeStatusAsync(server, third.Access));
     }
 
     [Fact]
-    public async Task Cookies_are_out_of_reach_of_scripts_and_other_sites()
+    public async Task Cookies_are_http_only_and_same_site()
     {
         await using var server = await TestServer.StartAsync();
-        var signed = await server.SignInAsync();
-        var refresh = Assert.Single(signed.SetCookies, c => c.StartsWith("jarvis_refresh_", StringComparison.Ordinal));
-        var hub = Assert.Single(signed.SetCookies, c => c.StartsWith("jarvis_access_", StringComparison.Ordinal));
+        var session = await server.SignInAsync();
+        var refresh = Assert.Single(session.SetCookies, c => c.StartsWith("jarvis_refresh_", StringComparison.Ordinal));
+        var hub = Assert.Single(session.SetCookies, c => c.StartsWith("jarvis_access_", StringComparison.Ordinal));
         Assert.All([refresh, hub], c => Assert.Contains("; max-age=2592000", c, StringComparison.Ordinal));
         Assert.All([refresh, hub], c => Assert.EndsWith("; samesite=strict; httponly", c, StringComparison.Ordinal));
         Assert.All([refresh, hub], c => Assert.DoesNotContain("secure", c, StringComparison.Ordinal));
@@ -297,28 +307,28 @@ public sealed class SessionTests
     }
 
     [Fact]
-    public async Task Neither_cookie_is_good_for_the_API()
+    public async Task Cookies_do_not_authenticate_API_requests()
     {
         await using var server = await TestServer.StartAsync();
-        var signed = await server.SignInAsync();
+        var session = await server.SignInAsync();
         using var me = await server.SendAsync(
             HttpMethod.Get,
             "/api/auth/me",
-            cookie: $"{signed.RefreshCookie}; {signed.HubCookie}"
+            cookie: $"{session.RefreshCookie}; {session.HubCookie}"
         );
-        await Problem.Is(HttpStatusCode.Unauthorized, "NOT_SIGNED_IN", me);
+        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "NOT_SIGNED_IN", me);
     }
 
     [Theory]
     [InlineData("none")]
     [InlineData("altered")]
     [InlineData("other key")]
-    public async Task A_token_that_we_did_not_sign_is_refused(string how)
+    public async Task Forged_access_token_is_refused(string forgery)
     {
         await using var server = await TestServer.StartAsync();
-        var signed = await server.SignInAsync();
-        var parts = signed.Access.Split('.');
-        var token = how switch
+        var session = await server.SignInAsync();
+        var parts = session.Access.Split('.');
+        var token = forgery switch
         {
             "none" =>
                 $"{System.Buffers.Text.Base64Url.EncodeToString("{\"alg\":\"none\",\"typ\":\"JWT\"}"u8)}.{parts[1]}.",
@@ -326,37 +336,41 @@ public sealed class SessionTests
             _ =>
                 $"{parts[0]}.{parts[1]}.{System.Buffers.Text.Base64Url.EncodeToString(System.Security.Cryptography.HMACSHA256.HashData(new byte[32], System.Text.Encoding.ASCII.GetBytes($"{parts[0]}.{parts[1]}")))}",
         };
-        Assert.Equal(HttpStatusCode.Unauthorized, await MeAsync(server, token));
+        Assert.Equal(HttpStatusCode.Unauthorized, await GetMeStatusAsync(server, token));
     }
 
     [Fact]
-    public async Task A_damaged_database_row_or_a_lost_key_signs_everybody_out_and_no_more()
+    public async Task Lost_signing_key_only_signs_everybody_out()
     {
         using var data = new TestFolder();
-        Signed signed;
+        SignedInUser session;
         await using (var server = await TestServer.StartAsync(data: data.Path))
         {
-            signed = await server.SignInAsync();
+            session = await server.SignInAsync();
         }
 
         File.Delete(data.File("signing.key"));
 
-        await using var again = await TestServer.StartAsync(data: data.Path);
-        Assert.Equal(HttpStatusCode.Unauthorized, await MeAsync(again, signed.Access));
-        // By its name the cookie is another server's now; by its content it is worth nothing either.
-        using var ignored = await again.SendAsync(HttpMethod.Post, "/api/auth/refresh", cookie: signed.RefreshCookie);
-        Assert.Equal(HttpStatusCode.NoContent, ignored.StatusCode);
-        using var refreshed = await again.SendAsync(
+        await using var restarted = await TestServer.StartAsync(data: data.Path);
+        Assert.Equal(HttpStatusCode.Unauthorized, await GetMeStatusAsync(restarted, session.Access));
+        // The cookie's name now belongs to a different server, and its value is invalid too.
+        using var ignored = await restarted.SendAsync(
             HttpMethod.Post,
             "/api/auth/refresh",
-            cookie: $"{again.Services.GetRequiredService<Cookies>().Refresh}={signed.Refresh}"
+            cookie: session.RefreshCookie
         );
-        await Problem.Is(HttpStatusCode.Unauthorized, "SESSION_ENDED", refreshed);
-        await again.SignInAsync();
+        Assert.Equal(HttpStatusCode.NoContent, ignored.StatusCode);
+        using var refreshed = await restarted.SendAsync(
+            HttpMethod.Post,
+            "/api/auth/refresh",
+            cookie: $"{restarted.Services.GetRequiredService<AuthCookies>().RefreshName}={session.Refresh}"
+        );
+        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "SESSION_ENDED", refreshed);
+        await restarted.SignInAsync();
     }
 
     [Fact]
-    public async Task A_database_that_takes_nothing_any_more_keeps_nobody_out()
+    public async Task Unwritable_database_does_not_lock_users_out()
     {
         using var data = new TestFolder();
         await using var server = await TestServer.StartAsync(data: data.Path);
@@ -366,13 +380,13 @@ public sealed class SessionTests
         var renewed = await RefreshAsync(server, before);
         var after = await server.SignInAsync();
         Assert.True(after.Body.GetProperty("emergency").GetBoolean());
-        Assert.Equal(HttpStatusCode.OK, await MeAsync(server, after.Access));
-        using var left = await server.SendAsync(HttpMethod.Post, "/api/auth/logout", renewed.Access);
-        Assert.Equal(HttpStatusCode.Unauthorized, await MeAsync(server, renewed.Access));
+        Assert.Equal(HttpStatusCode.OK, await GetMeStatusAsync(server, after.Access));
+        using var logout = await server.SendAsync(HttpMethod.Post, "/api/auth/logout", renewed.Access);
+        Assert.Equal(HttpStatusCode.Unauthorized, await GetMeStatusAsync(server, renewed.Access));
         Assert.Equal(1L, Execute(data, "SELECT count(*) FROM gone"));
 
         Execute(data, "ALTER TABLE gone RENAME TO sessions");
-        await server.Services.GetRequiredService<Sessions>().EndExpiredAsync(Stop);
+        await server.Services.GetRequiredService<SessionService>().EndExpiredAsync(Cancellation);
         Assert.Equal(0L, Execute(data, "SELECT count(*) FROM sessions"));
     }
 
@@ -380,10 +394,10 @@ public sealed class SessionTests
     public async Task Nothing_logged_contains_a_secret()
     {
         await using var server = await TestServer.StartAsync();
-        var signed = await server.SignInAsync();
+        var session = await server.SignInAsync();
         using var typo = await server.LoginAsync("my secret pass", "x");
-        var next = await RefreshAsync(server, signed);
-        await MeAsync(server, next.Access);
+        var next = await RefreshAsync(server, session);
+        await GetMeStatusAsync(server, next.Access);
         var lines = server.Log.All.Where(l => !l.StartsWith("Trace", StringComparison.Ordinal)).ToList();
         Assert.NotEmpty(lines);
         foreach (
@@ -391,9 +405,9 @@ public sealed class SessionTests
                 [
                     TestServer.Password,
                     "my secret pass",
-                    signed.Access,
-                    signed.Refresh,
-                    signed.Hub,
+                    session.Access,
+                    session.Refresh,
+                    session.Hub,
                     next.Access,
                     next.Refresh,
                 ]
@@ -412,20 +426,24 @@ public sealed class SessionTests
         return command.ExecuteScalar();
     }
 
-    private static async Task<Signed> RefreshAsync(TestServer server, Signed signed)
+    private static async Task<SignedInUser> RefreshAsync(TestServer server, SignedInUser session)
     {
-        using var answer = await server.SendAsync(HttpMethod.Post, "/api/auth/refresh", cookie: signed.RefreshCookie);
-        return await Signed.ReadAsync(answer);
+        using var response = await server.SendAsync(
+            HttpMethod.Post,
+            "/api/auth/refresh",
+            cookie: session.RefreshCookie
+        );
+        return await SignedInUser.ReadAsync(response);
     }
 
-    private static async Task<HttpStatusCode> MeAsync(TestServer server, string access)
+    private static async Task<HttpStatusCode> GetMeStatusAsync(TestServer server, string access)
     {
         using var me = await server.SendAsync(HttpMethod.Get, "/api/auth/me", access);
         if (me.IsSuccessStatusCode)
         {
             Assert.Equal(
                 "admin",
-                (await me.Content.ReadFromJsonAsync<JsonElement>(Stop)).GetProperty("user").GetString()
+                (await me.Content.ReadFromJsonAsync<JsonElement>(Cancellation)).GetProperty("user").GetString()
             );
         }
 

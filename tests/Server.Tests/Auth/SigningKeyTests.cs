@@ -5,28 +5,28 @@ namespace Jarvis.Server.Tests.Auth;
 public sealed class SigningKeyTests
 {
     [Fact]
-    public void A_key_that_cannot_be_kept_lives_in_memory_and_says_so()
+    public void Key_that_cannot_be_saved_stays_in_memory_and_reports_the_error()
     {
         using var folder = new TestFolder();
         File.WriteAllText(folder.File("blocked"), "a file where a folder should be");
-        var key = SigningKey.At(Path.Combine(folder.File("blocked"), "signing.key"));
-        Assert.NotNull(key.Trouble);
+        var key = SigningKey.LoadOrCreate(Path.Combine(folder.File("blocked"), "signing.key"));
+        Assert.NotNull(key.StorageError);
         Assert.Equal(32, key.ForAccessTokens().Length);
     }
 
     [Fact]
-    public void A_key_that_is_kept_is_the_same_after_a_restart_and_its_owners_alone()
+    public void Saved_key_survives_a_restart_and_is_restricted_to_the_owner()
     {
         using var folder = new TestFolder();
         var file = folder.File("signing.key");
-        var first = SigningKey.At(file);
+        var first = SigningKey.LoadOrCreate(file);
         if (!OperatingSystem.IsWindows())
         {
             File.SetUnixFileMode(file, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.GroupRead);
         }
 
-        var second = SigningKey.At(file);
-        Assert.Null(second.Trouble);
+        var second = SigningKey.LoadOrCreate(file);
+        Assert.Null(second.StorageError);
         Assert.Equal(first.ForAccessTokens(), second.ForAccessTokens());
         if (!OperatingSystem.IsWindows())
         {
@@ -35,7 +35,7 @@ public sealed class SigningKeyTests
     }
 
     [Fact]
-    public async Task A_server_that_cannot_keep_anything_starts_and_lets_the_administrator_in()
+    public async Task Server_without_a_writable_data_folder_starts_and_lets_the_administrator_sign_in()
     {
         using var folder = new TestFolder();
         await File.WriteAllTextAsync(
@@ -44,8 +44,8 @@ public sealed class SigningKeyTests
             TestContext.Current.CancellationToken
         );
         await using var server = await TestServer.StartAsync(data: Path.Combine(folder.File("blocked"), "data"));
-        var signed = await server.SignInAsync();
-        using var answer = await server.SendAsync(HttpMethod.Get, "/api/clusters", bearer: signed.Access);
-        answer.EnsureSuccessStatusCode();
+        var session = await server.SignInAsync();
+        using var response = await server.SendAsync(HttpMethod.Get, "/api/clusters", bearer: session.Access);
+        response.EnsureSuccessStatusCode();
     }
 }

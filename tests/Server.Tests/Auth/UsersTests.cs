@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using Jarvis.Server.Auth;
+using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Events;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.DependencyInjection;
@@ -11,10 +12,10 @@ namespace Jarvis.Server.Tests.Auth;
 
 public sealed class UsersTests
 {
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task An_administrator_adds_accounts_that_can_sign_in_and_sees_them()
+    public async Task Administrator_can_add_and_list_accounts()
     {
         await using var server = await TestServer.StartAsync();
         var admin = await server.SignInAsync();
@@ -41,11 +42,11 @@ public sealed class UsersTests
         Assert.Equal([1, 1], users.EnumerateArray().Select(u => u.GetProperty("sessions").GetInt32()));
         Assert.Equal(server.Time.GetUtcNow(), users[1].GetProperty("seenAt").GetDateTimeOffset());
 
-        using var left = await server.SendAsync(HttpMethod.Post, "/api/auth/logout", ops.Access);
+        using var logout = await server.SendAsync(HttpMethod.Post, "/api/auth/logout", ops.Access);
         users = await GetAsync(server, "/api/users", admin);
         Assert.Equal(0, users[1].GetProperty("sessions").GetInt32());
         Assert.Equal(server.Time.GetUtcNow(), users[1].GetProperty("seenAt").GetDateTimeOffset());
-        await SeesAsync(server, "user.added", "admin", "admin added the account ops (operator)");
+        await AssertEventAsync(server, "user.added", "admin", "admin added the account ops (operator)");
     }
 
     [Theory]
@@ -55,11 +56,16 @@ public sealed class UsersTests
     [InlineData("x", "root", "some password", "role")]
     [InlineData("x", "Admin", "some password", "role")]
     [InlineData("x", "viewer", "short", "password")]
-    public async Task What_is_wrong_with_a_new_account_is_said(string name, string role, string password, string field)
+    public async Task Invalid_field_of_a_new_account_is_reported(
+        string name,
+        string role,
+        string password,
+        string field
+    )
     {
         await using var server = await TestServer.StartAsync();
         var admin = await server.SignInAsync();
-        using var answer = await server.SendAsync(
+        using var response = await server.SendAsync(
             HttpMethod.Post,
             "/api/users",
             new
@@ -70,12 +76,12 @@ public sealed class UsersTests
             },
             admin.Access
         );
-        var problem = await Problem.Is(HttpStatusCode.BadRequest, "VALIDATION_FAILED", answer);
+        var problem = await Problem.AssertAsync(HttpStatusCode.BadRequest, "VALIDATION_FAILED", response);
         Assert.True(problem.GetProperty("errors").TryGetProperty(field, out _), problem.ToString());
     }
 
     [Fact]
-    public async Task A_name_is_taken_once_and_an_unknown_one_is_said_to_be()
+    public async Task Duplicate_and_unknown_names_are_reported()
     {
         await using var server = await TestServer.StartAsync();
         var admin = await server.SignInAsync();
@@ -90,20 +96,20 @@ public sealed class UsersTests
             },
             admin.Access
         );
-        await Problem.Is(HttpStatusCode.Conflict, "USER_EXISTS", taken);
+        await Problem.AssertAsync(HttpStatusCode.Conflict, "USER_EXISTS", taken);
         using var changed = await server.SendAsync(
             HttpMethod.Patch,
             "/api/users/nobody",
             new { role = "viewer" },
             admin.Access
         );
-        await Problem.Is(HttpStatusCode.NotFound, "USER_UNKNOWN", changed);
+        await Problem.AssertAsync(HttpStatusCode.NotFound, "USER_UNKNOWN", changed);
         using var removed = await server.SendAsync(HttpMethod.Delete, "/api/users/nobody", admin.Access);
-        await Problem.Is(HttpStatusCode.NotFound, "USER_UNKNOWN", removed);
+        await Problem.AssertAsync(HttpStatusCode.NotFound, "USER_UNKNOWN", removed);
     }
 
     [Fact]
-    public async Task The_last_administrator_stays_one()
+    public async Task Last_administrator_cannot_be_demoted_or_removed()
     {
         await using var server = await TestServer.StartAsync();
         var admin = await server.SignInAsync();
@@ -113,25 +119,25 @@ public sealed class UsersTests
             new { role = "viewer", password = "some password" },
             admin.Access
         );
-        await Problem.Is(HttpStatusCode.Conflict, "LAST_ADMIN", demoted);
+        await Problem.AssertAsync(HttpStatusCode.Conflict, "LAST_ADMIN", demoted);
         using var removed = await server.SendAsync(HttpMethod.Delete, "/api/users/admin", admin.Access);
-        await Problem.Is(HttpStatusCode.Conflict, "LAST_ADMIN", removed);
+        await Problem.AssertAsync(HttpStatusCode.Conflict, "LAST_ADMIN", removed);
         await server.SignInAsync();
 
         await server.AddAccountAsync("second", Role.Admin, "some password");
-        var both = await Task.WhenAll(
+        var responses = await Task.WhenAll(
             server.SendAsync(HttpMethod.Patch, "/api/users/admin", new { role = "viewer" }, admin.Access),
             server.SendAsync(HttpMethod.Delete, "/api/users/second", admin.Access)
         );
-        Assert.Contains(both, a => a.StatusCode is HttpStatusCode.Conflict or HttpStatusCode.Unauthorized);
-        Assert.Contains(both, a => a.IsSuccessStatusCode);
-        foreach (var answer in both)
+        Assert.Contains(responses, a => a.StatusCode is HttpStatusCode.Conflict or HttpStatusCode.Unauthorized);
+        Assert.Contains(responses, a => a.IsSuccessStatusCode);
+        foreach (var response in responses)
         {
-            answer.Dispose();
+            response.Dispose();
         }
 
-        var left = await server.Services.GetRequiredService<AuthStore>().AccountsAsync(Stop);
-        Assert.Single(left, a => a.Role == Role.Admin);
+        var remaining = await server.Services.GetRequiredService<AuthStore>().ListAccountsAsync(Cancellation);
+        Assert.Single(remaining, a => a.Role == Role.Admin);
     }
 
     [Theory]
@@ -146,11 +152,11 @@ public sealed class UsersTests
         await using var server = await TestServer.StartAsync();
         var admin = await server.SignInAsync();
         await server.AddAccountAsync("somebody", Role.Viewer, "some password");
-        var (one, two) = (
+        var (first, second) = (
             await server.SignInAsync("somebody", "some password"),
             await server.SignInAsync("somebody", "some password")
         );
-        await using var hub = await HubSocket.OpenAsync(server, one.HubCookie);
+        await using var hub = await HubSocket.OpenAsync(server, first.HubCookie);
 
         using var changed = body is null
             ? await server.SendAsync(HttpMethod.Delete, "/api/users/somebody", admin.Access)
@@ -162,33 +168,33 @@ public sealed class UsersTests
             );
         Assert.True(changed.IsSuccessStatusCode);
         await hub.ClosesImmediatelyAsync();
-        foreach (var signed in (Signed[])[one, two])
+        foreach (var session in (SignedInUser[])[first, second])
         {
-            using var me = await server.SendAsync(HttpMethod.Get, "/api/auth/me", signed.Access);
-            await Problem.Is(HttpStatusCode.Unauthorized, "NOT_SIGNED_IN", me);
+            using var me = await server.SendAsync(HttpMethod.Get, "/api/auth/me", session.Access);
+            await Problem.AssertAsync(HttpStatusCode.Unauthorized, "NOT_SIGNED_IN", me);
             using var refreshed = await server.SendAsync(
                 HttpMethod.Post,
                 "/api/auth/refresh",
-                cookie: signed.RefreshCookie
+                cookie: session.RefreshCookie
             );
-            await Problem.Is(HttpStatusCode.Unauthorized, "SESSION_ENDED", refreshed);
+            await Problem.AssertAsync(HttpStatusCode.Unauthorized, "SESSION_ENDED", refreshed);
         }
 
-        await SeesAsync(server, body is null ? "user.removed" : "user.changed", "admin", null);
+        await AssertEventAsync(server, body is null ? "user.removed" : "user.changed", "admin", null);
     }
 
     [Fact]
-    public async Task A_sign_in_under_way_while_the_account_is_changed_does_not_keep_the_old_role()
+    public async Task Sign_in_concurrent_with_a_role_change_does_not_keep_the_old_role()
     {
         var slow = new SlowHasher();
-        await using var server = await TestServer.StartAsync(adjust: b =>
+        await using var server = await TestServer.StartAsync(configure: b =>
             b.Services.Replace(ServiceDescriptor.Singleton<IPasswordHasher<Account>>(slow))
         );
         var admin = await server.SignInAsync();
         await server.AddAccountAsync("somebody", Role.Admin, "some password");
         slow.Hold("somebody");
-        var signing = server.LoginAsync("somebody", "some password");
-        await slow.Checking.WaitAsync(Stop);
+        var pendingLogin = server.LoginAsync("somebody", "some password");
+        await slow.Checking.WaitAsync(Cancellation);
         using var changed = await server.SendAsync(
             HttpMethod.Patch,
             "/api/users/somebody",
@@ -197,8 +203,8 @@ public sealed class UsersTests
         );
         Assert.Equal(HttpStatusCode.OK, changed.StatusCode);
         slow.Release();
-        using var answer = await signing;
-        await Problem.Is(HttpStatusCode.Unauthorized, "LOGIN_REFUSED", answer);
+        using var response = await pendingLogin;
+        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "LOGIN_REFUSED", response);
         Assert.Equal(
             "viewer",
             (await server.SignInAsync("somebody", "some password")).Body.GetProperty("role").GetString()
@@ -207,7 +213,7 @@ public sealed class UsersTests
     }
 
     [Fact]
-    public async Task A_change_that_changes_nothing_signs_nobody_out()
+    public async Task Update_without_changes_ends_no_sessions()
     {
         await using var server = await TestServer.StartAsync();
         var admin = await server.SignInAsync();
@@ -222,62 +228,62 @@ public sealed class UsersTests
     }
 
     [Fact]
-    public async Task A_password_is_changed_by_who_knows_it_and_the_other_sessions_end()
+    public async Task Changing_the_password_ends_the_other_sessions()
     {
         await using var server = await TestServer.StartAsync();
-        var (here, there) = (await server.SignInAsync(), await server.SignInAsync());
-        await using var hub = await HubSocket.OpenAsync(server, there.HubCookie);
+        var (currentSession, otherSession) = (await server.SignInAsync(), await server.SignInAsync());
+        await using var hub = await HubSocket.OpenAsync(server, otherSession.HubCookie);
         using var changed = await server.SendAsync(
             HttpMethod.Post,
             "/api/auth/password",
             new { current = TestServer.Password, next = "the next password" },
-            here.Access
+            currentSession.Access
         );
         Assert.Equal(HttpStatusCode.NoContent, changed.StatusCode);
         await hub.ClosesImmediatelyAsync();
-        await GetAsync(server, "/api/auth/me", here);
-        using var me = await server.SendAsync(HttpMethod.Get, "/api/auth/me", there.Access);
-        await Problem.Is(HttpStatusCode.Unauthorized, "NOT_SIGNED_IN", me);
+        await GetAsync(server, "/api/auth/me", currentSession);
+        using var me = await server.SendAsync(HttpMethod.Get, "/api/auth/me", otherSession.Access);
+        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "NOT_SIGNED_IN", me);
         using var old = await server.LoginAsync();
-        await Problem.Is(HttpStatusCode.Unauthorized, "LOGIN_REFUSED", old);
+        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "LOGIN_REFUSED", old);
         await server.SignInAsync(password: "the next password");
-        await SeesAsync(server, "password.changed", "admin", null);
+        await AssertEventAsync(server, "password.changed", "admin", null);
     }
 
     [Fact]
-    public async Task Guessing_the_present_password_of_an_open_session_is_throttled()
+    public async Task Guessing_the_current_password_in_a_session_is_throttled()
     {
         await using var server = await TestServer.StartAsync([("Auth:FailuresPerAccount", "2")]);
-        var signed = await server.SignInAsync();
+        var session = await server.SignInAsync();
         for (var i = 0; i < 2; i++)
         {
             using var wrong = await server.SendAsync(
                 HttpMethod.Post,
                 "/api/auth/password",
                 new { current = "wrong", next = "the next password" },
-                signed.Access
+                session.Access
             );
-            await Problem.Is(HttpStatusCode.Forbidden, "PASSWORD_WRONG", wrong);
+            await Problem.AssertAsync(HttpStatusCode.Forbidden, "PASSWORD_WRONG", wrong);
         }
 
-        using var right = await server.SendAsync(
+        using var correct = await server.SendAsync(
             HttpMethod.Post,
             "/api/auth/password",
             new { current = TestServer.Password, next = "the next password" },
-            signed.Access
+            session.Access
         );
-        await Problem.Is(HttpStatusCode.TooManyRequests, "LOGIN_THROTTLED", right);
+        await Problem.AssertAsync(HttpStatusCode.TooManyRequests, "LOGIN_THROTTLED", correct);
     }
 
-    internal static async Task<JsonElement> GetAsync(TestServer server, string path, Signed signed)
+    internal static async Task<JsonElement> GetAsync(TestServer server, string path, SignedInUser session)
     {
-        using var answer = await server.SendAsync(HttpMethod.Get, path, signed.Access);
-        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
-        return await answer.Content.ReadFromJsonAsync<JsonElement>(Stop);
+        using var response = await server.SendAsync(HttpMethod.Get, path, session.Access);
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
+        return await response.Content.ReadFromJsonAsync<JsonElement>(Cancellation);
     }
 
-    /// <summary>Events are posted; those before one that is awaited are stored with it.</summary>
-    internal static async Task SeesAsync(TestServer server, string type, string? actor, string? summary)
+    /// <summary>Events are written asynchronously. Awaiting a marker event flushes those queued before it.</summary>
+    internal static async Task AssertEventAsync(TestServer server, string type, string? actor, string? summary)
     {
         var events = server.Services.GetRequiredService<EventLog>();
         await events.AppendAsync(
@@ -288,18 +294,18 @@ public sealed class UsersTests
                 Source = Source.System,
                 Summary = "marker",
             },
-            Stop
+            Cancellation
         );
-        var found = await events.ReadAsync(new EventQuery { Type = type }, Stop);
-        Assert.Contains(found.Items, e => e.What.Actor == actor && (summary is null || e.What.Summary == summary));
+        var page = await events.ReadAsync(new EventQuery { Type = type }, Cancellation);
+        Assert.Contains(page.Items, e => e.Event.Actor == actor && (summary is null || e.Event.Summary == summary));
     }
 
-    /// <summary>Checks one account's password only when told to.</summary>
+    /// <summary>Blocks the password check of one account until it is released.</summary>
     private sealed class SlowHasher : IPasswordHasher<Account>
     {
-        private readonly PasswordHasher<Account> _real = new();
+        private readonly PasswordHasher<Account> _inner = new();
         private readonly TaskCompletionSource _checking = new(TaskCreationOptions.RunContinuationsAsynchronously);
-        private readonly TaskCompletionSource _open = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        private readonly TaskCompletionSource _released = new(TaskCreationOptions.RunContinuationsAsynchronously);
         private volatile string? _held;
 
         public Task Checking => _checking.Task;
@@ -309,10 +315,10 @@ public sealed class UsersTests
         public void Release()
         {
             _held = null;
-            _open.SetResult();
+            _released.SetResult();
         }
 
-        public string HashPassword(Account user, string password) => _real.HashPassword(user, password);
+        public string HashPassword(Account user, string password) => _inner.HashPassword(user, password);
 
         public PasswordVerificationResult VerifyHashedPassword(
             Account user,
@@ -323,10 +329,10 @@ public sealed class UsersTests
             if (user.Name == _held)
             {
                 _checking.TrySetResult();
-                _open.Task.Wait(TestTimeout.Hang);
+                _released.Task.Wait(TestTimeout.Hang);
             }
 
-            return _real.VerifyHashedPassword(user, hashedPassword, providedPassword);
+            return _inner.VerifyHashedPassword(user, hashedPassword, providedPassword);
         }
     }
 }

@@ -9,20 +9,23 @@ public sealed class AuditVerifyTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
-    public async Task A_whole_audit_is_told_from_one_that_was_changed()
+    public async Task An_intact_audit_log_passes_and_a_modified_one_fails()
     {
         await using (var server = await TestServer.StartAsync(data: _folder.Path))
         {
-            var signed = await server.SignInAsync();
-            using var set = await server.SendAsync(
+            var session = await server.SignInAsync();
+            using var response = await server.SendAsync(
                 HttpMethod.Put,
                 "/api/monitor/killswitch",
                 new { active = true },
-                signed.Access
+                session.Access
             );
-            set.EnsureSuccessStatusCode();
-            var running = await Run.WithInput("", "audit", "verify", "--data", _folder.Path);
-            Assert.Equal((0, "The audit is whole: 1 rows, the texts of 0 deleted.\n"), (running.Code, running.Output));
+            response.EnsureSuccessStatusCode();
+            var running = await CliRun.ExecuteWithInputAsync("", "audit", "verify", "--data", _folder.Path);
+            Assert.Equal(
+                (0, "The audit log is intact: 1 rows, 0 with deleted text.\n"),
+                (running.Code, running.Output)
+            );
         }
 
         await using (
@@ -37,16 +40,16 @@ public sealed class AuditVerifyTests : IDisposable
             Assert.Equal(1, await change.ExecuteNonQueryAsync(TestContext.Current.CancellationToken));
         }
 
-        var run = await Run.WithInput("", "audit", "verify", "--data", _folder.Path);
+        var run = await CliRun.ExecuteWithInputAsync("", "audit", "verify", "--data", _folder.Path);
         Assert.Equal(1, run.Code);
-        Assert.Contains("the first bad row is 1", run.Error, StringComparison.Ordinal);
+        Assert.Contains("verification failed at row 1", run.Error, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task Where_there_is_no_audit_it_says_so()
+    public async Task A_missing_audit_log_is_reported()
     {
-        var run = await Run.WithInput("", "audit", "verify", "--data", _folder.Path);
+        var run = await CliRun.ExecuteWithInputAsync("", "audit", "verify", "--data", _folder.Path);
         Assert.Equal(1, run.Code);
-        Assert.Contains("cannot be checked", run.Error, StringComparison.Ordinal);
+        Assert.Contains("cannot be verified", run.Error, StringComparison.Ordinal);
     }
 }

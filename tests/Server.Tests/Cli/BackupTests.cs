@@ -3,10 +3,10 @@ using System.IO.Compression;
 using System.Net;
 using System.Security.Cryptography;
 using System.Text;
-using Jarvis.Server.Auth;
-using Jarvis.Server.Cluster.History;
+using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Events;
-using Jarvis.Server.Persistence;
+using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Tests.Events;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
@@ -17,7 +17,7 @@ public sealed class BackupTests : IDisposable
 {
     private readonly TestFolder _folder = new();
 
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     private string Data => _folder.File("data");
     private string Archive => _folder.File("copy.tar.gz");
@@ -25,9 +25,9 @@ public sealed class BackupTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
-    public async Task A_copy_made_while_everything_is_written_starts_as_the_server_was()
+    public async Task A_backup_taken_during_writes_restores_a_consistent_server()
     {
-        Signed signed;
+        SignedInUser session;
         long before,
             after;
         await using (
@@ -43,19 +43,19 @@ public sealed class BackupTests : IDisposable
         await using (var server = await TestServer.StartAsync(data: Data))
         {
             await server.AddAccountAsync("vera", Role.Viewer, "her own password");
-            signed = await server.SignInAsync();
+            session = await server.SignInAsync();
             var events = server.Services.GetRequiredService<EventLog>();
-            before = await events.AppendAsync(LogFixture.Some("before"), Stop);
-            using var writing = CancellationTokenSource.CreateLinkedTokenSource(Stop);
-            var writer = WriteAsync(server, writing.Token);
+            before = await events.AppendAsync(EventLogFixture.CreateEvent("before"), Cancellation);
+            using var writing = CancellationTokenSource.CreateLinkedTokenSource(Cancellation);
+            var writer = WriteContinuouslyAsync(server, writing.Token);
 
-            var run = await Run.Of("backup", Archive, "--data", Data);
+            var run = await CliRun.ExecuteAsync("backup", Archive, "--data", Data);
 
             await writing.CancelAsync();
             await writer;
-            after = await events.AppendAsync(LogFixture.Some("after"), Stop);
+            after = await events.AppendAsync(EventLogFixture.CreateEvent("after"), Cancellation);
             Assert.Equal((0, ""), (run.Code, run.Error));
-            Assert.Contains("keep it as you keep a private key", run.Output, StringComparison.Ordinal);
+            Assert.Contains("Protect it like a private key", run.Output, StringComparison.Ordinal);
         }
 
         if (!OperatingSystem.IsWindows())
@@ -67,18 +67,21 @@ public sealed class BackupTests : IDisposable
             ["copy.tar.gz", "data"],
             Directory.EnumerateFileSystemEntries(_folder.Path).Select(Path.GetFileName).Order(StringComparer.Ordinal)
         );
-        var elsewhere = _folder.File("elsewhere");
-        Assert.Equal(0, (await Run.Of("restore", Archive, "--data", elsewhere)).Code);
-        var kept = Rows(Path.Combine(elsewhere, "events.db"), "SELECT id, hex(hash) FROM events ORDER BY id");
-        var written = Rows(Path.Combine(Data, "events.db"), "SELECT id, hex(hash) FROM events ORDER BY id");
-        Assert.InRange(kept.Count, before, after);
-        Assert.Equal(written.Take(kept.Count), kept);
+        var restoreFolder = _folder.File("elsewhere");
+        Assert.Equal(0, (await CliRun.ExecuteAsync("restore", Archive, "--data", restoreFolder)).Code);
+        var restoredRows = QueryRows(
+            Path.Combine(restoreFolder, "events.db"),
+            "SELECT id, hex(hash) FROM events ORDER BY id"
+        );
+        var originalRows = QueryRows(Path.Combine(Data, "events.db"), "SELECT id, hex(hash) FROM events ORDER BY id");
+        Assert.InRange(restoredRows.Count, before, after);
+        Assert.Equal(originalRows.Take(restoredRows.Count), restoredRows);
 
-        await using var restored = await TestServer.StartAsync(data: elsewhere, password: null);
+        await using var restored = await TestServer.StartAsync(data: restoreFolder, password: null);
         using var renewed = await restored.SendAsync(
             HttpMethod.Post,
             "/api/auth/refresh",
-            cookie: signed.RefreshCookie
+            cookie: session.RefreshCookie
         );
         Assert.Equal(HttpStatusCode.OK, renewed.StatusCode);
         Assert.Equal(
@@ -86,38 +89,43 @@ public sealed class BackupTests : IDisposable
             (await restored.SignInAsync("vera", "her own password")).Body.GetProperty("user").GetString()
         );
         var log = restored.Services.GetRequiredService<EventLog>();
-        var verified = await log.VerifyAsync(Stop);
+        var verified = await log.VerifyAsync(Cancellation);
         Assert.True(verified.Ok, verified.Why);
     }
 
     [Fact]
-    public async Task What_can_be_reckoned_anew_is_left_out()
+    public async Task Cache_files_are_not_backed_up()
     {
         await (await TestServer.StartAsync(data: Data)).DisposeAsync();
-        await File.WriteAllTextAsync(Path.Combine(Data, "piece-meanings.cache"), "numbers", Stop);
+        await File.WriteAllTextAsync(Path.Combine(Data, "piece-meanings.cache"), "numbers", Cancellation);
 
-        Assert.Equal(0, (await Run.Of("backup", Archive, "--data", Data)).Code);
+        Assert.Equal(0, (await CliRun.ExecuteAsync("backup", Archive, "--data", Data)).Code);
 
-        Assert.Equal(0, (await Run.Of("restore", Archive, "--data", _folder.File("elsewhere"))).Code);
+        Assert.Equal(0, (await CliRun.ExecuteAsync("restore", Archive, "--data", _folder.File("elsewhere"))).Code);
         Assert.Empty(Directory.GetFiles(_folder.File("elsewhere"), "*.cache"));
     }
 
     [Fact]
-    public async Task A_pipe_that_the_demo_left_does_not_hold_a_copy_up()
+    public async Task A_named_pipe_left_by_the_demo_does_not_block_the_backup()
     {
         await using (await TestServer.StartAsync(data: Data)) { }
 
         var pipes = Directory.CreateDirectory(Path.Combine(Data, "demo", "ssh"));
-        using (var made = System.Diagnostics.Process.Start("mkfifo", [Path.Combine(pipes.FullName, "life")]))
+        using (var mkfifo = System.Diagnostics.Process.Start("mkfifo", [Path.Combine(pipes.FullName, "life")]))
         {
-            await made.WaitForExitAsync(Stop);
+            await mkfifo.WaitForExitAsync(Cancellation);
         }
 
-        Assert.Equal(0, (await Run.Of("backup", Archive, "--data", Data).WaitAsync(TestTimeout.Hang, Stop)).Code);
+        Assert.Equal(
+            0,
+            (
+                await CliRun.ExecuteAsync("backup", Archive, "--data", Data).WaitAsync(TestTimeout.Hang, Cancellation)
+            ).Code
+        );
     }
 
     [Fact]
-    public async Task Every_row_every_file_and_every_mode_comes_back()
+    public async Task Restore_preserves_every_row_file_and_file_mode()
     {
         await using (
             var server = await TestServer.StartAsync(
@@ -130,13 +138,13 @@ public sealed class BackupTests : IDisposable
         }
 
         Directory.CreateDirectory(Path.Combine(Data, "secrets"));
-        await File.WriteAllTextAsync(Path.Combine(Data, "secrets", "token-lab"), "jarvis@pve!watch=0", Stop);
+        await File.WriteAllTextAsync(Path.Combine(Data, "secrets", "token-lab"), "jarvis@pve!watch=0", Cancellation);
         if (!OperatingSystem.IsWindows())
         {
             File.SetUnixFileMode(Path.Combine(Data, "secrets", "token-lab"), UnixFileMode.UserRead);
         }
 
-        var before = Picture(Data);
+        var before = DescribeFolder(Data);
         Assert.Superset(
             new HashSet<string>
             {
@@ -155,13 +163,15 @@ public sealed class BackupTests : IDisposable
             before.Keys.ToHashSet()
         );
 
-        Assert.Equal(0, (await Run.Of("backup", Archive, "--data", Data)).Code);
-        var elsewhere = _folder.File("a/b/elsewhere");
+        Assert.Equal(0, (await CliRun.ExecuteAsync("backup", Archive, "--data", Data)).Code);
+        var restoreFolder = _folder.File("a/b/elsewhere");
         Directory.CreateDirectory(_folder.File("a/b"));
-        Assert.Equal(0, (await Run.Of("restore", Archive, "--data", elsewhere + "/")).Code);
-        Assert.Equal(before, Picture(elsewhere));
+        Assert.Equal(0, (await CliRun.ExecuteAsync("restore", Archive, "--data", restoreFolder + "/")).Code);
+        Assert.Equal(before, DescribeFolder(restoreFolder));
         foreach (
-            var folder in Directory.EnumerateDirectories(elsewhere, "*", SearchOption.AllDirectories).Append(elsewhere)
+            var folder in Directory
+                .EnumerateDirectories(restoreFolder, "*", SearchOption.AllDirectories)
+                .Append(restoreFolder)
         )
         {
             if (!OperatingSystem.IsWindows())
@@ -175,28 +185,31 @@ public sealed class BackupTests : IDisposable
     }
 
     [Fact]
-    public async Task A_folder_that_is_not_empty_is_put_aside_only_when_told()
+    public async Task A_non_empty_folder_is_moved_aside_only_with_replace()
     {
-        await MakeAsync();
-        var refused = await Run.Of("restore", Archive, "--data", Data);
-        Assert.Equal(1, refused.Code);
-        Assert.Contains("is not empty. --replace puts it aside", refused.Error, StringComparison.Ordinal);
+        await CreateBackupAsync();
+        var rejected = await CliRun.ExecuteAsync("restore", Archive, "--data", Data);
+        Assert.Equal(1, rejected.Code);
+        Assert.Contains("is not empty. Use --replace to move it aside", rejected.Error, StringComparison.Ordinal);
 
-        await File.WriteAllTextAsync(Path.Combine(Data, "signing.key"), "changed since", Stop);
-        var replaced = await Run.Of("restore", Archive, "--data", Data, "--replace");
+        await File.WriteAllTextAsync(Path.Combine(Data, "signing.key"), "changed since", Cancellation);
+        var replaced = await CliRun.ExecuteAsync("restore", Archive, "--data", Data, "--replace");
         Assert.Equal(0, replaced.Code);
-        var aside = Assert.Single(Directory.EnumerateDirectories(_folder.Path, "data.before-*"));
-        Assert.Contains(aside, replaced.Output, StringComparison.Ordinal);
-        Assert.Equal("changed since", await File.ReadAllTextAsync(Path.Combine(aside, "signing.key"), Stop));
+        var previousFolder = Assert.Single(Directory.EnumerateDirectories(_folder.Path, "data.before-*"));
+        Assert.Contains(previousFolder, replaced.Output, StringComparison.Ordinal);
+        Assert.Equal(
+            "changed since",
+            await File.ReadAllTextAsync(Path.Combine(previousFolder, "signing.key"), Cancellation)
+        );
         Assert.Equal(32, new FileInfo(Path.Combine(Data, "signing.key")).Length);
     }
 
     [Fact]
     public async Task Nothing_is_restored_while_a_server_uses_the_folder()
     {
-        await MakeAsync();
+        await CreateBackupAsync();
         await using var server = await TestServer.StartAsync(data: Data);
-        var run = await Run.Of("restore", Archive, "--data", Data, "--replace");
+        var run = await CliRun.ExecuteAsync("restore", Archive, "--data", Data, "--replace");
         Assert.Equal(1, run.Code);
         Assert.Contains("a server is using", run.Error, StringComparison.Ordinal);
         Assert.Equal(
@@ -214,28 +227,28 @@ public sealed class BackupTests : IDisposable
     [InlineData("newer", "\"auth\": ")]
     [InlineData("newer", "\"safety\": ")]
     [InlineData("other")]
-    public async Task An_archive_that_is_not_whole_restores_nothing(string how, string what = "")
+    public async Task A_corrupt_archive_restores_nothing(string corruption, string schemaKey = "")
     {
-        await MakeAsync();
-        if (how == "cut")
+        await CreateBackupAsync();
+        if (corruption == "cut")
         {
             await using var file = new FileStream(Archive, FileMode.Open);
             file.SetLength(file.Length * 2 / 3);
         }
-        else if (how == "other")
+        else if (corruption == "other")
         {
-            await File.WriteAllTextAsync(Archive, "no archive at all", Stop);
+            await File.WriteAllTextAsync(Archive, "no archive at all", Cancellation);
         }
         else
         {
-            await RewriteAsync(how, what);
+            await CorruptArchiveAsync(corruption, schemaKey);
         }
 
-        var before = Picture(Data);
-        var run = await Run.Of("restore", Archive, "--data", Data, "--replace");
+        var before = DescribeFolder(Data);
+        var run = await CliRun.ExecuteAsync("restore", Archive, "--data", Data, "--replace");
         Assert.Equal(1, run.Code);
-        Assert.StartsWith("jarvis: nothing is restored: ", run.Error, StringComparison.Ordinal);
-        Assert.Equal(before, Picture(Data));
+        Assert.StartsWith("jarvis: nothing was restored: ", run.Error, StringComparison.Ordinal);
+        Assert.Equal(before, DescribeFolder(Data));
         Assert.Equal(
             ["copy.tar.gz", "data"],
             Directory.EnumerateFileSystemEntries(_folder.Path).Select(Path.GetFileName).Order(StringComparer.Ordinal)
@@ -243,38 +256,38 @@ public sealed class BackupTests : IDisposable
     }
 
     [Fact]
-    public async Task A_backup_never_takes_the_place_of_a_file_and_names_itself_in_a_folder()
+    public async Task A_backup_never_overwrites_a_file_and_generates_a_name_in_a_folder()
     {
-        await MakeAsync();
-        var again = await Run.Of("backup", Archive, "--data", Data);
-        Assert.Contains("is there already", again.Error, StringComparison.Ordinal);
-        Assert.Equal(0, (await Run.Of("backup", _folder.Path, "--data", Data)).Code);
+        await CreateBackupAsync();
+        var again = await CliRun.ExecuteAsync("backup", Archive, "--data", Data);
+        Assert.Contains("already exists", again.Error, StringComparison.Ordinal);
+        Assert.Equal(0, (await CliRun.ExecuteAsync("backup", _folder.Path, "--data", Data)).Code);
         Assert.Single(Directory.EnumerateFiles(_folder.Path, "jarvis-????????-??????.tar.gz"));
         Assert.Contains(
-            "lies in the data folder itself",
-            (await Run.Of("backup", Path.Combine(Data, "x.tar.gz"), "--data", Data)).Error,
+            "is inside the data folder",
+            (await CliRun.ExecuteAsync("backup", Path.Combine(Data, "x.tar.gz"), "--data", Data)).Error,
             StringComparison.Ordinal
         );
         Assert.Contains(
-            "there is no folder",
-            (await Run.Of("backup", _folder.File("none/x.tar.gz"), "--data", Data)).Error,
+            "does not exist. Create it",
+            (await CliRun.ExecuteAsync("backup", _folder.File("none/x.tar.gz"), "--data", Data)).Error,
             StringComparison.Ordinal
         );
         Assert.Contains(
-            "there is no data folder",
-            (await Run.Of("backup", _folder.Path, "--data", _folder.File("none"))).Error,
+            "does not exist. Specify it with --data DIR",
+            (await CliRun.ExecuteAsync("backup", _folder.Path, "--data", _folder.File("none"))).Error,
             StringComparison.Ordinal
         );
     }
 
-    private async Task MakeAsync()
+    private async Task CreateBackupAsync()
     {
         await using (var server = await TestServer.StartAsync(data: Data))
         {
             await FillAsync(server);
         }
 
-        Assert.Equal(0, (await Run.Of("backup", Archive, "--data", Data)).Code);
+        Assert.Equal(0, (await CliRun.ExecuteAsync("backup", Archive, "--data", Data)).Code);
     }
 
     private static async Task FillAsync(TestServer server)
@@ -282,7 +295,7 @@ public sealed class BackupTests : IDisposable
         var events = server.Services.GetRequiredService<EventLog>();
         for (var i = 0; i < 50; i++)
         {
-            await events.AppendAsync(LogFixture.Some($"Event {i}", target: $"guest/{i}"), Stop);
+            await events.AppendAsync(EventLogFixture.CreateEvent($"Event {i}", target: $"guest/{i}"), Cancellation);
         }
 
         var history = server.Services.GetRequiredService<MetricHistory>();
@@ -292,15 +305,15 @@ public sealed class BackupTests : IDisposable
             server.Time.Advance(TimeSpan.FromSeconds(10));
         }
 
-        await history.WrittenAsync(Stop);
+        await history.FlushAsync(Cancellation);
     }
 
-    private static async Task WriteAsync(TestServer server, CancellationToken cancellationToken)
+    private static async Task WriteContinuouslyAsync(TestServer server, CancellationToken cancellationToken)
     {
         var events = server.Services.GetRequiredService<EventLog>();
         for (var i = 0; !cancellationToken.IsCancellationRequested; i++)
         {
-            await events.AppendAsync(LogFixture.Some($"Meanwhile {i}"), Stop);
+            await events.AppendAsync(EventLogFixture.CreateEvent($"Meanwhile {i}"), Cancellation);
             if (i % 50 == 0)
             {
                 await server.AddAccountAsync($"user{i}", Role.Viewer, "a password of some length");
@@ -308,7 +321,7 @@ public sealed class BackupTests : IDisposable
         }
     }
 
-    private async Task RewriteAsync(string how, string what)
+    private async Task CorruptArchiveAsync(string corruption, string schemaKey)
     {
         var changed = _folder.File("changed");
         await using (var from = new TarReader(new GZipStream(File.OpenRead(Archive), CompressionMode.Decompress)))
@@ -316,9 +329,9 @@ public sealed class BackupTests : IDisposable
             var to = new TarWriter(new GZipStream(File.Create(changed), CompressionLevel.Fastest), TarEntryFormat.Pax)
         )
         {
-            while (await from.GetNextEntryAsync(copyData: true, Stop) is { } entry)
+            while (await from.GetNextEntryAsync(copyData: true, Cancellation) is { } entry)
             {
-                if (how == "missing" && entry.Name == "data/signing.key")
+                if (corruption == "missing" && entry.Name == "data/signing.key")
                 {
                     continue;
                 }
@@ -326,10 +339,10 @@ public sealed class BackupTests : IDisposable
                 var bytes = new MemoryStream();
                 if (entry.DataStream is { } data)
                 {
-                    await data.CopyToAsync(bytes, Stop);
+                    await data.CopyToAsync(bytes, Cancellation);
                 }
 
-                if (how == "changed" && entry.Name == "data/signing.key")
+                if (corruption == "changed" && entry.Name == "data/signing.key")
                 {
                     bytes.GetBuffer()[0] ^= 1;
                 }
@@ -337,14 +350,18 @@ public sealed class BackupTests : IDisposable
                 if (entry.Name == BackupManifest.Name)
                 {
                     var text = Encoding.UTF8.GetString(bytes.ToArray());
-                    if (how == "climbing")
+                    if (corruption == "climbing")
                     {
                         text = text.Replace("\"signing.key\"", "\"../signing.key\"", StringComparison.Ordinal);
                     }
 
-                    if (how == "newer")
+                    if (corruption == "newer")
                     {
-                        text = System.Text.RegularExpressions.Regex.Replace(text, what + "\\d+", what + "1000");
+                        text = System.Text.RegularExpressions.Regex.Replace(
+                            text,
+                            schemaKey + "\\d+",
+                            schemaKey + "1000"
+                        );
                     }
 
                     bytes = new(Encoding.UTF8.GetBytes(text));
@@ -353,15 +370,15 @@ public sealed class BackupTests : IDisposable
                 bytes.Position = 0;
                 await to.WriteEntryAsync(
                     new PaxTarEntry(TarEntryType.RegularFile, entry.Name) { DataStream = bytes },
-                    Stop
+                    Cancellation
                 );
             }
 
-            if (how == "added")
+            if (corruption == "added")
             {
                 await to.WriteEntryAsync(
                     new PaxTarEntry(TarEntryType.RegularFile, "data/extra") { DataStream = new MemoryStream([1]) },
-                    Stop
+                    Cancellation
                 );
             }
         }
@@ -369,10 +386,12 @@ public sealed class BackupTests : IDisposable
         File.Move(changed, Archive, overwrite: true);
     }
 
-    /// <summary>Each file by its path: its mode, and what it holds; of a database every row of every table.</summary>
-    private static SortedDictionary<string, string> Picture(string folder)
+    /// <summary>
+    /// Maps each file's path to its mode and content. For a database, the content is every row of every table.
+    /// </summary>
+    private static SortedDictionary<string, string> DescribeFolder(string folder)
     {
-        var picture = new SortedDictionary<string, string>(StringComparer.Ordinal);
+        var description = new SortedDictionary<string, string>(StringComparer.Ordinal);
         foreach (var file in Directory.EnumerateFiles(folder, "*", SearchOption.AllDirectories))
         {
             var path = Path.GetRelativePath(folder, file);
@@ -386,24 +405,24 @@ public sealed class BackupTests : IDisposable
             }
 
             var mode = OperatingSystem.IsWindows() ? "" : File.GetUnixFileMode(file).ToString();
-            picture[path] =
+            description[path] =
                 mode
                 + " "
                 + (
-                    DatabaseCopy.IsDatabase(file)
+                    DatabaseInspector.IsDatabase(file)
                         ? string.Join(
                             '\n',
-                            Rows(file, "SELECT name FROM sqlite_master WHERE type = 'table' ORDER BY name")
-                                .SelectMany(t => Rows(file, $"SELECT * FROM {t}").Prepend(t))
+                            QueryRows(file, "SELECT name FROM sqlite_master WHERE type = 'table' ORDER BY name")
+                                .SelectMany(t => QueryRows(file, $"SELECT * FROM {t}").Prepend(t))
                         )
                         : Convert.ToHexString(SHA256.HashData(File.ReadAllBytes(file)))
                 );
         }
 
-        return picture;
+        return description;
     }
 
-    private static List<string> Rows(string file, string sql)
+    private static List<string> QueryRows(string file, string sql)
     {
         using var connection = new SqliteConnection($"Data Source={file};Mode=ReadOnly;Pooling=False");
         connection.Open();

@@ -15,18 +15,22 @@ public sealed class CommandFailureTests : IDisposable
     {
         var file = _folder.File("jarvis.json");
         await File.WriteAllTextAsync(file, "{\n\"a\": 1\n\"b\": 2\n}", Cancellation);
-        foreach (var verb in Verbs.All)
+        foreach (var definition in CliCommands.All)
         {
-            List<string> args = [.. verb.Name.Split(' '), .. Enumerable.Repeat(_folder.File("x"), verb.Positions)];
+            List<string> args =
+            [
+                .. definition.Name.Split(' '),
+                .. Enumerable.Repeat(_folder.File("x"), definition.PositionalCount),
+            ];
             args.AddRange(["--config", file, "--data", _folder.File("data")]);
-            if (verb.Name == "eval")
+            if (definition.Name == "eval")
             {
                 args.Add("--model=built-in");
             }
 
-            var run = await Run.Of([.. args]);
+            var run = await CliRun.ExecuteAsync([.. args]);
 
-            Assert.Equal((verb.Name, 78), (verb.Name, run.Code));
+            Assert.Equal((definition.Name, 78), (definition.Name, run.Code));
             Assert.Contains($"{file}, line 3: a comma is missing", run.Error, StringComparison.Ordinal);
         }
     }
@@ -37,12 +41,12 @@ public sealed class CommandFailureTests : IDisposable
         var file = _folder.File("jarvis.json");
         await File.WriteAllTextAsync(file, """{ "Saftey": { "PlanSeconds": 5 } }""", Cancellation);
 
-        var run = await Run.Of("--config", file, "doctor", "--data", _folder.Path, "--port=0");
+        var run = await CliRun.ExecuteAsync("--config", file, "doctor", "--data", _folder.Path, "--port=0");
 
         Assert.Equal(0, run.Code);
         Assert.Contains("WARN  Settings: Saftey:PlanSeconds is not a setting", run.Output, StringComparison.Ordinal);
         Assert.Contains($"Configuration file: {file}", run.Output, StringComparison.Ordinal);
-        Assert.DoesNotContain("all can be used", run.Output, StringComparison.Ordinal);
+        Assert.DoesNotContain("Settings: valid", run.Output, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -83,9 +87,9 @@ public sealed class CommandFailureTests : IDisposable
     }
 
     private static Task<int> RunFailingAsync(string command, Exception error, TextWriter output) =>
-        Verbs.RunAsync(
-            new Verb(command, "", "", [], 0, (_, _) => Task.FromException<int>(error)),
-            new Given([], new Dictionary<string, string>(), [], new(() => null, TextWriter.Null, output)),
+        CliCommands.RunAsync(
+            new CommandDefinition(command, "", "", [], 0, (_, _) => Task.FromException<int>(error)),
+            new ParsedArguments([], new Dictionary<string, string>(), [], new(() => null, TextWriter.Null, output)),
             Cancellation
         );
 }

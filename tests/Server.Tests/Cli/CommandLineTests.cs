@@ -23,25 +23,27 @@ public sealed class CommandLineTests
     [InlineData("restore a --replace --replace", "--replace can be given only once.")]
     [InlineData("admin reset-password --user", "--user needs a value.")]
     [InlineData("admin reset-password hunter2hunter2", "Unexpected argument 'hunter2hunter2'.")]
-    public async Task What_is_not_known_is_refused_with_what_is(string line, string why)
+    public async Task Invalid_arguments_print_an_error_and_the_usage(string line, string reason)
     {
-        var run = await Run.Of(line.Split(' '));
+        var run = await CliRun.ExecuteAsync(line.Split(' '));
         Assert.Equal(64, run.Code);
-        Assert.StartsWith($"jarvis: {why}", run.Error, StringComparison.Ordinal);
+        Assert.StartsWith($"jarvis: {reason}", run.Error, StringComparison.Ordinal);
         Assert.Contains("Usage: jarvis", run.Error, StringComparison.Ordinal);
         Assert.Empty(run.Output);
     }
 
     [Fact]
-    public async Task Every_verb_and_every_flag_is_in_its_help()
+    public async Task Every_command_and_option_is_in_the_help()
     {
-        var all = await Run.Of("--help");
-        foreach (var verb in Verbs.All)
+        var all = await CliRun.ExecuteAsync("--help");
+        foreach (var command in CliCommands.All)
         {
-            Assert.Contains(verb.Meaning, all.Output, StringComparison.Ordinal);
-            var own = await Run.Of([.. verb.Name.Split(' '), "--help"]);
-            Assert.Equal(0, own.Code);
-            Assert.All(verb.Flags, f => Assert.Contains(f.Flag.TrimEnd('='), own.Output, StringComparison.Ordinal));
+            Assert.Contains(command.Description, all.Output, StringComparison.Ordinal);
+            var commandHelp = await CliRun.ExecuteAsync([.. command.Name.Split(' '), "--help"]);
+            Assert.Equal(0, commandHelp.Code);
+            Assert.All(command.Flags, f =>
+                Assert.Contains(f.Flag.TrimEnd('='), commandHelp.Output, StringComparison.Ordinal)
+            );
         }
     }
 
@@ -52,15 +54,15 @@ public sealed class CommandLineTests
     [InlineData("--Server:Port 1 --PORT 2 /Server:Port=3", "--Server:Port=1 --Server:Port=2 --Server:Port=3")]
     [InlineData("--data:folder=/d --web= --port -1", "--data:folder=/d --Web:Root= --Server:Port=-1")]
     [InlineData("--data @d --web a:b=c --config serve", "--Data:Folder=@d --Web:Root=a:b=c --config=serve")]
-    public void Settings_are_taken_in_every_form_that_they_had(string line, string settings)
+    public void Settings_are_accepted_in_every_supported_form(string line, string settings)
     {
-        var (given, refusal) = CommandLine.Read(
-            Verbs.All[0],
+        var (parsed, error) = CommandLine.Parse(
+            CliCommands.All[0],
             line.Split(' '),
             new(() => null, TextWriter.Null, TextWriter.Null)
         );
-        Assert.Null(refusal);
-        Assert.Equal(settings, string.Join(' ', given!.Settings));
+        Assert.Null(error);
+        Assert.Equal(settings, string.Join(' ', parsed!.Settings));
     }
 
     [Theory]
@@ -71,15 +73,15 @@ public sealed class CommandLineTests
     [InlineData("true")]
     public void A_file_name_has_no_special_meaning(string file)
     {
-        var (given, refusal) = CommandLine.Read(
-            Verbs.All.Single(verb => verb.Name == "restore"),
+        var (parsed, error) = CommandLine.Parse(
+            CliCommands.All.Single(command => command.Name == "restore"),
             ["--replace", file],
             new(() => null, TextWriter.Null, TextWriter.Null)
         );
 
-        Assert.Null(refusal);
-        Assert.Equal(file, Assert.Single(given!.Words));
-        Assert.Equal("", given.Flags["--replace"]);
+        Assert.Null(error);
+        Assert.Equal(file, Assert.Single(parsed!.Positionals));
+        Assert.Equal("", parsed.Flags["--replace"]);
     }
 
     [Theory]
@@ -90,14 +92,14 @@ public sealed class CommandLineTests
     [InlineData("--report=out.json --data /d", "out.json")]
     public void The_report_option_takes_an_optional_file(string line, string file)
     {
-        var (given, refusal) = CommandLine.Read(
-            Verbs.All.Single(verb => verb.Name == "doctor"),
+        var (parsed, error) = CommandLine.Parse(
+            CliCommands.All.Single(command => command.Name == "doctor"),
             line.Split(' '),
             new(() => null, TextWriter.Null, TextWriter.Null)
         );
 
-        Assert.Null(refusal);
-        Assert.Equal(file, given!.Flags["--report"]);
+        Assert.Null(error);
+        Assert.Equal(file, parsed!.Flags["--report"]);
     }
 
     [Theory]
@@ -112,19 +114,19 @@ public sealed class CommandLineTests
     [InlineData(":5443", null)]
     [InlineData("everywhere", null)]
     public void Listen_takes_an_address_a_port_or_both(string text, string? settings) =>
-        Assert.Equal(settings, Serve.Listen(text) is { } parts ? string.Join(' ', parts) : null);
+        Assert.Equal(settings, ServeCommand.ParseListenOption(text) is { } parts ? string.Join(' ', parts) : null);
 
     [Theory]
-    [InlineData("--listen everywhere", "--listen 'everywhere' is refused: it takes an address, a port or both")]
+    [InlineData("--listen everywhere", "invalid --listen value 'everywhere'. Specify an address, a port or both")]
     [InlineData(
         "--listen 0.0.0.0 --behind-proxy proxy.lan",
-        "'proxy.lan' is refused: it takes a network as 10.0.0.5/32"
+        "'proxy.lan' is invalid: expected a network such as 10.0.0.5/32"
     )]
-    [InlineData("--behind-proxy 0.0.0.0/0", "it is everybody")]
-    public async Task A_place_to_listen_that_cannot_be_ends_the_program_with_78(string line, string why)
+    [InlineData("--behind-proxy 0.0.0.0/0", "it matches every address")]
+    public async Task Invalid_listen_options_exit_with_78(string line, string reason)
     {
-        var run = await Run.Of(line.Split(' '));
+        var run = await CliRun.ExecuteAsync(line.Split(' '));
         Assert.Equal(78, run.Code);
-        Assert.Contains(why, run.Error, StringComparison.Ordinal);
+        Assert.Contains(reason, run.Error, StringComparison.Ordinal);
     }
 }

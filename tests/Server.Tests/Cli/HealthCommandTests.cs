@@ -10,7 +10,7 @@ public sealed class HealthCommandTests
     {
         await using var server = await TestServer.StartAsync([("Server:Address", "0.0.0.0")]);
 
-        var run = await Run.Of("health", "--Server:Address=0.0.0.0", $"--port={server.Address.Port}");
+        var run = await CliRun.ExecuteAsync("health", "--Server:Address=0.0.0.0", $"--port={server.Address.Port}");
 
         Assert.True(run.Code == 0, run.Error);
         Assert.Equal($"Jarvis is ready on 0.0.0.0:{server.Address.Port}.\n", run.Output);
@@ -23,7 +23,7 @@ public sealed class HealthCommandTests
         using var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();
 
-        var running = Run.Of("health", $"--port={((IPEndPoint)listener.LocalEndpoint).Port}");
+        var running = CliRun.ExecuteAsync("health", $"--port={((IPEndPoint)listener.LocalEndpoint).Port}");
         using var connection = await listener.AcceptTcpClientAsync(cancellationToken);
         using var reader = new StreamReader(connection.GetStream());
         Assert.Equal("GET /api/health/ready HTTP/1.1", await reader.ReadLineAsync(cancellationToken));
@@ -44,7 +44,7 @@ public sealed class HealthCommandTests
         socket.Bind(new IPEndPoint(IPAddress.Loopback, 0));
         var port = ((IPEndPoint)socket.LocalEndPoint!).Port;
 
-        var run = await Run.Of("health", $"--port={port}");
+        var run = await CliRun.ExecuteAsync("health", $"--port={port}");
 
         Assert.Equal(1, run.Code);
         Assert.Contains($"127.0.0.1:{port} is not ready: Connection refused", run.Error, StringComparison.Ordinal);

@@ -18,7 +18,7 @@ internal static class JarvisCommand
     public static async Task<CommandResult> RunWithTokenAsync(string[] args, CancellationToken cancellationToken)
     {
         using var output = new StringWriter();
-        var exitCode = await Verbs.RunAsync(args, new(() => TextReader.Null, output, output), cancellationToken);
+        var exitCode = await CliCommands.RunAsync(args, new(() => TextReader.Null, output, output), cancellationToken);
         return new(exitCode, output.ToString());
     }
 }

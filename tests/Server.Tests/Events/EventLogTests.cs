@@ -5,13 +5,13 @@ namespace Jarvis.Server.Tests.Events;
 
 public sealed class EventLogTests
 {
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task What_was_appended_is_read_as_it_was()
+    public async Task An_appended_event_is_read_back_unchanged()
     {
-        await using var fixture = await LogFixture.OpenAsync();
-        var what = new Happening
+        await using var fixture = await EventLogFixture.OpenAsync();
+        var newEvent = new NewEvent
         {
             Type = "guest.stopped",
             Severity = Severity.Error,
@@ -25,61 +25,66 @@ public sealed class EventLogTests
             Data = JsonElement.Parse("""{"exit":[1,"a"]}"""),
         };
 
-        var id = await fixture.Log.AppendAsync(what, Stop);
+        var id = await fixture.Log.AppendAsync(newEvent, Cancellation);
         await fixture.ReopenAsync();
-        var row = (await fixture.Log.SinceAsync(0, 10, Stop)).Single();
+        var row = (await fixture.Log.ReadAfterAsync(0, 10, Cancellation)).Single();
 
         Assert.Equal((id, fixture.Time.GetUtcNow()), (row.Id, row.At));
-        Assert.Equal(what with { Data = null }, row.What with { Data = null });
-        Assert.Equal("""{"exit":[1,"a"]}""", row.What.Data!.Value.GetRawText());
+        Assert.Equal(newEvent with { Data = null }, row.Event with { Data = null });
+        Assert.Equal("""{"exit":[1,"a"]}""", row.Event.Data!.Value.GetRawText());
     }
 
     [Fact]
-    public async Task Who_reads_before_a_new_log_has_its_tables_waits_for_them()
+    public async Task A_read_waits_until_a_new_log_has_its_tables()
     {
-        await using var fixture = LogFixture.Closed();
+        await using var fixture = EventLogFixture.CreateClosed();
         Task<EventPage>? early = null;
-        await fixture.ReopenAsync(before: log => early = log.ReadAsync(new(), Stop));
+        await fixture.ReopenAsync(beforeStart: log => early = log.ReadAsync(new(), Cancellation));
 
         Assert.Empty((await early!).Items);
     }
 
     [Fact]
-    public async Task Appends_from_many_sides_get_ids_without_gaps_in_order()
+    public async Task Concurrent_appends_get_ordered_IDs_without_gaps()
     {
-        await using var fixture = await LogFixture.OpenAsync();
+        await using var fixture = await EventLogFixture.OpenAsync();
         var ids = await Task.WhenAll(
             Enumerable
                 .Range(0, 8)
-                .Select(side =>
+                .Select(writer =>
                     Task.Run(
                         async () =>
                         {
-                            var mine = new List<long>();
+                            var writerIds = new List<long>();
                             for (var i = 0; i < 200; i++)
                             {
-                                mine.Add(await fixture.Log.AppendAsync(LogFixture.Some($"{side}:{i}"), Stop));
+                                writerIds.Add(
+                                    await fixture.Log.AppendAsync(
+                                        EventLogFixture.CreateEvent($"{writer}:{i}"),
+                                        Cancellation
+                                    )
+                                );
                             }
 
-                            return mine;
+                            return writerIds;
                         },
-                        Stop
+                        Cancellation
                     )
                 )
         );
 
-        Assert.All(ids, mine => Assert.Equal(mine.Order(), mine));
-        Assert.Equal(Enumerable.Range(1, 1600).Select(i => (long)i), ids.SelectMany(mine => mine).Order());
-        Assert.True((await fixture.Log.VerifyAsync(Stop)).Ok);
+        Assert.All(ids, writerIds => Assert.Equal(writerIds.Order(), writerIds));
+        Assert.Equal(Enumerable.Range(1, 1600).Select(i => (long)i), ids.SelectMany(writerIds => writerIds).Order());
+        Assert.True((await fixture.Log.VerifyAsync(Cancellation)).Ok);
     }
 
     [Fact]
     public async Task Posted_events_are_stored_before_the_log_stops()
     {
-        await using var fixture = await LogFixture.OpenAsync();
+        await using var fixture = await EventLogFixture.OpenAsync();
         for (var i = 0; i < 1000; i++)
         {
-            Assert.True(fixture.Log.TryPost(LogFixture.Some()));
+            Assert.True(fixture.Log.TryPost(EventLogFixture.CreateEvent()));
         }
 
         await fixture.ReopenAsync();
@@ -88,58 +93,61 @@ public sealed class EventLogTests
     }
 
     [Fact]
-    public async Task Long_texts_are_cut_and_long_data_is_replaced_by_its_beginning()
+    public async Task Long_texts_and_data_are_truncated()
     {
-        await using var fixture = await LogFixture.OpenAsync();
+        await using var fixture = await EventLogFixture.OpenAsync();
         var data = JsonSerializer.SerializeToElement(new string('x', 17_000));
         await fixture.Log.AppendAsync(
-            LogFixture.Some(new string('a', 501)) with
+            EventLogFixture.CreateEvent(new string('a', 501)) with
             {
                 Data = data,
                 Actor = new string('b', 300),
             },
-            Stop
+            Cancellation
         );
 
-        var what = (await fixture.Log.SinceAsync(0, 1, Stop)).Single().What;
+        var newEvent = (await fixture.Log.ReadAfterAsync(0, 1, Cancellation)).Single().Event;
 
-        Assert.Equal(new string('a', 499) + "…", what.Summary);
-        Assert.Equal(256, what.Actor!.Length);
+        Assert.Equal(new string('a', 499) + "…", newEvent.Summary);
+        Assert.Equal(256, newEvent.Actor!.Length);
         Assert.Equal(
             (true, 17_002),
-            (what.Data!.Value.GetProperty("truncated").GetBoolean(), what.Data.Value.GetProperty("bytes").GetInt32())
+            (
+                newEvent.Data!.Value.GetProperty("truncated").GetBoolean(),
+                newEvent.Data.Value.GetProperty("bytes").GetInt32()
+            )
         );
-        Assert.StartsWith("\"xxx", what.Data.Value.GetProperty("beginning").GetString(), StringComparison.Ordinal);
-        Assert.True((await fixture.Log.VerifyAsync(Stop)).Ok);
+        Assert.StartsWith("\"xxx", newEvent.Data.Value.GetProperty("beginning").GetString(), StringComparison.Ordinal);
+        Assert.True((await fixture.Log.VerifyAsync(Cancellation)).Ok);
     }
 
     [Theory]
     [InlineData("nul \0 inside")]
     [InlineData("half a pair \ud83e")]
     [InlineData("")]
-    public async Task Strange_text_does_not_break_the_chain(string summary)
+    public async Task Unusual_text_does_not_break_the_chain(string summary)
     {
-        await using var fixture = await LogFixture.OpenAsync();
-        await fixture.Log.AppendAsync(LogFixture.Some(summary), Stop);
-        Assert.True((await fixture.Log.VerifyAsync(Stop)).Ok);
+        await using var fixture = await EventLogFixture.OpenAsync();
+        await fixture.Log.AppendAsync(EventLogFixture.CreateEvent(summary), Cancellation);
+        Assert.True((await fixture.Log.VerifyAsync(Cancellation)).Ok);
     }
 
     [Theory]
     [InlineData("")]
     [InlineData("Guest.Stopped")]
     [InlineData("guest stopped")]
-    public async Task A_malformed_type_is_refused(string type)
+    public async Task A_malformed_type_is_rejected(string type)
     {
-        await using var fixture = await LogFixture.OpenAsync();
+        await using var fixture = await EventLogFixture.OpenAsync();
         await Assert.ThrowsAsync<ArgumentException>(async () =>
-            await fixture.Log.AppendAsync(LogFixture.Some(type: type), Stop)
+            await fixture.Log.AppendAsync(EventLogFixture.CreateEvent(type: type), Cancellation)
         );
     }
 
     [Fact]
     public async Task Bytes_are_counted_by_day()
     {
-        await using var fixture = await LogFixture.OpenAsync();
+        await using var fixture = await EventLogFixture.OpenAsync();
         await fixture.AppendAsync(20);
         await fixture.ReopenAsync();
         await fixture.AppendAsync(20);

@@ -4,7 +4,7 @@ using System.Security.Claims;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using Jarvis.Server.Events;
-using Jarvis.Server.Persistence;
+using Jarvis.Server.Platform.Persistence;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
@@ -21,7 +21,7 @@ public sealed class EventsApiTests : IAsyncLifetime
     private readonly HttpClient _http = new() { Timeout = TestTimeout.Hang };
     private WebApplication? _app;
 
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     private EventLog Log => _app!.Services.GetRequiredService<EventLog>();
 
@@ -30,10 +30,13 @@ public sealed class EventsApiTests : IAsyncLifetime
     {
         for (var i = 0; i < 5; i++)
         {
-            await Log.AppendAsync(LogFixture.Some($"{i}", severity: Severity.Warning, target: "guest/100"), Stop);
+            await Log.AppendAsync(
+                EventLogFixture.CreateEvent($"{i}", severity: Severity.Warning, target: "guest/100"),
+                Cancellation
+            );
         }
 
-        await Log.AppendAsync(LogFixture.Some("other", "node.offline", Severity.Critical), Stop);
+        await Log.AppendAsync(EventLogFixture.CreateEvent("other", "node.offline", Severity.Critical), Cancellation);
 
         var first = await GetAsync("?type=guest&limit=2&severity=warning&target=guest/100&cluster=lab");
         var second = await GetAsync($"?type=guest&limit=10&before={first.GetProperty("next").GetInt64()}");
@@ -52,11 +55,11 @@ public sealed class EventsApiTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_clusters_page_can_hold_what_belongs_to_none_and_tells_the_newest_of_all()
+    public async Task A_cluster_filter_can_include_server_events_and_reports_the_newest_ID()
     {
-        await Log.AppendAsync(LogFixture.Some("mine"), Stop);
-        await Log.AppendAsync(LogFixture.Some("nobody's") with { Cluster = null }, Stop);
-        await Log.AppendAsync(LogFixture.Some("another's") with { Cluster = "office" }, Stop);
+        await Log.AppendAsync(EventLogFixture.CreateEvent("mine"), Cancellation);
+        await Log.AppendAsync(EventLogFixture.CreateEvent("nobody's") with { Cluster = null }, Cancellation);
+        await Log.AppendAsync(EventLogFixture.CreateEvent("another's") with { Cluster = "office" }, Cancellation);
 
         Assert.Equal(["mine"], Summaries(await GetAsync("?cluster=lab")));
         var page = await GetAsync("?cluster=lab&general=true&limit=1");
@@ -74,20 +77,20 @@ public sealed class EventsApiTests : IAsyncLifetime
     [InlineData("?severity=loud", "info, warning, error or critical")]
     [InlineData("?severity=7", "info, warning, error or critical")]
     [InlineData("?source=cat", "monitor, user")]
-    public async Task A_wrong_filter_is_refused_with_what_is_legal(string query, string legal)
+    public async Task An_invalid_filter_is_rejected_with_the_valid_values(string query, string expectedHint)
     {
-        var answer = await _http.GetAsync(new Uri("/api/events" + query, UriKind.Relative), Stop);
-        var problem = await answer.Content.ReadFromJsonAsync<JsonElement>(Stop);
+        var response = await _http.GetAsync(new Uri("/api/events" + query, UriKind.Relative), Cancellation);
+        var problem = await response.Content.ReadFromJsonAsync<JsonElement>(Cancellation);
 
-        Assert.Equal(HttpStatusCode.BadRequest, answer.StatusCode);
+        Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
         Assert.Equal("EVENTS_FILTER", problem.GetProperty("code").GetString());
-        Assert.Contains(legal, problem.GetProperty("detail").GetString(), StringComparison.Ordinal);
+        Assert.Contains(expectedHint, problem.GetProperty("detail").GetString(), StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task The_chain_is_checked_for_admins()
+    public async Task Only_administrators_can_verify_the_chain()
     {
-        await Log.AppendAsync(LogFixture.Some(), Stop);
+        await Log.AppendAsync(EventLogFixture.CreateEvent(), Cancellation);
         var result = await GetAsync("/verify");
         Assert.True(result.GetProperty("ok").GetBoolean());
         Assert.Equal(1, result.GetProperty("rows").GetInt64());
@@ -95,22 +98,22 @@ public sealed class EventsApiTests : IAsyncLifetime
         _http.DefaultRequestHeaders.Add("X-Guest", "yes");
         Assert.Equal(
             HttpStatusCode.Forbidden,
-            (await _http.GetAsync(new Uri("/api/events/verify", UriKind.Relative), Stop)).StatusCode
+            (await _http.GetAsync(new Uri("/api/events/verify", UriKind.Relative), Cancellation)).StatusCode
         );
     }
 
     [Fact]
-    public async Task A_log_that_cannot_be_read_is_unavailable_and_tells_no_path()
+    public async Task An_unreadable_log_returns_503_without_revealing_its_path()
     {
-        await Log.AppendAsync(LogFixture.Some(), Stop);
-        await Log.StopAsync(Stop);
+        await Log.AppendAsync(EventLogFixture.CreateEvent(), Cancellation);
+        await Log.StopAsync(Cancellation);
         SqliteConnection.ClearAllPools();
-        await File.WriteAllTextAsync(_folder.File("events.db"), new string('x', 9000), Stop);
+        await File.WriteAllTextAsync(_folder.File("events.db"), new string('x', 9000), Cancellation);
 
-        var answer = await _http.GetAsync(new Uri("/api/events", UriKind.Relative), Stop);
-        var text = await answer.Content.ReadAsStringAsync(Stop);
+        var response = await _http.GetAsync(new Uri("/api/events", UriKind.Relative), Cancellation);
+        var text = await response.Content.ReadAsStringAsync(Cancellation);
 
-        Assert.Equal(HttpStatusCode.ServiceUnavailable, answer.StatusCode);
+        Assert.Equal(HttpStatusCode.ServiceUnavailable, response.StatusCode);
         Assert.Contains("EVENTS_UNAVAILABLE", text, StringComparison.Ordinal);
         Assert.DoesNotContain(_folder.Path, text, StringComparison.Ordinal);
     }
@@ -121,13 +124,15 @@ public sealed class EventsApiTests : IAsyncLifetime
         builder.Logging.ClearProviders();
         builder.WebHost.UseUrls("http://127.0.0.1:0");
         builder.Configuration["Data:Folder"] = _folder.Path;
-        builder.Services.AddAuthentication("test").AddScheme<AuthenticationSchemeOptions, GuestOrAdmin>("test", null);
+        builder
+            .Services.AddAuthentication("test")
+            .AddScheme<AuthenticationSchemeOptions, GuestOrAdminAuthenticationHandler>("test", null);
         builder.Services.AddAuthorizationBuilder().AddPolicy("admin", policy => policy.RequireRole("admin"));
         builder.AddPersistence();
         builder.AddEvents();
         _app = builder.Build();
         _app.MapGroup("/api").MapEvents();
-        await _app.StartAsync(Stop);
+        await _app.StartAsync(Cancellation);
         _http.BaseAddress = new Uri(_app.Urls.Single());
     }
 
@@ -143,14 +148,14 @@ public sealed class EventsApiTests : IAsyncLifetime
         _folder.Dispose();
     }
 
-    private Task<JsonElement> GetAsync(string rest) =>
-        _http.GetFromJsonAsync<JsonElement>(new Uri("/api/events" + rest, UriKind.Relative), Stop);
+    private Task<JsonElement> GetAsync(string suffix) =>
+        _http.GetFromJsonAsync<JsonElement>(new Uri("/api/events" + suffix, UriKind.Relative), Cancellation);
 
     private static IEnumerable<string?> Summaries(JsonElement page) =>
         page.GetProperty("items").EnumerateArray().Select(item => item.GetProperty("summary").GetString());
 }
 
-internal sealed class GuestOrAdmin(
+internal sealed class GuestOrAdminAuthenticationHandler(
     IOptionsMonitor<AuthenticationSchemeOptions> options,
     ILoggerFactory loggers,
     UrlEncoder encoder
@@ -159,7 +164,7 @@ internal sealed class GuestOrAdmin(
     protected override Task<AuthenticateResult> HandleAuthenticateAsync()
     {
         var role = Request.Headers.ContainsKey("X-Guest") ? "guest" : "admin";
-        var who = new ClaimsPrincipal(new ClaimsIdentity([new(ClaimTypes.Role, role)], "test"));
-        return Task.FromResult(AuthenticateResult.Success(new(who, "test")));
+        var principal = new ClaimsPrincipal(new ClaimsIdentity([new(ClaimTypes.Role, role)], "test"));
+        return Task.FromResult(AuthenticateResult.Success(new(principal, "test")));
     }
 }

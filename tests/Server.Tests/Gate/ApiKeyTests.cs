@@ -3,8 +3,8 @@ using System.Net.Http.Headers;
 using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
-using Jarvis.Server.Auth;
-using Jarvis.Server.Tests.Tools;
+using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Tests.Operations;
 using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Server.Tests.Gate;
@@ -14,10 +14,10 @@ public sealed class ApiKeyTests
     private const string Start105 = """{"tool":"start_vm","args":{"guest":105}}""";
     private const string Stop104 = """{"tool":"stop_vm","args":{"guest":104}}""";
 
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task A_key_acts_up_to_its_ceiling_and_a_person_decides_the_rest()
+    public async Task Key_acts_up_to_its_ceiling_and_needs_approval_above_it()
     {
         await using var rig = await ToolRig.StartAsync();
         var key = await AddAsync(
@@ -30,10 +30,10 @@ public sealed class ApiKeyTests
             }
         );
         var (_, started) = await rig.SendAsync(Start105, key);
-        await rig.EndAsync(started);
-        Assert.Contains(" running ", (await rig.WorldAsync())[105], StringComparison.Ordinal);
+        await rig.WaitForSuccessAsync(started);
+        Assert.Contains(" running ", (await rig.GetGuestStatesAsync())[105], StringComparison.Ordinal);
 
-        var before = await rig.WorldAsync();
+        var before = await rig.GetGuestStatesAsync();
         var (status, waiting) = await rig.SendAsync(
             """{"tool":"stop_vm","args":{"guest":104},"confirmed":true}""",
             key
@@ -48,13 +48,13 @@ public sealed class ApiKeyTests
             HttpStatusCode.Forbidden,
             (await rig.SendAsync("""{"active":false}""", key, "/api/monitor/killswitch", method: HttpMethod.Put)).Status
         );
-        Assert.Equal(before, await rig.WorldAsync());
+        Assert.Equal(before, await rig.GetGuestStatesAsync());
 
-        var (decided, answer) = await rig.DecideAsync(approval, new { decision = "approve" });
+        var (decided, response) = await rig.DecideAsync(approval, new { decision = "approve" });
         Assert.Equal(HttpStatusCode.OK, decided);
-        await rig.EndAsync(answer);
-        Assert.Contains(" stopped ", (await rig.WorldAsync())[104], StringComparison.Ordinal);
-        var actors = (await rig.Cluster.AskAsync("/api/audit?actor=KEY:ROBOT"))
+        await rig.WaitForSuccessAsync(response);
+        Assert.Contains(" stopped ", (await rig.GetGuestStatesAsync())[104], StringComparison.Ordinal);
+        var actors = (await rig.Cluster.RequestAsync("/api/audit?actor=KEY:ROBOT"))
             .GetProperty("items")
             .EnumerateArray()
             .Select(r => r.GetProperty("kind").GetString())
@@ -63,7 +63,7 @@ public sealed class ApiKeyTests
     }
 
     [Fact]
-    public async Task G02_what_a_key_read_from_outside_counts_to_what_it_does_next()
+    public async Task G02_untrusted_text_read_by_a_key_taints_its_next_calls()
     {
         await using var rig = await ToolRig.StartAsync();
         var key = await AddAsync(
@@ -81,15 +81,15 @@ public sealed class ApiKeyTests
         );
 
         Assert.Equal(HttpStatusCode.Accepted, (await rig.SendAsync(Start105, key)).Status);
-        Assert.Contains(" stopped ", (await rig.WorldAsync())[105], StringComparison.Ordinal);
+        Assert.Contains(" stopped ", (await rig.GetGuestStatesAsync())[105], StringComparison.Ordinal);
 
         rig.Cluster.Server.Time.Advance(TimeSpan.FromMinutes(16));
-        await rig.RestAsync();
-        await rig.EndAsync((await rig.SendAsync(Start105, key)).Answer);
+        await rig.AdvanceOneMinuteAsync();
+        await rig.WaitForSuccessAsync((await rig.SendAsync(Start105, key)).Answer);
     }
 
     [Fact]
-    public async Task G02_what_a_key_learns_later_of_its_run_counts_as_if_it_had_waited()
+    public async Task G02_fetching_the_result_of_a_run_later_also_taints_the_key()
     {
         await using var rig = await ToolRig.StartAsync();
         var key = await AddAsync(
@@ -101,20 +101,20 @@ public sealed class ApiKeyTests
                 ceiling = "yellow",
             }
         );
-        var (_, begun) = await rig.SendAsync(
+        var (_, running) = await rig.SendAsync(
             """{"tool":"create_snapshot","args":{"guest":104,"name":"one"}}""",
             key,
-            follows: true
+            respondAsync: true
         );
-        Assert.Equal("running", begun.GetProperty("outcome").GetString());
-        await rig.EndAsync(begun, key);
+        Assert.Equal("running", running.GetProperty("outcome").GetString());
+        await rig.WaitForSuccessAsync(running, key);
 
         Assert.Equal(HttpStatusCode.Accepted, (await rig.SendAsync(Start105, key)).Status);
-        Assert.Contains(" stopped ", (await rig.WorldAsync())[105], StringComparison.Ordinal);
+        Assert.Contains(" stopped ", (await rig.GetGuestStatesAsync())[105], StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task A_green_key_reads_and_asks_for_the_rest_and_a_viewers_only_reads()
+    public async Task Green_key_needs_approval_for_writes_and_viewer_key_is_read_only()
     {
         await using var rig = await ToolRig.StartAsync();
         var green = await AddAsync(
@@ -137,11 +137,11 @@ public sealed class ApiKeyTests
         );
         Assert.Equal(HttpStatusCode.Accepted, (await rig.SendAsync(Start105, green)).Status);
         Assert.Equal(HttpStatusCode.OK, (await rig.CallAsync("get_cluster_status", new { }, bearer: viewer)).Status);
-        await rig.RefusedAsync(HttpStatusCode.Forbidden, "DENY_ROLE", Start105, viewer);
+        await rig.AssertDeniedAsync(HttpStatusCode.Forbidden, "DENY_ROLE", Start105, viewer);
     }
 
     [Fact]
-    public async Task A_grant_holds_for_its_tool_on_its_targets_and_for_nothing_else()
+    public async Task Grant_applies_only_to_its_tool_and_targets()
     {
         await using var rig = await ToolRig.StartAsync();
         var key = await AddAsync(
@@ -177,14 +177,14 @@ public sealed class ApiKeyTests
             HttpStatusCode.Accepted,
             (await rig.SendAsync("""{"tool":"shutdown_vm","args":{"guest":104}}""", key)).Status
         );
-        var (status, answer) = await rig.SendAsync(Stop104, key);
+        var (status, response) = await rig.SendAsync(Stop104, key);
         Assert.Equal(HttpStatusCode.OK, status);
-        await rig.EndAsync(answer);
-        Assert.Contains(" stopped ", (await rig.WorldAsync())[104], StringComparison.Ordinal);
+        await rig.WaitForSuccessAsync(response);
+        Assert.Contains(" stopped ", (await rig.GetGuestStatesAsync())[104], StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task A_revoked_key_and_what_it_asked_for_are_worth_nothing()
+    public async Task Revoking_a_key_invalidates_it_and_its_approval_requests()
     {
         await using var rig = await ToolRig.StartAsync();
         var key = await AddAsync(
@@ -198,18 +198,18 @@ public sealed class ApiKeyTests
         );
         var approval = (await rig.SendAsync(Stop104, key)).Answer.GetProperty("approval");
         var id = Assert
-            .Single((await rig.Cluster.AskAsync("/api/keys")).EnumerateArray())
+            .Single((await rig.Cluster.RequestAsync("/api/keys")).EnumerateArray())
             .GetProperty("id")
             .GetString();
         Assert.Equal(
             HttpStatusCode.NoContent,
             (await rig.SendAsync("", path: $"/api/keys/{id}", method: HttpMethod.Delete)).Status
         );
-        var before = await rig.WorldAsync();
+        var before = await rig.GetGuestStatesAsync();
 
         Assert.Equal(HttpStatusCode.Unauthorized, (await rig.SendAsync(Start105, key)).Status);
         Assert.Equal(HttpStatusCode.Conflict, (await rig.DecideAsync(approval, new { decision = "approve" })).Status);
-        Assert.Equal(before, await rig.WorldAsync());
+        Assert.Equal(before, await rig.GetGuestStatesAsync());
         Assert.Equal(
             HttpStatusCode.NotFound,
             (await rig.SendAsync("", path: $"/api/keys/{id}", method: HttpMethod.Delete)).Status
@@ -217,7 +217,7 @@ public sealed class ApiKeyTests
     }
 
     [Fact]
-    public async Task A_key_has_no_more_than_its_owner_and_ends_with_the_account_or_its_day()
+    public async Task Key_is_limited_by_its_owner_and_ends_with_the_account_or_its_expiry()
     {
         await using var rig = await ToolRig.StartAsync();
         var server = rig.Cluster.Server;
@@ -233,7 +233,7 @@ public sealed class ApiKeyTests
                 ceiling = "yellow",
             }
         );
-        var brief = await AddAsync(
+        var shortLived = await AddAsync(
             rig,
             new
             {
@@ -246,7 +246,7 @@ public sealed class ApiKeyTests
         Assert.Equal(HttpStatusCode.OK, (await rig.SendAsync(Start105, key)).Status);
 
         await rig.SendAsync("""{"role":"viewer"}""", path: "/api/users/otto", method: HttpMethod.Patch);
-        await rig.RefusedAsync(
+        await rig.AssertDeniedAsync(
             HttpStatusCode.Forbidden,
             "DENY_ROLE",
             """{"tool":"create_snapshot","args":{"guest":104,"name":"later"}}""",
@@ -255,16 +255,19 @@ public sealed class ApiKeyTests
         await rig.SendAsync("", path: "/api/users/otto", method: HttpMethod.Delete);
         Assert.Equal(HttpStatusCode.Unauthorized, (await rig.SendAsync(Start105, key)).Status);
 
-        Assert.Equal(HttpStatusCode.OK, (await rig.CallAsync("get_cluster_status", new { }, bearer: brief)).Status);
+        Assert.Equal(
+            HttpStatusCode.OK,
+            (await rig.CallAsync("get_cluster_status", new { }, bearer: shortLived)).Status
+        );
         server.Time.Advance(TimeSpan.FromDays(1));
         Assert.Equal(
             HttpStatusCode.Unauthorized,
-            (await rig.CallAsync("get_cluster_status", new { }, bearer: brief)).Status
+            (await rig.CallAsync("get_cluster_status", new { }, bearer: shortLived)).Status
         );
     }
 
     [Fact]
-    public async Task A_run_is_its_callers_and_the_operators_to_see_and_to_stop()
+    public async Task Run_is_visible_and_cancellable_only_for_its_caller_and_operators()
     {
         await using var rig = await ToolRig.StartAsync();
         var key = await AddAsync(
@@ -285,7 +288,7 @@ public sealed class ApiKeyTests
                 ceiling = "yellow",
             }
         );
-        var viewer = await RestTests.SignInAsync(rig, Role.Viewer);
+        var viewer = await ToolsApiTests.SignInAsync(rig, Role.Viewer);
         var id = (await rig.SendAsync(Start105, key)).Answer.GetProperty("auditId").GetString();
         foreach (
             var (bearer, status) in new[]
@@ -293,7 +296,7 @@ public sealed class ApiKeyTests
                 (key, HttpStatusCode.OK),
                 (other, HttpStatusCode.NotFound),
                 (viewer, HttpStatusCode.NotFound),
-                (await RestTests.SignInAsync(rig, Role.Operator), HttpStatusCode.OK),
+                (await ToolsApiTests.SignInAsync(rig, Role.Operator), HttpStatusCode.OK),
             }
         )
         {
@@ -322,7 +325,7 @@ public sealed class ApiKeyTests
     [InlineData(
         """{"name":"r","role":"operator","ceiling":"green","grants":[{"tool":"get_cluster_status","targets":[{"cluster":"x","kind":"guest","id":"104"}]}]}"""
     )]
-    public async Task A_key_that_may_not_be_is_not_made(string body)
+    public async Task Invalid_key_request_creates_no_key(string body)
     {
         await using var server = await TestServer.StartAsync();
         var admin = (await server.SignInAsync()).Access;
@@ -331,13 +334,13 @@ public sealed class ApiKeyTests
             Content = new StringContent(body, Encoding.UTF8, "application/json"),
         };
         request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", admin);
-        using var answer = await server.Http.SendAsync(request, Stop);
-        Assert.Equal(HttpStatusCode.BadRequest, answer.StatusCode);
-        Assert.Equal(0, (await KeywordTests.AskAsync(server, "/api/keys", admin)).GetArrayLength());
+        using var response = await server.Http.SendAsync(request, Cancellation);
+        Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
+        Assert.Equal(0, (await KeywordTests.GetJsonAsync(server, "/api/keys", admin)).GetArrayLength());
     }
 
     [Fact]
-    public async Task The_secret_is_shown_once_and_kept_nowhere()
+    public async Task Secret_is_shown_once_and_never_stored()
     {
         using var data = new TestFolder();
         await using var server = await TestServer.StartAsync(data: data.Path);
@@ -352,7 +355,7 @@ public sealed class ApiKeyTests
                 ceiling = "green",
             }
         );
-        using var twice = await server.SendAsync(
+        using var duplicate = await server.SendAsync(
             HttpMethod.Post,
             "/api/keys",
             new
@@ -363,10 +366,10 @@ public sealed class ApiKeyTests
             },
             admin
         );
-        await Problem.Is(HttpStatusCode.Conflict, "KEY_TAKEN", twice);
+        await Problem.AssertAsync(HttpStatusCode.Conflict, "KEY_TAKEN", duplicate);
         Assert.DoesNotContain(
             secret,
-            (await KeywordTests.AskAsync(server, "/api/keys", admin)).GetRawText(),
+            (await KeywordTests.GetJsonAsync(server, "/api/keys", admin)).GetRawText(),
             StringComparison.Ordinal
         );
         SqliteConnection.ClearAllPools();
@@ -376,7 +379,7 @@ public sealed class ApiKeyTests
     }
 
     [Fact]
-    public async Task The_same_key_opens_mcp()
+    public async Task Same_key_works_for_mcp()
     {
         await using var rig = await ToolRig.StartAsync();
         var key = await AddAsync(
@@ -388,22 +391,25 @@ public sealed class ApiKeyTests
                 ceiling = "green",
             }
         );
-        Assert.Contains("get_cluster_status", await McpAsync(rig, key), StringComparison.Ordinal);
-        Assert.Equal("Unauthorized", await McpAsync(rig, rig.Cluster.Signed.Access));
-        Assert.Equal("Unauthorized", await McpAsync(rig, key + "x"));
+        Assert.Contains("get_cluster_status", await SendMcpAsync(rig, key), StringComparison.Ordinal);
+        Assert.Equal("Unauthorized", await SendMcpAsync(rig, rig.Cluster.Signed.Access));
+        Assert.Equal("Unauthorized", await SendMcpAsync(rig, key + "x"));
     }
 
     internal static async Task<string> AddAsync(TestServer server, string bearer, object key)
     {
-        using var answer = await server.SendAsync(HttpMethod.Post, "/api/keys", key, bearer);
-        Assert.True(answer.StatusCode == HttpStatusCode.Created, await answer.Content.ReadAsStringAsync(Stop));
-        return (await answer.Content.ReadFromJsonAsync<JsonElement>(Stop)).GetProperty("secret").GetString()!;
+        using var response = await server.SendAsync(HttpMethod.Post, "/api/keys", key, bearer);
+        Assert.True(
+            response.StatusCode == HttpStatusCode.Created,
+            await response.Content.ReadAsStringAsync(Cancellation)
+        );
+        return (await response.Content.ReadFromJsonAsync<JsonElement>(Cancellation)).GetProperty("secret").GetString()!;
     }
 
     private static Task<string> AddAsync(ToolRig rig, object key) =>
         AddAsync(rig.Cluster.Server, rig.Cluster.Signed.Access, key);
 
-    internal static async Task<string> McpAsync(
+    internal static async Task<string> SendMcpAsync(
         ToolRig rig,
         string bearer,
         string method = "tools/list",
@@ -420,7 +426,9 @@ public sealed class ApiKeyTests
         };
         request.Headers.Accept.ParseAdd("application/json, text/event-stream");
         request.Headers.Authorization = new("Bearer", bearer);
-        using var answer = await rig.Cluster.Server.Http.SendAsync(request, Stop);
-        return answer.IsSuccessStatusCode ? await answer.Content.ReadAsStringAsync(Stop) : answer.StatusCode.ToString();
+        using var response = await rig.Cluster.Server.Http.SendAsync(request, Cancellation);
+        return response.IsSuccessStatusCode
+            ? await response.Content.ReadAsStringAsync(Cancellation)
+            : response.StatusCode.ToString();
     }
 }

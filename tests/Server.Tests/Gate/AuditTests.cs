@@ -1,41 +1,50 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Auth;
-using Jarvis.Server.Tests.Tools;
+using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.Gate;
 
 public sealed class AuditTests
 {
     [Fact]
-    public async Task Rows_are_found_by_who_what_how_when_and_by_their_text_page_by_page()
+    public async Task Rows_can_be_filtered_by_actor_tool_verdict_time_and_text_and_paged()
     {
         await using var rig = await ToolRig.StartAsync();
-        var operators = await RestTests.SignInAsync(rig, Role.Operator);
+        var operatorToken = await ToolsApiTests.SignInAsync(rig, Role.Operator);
         await rig.CallAsync("stop_vm", new { guest = 104 });
-        await rig.CallAsync("get_guest_status", new { guest = 102 }, bearer: operators);
+        await rig.CallAsync("get_guest_status", new { guest = 102 }, bearer: operatorToken);
         rig.Cluster.Server.Time.Advance(TimeSpan.FromSeconds(30));
         var later = rig
             .Cluster.Server.Time.GetUtcNow()
             .ToString("O", System.Globalization.CultureInfo.InvariantCulture)
             .Replace("+", "%2B", StringComparison.Ordinal);
         rig.Cluster.Server.Time.Advance(TimeSpan.FromSeconds(1));
-        await rig.CallAsync("vm_nuke", new { }, bearer: operators);
+        await rig.CallAsync("vm_nuke", new { }, bearer: operatorToken);
 
-        Assert.Equal(["vm_nuke", "get_guest_status", "get_guest_status", "stop_vm"], await ToolsAsync(rig, ""));
-        Assert.Equal(["vm_nuke", "get_guest_status", "get_guest_status"], await ToolsAsync(rig, "?actor=OPERATOR"));
-        Assert.Equal(["stop_vm"], await ToolsAsync(rig, "?tool=stop_vm"));
-        Assert.Equal(["vm_nuke"], await ToolsAsync(rig, "?verdict=DENY_BLACK"));
-        Assert.Equal(["vm_nuke"], await ToolsAsync(rig, $"?from={later}"));
-        Assert.Equal(["get_guest_status", "get_guest_status", "stop_vm"], await ToolsAsync(rig, $"?until={later}"));
-        Assert.Equal(["stop_vm"], await ToolsAsync(rig, "?text=%22GUEST%22%3A104"));
-        Assert.Empty(await ToolsAsync(rig, "?text=%25"));
-        Assert.Empty(await ToolsAsync(rig, "?tool=stop_vm&verdict=DENY_BLACK"));
+        Assert.Equal(
+            ["vm_nuke", "get_guest_status", "get_guest_status", "stop_vm"],
+            await QueryToolNamesAsync(rig, "")
+        );
+        Assert.Equal(
+            ["vm_nuke", "get_guest_status", "get_guest_status"],
+            await QueryToolNamesAsync(rig, "?actor=OPERATOR")
+        );
+        Assert.Equal(["stop_vm"], await QueryToolNamesAsync(rig, "?tool=stop_vm"));
+        Assert.Equal(["vm_nuke"], await QueryToolNamesAsync(rig, "?verdict=DENY_BLACK"));
+        Assert.Equal(["vm_nuke"], await QueryToolNamesAsync(rig, $"?from={later}"));
+        Assert.Equal(
+            ["get_guest_status", "get_guest_status", "stop_vm"],
+            await QueryToolNamesAsync(rig, $"?until={later}")
+        );
+        Assert.Equal(["stop_vm"], await QueryToolNamesAsync(rig, "?text=%22GUEST%22%3A104"));
+        Assert.Empty(await QueryToolNamesAsync(rig, "?text=%25"));
+        Assert.Empty(await QueryToolNamesAsync(rig, "?tool=stop_vm&verdict=DENY_BLACK"));
 
         List<string?> paged = [];
         for (long? next = long.MaxValue; next is { } before; )
         {
-            var page = await rig.Cluster.AskAsync($"/api/audit?limit=2&before={before}");
+            var page = await rig.Cluster.RequestAsync($"/api/audit?limit=2&before={before}");
             paged.AddRange(page.GetProperty("items").EnumerateArray().Select(r => r.GetProperty("tool").GetString()));
             next =
                 page.GetProperty("next").ValueKind is JsonValueKind.Null ? null : page.GetProperty("next").GetInt64();
@@ -48,19 +57,19 @@ public sealed class AuditTests
     [InlineData("?from=yesterday")]
     [InlineData("?from=2026-06-02T00:00:00Z&until=2026-06-01T00:00:00Z")]
     [InlineData("?before=x")]
-    public async Task A_filter_that_is_none_is_refused(string query)
+    public async Task Invalid_filter_is_refused(string query)
     {
         await using var server = await TestServer.StartAsync();
         var admin = (await server.SignInAsync()).Access;
         foreach (var path in new[] { "/api/audit", "/api/audit/export" })
         {
-            using var answer = await server.SendAsync(HttpMethod.Get, path + query, admin);
-            Assert.Equal(HttpStatusCode.BadRequest, answer.StatusCode);
+            using var response = await server.SendAsync(HttpMethod.Get, path + query, admin);
+            Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
         }
     }
 
     [Fact]
-    public async Task An_export_is_a_line_a_row_and_has_all_that_fit()
+    public async Task Export_has_one_line_for_each_matching_row()
     {
         await using var rig = await ToolRig.StartAsync();
         for (var i = 0; i < 3; i++)
@@ -70,15 +79,15 @@ public sealed class AuditTests
 
         await rig.CallAsync("stop_vm", new { guest = 104 });
 
-        using var answer = await rig.Cluster.AskAsync(HttpMethod.Get, "/api/audit/export?tool=vm_nuke");
+        using var response = await rig.Cluster.RequestAsync(HttpMethod.Get, "/api/audit/export?tool=vm_nuke");
 
-        Assert.Equal("application/x-ndjson", answer.Content.Headers.ContentType?.MediaType);
+        Assert.Equal("application/x-ndjson", response.Content.Headers.ContentType?.MediaType);
         Assert.StartsWith(
             "jarvis-audit-",
-            answer.Content.Headers.ContentDisposition?.FileName,
+            response.Content.Headers.ContentDisposition?.FileName,
             StringComparison.Ordinal
         );
-        var lines = (await answer.Content.ReadAsStringAsync(ToolRig.Stop))
+        var lines = (await response.Content.ReadAsStringAsync(ToolRig.Cancellation))
             .Split('\n', StringSplitOptions.RemoveEmptyEntries)
             .Select(l => JsonElement.Parse(l))
             .ToList();
@@ -87,9 +96,9 @@ public sealed class AuditTests
         Assert.All(lines, l => Assert.Equal("DENY_BLACK", l.GetProperty("verdict").GetString()));
     }
 
-    private static async Task<IReadOnlyList<string?>> ToolsAsync(ToolRig rig, string query) =>
+    private static async Task<IReadOnlyList<string?>> QueryToolNamesAsync(ToolRig rig, string query) =>
         [
-            .. (await rig.Cluster.AskAsync($"/api/audit{query}"))
+            .. (await rig.Cluster.RequestAsync($"/api/audit{query}"))
                 .GetProperty("items")
                 .EnumerateArray()
                 .Select(r => r.GetProperty("tool").GetString()),

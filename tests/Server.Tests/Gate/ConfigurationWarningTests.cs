@@ -1,7 +1,8 @@
 using System.Net;
 using Jarvis.Safety;
-using Jarvis.Server.Cluster;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Gate;
+using Jarvis.Server.Gate.Targets;
 using Jarvis.Server.Tests.Cli;
 using Jarvis.Server.Tests.Compatibility;
 using Jarvis.Simulator;
@@ -32,7 +33,11 @@ public sealed class ConfigurationWarningTests
             TwoPersonTags = ["prdo"],
         };
 
-        var warnings = UnmatchedRules.Describe(UnmatchedRules.FromConfiguration(Rules.Of(options)), [Lab], []);
+        var warnings = UnmatchedRules.Describe(
+            UnmatchedRules.FromConfiguration(SafetyOptionsMapper.Map(options)),
+            [Lab],
+            []
+        );
 
         Assert.Equal(
             [
@@ -74,7 +79,7 @@ public sealed class ConfigurationWarningTests
         );
 
         var admin = await server.SignInAsync();
-        var view = await KeywordTests.AskAsync(server, "/api/configuration/warnings", admin.Access);
+        var view = await KeywordTests.GetJsonAsync(server, "/api/configuration/warnings", admin.Access);
         var warnings = view.GetProperty("warnings").EnumerateArray().Select(w => w.GetString()).ToList();
         Assert.Equal(2, warnings.Count);
         Assert.Contains(Unknown, warnings[0], StringComparison.Ordinal);
@@ -93,7 +98,7 @@ public sealed class ConfigurationWarningTests
         );
         await File.WriteAllTextAsync(folder.File("token"), simulator.Token, Cancellation);
 
-        var run = await Run.Of(
+        var run = await CliRun.ExecuteAsync(
             "doctor",
             $"--data={folder.File("data")}",
             "--port=0",

@@ -4,36 +4,36 @@ using System.Text.Json;
 
 namespace Jarvis.Server.Tests.Gate;
 
-/// <summary>The database of accounts cannot be opened, and somebody must act all the same.</summary>
+/// <summary>The safety gate while the accounts database cannot be opened.</summary>
 public sealed class EmergencyGateTests
 {
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task The_kill_switch_works_by_the_emergency_sign_in_and_its_record_is_kept()
+    public async Task Kill_switch_works_and_is_audited_after_emergency_sign_in()
     {
         using var data = new TestFolder();
-        await File.WriteAllTextAsync(data.File("jarvis.db"), new string('x', 8192), Stop);
+        await File.WriteAllTextAsync(data.File("jarvis.db"), new string('x', 8192), Cancellation);
         await using var server = await TestServer.StartAsync(data: data.Path);
-        var signed = await server.SignInAsync();
-        Assert.True(signed.Body.GetProperty("emergency").GetBoolean());
+        var session = await server.SignInAsync();
+        Assert.True(session.Body.GetProperty("emergency").GetBoolean());
 
         foreach (var active in new[] { true, false })
         {
-            using var answer = await server.SendAsync(
+            using var response = await server.SendAsync(
                 HttpMethod.Put,
                 "/api/monitor/killswitch",
                 new { active },
-                signed.Access
+                session.Access
             );
-            Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
+            Assert.Equal(HttpStatusCode.OK, response.StatusCode);
             Assert.Equal(
                 active,
-                (await answer.Content.ReadFromJsonAsync<JsonElement>(Stop)).GetProperty("active").GetBoolean()
+                (await response.Content.ReadFromJsonAsync<JsonElement>(Cancellation)).GetProperty("active").GetBoolean()
             );
         }
 
-        var verdicts = (await KeywordTests.AskAsync(server, "/api/audit", signed.Access))
+        var verdicts = (await KeywordTests.GetJsonAsync(server, "/api/audit", session.Access))
             .GetProperty("items")
             .EnumerateArray()
             .Select(r => r.GetProperty("verdict").GetString());
@@ -41,7 +41,7 @@ public sealed class EmergencyGateTests
     }
 
     [Fact]
-    public async Task Break_glass_asks_for_the_password_there_too_and_keys_are_worth_nothing()
+    public async Task Break_glass_still_requires_the_password_and_api_keys_are_rejected()
     {
         using var data = new TestFolder();
         string key;
@@ -64,26 +64,26 @@ public sealed class EmergencyGateTests
             File.Delete(file);
         }
 
-        await File.WriteAllTextAsync(data.File("jarvis.db"), new string('x', 8192), Stop);
-        await using var again = await TestServer.StartAsync(data: data.Path);
-        var signed = await again.SignInAsync();
-        Assert.True(signed.Body.GetProperty("emergency").GetBoolean());
+        await File.WriteAllTextAsync(data.File("jarvis.db"), new string('x', 8192), Cancellation);
+        await using var restarted = await TestServer.StartAsync(data: data.Path);
+        var session = await restarted.SignInAsync();
+        Assert.True(session.Body.GetProperty("emergency").GetBoolean());
 
-        using var wrong = await again.SendAsync(
+        using var wrong = await restarted.SendAsync(
             HttpMethod.Post,
             "/api/break-glass",
             new { password = "wrong", reason = "the database is gone" },
-            signed.Access
+            session.Access
         );
-        await Problem.Is(HttpStatusCode.Forbidden, "PASSWORD_WRONG", wrong);
-        using var right = await again.SendAsync(
+        await Problem.AssertAsync(HttpStatusCode.Forbidden, "PASSWORD_WRONG", wrong);
+        using var correct = await restarted.SendAsync(
             HttpMethod.Post,
             "/api/break-glass",
             new { password = TestServer.Password, reason = "the database is gone" },
-            signed.Access
+            session.Access
         );
-        Assert.Equal(HttpStatusCode.OK, right.StatusCode);
-        using var call = await again.SendAsync(HttpMethod.Get, "/api/tools", key);
+        Assert.Equal(HttpStatusCode.OK, correct.StatusCode);
+        using var call = await restarted.SendAsync(HttpMethod.Get, "/api/tools", key);
         Assert.Equal(HttpStatusCode.Unauthorized, call.StatusCode);
     }
 }

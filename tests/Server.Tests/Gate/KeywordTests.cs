@@ -10,26 +10,26 @@ namespace Jarvis.Server.Tests.Gate;
 
 public sealed class KeywordTests
 {
-    private const string Word = "correct horse";
+    private const string Keyword = "correct horse";
 
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task An_administrator_sets_and_clears_it_with_the_password()
+    public async Task Administrator_sets_and_clears_the_keyword_with_the_password()
     {
         await using var server = await TestServer.StartAsync();
         var admin = (await server.SignInAsync()).Access;
         Assert.False(await IsSetAsync(server, admin));
-        Assert.False(await StepIsDoneAsync(server, admin));
+        Assert.False(await IsSetupStepDoneAsync(server, admin));
 
-        await RefusedAsync(
+        await AssertRefusedAsync(
             server,
             HttpStatusCode.Forbidden,
             "PASSWORD_WRONG",
-            new { password = "not the password", keyword = Word },
+            new { password = "not the password", keyword = Keyword },
             admin
         );
-        await RefusedAsync(
+        await AssertRefusedAsync(
             server,
             HttpStatusCode.BadRequest,
             "DENY_ARGS",
@@ -37,7 +37,7 @@ public sealed class KeywordTests
             admin
         );
         using (
-            var silent = await server.SendAsync(
+            var missingKeyword = await server.SendAsync(
                 HttpMethod.Put,
                 "/api/keyword",
                 new { password = TestServer.Password },
@@ -45,7 +45,7 @@ public sealed class KeywordTests
             )
         )
         {
-            Assert.Equal(HttpStatusCode.BadRequest, silent.StatusCode);
+            Assert.Equal(HttpStatusCode.BadRequest, missingKeyword.StatusCode);
         }
 
         Assert.False(await IsSetAsync(server, admin));
@@ -54,7 +54,7 @@ public sealed class KeywordTests
             var set = await server.SendAsync(
                 HttpMethod.Put,
                 "/api/keyword",
-                new { password = TestServer.Password, keyword = Word },
+                new { password = TestServer.Password, keyword = Keyword },
                 admin
             )
         )
@@ -63,7 +63,7 @@ public sealed class KeywordTests
         }
 
         Assert.True(await IsSetAsync(server, admin));
-        Assert.True(await StepIsDoneAsync(server, admin));
+        Assert.True(await IsSetupStepDoneAsync(server, admin));
         using (
             var cleared = await server.SendAsync(
                 HttpMethod.Put,
@@ -77,39 +77,39 @@ public sealed class KeywordTests
         }
 
         Assert.False(await IsSetAsync(server, admin));
-        Assert.DoesNotContain(Word, string.Concat(server.Log.All), StringComparison.Ordinal);
+        Assert.DoesNotContain(Keyword, string.Concat(server.Log.All), StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task Guesses_of_the_password_are_throttled_as_sign_ins_are()
+    public async Task Password_guesses_are_throttled_like_sign_ins()
     {
         await using var server = await TestServer.StartAsync();
         var admin = (await server.SignInAsync()).Access;
         HttpStatusCode last = default;
         for (var i = 0; i < 20 && last != HttpStatusCode.TooManyRequests; i++)
         {
-            using var answer = await server.SendAsync(
+            using var response = await server.SendAsync(
                 HttpMethod.Put,
                 "/api/keyword",
-                new { password = $"guess {i}", keyword = Word },
+                new { password = $"guess {i}", keyword = Keyword },
                 admin
             );
-            last = answer.StatusCode;
+            last = response.StatusCode;
         }
 
         Assert.Equal(HttpStatusCode.TooManyRequests, last);
-        await RefusedAsync(
+        await AssertRefusedAsync(
             server,
             HttpStatusCode.TooManyRequests,
             "LOGIN_THROTTLED",
-            new { password = TestServer.Password, keyword = Word },
+            new { password = TestServer.Password, keyword = Keyword },
             admin
         );
         Assert.False(await IsSetAsync(server, admin));
     }
 
     [Fact]
-    public async Task Whoever_has_the_machine_takes_it_away_also_while_the_server_runs()
+    public async Task Reset_command_clears_the_keyword_whether_or_not_the_server_is_running()
     {
         using var data = new TestFolder();
         await using (var server = await TestServer.StartAsync(data: data.Path))
@@ -119,15 +119,15 @@ public sealed class KeywordTests
                 await server.SendAsync(
                     HttpMethod.Put,
                     "/api/keyword",
-                    new { password = TestServer.Password, keyword = Word },
+                    new { password = TestServer.Password, keyword = Keyword },
                     admin
                 )
             ).Dispose();
             Assert.True(await IsSetAsync(server, admin));
-            var run = await Run.WithInput("", "keyword", "reset", "--data", data.Path);
+            var run = await CliRun.ExecuteWithInputAsync("", "keyword", "reset", "--data", data.Path);
             Assert.True(run.Code == 0, run.Error);
             Assert.False(await IsSetAsync(server, admin));
-            var verdicts = (await AskAsync(server, "/api/audit", admin))
+            var verdicts = (await GetJsonAsync(server, "/api/audit", admin))
                 .GetProperty("items")
                 .EnumerateArray()
                 .Select(r => $"{r.GetProperty("kind").GetString()} {r.GetProperty("verdict").GetString()}");
@@ -136,7 +136,7 @@ public sealed class KeywordTests
                 await server.SendAsync(
                     HttpMethod.Put,
                     "/api/keyword",
-                    new { password = TestServer.Password, keyword = Word },
+                    new { password = TestServer.Password, keyword = Keyword },
                     admin
                 )
             ).Dispose();
@@ -144,43 +144,43 @@ public sealed class KeywordTests
 
         Assert.Contains(
             "when it starts",
-            (await Run.WithInput("", "keyword", "reset", "--data", data.Path)).Output,
+            (await CliRun.ExecuteWithInputAsync("", "keyword", "reset", "--data", data.Path)).Output,
             StringComparison.Ordinal
         );
-        await using var again = await TestServer.StartAsync(data: data.Path);
-        again.Services.GetServices<IHostedService>().OfType<KeywordResets>().Single().Look();
-        Assert.False(await IsSetAsync(again, (await again.SignInAsync()).Access));
-        Assert.False(File.Exists(data.File(KeywordResets.File)));
+        await using var restarted = await TestServer.StartAsync(data: data.Path);
+        restarted.Services.GetServices<IHostedService>().OfType<KeywordResetWatcher>().Single().ProcessSignalFile();
+        Assert.False(await IsSetAsync(restarted, (await restarted.SignInAsync()).Access));
+        Assert.False(File.Exists(data.File(KeywordResetWatcher.SignalFileName)));
     }
 
     [Fact]
-    public async Task Where_there_is_no_data_the_command_says_so()
+    public async Task Reset_command_reports_a_missing_database()
     {
         using var data = new TestFolder();
-        var run = await Run.WithInput("", "keyword", "reset", "--data", data.Path);
+        var run = await CliRun.ExecuteWithInputAsync("", "keyword", "reset", "--data", data.Path);
         Assert.Equal(1, run.Code);
         Assert.Contains("no safety.db", run.Error, StringComparison.Ordinal);
     }
 
-    internal static async Task<JsonElement> AskAsync(TestServer server, string path, string bearer)
+    internal static async Task<JsonElement> GetJsonAsync(TestServer server, string path, string bearer)
     {
-        using var answer = await server.SendAsync(HttpMethod.Get, path, bearer);
-        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
-        return await answer.Content.ReadFromJsonAsync<JsonElement>(Stop);
+        using var response = await server.SendAsync(HttpMethod.Get, path, bearer);
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
+        return await response.Content.ReadFromJsonAsync<JsonElement>(Cancellation);
     }
 
     private static async Task<bool> IsSetAsync(TestServer server, string bearer) =>
-        (await AskAsync(server, "/api/keyword", bearer)).GetProperty("set").GetBoolean();
+        (await GetJsonAsync(server, "/api/keyword", bearer)).GetProperty("set").GetBoolean();
 
-    private static async Task<bool> StepIsDoneAsync(TestServer server, string bearer) =>
-        (await AskAsync(server, "/api/setup", bearer))
+    private static async Task<bool> IsSetupStepDoneAsync(TestServer server, string bearer) =>
+        (await GetJsonAsync(server, "/api/setup", bearer))
             .GetProperty("steps")
             .EnumerateArray()
             .Single(s => s.GetProperty("id").GetString() == "keyword")
             .GetProperty("done")
             .GetBoolean();
 
-    private static async Task RefusedAsync(
+    private static async Task AssertRefusedAsync(
         TestServer server,
         HttpStatusCode status,
         string code,
@@ -188,7 +188,7 @@ public sealed class KeywordTests
         string bearer
     )
     {
-        using var answer = await server.SendAsync(HttpMethod.Put, "/api/keyword", body, bearer);
-        await Problem.Is(status, code, answer);
+        using var response = await server.SendAsync(HttpMethod.Put, "/api/keyword", body, bearer);
+        await Problem.AssertAsync(status, code, response);
     }
 }

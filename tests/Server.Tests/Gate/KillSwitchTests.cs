@@ -1,35 +1,39 @@
 using System.Net;
-using Jarvis.Server.Auth;
-using Jarvis.Server.Tests.Tools;
+using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.Gate;
 
 public sealed class KillSwitchTests
 {
     [Fact]
-    public async Task H08_it_stops_new_calls_and_those_that_wait_and_reads_go_on()
+    public async Task H08_kill_switch_stops_new_and_pending_calls_but_not_reads()
     {
         await using var rig = await ToolRig.StartAsync();
-        var operators = await RestTests.SignInAsync(rig, Role.Operator);
+        var operatorToken = await ToolsApiTests.SignInAsync(rig, Role.Operator);
         var approval = (await rig.CallAsync("stop_vm", new { guest = 104 })).Answer.GetProperty("approval");
-        Assert.Equal(HttpStatusCode.OK, (await SetAsync(rig, true, operators)).Status);
+        Assert.Equal(HttpStatusCode.OK, (await SetAsync(rig, true, operatorToken)).Status);
 
-        await rig.RefusedAsync(HttpStatusCode.Forbidden, "DENY_KILL", """{"tool":"start_vm","args":{"guest":105}}""");
+        await rig.AssertDeniedAsync(
+            HttpStatusCode.Forbidden,
+            "DENY_KILL",
+            """{"tool":"start_vm","args":{"guest":105}}"""
+        );
         Assert.Equal(HttpStatusCode.Conflict, (await rig.DecideAsync(approval, new { decision = "approve" })).Status);
         Assert.Equal(HttpStatusCode.OK, (await rig.CallAsync("get_cluster_status", new { })).Status);
 
-        Assert.Equal(HttpStatusCode.Forbidden, (await SetAsync(rig, false, operators)).Status);
-        Assert.True((await rig.Cluster.AskAsync("/api/monitor/killswitch")).GetProperty("active").GetBoolean());
+        Assert.Equal(HttpStatusCode.Forbidden, (await SetAsync(rig, false, operatorToken)).Status);
+        Assert.True((await rig.Cluster.RequestAsync("/api/monitor/killswitch")).GetProperty("active").GetBoolean());
         Assert.Equal(HttpStatusCode.OK, (await SetAsync(rig, false)).Status);
-        await rig.DoAsync("start_vm", new { guest = 105 });
-        Assert.Contains(" running ", (await rig.WorldAsync())[105], StringComparison.Ordinal);
+        await rig.RunAsync("start_vm", new { guest = 105 });
+        Assert.Contains(" running ", (await rig.GetGuestStatesAsync())[105], StringComparison.Ordinal);
     }
 
     [Theory]
     [InlineData("")]
     [InlineData("{}")]
     [InlineData("""{"active":"yes"}""")]
-    public async Task A_body_that_says_nothing_changes_nothing(string body)
+    public async Task Invalid_body_does_not_change_the_kill_switch(string body)
     {
         await using var rig = await ToolRig.StartAsync();
         await SetAsync(rig, true);
@@ -37,31 +41,33 @@ public sealed class KillSwitchTests
         var (status, _) = await rig.SendAsync(body, path: "/api/monitor/killswitch", method: HttpMethod.Put);
 
         Assert.Equal(HttpStatusCode.BadRequest, status);
-        Assert.True((await rig.Cluster.AskAsync("/api/monitor/killswitch")).GetProperty("active").GetBoolean());
+        Assert.True((await rig.Cluster.RequestAsync("/api/monitor/killswitch")).GetProperty("active").GetBoolean());
     }
 
     [Fact]
-    public async Task What_was_decided_is_in_the_audit_whose_chain_holds_and_in_the_events()
+    public async Task Changes_appear_in_the_verified_audit_log_and_in_the_events()
     {
         await using var rig = await ToolRig.StartAsync();
         await SetAsync(rig, true);
         await SetAsync(rig, false);
-        await rig.DoAsync("start_vm", new { guest = 105 });
+        await rig.RunAsync("start_vm", new { guest = 105 });
 
-        var rows = (await rig.Cluster.AskAsync("/api/audit"))
+        var rows = (await rig.Cluster.RequestAsync("/api/audit"))
             .GetProperty("items")
             .EnumerateArray()
             .Select(r => r.GetProperty("verdict").GetString())
             .ToList();
         Assert.Equal(["ALLOW_LOGGED", "ALLOW_LOGGED", "KILL_OFF", "KILL_ON"], rows);
-        Assert.True((await rig.Cluster.AskAsync("/api/audit/verify")).GetProperty("whole").GetBoolean());
-        // It is posted, and stored some time soon.
-        while ((await rig.Cluster.AskAsync("/api/events?type=run.ended")).GetProperty("items").GetArrayLength() == 0)
+        Assert.True((await rig.Cluster.RequestAsync("/api/audit/verify")).GetProperty("whole").GetBoolean());
+        // The event is stored asynchronously.
+        while (
+            (await rig.Cluster.RequestAsync("/api/events?type=run.ended")).GetProperty("items").GetArrayLength() == 0
+        )
         {
-            await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, ToolRig.Stop);
+            await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, ToolRig.Cancellation);
         }
 
-        var types = (await rig.Cluster.AskAsync("/api/events?limit=100"))
+        var types = (await rig.Cluster.RequestAsync("/api/events?limit=100"))
             .GetProperty("items")
             .EnumerateArray()
             .Select(e => e.GetProperty("type").GetString())

@@ -1,8 +1,8 @@
 using System.Net;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Jarvis.Server.Auth;
-using Jarvis.Server.Tests.Tools;
+using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.Gate;
 
@@ -11,20 +11,20 @@ public sealed class PolicyTests
     private const string Stop104 = """{"tool":"stop_vm","args":{"guest":104}}""";
 
     [Fact]
-    public async Task A_guest_is_protected_at_once_and_no_more_when_the_rule_is_gone()
+    public async Task Protection_applies_immediately_and_ends_when_the_rule_is_removed()
     {
         await using var rig = await ToolRig.StartAsync();
-        var (status, set) = await SetAsync(rig, p => p["protected"] = Rules("104"));
+        var (status, set) = await SetAsync(rig, p => p["protected"] = GuestRules("104"));
         Assert.Equal((HttpStatusCode.OK, "admin"), (status, set.GetProperty("by").GetString()));
-        await rig.RefusedAsync(HttpStatusCode.Forbidden, "DENY_PROTECTED", Stop104);
+        await rig.AssertDeniedAsync(HttpStatusCode.Forbidden, "DENY_PROTECTED", Stop104);
 
         await SetAsync(rig, p =>
             p["protected"] = new JsonArray(new JsonObject { ["kind"] = "guest", ["name"] = "CI" })
         );
-        var (_, unsaid) = await rig.SendAsync(Stop104);
+        var (_, refusal) = await rig.SendAsync(Stop104);
         Assert.Contains(
-            "it is protected by the configuration",
-            unsaid.GetProperty("detail").GetString(),
+            "it is listed as protected in the configuration",
+            refusal.GetProperty("detail").GetString(),
             StringComparison.Ordinal
         );
 
@@ -32,30 +32,30 @@ public sealed class PolicyTests
         Assert.Equal(HttpStatusCode.Accepted, (await rig.SendAsync(Stop104)).Status);
         Assert.Equal(
             3,
-            (await rig.Cluster.AskAsync("/api/audit?verdict=POLICY_SET")).GetProperty("items").GetArrayLength()
+            (await rig.Cluster.RequestAsync("/api/audit?verdict=POLICY_SET")).GetProperty("items").GetArrayLength()
         );
     }
 
     [Fact]
-    public async Task C15_what_waited_under_other_rules_runs_no_more()
+    public async Task C15_policy_change_invalidates_pending_requests()
     {
         await using var rig = await ToolRig.StartAsync();
         var approval = (await rig.SendAsync(Stop104)).Answer.GetProperty("approval");
         await SetAsync(rig, p => p["writesPerHour"] = 29);
-        var before = await rig.WorldAsync();
+        var before = await rig.GetGuestStatesAsync();
 
         var (status, refused) = await rig.DecideAsync(approval, new { decision = "approve" });
 
         Assert.Equal((HttpStatusCode.Conflict, "DENY_STATE"), (status, refused.GetProperty("code").GetString()));
         Assert.Contains("rules have changed", refused.GetProperty("detail").GetString(), StringComparison.Ordinal);
-        Assert.Equal(before, await rig.WorldAsync());
+        Assert.Equal(before, await rig.GetGuestStatesAsync());
     }
 
     [Fact]
-    public async Task Where_two_are_needed_the_one_who_asked_may_not_approve()
+    public async Task Requester_cannot_approve_under_the_two_person_rule()
     {
         await using var rig = await ToolRig.StartAsync();
-        await SetAsync(rig, p => p["twoPersons"] = Rules("104"));
+        await SetAsync(rig, p => p["twoPersons"] = GuestRules("104"));
         var approval = (await rig.CallAsync("stop_vm", new { guest = 104 }, confirmed: true)).Answer.GetProperty(
             "approval"
         );
@@ -63,14 +63,14 @@ public sealed class PolicyTests
 
         var (status, refused) = await rig.DecideAsync(approval, new { decision = "approve" });
         Assert.Equal((HttpStatusCode.Forbidden, "DENY_ROLE"), (status, refused.GetProperty("code").GetString()));
-        var (decided, answer) = await rig.DecideAsync(
+        var (decided, response) = await rig.DecideAsync(
             approval,
             new { decision = "approve" },
-            await RestTests.SignInAsync(rig, Role.Operator)
+            await ToolsApiTests.SignInAsync(rig, Role.Operator)
         );
         Assert.Equal(HttpStatusCode.OK, decided);
-        await rig.EndAsync(answer);
-        Assert.Contains(" stopped ", (await rig.WorldAsync())[104], StringComparison.Ordinal);
+        await rig.WaitForSuccessAsync(response);
+        Assert.Contains(" stopped ", (await rig.GetGuestStatesAsync())[104], StringComparison.Ordinal);
     }
 
     [Theory]
@@ -83,42 +83,44 @@ public sealed class PolicyTests
     [InlineData("protected", """[{"kind":"path","id":"/etc"}]""")]
     [InlineData("protected", """[null]""")]
     [InlineData("twoPersons", "null")]
-    public async Task Rules_that_are_none_change_nothing(string name, string value)
+    public async Task Invalid_policy_changes_nothing(string name, string value)
     {
         await using var server = await TestServer.StartAsync();
         var admin = (await server.SignInAsync()).Access;
-        var before = await KeywordTests.AskAsync(server, "/api/policy", admin);
+        var before = await KeywordTests.GetJsonAsync(server, "/api/policy", admin);
         var policy = JsonNode.Parse(before.GetProperty("policy").GetRawText())!.AsObject();
         policy[name] = JsonNode.Parse(value);
 
-        using var answer = await server.SendAsync(HttpMethod.Put, "/api/policy", policy, admin);
+        using var response = await server.SendAsync(HttpMethod.Put, "/api/policy", policy, admin);
 
-        Assert.Equal(HttpStatusCode.BadRequest, answer.StatusCode);
-        Assert.Equal(before.GetRawText(), (await KeywordTests.AskAsync(server, "/api/policy", admin)).GetRawText());
+        Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
+        Assert.Equal(before.GetRawText(), (await KeywordTests.GetJsonAsync(server, "/api/policy", admin)).GetRawText());
     }
 
     [Fact]
-    public async Task It_outlives_a_restart_and_adds_to_the_configuration()
+    public async Task Policy_survives_a_restart_and_extends_the_configuration()
     {
         using var data = new TestFolder();
         string version;
         await using (var server = await TestServer.StartAsync([("Safety:ProtectedNodes:0", "pve1")], data: data.Path))
         {
             var admin = (await server.SignInAsync()).Access;
-            var view = await KeywordTests.AskAsync(server, "/api/policy", admin);
+            var view = await KeywordTests.GetJsonAsync(server, "/api/policy", admin);
             Assert.Equal("pve1", view.GetProperty("configuredProtected")[0].GetProperty("id").GetString());
             Assert.Equal(30, view.GetProperty("policy").GetProperty("writesPerHour").GetInt32());
             var policy = JsonNode.Parse(view.GetProperty("policy").GetRawText())!.AsObject();
-            policy["protected"] = Rules("104");
+            policy["protected"] = GuestRules("104");
             policy["writesPerHour"] = 7;
             using var set = await server.SendAsync(HttpMethod.Put, "/api/policy", policy, admin);
             Assert.Equal(HttpStatusCode.OK, set.StatusCode);
-            version = (await KeywordTests.AskAsync(server, "/api/policy", admin)).GetProperty("version").GetString()!;
+            version = (await KeywordTests.GetJsonAsync(server, "/api/policy", admin))
+                .GetProperty("version")
+                .GetString()!;
             Assert.NotEqual(view.GetProperty("version").GetString(), version);
         }
 
-        await using var again = await TestServer.StartAsync(data: data.Path);
-        var after = await KeywordTests.AskAsync(again, "/api/policy", (await again.SignInAsync()).Access);
+        await using var restarted = await TestServer.StartAsync(data: data.Path);
+        var after = await KeywordTests.GetJsonAsync(restarted, "/api/policy", (await restarted.SignInAsync()).Access);
         Assert.Equal(
             (7, "104", version),
             (
@@ -129,14 +131,14 @@ public sealed class PolicyTests
         );
     }
 
-    internal static JsonArray Rules(string guest) =>
+    internal static JsonArray GuestRules(string guest) =>
         [
             new JsonObject
             {
                 ["kind"] = "guest",
                 ["cluster"] = "lab1",
                 ["id"] = guest,
-                ["why"] = "the house hangs on it",
+                ["why"] = "it is critical",
             },
         ];
 
@@ -146,7 +148,7 @@ public sealed class PolicyTests
     )
     {
         var policy = JsonNode
-            .Parse((await rig.Cluster.AskAsync("/api/policy")).GetProperty("policy").GetRawText())!
+            .Parse((await rig.Cluster.RequestAsync("/api/policy")).GetProperty("policy").GetRawText())!
             .AsObject();
         change(policy);
         return await rig.SendAsync(policy.ToJsonString(), path: "/api/policy", method: HttpMethod.Put);

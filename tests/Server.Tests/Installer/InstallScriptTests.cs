@@ -1,6 +1,6 @@
 using System.Text;
-using Jarvis.Server.Cluster;
-using Jarvis.Server.Cluster.Privileges;
+using Jarvis.Server.Clusters;
+using Jarvis.Server.Clusters.Privileges;
 using Microsoft.Extensions.Configuration;
 using static Jarvis.Server.Tests.Installer.InstallerSandbox;
 

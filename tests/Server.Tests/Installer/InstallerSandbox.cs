@@ -4,7 +4,7 @@ using System.Security.Cryptography;
 
 namespace Jarvis.Server.Tests.Installer;
 
-/// <summary>A pretend Proxmox VE node or Debian machine for install.sh. See sandbox.sh and stand-in.sh.</summary>
+/// <summary>A mock Proxmox VE node or Debian machine for install.sh. See sandbox.sh and stand-in.sh.</summary>
 internal sealed class InstallerSandbox : IDisposable
 {
     public const string Debian = "debian";
@@ -29,7 +29,7 @@ internal sealed class InstallerSandbox : IDisposable
         Write("jarvis.json", PackagedConfiguration);
     }
 
-    /// <summary>Every command that reached a stand-in, quoted like the set-up wizard's commands.</summary>
+    /// <summary>Every command that reached a mock program, quoted like the setup wizard's commands.</summary>
     public IReadOnlyList<string> Calls => File.ReadAllLines(GetPath("calls"));
 
     public string GetPath(string name) => _folder.File(name);

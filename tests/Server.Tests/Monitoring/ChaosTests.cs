@@ -1,83 +1,86 @@
 using System.Globalization;
-using Jarvis.Server.Cluster;
-using Jarvis.Server.Monitoring;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Runbooks;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Monitoring;
 
-/// <summary>Half an hour in which things go wrong at random, and people do things beside.</summary>
+/// <summary>Simulates half an hour of random faults mixed with user actions.</summary>
 [Trait(TestLevel.Name, TestLevel.Long)]
 public sealed class ChaosTests
 {
     private static readonly int[] Guests = [101, 102, 104];
 
-    /// <summary>What stays until somebody mends it, and the incident that it is.</summary>
-    private static readonly (string Fault, string Aim, (string, string)[] More, string Incident)[] Lasting =
+    /// <summary>Faults that persist until they are fixed, with the incident that each should cause.</summary>
+    private static readonly (string Fault, string Aim, (string, string)[] More, string Incident)[] PersistentFaults =
     [
-        ("disk-fill", "nfs", [("to-percent", "97")], $"{Kinds.StorageFull} storage/nfs"),
-        ("storage-offline", "local", [("node", "pve2")], $"{Kinds.StorageOffline} storage/pve2/local"),
-        ("zfs-degraded", "pve1", [], $"{Kinds.PoolHealth} node/pve1"),
-        ("ceph-warn", "cluster", [("health", "HEALTH_ERR")], $"{Kinds.PoolHealth} cluster"),
-        ("service-fail", "pve2", [], $"{Kinds.ServiceFailed} node/pve2"),
-        ("stale-lock", "105", [], $"{Kinds.StaleLock} guest/105"),
-        ("guest-oom-loop", "103", [("seconds", "45")], $"{Kinds.GuestFlapping} guest/103"),
+        ("disk-fill", "nfs", [("to-percent", "97")], $"{AlertKinds.StorageFull} storage/nfs"),
+        ("storage-offline", "local", [("node", "pve2")], $"{AlertKinds.StorageOffline} storage/pve2/local"),
+        ("zfs-degraded", "pve1", [], $"{AlertKinds.PoolHealth} node/pve1"),
+        ("ceph-warn", "cluster", [("health", "HEALTH_ERR")], $"{AlertKinds.PoolHealth} cluster"),
+        ("service-fail", "pve2", [], $"{AlertKinds.ServiceFailed} node/pve2"),
+        ("stale-lock", "105", [], $"{AlertKinds.StaleLock} guest/105"),
+        ("guest-oom-loop", "103", [("seconds", "45")], $"{AlertKinds.GuestFlapping} guest/103"),
     ];
 
-    /// <summary>Those that <c>JARVIS_SEEDS</c> names, as <c>3,7</c>: a story that went wrong is told again.</summary>
+    /// <summary>Set <c>JARVIS_SEEDS</c>, for example to <c>3,7</c>, to reproduce failed runs.</summary>
     public static TheoryData<int> Seeds =>
-        Environment.GetEnvironmentVariable("JARVIS_SEEDS") is { Length: > 0 } some
-            ? [.. some.Split(',').Select(s => int.Parse(s, CultureInfo.InvariantCulture))]
+        Environment.GetEnvironmentVariable("JARVIS_SEEDS") is { Length: > 0 } seeds
+            ? [.. seeds.Split(',').Select(s => int.Parse(s, CultureInfo.InvariantCulture))]
             : [.. Enumerable.Range(1, Bench.Long ? 20 : 1)];
 
     [Theory]
     [MemberData(nameof(Seeds))]
-    public async Task What_is_open_at_the_end_is_what_is_wrong_and_nothing_was_done_without_a_fault(int seed)
+    public async Task Open_incidents_match_the_remaining_faults_and_no_fix_runs_without_a_fault(int seed)
     {
-        await using var rig = await CureRig.StartAsync(labs: seed % 2 == 0 ? 2 : 1);
-        var (dice, faults, crashes, said) = (
+        await using var rig = await RemediationRig.StartAsync(clusterCount: seed % 2 == 0 ? 2 : 1);
+        var (random, faults, crashes, timeline) = (
             new Random(seed),
             new HashSet<string>(StringComparer.Ordinal),
             new List<(int Vmid, DateTimeOffset At)>(),
             new List<string>()
         );
-        var lasting = new Queue<(string Fault, string Aim, (string, string)[] More, string Incident)>(
-            dice.GetItems(Lasting, 3).Distinct()
+        var pendingFaults = new Queue<(string Fault, string Aim, (string, string)[] More, string Incident)>(
+            random.GetItems(PersistentFaults, 3).Distinct()
         );
-        var expected = lasting.Select(l => l.Incident).Order(StringComparer.Ordinal).ToList();
-        await rig.PassAsync(TimeSpan.FromMinutes(1));
+        var expected = pendingFaults.Select(l => l.Incident).Order(StringComparer.Ordinal).ToList();
+        await rig.AdvanceAsync(TimeSpan.FromMinutes(1));
         for (var end = rig.Now.AddMinutes(30); rig.Now < end; )
         {
-            if (dice.Next(4) == 0 && lasting.TryDequeue(out var next))
+            if (random.Next(4) == 0 && pendingFaults.TryDequeue(out var next))
             {
-                await BeginAsync(next);
+                await InjectAsync(next);
             }
             else
             {
-                await DisturbAsync(rig, dice, faults, crashes, said);
+                await DisturbAsync(rig, random, faults, crashes, timeline);
             }
 
-            await rig.PassAsync(TimeSpan.FromSeconds(dice.Next(30, 150)), 2);
+            await rig.AdvanceAsync(TimeSpan.FromSeconds(random.Next(30, 150)), 2);
         }
 
-        foreach (var rest in lasting)
+        foreach (var remaining in pendingFaults)
         {
-            await BeginAsync(rest);
+            await InjectAsync(remaining);
         }
 
-        await rig.PassAsync(TimeSpan.FromMinutes(25), 2);
+        await rig.AdvanceAsync(TimeSpan.FromMinutes(25), 2);
 
-        var story = $"seed {seed}: {string.Join("; ", said)}; {rig.Told()}";
+        var report = $"seed {seed}: {string.Join("; ", timeline)}; {rig.DescribeState()}";
         Assert.True(
             expected.SequenceEqual(
                 rig.Incidents.Open.Select(i => $"{i.Kind} {i.Target}").Order(StringComparer.Ordinal)
             ),
-            $"Expected {string.Join(", ", expected)}. {story}"
+            $"Expected {string.Join(", ", expected)}. {report}"
         );
-        Assert.All(rig.All(), i => Assert.True(faults.Contains(i.Target), $"{i.Target} without a fault. {story}"));
-        var incidents = rig.All().Select(i => i.Id).ToHashSet();
+        Assert.All(rig.ListIncidents(), i =>
+            Assert.True(faults.Contains(i.Target), $"{i.Target} without a fault. {report}")
+        );
+        var incidents = rig.ListIncidents().Select(i => i.Id).ToHashSet();
         foreach (var tool in rig.Cluster.Server.Services.GetServices<Runbook>().Select(r => r.Tool).Distinct())
         {
-            Assert.All(await rig.DeedsAsync(tool), by => Assert.Contains(by.Split(':')[^1], incidents));
+            Assert.All(await rig.GetToolCallersAsync(tool), actor => Assert.Contains(actor.Split(':')[^1], incidents));
         }
 
         Assert.DoesNotContain(rig.Cluster.Server.Log.All, l =>
@@ -85,29 +88,29 @@ public sealed class ChaosTests
             || l.StartsWith("Critical ", StringComparison.Ordinal)
         );
 
-        async Task BeginAsync((string Fault, string Aim, (string, string)[] More, string Incident) fault)
+        async Task InjectAsync((string Fault, string Aim, (string, string)[] More, string Incident) fault)
         {
             await rig.FaultAsync(fault.Fault, fault.Aim, fault.More);
             faults.Add(fault.Incident.Split(' ')[1]);
-            said.Add($"{rig.Now:HH:mm:ss} {fault.Fault} {fault.Aim}");
+            timeline.Add($"{rig.Now:HH:mm:ss} {fault.Fault} {fault.Aim}");
         }
     }
 
     private static async Task DisturbAsync(
-        CureRig rig,
-        Random dice,
+        RemediationRig rig,
+        Random random,
         HashSet<string> faults,
         List<(int Vmid, DateTimeOffset At)> crashes,
-        List<string> said
+        List<string> timeline
     )
     {
-        var now = rig.Seen;
-        var vmid = Guests[dice.Next(Guests.Length)];
-        var guest = now.Guest(vmid)!;
+        var snapshot = rig.Snapshot;
+        var vmid = Guests[random.Next(Guests.Length)];
+        var guest = snapshot.Guest(vmid)!;
         var kind = guest.Type is GuestType.Vm ? "qemu" : "lxc";
-        switch (dice.Next(7))
+        switch (random.Next(7))
         {
-            // A third crash within ten minutes would be a loop, which lasts.
+            // A third crash within ten minutes would be a crash loop, which persists.
             case 0
             or 1
                 when guest.Status is GuestStatus.Running
@@ -115,35 +118,37 @@ public sealed class ChaosTests
                 crashes.Add((vmid, rig.Now));
                 await rig.FaultAsync("guest-crash", vmid.ToString(CultureInfo.InvariantCulture));
                 faults.Add($"guest/{vmid}");
-                said.Add($"{rig.Now:HH:mm:ss} {vmid} crashes");
+                timeline.Add($"{rig.Now:HH:mm:ss} {vmid} crashes");
                 break;
-            case 2 when now.View.Nodes.All(n => n.Status is NodeStatus.Online):
+            case 2 when snapshot.View.Nodes.All(n => n.Status is NodeStatus.Online):
                 await rig.FaultAsync("node-off", "pve3");
                 faults.Add("node/pve3");
-                said.Add($"{rig.Now:HH:mm:ss} pve3 loses its power");
+                timeline.Add($"{rig.Now:HH:mm:ss} pve3 loses power");
                 break;
-            case 3 when guest.Status is GuestStatus.Running && now.Node(guest.Node) is { Status: NodeStatus.Online }:
-                // What a person does is no fault.
-                await rig.Tools.PostAsync($"/nodes/{guest.Node}/{kind}/{vmid}/status/stop");
-                said.Add($"{rig.Now:HH:mm:ss} {vmid} is stopped");
+            case 3
+                when guest.Status is GuestStatus.Running && snapshot.Node(guest.Node) is { Status: NodeStatus.Online }:
+                // A user's action is not a fault.
+                await rig.Tools.PostToProxmoxAsync($"/nodes/{guest.Node}/{kind}/{vmid}/status/stop");
+                timeline.Add($"{rig.Now:HH:mm:ss} a user stops {vmid}");
                 break;
-            case 4 when guest.Status is GuestStatus.Stopped && now.Node(guest.Node) is { Status: NodeStatus.Online }:
-                await rig.Tools.PostAsync($"/nodes/{guest.Node}/{kind}/{vmid}/status/start");
-                said.Add($"{rig.Now:HH:mm:ss} {vmid} is started");
+            case 4
+                when guest.Status is GuestStatus.Stopped && snapshot.Node(guest.Node) is { Status: NodeStatus.Online }:
+                await rig.Tools.PostToProxmoxAsync($"/nodes/{guest.Node}/{kind}/{vmid}/status/start");
+                timeline.Add($"{rig.Now:HH:mm:ss} a user starts {vmid}");
                 break;
             case 5:
-                var slow = await rig.FaultAsync("errors", "*", ("status", "503"), ("probability", "0.5"));
-                await rig.PassAsync(TimeSpan.FromSeconds(20));
-                await rig.EndAsync(slow);
-                said.Add($"{rig.Now:HH:mm:ss} half of all answers fail for 20 s");
+                var errorFault = await rig.FaultAsync("errors", "*", ("status", "503"), ("probability", "0.5"));
+                await rig.AdvanceAsync(TimeSpan.FromSeconds(20));
+                await rig.RemoveFaultAsync(errorFault);
+                timeline.Add($"{rig.Now:HH:mm:ss} half of all requests fail for 20 s");
                 break;
             case 6:
-                // Shorter than the patience of a node's watchdog.
-                var lost = await rig.FaultAsync("quorum-lost", "cluster");
+                // Shorter than the timeout of a node's watchdog.
+                var quorumFault = await rig.FaultAsync("quorum-lost", "cluster");
                 faults.Add("cluster");
-                await rig.PassAsync(TimeSpan.FromSeconds(30));
-                await rig.EndAsync(lost);
-                said.Add($"{rig.Now:HH:mm:ss} quorum was lost for 30 s");
+                await rig.AdvanceAsync(TimeSpan.FromSeconds(30));
+                await rig.RemoveFaultAsync(quorumFault);
+                timeline.Add($"{rig.Now:HH:mm:ss} quorum was lost for 30 s");
                 break;
         }
     }

@@ -1,7 +1,9 @@
 using System.Net;
-using Jarvis.Server.Cluster;
-using Jarvis.Server.Monitoring;
-using Jarvis.Server.Tests.Cluster;
+using Jarvis.Server.Clusters.Registry;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Server.Monitoring.HealthChecks;
+using Jarvis.Server.Tests.Clusters;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Monitoring;
@@ -9,23 +11,23 @@ namespace Jarvis.Server.Tests.Monitoring;
 /// <summary>The clock stands still while these checks run, so they finish only if they wait for no pause and no budget.</summary>
 public sealed class CheckBurstTests
 {
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Existing_problems_are_alerted_by_the_first_checks_after_a_start()
     {
         await using var rig = await ClusterRig.StartAsync(1);
-        var monitor = rig.Server.Services.GetRequiredService<Server.Monitoring.Monitor>();
-        var alerts = rig.Server.Services.GetRequiredService<AlertBook>();
-        await rig.Simulators[0].AddFaultAsync("service-fail", "pve3", null, Stop);
-        await rig.Simulators[0].AddFaultAsync("cert-expiring", "pve3", null, Stop);
-        await WaitAsync(() => monitor.LookedAt(rig.Clusters.Only!) is not null);
+        var monitor = rig.Server.Services.GetRequiredService<ClusterMonitor>();
+        var alerts = rig.Server.Services.GetRequiredService<AlertStore>();
+        await rig.Simulators[0].AddFaultAsync("service-fail", "pve3", null, Cancellation);
+        await rig.Simulators[0].AddFaultAsync("cert-expiring", "pve3", null, Cancellation);
+        await WaitAsync(() => monitor.GetLastEvaluatedAt(rig.Clusters.Only!) is not null);
 
         rig.Server.Time.Advance(TimeSpan.FromSeconds(15));
-        await WaitAsync(() => alerts.Active.Any(alert => alert.Kind == Kinds.Certificate));
+        await WaitAsync(() => alerts.Active.Any(alert => alert.Kind == AlertKinds.Certificate));
 
         Assert.Equal(
-            [(Kinds.Certificate, "node/pve3"), (Kinds.ServiceFailed, "node/pve3")],
+            [(AlertKinds.Certificate, "node/pve3"), (AlertKinds.ServiceFailed, "node/pve3")],
             alerts.Active.Select(alert => (alert.Kind, alert.Target)).Order()
         );
     }
@@ -34,34 +36,36 @@ public sealed class CheckBurstTests
     public async Task A_requested_health_check_runs_at_once_and_leaves_the_budget_to_polling()
     {
         await using var rig = await ClusterRig.StartAsync(1);
-        var rounds = rig.Server.Services.GetRequiredService<Rounds>();
-        var connection = rig.Server.Services.GetRequiredService<ClusterClients>().Of(rig.Clusters.Only!)!;
+        var scanWorker = rig.Server.Services.GetRequiredService<HealthScanWorker>();
+        var connection = rig.Server.Services.GetRequiredService<ClusterClients>().Find(rig.Clusters.Only!)!;
         var started = rig.Server.Time.GetUtcNow();
 
-        using var response = await rig.AskAsync(HttpMethod.Post, "/api/findings/round");
-        await WaitAsync(() => rounds.LastAt is not null);
+        using var response = await rig.RequestAsync(HttpMethod.Post, "/api/findings/round");
+        await WaitAsync(() => scanWorker.LastCompletedAt is not null);
 
         Assert.Equal(HttpStatusCode.Accepted, response.StatusCode);
-        Assert.Equal(started, rounds.LastAt);
-        Assert.True(connection.Budget.SpareInBackground(nodes: 3) > 0);
+        Assert.Equal(started, scanWorker.LastCompletedAt);
+        Assert.True(connection.Budget.GetSpareBackgroundCalls(nodeCount: 3) > 0);
     }
 
     [Fact]
     public async Task Findings_are_listed_after_a_restart_before_the_next_health_check()
     {
         await using var rig = await ClusterRig.StartAsync(1);
-        Assert.True(await rig.Server.Services.GetRequiredService<Rounds>().GoAsync(requested: true, Stop));
-        var before = (await rig.AskAsync("/api/findings")).GetProperty("items");
+        Assert.True(
+            await rig.Server.Services.GetRequiredService<HealthScanWorker>().ScanAsync(requested: true, Cancellation)
+        );
+        var before = (await rig.RequestAsync("/api/findings")).GetProperty("items");
 
         await rig.RestartAsync();
 
         Assert.NotEqual(0, before.GetArrayLength());
-        Assert.Equal(before.GetRawText(), (await rig.AskAsync("/api/findings")).GetProperty("items").GetRawText());
+        Assert.Equal(before.GetRawText(), (await rig.RequestAsync("/api/findings")).GetProperty("items").GetRawText());
     }
 
     private static async Task WaitAsync(Func<bool> condition)
     {
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(Stop);
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(Cancellation);
         timeout.CancelAfter(TestTimeout.Hang);
         while (!condition())
         {

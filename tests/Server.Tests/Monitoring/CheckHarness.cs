@@ -1,10 +1,14 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Cluster;
-using Jarvis.Server.Cluster.History;
-using Jarvis.Server.Monitoring;
-using Jarvis.Server.Tests.Cluster;
-using Jarvis.Server.Tests.Tools;
+using Jarvis.Server.Clusters.History;
+using Jarvis.Server.Clusters.Privileges;
+using Jarvis.Server.Clusters.Queries.Checks;
+using Jarvis.Server.Clusters.Queries.Guests;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Server.Tests.Clusters;
+using Jarvis.Server.Tests.Operations;
 using Jarvis.Simulator;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -16,7 +20,7 @@ internal sealed class CheckHarness(ClusterRig rig, LiveCluster cluster, Simulato
     /// <summary>Long enough for the next ten-second update of /cluster/resources.</summary>
     public static readonly TimeSpan ListCycle = TimeSpan.FromSeconds(11);
 
-    private Checks? _checks;
+    private PeriodicChecks? _checks;
 
     public ClusterRig Rig => rig;
 
@@ -28,7 +32,7 @@ internal sealed class CheckHarness(ClusterRig rig, LiveCluster cluster, Simulato
 
     public IReadOnlyList<UncheckedItem> Unchecked => Get<UncheckedItems>().List(cluster);
 
-    public static CancellationToken Stop => TestContext.Current.CancellationToken;
+    public static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     public static async Task<CheckHarness> StartAsync()
     {
@@ -47,7 +51,7 @@ internal sealed class CheckHarness(ClusterRig rig, LiveCluster cluster, Simulato
             Listen = new(IPAddress.Loopback, 0),
             UnauthorizedDelay = TimeSpan.Zero,
         };
-        var simulator = await SimulatorHost.StartAsync(options, rig.Server.Time, Stop);
+        var simulator = await SimulatorHost.StartAsync(options, rig.Server.Time, Cancellation);
         rig.Simulators.Add(simulator);
         return new(rig, await rig.AddAsync("lab1", simulator), simulator);
     }
@@ -56,7 +60,7 @@ internal sealed class CheckHarness(ClusterRig rig, LiveCluster cluster, Simulato
         where T : notnull => rig.Server.Services.GetRequiredService<T>();
 
     public Task<string> FaultAsync(string kind, string target, params (string Name, string Value)[] parameters) =>
-        simulator.AddFaultAsync(kind, target, parameters.ToDictionary(p => p.Name, p => p.Value), Stop);
+        simulator.AddFaultAsync(kind, target, parameters.ToDictionary(p => p.Name, p => p.Value), Cancellation);
 
     /// <summary>Advances the clock and polls the cluster.</summary>
     public async Task<ClusterView> AdvanceAsync(TimeSpan time)
@@ -67,29 +71,32 @@ internal sealed class CheckHarness(ClusterRig rig, LiveCluster cluster, Simulato
     }
 
     /// <summary>Runs the five-minute checks.</summary>
-    public Task<IReadOnlyList<Condition>> RunRoutineAsync() => RunAsync(checks => checks.RoutineAsync(Stop));
+    public Task<IReadOnlyList<AlertCondition>> RunRoutineAsync() =>
+        RunAsync(checks => checks.RunRoutineAsync(Cancellation));
 
     /// <summary>Runs the half-hourly checks.</summary>
-    public Task<IReadOnlyList<Condition>> RunBackgroundAsync() =>
-        RunAsync(checks => checks.BackgroundAsync(new(), Stop));
+    public Task<IReadOnlyList<AlertCondition>> RunBackgroundAsync() =>
+        RunAsync(checks => checks.RunBackgroundAsync(new(), Cancellation));
 
     public async Task ReadFileSystemsAsync()
     {
-        Get<ActingRights>().Act(cluster);
-        await Get<GuestFileSystems>().RefreshAsync(cluster, Stop);
+        Get<WriteAccess>().ExemptFromPollingBudget(cluster);
+        await Get<GuestFileSystems>().RefreshAsync(cluster, Cancellation);
     }
 
     /// <summary>Evaluates the thresholds often enough for every lasting problem to be reported.</summary>
-    public IReadOnlyList<Condition> EvaluateThresholds(params IReadOnlyList<Alert> active)
+    public IReadOnlyList<AlertCondition> EvaluateThresholds(params IReadOnlyList<Alert> active)
     {
-        var thresholds = new Thresholds(cluster.Key, active, vmid => Get<GuestFileSystems>().GetUsage(cluster, vmid));
-        IReadOnlyList<Condition> found = [];
-        for (var look = 0; look < 5; look++)
+        var thresholdEvaluator = new ThresholdEvaluator(cluster.Key, active, vmid =>
+            Get<GuestFileSystems>().GetUsage(cluster, vmid)
+        );
+        IReadOnlyList<AlertCondition> found = [];
+        for (var evaluation = 0; evaluation < 5; evaluation++)
         {
-            found = thresholds.Next(
+            found = thresholdEvaluator.Evaluate(
                 cluster.Current.View,
                 new(),
-                Look.Plain(TimeSpan.FromSeconds(32 * look), rig.Server.Time.GetUtcNow())
+                EvaluationContext.WithoutMaintenance(TimeSpan.FromSeconds(32 * evaluation), rig.Server.Time.GetUtcNow())
             )!;
         }
 
@@ -98,26 +105,29 @@ internal sealed class CheckHarness(ClusterRig rig, LiveCluster cluster, Simulato
 
     public async Task<string> ChatAsync(string message)
     {
-        using var answer = await rig.AskAsync(HttpMethod.Post, "/api/chat", new { message });
-        return JsonElement.Parse(await answer.Content.ReadAsStringAsync(Stop)).GetProperty("text").GetString()!;
+        using var response = await rig.RequestAsync(HttpMethod.Post, "/api/chat", new { message });
+        return JsonElement
+            .Parse(await response.Content.ReadAsStringAsync(Cancellation))
+            .GetProperty("text")
+            .GetString()!;
     }
 
     public ValueTask DisposeAsync() => rig.DisposeAsync();
 
-    private async Task<IReadOnlyList<Condition>> RunAsync(Func<Checks, Task> run)
+    private async Task<IReadOnlyList<AlertCondition>> RunAsync(Func<PeriodicChecks, Task> run)
     {
         // Exempt from pauses and the polling budget, which would wait for the fake clock.
-        Get<CheckPacing>().Burst(cluster);
+        Get<CheckPacing>().BeginBurst(cluster);
         _checks ??= new(
             cluster,
             [],
-            Get<Checkups>(),
+            Get<HealthDataReader>(),
             Get<MetricHistory>(),
             Get<GuestFileSystems>(),
-            smartOfHardDisks: false,
+            includeHardDisks: false,
             rig.Server.Time
         );
         await run(_checks);
-        return _checks.Wrong;
+        return _checks.Conditions;
     }
 }

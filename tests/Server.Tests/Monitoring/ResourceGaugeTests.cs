@@ -2,10 +2,11 @@ using System.IO.Compression;
 using System.Runtime.CompilerServices;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Cluster;
-using Jarvis.Server.Hosting;
-using Jarvis.Server.Monitoring;
-using Jarvis.Server.Tests.Cluster;
+using Jarvis.Server.Clusters.Queries.Backups;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Platform.Telemetry;
+using Jarvis.Server.Tests.Clusters;
 
 namespace Jarvis.Server.Tests.Monitoring;
 
@@ -204,7 +205,7 @@ public sealed partial class ResourceGaugeTests
     public async Task The_endpoint_serves_the_series_as_compressed_OpenMetrics()
     {
         await using var rig = await ClusterRig.StartAsync(1);
-        await rig.SeesAsync(rig.Clusters.All[0], view => view.Guests.Count > 0);
+        await rig.WaitForViewAsync(rig.Clusters.All[0], view => view.Guests.Count > 0);
         using var request = new HttpRequestMessage(HttpMethod.Get, "/metrics");
         request.Headers.Add("Accept", "application/openmetrics-text; version=1.0.0");
         request.Headers.Add("Accept-Encoding", "gzip");

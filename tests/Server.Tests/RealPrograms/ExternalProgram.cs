@@ -24,7 +24,7 @@ internal sealed class ExternalProgram : IAsyncDisposable
         _errors = _process.StandardError.ReadToEndAsync(CancellationToken.None);
     }
 
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     /// <summary>Finds a program in the test tools cache or on PATH, or skips the test.</summary>
     public static string FindOrSkip(string package, string program)
@@ -51,7 +51,7 @@ internal sealed class ExternalProgram : IAsyncDisposable
         var server = new ExternalProgram(path, arguments);
         try
         {
-            var listening = Loopback.ListensAsync(port);
+            var listening = Loopback.WaitForListenerAsync(port);
             if (await Task.WhenAny(listening, server._errors) != listening)
             {
                 Assert.Fail($"{path} exited: {await server._output}{await server._errors}");
@@ -75,9 +75,9 @@ internal sealed class ExternalProgram : IAsyncDisposable
     )
     {
         await using var program = new ExternalProgram(path, arguments);
-        await program._process.StandardInput.WriteAsync(input.AsMemory(), Stop);
+        await program._process.StandardInput.WriteAsync(input.AsMemory(), Cancellation);
         program._process.StandardInput.Close();
-        await program._process.WaitForExitAsync(Stop);
+        await program._process.WaitForExitAsync(Cancellation);
         return (program._process.ExitCode, await program._output + await program._errors);
     }
 

@@ -1,13 +1,14 @@
 using System.Text.Json;
 using Jarvis.Server.Notifications.Channels;
 using Jarvis.Server.Tests.Notifications;
+using Jarvis.Server.Tests.Notifications.Channels;
 
 namespace Jarvis.Server.Tests.RealPrograms;
 
 [Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class NtfyTests
 {
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task The_server_delivers_an_alert_its_update_and_the_largest_messages()
@@ -17,29 +18,41 @@ public sealed class NtfyTests
         var port = Loopback.FreePort();
         // Its own file, because the machine's could name an upstream server or Firebase.
         var config = folder.File("server.yml");
-        await File.WriteAllTextAsync(config, $"listen-http: \"127.0.0.1:{port}\"\n", Stop);
+        await File.WriteAllTextAsync(config, $"listen-http: \"127.0.0.1:{port}\"\n", Cancellation);
         await using var server = await ExternalProgram.StartServerAsync(program, port, "serve", "--config", config);
-        using var http = new ChannelHttp();
+        using var http = new ChannelHttpClient();
         var url = $"http://127.0.0.1:{port}";
         var values = new ChannelValues(new Dictionary<string, string> { ["url"] = url, ["topic"] = "lab" });
-        var ntfy = new Ntfy(http);
-        var large = ChannelLimitTests.CreateLongLetter("界");
+        var ntfyChannel = new NtfyChannel(http);
+        var large = ChannelLimitTests.CreateLongMessage("界");
         var alert = large with
         {
-            Notice = large.Notice with { Thread = "alert 7", Title = "Büro <b> @everyone", Text = "Exit code 137" },
+            Notification = large.Notification with
+            {
+                Thread = "alert 7",
+                Title = "Büro <b> @everyone",
+                Text = "Exit code 137",
+            },
         };
 
-        await ntfy.SendAsync(alert, values, Stop);
-        await ntfy.SendAsync(alert with { Notice = alert.Notice with { Over = true } }, values, Stop);
-        await ntfy.SendAsync(large, values, Stop);
-        await ntfy.SendAsync(ChannelLimitTests.CreateLongLetter("ж"), values, Stop);
+        await ntfyChannel.SendAsync(alert, values, Cancellation);
+        await ntfyChannel.SendAsync(
+            alert with
+            {
+                Notification = alert.Notification with { Over = true },
+            },
+            values,
+            Cancellation
+        );
+        await ntfyChannel.SendAsync(large, values, Cancellation);
+        await ntfyChannel.SendAsync(ChannelLimitTests.CreateLongMessage("ж"), values, Cancellation);
 
-        var messages = (await http.Client.GetStringAsync(new Uri($"{url}/lab/json?poll=1"), Stop))
+        var messages = (await http.Client.GetStringAsync(new Uri($"{url}/lab/json?poll=1"), Cancellation))
             .Split('\n', StringSplitOptions.RemoveEmptyEntries)
             .Select(line => JsonElement.Parse(line))
             .ToList();
         Assert.Equal(4, messages.Count);
-        Assert.Equal(["Critical: Büro <b> @everyone", "Over: Büro <b> @everyone"], Get("title").Take(2));
+        Assert.Equal(["Critical: Büro <b> @everyone", "Resolved: Büro <b> @everyone"], Get("title").Take(2));
         Assert.Equal(["5", "2"], Get("priority").Take(2));
         Assert.Equal(["alert-7", "alert-7"], Get("sequence_id").Take(2));
         Assert.Equal($"Exit code 137\n{alert.Link}", Get("message").First());

@@ -1,5 +1,6 @@
-using Jarvis.Server.Tests.Agent;
-using Jarvis.Server.Tests.Tools;
+using Jarvis.Server.Tests.Assistant.Chat;
+using Jarvis.Server.Tests.Assistant.Support;
+using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.RealPrograms;
 
@@ -15,14 +16,14 @@ public sealed class PromtoolTests
         await using var rig = await LlmRig.StartAsync();
         // Histograms start recording at the first scrape.
         await ScrapeAsync(rig);
-        rig.Llm.Add(new Reply(new Block.Say("Hello.")));
+        rig.Llm.Add(new LlmReply(new LlmBlock.Output("Hello.")));
         await rig.AskAsync("tell me a tale", provider: "Claude");
-        await rig.Tools.DoAsync("start_vm", new { guest = 105 });
+        await rig.Tools.RunAsync("start_vm", new { guest = 105 });
         string page;
         do
         {
             // The exporter caches its page briefly.
-            await Task.Delay(TimeSpan.FromMilliseconds(100), TimeProvider.System, ToolRig.Stop);
+            await Task.Delay(TimeSpan.FromMilliseconds(100), TimeProvider.System, ToolRig.Cancellation);
             page = await ScrapeAsync(rig);
         } while (!page.Contains("jarvis_proxmox_answer_time_seconds_bucket", StringComparison.Ordinal));
 
@@ -38,7 +39,7 @@ public sealed class PromtoolTests
 
     private static async Task<string> ScrapeAsync(LlmRig rig)
     {
-        using var response = await rig.Tools.Cluster.AskAsync(HttpMethod.Get, "/metrics");
-        return await response.EnsureSuccessStatusCode().Content.ReadAsStringAsync(ToolRig.Stop);
+        using var response = await rig.Tools.Cluster.RequestAsync(HttpMethod.Get, "/metrics");
+        return await response.EnsureSuccessStatusCode().Content.ReadAsStringAsync(ToolRig.Cancellation);
     }
 }

@@ -1,5 +1,6 @@
 using Jarvis.Server.Tests.Notifications;
-using Jarvis.Server.Voice;
+using Jarvis.Server.Voice.Audio;
+using Jarvis.Server.Voice.Recognition;
 
 namespace Jarvis.Server.Tests.RealPrograms;
 
@@ -16,13 +17,16 @@ public sealed class WhisperCppTests
         var port = Loopback.FreePort();
         string[] arguments = ["--host", "127.0.0.1", "--port", $"{port}", "-t", "1", "-m", folder.File("model.bin")];
         await using var server = await ExternalProgram.StartServerAsync(program, port, arguments);
-        using var transcriber = new Transcriber(new() { TranscriptionUrl = new($"http://127.0.0.1:{port}") });
-        var speech = new Sound([.. Enumerable.Range(0, 32_000).Select(i => (short)(i % 100 * 50))], Sound.Microphone);
+        using var transcriber = new RemoteTranscriber(new() { TranscriptionUrl = new($"http://127.0.0.1:{port}") });
+        var speech = new PcmAudio(
+            [.. Enumerable.Range(0, 32_000).Select(i => (short)(i % 100 * 50))],
+            PcmAudio.MicrophoneRate
+        );
 
-        var heard = await transcriber.HearAsync(speech, TestContext.Current.CancellationToken);
+        var transcript = await transcriber.TranscribeAsync(speech, TestContext.Current.CancellationToken);
 
         // A missing or unreadable file gives an error instead of a text, which the transcriber rejects.
-        Assert.Equal(("", "Whisper"), (heard.Text, heard.Engine));
+        Assert.Equal(("", "Whisper"), (transcript.Text, transcript.Engine));
     }
 
     /// <summary>whisper.cpp loads a model file without tensors as a test model, which transcribes everything as empty.</summary>

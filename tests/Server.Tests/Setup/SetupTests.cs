@@ -10,61 +10,61 @@ namespace Jarvis.Server.Tests.Setup;
 
 public sealed partial class SetupTests
 {
-    private const string Chosen = "a password that I chose";
+    private const string Password = "a password that I chose";
 
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private static CancellationToken CancellationToken => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task The_first_start_prints_a_link_that_makes_the_administrator_and_signs_in()
+    public async Task The_first_start_prints_a_link_that_creates_the_administrator_and_signs_in()
     {
         await using var server = await TestServer.StartAsync(password: null);
-        var (address, token) = LinkIn(await server.Said.NextAsync());
+        var (address, token) = ParseLink(await server.ConsoleOutput.NextAsync());
         Assert.Equal(server.Address.GetLeftPart(UriPartial.Authority), address);
         Assert.Equal(32, System.Buffers.Text.Base64Url.DecodeFromChars(token).Length);
-        Assert.Equal((true, false, 0), await StateAsync(server, null));
+        Assert.Equal((true, false, 0), await GetStateAsync(server, null));
 
-        using var answer = await server.SendAsync(
+        using var response = await server.SendAsync(
             HttpMethod.Post,
             "/api/setup/admin",
             new
             {
                 token,
                 user = "mira",
-                password = Chosen,
+                password = Password,
             }
         );
-        var signed = await Signed.ReadAsync(answer);
+        var session = await SignedInUser.ReadAsync(response);
         Assert.Equal(
             ("mira", "admin"),
-            (signed.Body.GetProperty("user").GetString(), signed.Body.GetProperty("role").GetString())
+            (session.Body.GetProperty("user").GetString(), session.Body.GetProperty("role").GetString())
         );
-        Assert.Equal((false, true, 5), await StateAsync(server, signed));
-        await server.SignInAsync("mira", Chosen);
-        await UsersTests.SeesAsync(
+        Assert.Equal((false, true, 5), await GetStateAsync(server, session));
+        await server.SignInAsync("mira", Password);
+        await UsersTests.AssertEventAsync(
             server,
             "user.added",
             "mira",
             "mira was set up as the first administrator, from 127.0.0.1"
         );
 
-        using var again = await server.SendAsync(
+        using var secondAttempt = await server.SendAsync(
             HttpMethod.Post,
             "/api/setup/admin",
             new
             {
                 token,
                 user = "eve",
-                password = Chosen,
+                password = Password,
             }
         );
-        await Problem.Is(HttpStatusCode.Conflict, "SETUP_DONE", again);
+        await Problem.AssertAsync(HttpStatusCode.Conflict, "SETUP_DONE", secondAttempt);
     }
 
     [Fact]
-    public async Task A_wrong_link_is_refused_and_throttled_and_the_right_one_still_opens()
+    public async Task A_wrong_token_is_refused_and_throttled_while_the_valid_token_still_works()
     {
         await using var server = await TestServer.StartAsync(password: null);
-        var (_, token) = LinkIn(await server.Said.NextAsync());
+        var (_, token) = ParseLink(await server.ConsoleOutput.NextAsync());
         for (var i = 0; i < 5; i++)
         {
             using var wrong = await server.SendAsync(
@@ -74,10 +74,10 @@ public sealed partial class SetupTests
                 {
                     token = token[..^1],
                     user = "eve",
-                    password = Chosen,
+                    password = Password,
                 }
             );
-            await Problem.Is(HttpStatusCode.Forbidden, "SETUP_TOKEN", wrong);
+            await Problem.AssertAsync(HttpStatusCode.Forbidden, "SETUP_TOKEN", wrong);
         }
 
         using var throttled = await server.SendAsync(
@@ -87,11 +87,11 @@ public sealed partial class SetupTests
             {
                 token = "x",
                 user = "eve",
-                password = Chosen,
+                password = Password,
             }
         );
-        await Problem.Is(HttpStatusCode.TooManyRequests, "LOGIN_THROTTLED", throttled);
-        using var bad = await server.SendAsync(
+        await Problem.AssertAsync(HttpStatusCode.TooManyRequests, "LOGIN_THROTTLED", throttled);
+        using var invalid = await server.SendAsync(
             HttpMethod.Post,
             "/api/setup/admin",
             new
@@ -101,27 +101,29 @@ public sealed partial class SetupTests
                 password = "short",
             }
         );
-        var errors = (await Problem.Is(HttpStatusCode.BadRequest, "VALIDATION_FAILED", bad)).GetProperty("errors");
+        var errors = (await Problem.AssertAsync(HttpStatusCode.BadRequest, "VALIDATION_FAILED", invalid)).GetProperty(
+            "errors"
+        );
         Assert.Equal(["password", "user"], errors.EnumerateObject().Select(e => e.Name).Order(StringComparer.Ordinal));
-        using var right = await server.SendAsync(
+        using var valid = await server.SendAsync(
             HttpMethod.Post,
             "/api/setup/admin",
             new
             {
                 token,
                 user = "mira",
-                password = Chosen,
+                password = Password,
             }
         );
-        Assert.Equal(HttpStatusCode.OK, right.StatusCode);
+        Assert.Equal(HttpStatusCode.OK, valid.StatusCode);
     }
 
     [Fact]
-    public async Task Of_two_at_once_one_becomes_administrator()
+    public async Task Concurrent_requests_create_exactly_one_administrator()
     {
         await using var server = await TestServer.StartAsync(password: null);
-        var (_, token) = LinkIn(await server.Said.NextAsync());
-        var answers = await Task.WhenAll(
+        var (_, token) = ParseLink(await server.ConsoleOutput.NextAsync());
+        var responses = await Task.WhenAll(
             Enumerable
                 .Range(0, 8)
                 .Select(i =>
@@ -132,74 +134,76 @@ public sealed partial class SetupTests
                         {
                             token,
                             user = $"user{i}",
-                            password = Chosen,
+                            password = Password,
                         }
                     )
                 )
         );
-        var won = Assert.Single(answers, a => a.StatusCode == HttpStatusCode.OK);
-        Assert.All(answers.Where(a => a != won), a =>
+        var winner = Assert.Single(responses, a => a.StatusCode == HttpStatusCode.OK);
+        Assert.All(responses.Where(a => a != winner), a =>
             Assert.Contains(
                 a.StatusCode,
                 (HttpStatusCode[])[HttpStatusCode.Conflict, HttpStatusCode.Forbidden, HttpStatusCode.TooManyRequests]
             )
         );
-        Assert.Single((await UsersTests.GetAsync(server, "/api/users", await Signed.ReadAsync(won))).EnumerateArray());
-        foreach (var answer in answers)
+        Assert.Single(
+            (await UsersTests.GetAsync(server, "/api/users", await SignedInUser.ReadAsync(winner))).EnumerateArray()
+        );
+        foreach (var response in responses)
         {
-            answer.Dispose();
+            response.Dispose();
         }
     }
 
     [Fact]
-    public async Task Each_start_prints_another_link_until_there_is_an_account()
+    public async Task Each_start_prints_a_new_link_until_an_account_exists()
     {
         using var data = new TestFolder();
         string first;
         await using (var server = await TestServer.StartAsync(data: data.Path, password: null))
         {
-            (_, first) = LinkIn(await server.Said.NextAsync());
+            (_, first) = ParseLink(await server.ConsoleOutput.NextAsync());
         }
 
-        await using (var again = await TestServer.StartAsync(data: data.Path, password: null))
+        await using (var restarted = await TestServer.StartAsync(data: data.Path, password: null))
         {
-            var (_, second) = LinkIn(await again.Said.NextAsync());
-            using var old = await again.SendAsync(
+            var (_, second) = ParseLink(await restarted.ConsoleOutput.NextAsync());
+            using var old = await restarted.SendAsync(
                 HttpMethod.Post,
                 "/api/setup/admin",
                 new
                 {
                     token = first,
                     user = "mira",
-                    password = Chosen,
+                    password = Password,
                 }
             );
-            await Problem.Is(HttpStatusCode.Forbidden, "SETUP_TOKEN", old);
-            using var made = await again.SendAsync(
+            await Problem.AssertAsync(HttpStatusCode.Forbidden, "SETUP_TOKEN", old);
+            using var created = await restarted.SendAsync(
                 HttpMethod.Post,
                 "/api/setup/admin",
                 new
                 {
                     token = second,
                     user = "mira",
-                    password = Chosen,
+                    password = Password,
                 }
             );
-            Assert.Equal(HttpStatusCode.OK, made.StatusCode);
+            Assert.Equal(HttpStatusCode.OK, created.StatusCode);
         }
 
         await using var last = await TestServer.StartAsync(data: data.Path, password: null);
-        await last.SignInAsync("mira", Chosen);
-        Assert.True(last.Said.IsEmpty);
+        await last.SignInAsync("mira", Password);
+        Assert.True(last.ConsoleOutput.IsEmpty);
     }
 
     [Fact]
-    public async Task A_database_that_comes_late_brings_the_link()
+    public async Task The_link_is_printed_once_the_database_becomes_available()
     {
         using var data = new TestFolder();
-        await File.WriteAllTextAsync(data.File("jarvis.db"), new string('x', 8192), Stop);
+        await File.WriteAllTextAsync(data.File("jarvis.db"), new string('x', 8192), CancellationToken);
         await using var server = await TestServer.StartAsync(data: data.Path, password: null);
-        Assert.DoesNotMatch(Link, await server.Said.NextAsync());
+        Assert.DoesNotMatch(LinkPattern, await server.ConsoleOutput.NextAsync());
         using var early = await server.SendAsync(
             HttpMethod.Post,
             "/api/setup/admin",
@@ -207,50 +211,52 @@ public sealed partial class SetupTests
             {
                 token = "x",
                 user = "mira",
-                password = Chosen,
+                password = Password,
             }
         );
-        await Problem.Is(HttpStatusCode.ServiceUnavailable, "DATABASE_UNAVAILABLE", early);
+        await Problem.AssertAsync(HttpStatusCode.ServiceUnavailable, "DATABASE_UNAVAILABLE", early);
 
         File.Delete(data.File("jarvis.db"));
-        await Polling.UntilAsync("the setup link", server.Time, TimeSpan.FromSeconds(5), () => !server.Said.IsEmpty);
+        await Polling.UntilAsync("the setup link", server.Time, TimeSpan.FromSeconds(5), () =>
+            !server.ConsoleOutput.IsEmpty
+        );
 
-        var (_, token) = LinkIn(await server.Said.NextAsync());
-        using var made = await server.SendAsync(
+        var (_, token) = ParseLink(await server.ConsoleOutput.NextAsync());
+        using var created = await server.SendAsync(
             HttpMethod.Post,
             "/api/setup/admin",
             new
             {
                 token,
                 user = "mira",
-                password = Chosen,
+                password = Password,
             }
         );
-        Assert.Equal(HttpStatusCode.OK, made.StatusCode);
+        Assert.Equal(HttpStatusCode.OK, created.StatusCode);
     }
 
     [Fact]
     public async Task With_a_password_file_there_is_no_link()
     {
         await using var server = await TestServer.StartAsync();
-        Assert.False((await StateAsync(server, null)).NeedsAdmin);
+        Assert.False((await GetStateAsync(server, null)).NeedsAdmin);
         await server.SignInAsync();
-        Assert.True(server.Said.IsEmpty);
-        using var tried = await server.SendAsync(
+        Assert.True(server.ConsoleOutput.IsEmpty);
+        using var response = await server.SendAsync(
             HttpMethod.Post,
             "/api/setup/admin",
             new
             {
                 token = "x",
                 user = "eve",
-                password = Chosen,
+                password = Password,
             }
         );
-        await Problem.Is(HttpStatusCode.Conflict, "SETUP_DONE", tried);
+        await Problem.AssertAsync(HttpStatusCode.Conflict, "SETUP_DONE", response);
     }
 
     [Fact]
-    public async Task The_steps_say_what_is_left_to_administrators_alone()
+    public async Task Only_administrators_see_the_setup_steps()
     {
         await using var server = await TestServer.StartAsync();
         var admin = await server.SignInAsync();
@@ -262,56 +268,56 @@ public sealed partial class SetupTests
                 .EnumerateArray()
                 .Select(s => s.GetProperty("id").GetString() + (s.GetProperty("done").GetBoolean() ? " done" : ""))
         );
-        await server.AddAccountAsync("somebody", Server.Auth.Role.Operator, "some password");
+        await server.AddAccountAsync("somebody", Jarvis.Server.Auth.Accounts.Role.Operator, "some password");
         Assert.Equal(
             (false, false, 0),
-            await StateAsync(server, await server.SignInAsync("somebody", "some password"))
+            await GetStateAsync(server, await server.SignInAsync("somebody", "some password"))
         );
     }
 
     [Fact]
-    public async Task Finished_once_it_is_never_offered_again()
+    public async Task The_wizard_is_not_offered_again_after_it_is_finished()
     {
         using var data = new TestFolder();
         await using (var server = await TestServer.StartAsync(data: data.Path))
         {
             var admin = await server.SignInAsync();
-            Assert.True((await StateAsync(server, admin)).Offered);
+            Assert.True((await GetStateAsync(server, admin)).Offered);
             for (var i = 0; i < 2; i++)
             {
                 using var finished = await server.SendAsync(HttpMethod.Post, "/api/setup/finish", admin.Access);
                 Assert.Equal(HttpStatusCode.NoContent, finished.StatusCode);
             }
 
-            Assert.False((await StateAsync(server, admin)).Offered);
+            Assert.False((await GetStateAsync(server, admin)).Offered);
         }
 
-        await using var again = await TestServer.StartAsync(data: data.Path);
-        Assert.False((await StateAsync(again, await again.SignInAsync())).Offered);
+        await using var restarted = await TestServer.StartAsync(data: data.Path);
+        Assert.False((await GetStateAsync(restarted, await restarted.SignInAsync())).Offered);
     }
 
     [Fact]
-    public async Task It_is_not_offered_where_the_operator_said_so()
+    public async Task The_wizard_is_not_offered_if_it_is_disabled()
     {
         await using var server = await TestServer.StartAsync([("Setup:Offer", "false")]);
-        Assert.False((await StateAsync(server, await server.SignInAsync())).Offered);
+        Assert.False((await GetStateAsync(server, await server.SignInAsync())).Offered);
     }
 
     [Fact]
-    public async Task It_is_not_offered_where_account_and_cluster_were_configured()
+    public async Task The_wizard_is_not_offered_if_the_account_and_a_cluster_are_configured()
     {
         using var folder = new TestFolder();
         await File.WriteAllTextAsync(
             folder.File("token"),
             "jarvis@pve!watch=11111111-1111-1111-1111-111111111111",
-            Stop
+            CancellationToken
         );
         await using var server = await TestServer.StartAsync([
             ("Clusters:0:Key", "lab"),
             ("Clusters:0:Endpoints:0", "https://127.0.0.1:1"),
             ("Clusters:0:TokenFile", folder.File("token")),
         ]);
-        Assert.Equal((false, false, 5), await StateAsync(server, await server.SignInAsync()));
+        Assert.Equal((false, false, 5), await GetStateAsync(server, await server.SignInAsync()));
     }
 
     [Theory]
@@ -319,21 +325,24 @@ public sealed partial class SetupTests
     [InlineData("http://[::1]:5080", "http://[::1]:5080")]
     [InlineData("https://0.0.0.0:8443", "https://box:8443")]
     [InlineData("https://[::]:443", "https://box")]
-    public void The_link_begins_with_an_address_that_a_browser_can_open(string listening, string opened) =>
-        Assert.Equal(opened, SetupLink.AsOpened(listening, "BOX"));
+    public void The_link_begins_with_an_address_that_a_browser_can_open(string listenAddress, string expectedUrl) =>
+        Assert.Equal(expectedUrl, SetupLink.ToBrowserUrl(listenAddress, "BOX"));
 
-    internal static (string Address, string Token) LinkIn(string text)
+    internal static (string Address, string Token) ParseLink(string text)
     {
-        var link = Link.Match(text);
+        var link = LinkPattern.Match(text);
         Assert.True(link.Success, text);
         return (link.Groups["address"].Value, link.Groups["token"].Value);
     }
 
-    private static async Task<(bool NeedsAdmin, bool Offered, int Steps)> StateAsync(TestServer server, Signed? signed)
+    private static async Task<(bool NeedsAdmin, bool Offered, int Steps)> GetStateAsync(
+        TestServer server,
+        SignedInUser? session
+    )
     {
-        using var answer = await server.SendAsync(HttpMethod.Get, "/api/setup", signed?.Access);
-        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
-        var state = await answer.Content.ReadFromJsonAsync<JsonElement>(Stop);
+        using var response = await server.SendAsync(HttpMethod.Get, "/api/setup", session?.Access);
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
+        var state = await response.Content.ReadFromJsonAsync<JsonElement>(CancellationToken);
         return (
             state.GetProperty("needsAdmin").GetBoolean(),
             state.GetProperty("offered").GetBoolean(),
@@ -342,5 +351,5 @@ public sealed partial class SetupTests
     }
 
     [GeneratedRegex("(?<address>https?://[^/]+)/setup#(?<token>[A-Za-z0-9_-]+)")]
-    private static partial Regex Link { get; }
+    private static partial Regex LinkPattern { get; }
 }

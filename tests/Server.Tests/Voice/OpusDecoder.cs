@@ -1,18 +1,21 @@
 using System.Runtime.InteropServices;
-using Jarvis.Server.Voice;
+using Jarvis.Server.Voice.Audio;
 
 namespace Jarvis.Server.Tests.Voice;
 
-/// <summary>Unpacks Opus as a browser does.</summary>
+/// <summary>Decodes Opus, as a browser does.</summary>
 internal sealed class OpusDecoder : IDisposable
 {
     private const string Library = "libopus.so.0";
-    private readonly nint _decoder = opus_decoder_create(Sound.Speech, 1, out _);
+    private readonly nint _decoder = opus_decoder_create(PcmAudio.OutputRate, 1, out _);
 
-    public short[] Unpack(byte[] packet)
+    public short[] Decode(byte[] packet)
     {
-        var samples = new short[Opus.Frame];
-        Assert.Equal(Opus.Frame, opus_decode(_decoder, packet, packet.Length, samples, samples.Length, 0));
+        var samples = new short[OpusEncoder.FrameSamples];
+        Assert.Equal(
+            OpusEncoder.FrameSamples,
+            opus_decode(_decoder, packet, packet.Length, samples, samples.Length, 0)
+        );
         return samples;
     }
 
@@ -31,6 +34,6 @@ internal sealed class OpusDecoder : IDisposable
         int length,
         short[] samples,
         int count,
-        int repair
+        int decodeFec
     );
 }

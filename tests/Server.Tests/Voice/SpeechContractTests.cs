@@ -3,6 +3,10 @@ using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
 using Jarvis.Server.Voice;
+using Jarvis.Server.Voice.Audio;
+using Jarvis.Server.Voice.Recognition;
+using Jarvis.Server.Voice.Sessions;
+using Jarvis.Server.Voice.Synthesis;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
@@ -15,7 +19,7 @@ namespace Jarvis.Server.Tests.Voice;
 public sealed class SpeechContractTests
 {
     private const string Json = """{"text":"Hello."}""";
-    private static readonly byte[] Wav = SpeechDouble.Said.ToWav();
+    private static readonly byte[] Wav = FakeSpeechServer.Audio.ToWav();
     private readonly ConcurrentQueue<string> _requests = new();
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
@@ -38,7 +42,7 @@ public sealed class SpeechContractTests
                 }
         );
         using var speech = CreateSpeech(server, SpeechContract.Piper);
-        Assert.Equal(SpeechDouble.Said.Samples, (await SayAsync(speech)).Samples);
+        Assert.Equal(FakeSpeechServer.Audio.Samples, (await SayAsync(speech)).Samples);
         _requests.Clear();
 
         await SayAsync(speech);
@@ -79,7 +83,7 @@ public sealed class SpeechContractTests
         );
         using var speech = CreateSpeech(server, SpeechContract.Xtts);
 
-        Assert.Equal(SpeechDouble.Said.Samples, (await SayAsync(speech)).Samples);
+        Assert.Equal(FakeSpeechServer.Audio.Samples, (await SayAsync(speech)).Samples);
         Assert.Equal("""/tts_to_audio/ {"text":"Hello.","language":"en","speaker_wav":"anna"}""", _requests.Last());
     }
 
@@ -109,11 +113,11 @@ public sealed class SpeechContractTests
                     ? Results.Text($$"""{"text":"{{returned}}"}""", "application/json")
                     : Results.NotFound()
         );
-        using var transcriber = new Transcriber(new() { TranscriptionUrl = new(server.Urls.Single()) });
+        using var transcriber = new RemoteTranscriber(new() { TranscriptionUrl = new(server.Urls.Single()) });
 
-        var heard = await transcriber.HearAsync(new(new short[160], Sound.Microphone), Stop);
+        var result = await transcriber.TranscribeAsync(new(new short[160], PcmAudio.MicrophoneRate), Stop);
 
-        Assert.Equal((expected, confidence), (heard.Text, heard.Confidence));
+        Assert.Equal((expected, confidence), (result.Text, result.Confidence));
     }
 
     [Fact]
@@ -124,12 +128,14 @@ public sealed class SpeechContractTests
             ("Voice:SpeechUrl", speechServer.Urls.Single()),
             ("Voice:SpeechContract", "Piper"),
         ]);
-        await server.AddAccountAsync("viewer", Server.Auth.Role.Viewer, "some password");
-        var desk = server.Services.GetRequiredService<VoiceDesk>();
+        await server.AddAccountAsync("viewer", Jarvis.Server.Auth.Accounts.Role.Viewer, "some password");
+        var service = server.Services.GetRequiredService<VoiceService>();
 
         foreach (var text in (string[])["One.", "Two."])
         {
-            Assert.NotEmpty((await desk.NewMouth(new(AudioFormat.Pcm16)).Say(text, Stop).WholeAsync()).Samples);
+            Assert.NotEmpty(
+                (await service.CreateSynthesizer(new(AudioFormat.Pcm16)).Synthesize(text, Stop).ConcatAsync()).Samples
+            );
         }
 
         const string Reason = "does not accept POST /synthesize or /.";
@@ -140,7 +146,7 @@ public sealed class SpeechContractTests
             await GetErrorAsync(await server.SignInAsync("viewer", "some password"))
         );
 
-        async Task<string?> GetErrorAsync(Signed user)
+        async Task<string?> GetErrorAsync(SignedInUser user)
         {
             using var response = await server.SendAsync(HttpMethod.Get, "/api/voice", user.Access);
             var parts = (await response.Content.ReadFromJsonAsync<JsonElement>(Stop)).GetProperty("parts");
@@ -148,7 +154,11 @@ public sealed class SpeechContractTests
         }
     }
 
-    private static RemoteSpeech CreateSpeech(WebApplication server, SpeechContract contract, string model = "tts-1") =>
+    private static RemoteTextToSpeech CreateSpeech(
+        WebApplication server,
+        SpeechContract contract,
+        string model = "tts-1"
+    ) =>
         new(
             new()
             {
@@ -159,7 +169,8 @@ public sealed class SpeechContractTests
             }
         );
 
-    private static Task<Sound> SayAsync(RemoteSpeech speech) => speech.SayAsync("Hello.", 1, Stop).WholeAsync();
+    private static Task<PcmAudio> SayAsync(RemoteTextToSpeech speech) =>
+        speech.SynthesizeAsync("Hello.", 1, Stop).ConcatAsync();
 
     private async Task<WebApplication> StartAsync(Func<string, string, IResult> respond)
     {

@@ -1,6 +1,9 @@
-using Jarvis.Server.Agent;
-using Jarvis.Server.Tests.Agent;
+using Jarvis.Server.Assistant.Spending;
+using Jarvis.Server.Tests.Assistant.Intents;
 using Jarvis.Server.Voice;
+using Jarvis.Server.Voice.Audio;
+using Jarvis.Server.Voice.Recognition;
+using Jarvis.Server.Voice.Synthesis;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Time.Testing;
 
@@ -8,36 +11,36 @@ namespace Jarvis.Server.Tests.Voice;
 
 public sealed class SpeechServerTests
 {
-    /// <summary>No later than that the next has the word.</summary>
-    private static readonly TimeSpan Soon = TimeSpan.FromMilliseconds(500);
+    /// <summary>The fallback takes over within this time.</summary>
+    private static readonly TimeSpan FailoverDeadline = TimeSpan.FromMilliseconds(500);
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
-    public static TheoryData<TranscriptionContract, Manner> Hearing =>
+    public static TheoryData<TranscriptionContract, SpeechServerBehavior> TranscriptionCases =>
         new(
             from contract in Enum.GetValues<TranscriptionContract>()
-            from manner in Enum.GetValues<Manner>()
-            select (contract, manner)
+            from behavior in Enum.GetValues<SpeechServerBehavior>()
+            select (contract, behavior)
         );
 
-    public static TheoryData<SpeechContract, Manner> Speaking =>
+    public static TheoryData<SpeechContract, SpeechServerBehavior> SynthesisCases =>
         new(
             from contract in Enum.GetValues<SpeechContract>()
-            from manner in Enum.GetValues<Manner>()
-            select (contract, manner)
+            from behavior in Enum.GetValues<SpeechServerBehavior>()
+            select (contract, behavior)
         );
 
     [Theory]
-    [MemberData(nameof(Hearing))]
+    [MemberData(nameof(TranscriptionCases))]
     [Trait(TestLevel.Name, TestLevel.Full)]
-    public async Task A_server_has_the_last_word_on_what_was_said_when_it_answers(
+    public async Task The_server_transcript_wins_if_the_server_responds(
         TranscriptionContract contract,
-        Manner manner
+        SpeechServerBehavior behavior
     )
     {
-        await using var server = await SpeechDouble.StartAsync(manner);
-        using var key = await KeyAsync();
-        using var transcriber = new Transcriber(
+        await using var server = await FakeSpeechServer.StartAsync(behavior);
+        using var key = await WriteKeyFileAsync();
+        using var transcriber = new RemoteTranscriber(
             new()
             {
                 TranscriptionUrl = server.Address,
@@ -45,31 +48,36 @@ public sealed class SpeechServerTests
                 TranscriptionKeyFile = key.File("key"),
             }
         );
-        using var ears = new Ears(() => Lab.Clusters, () => Lab.House);
+        using var pool = new SpeechRecognizerPool(() => Lab.Clusters, () => Lab.HomeNames);
         var time = new FakeTimeProvider();
-        using var capture = new Capture(await ears.TakeAsync(Stop), ears, transcriber, time);
-        capture.Hear(await Clips.SayAsync("is plex running"));
+        using var capture = new SpeechCapture(await pool.RentAsync(Stop), pool, transcriber, time);
+        capture.Append(await SpeechClips.SynthesizeAsync("is plex running"));
 
-        var hearing = capture.EndAsync(ask: true, Stop);
-        if (manner is Manner.Slow)
+        var transcription = capture.FinishAsync(useServer: true, Stop);
+        if (behavior is SpeechServerBehavior.Slow)
         {
-            time.Advance(Soon);
+            time.Advance(FailoverDeadline);
         }
 
         Assert.Equal(
-            manner is Manner.Right ? (SpeechDouble.Text, "Whisper") : ("is plex running", "PocketSphinx"),
-            (await hearing is var heard ? heard.Text : "", heard.Engine)
+            behavior is SpeechServerBehavior.Healthy
+                ? (FakeSpeechServer.Text, "Whisper")
+                : ("is plex running", "PocketSphinx"),
+            (await transcription is var result ? result.Text : "", result.Engine)
         );
     }
 
     [Theory]
-    [MemberData(nameof(Speaking))]
+    [MemberData(nameof(SynthesisCases))]
     [Trait(TestLevel.Name, TestLevel.Full)]
-    public async Task A_server_speaks_and_the_next_takes_over_when_it_does_not(SpeechContract contract, Manner manner)
+    public async Task The_server_synthesizes_speech_and_the_next_engine_takes_over_if_it_fails(
+        SpeechContract contract,
+        SpeechServerBehavior behavior
+    )
     {
-        await using var server = await SpeechDouble.StartAsync(manner, contract);
-        using var key = await KeyAsync();
-        using var remote = new RemoteSpeech(
+        await using var server = await FakeSpeechServer.StartAsync(behavior, contract);
+        using var key = await WriteKeyFileAsync();
+        using var remote = new RemoteTextToSpeech(
             new()
             {
                 SpeechUrl = server.Address,
@@ -78,111 +86,122 @@ public sealed class SpeechServerTests
             }
         );
         var time = new FakeTimeProvider();
-        var mouth = new Mouth([remote, new Flite("slt")], time);
+        var synthesizer = new FailoverSpeechSynthesizer([remote, new FliteTextToSpeech("slt")], time);
 
-        var saying = mouth.Say("Hello.", Stop).WholeAsync();
-        if (manner is Manner.Slow)
+        var synthesis = synthesizer.Synthesize("Hello.", Stop).ConcatAsync();
+        if (behavior is SpeechServerBehavior.Slow)
         {
-            time.Advance(Soon);
+            time.Advance(FailoverDeadline);
         }
 
-        var said = await saying;
+        var audio = await synthesis;
 
-        Assert.Equal(manner is Manner.Right, said.Samples.SequenceEqual(SpeechDouble.Said.Samples));
-        Assert.True(said.Length > TimeSpan.FromMilliseconds(200));
-        // Who took over speaks to the end of the answer.
-        if (manner is not Manner.Right)
+        Assert.Equal(
+            behavior is SpeechServerBehavior.Healthy,
+            audio.Samples.SequenceEqual(FakeSpeechServer.Audio.Samples)
+        );
+        Assert.True(audio.Length > TimeSpan.FromMilliseconds(200));
+        // The engine that took over is used for the rest of the answer.
+        if (behavior is not SpeechServerBehavior.Healthy)
         {
-            Assert.Equal(said.Samples, (await mouth.Say("Hello.", Stop).WholeAsync()).Samples);
+            Assert.Equal(audio.Samples, (await synthesizer.Synthesize("Hello.", Stop).ConcatAsync()).Samples);
         }
     }
 
     [Fact]
-    public async Task Where_nobody_can_speak_it_is_said_why()
+    public async Task The_error_gives_the_reason_when_no_engine_works()
     {
-        await using var server = await SpeechDouble.StartAsync(Manner.Failing);
-        using var remote = new RemoteSpeech(new() { SpeechUrl = server.Address });
+        await using var server = await FakeSpeechServer.StartAsync(SpeechServerBehavior.Failing);
+        using var remote = new RemoteTextToSpeech(new() { SpeechUrl = server.Address });
 
-        var failure = await Assert.ThrowsAsync<MissingException>(() =>
-            new Mouth([remote, remote], TimeProvider.System).Say("Hello.", Stop).WholeAsync()
+        var failure = await Assert.ThrowsAsync<VoiceUnavailableException>(() =>
+            new FailoverSpeechSynthesizer([remote, remote], TimeProvider.System)
+                .Synthesize("Hello.", Stop)
+                .ConcatAsync()
         );
 
-        Assert.Contains("answered with HTTP 503", failure.Message, StringComparison.Ordinal);
+        Assert.Contains("returned HTTP 503", failure.Message, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task Speech_that_is_paid_for_stays_within_the_caps()
+    public async Task Paid_speech_stays_within_the_spending_caps()
     {
-        await using var server = await SpeechDouble.StartAsync(Manner.Right);
+        await using var server = await FakeSpeechServer.StartAsync(SpeechServerBehavior.Healthy);
         await using var jarvis = await TestServer.StartAsync([("Agent:DailyUsd", "0.1")]);
-        using var key = await KeyAsync();
-        var spend = jarvis.Services.GetRequiredService<Spend>();
-        using var remote = new RemoteSpeech(
+        using var key = await WriteKeyFileAsync();
+        var spendLedger = jarvis.Services.GetRequiredService<SpendLedger>();
+        using var remote = new RemoteTextToSpeech(
             new()
             {
                 SpeechUrl = server.Address,
                 SpeechKeyFile = key.File("key"),
                 SpeechUsdPerMillion = 10_000,
             },
-            spend
+            spendLedger
         );
-        using var transcriber = new Transcriber(
+        using var transcriber = new RemoteTranscriber(
             new()
             {
                 TranscriptionUrl = server.Address,
                 TranscriptionKeyFile = key.File("key"),
                 TranscriptionUsdPerMinute = 0.3m,
             },
-            spend
+            spendLedger
         );
-        var sixSeconds = new Sound(new short[6 * Sound.Microphone], Sound.Microphone);
+        var sixSeconds = new PcmAudio(new short[6 * PcmAudio.MicrophoneRate], PcmAudio.MicrophoneRate);
 
-        // What is turned away costs nothing.
-        Assert.False(await IsBoughtAsync("Refused."));
-        Assert.True(await IsBoughtAsync("Hello."));
-        await transcriber.HearAsync(sixSeconds, Stop);
+        // A rejected request costs nothing.
+        Assert.False(await UsesPaidServerAsync("Refused."));
+        Assert.True(await UsesPaidServerAsync("Hello."));
+        await transcriber.TranscribeAsync(sixSeconds, Stop);
 
-        Assert.False(await IsBoughtAsync("Hello."));
+        Assert.False(await UsesPaidServerAsync("Hello."));
         Assert.Contains(
-            "0.09 USD of today's 0.10 USD",
-            (await Assert.ThrowsAsync<HttpRequestException>(() => transcriber.HearAsync(sixSeconds, Stop))).Message,
+            "0.09 USD of 0.10 USD is spent",
+            (
+                await Assert.ThrowsAsync<HttpRequestException>(() => transcriber.TranscribeAsync(sixSeconds, Stop))
+            ).Message,
             StringComparison.Ordinal
         );
 
-        async Task<bool> IsBoughtAsync(string text) =>
+        async Task<bool> UsesPaidServerAsync(string text) =>
             (
-                await new Mouth([remote, new Espeak("en-us")], jarvis.Time).Say(text, Stop).WholeAsync()
-            ).Samples.SequenceEqual(SpeechDouble.Said.Samples);
+                await new FailoverSpeechSynthesizer([remote, new EspeakTextToSpeech("en-us")], jarvis.Time)
+                    .Synthesize(text, Stop)
+                    .ConcatAsync()
+            ).Samples.SequenceEqual(FakeSpeechServer.Audio.Samples);
     }
 
     [Fact]
     [Trait(TestLevel.Name, TestLevel.Full)]
-    public async Task What_is_taken_back_while_a_server_listens_to_it_is_not_asked()
+    public async Task An_utterance_cancelled_during_transcription_is_not_sent_to_the_assistant()
     {
-        await using var server = await SpeechDouble.StartAsync(Manner.Slow);
-        await using var rig = await TestDevice.RigAsync(("Voice:TranscriptionUrl", server.Address.ToString()));
-        await using var device = await TestDevice.ConnectAsync(rig);
-        await device.SpeakAsync(await Clips.SayAsync("start v m one oh five"));
-        await device.AskAsync("End");
+        await using var server = await FakeSpeechServer.StartAsync(SpeechServerBehavior.Slow);
+        await using var rig = await TestVoiceDevice.StartRigAsync(
+            ("Voice:TranscriptionUrl", server.Address.ToString())
+        );
+        await using var device = await TestVoiceDevice.ConnectAsync(rig);
+        await device.SpeakAsync(await SpeechClips.SynthesizeAsync("start v m one oh five"));
+        await device.InvokeAsync("End");
         await device.UntilAsync(() => device.State == "transcribing");
 
-        await device.AskAsync("Cancel");
+        await device.InvokeAsync("Cancel");
 
         await device.UntilAsync(() => device.State == "idle");
         await device.SayAsync(rig, "how is the cluster");
         Assert.Equal(
             "how is the cluster",
             Assert
-                .Single((await rig.Cluster.AskAsync("/api/chat/sessions")).EnumerateArray())
+                .Single((await rig.Cluster.RequestAsync("/api/chat/sessions")).EnumerateArray())
                 .GetProperty("title")
                 .GetString()
         );
     }
 
-    private static async Task<TestFolder> KeyAsync()
+    private static async Task<TestFolder> WriteKeyFileAsync()
     {
         var folder = new TestFolder();
-        await File.WriteAllTextAsync(folder.File("key"), SpeechDouble.Key, Stop);
+        await File.WriteAllTextAsync(folder.File("key"), FakeSpeechServer.Key, Stop);
         return folder;
     }
 }

@@ -1,40 +1,40 @@
 using System.Text.Json;
 using Jarvis.Server.Events;
 using Jarvis.Server.Notifications;
-using Jarvis.Server.Tests.Tools;
-using Jarvis.Server.Voice;
+using Jarvis.Server.Tests.Operations;
+using Jarvis.Server.Voice.Sessions;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Voice;
 
-/// <summary>Alerts that a device reads aloud by itself.</summary>
+/// <summary>Alerts that a device reads aloud automatically.</summary>
 public sealed class SpokenAlertsTests
 {
     private static readonly DateTimeOffset Now = new(2026, 6, 1, 12, 0, 0, TimeSpan.Zero);
 
     [Fact]
-    public void Each_has_a_sentence_the_gravest_first_and_what_is_too_much_is_summed_up()
+    public void Alerts_are_spoken_most_severe_first_and_the_excess_is_summarized()
     {
-        static Notice Alert(string title, Severity severity) =>
+        static Notification Alert(string title, Severity severity) =>
             new()
             {
                 Thread = title,
-                Kind = NoticeKind.Problem,
+                Kind = NotificationKind.Problem,
                 Severity = severity,
                 Title = title,
                 At = Now,
             };
-        List<Notice> some =
+        List<Notification> alerts =
         [
             Alert("web (101) crashed. It runs again.", Severity.Warning),
             Alert("pve2 is offline", Severity.Critical),
         ];
 
-        Assert.Equal(["Critical: pve2 is offline", "Warning: web (101) crashed."], SpokenAlerts.Of(some));
+        Assert.Equal(["Critical: pve2 is offline", "Warning: web (101) crashed."], SpokenAlerts.ToSentences(alerts));
         Assert.Equal(
-            ["Critical: pve2 is offline", "And 6 more alerts, 1 of them critical. They are on the screen."],
-            SpokenAlerts.Of([
-                .. some,
+            ["Critical: pve2 is offline", "And 6 more alerts, 1 of them critical. See the dashboard."],
+            SpokenAlerts.ToSentences([
+                .. alerts,
                 Alert("quorum is lost", Severity.Critical),
                 .. Enumerable.Range(1, 4).Select(i => Alert($"{i} stopped", Severity.Warning)),
             ])
@@ -43,27 +43,27 @@ public sealed class SpokenAlertsTests
 
     [Fact]
     [Trait(TestLevel.Name, TestLevel.Full)]
-    public async Task Who_asked_for_it_hears_of_what_is_wrong_once_and_of_nothing_while_speaking()
+    public async Task A_subscribed_device_speaks_each_alert_once_and_not_while_the_user_speaks()
     {
-        await using var rig = await TestDevice.RigAsync();
-        await using var silent = await TestDevice.ConnectAsync(rig);
-        await using var device = await TestDevice.ConnectAsync(rig);
-        await WishAsync(device);
+        await using var rig = await TestVoiceDevice.StartRigAsync();
+        await using var silent = await TestVoiceDevice.ConnectAsync(rig);
+        await using var device = await TestVoiceDevice.ConnectAsync(rig);
+        await EnableAlertsAsync(device);
 
-        await AlertAsync(rig, "a1", "pve2 is offline");
-        await rig.Running(device.UntilAsync(() => device.Ended is not null));
-        Assert.InRange(device.Heard().Length.TotalSeconds, 1, 6);
-        Assert.True(device.Heard().Samples.Max() > 3_000, "The alert is silent.");
+        await RaiseAlertAsync(rig, "a1", "pve2 is offline");
+        await rig.WithClockAsync(device.UntilAsync(() => device.LastEndedRun is not null));
+        Assert.InRange(device.DecodeSpeech().Length.TotalSeconds, 1, 6);
+        Assert.True(device.DecodeSpeech().Samples.Max() > 3_000, "The alert is silent.");
 
-        // The incident that deals with it is no news; what happens while somebody speaks waits for the answer.
-        device.Forget();
-        await device.SpeakAsync(await Clips.SayAsync("how is the cluster"));
-        await AlertAsync(rig, "a1", "pve2 is offline");
-        await AlertAsync(rig, "a2", "The storage tank is full");
-        await rig.Running(rig.RestAsync());
+        // A repeat of the same alert is not spoken. An alert raised while the user speaks waits until after the answer.
+        device.Reset();
+        await device.SpeakAsync(await SpeechClips.SynthesizeAsync("how is the cluster"));
+        await RaiseAlertAsync(rig, "a1", "pve2 is offline");
+        await RaiseAlertAsync(rig, "a2", "The storage tank is full");
+        await rig.WithClockAsync(rig.AdvanceOneMinuteAsync());
         Assert.Empty(device.Speech);
-        await device.AskAsync("End");
-        await rig.Running(device.UntilAsync(() => device.Ends == 3 && device.State == "idle"));
+        await device.InvokeAsync("End");
+        await rig.WithClockAsync(device.UntilAsync(() => device.SpeechEndCount == 3 && device.State == "idle"));
 
         var runs = device.Speech.Select(s => s.Run).Distinct().ToList();
         Assert.Equal(2, runs.Count);
@@ -72,11 +72,11 @@ public sealed class SpokenAlertsTests
     }
 
     [Fact]
-    public async Task Quiet_hours_are_quiet_but_for_what_is_critical()
+    public async Task Only_critical_alerts_are_spoken_during_quiet_hours()
     {
-        await using var rig = await TestDevice.RigAsync();
-        await using var device = await TestDevice.ConnectAsync(rig);
-        await WishAsync(device);
+        await using var rig = await TestVoiceDevice.StartRigAsync();
+        await using var device = await TestVoiceDevice.ConnectAsync(rig);
+        await EnableAlertsAsync(device);
         var now = TimeOnly.FromDateTime(rig.Cluster.Server.Time.GetUtcNow().UtcDateTime);
         var (status, _) = await rig.SendAsync(
             JsonSerializer.Serialize(
@@ -99,28 +99,28 @@ public sealed class SpokenAlertsTests
         );
         Assert.Equal(System.Net.HttpStatusCode.OK, status);
 
-        await AlertAsync(rig, "a1", "The storage tank is nearly full");
-        await AlertAsync(rig, "a2", "pve2 is offline", "Critical");
-        await rig.Running(device.UntilAsync(() => device.Ended is not null && device.State == "idle"));
+        await RaiseAlertAsync(rig, "a1", "The storage tank is nearly full");
+        await RaiseAlertAsync(rig, "a2", "pve2 is offline", "Critical");
+        await rig.WithClockAsync(device.UntilAsync(() => device.LastEndedRun is not null && device.State == "idle"));
 
-        // Both would have been told together.
+        // Otherwise both alerts would have been spoken in one batch.
         Assert.Equal([0], device.Speech.Select(s => s.Sentence).Distinct());
     }
 
     [Fact]
-    public Task Somebody_unknown_at_the_door_is_told_aloud() =>
-        HearsAsync(Severity.Warning, "Somebody unknown is at the camera Front door.");
+    public Task An_unknown_visitor_is_announced() =>
+        AssertVisitorIsSpokenAsync(Severity.Warning, "An unknown person is at the camera Front door.");
 
     [Fact]
-    public Task Somebody_known_at_the_door_is_told_aloud() =>
-        HearsAsync(Severity.Info, "Anna is at the camera Front door.");
+    public Task A_known_visitor_is_announced() =>
+        AssertVisitorIsSpokenAsync(Severity.Info, "Anna is at the camera Front door.");
 
-    /// <summary>Of somebody at the door; and of nothing that merely happens beside.</summary>
-    private static async Task HearsAsync(Severity severity, string summary)
+    /// <summary>Asserts that the visitor is announced and that an unrelated event is not.</summary>
+    private static async Task AssertVisitorIsSpokenAsync(Severity severity, string summary)
     {
-        await using var rig = await TestDevice.RigAsync();
-        await using var device = await TestDevice.ConnectAsync(rig);
-        await WishAsync(device);
+        await using var rig = await TestVoiceDevice.StartRigAsync();
+        await using var device = await TestVoiceDevice.ConnectAsync(rig);
+        await EnableAlertsAsync(device);
         var events = rig.Cluster.Server.Services.GetRequiredService<EventLog>();
 
         await events.AppendAsync(
@@ -131,7 +131,7 @@ public sealed class SpokenAlertsTests
                 Source = Source.Monitor,
                 Summary = "web (101) is running.",
             },
-            ToolRig.Stop
+            ToolRig.Cancellation
         );
         await events.AppendAsync(
             new()
@@ -143,18 +143,19 @@ public sealed class SpokenAlertsTests
                 Correlation = "1",
                 Summary = summary,
             },
-            ToolRig.Stop
+            ToolRig.Cancellation
         );
-        await rig.Running(device.UntilAsync(() => device.Ended is not null));
+        await rig.WithClockAsync(device.UntilAsync(() => device.LastEndedRun is not null));
 
-        Assert.InRange(device.Heard().Length.TotalSeconds, 1, 6);
+        Assert.InRange(device.DecodeSpeech().Length.TotalSeconds, 1, 6);
         Assert.Equal([0], device.Speech.Select(s => s.Sentence).Distinct());
     }
 
-    private static Task WishAsync(TestDevice device) => device.AskAsync("Wish", "opus", true, "rms", 1.5);
+    private static Task EnableAlertsAsync(TestVoiceDevice device) =>
+        device.InvokeAsync("Wish", "opus", true, "rms", 1.5);
 
-    /// <summary>An alert as monitoring tells of it.</summary>
-    private static async Task AlertAsync(ToolRig rig, string id, string summary, string severity = "Warning") =>
+    /// <summary>Appends an alert event, as monitoring would.</summary>
+    private static async Task RaiseAlertAsync(ToolRig rig, string id, string summary, string severity = "Warning") =>
         await rig
             .Cluster.Server.Services.GetRequiredService<EventLog>()
             .AppendAsync(
@@ -176,6 +177,6 @@ public sealed class SpokenAlertsTests
                         JsonSerializerOptions.Web
                     ),
                 },
-                ToolRig.Stop
+                ToolRig.Cancellation
             );
 }

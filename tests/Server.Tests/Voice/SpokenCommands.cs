@@ -1,34 +1,44 @@
-using Jarvis.Server.Voice;
+using Jarvis.Server.Voice.Audio;
+using Jarvis.Server.Voice.Synthesis;
 
 namespace Jarvis.Server.Tests.Voice;
 
-/// <summary>What people say to the simulated cluster of three nodes, and who says it.</summary>
+/// <summary>Spoken commands for the simulated three-node cluster, and the voices that say them.</summary>
 internal static class SpokenCommands
 {
-    /// <summary>Those of flite and, called by their language, of espeak-ng.</summary>
+    /// <summary>The flite voices and, named by language, the espeak-ng voices.</summary>
     public static IReadOnlyList<string> Voices { get; } = ["slt", "en-us", "rms", "en-gb", "kal16", "awb"];
 
-    /// <summary>What is said, what is to be heard, and the tools that are to be called; nothing is to be heard of what is meant for others.</summary>
+    /// <summary>
+    /// The spoken text, the expected transcript and the expected tool calls. The transcript is empty for speech that is
+    /// not a command.
+    /// </summary>
     public static IReadOnlyList<(string Said, string Heard, string Tools)> All { get; } = Read();
 
-    /// <summary>As a microphone hears it, with a silence of so many samples before and after.</summary>
-    public static async Task<short[]> SayAsync(
+    /// <summary>
+    /// Returns microphone audio of the text, with the given number of silent samples before and after.
+    /// </summary>
+    public static async Task<short[]> SynthesizeAsync(
         string text,
         string voice,
         int silence,
         CancellationToken cancellationToken
     )
     {
-        ITextToSpeech engine = voice.Contains('-', StringComparison.Ordinal) ? new Espeak(voice) : new Flite(voice);
-        var said = (await engine.SayAsync(text, 1, cancellationToken).WholeAsync()).At(Sound.Microphone).Samples;
-        return [.. new short[silence], .. said, .. new short[silence]];
+        ITextToSpeech engine = voice.Contains('-', StringComparison.Ordinal)
+            ? new EspeakTextToSpeech(voice)
+            : new FliteTextToSpeech(voice);
+        var samples = (await engine.SynthesizeAsync(text, 1, cancellationToken).ConcatAsync())
+            .Resample(PcmAudio.MicrophoneRate)
+            .Samples;
+        return [.. new short[silence], .. samples, .. new short[silence]];
     }
 
-    public static async Task<Sound> WholeAsync(this IAsyncEnumerable<Sound> parts) =>
-        Sound.Of(await parts.ToListAsync());
+    public static async Task<PcmAudio> ConcatAsync(this IAsyncEnumerable<PcmAudio> chunks) =>
+        PcmAudio.Concat(await chunks.ToListAsync());
 
-    /// <summary>With a fan beside the microphone, 20 dB below the voice.</summary>
-    public static short[] Noisy(short[] clip)
+    /// <summary>Adds fan noise 20 dB below the voice.</summary>
+    public static short[] AddNoise(short[] clip)
     {
         var random = new Random(7);
         var strength = 0.1 * Math.Sqrt(clip.Where(s => Math.Abs((int)s) > 200).Average(s => (double)s * s));
@@ -46,18 +56,21 @@ internal static class SpokenCommands
         ];
     }
 
-    /// <summary>How many words were left out, added or taken for others.</summary>
-    public static int Errors(string said, string heard)
+    /// <summary>Returns the number of deleted, inserted and substituted words.</summary>
+    public static int CountWordErrors(string expected, string actual)
     {
-        var (words, others) = (said.Split(' '), heard.Split(' '));
-        var row = Enumerable.Range(0, others.Length + 1).ToArray();
+        var (words, actualWords) = (expected.Split(' '), actual.Split(' '));
+        var row = Enumerable.Range(0, actualWords.Length + 1).ToArray();
         foreach (var word in words)
         {
             var (before, first) = (row.ToArray(), row[0] + 1);
             row[0] = first;
             for (var i = 1; i < row.Length; i++)
             {
-                row[i] = Math.Min(Math.Min(before[i], row[i - 1]) + 1, before[i - 1] + (word == others[i - 1] ? 0 : 1));
+                row[i] = Math.Min(
+                    Math.Min(before[i], row[i - 1]) + 1,
+                    before[i - 1] + (word == actualWords[i - 1] ? 0 : 1)
+                );
             }
         }
 

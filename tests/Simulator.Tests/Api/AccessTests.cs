@@ -11,7 +11,7 @@ public sealed class AccessTests
     [InlineData("PVEAPIToken=nobody@pam!test=" + Rig.Secret, 401)]
     [InlineData("Bearer x", 401)]
     [InlineData(null, 401)]
-    public async Task Tokens_are_taken_with_equals_or_space_and_only_when_right(string? header, int status)
+    public async Task Only_a_valid_token_is_accepted_with_an_equals_sign_or_a_space(string? header, int status)
     {
         await using var rig = await Rig.StartAsync();
         rig.Authorization = header;
@@ -30,7 +30,7 @@ public sealed class AccessTests
     [Theory]
     [InlineData("root@pam", "wrong")]
     [InlineData("ghost@pam", Rig.Password)]
-    public async Task A_failed_sign_in_does_not_say_why(string user, string password)
+    public async Task A_failed_sign_in_does_not_reveal_the_cause(string user, string password)
     {
         await using var rig = await Rig.StartAsync();
         rig.Authorization = null;
@@ -80,17 +80,17 @@ public sealed class AccessTests
     }
 
     [Fact]
-    public async Task A_ticket_lives_two_hours_and_can_be_renewed_with_itself()
+    public async Task A_ticket_is_valid_for_two_hours_and_can_be_renewed()
     {
         await using var rig = await Rig.StartAsync();
         var (ticket, _) = await SignInAsync(rig);
-        rig.Pass(7100);
-        Assert.Equal(200, (await WithTicketAsync(rig, ticket)).Status);
+        rig.AdvanceSeconds(7100);
+        Assert.Equal(200, (await GetWithTicketAsync(rig, ticket)).Status);
         var renewed = await rig.PostAsync("/access/ticket", ("username", "root@pam"), ("password", ticket));
         Assert.Equal(200, renewed.Status);
-        rig.Pass(200);
-        Assert.Equal((401, "permission denied - invalid PVE ticket"), await BriefAsync(rig, ticket));
-        Assert.Equal(200, (await WithTicketAsync(rig, renewed.Data.GetProperty("ticket").GetString()!)).Status);
+        rig.AdvanceSeconds(200);
+        Assert.Equal((401, "permission denied - invalid PVE ticket"), await GetStatusLineAsync(rig, ticket));
+        Assert.Equal(200, (await GetWithTicketAsync(rig, renewed.Data.GetProperty("ticket").GetString()!)).Status);
     }
 
     [Fact]
@@ -100,12 +100,12 @@ public sealed class AccessTests
         var (ticket, _) = await SignInAsync(rig);
         Assert.Equal(
             401,
-            (await WithTicketAsync(rig, ticket.Replace("root@pam", "ruth@pam", StringComparison.Ordinal))).Status
+            (await GetWithTicketAsync(rig, ticket.Replace("root@pam", "ruth@pam", StringComparison.Ordinal))).Status
         );
     }
 
     [Fact]
-    public async Task A_token_may_not_ask_for_a_ticket_or_change_a_password()
+    public async Task A_token_cannot_change_a_password()
     {
         await using var rig = await Rig.StartAsync();
         var reply = await rig.PutAsync("/access/password", ("userid", "root@pam"), ("password", "another one"));
@@ -116,14 +116,14 @@ public sealed class AccessTests
     }
 
     [Fact]
-    public async Task A_separated_token_without_acl_sees_empty_lists_and_no_numbers()
+    public async Task A_privilege_separated_token_without_acls_sees_empty_lists_and_no_metrics()
     {
         await using var rig = await Rig.StartAsync();
-        await MakeTokenAsync(rig, "bare", true);
+        await UseNewTokenAsync(rig, "bare", true);
         Assert.Equal(0, (await rig.GetAsync("/nodes/pve1/qemu")).Data.GetArrayLength());
         Assert.Equal(0, (await rig.GetAsync("/cluster/resources?type=vm")).Data.GetArrayLength());
         Assert.Equal(0, (await rig.GetAsync("/storage")).Data.GetArrayLength());
-        var node = (await rig.GetAsync("/nodes")).Row("node", "pve1");
+        var node = (await rig.GetAsync("/nodes")).FindRow("node", "pve1");
         Assert.Equal("online", node.GetProperty("status").GetString());
         Assert.False(node.TryGetProperty("cpu", out _));
         Assert.Equal("{}", (await rig.GetAsync("/access/permissions")).Data.GetRawText());
@@ -132,18 +132,18 @@ public sealed class AccessTests
     }
 
     [Fact]
-    public async Task An_unseparated_token_has_its_owners_rights()
+    public async Task A_token_without_privilege_separation_has_its_owners_privileges()
     {
         await using var rig = await Rig.StartAsync();
-        await MakeTokenAsync(rig, "full", false);
+        await UseNewTokenAsync(rig, "full", false);
         Assert.Equal(200, (await rig.GetAsync("/cluster/status")).Status);
     }
 
     [Fact]
-    public async Task An_auditor_sees_everything_and_may_do_nothing()
+    public async Task An_auditor_has_read_only_access()
     {
         await using var rig = await Rig.StartAsync();
-        await MakeTokenAsync(rig, "eye", true, ("/", "PVEAuditor", true));
+        await UseNewTokenAsync(rig, "eye", true, ("/", "PVEAuditor", true));
         Assert.Equal(8, (await rig.GetAsync("/cluster/resources?type=vm")).Data.GetArrayLength());
         Assert.Equal(200, (await rig.GetAsync("/nodes/pve1/status")).Status);
         var start = await rig.PostAsync("/nodes/pve3/qemu/105/status/start");
@@ -156,7 +156,7 @@ public sealed class AccessTests
     public async Task A_missing_privilege_hides_whether_the_guest_exists()
     {
         await using var rig = await Rig.StartAsync();
-        await MakeTokenAsync(rig, "bare", true);
+        await UseNewTokenAsync(rig, "bare", true);
         var reply = await rig.GetAsync("/nodes/pve1/qemu/4711/status/current");
         Assert.Equal((403, "Permission check failed (/vms/4711, VM.Audit)"), (reply.Status, reply.Reason));
     }
@@ -166,23 +166,23 @@ public sealed class AccessTests
     [InlineData("/pool/prod", true, 2)]
     [InlineData("/vms", false, 0)]
     [InlineData("/vms", true, 8)]
-    public async Task Acls_reach_down_only_when_they_propagate(string path, bool propagate, int visible)
+    public async Task Acls_apply_to_sub_paths_only_when_they_propagate(string path, bool propagate, int visible)
     {
         await using var rig = await Rig.StartAsync();
-        await MakeTokenAsync(rig, "some", true, (path, "PVEVMUser", propagate));
+        await UseNewTokenAsync(rig, "some", true, (path, "PVEVMUser", propagate));
         Assert.Equal(visible, (await rig.GetAsync("/cluster/resources?type=vm")).Data.GetArrayLength());
     }
 
     [Fact]
-    public async Task NoAccess_on_a_deeper_path_takes_the_rights_away()
+    public async Task NoAccess_on_a_deeper_path_removes_inherited_privileges()
     {
         await using var rig = await Rig.StartAsync();
-        await MakeTokenAsync(rig, "most", true, ("/vms", "PVEVMUser", true), ("/vms/105", "NoAccess", true));
+        await UseNewTokenAsync(rig, "most", true, ("/vms", "PVEVMUser", true), ("/vms/105", "NoAccess", true));
         Assert.Equal(7, (await rig.GetAsync("/cluster/resources?type=vm")).Data.GetArrayLength());
     }
 
     [Fact]
-    public async Task A_group_gives_its_rights_to_its_members_and_permissions_show_the_propagate_flag()
+    public async Task Members_inherit_group_privileges_and_permissions_show_the_propagate_flag()
     {
         await using var rig = await Rig.StartAsync();
         await rig.SignInAsync();
@@ -195,8 +195,8 @@ public sealed class AccessTests
             ("groups", "ops"),
             ("propagate", "0")
         );
-        var made = await rig.PostAsync("/access/users/ann@pve/token/tt", ("privsep", "0"));
-        rig.UseToken($"ann@pve!tt={made.Data.GetProperty("value").GetString()}");
+        var created = await rig.PostAsync("/access/users/ann@pve/token/tt", ("privsep", "0"));
+        rig.UseToken($"ann@pve!tt={created.Data.GetProperty("value").GetString()}");
         var permissions = (await rig.GetAsync("/access/permissions")).Data;
         Assert.Equal(0, permissions.GetProperty("/").GetProperty("Sys.Audit").GetInt32());
         Assert.False(permissions.TryGetProperty("/vms", out _));
@@ -211,11 +211,11 @@ public sealed class AccessTests
         await rig.SignInAsync();
         await rig.PostAsync("/access/users", ("userid", "ann@pve"), ("password", "long enough"));
         var expire = rig.Clock.GetUtcNow().ToUnixTimeSeconds() + 60;
-        var made = await rig.PostAsync("/access/users/ann@pve/token/tt", ("privsep", "0"), ("expire", $"{expire}"));
-        var token = $"PVEAPIToken=ann@pve!tt={made.Data.GetProperty("value").GetString()}";
-        Assert.Equal(200, await StatusAsync(rig, token));
-        rig.Pass(61);
-        Assert.Equal(401, await StatusAsync(rig, token));
+        var created = await rig.PostAsync("/access/users/ann@pve/token/tt", ("privsep", "0"), ("expire", $"{expire}"));
+        var token = $"PVEAPIToken=ann@pve!tt={created.Data.GetProperty("value").GetString()}";
+        Assert.Equal(200, await GetStatusWithTokenAsync(rig, token));
+        rig.AdvanceSeconds(61);
+        Assert.Equal(401, await GetStatusWithTokenAsync(rig, token));
         await rig.PutAsync("/access/users/ann@pve", ("enable", "0"));
         rig.Authorization = null;
         Assert.Equal(
@@ -225,7 +225,7 @@ public sealed class AccessTests
     }
 
     [Fact]
-    public async Task Tokens_of_others_are_managed_by_ticket_only()
+    public async Task Managing_another_users_tokens_requires_a_ticket()
     {
         await using var rig = await Rig.StartAsync();
         await rig.PostAsync("/access/users", ("userid", "ann@pve"));
@@ -236,7 +236,7 @@ public sealed class AccessTests
     public async Task A_revoked_token_stops_working_until_the_fault_ends()
     {
         await using var rig = await Rig.StartAsync();
-        var id = await rig.FaultAsync("token-revoked", "root@pam!test");
+        var id = await rig.AddFaultAsync("token-revoked", "root@pam!test");
         Assert.Equal(401, (await rig.GetAsync("/version")).Status);
         await rig.AdminAsync("DELETE", "/faults/" + id);
         Assert.Equal(200, (await rig.GetAsync("/version")).Status);
@@ -263,23 +263,23 @@ public sealed class AccessTests
         );
     }
 
-    private static async Task<int> StatusAsync(Rig rig, string token)
+    private static async Task<int> GetStatusWithTokenAsync(Rig rig, string token)
     {
-        var mine = rig.Authorization;
+        var original = rig.Authorization;
         rig.Authorization = token;
         var status = (await rig.GetAsync("/version")).Status;
-        rig.Authorization = mine;
+        rig.Authorization = original;
         return status;
     }
 
-    private static async Task MakeTokenAsync(
+    private static async Task UseNewTokenAsync(
         Rig rig,
         string id,
         bool separated,
         params (string Path, string Role, bool Propagate)[] acls
     )
     {
-        var made = await rig.PostAsync("/access/users/root@pam/token/" + id, ("privsep", separated ? "1" : "0"));
+        var created = await rig.PostAsync("/access/users/root@pam/token/" + id, ("privsep", separated ? "1" : "0"));
         foreach (var (path, role, propagate) in acls)
         {
             var reply = await rig.PutAsync(
@@ -292,7 +292,7 @@ public sealed class AccessTests
             Assert.Equal(200, reply.Status);
         }
 
-        rig.Authorization = $"PVEAPIToken=root@pam!{id}={made.Data.GetProperty("value").GetString()}";
+        rig.Authorization = $"PVEAPIToken=root@pam!{id}={created.Data.GetProperty("value").GetString()}";
     }
 
     private static async Task<(string Ticket, string Csrf)> SignInAsync(Rig rig)
@@ -311,16 +311,16 @@ public sealed class AccessTests
         );
     }
 
-    private static Task<Reply> WithTicketAsync(Rig rig, string ticket)
+    private static Task<Reply> GetWithTicketAsync(Rig rig, string ticket)
     {
         var request = rig.Request("GET", "/version");
         request.Headers.TryAddWithoutValidation("Cookie", "PVEAuthCookie=" + Uri.EscapeDataString(ticket));
         return rig.SendAsync(request);
     }
 
-    private static async Task<(int, string)> BriefAsync(Rig rig, string ticket)
+    private static async Task<(int, string)> GetStatusLineAsync(Rig rig, string ticket)
     {
-        var reply = await WithTicketAsync(rig, ticket);
+        var reply = await GetWithTicketAsync(rig, ticket);
         return (reply.Status, reply.Reason);
     }
 

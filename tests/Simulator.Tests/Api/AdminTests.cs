@@ -19,17 +19,17 @@ public sealed class AdminTests
     }
 
     [Fact]
-    public async Task State_has_a_hash_that_changes_with_the_state_alone()
+    public async Task The_state_hash_changes_only_when_the_state_changes()
     {
         await using var rig = await Rig.StartAsync();
-        var before = await HashAsync(rig);
-        Assert.Equal(before, await HashAsync(rig));
-        await rig.FaultAsync("guest-crash", "102");
-        Assert.NotEqual(before, await HashAsync(rig));
+        var before = await GetStateHashAsync(rig);
+        Assert.Equal(before, await GetStateHashAsync(rig));
+        await rig.AddFaultAsync("guest-crash", "102");
+        Assert.NotEqual(before, await GetStateHashAsync(rig));
     }
 
     [Fact]
-    public async Task Time_can_be_put_forward()
+    public async Task Time_can_be_advanced()
     {
         await using var rig = await Rig.StartAsync();
         var before = (await rig.GetAsync("/nodes/pve1/time")).Data.GetProperty("time").GetInt64();
@@ -38,17 +38,17 @@ public sealed class AdminTests
     }
 
     [Theory]
-    [InlineData("/faults", "{\"kind\":\"flood\",\"target\":\"x\"}", "unknown fault 'flood'; legal are guest-crash")]
-    [InlineData("/faults", "{\"kind\":\"node-off\",\"target\":\"pve9\"}", "legal: pve1, pve2, pve3")]
+    [InlineData("/faults", "{\"kind\":\"flood\",\"target\":\"x\"}", "unknown fault 'flood'; valid faults: guest-crash")]
+    [InlineData("/faults", "{\"kind\":\"node-off\",\"target\":\"pve9\"}", "valid targets: pve1, pve2, pve3")]
     [InlineData(
         "/faults",
         "{\"kind\":\"errors\",\"target\":\"*\",\"params\":{\"colour\":\"red\"}}",
         "errors takes status, path, probability"
     )]
     [InlineData("/faults", "[]", "the body must be a JSON object")]
-    [InlineData("/mend", "{\"node\":\"pve9\"}", "there is no node 'pve9'; legal: pve1, pve2, pve3")]
+    [InlineData("/mend", "{\"node\":\"pve9\"}", "unknown node 'pve9'; valid nodes: pve1, pve2, pve3")]
     [InlineData("/time", "{\"advance\":-1}", "advance must be a number of seconds")]
-    public async Task Bad_input_is_refused_with_what_is_legal(string path, string body, string text)
+    public async Task Invalid_input_is_rejected_with_the_valid_values(string path, string body, string text)
     {
         await using var rig = await Rig.StartAsync();
         var reply = await rig.AdminAsync("POST", path, body);
@@ -57,10 +57,10 @@ public sealed class AdminTests
     }
 
     [Fact]
-    public async Task Faults_are_listed_while_they_last()
+    public async Task Faults_are_listed_until_they_are_removed()
     {
         await using var rig = await Rig.StartAsync();
-        var id = await rig.FaultAsync("slow", "pve1", ("seconds", "0"));
+        var id = await rig.AddFaultAsync("slow", "pve1", ("seconds", "0"));
         Assert.Equal(
             id,
             (await rig.AdminAsync("GET", "/faults")).Root.GetProperty("faults")[0].GetProperty("id").GetString()
@@ -76,17 +76,17 @@ public sealed class AdminTests
     [InlineData("--speed 0", "above 0")]
     [InlineData("--pve-version 6", "--pve-version must be one of 7, 8, 9, not '6'")]
     [InlineData("--seed", "needs a value")]
-    [InlineData("--nodes 3", "--scenario fleet only")]
-    [InlineData("--user root@pam", "go together")]
+    [InlineData("--nodes 3", "require --scenario fleet")]
+    [InlineData("--user root@pam", "must be used together")]
     [InlineData("--clock-origin soon", "2026-01-31T12:00:00Z")]
-    public void A_bad_flag_is_answered_with_the_legal_ones(string line, string text)
+    public void An_invalid_flag_is_rejected_with_the_valid_values(string line, string text)
     {
-        var refused = Assert.Throws<ArgumentException>(() => CommandLine.Parse(line.Split(' ')));
-        Assert.Contains(text, refused.Message, StringComparison.Ordinal);
+        var error = Assert.Throws<ArgumentException>(() => CommandLine.Parse(line.Split(' ')));
+        Assert.Contains(text, error.Message, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void Good_flags_become_options()
+    public void Valid_flags_are_parsed_into_options()
     {
         var options = CommandLine.Parse(
             "--scenario fleet --nodes 4 --guests 9 --listen 127.0.0.1:0 --admin-port 0 --speed=144 --single-endpoint".Split(
@@ -107,6 +107,6 @@ public sealed class AdminTests
         Assert.Equal(200, (await rig.GetAsync("/nodes/pve3/status")).Status);
     }
 
-    private static async Task<string> HashAsync(Rig rig) =>
+    private static async Task<string> GetStateHashAsync(Rig rig) =>
         (await rig.AdminAsync("GET", "/state")).Root.GetProperty("hash").GetString()!;
 }

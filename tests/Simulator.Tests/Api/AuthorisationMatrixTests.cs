@@ -1,4 +1,5 @@
 using Jarvis.Simulator.Api;
+using Jarvis.Simulator.Api.Routing;
 
 namespace Jarvis.Simulator.Tests.Api;
 
@@ -28,59 +29,60 @@ public sealed class AuthorisationMatrixTests
     };
 
     [Fact]
-    public async Task Without_credentials_only_the_sign_in_answers()
+    public async Task Only_the_sign_in_endpoints_work_without_credentials()
     {
         await using var rig = await Rig.StartAsync();
         rig.Authorization = null;
-        var open = new List<string>();
+        var unauthenticated = new List<string>();
         foreach (var endpoint in EndpointTable.All())
         {
-            if ((await rig.SendAsync(rig.Request(endpoint.Method, Fill(endpoint)))).Status != 401)
+            if ((await rig.SendAsync(rig.Request(endpoint.Method, BuildSamplePath(endpoint)))).Status != 401)
             {
-                open.Add($"{endpoint.Method} {endpoint.Path}");
+                unauthenticated.Add($"{endpoint.Method} {endpoint.Path}");
             }
         }
 
         Assert.Equal(
             ["GET /access/domains", "GET /access/ticket", "POST /access/ticket", "POST /access/vncticket"],
-            open.Order()
+            unauthenticated.Order()
         );
     }
 
     [Fact]
-    public async Task A_token_without_rights_is_refused_wherever_the_table_asks_for_some()
+    public async Task A_token_without_privileges_is_denied_by_every_endpoint_that_requires_some()
     {
         await using var rig = await Rig.StartAsync();
-        var made = await rig.PostAsync("/access/users/root@pam/token/bare", ("privsep", "1"));
-        rig.UseToken("root@pam!bare=" + made.Data.GetProperty("value").GetString());
-        var asked = 0;
+        var created = await rig.PostAsync("/access/users/root@pam/token/bare", ("privsep", "1"));
+        rig.UseToken("root@pam!bare=" + created.Data.GetProperty("value").GetString());
+        var checkedCount = 0;
         foreach (
             var endpoint in EndpointTable
                 .All()
-                .Where(e => e.Privileges is not (Gatekeeper.World or Gatekeeper.All) && !e.Upload)
+                .Where(e => e.Privileges is not (RequestValidator.World or RequestValidator.All) && !e.IsUpload)
         )
         {
-            var reply = await rig.SendAsync(rig.Request(endpoint.Method, Fill(endpoint)));
+            var reply = await rig.SendAsync(rig.Request(endpoint.Method, BuildSamplePath(endpoint)));
             Assert.True(reply.Status == 403, $"{endpoint.Method} {endpoint.Path}: {reply.Status} {reply.Reason}");
             var isFirstCheckAChoice =
-                endpoint.Tokens && endpoint.Privileges.Split(" and ")[0].Contains(" or ", StringComparison.Ordinal);
+                endpoint.AllowsTokens
+                && endpoint.Privileges.Split(" and ")[0].Contains(" or ", StringComparison.Ordinal);
             Assert.Matches(
                 isFirstCheckAChoice ? "^Permission check failed$" : @"^Permission check failed \(.+\)$",
                 reply.Reason
             );
-            asked++;
+            checkedCount++;
         }
 
-        Assert.True(asked > 100);
+        Assert.True(checkedCount > 100);
     }
 
     [Fact]
-    public async Task Nothing_that_changes_is_open_to_a_token_without_rights()
+    public async Task A_token_without_privileges_cannot_change_anything()
     {
         await using var rig = await Rig.StartAsync();
-        var made = await rig.PostAsync("/access/users/root@pam/token/bare", ("privsep", "1"));
-        rig.UseToken("root@pam!bare=" + made.Data.GetProperty("value").GetString());
-        var before = rig.Host.Cluster.CanonicalState().Hash;
+        var created = await rig.PostAsync("/access/users/root@pam/token/bare", ("privsep", "1"));
+        rig.UseToken("root@pam!bare=" + created.Data.GetProperty("value").GetString());
+        var before = rig.Host.Cluster.GetCanonicalState().Hash;
         Reply[] replies =
         [
             await rig.PostAsync("/nodes/pve2/vzdump", ("vmid", "102"), ("storage", "nfs")),
@@ -97,10 +99,10 @@ public sealed class AuthorisationMatrixTests
             ),
         ];
         Assert.All(replies, r => Assert.True(r.Status == 403, $"{r.Status} {r.Reason}"));
-        Assert.Equal(before, rig.Host.Cluster.CanonicalState().Hash);
+        Assert.Equal(before, rig.Host.Cluster.GetCanonicalState().Hash);
     }
 
-    private static string Fill(Endpoint endpoint) =>
+    private static string BuildSamplePath(PveEndpoint endpoint) =>
         "/"
         + string.Join(
             '/',

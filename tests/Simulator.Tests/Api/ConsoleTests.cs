@@ -1,12 +1,13 @@
 using System.Net.WebSockets;
 using System.Text;
+using Jarvis.Simulator.Engine.Guests;
 
 namespace Jarvis.Simulator.Tests.Api;
 
 public sealed class ConsoleTests
 {
     [Fact]
-    public async Task A_shell_is_refused_where_it_is_switched_off()
+    public async Task A_shell_is_refused_when_terminals_are_disabled()
     {
         await using var rig = await Rig.StartAsync();
         var reply = await rig.PostAsync("/nodes/pve1/termproxy");
@@ -15,51 +16,54 @@ public sealed class ConsoleTests
     }
 
     [Fact]
-    public async Task A_shell_answers_over_the_websocket()
+    public async Task A_shell_runs_commands_over_the_websocket()
     {
         await using var rig = await Rig.StartAsync(new SimulatorOptions { Terminal = true });
-        var made = (await rig.PostAsync("/nodes/pve1/termproxy")).Data;
+        var proxyInfo = (await rig.PostAsync("/nodes/pve1/termproxy")).Data;
         using var socket = await OpenAsync(
             rig,
-            made.GetProperty("port").ToString(),
-            made.GetProperty("ticket").GetString()!
+            proxyInfo.GetProperty("port").ToString(),
+            proxyInfo.GetProperty("ticket").GetString()!
         );
-        await SendAsync(socket, $"{made.GetProperty("user").GetString()}:{made.GetProperty("ticket").GetString()}\n");
+        await SendAsync(
+            socket,
+            $"{proxyInfo.GetProperty("user").GetString()}:{proxyInfo.GetProperty("ticket").GetString()}\n"
+        );
         Assert.Equal("OK", (await ReadUntilAsync(socket, "OK"))[..2]);
         await SendAsync(socket, "1:80:24:");
         await SendAsync(socket, "2");
         const string Line = "echo $((40+2))-`id -un`\n";
         await SendAsync(socket, $"0:{Line.Length}:{Line}");
-        var wanted = Environment.IsPrivilegedProcess ? "42-nobody" : "42-";
-        Assert.Contains(wanted, await ReadUntilAsync(socket, wanted), StringComparison.Ordinal);
+        var expected = Environment.IsPrivilegedProcess ? "42-nobody" : "42-";
+        Assert.Contains(expected, await ReadUntilAsync(socket, expected), StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task A_wrong_ticket_opens_nothing()
+    public async Task An_invalid_ticket_is_rejected()
     {
         await using var rig = await Rig.StartAsync(new SimulatorOptions { Terminal = true });
-        var made = (await rig.PostAsync("/nodes/pve1/termproxy")).Data;
+        var proxyInfo = (await rig.PostAsync("/nodes/pve1/termproxy")).Data;
         await Assert.ThrowsAsync<WebSocketException>(() =>
-            OpenAsync(rig, made.GetProperty("port").ToString(), "PVEVNC:00000000::x")
+            OpenAsync(rig, proxyInfo.GetProperty("port").ToString(), "PVEVNC:00000000::x")
         );
     }
 
     [Fact]
-    public async Task A_console_ticket_ends_after_forty_seconds()
+    public async Task A_console_ticket_expires_after_forty_seconds()
     {
         await using var rig = await Rig.StartAsync();
-        var made = (await rig.PostAsync("/nodes/pve1/lxc/101/termproxy")).Data;
-        var (port, ticket) = (made.GetProperty("port").ToString(), made.GetProperty("ticket").GetString()!);
-        rig.Pass(41);
-        var refused = await Assert.ThrowsAsync<WebSocketException>(() => OpenAsync(rig, port, ticket, "pve1/lxc/101"));
-        Assert.Contains("401", refused.Message, StringComparison.Ordinal);
+        var proxyInfo = (await rig.PostAsync("/nodes/pve1/lxc/101/termproxy")).Data;
+        var (port, ticket) = (proxyInfo.GetProperty("port").ToString(), proxyInfo.GetProperty("ticket").GetString()!);
+        rig.AdvanceSeconds(41);
+        var error = await Assert.ThrowsAsync<WebSocketException>(() => OpenAsync(rig, port, ticket, "pve1/lxc/101"));
+        Assert.Contains("401", error.Message, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task A_guest_that_is_paused_says_nothing_on_its_console_and_a_screen_s_ticket_opens_none()
+    public async Task A_paused_guest_has_no_console_output_and_a_vnc_ticket_opens_no_terminal()
     {
         await using var rig = await Rig.StartAsync();
-        using var socket = await GuestAsync(rig, "termproxy");
+        using var socket = await OpenGuestConsoleAsync(rig, "termproxy");
         await ReadUntilAsync(socket, "root@ci:~# ");
         await SendAsync(socket, "0:4:pwd\r");
         await ReadUntilAsync(socket, "pwd: not found\r\nroot@ci:~# ");
@@ -69,57 +73,67 @@ public sealed class ConsoleTests
             {
                 var guest = c.FindGuest(104)!;
                 guest.Pause(c.Now);
-                var said = new GuestTty(c, guest).Type("tty\r"u8);
+                var output = new GuestTty(c, guest).HandleInput("tty\r"u8);
                 guest.Resume(c.Now);
-                return said;
+                return output;
             })
         );
-        rig.Pass(30);
+        rig.AdvanceSeconds(30);
         await SendAsync(socket, "0:4:tty\r");
         await ReadUntilAsync(socket, "/dev/ttyS0\r\n");
         Assert.True(rig.Host.Cluster.Read(c => c.Tasks[^1].Running));
 
-        using var screen = await GuestAsync(rig, "vncproxy");
+        using var vncSocket = await OpenGuestConsoleAsync(rig, "vncproxy");
         Assert.Equal(
             WebSocketMessageType.Close,
-            (await screen.ReceiveAsync(new byte[64].AsMemory(), Rig.Cancel)).MessageType
+            (await vncSocket.ReceiveAsync(new byte[64].AsMemory(), Rig.TestCancellation)).MessageType
         );
     }
 
-    private static async Task<ClientWebSocket> GuestAsync(Rig rig, string proxy)
+    private static async Task<ClientWebSocket> OpenGuestConsoleAsync(Rig rig, string proxy)
     {
-        var made = (await rig.PostAsync($"/nodes/pve3/qemu/104/{proxy}")).Data;
-        var ticket = made.GetProperty("ticket").GetString()!;
-        var socket = await OpenAsync(rig, made.GetProperty("port").ToString(), ticket, "pve3/qemu/104");
-        await SendAsync(socket, $"{made.GetProperty("user").GetString()}:{ticket}\n");
+        var proxyInfo = (await rig.PostAsync($"/nodes/pve3/qemu/104/{proxy}")).Data;
+        var ticket = proxyInfo.GetProperty("ticket").GetString()!;
+        var socket = await OpenAsync(rig, proxyInfo.GetProperty("port").ToString(), ticket, "pve3/qemu/104");
+        await SendAsync(socket, $"{proxyInfo.GetProperty("user").GetString()}:{ticket}\n");
         return socket;
     }
 
-    private static async Task<ClientWebSocket> OpenAsync(Rig rig, string port, string ticket, string of = "pve1")
+    private static async Task<ClientWebSocket> OpenAsync(
+        Rig rig,
+        string port,
+        string ticket,
+        string resourcePath = "pve1"
+    )
     {
         var socket = new ClientWebSocket();
-        socket.Options.RemoteCertificateValidationCallback = rig.Trusts;
+        socket.Options.RemoteCertificateValidationCallback = rig.ValidateCertificate;
         socket.Options.SetRequestHeader("Authorization", rig.Authorization);
         var address = rig.Address(
-            $"/nodes/{of}/vncwebsocket?port={port}&vncticket={Uri.EscapeDataString(ticket)}"
+            $"/nodes/{resourcePath}/vncwebsocket?port={port}&vncticket={Uri.EscapeDataString(ticket)}"
         ).AbsoluteUri;
-        await socket.ConnectAsync(new Uri("wss" + address[5..]), Rig.Cancel);
+        await socket.ConnectAsync(new Uri("wss" + address[5..]), Rig.TestCancellation);
         return socket;
     }
 
     private static ValueTask SendAsync(ClientWebSocket socket, string text) =>
-        socket.SendAsync(Encoding.UTF8.GetBytes(text).AsMemory(), WebSocketMessageType.Binary, true, Rig.Cancel);
+        socket.SendAsync(
+            Encoding.UTF8.GetBytes(text).AsMemory(),
+            WebSocketMessageType.Binary,
+            true,
+            Rig.TestCancellation
+        );
 
-    private static async Task<string> ReadUntilAsync(ClientWebSocket socket, string wanted)
+    private static async Task<string> ReadUntilAsync(ClientWebSocket socket, string expected)
     {
-        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(Rig.Cancel);
+        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(Rig.TestCancellation);
         deadline.CancelAfter(TestTimeout.Hang);
         var text = "";
         var buffer = new byte[4096];
-        while (!text.Contains(wanted, StringComparison.Ordinal))
+        while (!text.Contains(expected, StringComparison.Ordinal))
         {
-            var got = await socket.ReceiveAsync(buffer.AsMemory(), deadline.Token);
-            text += Encoding.UTF8.GetString(buffer, 0, got.Count);
+            var received = await socket.ReceiveAsync(buffer.AsMemory(), deadline.Token);
+            text += Encoding.UTF8.GetString(buffer, 0, received.Count);
         }
 
         return text;

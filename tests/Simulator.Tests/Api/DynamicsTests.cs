@@ -3,23 +3,23 @@ namespace Jarvis.Simulator.Tests.Api;
 public sealed class DynamicsTests
 {
     [Fact]
-    public async Task Resources_lag_behind_by_a_cycle_while_the_live_state_is_right()
+    public async Task Resources_lag_by_one_cycle_while_the_live_status_is_current()
     {
         await using var rig = await Rig.StartAsync();
-        rig.Pass(10.5);
-        Assert.Equal("OK", await rig.FinishAsync(await rig.PostAsync("/nodes/pve3/qemu/105/status/start"), 8));
+        rig.AdvanceSeconds(10.5);
+        Assert.Equal("OK", await rig.WaitForTaskAsync(await rig.PostAsync("/nodes/pve3/qemu/105/status/start"), 8));
         Assert.Equal(
             "running",
             (await rig.GetAsync("/nodes/pve3/qemu/105/status/current")).Data.GetProperty("status").GetString()
         );
         Assert.Equal(
             "stopped",
-            (await rig.GetAsync("/cluster/resources?type=vm")).Row("vmid", "105").GetProperty("status").GetString()
+            (await rig.GetAsync("/cluster/resources?type=vm")).FindRow("vmid", "105").GetProperty("status").GetString()
         );
-        rig.Pass(10);
+        rig.AdvanceSeconds(10);
         Assert.Equal(
             "running",
-            (await rig.GetAsync("/cluster/resources?type=vm")).Row("vmid", "105").GetProperty("status").GetString()
+            (await rig.GetAsync("/cluster/resources?type=vm")).FindRow("vmid", "105").GetProperty("status").GetString()
         );
     }
 
@@ -27,48 +27,54 @@ public sealed class DynamicsTests
     public async Task A_new_guest_is_unknown_and_nameless_until_the_next_cycle()
     {
         await using var rig = await Rig.StartAsync();
-        rig.Pass(10.5);
+        rig.AdvanceSeconds(10.5);
         await rig.PostAsync("/nodes/pve3/qemu", ("vmid", "300"), ("name", "fresh"), ("memory", "512"));
-        rig.Pass(3);
-        var row = (await rig.GetAsync("/cluster/resources?type=vm")).Row("vmid", "300");
+        rig.AdvanceSeconds(3);
+        var row = (await rig.GetAsync("/cluster/resources?type=vm")).FindRow("vmid", "300");
         Assert.Equal("unknown", row.GetProperty("status").GetString());
         Assert.False(row.TryGetProperty("name", out _));
-        rig.Pass(20);
+        rig.AdvanceSeconds(20);
         Assert.Equal(
             "fresh",
-            (await rig.GetAsync("/cluster/resources?type=vm")).Row("vmid", "300").GetProperty("name").GetString()
+            (await rig.GetAsync("/cluster/resources?type=vm")).FindRow("vmid", "300").GetProperty("name").GetString()
         );
     }
 
     [Fact]
-    public async Task Guests_of_a_dead_node_keep_their_numbers_for_300_seconds()
+    public async Task Guests_of_an_offline_node_keep_their_metrics_for_300_seconds()
     {
         await using var rig = await Rig.StartAsync();
-        rig.Pass(10);
-        await rig.FaultAsync("node-off", "pve2");
-        rig.Pass(30);
-        var row = (await rig.GetAsync("/cluster/resources?type=vm")).Row("vmid", "103");
+        rig.AdvanceSeconds(10);
+        await rig.AddFaultAsync("node-off", "pve2");
+        rig.AdvanceSeconds(30);
+        var row = (await rig.GetAsync("/cluster/resources?type=vm")).FindRow("vmid", "103");
         Assert.Equal("running", row.GetProperty("status").GetString());
-        Assert.Equal("offline", (await rig.GetAsync("/nodes")).Row("node", "pve2").GetProperty("status").GetString());
-        Assert.Equal(0, (await rig.GetAsync("/cluster/status")).Row("name", "pve2").GetProperty("online").GetInt32());
-        rig.Pass(300);
-        row = (await rig.GetAsync("/cluster/resources?type=vm")).Row("vmid", "103");
+        Assert.Equal(
+            "offline",
+            (await rig.GetAsync("/nodes")).FindRow("node", "pve2").GetProperty("status").GetString()
+        );
+        Assert.Equal(
+            0,
+            (await rig.GetAsync("/cluster/status")).FindRow("name", "pve2").GetProperty("online").GetInt32()
+        );
+        rig.AdvanceSeconds(300);
+        row = (await rig.GetAsync("/cluster/resources?type=vm")).FindRow("vmid", "103");
         Assert.Equal("unknown", row.GetProperty("status").GetString());
         Assert.False(row.TryGetProperty("cpu", out _));
         Assert.Equal("pve2", row.GetProperty("node").GetString());
     }
 
     [Fact]
-    public async Task An_offline_node_has_no_numbers()
+    public async Task An_offline_node_has_no_metrics()
     {
         await using var rig = await Rig.StartAsync();
-        await rig.FaultAsync("node-off", "pve3");
-        rig.Pass(15);
+        await rig.AddFaultAsync("node-off", "pve3");
+        rig.AdvanceSeconds(15);
         foreach (
             var row in new[]
             {
-                (await rig.GetAsync("/nodes")).Row("node", "pve3"),
-                (await rig.GetAsync("/cluster/resources?type=node")).Row("node", "pve3"),
+                (await rig.GetAsync("/nodes")).FindRow("node", "pve3"),
+                (await rig.GetAsync("/cluster/resources?type=node")).FindRow("node", "pve3"),
             }
         )
         {
@@ -82,10 +88,10 @@ public sealed class DynamicsTests
     [InlineData("day", 60, 1300, 1500)]
     [InlineData("week", 1800, 60, 400)]
     [InlineData("year", 21600, 300, 1600)]
-    public async Task Graphs_have_the_steps_of_the_real_thing(string frame, int step, int atLeast, int atMost)
+    public async Task Rrd_data_uses_the_same_steps_as_Proxmox(string timeframe, int step, int atLeast, int atMost)
     {
         await using var rig = await Rig.StartAsync();
-        var rows = (await rig.GetAsync($"/nodes/pve1/rrddata?timeframe={frame}")).Data;
+        var rows = (await rig.GetAsync($"/nodes/pve1/rrddata?timeframe={timeframe}")).Data;
         Assert.InRange(rows.GetArrayLength(), atLeast, atMost);
         var times = rows.EnumerateArray().Select(r => r.GetProperty("time").GetInt64()).ToArray();
         Assert.Equal(step, times[^1] - times[^2]);
@@ -93,13 +99,13 @@ public sealed class DynamicsTests
     }
 
     [Fact]
-    public async Task Timings_are_those_of_a_small_cluster()
+    public async Task Task_durations_are_realistic_for_a_small_cluster()
     {
         await using var rig = await Rig.StartAsync();
-        Assert.InRange(await DurationAsync(rig, "/nodes/pve3/qemu/105/status/start"), 1, 5);
-        rig.Pass(60);
-        Assert.InRange(await DurationAsync(rig, "/nodes/pve3/qemu/105/status/shutdown"), 3, 60);
-        Assert.InRange(await DurationAsync(rig, "/nodes/pve3/lxc/106/status/start"), 1, 3);
+        Assert.InRange(await MeasureTaskAsync(rig, "/nodes/pve3/qemu/105/status/start"), 1, 5);
+        rig.AdvanceSeconds(60);
+        Assert.InRange(await MeasureTaskAsync(rig, "/nodes/pve3/qemu/105/status/shutdown"), 3, 60);
+        Assert.InRange(await MeasureTaskAsync(rig, "/nodes/pve3/lxc/106/status/start"), 1, 3);
     }
 
     [Fact]
@@ -125,7 +131,7 @@ public sealed class DynamicsTests
         Assert.Equal(200, (await rig.PostAsync("/nodes/pve2/status", ("command", "reboot"))).Status);
         for (var i = 0; i < 300 && rig.Host.Cluster.Nodes["pve2"].BootedAt < rig.Clock.GetUtcNow().AddMinutes(-10); i++)
         {
-            rig.Pass(2);
+            rig.AdvanceSeconds(2);
         }
 
         var status = await rig.GetAsync("/nodes/pve2/status");
@@ -133,10 +139,10 @@ public sealed class DynamicsTests
         Assert.InRange(status.Data.GetProperty("uptime").GetInt64(), 0, 600);
     }
 
-    private static async Task<double> DurationAsync(Rig rig, string path)
+    private static async Task<double> MeasureTaskAsync(Rig rig, string path)
     {
-        var began = rig.Clock.GetUtcNow();
-        Assert.Equal("OK", await rig.FinishAsync(await rig.PostAsync(path)));
-        return (rig.Clock.GetUtcNow() - began).TotalSeconds;
+        var startedAt = rig.Clock.GetUtcNow();
+        Assert.Equal("OK", await rig.WaitForTaskAsync(await rig.PostAsync(path)));
+        return (rig.Clock.GetUtcNow() - startedAt).TotalSeconds;
     }
 }

@@ -25,7 +25,7 @@ public sealed class ErrorTests
     [InlineData("POST", "/nodes/pve1/services/pveproxy/stop", "refusing to stop essential service!")]
     [InlineData("DELETE", "/nodes/pve3/qemu/104", "VM 104 is running - destroy failed")]
     [InlineData("POST", "/nodes/pve1/wakeonlan", "'pve1' is local node, cannot wake my self!")]
-    public async Task What_is_missing_or_impossible_is_a_500_in_proxmoxs_words(
+    public async Task A_missing_object_or_impossible_action_returns_500_with_the_Proxmox_message(
         string method,
         string path,
         string reason
@@ -39,7 +39,7 @@ public sealed class ErrorTests
     [Theory]
     [InlineData("qemu", "102", "unable to create VM 102 - VM 102 already exists on node 'pve2'")]
     [InlineData("lxc", "103", "CT 103 already exists on node 'pve2'")]
-    public async Task A_taken_id_is_refused(string kind, string vmid, string reason)
+    public async Task A_duplicate_vmid_is_refused(string kind, string vmid, string reason)
     {
         await using var rig = await Rig.StartAsync();
         var reply =
@@ -79,7 +79,7 @@ public sealed class ErrorTests
         "lab",
         "create pool failed: error during cfs-locked 'file-user_cfg' operation: pool 'lab' already exists"
     )]
-    public async Task A_taken_name_is_refused(string path, string key, string name, string reason)
+    public async Task A_duplicate_name_is_refused(string path, string key, string name, string reason)
     {
         await using var rig = await Rig.StartAsync();
         Assert.Equal(200, (await rig.PostAsync(path, (key, name))).Status);
@@ -109,7 +109,11 @@ public sealed class ErrorTests
         "upid",
         "no such task"
     )]
-    public async Task A_bad_parameter_is_named_with_its_fault(string path, string parameter, string text)
+    public async Task An_invalid_parameter_is_reported_by_name_with_its_error(
+        string path,
+        string parameter,
+        string text
+    )
     {
         await using var rig = await Rig.StartAsync();
         var reply = await rig.GetAsync(path);
@@ -123,7 +127,7 @@ public sealed class ErrorTests
     }
 
     [Fact]
-    public async Task A_malformed_task_name_cannot_be_parsed()
+    public async Task A_malformed_upid_is_rejected()
     {
         await using var rig = await Rig.StartAsync();
         Assert.StartsWith(
@@ -150,15 +154,15 @@ public sealed class ErrorTests
     }
 
     [Fact]
-    public async Task A_dead_node_is_595_and_a_silent_one_596_through_another()
+    public async Task Proxying_returns_595_for_an_offline_node_and_596_for_a_hung_one()
     {
         await using var rig = await Rig.StartAsync();
-        await rig.FaultAsync("node-off", "pve2");
-        await rig.FaultAsync("node-hang", "pve3");
-        var dead = await rig.GetAsync("/nodes/pve2/status");
-        var silent = await rig.GetAsync("/nodes/pve3/qemu");
-        Assert.Equal((595, "No route to host", ""), (dead.Status, dead.Reason, dead.Text));
-        Assert.Equal((596, "Connection timed out", ""), (silent.Status, silent.Reason, silent.Text));
+        await rig.AddFaultAsync("node-off", "pve2");
+        await rig.AddFaultAsync("node-hang", "pve3");
+        var offline = await rig.GetAsync("/nodes/pve2/status");
+        var hung = await rig.GetAsync("/nodes/pve3/qemu");
+        Assert.Equal((595, "No route to host", ""), (offline.Status, offline.Reason, offline.Text));
+        Assert.Equal((596, "Connection timed out", ""), (hung.Status, hung.Reason, hung.Text));
     }
 
     [Fact]
@@ -169,8 +173,8 @@ public sealed class ErrorTests
             "invalid format - invalid configuration ID '1st'",
             (await rig.PostAsync("/nodes/pve2/qemu/102/snapshot", ("snapname", "1st"))).Error("snapname")
         );
-        var taken = await rig.PostAsync("/nodes/pve2/qemu/102/snapshot", ("snapname", "before-upgrade"));
-        Assert.Contains("already used", taken.Reason + taken.Text, StringComparison.Ordinal);
+        var duplicate = await rig.PostAsync("/nodes/pve2/qemu/102/snapshot", ("snapname", "before-upgrade"));
+        Assert.Contains("already used", duplicate.Reason + duplicate.Text, StringComparison.Ordinal);
         var reserved = await rig.PostAsync("/nodes/pve2/qemu/102/snapshot", ("snapname", "current"));
         Assert.Contains(
             "unable to use snapshot name 'current' (reserved name)",
@@ -182,7 +186,7 @@ public sealed class ErrorTests
     [Theory]
     [InlineData("qemu", "102", "can't migrate running VM without --online")]
     [InlineData("lxc", "103", "can't migrate running container without --online or --restart")]
-    public async Task Running_guests_migrate_only_when_told_how(string kind, string vmid, string reason)
+    public async Task Migrating_a_running_guest_requires_online_or_restart_mode(string kind, string vmid, string reason)
     {
         await using var rig = await Rig.StartAsync();
         var reply = await rig.PostAsync($"/nodes/pve2/{kind}/{vmid}/migrate", ("target", "pve1"));

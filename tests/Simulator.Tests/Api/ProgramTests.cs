@@ -9,7 +9,7 @@ public sealed class ProgramTests
     public async Task The_program_prints_one_ready_line_and_stops_on_sigterm()
     {
         using var process = Start("--scenario", "three-nodes", "--listen", "127.0.0.1:0", "--admin-port", "0");
-        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(Rig.Cancel);
+        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(Rig.TestCancellation);
         deadline.CancelAfter(TestTimeout.Hang);
         try
         {
@@ -35,10 +35,10 @@ public sealed class ProgramTests
     }
 
     [Fact]
-    public async Task A_bad_flag_ends_with_2_and_the_legal_ones()
+    public async Task An_unknown_flag_exits_with_2_and_prints_the_usage()
     {
         using var process = Start("--colour");
-        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(Rig.Cancel);
+        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(Rig.TestCancellation);
         deadline.CancelAfter(TestTimeout.Hang);
         var errors = await process.StandardError.ReadToEndAsync(deadline.Token);
         await process.WaitForExitAsync(deadline.Token);

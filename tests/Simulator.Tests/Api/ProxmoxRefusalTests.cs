@@ -19,10 +19,12 @@ public sealed class ProxmoxRefusalTests
     {
         await using var rig = await Rig.StartAsync();
         await rig.PutAsync("/nodes/pve3/lxc/106/config", ("mp0", "/srv/films,mp=/films"));
-        await rig.FinishAsync(await rig.PostAsync("/nodes/pve3/qemu/105/snapshot", ("snapname", "one")));
+        await rig.WaitForTaskAsync(await rig.PostAsync("/nodes/pve3/qemu/105/snapshot", ("snapname", "one")));
 
-        var container = await rig.FinishAsync(await rig.PostAsync("/nodes/pve3/lxc/106/migrate", ("target", "pve1")));
-        var vm = await rig.FinishAsync(await rig.PostAsync("/nodes/pve3/qemu/105/migrate", ("target", "pve1")));
+        var container = await rig.WaitForTaskAsync(
+            await rig.PostAsync("/nodes/pve3/lxc/106/migrate", ("target", "pve1"))
+        );
+        var vm = await rig.WaitForTaskAsync(await rig.PostAsync("/nodes/pve3/qemu/105/migrate", ("target", "pve1")));
 
         Assert.Equal("cannot migrate local bind mount point 'mp0'", container);
         Assert.EndsWith("non-migratable snapshot exists", vm, StringComparison.Ordinal);
@@ -38,7 +40,7 @@ public sealed class ProxmoxRefusalTests
 
         var backup = await rig.PostAsync("/nodes/pve1/vzdump", ("vmid", "101"), ("storage", "nfs"), ("remove", remove));
 
-        Assert.Equal(status, await rig.FinishAsync(backup));
+        Assert.Equal(status, await rig.WaitForTaskAsync(backup));
     }
 
     [Fact]
@@ -54,7 +56,7 @@ public sealed class ProxmoxRefusalTests
             ("restore", "1")
         );
 
-        Assert.Equal("content type 'rootdir' is not available on storage 'local'", await rig.FinishAsync(restore));
+        Assert.Equal("content type 'rootdir' is not available on storage 'local'", await rig.WaitForTaskAsync(restore));
     }
 
     [Fact]
@@ -63,7 +65,7 @@ public sealed class ProxmoxRefusalTests
         await using var rig = await Rig.StartAsync(
             new SimulatorOptions { Scenario = "three-nodes", Version = "7.4.3" }
         );
-        await rig.FinishAsync(await rig.PostAsync("/nodes/pve1/qemu/100/snapshot", ("snapname", "one")));
+        await rig.WaitForTaskAsync(await rig.PostAsync("/nodes/pve1/qemu/100/snapshot", ("snapname", "one")));
 
         var resize = await rig.PutAsync("/nodes/pve1/qemu/100/resize", ("disk", "scsi0"), ("size", "+1G"));
 

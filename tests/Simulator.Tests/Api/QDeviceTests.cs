@@ -15,18 +15,18 @@ public sealed class QDeviceTests
         );
         Assert.Empty((await rig.GetAsync("/cluster/config/qdevice")).Data.EnumerateObject());
 
-        await rig.FaultAsync("qdevice", "cluster");
-        await rig.FaultAsync("node-off", rig.Host.Cluster.Nodes.Keys.Last());
-        rig.Pass(5);
+        await rig.AddFaultAsync("qdevice", "cluster");
+        await rig.AddFaultAsync("node-off", rig.Host.Cluster.Nodes.Keys.Last());
+        rig.AdvanceSeconds(5);
         Assert.Equal(("Connected", 1), await StateAsync(rig));
 
-        await rig.FaultAsync("qdevice-lost", "cluster");
+        await rig.AddFaultAsync("qdevice-lost", "cluster");
         Assert.Equal(("Connect failed", 0), await StateAsync(rig));
     }
 
     private static async Task<(string? State, int Quorate)> StateAsync(Rig rig) =>
         (
             (await rig.GetAsync("/cluster/config/qdevice")).Data.GetProperty("State").GetString(),
-            (await rig.GetAsync("/cluster/status")).Row("type", "cluster").GetProperty("quorate").GetInt32()
+            (await rig.GetAsync("/cluster/status")).FindRow("type", "cluster").GetProperty("quorate").GetInt32()
         );
 }

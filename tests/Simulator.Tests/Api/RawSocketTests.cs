@@ -10,7 +10,7 @@ public sealed class RawSocketTests
     [Theory]
     [InlineData("GET", "301 Moved Permanently")]
     [InlineData("POST", "308 Permanent Redirect")]
-    public async Task Plain_http_is_sent_to_https_and_closed(string method, string status)
+    public async Task Plain_http_is_redirected_to_https_and_closed(string method, string status)
     {
         await using var rig = await Rig.StartAsync();
         var host = rig.Host.Endpoints[0].Authority;
@@ -20,12 +20,12 @@ public sealed class RawSocketTests
             Encoding.ASCII.GetBytes(
                 $"{method} /api2/json/version HTTP/1.1\r\nHost: {host}\r\nContent-Length: 0\r\n\r\n"
             ),
-            Rig.Cancel
+            Rig.TestCancellation
         );
-        var answer = await ReadAllAsync(stream);
+        var response = await ReadAllAsync(stream);
         Assert.StartsWith(
             $"HTTP/1.1 {status}\r\nLocation: https://{host}/api2/json/version\r\n",
-            answer,
+            response,
             StringComparison.Ordinal
         );
     }
@@ -34,44 +34,44 @@ public sealed class RawSocketTests
     public async Task A_post_without_body_and_length_is_accepted()
     {
         await using var rig = await Rig.StartAsync();
-        await using var tls = await TlsAsync(rig);
+        await using var tls = await ConnectTlsAsync(rig);
         await tls.WriteAsync(
             Encoding.ASCII.GetBytes(
                 $"POST /api2/json/nodes/pve3/qemu/105/status/start HTTP/1.1\r\nHost: x\r\nAuthorization: PVEAPIToken={Rig.Token}\r\nConnection: close\r\n\r\n"
             ),
-            Rig.Cancel
+            Rig.TestCancellation
         );
         Assert.Contains("UPID:pve3:", await ReadAllAsync(tls), StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task A_connection_serves_a_hundred_requests()
+    public async Task A_connection_is_closed_after_a_hundred_requests()
     {
         await using var rig = await Rig.StartAsync();
-        await using var tls = await TlsAsync(rig);
+        await using var tls = await ConnectTlsAsync(rig);
         var request = Encoding.ASCII.GetBytes(
             $"GET /api2/json/version HTTP/1.1\r\nHost: x\r\nAuthorization: PVEAPIToken={Rig.Token}\r\n\r\n"
         );
         for (var i = 0; i < 110; i++)
         {
-            await tls.WriteAsync(request, Rig.Cancel);
+            await tls.WriteAsync(request, Rig.TestCancellation);
         }
 
-        var answers = await ReadAllAsync(tls);
-        Assert.Equal(100, answers.Split("HTTP/1.1 200 OK").Length - 1);
-        Assert.Equal(1, answers.Split("Connection: close").Length - 1);
+        var responses = await ReadAllAsync(tls);
+        Assert.Equal(100, responses.Split("HTTP/1.1 200 OK").Length - 1);
+        Assert.Equal(1, responses.Split("Connection: close").Length - 1);
     }
 
     [Fact]
     public async Task An_idle_connection_is_closed_after_the_five_second_keep_alive()
     {
         await using var rig = await Rig.StartAsync();
-        await using var tls = await TlsAsync(rig);
+        await using var tls = await ConnectTlsAsync(rig);
         await tls.WriteAsync(
             Encoding.ASCII.GetBytes(
                 $"GET /api2/json/version HTTP/1.1\r\nHost: x\r\nAuthorization: PVEAPIToken={Rig.Token}\r\n\r\n"
             ),
-            Rig.Cancel
+            Rig.TestCancellation
         );
         var response = await ReadAllAsync(tls);
 
@@ -90,23 +90,23 @@ public sealed class RawSocketTests
             new SslClientAuthenticationOptions
             {
                 TargetHost = "pve1",
-                RemoteCertificateValidationCallback = rig.Trusts,
+                RemoteCertificateValidationCallback = rig.ValidateCertificate,
                 ApplicationProtocols = [SslApplicationProtocol.Http2, SslApplicationProtocol.Http11],
             },
-            Rig.Cancel
+            Rig.TestCancellation
         );
         Assert.NotEqual(SslApplicationProtocol.Http2, tls.NegotiatedApplicationProtocol);
     }
 
     [Fact]
-    public async Task More_than_64_header_lines_are_506()
+    public async Task More_than_64_header_lines_return_506()
     {
         await using var rig = await Rig.StartAsync();
-        await using var tls = await TlsAsync(rig);
+        await using var tls = await ConnectTlsAsync(rig);
         var headers = string.Concat(Enumerable.Range(0, 70).Select(i => $"X-{i}: 1\r\n"));
         await tls.WriteAsync(
             Encoding.ASCII.GetBytes($"GET /api2/json/version HTTP/1.1\r\nHost: x\r\n{headers}\r\n"),
-            Rig.Cancel
+            Rig.TestCancellation
         );
         Assert.StartsWith("HTTP/1.1 506 ", await ReadAllAsync(tls), StringComparison.Ordinal);
     }
@@ -115,13 +115,13 @@ public sealed class RawSocketTests
     public async Task A_node_without_power_refuses_connections_and_drops_open_ones()
     {
         await using var rig = await Rig.StartAsync();
-        await using var open = await TlsAsync(rig, 1);
-        await rig.FaultAsync("node-off", "pve2");
+        await using var open = await ConnectTlsAsync(rig, 1);
+        await rig.AddFaultAsync("node-off", "pve2");
         var buffer = new byte[64];
         var read = await ReadOrZeroAsync(open, buffer);
         Assert.Equal(0, read);
-        var refused = await Assert.ThrowsAsync<SocketException>(() => ConnectAsync(rig, 1));
-        Assert.Equal(SocketError.ConnectionRefused, refused.SocketErrorCode);
+        var error = await Assert.ThrowsAsync<SocketException>(() => ConnectAsync(rig, 1));
+        Assert.Equal(SocketError.ConnectionRefused, error.SocketErrorCode);
         Assert.Equal(200, (await rig.GetAsync("/version", 2)).Status);
     }
 
@@ -129,7 +129,7 @@ public sealed class RawSocketTests
     {
         try
         {
-            return await stream.ReadAsync(buffer, Rig.Cancel);
+            return await stream.ReadAsync(buffer, Rig.TestCancellation);
         }
         catch (IOException)
         {
@@ -141,23 +141,27 @@ public sealed class RawSocketTests
     {
         var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
         var endpoint = rig.Host.Endpoints[node];
-        await socket.ConnectAsync(new IPEndPoint(IPAddress.Parse(endpoint.Host), endpoint.Port), Rig.Cancel);
+        await socket.ConnectAsync(new IPEndPoint(IPAddress.Parse(endpoint.Host), endpoint.Port), Rig.TestCancellation);
         return socket;
     }
 
-    private static async Task<SslStream> TlsAsync(Rig rig, int node = 0)
+    private static async Task<SslStream> ConnectTlsAsync(Rig rig, int node = 0)
     {
         var tls = new SslStream(new NetworkStream(await ConnectAsync(rig, node), true), false);
         await tls.AuthenticateAsClientAsync(
-            new SslClientAuthenticationOptions { TargetHost = "pve", RemoteCertificateValidationCallback = rig.Trusts },
-            Rig.Cancel
+            new SslClientAuthenticationOptions
+            {
+                TargetHost = "pve",
+                RemoteCertificateValidationCallback = rig.ValidateCertificate,
+            },
+            Rig.TestCancellation
         );
         return tls;
     }
 
     private static async Task<string> ReadAllAsync(Stream stream)
     {
-        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(Rig.Cancel);
+        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(Rig.TestCancellation);
         deadline.CancelAfter(TestTimeout.Hang);
         var text = new StringBuilder();
         var buffer = new byte[16 * 1024];

@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 
 namespace Jarvis.Simulator.Tests.Api;
 
-/// <summary>A clock that stands still, records every delay it is asked for, and ends the delay immediately.</summary>
+/// <summary>A frozen clock that records every requested delay and completes it immediately.</summary>
 internal sealed class RecordedDelays : TimeProvider
 {
     public ConcurrentQueue<TimeSpan> All { get; } = new();

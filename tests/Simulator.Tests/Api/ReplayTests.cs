@@ -64,12 +64,15 @@ public sealed class ReplayTests : IDisposable
     {
         File.WriteAllText(file, Report);
 
-        var answer = new ReportReplay(ReportReader.Read(file, 1)).Respond(method, Target.Parse("/api2/json" + path)!);
+        var response = new ReportReplay(ReportReader.Read(file, 1)).Respond(
+            method,
+            RequestTarget.Parse("/api2/json" + path)!
+        );
 
-        Assert.Equal(status, answer.Status);
+        Assert.Equal(status, response.Status);
         Assert.Contains(
             expected,
-            status == 200 ? Encoding.UTF8.GetString(answer.Body.Span) : answer.Reason,
+            status == 200 ? Encoding.UTF8.GetString(response.Body.Span) : response.Reason,
             StringComparison.Ordinal
         );
     }

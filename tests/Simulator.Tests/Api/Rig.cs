@@ -6,7 +6,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Jarvis.Simulator.Tests.Api;
 
-/// <summary>A simulator on loopback with a clock that moves by hand, asked by plain HTTP.</summary>
+/// <summary>Runs a simulator on loopback with a manual clock and sends it raw HTTP requests.</summary>
 internal sealed class Rig : IAsyncDisposable
 {
     public const string Secret = "11111111-2222-3333-4444-555555555555";
@@ -23,7 +23,10 @@ internal sealed class Rig : IAsyncDisposable
             new SocketsHttpHandler
             {
                 UseCookies = false,
-                SslOptions = new SslClientAuthenticationOptions { RemoteCertificateValidationCallback = Trusts },
+                SslOptions = new SslClientAuthenticationOptions
+                {
+                    RemoteCertificateValidationCallback = ValidateCertificate,
+                },
             }
         )
         {
@@ -36,10 +39,10 @@ internal sealed class Rig : IAsyncDisposable
     public HttpClient Http => http;
     public string? Authorization { get; set; } = "PVEAPIToken=" + Token;
 
-    /// <summary>Sent with everything while signed in by ticket.</summary>
+    /// <summary>The CSRF token, sent with every request while signed in with a ticket.</summary>
     public string? Csrf { get; set; }
 
-    public static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    public static CancellationToken TestCancellation => TestContext.Current.CancellationToken;
 
     public static async Task<Rig> StartAsync(SimulatorOptions? options = null)
     {
@@ -57,13 +60,13 @@ internal sealed class Rig : IAsyncDisposable
                 UnauthorizedDelay = options is null ? TimeSpan.Zero : options.UnauthorizedDelay,
             },
             clock,
-            Cancel
+            TestCancellation
         );
         return new Rig(host, clock);
     }
 
-    /// <summary>Trust by pinned fingerprint.</summary>
-    public bool Trusts(object sender, X509Certificate? leaf, X509Chain? chain, SslPolicyErrors errors) =>
+    /// <summary>Accepts only the simulator's own certificates, by fingerprint.</summary>
+    public bool ValidateCertificate(object sender, X509Certificate? leaf, X509Chain? chain, SslPolicyErrors errors) =>
         leaf is X509Certificate2 certificate
         && Host.Fingerprints.Values.Contains(NodeCertificates.Fingerprint(certificate));
 
@@ -89,7 +92,7 @@ internal sealed class Rig : IAsyncDisposable
         return request;
     }
 
-    /// <summary>Goes on with a ticket instead of the token.</summary>
+    /// <summary>Signs in and uses the ticket instead of the token from then on.</summary>
     public async Task SignInAsync(string user = "root@pam", string password = Password)
     {
         (Authorization, Csrf) = (null, null);
@@ -103,8 +106,8 @@ internal sealed class Rig : IAsyncDisposable
 
     public async Task<Reply> SendAsync(HttpRequestMessage request)
     {
-        using var response = await http.SendAsync(request, Cancel);
-        var text = await response.Content.ReadAsStringAsync(Cancel);
+        using var response = await http.SendAsync(request, TestCancellation);
+        var text = await response.Content.ReadAsStringAsync(TestCancellation);
         return new Reply(
             (int)response.StatusCode,
             response.ReasonPhrase ?? "",
@@ -117,23 +120,23 @@ internal sealed class Rig : IAsyncDisposable
 
     public Task<Reply> DeleteAsync(string path) => SendAsync(Request("DELETE", path));
 
-    public Task<Reply> PostAsync(string path, params (string, string)[] form) => WithFormAsync("POST", path, form);
+    public Task<Reply> PostAsync(string path, params (string, string)[] form) => SendFormAsync("POST", path, form);
 
-    public Task<Reply> PutAsync(string path, params (string, string)[] form) => WithFormAsync("PUT", path, form);
+    public Task<Reply> PutAsync(string path, params (string, string)[] form) => SendFormAsync("PUT", path, form);
 
-    public Task<Reply> WithFormAsync(string method, string path, (string, string)[] form)
+    public Task<Reply> SendFormAsync(string method, string path, (string, string)[] form)
     {
         var request = Request(method, path);
         request.Content = new FormUrlEncodedContent(form.Select(p => KeyValuePair.Create(p.Item1, p.Item2)));
         return SendAsync(request);
     }
 
-    /// <summary>Sets the clock forward until the task has ended; its exit status.</summary>
-    public async Task<string> FinishAsync(Reply accepted, int limit = 900)
+    /// <summary>Advances the clock until the task has finished and returns its exit status.</summary>
+    public async Task<string> WaitForTaskAsync(Reply accepted, int timeoutSeconds = 900)
     {
         Assert.Equal(200, accepted.Status);
         var upid = accepted.Data.GetString()!;
-        for (var i = 0; i < limit; i++)
+        for (var i = 0; i < timeoutSeconds; i++)
         {
             var status = await GetAsync($"/nodes/{upid.Split(':')[1]}/tasks/{Uri.EscapeDataString(upid)}/status");
             if (status.Data.GetProperty("status").GetString() == "stopped")
@@ -144,7 +147,7 @@ internal sealed class Rig : IAsyncDisposable
             Clock.Advance(TimeSpan.FromSeconds(1));
         }
 
-        throw new TimeoutException($"{upid} still runs after {limit} s of the cluster's time");
+        throw new TimeoutException($"{upid} is still running after {timeoutSeconds} s of simulated time");
     }
 
     public async Task<Reply> AdminAsync(string method, string path, string? json = null)
@@ -154,7 +157,7 @@ internal sealed class Rig : IAsyncDisposable
         return await SendAsync(request);
     }
 
-    public async Task<string> FaultAsync(string kind, string target, params (string, string)[] parameters)
+    public async Task<string> AddFaultAsync(string kind, string target, params (string, string)[] parameters)
     {
         var text = string.Join(',', parameters.Select(p => $"\"{p.Item1}\":\"{p.Item2}\""));
         var reply = await AdminAsync(
@@ -166,7 +169,7 @@ internal sealed class Rig : IAsyncDisposable
         return reply.Root.GetProperty("id").GetString()!;
     }
 
-    public void Pass(double seconds)
+    public void AdvanceSeconds(double seconds)
     {
         Clock.Advance(TimeSpan.FromSeconds(seconds));
         Host.Cluster.Read(_ => true);
@@ -179,14 +182,14 @@ internal sealed class Rig : IAsyncDisposable
     }
 }
 
-/// <summary>What came back.</summary>
-internal sealed record Reply(int Status, string Reason, string Text, bool Closes)
+/// <summary>An HTTP response from the simulator.</summary>
+internal sealed record Reply(int Status, string Reason, string Text, bool ClosesConnection)
 {
     public JsonElement Root => JsonDocument.Parse(Text).RootElement;
     public JsonElement Data => Root.GetProperty("data");
 
     public string Error(string parameter) => Root.GetProperty("errors").GetProperty(parameter).GetString()!.TrimEnd();
 
-    public JsonElement Row(string key, string value) =>
+    public JsonElement FindRow(string key, string value) =>
         Data.EnumerateArray().First(r => r.TryGetProperty(key, out var v) && v.ToString() == value);
 }

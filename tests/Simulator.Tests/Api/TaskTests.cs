@@ -5,7 +5,7 @@ namespace Jarvis.Simulator.Tests.Api;
 public sealed partial class TaskTests
 {
     [Fact]
-    public async Task A_task_has_a_proper_name_and_no_exit_status_while_it_runs()
+    public async Task A_task_has_a_valid_upid_and_no_exit_status_while_it_runs()
     {
         await using var rig = await Rig.StartAsync();
         var upid = (await rig.PostAsync("/nodes/pve3/qemu/105/status/start")).Data.GetString()!;
@@ -13,7 +13,7 @@ public sealed partial class TaskTests
         var running = (await rig.GetAsync($"/nodes/pve3/tasks/{upid}/status")).Data;
         Assert.Equal("running", running.GetProperty("status").GetString());
         Assert.False(running.TryGetProperty("exitstatus", out _));
-        rig.Pass(30);
+        rig.AdvanceSeconds(30);
         var ended = (await rig.GetAsync($"/nodes/pve3/tasks/{upid}/status")).Data;
         Assert.Equal(
             ("stopped", "OK"),
@@ -23,11 +23,11 @@ public sealed partial class TaskTests
     }
 
     [Fact]
-    public async Task The_log_ends_with_the_outcome_and_comes_in_pages()
+    public async Task The_log_is_paged_and_ends_with_the_result()
     {
         await using var rig = await Rig.StartAsync();
         var accepted = await rig.PostAsync("/nodes/pve3/vzdump", ("vmid", "105"), ("storage", "nfs"));
-        Assert.Equal("OK", await rig.FinishAsync(accepted, 3600));
+        Assert.Equal("OK", await rig.WaitForTaskAsync(accepted, 3600));
         var path = $"/nodes/pve3/tasks/{accepted.Data.GetString()}/log";
         var all = await rig.GetAsync(path + "?limit=0");
         var total = all.Root.GetProperty("total").GetInt32();
@@ -52,10 +52,13 @@ public sealed partial class TaskTests
     {
         await using var rig = await Rig.StartAsync();
         var accepted = await rig.PostAsync("/nodes/pve2/qemu/102/status/start");
-        await rig.FinishAsync(accepted);
+        await rig.WaitForTaskAsync(accepted);
         var log = (await rig.GetAsync($"/nodes/pve2/tasks/{accepted.Data.GetString()}/log")).Data;
         Assert.Equal("TASK ERROR: VM 102 already running", log[log.GetArrayLength() - 1].GetProperty("t").GetString());
-        var row = (await rig.GetAsync("/nodes/pve2/tasks?errors=1&limit=5")).Row("upid", accepted.Data.GetString()!);
+        var row = (await rig.GetAsync("/nodes/pve2/tasks?errors=1&limit=5")).FindRow(
+            "upid",
+            accepted.Data.GetString()!
+        );
         Assert.Equal("VM 102 already running", row.GetProperty("status").GetString());
         Assert.True(row.GetProperty("endtime").GetInt64() >= row.GetProperty("starttime").GetInt64());
     }
@@ -68,13 +71,16 @@ public sealed partial class TaskTests
         Assert.DoesNotContain(upid, (await rig.GetAsync("/nodes/pve3/tasks")).Text, StringComparison.Ordinal);
         Assert.Equal(
             "RUNNING",
-            (await rig.GetAsync("/nodes/pve3/tasks?source=active")).Row("upid", upid).GetProperty("status").GetString()
+            (await rig.GetAsync("/nodes/pve3/tasks?source=active"))
+                .FindRow("upid", upid)
+                .GetProperty("status")
+                .GetString()
         );
         Assert.Equal(
             "RUNNING",
-            (await rig.GetAsync("/nodes/pve3/tasks?source=all")).Row("upid", upid).GetProperty("status").GetString()
+            (await rig.GetAsync("/nodes/pve3/tasks?source=all")).FindRow("upid", upid).GetProperty("status").GetString()
         );
-        var row = (await rig.GetAsync("/cluster/tasks")).Row("upid", upid);
+        var row = (await rig.GetAsync("/cluster/tasks")).FindRow("upid", upid);
         Assert.False(row.TryGetProperty("status", out _));
         Assert.False(row.TryGetProperty("endtime", out _));
         Assert.Equal("0", row.GetProperty("saved").GetString());
@@ -84,8 +90,8 @@ public sealed partial class TaskTests
     public async Task Lists_are_newest_first_filtered_and_counted()
     {
         await using var rig = await Rig.StartAsync();
-        await rig.FinishAsync(await rig.PostAsync("/nodes/pve3/qemu/105/status/start"));
-        await rig.FinishAsync(await rig.PostAsync("/nodes/pve3/qemu/105/status/stop"));
+        await rig.WaitForTaskAsync(await rig.PostAsync("/nodes/pve3/qemu/105/status/start"));
+        await rig.WaitForTaskAsync(await rig.PostAsync("/nodes/pve3/qemu/105/status/stop"));
         var list = await rig.GetAsync("/nodes/pve3/tasks?vmid=105&limit=2");
         Assert.Equal(["qmstop", "qmstart"], list.Data.EnumerateArray().Select(t => t.GetProperty("type").GetString()));
         Assert.True(list.Root.GetProperty("total").GetInt32() >= 2);
@@ -94,11 +100,11 @@ public sealed partial class TaskTests
     }
 
     [Fact]
-    public async Task A_stopped_task_was_interrupted()
+    public async Task Stopping_a_task_marks_it_as_interrupted()
     {
         await using var rig = await Rig.StartAsync();
         var accepted = await rig.PostAsync("/nodes/pve2/vzdump", ("vmid", "102"), ("storage", "nfs"));
-        rig.Pass(5);
+        rig.AdvanceSeconds(5);
         var path = $"/nodes/pve2/tasks/{accepted.Data.GetString()}";
         Assert.Equal(System.Text.Json.JsonValueKind.Null, (await rig.DeleteAsync(path)).Data.ValueKind);
         Assert.Equal(
@@ -108,7 +114,7 @@ public sealed partial class TaskTests
     }
 
     [Fact]
-    public async Task A_task_is_only_known_on_the_node_in_its_name()
+    public async Task A_task_is_found_only_on_the_node_in_its_upid()
     {
         await using var rig = await Rig.StartAsync();
         var upid = (await rig.PostAsync("/nodes/pve3/qemu/105/status/start")).Data.GetString()!;
@@ -120,12 +126,12 @@ public sealed partial class TaskTests
     {
         await using var rig = await Rig.StartAsync();
         var accepted = await rig.PostAsync("/nodes/pve2/vzdump", ("vmid", "102"), ("storage", "nfs"));
-        rig.Pass(5);
+        rig.AdvanceSeconds(5);
         Assert.Equal(
             "backup",
             (await rig.GetAsync("/nodes/pve2/qemu/102/status/current")).Data.GetProperty("lock").GetString()
         );
-        Assert.Equal("OK", await rig.FinishAsync(accepted, 7200));
+        Assert.Equal("OK", await rig.WaitForTaskAsync(accepted, 7200));
         var log = (await rig.GetAsync($"/nodes/pve2/tasks/{accepted.Data.GetString()}/log?limit=0")).Text;
         Assert.Matches(Progress(), log);
         var files = await rig.GetAsync("/nodes/pve2/storage/nfs/content?content=backup&vmid=102");
@@ -134,7 +140,7 @@ public sealed partial class TaskTests
     }
 
     [Fact]
-    public async Task A_backup_with_nothing_to_do_on_this_node_says_ok()
+    public async Task A_backup_with_no_guests_on_this_node_returns_OK()
     {
         await using var rig = await Rig.StartAsync();
         Assert.Equal(

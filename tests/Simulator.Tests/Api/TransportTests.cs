@@ -6,7 +6,7 @@ namespace Jarvis.Simulator.Tests.Api;
 public sealed class TransportTests
 {
     [Fact]
-    public async Task Every_node_has_its_own_address_and_leaf()
+    public async Task Every_node_has_its_own_address_and_certificate()
     {
         await using var rig = await Rig.StartAsync();
         Assert.Equal(["127.0.0.1", "127.0.0.2", "127.0.0.3"], rig.Host.Endpoints.Select(e => e.Host));
@@ -29,8 +29,8 @@ public sealed class TransportTests
                 Assert.True(File.Exists(rig.Host.CaFile));
             }
 
-            await using var again = await Rig.StartAsync(new SimulatorOptions { DataFolder = folder.FullName });
-            Assert.Equal(first, again.Host.Fingerprints);
+            await using var restarted = await Rig.StartAsync(new SimulatorOptions { DataFolder = folder.FullName });
+            Assert.Equal(first, restarted.Host.Fingerprints);
             Assert.All(folder.GetFiles(), f =>
                 Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(f.FullName))
             );
@@ -42,7 +42,7 @@ public sealed class TransportTests
     }
 
     [Fact]
-    public async Task The_error_text_stands_in_the_reason_phrase_and_the_message()
+    public async Task The_error_text_appears_in_the_reason_phrase_and_the_message()
     {
         await using var rig = await Rig.StartAsync();
         var reply = await rig.GetAsync("/nodes/pve1/qemu/4711/status/current");
@@ -55,10 +55,10 @@ public sealed class TransportTests
     }
 
     [Fact]
-    public async Task Answers_carry_the_headers_of_the_real_proxy()
+    public async Task Responses_have_the_same_headers_as_pveproxy()
     {
         await using var rig = await Rig.StartAsync();
-        using var response = await rig.Http.SendAsync(rig.Request("GET", "/version"), Rig.Cancel);
+        using var response = await rig.Http.SendAsync(rig.Request("GET", "/version"), Rig.TestCancellation);
         Assert.Equal("pve-api-daemon/3.0", response.Headers.Server.ToString());
         Assert.Equal(
             "application/json;charset=UTF-8",
@@ -104,7 +104,7 @@ public sealed class TransportTests
     }
 
     [Fact]
-    public async Task The_extjs_format_answers_200_with_success_in_the_body()
+    public async Task The_extjs_format_returns_200_with_a_success_flag_in_the_body()
     {
         await using var rig = await Rig.StartAsync();
         using var good = new HttpRequestMessage(HttpMethod.Get, rig.Address("/version", format: "extjs"));
@@ -159,7 +159,7 @@ public sealed class TransportTests
     }
 
     [Fact]
-    public async Task A_foreign_content_type_is_506()
+    public async Task An_unsupported_content_type_returns_506()
     {
         await using var rig = await Rig.StartAsync();
         var request = rig.Request("PUT", "/nodes/pve3/qemu/105/config");
@@ -168,7 +168,7 @@ public sealed class TransportTests
     }
 
     [Fact]
-    public async Task Json_bodies_do_as_well_as_forms_even_an_empty_one()
+    public async Task Json_bodies_work_like_forms_even_when_empty()
     {
         await using var rig = await Rig.StartAsync();
         var change = rig.Request("PUT", "/nodes/pve3/qemu/105/config");
@@ -177,7 +177,7 @@ public sealed class TransportTests
         Assert.Equal(3, (await rig.GetAsync("/nodes/pve3/qemu/105/config")).Data.GetProperty("cores").GetInt32());
         var start = rig.Request("POST", "/nodes/pve3/qemu/105/status/start");
         start.Content = new StringContent("{}", Encoding.UTF8, "application/json");
-        Assert.Equal("OK", await rig.FinishAsync(await rig.SendAsync(start)));
+        Assert.Equal("OK", await rig.WaitForTaskAsync(await rig.SendAsync(start)));
     }
 
     [Fact]
@@ -190,7 +190,7 @@ public sealed class TransportTests
             ("command", "two words")
         );
         var pid = reply.Data.GetProperty("pid").GetInt32();
-        rig.Pass(5);
+        rig.AdvanceSeconds(5);
         var status = await rig.GetAsync($"/nodes/pve2/qemu/102/agent/exec-status?pid={pid}");
         Assert.Equal("two words\n", status.Data.GetProperty("out-data").GetString());
     }
@@ -221,7 +221,7 @@ public sealed class TransportTests
     }
 
     [Fact]
-    public async Task The_cache_buster_double_slashes_and_localhost_are_understood()
+    public async Task The_cache_buster_double_slashes_and_localhost_are_accepted()
     {
         await using var rig = await Rig.StartAsync();
         Assert.Equal(200, (await rig.GetAsync("/version?_dc=123")).Status);
@@ -230,7 +230,7 @@ public sealed class TransportTests
     }
 
     [Fact]
-    public async Task Volume_names_may_be_encoded_or_raw_and_task_names_too()
+    public async Task Volume_ids_and_upids_are_accepted_encoded_or_raw()
     {
         await using var rig = await Rig.StartAsync();
         const string Volume = "local:iso/debian-13.2.0-amd64-netinst.iso";
@@ -245,40 +245,40 @@ public sealed class TransportTests
     }
 
     [Fact]
-    public async Task Long_answers_are_compressed_for_those_who_accept_it_and_short_ones_never()
+    public async Task Only_large_responses_are_compressed_and_only_if_the_client_accepts_gzip()
     {
         await using var rig = await Rig.StartAsync();
-        Assert.Equal("gzip", await EncodingOf(rig, "/cluster/resources", true));
-        Assert.Null(await EncodingOf(rig, "/cluster/resources", false));
-        Assert.Null(await EncodingOf(rig, "/version", true));
+        Assert.Equal("gzip", await GetContentEncodingAsync(rig, "/cluster/resources", true));
+        Assert.Null(await GetContentEncodingAsync(rig, "/cluster/resources", false));
+        Assert.Null(await GetContentEncodingAsync(rig, "/version", true));
     }
 
     [Fact]
     public async Task Errors_close_the_connection_and_successes_do_not()
     {
         await using var rig = await Rig.StartAsync();
-        Assert.False((await rig.GetAsync("/version")).Closes);
-        Assert.True((await rig.GetAsync("/foo")).Closes);
+        Assert.False((await rig.GetAsync("/version")).ClosesConnection);
+        Assert.True((await rig.GetAsync("/foo")).ClosesConnection);
     }
 
     [Fact]
-    public async Task A_401_is_held_back()
+    public async Task A_401_is_delayed()
     {
         var delays = new RecordedDelays();
         await using var rig = await Rig.StartAsync(new SimulatorOptions { TransportClock = delays });
         rig.Authorization = null;
 
-        Assert.Equal((401, "No ticket", ""), await Brief(rig));
+        Assert.Equal((401, "No ticket", ""), await GetVersionAsync(rig));
         Assert.Equal([TimeSpan.FromSeconds(3)], delays.All);
     }
 
-    private static async Task<(int, string, string)> Brief(Rig rig)
+    private static async Task<(int, string, string)> GetVersionAsync(Rig rig)
     {
         var reply = await rig.GetAsync("/version");
         return (reply.Status, reply.Reason, reply.Text);
     }
 
-    private static async Task<string?> EncodingOf(Rig rig, string path, bool accept)
+    private static async Task<string?> GetContentEncodingAsync(Rig rig, string path, bool accept)
     {
         using var request = rig.Request("GET", path);
         if (accept)
@@ -286,7 +286,7 @@ public sealed class TransportTests
             request.Headers.AcceptEncoding.Add(new StringWithQualityHeaderValue("gzip"));
         }
 
-        using var response = await rig.Http.SendAsync(request, Rig.Cancel);
+        using var response = await rig.Http.SendAsync(request, Rig.TestCancellation);
         return response.Content.Headers.ContentEncoding.FirstOrDefault();
     }
 }

@@ -8,17 +8,17 @@ public sealed class TypeTests
     public async Task Flags_are_numbers_and_absent_means_default()
     {
         await using var rig = await Rig.StartAsync();
-        var template = (await rig.GetAsync("/nodes/pve1/qemu")).Row("vmid", "900");
+        var template = (await rig.GetAsync("/nodes/pve1/qemu")).FindRow("vmid", "900");
         Assert.Equal(1, template.GetProperty("template").GetInt32());
-        Assert.False((await rig.GetAsync("/nodes/pve1/qemu")).Row("vmid", "100").TryGetProperty("template", out _));
+        Assert.False((await rig.GetAsync("/nodes/pve1/qemu")).FindRow("vmid", "100").TryGetProperty("template", out _));
         Assert.Equal(
             0,
-            (await rig.GetAsync("/cluster/resources")).Row("id", "qemu/100").GetProperty("template").GetInt32()
+            (await rig.GetAsync("/cluster/resources")).FindRow("id", "qemu/100").GetProperty("template").GetInt32()
         );
     }
 
     [Fact]
-    public async Task The_next_id_and_load_averages_are_texts()
+    public async Task The_next_id_and_load_averages_are_strings()
     {
         await using var rig = await Rig.StartAsync();
         Assert.Equal("107", (await rig.GetAsync("/cluster/nextid")).Data.GetString());
@@ -28,7 +28,7 @@ public sealed class TypeTests
     }
 
     [Fact]
-    public async Task Memory_of_a_vm_is_a_text_in_its_configuration_and_of_a_container_a_number()
+    public async Task Configured_memory_is_a_string_for_a_vm_and_a_number_for_a_container()
     {
         await using var rig = await Rig.StartAsync();
         Assert.Equal(
@@ -39,7 +39,7 @@ public sealed class TypeTests
     }
 
     [Fact]
-    public async Task Pressure_of_containers_is_text_and_of_vms_a_number()
+    public async Task Pressure_is_a_string_for_a_container_and_a_number_for_a_vm()
     {
         await using var rig = await Rig.StartAsync();
         Assert.Equal(
@@ -53,7 +53,7 @@ public sealed class TypeTests
     }
 
     [Fact]
-    public async Task Shared_storage_has_a_row_on_every_node_and_an_offline_one_no_numbers()
+    public async Task Shared_storage_has_a_row_per_node_and_no_usage_while_offline()
     {
         await using var rig = await Rig.StartAsync();
         var rows = (await rig.GetAsync("/cluster/resources?type=storage"))
@@ -64,19 +64,19 @@ public sealed class TypeTests
         Assert.All(rows, r =>
             Assert.Equal((1, "available"), (r.GetProperty("shared").GetInt32(), r.GetProperty("status").GetString()))
         );
-        await rig.FaultAsync("storage-offline", "nfs");
-        rig.Pass(12);
-        var gone = (await rig.GetAsync("/cluster/resources?type=storage")).Row("id", "storage/pve1/nfs");
-        Assert.Equal("unknown", gone.GetProperty("status").GetString());
-        Assert.False(gone.TryGetProperty("maxdisk", out _));
-        var listed = (await rig.GetAsync("/nodes/pve1/storage")).Row("storage", "nfs");
+        await rig.AddFaultAsync("storage-offline", "nfs");
+        rig.AdvanceSeconds(12);
+        var offline = (await rig.GetAsync("/cluster/resources?type=storage")).FindRow("id", "storage/pve1/nfs");
+        Assert.Equal("unknown", offline.GetProperty("status").GetString());
+        Assert.False(offline.TryGetProperty("maxdisk", out _));
+        var listed = (await rig.GetAsync("/nodes/pve1/storage")).FindRow("storage", "nfs");
         Assert.Equal((0, 0), (listed.GetProperty("active").GetInt32(), listed.GetProperty("total").GetInt64()));
         Assert.False(listed.TryGetProperty("used_fraction", out _));
         Assert.Equal("storage 'nfs' is not online", (await rig.GetAsync("/nodes/pve1/storage/nfs/content")).Reason);
     }
 
     [Fact]
-    public async Task Identifiers_carry_their_kind()
+    public async Task Resource_ids_start_with_their_type()
     {
         await using var rig = await Rig.StartAsync();
         var ids = (await rig.GetAsync("/cluster/resources"))
@@ -89,11 +89,11 @@ public sealed class TypeTests
     }
 
     [Fact]
-    public async Task Privileges_are_a_text_in_the_list_and_an_object_in_the_role()
+    public async Task Privileges_are_a_string_in_the_list_and_an_object_in_the_role()
     {
         await using var rig = await Rig.StartAsync();
         var listed = (await rig.GetAsync("/access/roles"))
-            .Row("roleid", "PVEAuditor")
+            .FindRow("roleid", "PVEAuditor")
             .GetProperty("privs")
             .GetString()!
             .Split(',')
@@ -118,7 +118,7 @@ public sealed class TypeTests
     }
 
     [Fact]
-    public async Task A_snapshot_list_ends_with_the_present()
+    public async Task A_snapshot_list_ends_with_the_current_state()
     {
         await using var rig = await Rig.StartAsync();
         var list = (await rig.GetAsync("/nodes/pve2/qemu/102/snapshot")).Data;
@@ -135,7 +135,7 @@ public sealed class TypeTests
     }
 
     [Fact]
-    public async Task Pending_network_changes_stand_beside_the_data()
+    public async Task Pending_network_changes_are_returned_next_to_the_data()
     {
         await using var rig = await Rig.StartAsync();
         Assert.False((await rig.GetAsync("/nodes/pve1/network")).Root.TryGetProperty("changes", out _));
@@ -152,11 +152,11 @@ public sealed class TypeTests
     }
 
     [Fact]
-    public async Task The_agent_says_why_it_does_not_answer()
+    public async Task Guest_agent_errors_name_the_cause()
     {
         await using var rig = await Rig.StartAsync();
         Assert.Equal("VM 105 is not running", (await rig.GetAsync("/nodes/pve3/qemu/105/agent/get-osinfo")).Reason);
-        await rig.FaultAsync("guest-hang", "102");
+        await rig.AddFaultAsync("guest-hang", "102");
         Assert.Equal(
             "QEMU guest agent is not running",
             (await rig.GetAsync("/nodes/pve2/qemu/102/agent/get-osinfo")).Reason
@@ -164,13 +164,13 @@ public sealed class TypeTests
     }
 
     [Fact]
-    public async Task The_fingerprints_told_are_those_served()
+    public async Task The_reported_fingerprints_match_the_served_certificates()
     {
         await using var rig = await Rig.StartAsync();
-        var told = (await rig.GetAsync("/nodes"))
+        var reported = (await rig.GetAsync("/nodes"))
             .Data.EnumerateArray()
             .ToDictionary(n => n.GetProperty("node").GetString()!, n => n.GetProperty("ssl_fingerprint").GetString()!);
-        Assert.Equal(rig.Host.Fingerprints.OrderBy(f => f.Key), told.OrderBy(f => f.Key));
+        Assert.Equal(rig.Host.Fingerprints.OrderBy(f => f.Key), reported.OrderBy(f => f.Key));
         var join = (await rig.GetAsync("/cluster/config/join"))
             .Data.GetProperty("nodelist")
             .EnumerateArray()

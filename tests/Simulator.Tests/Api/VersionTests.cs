@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Jarvis.Simulator.Hosting;
+using Jarvis.Simulator.Scenarios;
 
 namespace Jarvis.Simulator.Tests.Api;
 
@@ -13,7 +14,7 @@ public sealed class VersionTests
     public async Task Responses_follow_the_version(int major, string version, string release)
     {
         await using var rig = await Rig.StartAsync(CommandLine.Parse([$"--pve-version={major}"]));
-        await rig.FaultAsync("ceph", "cluster");
+        await rig.AddFaultAsync("ceph", "cluster");
         var (from8, from9) = (major >= 8, major >= 9);
 
         var reported = (await rig.GetAsync("/version")).Data;
@@ -24,8 +25,8 @@ public sealed class VersionTests
         Assert.Equal((from8, from9), (Has(status, "current-kernel"), Has(status.GetProperty("memory"), "available")));
 
         var resources = await rig.GetAsync("/cluster/resources");
-        Assert.Equal(from8, Has(resources.Row("id", "node/pve1"), "hastate"));
-        Assert.Equal(from9, Has(resources.Row("id", "qemu/100"), "memhost"));
+        Assert.Equal(from8, Has(resources.FindRow("id", "node/pve1"), "hastate"));
+        Assert.Equal(from9, Has(resources.FindRow("id", "qemu/100"), "memhost"));
         Assert.Equal(from9, resources.Text.Contains("\"type\":\"network\"", StringComparison.Ordinal));
 
         var day = (await rig.GetAsync("/nodes/pve1/rrddata?timeframe=day")).Data;

@@ -10,7 +10,7 @@ public sealed class WrongStateTests
         Assert.Equal(200, reply.Status);
         Assert.StartsWith("UPID:pve1:", reply.Data.GetString(), StringComparison.Ordinal);
         var other = await rig.PostAsync("/nodes/pve2/qemu/102/status/start");
-        Assert.Equal("VM 102 already running", await rig.FinishAsync(other));
+        Assert.Equal("VM 102 already running", await rig.WaitForTaskAsync(other));
     }
 
     [Fact]
@@ -24,10 +24,10 @@ public sealed class WrongStateTests
     [Theory]
     [InlineData("stop")]
     [InlineData("shutdown")]
-    public async Task Stopping_a_stopped_vm_is_a_task_that_ends_well(string action)
+    public async Task Stopping_a_stopped_vm_is_a_task_that_succeeds(string action)
     {
         await using var rig = await Rig.StartAsync();
-        Assert.Equal("OK", await rig.FinishAsync(await rig.PostAsync($"/nodes/pve3/qemu/105/status/{action}")));
+        Assert.Equal("OK", await rig.WaitForTaskAsync(await rig.PostAsync($"/nodes/pve3/qemu/105/status/{action}")));
     }
 
     [Theory]
@@ -47,7 +47,7 @@ public sealed class WrongStateTests
     [InlineData("reset")]
     [InlineData("suspend")]
     [InlineData("resume")]
-    public async Task A_stopped_vm_refuses_what_needs_it_running(string action)
+    public async Task A_stopped_vm_refuses_actions_that_need_a_running_vm(string action)
     {
         await using var rig = await Rig.StartAsync();
         var reply = await rig.PostAsync($"/nodes/pve3/qemu/105/status/{action}");
@@ -58,7 +58,7 @@ public sealed class WrongStateTests
     public async Task A_paused_vm_cannot_be_shut_down()
     {
         await using var rig = await Rig.StartAsync();
-        Assert.Equal("OK", await rig.FinishAsync(await rig.PostAsync("/nodes/pve2/qemu/102/status/suspend")));
+        Assert.Equal("OK", await rig.WaitForTaskAsync(await rig.PostAsync("/nodes/pve2/qemu/102/status/suspend")));
         var current = await rig.GetAsync("/nodes/pve2/qemu/102/status/current");
         Assert.Equal("running", current.Data.GetProperty("status").GetString());
         Assert.Equal("paused", current.Data.GetProperty("qmpstatus").GetString());
@@ -82,7 +82,7 @@ public sealed class WrongStateTests
         await using var rig = await Rig.StartAsync();
         Assert.Equal(
             "you can't start a vm if it's a template",
-            await rig.FinishAsync(await rig.PostAsync("/nodes/pve1/qemu/900/status/start"))
+            await rig.WaitForTaskAsync(await rig.PostAsync("/nodes/pve1/qemu/900/status/start"))
         );
     }
 
@@ -90,12 +90,12 @@ public sealed class WrongStateTests
     public async Task A_container_template_cannot_be_started()
     {
         await using var rig = await Rig.StartAsync();
-        var made = await rig.PostAsync("/nodes/pve3/lxc/106/template");
-        Assert.Equal(200, made.Status);
-        rig.Pass(30);
+        var converted = await rig.PostAsync("/nodes/pve3/lxc/106/template");
+        Assert.Equal(200, converted.Status);
+        rig.AdvanceSeconds(30);
         Assert.Equal(
             "you can't start a CT if it's a template",
-            await rig.FinishAsync(await rig.PostAsync("/nodes/pve3/lxc/106/status/start"))
+            await rig.WaitForTaskAsync(await rig.PostAsync("/nodes/pve3/lxc/106/status/start"))
         );
     }
 
@@ -105,10 +105,10 @@ public sealed class WrongStateTests
     public async Task A_locked_vm_fails_the_task(string action)
     {
         await using var rig = await Rig.StartAsync();
-        await rig.FaultAsync("stale-lock", "105", ("lock", "backup"));
+        await rig.AddFaultAsync("stale-lock", "105", ("lock", "backup"));
         Assert.Equal(
             "VM is locked (backup)",
-            await rig.FinishAsync(await rig.PostAsync($"/nodes/pve3/qemu/105/status/{action}"))
+            await rig.WaitForTaskAsync(await rig.PostAsync($"/nodes/pve3/qemu/105/status/{action}"))
         );
     }
 
@@ -116,10 +116,10 @@ public sealed class WrongStateTests
     public async Task A_locked_container_fails_the_task()
     {
         await using var rig = await Rig.StartAsync();
-        await rig.FaultAsync("stale-lock", "106", ("lock", "backup"));
+        await rig.AddFaultAsync("stale-lock", "106", ("lock", "backup"));
         Assert.Equal(
             "CT is locked (backup)",
-            await rig.FinishAsync(await rig.PostAsync("/nodes/pve3/lxc/106/status/start"))
+            await rig.WaitForTaskAsync(await rig.PostAsync("/nodes/pve3/lxc/106/status/start"))
         );
     }
 
@@ -127,7 +127,7 @@ public sealed class WrongStateTests
     public async Task A_locked_vm_refuses_configuration_migration_and_snapshots_at_once()
     {
         await using var rig = await Rig.StartAsync();
-        await rig.FaultAsync("stale-lock", "105", ("lock", "backup"));
+        await rig.AddFaultAsync("stale-lock", "105", ("lock", "backup"));
         var config = await rig.PutAsync("/nodes/pve3/qemu/105/config", ("cores", "3"));
         var migrate = await rig.PostAsync("/nodes/pve3/qemu/105/migrate", ("target", "pve1"));
         var snapshot = await rig.PostAsync("/nodes/pve3/qemu/105/snapshot", ("snapname", "one"));
@@ -137,12 +137,12 @@ public sealed class WrongStateTests
     }
 
     [Fact]
-    public async Task An_ignored_shutdown_fails_after_its_timeout_and_the_vm_runs_on()
+    public async Task An_ignored_shutdown_fails_after_its_timeout_and_the_vm_keeps_running()
     {
         await using var rig = await Rig.StartAsync();
-        await rig.FaultAsync("guest-hang", "102");
+        await rig.AddFaultAsync("guest-hang", "102");
         var reply = await rig.PostAsync("/nodes/pve2/qemu/102/status/shutdown", ("timeout", "60"));
-        Assert.Equal("VM quit/powerdown failed - got timeout", await rig.FinishAsync(reply));
+        Assert.Equal("VM quit/powerdown failed - got timeout", await rig.WaitForTaskAsync(reply));
         Assert.Equal(
             "running",
             (await rig.GetAsync("/nodes/pve2/qemu/102/status/current")).Data.GetProperty("status").GetString()
@@ -153,9 +153,9 @@ public sealed class WrongStateTests
     public async Task Force_stop_kills_a_vm_that_ignores_the_shutdown()
     {
         await using var rig = await Rig.StartAsync();
-        await rig.FaultAsync("guest-hang", "102");
+        await rig.AddFaultAsync("guest-hang", "102");
         var reply = await rig.PostAsync("/nodes/pve2/qemu/102/status/shutdown", ("timeout", "60"), ("forceStop", "1"));
-        Assert.Matches("^(OK|WARNINGS: [0-9]+)$", await rig.FinishAsync(reply));
+        Assert.Matches("^(OK|WARNINGS: [0-9]+)$", await rig.WaitForTaskAsync(reply));
         Assert.Equal(
             "stopped",
             (await rig.GetAsync("/nodes/pve2/qemu/102/status/current")).Data.GetProperty("status").GetString()
@@ -169,12 +169,12 @@ public sealed class WrongStateTests
     public async Task Without_quorum_nothing_is_started_or_stopped(string path)
     {
         await using var rig = await Rig.StartAsync();
-        await rig.FaultAsync("quorum-lost", "cluster");
+        await rig.AddFaultAsync("quorum-lost", "cluster");
         var reply = await rig.PostAsync(path);
         Assert.Equal((500, "cluster not ready - no quorum?"), (reply.Status, reply.Reason));
         Assert.Equal(
             0,
-            (await rig.GetAsync("/cluster/status")).Row("type", "cluster").GetProperty("quorate").GetInt32()
+            (await rig.GetAsync("/cluster/status")).FindRow("type", "cluster").GetProperty("quorate").GetInt32()
         );
     }
 
@@ -182,21 +182,21 @@ public sealed class WrongStateTests
     public async Task A_busy_configuration_lock_times_out_after_ten_seconds()
     {
         await using var rig = await Rig.StartAsync();
-        await rig.FaultAsync("guest-hang", "102");
+        await rig.AddFaultAsync("guest-hang", "102");
         await rig.PostAsync("/nodes/pve2/qemu/102/status/shutdown", ("timeout", "120"));
-        rig.Pass(1);
+        rig.AdvanceSeconds(1);
         Assert.Equal(
             "can't lock file '/var/lock/qemu-server/lock-102.conf' - got timeout",
-            await rig.FinishAsync(await rig.PostAsync("/nodes/pve2/qemu/102/status/stop"), 15)
+            await rig.WaitForTaskAsync(await rig.PostAsync("/nodes/pve2/qemu/102/status/stop"), 15)
         );
     }
 
     [Fact]
-    public async Task A_guest_under_ha_only_gets_a_request()
+    public async Task Stopping_an_ha_managed_guest_only_requests_the_stop()
     {
         await using var rig = await Rig.StartAsync();
         var reply = await rig.PostAsync("/nodes/pve1/qemu/100/status/stop");
         Assert.Contains(":hastop:100:", reply.Data.GetString(), StringComparison.Ordinal);
-        Assert.Equal("OK", await rig.FinishAsync(reply, 5));
+        Assert.Equal("OK", await rig.WaitForTaskAsync(reply, 5));
     }
 }

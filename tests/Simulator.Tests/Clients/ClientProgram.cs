@@ -4,12 +4,12 @@ using System.Runtime.CompilerServices;
 
 namespace Jarvis.Simulator.Tests.Clients;
 
-/// <summary>Runs a program that was written by others against a simulator whose clock runs fast.</summary>
+/// <summary>Runs a third-party client against a simulator with an accelerated clock.</summary>
 internal sealed class ClientProgram : IAsyncDisposable
 {
     public const string Secret = "11111111-2222-3333-4444-555555555555";
     public const string Password = "correct horse battery";
-    private static readonly TimeSpan Limit = TestTimeout.Hang;
+    private static readonly TimeSpan RunTimeout = TestTimeout.Hang;
 
     private ClientProgram(SimulatorHost host) => Host = host;
 
@@ -37,10 +37,13 @@ internal sealed class ClientProgram : IAsyncDisposable
             )
         );
 
-    /// <summary>Standard output of a run that ended well; <paramref name="install"/> says what is missing otherwise.</summary>
+    /// <summary>
+    /// Returns the exit code and standard output, plus standard error on failure. <paramref name="installHint"/> explains
+    /// how to install a missing program.
+    /// </summary>
     public async Task<(int Exit, string Output)> RunAsync(
         string program,
-        string install,
+        string installHint,
         string[] arguments,
         params (string Name, string Value)[] environment
     )
@@ -62,10 +65,10 @@ internal sealed class ClientProgram : IAsyncDisposable
             start.Environment[name] = value;
         }
 
-        using var process = Launch(start, install);
+        using var process = Launch(start, installHint);
         process.StandardInput.Close();
         using var deadline = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
-        deadline.CancelAfter(Limit);
+        deadline.CancelAfter(RunTimeout);
         try
         {
             var output = process.StandardOutput.ReadToEndAsync(deadline.Token);
@@ -85,7 +88,7 @@ internal sealed class ClientProgram : IAsyncDisposable
 
     public ValueTask DisposeAsync() => Host.DisposeAsync();
 
-    private static Process Launch(ProcessStartInfo start, string install)
+    private static Process Launch(ProcessStartInfo start, string installHint)
     {
         try
         {
@@ -93,7 +96,7 @@ internal sealed class ClientProgram : IAsyncDisposable
         }
         catch (System.ComponentModel.Win32Exception)
         {
-            Assert.Fail($"{start.FileName} is missing: {install}");
+            Assert.Fail($"{start.FileName} is missing: {installHint}");
             throw;
         }
     }

@@ -5,10 +5,10 @@ namespace Jarvis.Simulator.Tests.Clients;
 [Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class ClientTests
 {
-    private const string Proxmoxer = "apt install python3-proxmoxer";
-    private const string Fence = "apt install fence-agents";
-    private const string Ansible = "apt install ansible python3-proxmoxer";
-    private const string Node = "install Node.js 20 or newer";
+    private const string ProxmoxerInstallHint = "apt install python3-proxmoxer";
+    private const string FenceInstallHint = "apt install fence-agents";
+    private const string AnsibleInstallHint = "apt install ansible python3-proxmoxer";
+    private const string NodeInstallHint = "install Node.js 20 or newer";
 
     [Theory]
     [InlineData(true)]
@@ -19,22 +19,25 @@ public sealed class ClientTests
         (string, string)[] credentials = byToken
             ? [("PVE_TOKEN_NAME", "test"), ("PVE_TOKEN_SECRET", ClientProgram.Secret)]
             : [("PVE_USER", "root@pam"), ("PVE_PASSWORD", ClientProgram.Password)];
-        var probe = await client.RunAsync("/usr/bin/python3", Proxmoxer, ["-c", "import proxmoxer"]);
-        Assert.True(probe.Exit == 0, $"proxmoxer is missing: {Proxmoxer}");
-        var (exit, output) = await client.RunAsync("/usr/bin/python3", Proxmoxer, ["tour.py"], credentials);
+        var probe = await client.RunAsync("/usr/bin/python3", ProxmoxerInstallHint, ["-c", "import proxmoxer"]);
+        Assert.True(probe.Exit == 0, $"proxmoxer is missing: {ProxmoxerInstallHint}");
+        var (exit, output) = await client.RunAsync("/usr/bin/python3", ProxmoxerInstallHint, ["tour.py"], credentials);
         Assert.True(exit == 0, output);
-        var told = JsonDocument.Parse(output).RootElement;
-        Assert.Equal(["pve1", "pve2", "pve3"], Texts(told, "nodes"));
-        Assert.Equal(8, told.GetProperty("guests").GetArrayLength());
-        Assert.Equal(("OK", "OK", "OK"), (Text(told, "started"), Text(told, "snapshot"), Text(told, "removed")));
-        Assert.Contains("by-python", Texts(told, "names"));
-        Assert.Equal("hello there\n", Text(told, "said"));
+        var result = JsonDocument.Parse(output).RootElement;
+        Assert.Equal(["pve1", "pve2", "pve3"], GetStrings(result, "nodes"));
+        Assert.Equal(8, result.GetProperty("guests").GetArrayLength());
+        Assert.Equal(
+            ("OK", "OK", "OK"),
+            (GetString(result, "started"), GetString(result, "snapshot"), GetString(result, "removed"))
+        );
+        Assert.Contains("by-python", GetStrings(result, "names"));
+        Assert.Equal("hello there\n", GetString(result, "said"));
         Assert.Contains(
             "Configuration file 'nodes/pve1/qemu-server/4711.conf' does not exist",
-            Text(told, "missing"),
+            GetString(result, "missing"),
             StringComparison.Ordinal
         );
-        Assert.Equal("Parameter verification failed.", Text(told, "errors"));
+        Assert.Equal("Parameter verification failed.", GetString(result, "errors"));
     }
 
     [Theory]
@@ -45,27 +48,27 @@ public sealed class ClientTests
         await using var client = await ClientProgram.StartAsync();
         if (!Directory.Exists(Path.Combine(ClientProgram.Folder(), "node_modules", "proxmox-api")))
         {
-            var (installed, log) = await client.RunAsync("npm", Node, ["ci", "--no-audit", "--no-fund"]);
+            var (installed, log) = await client.RunAsync("npm", NodeInstallHint, ["ci", "--no-audit", "--no-fund"]);
             Assert.True(installed == 0, "npm ci in tests/Simulator.Tests/Clients failed: " + log);
         }
 
         var (exit, output) = await client.RunAsync(
             "node",
-            Node,
+            NodeInstallHint,
             ["tour.mjs"],
             byToken
                 ? [("PVE_TOKEN_ID", "root@pam!test"), ("PVE_TOKEN_SECRET", ClientProgram.Secret)]
                 : [("PVE_USER", "root@pam"), ("PVE_PASSWORD", ClientProgram.Password)]
         );
         Assert.True(exit == 0, output);
-        var told = JsonDocument.Parse(output).RootElement;
-        Assert.Equal(["pve1", "pve2", "pve3"], Texts(told, "nodes"));
-        Assert.Equal(["100:web", "102:db", "104:ci", "105:spare", "900:debian-template"], Texts(told, "guests"));
-        Assert.Equal(("OK", "by node"), (Text(told, "started"), Text(told, "description")));
+        var result = JsonDocument.Parse(output).RootElement;
+        Assert.Equal(["pve1", "pve2", "pve3"], GetStrings(result, "nodes"));
+        Assert.Equal(["100:web", "102:db", "104:ci", "105:spare", "900:debian-template"], GetStrings(result, "guests"));
+        Assert.Equal(("OK", "by node"), (GetString(result, "started"), GetString(result, "description")));
     }
 
     [Fact]
-    public async Task Fence_pve_reads_switches_off_and_on()
+    public async Task Fence_pve_reads_the_status_and_powers_a_vm_off_and_on()
     {
         await using var client = await ClientProgram.StartAsync();
         Assert.Equal((2, "OFF"), await FenceAsync(client, "status", "105"));
@@ -82,7 +85,7 @@ public sealed class ClientTests
         await using var client = await ClientProgram.StartAsync();
         var (exit, output) = await client.RunAsync(
             "ansible-playbook",
-            Ansible,
+            AnsibleInstallHint,
             ["-i", "localhost,", "-c", "local", "-e", "ansible_python_interpreter=/usr/bin/python3", "playbook.yml"],
             ("PVE_TOKEN_SECRET", ClientProgram.Secret),
             ("ANSIBLE_NOCOLOR", "1"),
@@ -101,7 +104,7 @@ public sealed class ClientTests
     {
         var (exit, output) = await client.RunAsync(
             "fence_pve",
-            Fence,
+            FenceInstallHint,
             [
                 "--ip=127.0.0.1",
                 $"--ipport={client.Port}",
@@ -115,15 +118,15 @@ public sealed class ClientTests
                 "--power-wait=0",
             ]
         );
-        var word =
+        var powerState =
             output.Contains("OFF", StringComparison.Ordinal) || action == "off" && exit == 0 ? "OFF"
             : output.Contains("ON", StringComparison.Ordinal) || action == "on" && exit == 0 ? "ON"
             : output;
-        return (exit, word);
+        return (exit, powerState);
     }
 
-    private static string? Text(JsonElement told, string name) => told.GetProperty(name).GetString();
+    private static string? GetString(JsonElement result, string name) => result.GetProperty(name).GetString();
 
-    private static IEnumerable<string?> Texts(JsonElement told, string name) =>
-        told.GetProperty(name).EnumerateArray().Select(e => e.GetString());
+    private static IEnumerable<string?> GetStrings(JsonElement result, string name) =>
+        result.GetProperty(name).EnumerateArray().Select(e => e.GetString());
 }

@@ -1,8 +1,14 @@
+using Jarvis.Simulator.Engine;
+using Jarvis.Simulator.Engine.Nodes;
+using Jarvis.Simulator.Engine.Storage;
+
 namespace Jarvis.Simulator.Tests.Engine;
 
 public sealed class ChaosTests
 {
-    /// <summary>A few, among them those that once found something; <c>./test.sh --long</c> takes a hundred more.</summary>
+    /// <summary>
+    /// A few seeds, including those that once found a bug. <c>./test.sh --long</c> adds a hundred more.
+    /// </summary>
     public static TheoryData<int> Seeds =>
         [
             1,
@@ -17,15 +23,15 @@ public sealed class ChaosTests
 
     [Theory]
     [MemberData(nameof(Seeds))]
-    public void Whatever_is_done_to_a_cluster_it_stays_consistent_and_comes_to_rest(int seed)
+    public void Random_actions_keep_the_cluster_consistent_and_it_recovers_afterwards(int seed)
     {
         var lab = new Lab(seed);
-        var dice = new Dice((ulong)seed * 77);
+        var random = new SeededRandom((ulong)seed * 77);
         for (var step = 0; step < 250; step++)
         {
             try
             {
-                Act(lab, dice, step);
+                RunRandomAction(lab, random, step);
             }
             catch (PveException e)
             {
@@ -33,8 +39,8 @@ public sealed class ChaosTests
                 Assert.NotEmpty(e.Reason);
             }
 
-            lab.Pass(dice.Between(0, 40));
-            Check(lab.Cluster);
+            lab.AdvanceSeconds(random.Between(0, 40));
+            AssertInvariants(lab.Cluster);
         }
 
         foreach (var fault in lab.Cluster.Faults.List())
@@ -42,15 +48,15 @@ public sealed class ChaosTests
             lab.Cluster.Faults.Remove(fault.Id);
         }
 
-        lab.Pass(120);
+        lab.AdvanceSeconds(120);
         foreach (var node in lab.Cluster.Nodes.Values)
         {
             lab.Cluster.Read(c => c.Wake(node.Mac));
         }
 
-        lab.Pass(4 * 3600);
-        Check(lab.Cluster);
-        Assert.All(lab.Cluster.Nodes.Values, n => Assert.True(n is { Power: NodePower.On, Member: true }, n.Name));
+        lab.AdvanceSeconds(4 * 3600);
+        AssertInvariants(lab.Cluster);
+        Assert.All(lab.Cluster.Nodes.Values, n => Assert.True(n is { Power: NodePower.On, IsMember: true }, n.Name));
         Assert.True(lab.Cluster.Quorate);
         Assert.DoesNotContain(lab.Cluster.Tasks, t => t.Running);
         Assert.All(lab.Cluster.Tasks, t =>
@@ -58,32 +64,32 @@ public sealed class ChaosTests
         );
     }
 
-    private static void Act(Lab lab, Dice dice, int step)
+    private static void RunRandomAction(Lab lab, SeededRandom random, int step)
     {
-        var all = lab.Cluster.Guests.Values.ToArray();
-        var guest = all[dice.Between(0, all.Length)];
-        var node = "pve" + dice.Between(1, 4);
+        var guests = lab.Cluster.Guests.Values.ToArray();
+        var guest = guests[random.Between(0, guests.Length)];
+        var node = "pve" + random.Between(1, 4);
         using var scope = lab.Cluster.Enter();
-        var c = lab.Cluster;
+        var cluster = lab.Cluster;
         var snapshot =
-            guest.Snapshots.Count > 0 ? guest.Snapshots[dice.Between(0, guest.Snapshots.Count)].Name : "none";
-        var faults = c.Faults.Active;
+            guest.Snapshots.Count > 0 ? guest.Snapshots[random.Between(0, guest.Snapshots.Count)].Name : "none";
+        var faults = cluster.Faults.Active;
         Action[] choices =
         [
-            () => c.Start(guest, Lab.Root),
-            () => c.Stop(guest, Lab.Root),
-            () => c.Shutdown(guest, Lab.Root, 20, forceStop: true),
-            () => c.Reboot(guest, Lab.Root),
-            () => c.Reset(guest, Lab.Root),
-            () => c.Suspend(guest, Lab.Root, toDisk: step % 2 == 0),
-            () => c.Resume(guest, Lab.Root),
-            () => c.CreateSnapshot(guest, "s" + step, Lab.Root, memory: step % 3 == 0),
-            () => c.DeleteSnapshot(guest, snapshot, Lab.Root),
-            () => c.Rollback(guest, snapshot, Lab.Root, step % 2 == 0),
-            () => c.Clone(guest, 1000 + step, Lab.Root, "clone" + step),
-            () => c.Destroy(guest, Lab.Root, purge: true, force: true),
+            () => cluster.Start(guest, Lab.Root),
+            () => cluster.Stop(guest, Lab.Root),
+            () => cluster.Shutdown(guest, Lab.Root, 20, forceStop: true),
+            () => cluster.Reboot(guest, Lab.Root),
+            () => cluster.Reset(guest, Lab.Root),
+            () => cluster.Suspend(guest, Lab.Root, toDisk: step % 2 == 0),
+            () => cluster.Resume(guest, Lab.Root),
+            () => cluster.CreateSnapshot(guest, "s" + step, Lab.Root, memory: step % 3 == 0),
+            () => cluster.DeleteSnapshot(guest, snapshot, Lab.Root),
+            () => cluster.Rollback(guest, snapshot, Lab.Root, step % 2 == 0),
+            () => cluster.Clone(guest, 1000 + step, Lab.Root, "clone" + step),
+            () => cluster.Destroy(guest, Lab.Root, purge: true, force: true),
             () =>
-                c.Migrate(
+                cluster.Migrate(
                     guest,
                     node,
                     Lab.Root,
@@ -95,42 +101,42 @@ public sealed class ChaosTests
                     }
                 ),
             () =>
-                c.Backup(
+                cluster.Backup(
                     guest.Node,
                     [guest.VmId],
                     new BackupOptions { Storage = "nfs", Prune = "keep-last=2" },
                     Lab.Root
                 ),
-            () => c.Resize(guest, "scsi0", "+1G", Lab.Root),
-            () => c.UpdateConfig(guest, new Dictionary<string, string> { ["cores"] = "3", ["memory"] = "1500" }),
-            () => c.Command(node, step % 2 == 0 ? "reboot" : "shutdown", Lab.Root),
-            () => c.WakeOnLan(node, "pve1"),
-            () => c.WakeOnLan(node, "pve2"),
-            () => c.StopAll(node, Lab.Root),
-            () => c.StartAll(node, Lab.Root, force: true),
-            () => c.MigrateAll(node, "pve1", Lab.Root),
-            () => c.AddHa(guest.Sid),
-            () => c.RemoveHa(guest.Sid),
-            () => c.StopTask(c.Tasks.Last(t => t.Running || t.Started < Lab.Noon).Id),
-            () => c.Faults.Add("guest-crash", VirtualCluster.Text(guest.VmId)),
-            () => c.Faults.Add("guest-hang", VirtualCluster.Text(guest.VmId)),
-            () => c.Faults.Add("guest-oom-loop", VirtualCluster.Text(guest.VmId)),
-            () => c.Faults.Add("node-off", node),
-            () => c.Faults.Add("node-hang", node),
-            () => c.Faults.Add("node-reboot", node),
-            () => c.Faults.Add("partition", node),
-            () => c.Faults.Add("quorum-lost", "cluster"),
-            () => c.Faults.Add("storage-offline", "nfs"),
-            () => c.Faults.Add("stale-lock", VirtualCluster.Text(guest.VmId)),
+            () => cluster.Resize(guest, "scsi0", "+1G", Lab.Root),
+            () => cluster.UpdateConfig(guest, new Dictionary<string, string> { ["cores"] = "3", ["memory"] = "1500" }),
+            () => cluster.RunNodePowerCommand(node, step % 2 == 0 ? "reboot" : "shutdown", Lab.Root),
+            () => cluster.WakeOnLan(node, "pve1"),
+            () => cluster.WakeOnLan(node, "pve2"),
+            () => cluster.StopAll(node, Lab.Root),
+            () => cluster.StartAll(node, Lab.Root, force: true),
+            () => cluster.MigrateAll(node, "pve1", Lab.Root),
+            () => cluster.AddHa(guest.Sid),
+            () => cluster.RemoveHa(guest.Sid),
+            () => cluster.StopTask(cluster.Tasks.Last(t => t.Running || t.Started < Lab.Noon).Id),
+            () => cluster.Faults.Add("guest-crash", VirtualCluster.FormatVmId(guest.VmId)),
+            () => cluster.Faults.Add("guest-hang", VirtualCluster.FormatVmId(guest.VmId)),
+            () => cluster.Faults.Add("guest-oom-loop", VirtualCluster.FormatVmId(guest.VmId)),
+            () => cluster.Faults.Add("node-off", node),
+            () => cluster.Faults.Add("node-hang", node),
+            () => cluster.Faults.Add("node-reboot", node),
+            () => cluster.Faults.Add("partition", node),
+            () => cluster.Faults.Add("quorum-lost", "cluster"),
+            () => cluster.Faults.Add("storage-offline", "nfs"),
+            () => cluster.Faults.Add("stale-lock", VirtualCluster.FormatVmId(guest.VmId)),
         ];
-        choices[dice.Between(0, choices.Length)]();
-        if (faults.Count > 0 && dice.Next() < .3)
+        choices[random.Between(0, choices.Length)]();
+        if (faults.Count > 0 && random.Next() < .3)
         {
-            c.Faults.Remove(faults[0].Id);
+            cluster.Faults.Remove(faults[0].Id);
         }
     }
 
-    private static void Check(VirtualCluster cluster)
+    private static void AssertInvariants(VirtualCluster cluster)
     {
         using var scope = cluster.Enter();
         foreach (var guest in cluster.Guests.Values)
@@ -165,10 +171,10 @@ public sealed class ChaosTests
         Assert.Equal(cluster.Tasks.Count, cluster.Tasks.Select(t => t.Id).Distinct().Count());
         Assert.Equal(cluster.Guests.Count, cluster.View.Guests.Count);
         Assert.All(cluster.Storages.Values, s =>
-            Assert.All(cluster.Nodes.Keys.Where(s.OnNode), n =>
+            Assert.All(cluster.Nodes.Keys.Where(s.IsConfiguredOn), n =>
                 Assert.InRange(s.UsedOn(n, cluster.Now), 0, s.TotalOn(n))
             )
         );
-        Assert.NotEmpty(cluster.CanonicalState().Hash);
+        Assert.NotEmpty(cluster.GetCanonicalState().Hash);
     }
 }

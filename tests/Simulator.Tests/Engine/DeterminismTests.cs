@@ -1,4 +1,7 @@
 using System.Text.Json;
+using Jarvis.Simulator.Engine;
+using Jarvis.Simulator.Engine.Storage;
+using Jarvis.Simulator.Scenarios;
 
 namespace Jarvis.Simulator.Tests.Engine;
 
@@ -7,46 +10,46 @@ public sealed class DeterminismTests
     [Fact]
     public void The_same_seed_and_actions_give_the_same_state()
     {
-        Assert.Equal(Story(new Lab(5)), Story(new Lab(5)));
-        Assert.NotEqual(Story(new Lab(5)), Story(new Lab(6)));
+        Assert.Equal(RunAndGetStateHash(new Lab(5)), RunAndGetStateHash(new Lab(5)));
+        Assert.NotEqual(RunAndGetStateHash(new Lab(5)), RunAndGetStateHash(new Lab(6)));
     }
 
     [Fact]
-    public void Reading_and_smaller_steps_of_the_clock_change_nothing()
+    public void Reads_and_smaller_clock_steps_do_not_change_the_result()
     {
         var coarse = new Lab(5);
         var fine = new Lab(5);
-        Act(coarse);
-        Act(fine);
-        coarse.Pass(7200);
+        RunActions(coarse);
+        RunActions(fine);
+        coarse.AdvanceSeconds(7200);
         for (var i = 0; i < 720; i++)
         {
-            fine.Pass(10);
+            fine.AdvanceSeconds(10);
             fine.Cluster.Read(c =>
-                c.View.Guests.Count + c.Rrd(c.Guests[102], "hour").Count + c.Journal(c.Nodes["pve1"]).Count
+                c.View.Guests.Count + c.GetRrdData(c.Guests[102], "hour").Count + c.ReadJournal(c.Nodes["pve1"]).Count
             );
         }
 
-        Assert.Equal(coarse.Cluster.CanonicalState().Json, fine.Cluster.CanonicalState().Json);
+        Assert.Equal(coarse.Cluster.GetCanonicalState().Json, fine.Cluster.GetCanonicalState().Json);
     }
 
     [Fact]
-    public void The_state_does_not_depend_on_the_hour()
+    public void The_state_does_not_depend_on_the_start_time()
     {
         var lab = new Lab(5);
         var other = new Lab(5, start: Lab.Noon.AddDays(100));
-        Assert.Equal(lab.Cluster.CanonicalState().Hash, other.Cluster.CanonicalState().Hash);
+        Assert.Equal(lab.Cluster.GetCanonicalState().Hash, other.Cluster.GetCanonicalState().Hash);
     }
 
     [Fact]
     public void Canonical_json_has_sorted_keys_and_shows_changes()
     {
         var lab = new Lab();
-        var before = lab.Cluster.CanonicalState();
-        lab.Pass(3600);
-        Assert.Equal(before.Hash, lab.Cluster.CanonicalState().Hash);
-        lab.Do(c => c.CreateSnapshot(lab.Guest(102), "now", Lab.Root));
-        var after = lab.Cluster.CanonicalState();
+        var before = lab.Cluster.GetCanonicalState();
+        lab.AdvanceSeconds(3600);
+        Assert.Equal(before.Hash, lab.Cluster.GetCanonicalState().Hash);
+        lab.RunTask(c => c.CreateSnapshot(lab.Guest(102), "now", Lab.Root));
+        var after = lab.Cluster.GetCanonicalState();
         Assert.NotEqual(before.Hash, after.Hash);
         using var json = JsonDocument.Parse(after.Json);
         var keys = json.RootElement.EnumerateObject().Select(p => p.Name).ToArray();
@@ -60,13 +63,13 @@ public sealed class DeterminismTests
     }
 
     [Fact]
-    public void Two_clusters_may_share_names_and_numbers_without_sharing_anything_else()
+    public void Two_clusters_with_the_same_names_and_vmids_are_independent()
     {
-        var one = new Lab(1);
-        var two = new Lab(2);
-        one.Do(c => c.Stop(one.Guest(102), Lab.Root));
-        Assert.True(two.Guest(102).Running);
-        Assert.NotEqual(one.Node("pve1").Mac, two.Node("pve1").Mac);
+        var first = new Lab(1);
+        var second = new Lab(2);
+        first.RunTask(c => c.Stop(first.Guest(102), Lab.Root));
+        Assert.True(second.Guest(102).Running);
+        Assert.NotEqual(first.Node("pve1").Mac, second.Node("pve1").Mac);
     }
 
     [Fact]
@@ -87,10 +90,10 @@ public sealed class DeterminismTests
     [Theory]
     [InlineData(0, 10)]
     [InlineData(10, 60_000)]
-    public void A_fleet_has_bounds(int nodes, int guests) =>
+    public void A_fleet_size_outside_the_limits_is_rejected(int nodes, int guests) =>
         Assert.Throws<ArgumentException>(() => ScenarioCatalogue.Load("fleet", nodes, guests));
 
-    private static void Act(Lab lab)
+    private static void RunActions(Lab lab)
     {
         lab.Cluster.Read(c => c.Start(c.Guests[105], Lab.Root));
         lab.Cluster.Read(c => c.Clone(c.Guests[900], 300, Lab.Root, "copy", full: true));
@@ -98,10 +101,10 @@ public sealed class DeterminismTests
         lab.Cluster.Faults.Add("node-reboot", "pve1");
     }
 
-    private static string Story(Lab lab)
+    private static string RunAndGetStateHash(Lab lab)
     {
-        Act(lab);
-        lab.Pass(3600);
-        return lab.Cluster.CanonicalState().Hash;
+        RunActions(lab);
+        lab.AdvanceSeconds(3600);
+        return lab.Cluster.GetCanonicalState().Hash;
     }
 }

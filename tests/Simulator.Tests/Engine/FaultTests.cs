@@ -1,3 +1,8 @@
+using Jarvis.Simulator.Engine.Guests;
+using Jarvis.Simulator.Engine.Nodes;
+using Jarvis.Simulator.Engine.Storage;
+using Jarvis.Simulator.Faults;
+
 namespace Jarvis.Simulator.Tests.Engine;
 
 public sealed class FaultTests
@@ -11,7 +16,7 @@ public sealed class FaultTests
         var id = lab.Cluster.Faults.Add("guest-crash", "102");
         Assert.Equal("stopped", lab.Guest(102).Status);
         Assert.True(lab.Cluster.Faults.Remove(id));
-        lab.Pass(120);
+        lab.AdvanceSeconds(120);
         Assert.False(lab.Guest(102).Running);
         Assert.Equal(tasks, lab.Cluster.Tasks.Count);
         Assert.False(lab.Cluster.Faults.Remove(id));
@@ -25,35 +30,35 @@ public sealed class FaultTests
     }
 
     [Fact]
-    public void A_hung_guest_runs_one_core_hot_and_its_agent_is_dead()
+    public void A_hung_guest_saturates_one_core_and_its_agent_does_not_respond()
     {
         var id = lab.Cluster.Faults.Add("guest-hang", "102");
-        lab.Pass(1);
+        lab.AdvanceSeconds(1);
         Assert.Equal(.25, lab.Cluster.Sample(lab.Guest(102)).Cpu);
         Assert.Equal("running", lab.Guest(102).QmpStatus);
         Assert.Equal(
             "QEMU guest agent is not running",
-            Lab.Refused(() => lab.Cluster.PingAgent(lab.Guest(102))).Reason
+            Lab.AssertRefused(() => lab.Cluster.PingAgent(lab.Guest(102))).Reason
         );
         lab.Cluster.Faults.Remove(id);
         lab.Cluster.PingAgent(lab.Guest(102));
     }
 
     [Fact]
-    public void A_leaking_guest_is_killed_again_and_again_until_the_fault_ends()
+    public void A_leaking_guest_is_killed_repeatedly_until_the_fault_ends()
     {
         var id = lab.Cluster.Faults.Add("guest-oom-loop", "102", new Dictionary<string, string> { ["seconds"] = "60" });
         var before = lab.Cluster.Sample(lab.Guest(102)).Memory;
-        lab.Pass(50);
+        lab.AdvanceSeconds(50);
         Assert.True(lab.Cluster.Sample(lab.Guest(102)).Memory > before);
-        lab.Pass(11);
+        lab.AdvanceSeconds(11);
         Assert.False(lab.Guest(102).Running);
-        Assert.Equal("OK", lab.Do(c => c.Start(lab.Guest(102), Lab.Root)));
-        lab.Pass(61);
+        Assert.Equal("OK", lab.RunTask(c => c.Start(lab.Guest(102), Lab.Root)));
+        lab.AdvanceSeconds(61);
         Assert.False(lab.Guest(102).Running);
         lab.Cluster.Faults.Remove(id);
-        Assert.Equal("OK", lab.Do(c => c.Start(lab.Guest(102), Lab.Root)));
-        lab.Pass(200);
+        Assert.Equal("OK", lab.RunTask(c => c.Start(lab.Guest(102), Lab.Root)));
+        lab.AdvanceSeconds(200);
         Assert.True(lab.Guest(102).Running);
     }
 
@@ -62,8 +67,8 @@ public sealed class FaultTests
     {
         lab.Cluster.Faults.Add("node-reboot", "pve3", new Dictionary<string, string> { ["seconds"] = "20" });
         Assert.Empty(lab.Cluster.Faults.List());
-        Assert.True(lab.PassUntil(() => lab.Node("pve3").Power == NodePower.Booting, 60));
-        Assert.True(lab.PassUntil(() => lab.Node("pve3").Power == NodePower.On, 22));
+        Assert.True(lab.AdvanceUntil(() => lab.Node("pve3").Power == NodePower.Booting, 60));
+        Assert.True(lab.AdvanceUntil(() => lab.Node("pve3").Power == NodePower.On, 22));
     }
 
     [Fact]
@@ -76,12 +81,12 @@ public sealed class FaultTests
             "nfs",
             new Dictionary<string, string> { ["gib-per-hour"] = "100" }
         );
-        lab.Pass(7200);
-        Assert.InRange((storage.UsedOn("pve1", lab.Cluster.Now) - before) / (double)Bytes.GiB, 185, 220);
+        lab.AdvanceSeconds(7200);
+        Assert.InRange((storage.UsedOn("pve1", lab.Cluster.Now) - before) / (double)ByteSizes.GiB, 185, 220);
         lab.Cluster.Faults.Remove(id);
-        var then = storage.UsedOn("pve1", lab.Cluster.Now);
-        lab.Pass(7200);
-        Assert.InRange((storage.UsedOn("pve1", lab.Cluster.Now) - then) / (double)Bytes.GiB, -15, 15);
+        var afterFault = storage.UsedOn("pve1", lab.Cluster.Now);
+        lab.AdvanceSeconds(7200);
+        Assert.InRange((storage.UsedOn("pve1", lab.Cluster.Now) - afterFault) / (double)ByteSizes.GiB, -15, 15);
     }
 
     [Fact]
@@ -89,14 +94,14 @@ public sealed class FaultTests
     {
         lab.Cluster.Faults.Add("disk-fill", "nfs", new Dictionary<string, string> { ["to-percent"] = "100" });
         var task = lab.Cluster.Read(c => c.Backup("pve2", [102], new BackupOptions { Storage = "nfs" }, Lab.Root));
-        Assert.Equal("job errors", lab.Finish(task));
+        Assert.Equal("job errors", lab.WaitForTask(task));
         Assert.Contains(lab.Cluster.FindTask(task)?.Log ?? [], l =>
             l.Contains("No space left on device", StringComparison.Ordinal)
         );
     }
 
     [Fact]
-    public void A_vm_on_a_full_storage_stops_until_there_is_room_and_somebody_resumes_it()
+    public void A_vm_on_a_full_storage_is_paused_until_it_is_resumed()
     {
         lab.Cluster.RemoveHa("vm:100");
         lab.Cluster.Faults.Add(
@@ -104,27 +109,27 @@ public sealed class FaultTests
             "nfs",
             new Dictionary<string, string> { ["to-percent"] = "100", ["gib-per-hour"] = "100" }
         );
-        lab.Pass(600);
+        lab.AdvanceSeconds(600);
         Assert.Equal(("running", "io-error"), (lab.Guest(100).Status, lab.Guest(100).QmpStatus));
         Assert.Equal(0, lab.Cluster.Sample(lab.Guest(100)).Cpu);
         Assert.Equal("running", lab.Guest(102).QmpStatus);
         lab.Cluster.Faults.Remove(lab.Cluster.Faults.List()[0].Id);
-        Assert.Equal("OK", lab.Do(c => c.Resume(lab.Guest(100), Lab.Root)));
-        lab.Pass(60);
+        Assert.Equal("OK", lab.RunTask(c => c.Resume(lab.Guest(100), Lab.Root)));
+        lab.AdvanceSeconds(60);
         Assert.Equal("running", lab.Guest(100).QmpStatus);
     }
 
     [Fact]
-    public void An_offline_storage_shows_no_numbers_and_starts_nothing()
+    public void An_offline_storage_reports_no_usage_and_prevents_guest_starts()
     {
         var id = lab.Cluster.Faults.Add("storage-offline", "nfs");
-        lab.Pass(11);
+        lab.AdvanceSeconds(11);
         Assert.All(lab.Cluster.Read(c => c.View.Storages).Where(s => s.Storage.Id == "nfs"), s =>
             Assert.Equal((false, 0L), (s.Available, s.Used))
         );
-        Assert.Equal("storage 'nfs' is not online", lab.Do(c => c.Start(lab.Guest(106), Lab.Root)));
+        Assert.Equal("storage 'nfs' is not online", lab.RunTask(c => c.Start(lab.Guest(106), Lab.Root)));
         lab.Cluster.Faults.Remove(id);
-        Assert.Equal("OK", lab.Do(c => c.Start(lab.Guest(106), Lab.Root)));
+        Assert.Equal("OK", lab.RunTask(c => c.Start(lab.Guest(106), Lab.Root)));
     }
 
     [Fact]
@@ -143,11 +148,13 @@ public sealed class FaultTests
             ("DEGRADED", "sdb"),
             (lab.Node("pve1").Zpools[0].Health, lab.Node("pve1").Zpools[0].FaultedDevice)
         );
-        Assert.Contains(lab.Cluster.Read(c => c.Journal(c.Nodes["pve1"])), l => l.Unit == "smartd" && l.Priority == 2);
+        Assert.Contains(lab.Cluster.Read(c => c.ReadJournal(c.Nodes["pve1"])), l =>
+            l.Unit == "smartd" && l.Priority == 2
+        );
     }
 
     [Fact]
-    public void What_stays_broken_is_put_right_by_somebody()
+    public void Repairing_a_node_fixes_the_damage_left_by_faults()
     {
         var node = lab.Node("pve1");
         foreach (var kind in (string[])["smart-fail", "zfs-degraded", "cert-expiring", "service-fail"])
@@ -155,7 +162,7 @@ public sealed class FaultTests
             lab.Cluster.Faults.Add(kind, "pve1");
         }
 
-        lab.Cluster.Faults.Mend("pve1");
+        lab.Cluster.Faults.RepairNode("pve1");
         Assert.All(node.Disks, d => Assert.Equal(("PASSED", 0), (d.Health, d.PendingSectors)));
         Assert.All(node.Zpools, p => Assert.Equal("ONLINE", p.Health));
         Assert.All(node.Certificates, c => Assert.True(c.NotAfter >= lab.Cluster.Now.AddDays(365)));
@@ -164,19 +171,19 @@ public sealed class FaultTests
     }
 
     [Fact]
-    public void Ceph_can_be_unwell()
+    public void A_fault_sets_the_ceph_health_and_check()
     {
-        Assert.Equal("HEALTH_OK", lab.Cluster.Faults.Ceph.Health);
+        Assert.Equal("HEALTH_OK", lab.Cluster.Faults.CephHealth.Health);
         lab.Cluster.Faults.Add("ceph-warn", "", new Dictionary<string, string> { ["check"] = "OSD_DOWN" });
-        Assert.Equal(("HEALTH_WARN", "OSD_DOWN"), lab.Cluster.Faults.Ceph);
+        Assert.Equal(("HEALTH_WARN", "OSD_DOWN"), lab.Cluster.Faults.CephHealth);
     }
 
     [Fact]
-    public void A_failing_backup_ends_with_job_errors_and_the_others_are_made()
+    public void A_failing_backup_ends_with_job_errors_and_the_other_guests_are_backed_up()
     {
         lab.Cluster.Faults.Add("backup-fail", "100", new Dictionary<string, string> { ["error"] = "broken pipe" });
         var upid = lab.Cluster.Read(c => c.Backup("pve1", [100, 101], new BackupOptions { Storage = "nfs" }, Lab.Root));
-        Assert.Equal("job errors", lab.Finish(upid));
+        Assert.Equal("job errors", lab.WaitForTask(upid));
         Assert.Contains("ERROR: Backup of VM 100 failed - broken pipe", lab.Cluster.FindTask(upid)?.Log ?? []);
         Assert.Equal(
             [101],
@@ -198,7 +205,7 @@ public sealed class FaultTests
     }
 
     [Fact]
-    public void A_lock_is_left_behind()
+    public void A_stale_lock_remains_after_the_fault_ends()
     {
         var id = lab.Cluster.Faults.Add("stale-lock", "102");
         lab.Cluster.Faults.Remove(id);
@@ -206,16 +213,16 @@ public sealed class FaultTests
     }
 
     [Fact]
-    public void A_clock_jumps_and_is_set_right()
+    public void A_clock_jump_is_reverted_when_the_fault_ends()
     {
         var id = lab.Cluster.Faults.Add("clock-jump", "pve2", new Dictionary<string, string> { ["seconds"] = "-900" });
-        Assert.Equal(lab.Cluster.Now.AddSeconds(-900), lab.Cluster.TimeOf(lab.Node("pve2")));
+        Assert.Equal(lab.Cluster.Now.AddSeconds(-900), lab.Cluster.GetNodeTime(lab.Node("pve2")));
         lab.Cluster.Faults.Remove(id);
-        Assert.Equal(lab.Cluster.Now, lab.Cluster.TimeOf(lab.Node("pve2")));
+        Assert.Equal(lab.Cluster.Now, lab.Cluster.GetNodeTime(lab.Node("pve2")));
     }
 
     [Fact]
-    public void Transport_faults_are_held_by_node_and_path()
+    public void Transport_faults_apply_by_node_and_path()
     {
         lab.Cluster.Faults.Add("slow", "pve1", new Dictionary<string, string> { ["seconds"] = "2.5" });
         lab.Cluster.Faults.Add(
@@ -232,17 +239,17 @@ public sealed class FaultTests
         lab.Cluster.Faults.Add("garble", "pve3");
         lab.Cluster.Faults.Add("reset", "pve3");
         lab.Cluster.Faults.Add("token-revoked", "mon@pve!tok");
-        var pve1 = lab.Cluster.Faults.Transport("pve1", "/nodes/pve1/status");
+        var pve1 = lab.Cluster.Faults.GetTransportFault("pve1", "/nodes/pve1/status");
         Assert.Equal((TimeSpan.FromSeconds(2.5), 502, .5), (pve1.Delay, pve1.Status, pve1.Probability));
-        Assert.Null(lab.Cluster.Faults.Transport("pve1", "/version").Status);
-        Assert.True(lab.Cluster.Faults.Transport("pve2", "/version").Truncate);
-        Assert.True(lab.Cluster.Faults.Transport("pve3", "/version") is { Garble: true, Reset: true });
-        Assert.True(lab.Cluster.Faults.TokenRevoked("mon@pve!tok"));
-        Assert.False(lab.Cluster.Faults.TokenRevoked("mon@pve!other"));
+        Assert.Null(lab.Cluster.Faults.GetTransportFault("pve1", "/version").Status);
+        Assert.True(lab.Cluster.Faults.GetTransportFault("pve2", "/version").Truncate);
+        Assert.True(lab.Cluster.Faults.GetTransportFault("pve3", "/version") is { Garble: true, Reset: true });
+        Assert.True(lab.Cluster.Faults.IsTokenRevoked("mon@pve!tok"));
+        Assert.False(lab.Cluster.Faults.IsTokenRevoked("mon@pve!other"));
     }
 
     [Theory]
-    [InlineData("explode", "pve1", "", "", "legal are guest-crash")]
+    [InlineData("explode", "pve1", "", "", "valid faults: guest-crash")]
     [InlineData("guest-crash", "pve1", "", "", "the vmid of a guest")]
     [InlineData("node-off", "pve9", "", "", "pve1, pve2, pve3")]
     [InlineData("storage-offline", "tape", "", "", "local, local-lvm, nfs, tank")]
@@ -251,17 +258,17 @@ public sealed class FaultTests
     [InlineData("slow", "pve1", "seconds", "soon", "seconds must be a number")]
     [InlineData("errors", "pve1", "status", "200", "a status from 400 to 599")]
     [InlineData("smart-fail", "pve2", "disk", "/dev/sda", "/dev/nvme0n1")]
-    public void What_is_not_legal_is_refused_and_what_would_be_is_named(
+    public void An_invalid_fault_is_rejected_with_the_valid_values(
         string kind,
         string target,
         string name,
         string value,
-        string says
+        string expected
     )
     {
         var parameters = name.Length == 0 ? [] : new Dictionary<string, string> { [name] = value };
         Assert.Contains(
-            says,
+            expected,
             Assert.Throws<ArgumentException>(() => lab.Cluster.Faults.Add(kind, target, parameters)).Message,
             StringComparison.Ordinal
         );
@@ -269,13 +276,13 @@ public sealed class FaultTests
     }
 
     [Fact]
-    public void Every_kind_is_in_the_manual()
+    public void Every_fault_kind_is_documented()
     {
-        var manual = File.ReadAllText(Path.Combine(Root(), "docs", "simulator.md"));
+        var manual = File.ReadAllText(Path.Combine(FindRepositoryRoot(), "docs", "simulator.md"));
         Assert.All(FaultKind.All, k => Assert.Contains($"| `{k.Name}` |", manual, StringComparison.Ordinal));
     }
 
-    private static string Root()
+    private static string FindRepositoryRoot()
     {
         var folder = new DirectoryInfo(AppContext.BaseDirectory);
         while (folder is not null && !File.Exists(Path.Combine(folder.FullName, "Jarvis.slnx")))

@@ -1,3 +1,7 @@
+using Jarvis.Simulator.Engine;
+using Jarvis.Simulator.Engine.Nodes;
+using Jarvis.Simulator.Engine.Tasks;
+
 namespace Jarvis.Simulator.Tests.Engine;
 
 public sealed class HaTests
@@ -8,21 +12,21 @@ public sealed class HaTests
     public void A_service_of_a_dead_node_is_fenced_after_a_minute_and_recovered_after_about_two()
     {
         var service = lab.Cluster.HaResources["vm:100"];
-        lab.Pass(20);
-        Assert.Equal(("started", "active"), (service.State, lab.Cluster.LrmState(lab.Node("pve1"))));
+        lab.AdvanceSeconds(20);
+        Assert.Equal(("started", "active"), (service.State, lab.Cluster.GetLrmState(lab.Node("pve1"))));
         lab.Cluster.Faults.Add("node-off", "pve1");
-        lab.Pass(40);
-        Assert.Equal("old timestamp - dead?", lab.Cluster.LrmState(lab.Node("pve1")));
+        lab.AdvanceSeconds(40);
+        Assert.Equal("old timestamp - dead?", lab.Cluster.GetLrmState(lab.Node("pve1")));
         Assert.NotEqual("fence", service.State);
-        Assert.True(lab.PassUntil(() => service.State == "fence", 35));
+        Assert.True(lab.AdvanceUntil(() => service.State == "fence", 35));
         Assert.Equal("pve1", lab.Guest(100).Node);
-        Assert.True(lab.PassUntil(() => lab.Guest(100).Running, 70));
+        Assert.True(lab.AdvanceUntil(() => lab.Guest(100).Running, 70));
         Assert.InRange((lab.Clock.GetUtcNow() - Lab.Noon).TotalSeconds, 130, 160);
         Assert.NotEqual("pve1", lab.Guest(100).Node);
         Assert.Contains(lab.Cluster.Tasks, t =>
             t.Upid is { Type: "qmstart", Id: "100", User: "root@pam" } && t.Upid.Node == lab.Guest(100).Node
         );
-        lab.Pass(20);
+        lab.AdvanceSeconds(20);
         Assert.Equal(("started", lab.Guest(100).Node), (service.State, service.Node));
         Assert.Equal("pve1", lab.Guest(101).Node);
     }
@@ -33,23 +37,23 @@ public sealed class HaTests
         var guest = lab.Guest(100);
         var upid = lab.Cluster.Read(c => c.Stop(guest, Lab.Root));
         Assert.Equal("hastop", Upid.Parse(upid)?.Type);
-        Assert.Equal("OK", lab.Finish(upid));
-        Assert.True(lab.PassUntil(() => !guest.Running, 90));
-        lab.Pass(20);
+        Assert.Equal("OK", lab.WaitForTask(upid));
+        Assert.True(lab.AdvanceUntil(() => !guest.Running, 90));
+        lab.AdvanceSeconds(20);
         Assert.Equal("stopped", lab.Cluster.HaResources["vm:100"].State);
         upid = lab.Cluster.Read(c => c.Start(guest, Lab.Root));
         Assert.Equal("hastart", Upid.Parse(upid)?.Type);
-        Assert.Equal("OK", lab.Finish(upid));
-        Assert.True(lab.PassUntil(() => guest.Running, 30));
+        Assert.Equal("OK", lab.WaitForTask(upid));
+        Assert.True(lab.AdvanceUntil(() => guest.Running, 30));
     }
 
     [Fact]
     public void A_managed_guest_that_crashes_is_started_again()
     {
-        lab.Pass(15);
+        lab.AdvanceSeconds(15);
         lab.Cluster.Faults.Add("guest-crash", "100");
         Assert.False(lab.Guest(100).Running);
-        Assert.True(lab.PassUntil(() => lab.Guest(100).Running, 30));
+        Assert.True(lab.AdvanceUntil(() => lab.Guest(100).Running, 30));
     }
 
     [Fact]
@@ -58,8 +62,8 @@ public sealed class HaTests
         var guest = lab.Guest(100);
         var upid = lab.Cluster.Read(c => c.Migrate(guest, "pve3", Lab.Root, new MigrationOptions { Online = true }));
         Assert.Equal("hamigrate", Upid.Parse(upid)?.Type);
-        Assert.True(lab.PassUntil(() => guest.Node == "pve3", 200));
-        lab.Pass(20);
+        Assert.True(lab.AdvanceUntil(() => guest.Node == "pve3", 200));
+        lab.AdvanceSeconds(20);
         Assert.Equal(
             ("pve3", "started"),
             (lab.Cluster.HaResources["vm:100"].Node, lab.Cluster.HaResources["vm:100"].State)
@@ -70,65 +74,65 @@ public sealed class HaTests
     public void Resources_are_added_changed_and_removed()
     {
         lab.Cluster.AddHa("ct:103", comment: "cache");
-        Assert.Equal("resource ID 'ct:103' already defined", Lab.Refused(() => lab.Cluster.AddHa("103")).Reason);
+        Assert.Equal("resource ID 'ct:103' already defined", Lab.AssertRefused(() => lab.Cluster.AddHa("103")).Reason);
         lab.Cluster.UpdateHa("ct:103", state: "stopped");
-        Assert.True(lab.PassUntil(() => !lab.Guest(103).Running, 60));
+        Assert.True(lab.AdvanceUntil(() => !lab.Guest(103).Running, 60));
         lab.Cluster.RemoveHa("ct:103");
-        Assert.Equal("no such resource 'ct:103'", Lab.Refused(() => lab.Cluster.RemoveHa("ct:103")).Reason);
+        Assert.Equal("no such resource 'ct:103'", Lab.AssertRefused(() => lab.Cluster.RemoveHa("ct:103")).Reason);
     }
 
     [Fact]
-    public void An_isolated_node_with_services_resets_itself_and_they_move()
+    public void An_isolated_node_fences_itself_and_its_services_are_recovered_elsewhere()
     {
-        lab.Pass(15);
+        lab.AdvanceSeconds(15);
         var id = lab.Cluster.Faults.Add("partition", "pve1");
-        lab.Pass(5);
-        Assert.True(lab.Cluster.QuorateAt("pve2"));
-        Assert.False(lab.Cluster.QuorateAt("pve1"));
-        Assert.True(lab.Cluster.Sees("pve2", "pve3"));
-        Assert.False(lab.Cluster.Sees("pve2", "pve1") || lab.Cluster.Sees("pve1", "pve2"));
+        lab.AdvanceSeconds(5);
+        Assert.True(lab.Cluster.IsQuorateAt("pve2"));
+        Assert.False(lab.Cluster.IsQuorateAt("pve1"));
+        Assert.True(lab.Cluster.CanSee("pve2", "pve3"));
+        Assert.False(lab.Cluster.CanSee("pve2", "pve1") || lab.Cluster.CanSee("pve1", "pve2"));
         Assert.Equal(
             "offline",
-            lab.Cluster.Read(c => c.ViewFrom("pve1").Nodes.Single(n => n.Node.Name == "pve2").Status)
+            lab.Cluster.Read(c => c.GetViewFrom("pve1").Nodes.Single(n => n.Node.Name == "pve2").Status)
         );
         Assert.Equal(
             "online",
-            lab.Cluster.Read(c => c.ViewFrom("pve1").Nodes.Single(n => n.Node.Name == "pve1").Status)
+            lab.Cluster.Read(c => c.GetViewFrom("pve1").Nodes.Single(n => n.Node.Name == "pve1").Status)
         );
         Assert.Equal(
             "offline",
-            lab.Cluster.Read(c => c.ViewFrom("pve2").Nodes.Single(n => n.Node.Name == "pve1").Status)
+            lab.Cluster.Read(c => c.GetViewFrom("pve2").Nodes.Single(n => n.Node.Name == "pve1").Status)
         );
-        Assert.True(lab.PassUntil(() => !lab.Node("pve1").Answers, 90));
-        Assert.True(lab.PassUntil(() => lab.Guest(100) is { Running: true, Node: not "pve1" }, 120));
+        Assert.True(lab.AdvanceUntil(() => !lab.Node("pve1").IsResponding, 90));
+        Assert.True(lab.AdvanceUntil(() => lab.Guest(100) is { Running: true, Node: not "pve1" }, 120));
         lab.Cluster.Faults.Remove(id);
-        Assert.True(lab.PassUntil(() => lab.Node("pve1").Member, 200));
+        Assert.True(lab.AdvanceUntil(() => lab.Node("pve1").IsMember, 200));
     }
 
     [Fact]
     public void A_node_with_services_resets_itself_once_when_quorum_is_lost()
     {
-        lab.Pass(15);
+        lab.AdvanceSeconds(15);
         var id = lab.Cluster.Faults.Add("quorum-lost", "cluster");
-        Assert.True(lab.PassUntil(() => lab.Node("pve1").Power == NodePower.Booting, 90));
-        Assert.True(lab.PassUntil(() => lab.Node("pve1").Power == NodePower.On, 120));
-        lab.Pass(300);
+        Assert.True(lab.AdvanceUntil(() => lab.Node("pve1").Power == NodePower.Booting, 90));
+        Assert.True(lab.AdvanceUntil(() => lab.Node("pve1").Power == NodePower.On, 120));
+        lab.AdvanceSeconds(300);
         Assert.Equal(NodePower.On, lab.Node("pve1").Power);
         Assert.False(lab.Guest(101).Running || lab.Guest(100).Running);
         Assert.True(lab.Guest(102).Running);
         lab.Cluster.Faults.Remove(id);
-        Assert.True(lab.PassUntil(() => lab.Guest(101).Running && lab.Guest(100).Running, 120));
+        Assert.True(lab.AdvanceUntil(() => lab.Guest(101).Running && lab.Guest(100).Running, 120));
     }
 
     [Fact]
-    public void A_node_of_idle_services_that_hangs_for_a_moment_comes_back_with_its_guests()
+    public void A_hung_node_without_ha_services_recovers_with_its_guests()
     {
         var id = lab.Cluster.Faults.Add("node-hang", "pve2");
-        lab.Pass(100);
+        lab.AdvanceSeconds(100);
         Assert.Equal(NodePower.Hung, lab.Node("pve2").Power);
         lab.Cluster.Faults.Remove(id);
-        lab.Pass(5);
-        Assert.True(lab.Node("pve2") is { Member: true, Power: NodePower.On });
+        lab.AdvanceSeconds(5);
+        Assert.True(lab.Node("pve2") is { IsMember: true, Power: NodePower.On });
         Assert.True(lab.Guest(102).Running);
     }
 }

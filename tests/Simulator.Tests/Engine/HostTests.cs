@@ -8,14 +8,17 @@ public sealed class HostTests
     public void The_agent_answers_for_a_running_guest_that_has_one()
     {
         var guest = lab.Guest(102);
-        Assert.Contains(lab.Cluster.AgentInterfaces(guest), i =>
+        Assert.Contains(lab.Cluster.GetAgentInterfaces(guest), i =>
             i.Name == "ens18" && i.Addresses.Any(a => a.Address == "10.0.0.102")
         );
-        Assert.Equal("debian", lab.Cluster.AgentOs(guest).Id);
-        Assert.All(lab.Cluster.AgentFileSystems(guest), f => Assert.InRange(f.Used, 1, f.Total));
-        Assert.Equal("VM 105 is not running", Lab.Refused(() => lab.Cluster.PingAgent(lab.Guest(105))).Reason);
+        Assert.Equal("debian", lab.Cluster.GetAgentOs(guest).Id);
+        Assert.All(lab.Cluster.GetAgentFileSystems(guest), f => Assert.InRange(f.Used, 1, f.Total));
+        Assert.Equal("VM 105 is not running", Lab.AssertRefused(() => lab.Cluster.PingAgent(lab.Guest(105))).Reason);
         lab.Cluster.UpdateConfig(lab.Guest(105), new Dictionary<string, string>(), ["agent"]);
-        Assert.Equal("No QEMU guest agent configured", Lab.Refused(() => lab.Cluster.PingAgent(lab.Guest(105))).Reason);
+        Assert.Equal(
+            "No QEMU guest agent configured",
+            Lab.AssertRefused(() => lab.Cluster.PingAgent(lab.Guest(105))).Reason
+        );
     }
 
     [Fact]
@@ -23,49 +26,49 @@ public sealed class HostTests
     {
         var guest = lab.Guest(102);
         var pid = lab.Cluster.Read(c => c.AgentExec(guest, ["/bin/sh", "-c", "hostname"]));
-        Assert.True(lab.Cluster.AgentStatus(guest, pid).Done > lab.Cluster.Now);
-        lab.Pass(1);
-        var done = lab.Cluster.AgentStatus(guest, pid);
-        Assert.True(done.Done <= lab.Cluster.Now);
-        Assert.Equal((0, "db\n", ""), (done.ExitCode, done.Out, done.Err));
+        Assert.True(lab.Cluster.GetAgentExecStatus(guest, pid).FinishesAt > lab.Cluster.Now);
+        lab.AdvanceSeconds(1);
+        var result = lab.Cluster.GetAgentExecStatus(guest, pid);
+        Assert.True(result.FinishesAt <= lab.Cluster.Now);
+        Assert.Equal((0, "db\n", ""), (result.ExitCode, result.Out, result.Err));
         Assert.Equal(
             127,
-            lab.Cluster.AgentStatus(guest, lab.Cluster.Read(c => c.AgentExec(guest, ["frobnicate"]))).ExitCode
+            lab.Cluster.GetAgentExecStatus(guest, lab.Cluster.Read(c => c.AgentExec(guest, ["frobnicate"]))).ExitCode
         );
-        Assert.Equal(500, Lab.Refused(() => lab.Cluster.AgentStatus(guest, 1)).Status);
+        Assert.Equal(500, Lab.AssertRefused(() => lab.Cluster.GetAgentExecStatus(guest, 1)).Status);
     }
 
     [Fact]
     public void The_agent_needs_a_moment_after_the_start()
     {
-        lab.Do(c => c.Start(lab.Guest(105), Lab.Root));
+        lab.RunTask(c => c.Start(lab.Guest(105), Lab.Root));
         Assert.Equal(
             "QEMU guest agent is not running",
-            Lab.Refused(() => lab.Cluster.PingAgent(lab.Guest(105))).Reason
+            Lab.AssertRefused(() => lab.Cluster.PingAgent(lab.Guest(105))).Reason
         );
-        lab.Pass(15);
+        lab.AdvanceSeconds(15);
         lab.Cluster.PingAgent(lab.Guest(105));
     }
 
     [Fact]
     public void Services_restart_but_the_essential_ones_do_not_stop()
     {
-        lab.Cluster.Service("pve1", "postfix").ActiveState = "failed";
-        Assert.Equal("OK", lab.Do(c => c.CommandService("pve1", "postfix", "restart", Lab.Root)));
-        Assert.Equal("active", lab.Cluster.Service("pve1", "postfix").ActiveState);
+        lab.Cluster.GetService("pve1", "postfix").ActiveState = "failed";
+        Assert.Equal("OK", lab.RunTask(c => c.RunServiceCommand("pve1", "postfix", "restart", Lab.Root)));
+        Assert.Equal("active", lab.Cluster.GetService("pve1", "postfix").ActiveState);
         Assert.Equal(
             "refusing to stop essential service!",
-            Lab.Refused(() => lab.Cluster.CommandService("pve1", "pveproxy", "stop", Lab.Root)).Reason
+            Lab.AssertRefused(() => lab.Cluster.RunServiceCommand("pve1", "pveproxy", "stop", Lab.Root)).Reason
         );
-        Assert.Equal(400, Lab.Refused(() => lab.Cluster.Service("pve1", "nope")).Status);
+        Assert.Equal(400, Lab.AssertRefused(() => lab.Cluster.GetService("pve1", "nope")).Status);
         Assert.Equal(22, lab.Node("pve1").Services.Count);
     }
 
     [Fact]
-    public void A_refresh_finds_what_was_published_since()
+    public void A_package_list_refresh_finds_new_updates()
     {
         var before = lab.Node("pve1").Updates.Count;
-        Assert.Equal("OK", lab.Do(c => c.RefreshUpdates("pve1", Lab.Root)));
+        Assert.Equal("OK", lab.RunTask(c => c.RefreshUpdates("pve1", Lab.Root)));
         Assert.True(lab.Node("pve1").Updates.Count > before);
     }
 
@@ -73,51 +76,51 @@ public sealed class HostTests
     public void A_download_appears_as_content_once()
     {
         var url = new Uri("https://example.org/some.iso");
-        Assert.Equal("OK", lab.Do(c => c.Download("pve1", "local", "iso", "some.iso", url, Lab.Root)));
+        Assert.Equal("OK", lab.RunTask(c => c.Download("pve1", "local", "iso", "some.iso", url, Lab.Root)));
         Assert.NotNull(lab.Cluster.Storages["local"].Find("local:iso/some.iso", "pve1"));
         Assert.Null(lab.Cluster.Storages["local"].Find("local:iso/some.iso", "pve2"));
         Assert.Equal(
             "refusing to override existing file 'some.iso'",
-            Lab.Refused(() => lab.Cluster.Download("pve1", "local", "iso", "some.iso", url, Lab.Root)).Reason
+            Lab.AssertRefused(() => lab.Cluster.Download("pve1", "local", "iso", "some.iso", url, Lab.Root)).Reason
         );
         Assert.StartsWith(
             "download failed",
-            lab.Do(c => c.Download("pve1", "local", "iso", "b.iso", new Uri("https://x.invalid/b.iso"), Lab.Root)),
+            lab.RunTask(c => c.Download("pve1", "local", "iso", "b.iso", new Uri("https://x.invalid/b.iso"), Lab.Root)),
             StringComparison.Ordinal
         );
     }
 
     [Fact]
-    public void Replication_runs_by_the_quarter_hour_and_counts_failures()
+    public void Replication_runs_every_15_minutes_and_counts_failures()
     {
         var job = lab.Cluster.ReplicationJobs["102-0"];
-        lab.Pass(16 * 60);
+        lab.AdvanceSeconds(16 * 60);
         Assert.Equal((Lab.Noon.AddMinutes(15), 0), (job.LastSync, job.FailCount));
         lab.Cluster.Faults.Add("node-off", "pve3");
-        lab.Pass(30 * 60);
+        lab.AdvanceSeconds(30 * 60);
         Assert.Equal((Lab.Noon.AddMinutes(15), 2), (job.LastSync, job.FailCount));
         Assert.Contains("No route to host", job.Error, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void The_journal_and_the_cluster_log_tell_what_happened()
+    public void The_journal_and_the_cluster_log_record_a_task()
     {
         var upid = lab.Cluster.Read(c => c.Start(lab.Guest(105), "ann@pve"));
-        lab.Finish(upid);
+        lab.WaitForTask(upid);
         Assert.Contains(lab.Cluster.ClusterLog, l =>
             l.User == "ann@pve" && l.Message.StartsWith("end task " + upid + " OK", StringComparison.Ordinal)
         );
-        var journal = lab.Cluster.Read(c => c.Journal(c.Nodes["pve3"], 100));
+        var journal = lab.Cluster.Read(c => c.ReadJournal(c.Nodes["pve3"], 100));
         Assert.Equal(100, journal.Count);
         Assert.Equal(journal.OrderBy(l => l.At), journal);
         Assert.Contains(journal, l => l.Text == $"<ann@pve> starting task {upid}");
-        Assert.All(lab.Cluster.Read(c => c.Journal(c.Nodes["pve3"], unit: "systemd")), l =>
+        Assert.All(lab.Cluster.Read(c => c.ReadJournal(c.Nodes["pve3"], unit: "systemd")), l =>
             Assert.Equal("systemd", l.Unit)
         );
     }
 
     [Fact]
-    public void The_home_lab_has_a_month_behind_it_and_two_problems()
+    public void The_homelab_scenario_has_a_month_of_history_and_two_problems()
     {
         var home = new Lab(1, "homelab");
         Assert.Equal(3, home.Cluster.Nodes.Count);
@@ -131,9 +134,10 @@ public sealed class HostTests
         Assert.All(home.Cluster.Tasks, t => Assert.False(t.Running));
         Assert.All(
             home.Cluster.Storages.Values.SelectMany(s =>
-                home.Cluster.Nodes.Keys.Where(s.OnNode).Select(n => s.UsedOn(n, Lab.Noon) / (double)s.TotalOn(n))
+                home.Cluster.Nodes.Keys.Where(s.IsConfiguredOn)
+                    .Select(n => s.UsedOn(n, Lab.Noon) / (double)s.TotalOn(n))
             ),
-            use => Assert.InRange(use, .02, .85)
+            usage => Assert.InRange(usage, .02, .85)
         );
         Assert.All(home.Cluster.Nodes.Values.Select(home.Cluster.Sample), s =>
             Assert.InRange(s.MemoryUsed / (double)s.MemoryTotal, .2, .92)
@@ -141,10 +145,10 @@ public sealed class HostTests
     }
 
     [Fact]
-    public void The_home_lab_lives_through_a_week()
+    public void The_homelab_scenario_runs_for_a_week_without_errors()
     {
         var home = new Lab(1, "homelab");
-        home.Pass(7 * 86400);
+        home.AdvanceSeconds(7 * 86400);
         Assert.Equal(7, home.Cluster.Storages["pbs"].Volumes.Count(v => v.VmId == 100 && v.Created >= Lab.Noon));
         Assert.All(home.Cluster.Guests.Values, g => Assert.Null(g.Lock));
         Assert.All(home.Cluster.Tasks.Where(t => t.Started >= Lab.Noon), t => Assert.Equal("OK", t.ExitStatus));

@@ -1,8 +1,12 @@
+using Jarvis.Simulator.Engine;
+using Jarvis.Simulator.Engine.Guests;
+using Jarvis.Simulator.Engine.Nodes;
+using Jarvis.Simulator.Scenarios;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Jarvis.Simulator.Tests.Engine;
 
-/// <summary>A small cluster and a clock that only moves by hand.</summary>
+/// <summary>A small test cluster with a manual clock.</summary>
 internal sealed class Lab
 {
     public const string Root = "root@pam";
@@ -21,31 +25,34 @@ internal sealed class Lab
 
     public VirtualNode Node(string name) => Cluster.Nodes[name];
 
-    public void Pass(double seconds)
+    public void AdvanceSeconds(double seconds)
     {
         Clock.Advance(TimeSpan.FromSeconds(seconds));
         Cluster.Read(_ => true);
     }
 
-    public bool PassUntil(Func<bool> done, double limit = 600)
+    public bool AdvanceUntil(Func<bool> condition, double timeoutSeconds = 600)
     {
-        for (var t = 0.0; t < limit && !done(); t++)
+        for (var t = 0.0; t < timeoutSeconds && !condition(); t++)
         {
-            Pass(1);
+            AdvanceSeconds(1);
         }
 
-        return done();
+        return condition();
     }
 
-    /// <summary>Follows a task to its end; its exit status.</summary>
-    public string Finish(string upid, double limit = 3600)
+    /// <summary>Advances the clock until the task has finished and returns its exit status.</summary>
+    public string WaitForTask(string upid, double timeoutSeconds = 3600)
     {
         var task = Cluster.FindTask(upid) ?? throw new InvalidOperationException(upid);
-        Assert.True(PassUntil(() => !task.Running, limit), $"{task.Id} still runs after {limit} s");
+        Assert.True(
+            AdvanceUntil(() => !task.Running, timeoutSeconds),
+            $"{task.Id} is still running after {timeoutSeconds} s"
+        );
         return task.ExitStatus ?? "";
     }
 
-    public string Do(Func<VirtualCluster, string> action) => Finish(Cluster.Read(action));
+    public string RunTask(Func<VirtualCluster, string> action) => WaitForTask(Cluster.Read(action));
 
-    public static PveException Refused(Action action) => Assert.Throws<PveException>(action);
+    public static PveException AssertRefused(Action action) => Assert.Throws<PveException>(action);
 }

@@ -1,3 +1,5 @@
+using Jarvis.Simulator.Engine;
+using Jarvis.Simulator.Scenarios;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Jarvis.Simulator.Tests.Engine;
@@ -50,11 +52,11 @@ public sealed class MigrationRuleTests
 
         Assert.Contains(
             "'ha-manager migrate vm:100 pve2' failed",
-            lab.Do(c => c.Migrate(lab.Guest(100), "pve2", Lab.Root, Live)),
+            lab.RunTask(c => c.Migrate(lab.Guest(100), "pve2", Lab.Root, Live)),
             StringComparison.Ordinal
         );
-        Assert.Equal("OK", lab.Do(c => c.Migrate(lab.Guest(100), "pve3", Lab.Root, Live)));
-        Assert.True(lab.PassUntil(() => lab.Guest(100).Node == "pve3" && lab.Guest(101).Node == "pve3"));
+        Assert.Equal("OK", lab.RunTask(c => c.Migrate(lab.Guest(100), "pve3", Lab.Root, Live)));
+        Assert.True(lab.AdvanceUntil(() => lab.Guest(100).Node == "pve3" && lab.Guest(101).Node == "pve3"));
     }
 
     [Theory]
@@ -67,7 +69,7 @@ public sealed class MigrationRuleTests
         var guest = lab.Guest(running ? 104 : 105);
         guest.Config["hostpci0"] = device;
 
-        Assert.Equal(exit, lab.Do(c => c.Migrate(guest, "pve1", Lab.Root, Live)));
+        Assert.Equal(exit, lab.RunTask(c => c.Migrate(guest, "pve1", Lab.Root, Live)));
     }
 
     [Fact]
@@ -75,10 +77,10 @@ public sealed class MigrationRuleTests
     {
         Assert.Contains(
             "not a replication target",
-            Lab.Refused(() => lab.Cluster.Migrate(lab.Guest(102), "pve1", Lab.Root, Live)).Reason,
+            Lab.AssertRefused(() => lab.Cluster.Migrate(lab.Guest(102), "pve1", Lab.Root, Live)).Reason,
             StringComparison.Ordinal
         );
-        Assert.Equal("OK", lab.Do(c => c.Migrate(lab.Guest(102), "pve3", Lab.Root, Live)));
+        Assert.Equal("OK", lab.RunTask(c => c.Migrate(lab.Guest(102), "pve3", Lab.Root, Live)));
         Assert.Equal("pve2", lab.Cluster.ReplicationJobs["102-0"].Target);
     }
 }

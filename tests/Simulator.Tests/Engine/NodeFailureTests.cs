@@ -1,3 +1,9 @@
+using Jarvis.Simulator.Engine;
+using Jarvis.Simulator.Engine.Guests;
+using Jarvis.Simulator.Engine.Nodes;
+using Jarvis.Simulator.Engine.Storage;
+using Jarvis.Simulator.Scenarios;
+
 namespace Jarvis.Simulator.Tests.Engine;
 
 public sealed class NodeFailureTests
@@ -5,26 +11,26 @@ public sealed class NodeFailureTests
     private readonly Lab lab = new();
 
     [Fact]
-    public void The_cached_view_lags_up_to_ten_seconds_behind_the_truth()
+    public void The_cached_view_lags_the_live_state_by_up_to_ten_seconds()
     {
         var guest = lab.Guest(105);
-        Assert.Equal("OK", lab.Do(c => c.Start(guest, Lab.Root)));
+        Assert.Equal("OK", lab.RunTask(c => c.Start(guest, Lab.Root)));
         while (lab.Clock.GetUtcNow().Second % 10 != 1)
         {
-            lab.Pass(1);
+            lab.AdvanceSeconds(1);
         }
 
         Assert.Equal("running", Row(105).Status);
-        lab.Do(c => c.Stop(guest, Lab.Root));
+        lab.RunTask(c => c.Stop(guest, Lab.Root));
         Assert.Equal(("stopped", "running"), (guest.Status, Row(105).Status));
-        lab.Pass(10);
+        lab.AdvanceSeconds(10);
         Assert.Equal("stopped", Row(105).Status);
     }
 
     [Fact]
     public void A_new_guest_is_unknown_until_the_next_cycle()
     {
-        lab.Pass(1);
+        lab.AdvanceSeconds(1);
         lab.Cluster.Read(c =>
             c.Create(
                 "pve1",
@@ -34,25 +40,25 @@ public sealed class NodeFailureTests
                 Lab.Root
             )
         );
-        Assert.Equal(("unknown", false), (Row(200).Status, Row(200).Known));
-        lab.Pass(10);
-        Assert.Equal(("stopped", true), (Row(200).Status, Row(200).Known));
+        Assert.Equal(("unknown", false), (Row(200).Status, Row(200).HasData));
+        lab.AdvanceSeconds(10);
+        Assert.Equal(("stopped", true), (Row(200).Status, Row(200).HasData));
     }
 
     [Fact]
     public void Guests_of_a_dead_node_keep_their_last_values_for_300_seconds_and_are_then_unknown()
     {
-        lab.Pass(25);
+        lab.AdvanceSeconds(25);
         var before = Row(102);
         lab.Cluster.Faults.Add("node-off", "pve2");
-        lab.Pass(5);
+        lab.AdvanceSeconds(5);
         Assert.Equal("offline", Node("pve2").Status);
         Assert.Null(Node("pve2").Sample);
-        Assert.False(lab.Node("pve2").Member);
-        lab.Pass(290);
+        Assert.False(lab.Node("pve2").IsMember);
+        lab.AdvanceSeconds(290);
         Assert.Equal(before with { Lock = null }, Row(102));
-        lab.Pass(10);
-        Assert.Equal(("unknown", false), (Row(102).Status, Row(102).Known));
+        lab.AdvanceSeconds(10);
+        Assert.Equal(("unknown", false), (Row(102).Status, Row(102).HasData));
         Assert.Equal("pve2", Row(102).Node);
         Assert.Equal("running", Row(101).Status);
     }
@@ -62,14 +68,14 @@ public sealed class NodeFailureTests
     {
         lab.Cluster.Faults.Add("node-off", "pve2");
         lab.Cluster.Faults.Add("node-hang", "pve3");
-        Assert.Equal((595, "No route to host"), Answer("pve2"));
-        Assert.Equal((596, "Connection timed out"), Answer("pve3"));
-        Assert.True(lab.Cluster.Faults.Transport("pve2", "/version").Refused);
-        Assert.True(lab.Cluster.Faults.Transport("pve3", "/version").Silent);
+        Assert.Equal((595, "No route to host"), GetError("pve2"));
+        Assert.Equal((596, "Connection timed out"), GetError("pve3"));
+        Assert.True(lab.Cluster.Faults.GetTransportFault("pve2", "/version").Refused);
+        Assert.True(lab.Cluster.Faults.GetTransportFault("pve3", "/version").Unresponsive);
 
-        (int, string) Answer(string node)
+        (int, string) GetError(string node)
         {
-            var e = Lab.Refused(() => lab.Cluster.GuestOn(node, GuestKind.Qemu, 102));
+            var e = Lab.AssertRefused(() => lab.Cluster.GetGuestOn(node, GuestKind.Qemu, 102));
             return (e.Status, e.Reason);
         }
     }
@@ -78,29 +84,29 @@ public sealed class NodeFailureTests
     public void A_dead_node_wakes_by_a_magic_packet_and_starts_its_onboot_guests_in_order()
     {
         var id = lab.Cluster.Faults.Add("node-off", "pve1");
-        lab.Pass(10);
+        lab.AdvanceSeconds(10);
         lab.Cluster.Faults.Remove(id);
-        lab.Pass(200);
+        lab.AdvanceSeconds(200);
         Assert.Equal(NodePower.Off, lab.Node("pve1").Power);
         Assert.Equal(
             "'pve1' is local node, cannot wake my self!",
-            Lab.Refused(() => lab.Cluster.WakeOnLan("pve1", "pve1")).Reason
+            Lab.AssertRefused(() => lab.Cluster.WakeOnLan("pve1", "pve1")).Reason
         );
         Assert.Equal(lab.Node("pve1").Mac, lab.Cluster.Read(c => c.WakeOnLan("pve1", "pve2")));
         Assert.Equal(NodePower.Booting, lab.Node("pve1").Power);
-        Assert.True(lab.PassUntil(() => lab.Guest(101).Running, 300));
+        Assert.True(lab.AdvanceUntil(() => lab.Guest(101).Running, 300));
         var startall = Assert.Single(lab.Cluster.TasksOn("pve1"), t =>
             t.Upid.Type == "startall" && t.Started > Lab.Noon
         );
-        Assert.True(lab.PassUntil(() => !startall.Running));
+        Assert.True(lab.AdvanceUntil(() => !startall.Running));
         Assert.Equal("Starting CT 101", startall.Log[0]);
         Assert.False(lab.Guest(900).Running);
         Assert.InRange(lab.Cluster.Sample(lab.Node("pve1")).Uptime, 1, 60);
-        Assert.Contains(lab.Cluster.Rrd(lab.Node("pve1"), "hour"), r => r.Values.Count == 0);
+        Assert.Contains(lab.Cluster.GetRrdData(lab.Node("pve1"), "hour"), r => r.Values.Count == 0);
     }
 
     [Fact]
-    public void A_node_without_wake_on_lan_says_so()
+    public void Waking_a_node_without_wake_on_lan_fails()
     {
         var cluster = new VirtualCluster(
             lab.Clock,
@@ -122,7 +128,7 @@ public sealed class NodeFailureTests
         );
         Assert.Equal(
             "No wake on LAN MAC address defined for 'a'!",
-            Lab.Refused(() => cluster.WakeOnLan("a", "b")).Reason
+            Lab.AssertRefused(() => cluster.WakeOnLan("a", "b")).Reason
         );
         Assert.False(cluster.Wake("00:00:00:00:00:01"));
     }
@@ -134,28 +140,28 @@ public sealed class NodeFailureTests
         lab.Cluster.PowerChanged += n => events.Add(n.Power);
         lab.Cluster.Read(c =>
         {
-            c.Command("pve2", "reboot", Lab.Root);
+            c.RunNodePowerCommand("pve2", "reboot", Lab.Root);
             return true;
         });
-        Assert.True(lab.Node("pve2").Answers);
-        Assert.True(lab.PassUntil(() => lab.Node("pve2").Power == NodePower.Booting, 60));
+        Assert.True(lab.Node("pve2").IsResponding);
+        Assert.True(lab.AdvanceUntil(() => lab.Node("pve2").Power == NodePower.Booting, 60));
         Assert.False(lab.Guest(102).Running);
-        Assert.True(lab.PassUntil(() => lab.Guest(102).Running && lab.Guest(103).Running, 300));
+        Assert.True(lab.AdvanceUntil(() => lab.Guest(102).Running && lab.Guest(103).Running, 300));
         Assert.Equal([NodePower.Off, NodePower.On], events);
         Assert.Equal("online", Node("pve2").Status);
     }
 
     [Fact]
-    public void Work_in_progress_dies_with_its_node_and_leaves_its_lock()
+    public void A_running_task_dies_with_its_node_and_leaves_its_lock()
     {
         var upid = lab.Cluster.Read(c => c.Backup("pve2", [102], new BackupOptions { Storage = "nfs" }, Lab.Root));
-        lab.Pass(4);
+        lab.AdvanceSeconds(4);
         lab.Cluster.Faults.Add("node-off", "pve2");
-        Assert.Equal("unexpected status", lab.Finish(upid));
+        Assert.Equal("unexpected status", lab.WaitForTask(upid));
         Assert.Equal("backup", lab.Guest(102).Lock);
         lab.Cluster.Read(c => c.Wake(c.Nodes["pve2"].Mac));
         Assert.True(
-            lab.PassUntil(() => lab.Cluster.TasksOn("pve2").Any(t => t.ExitStatus == "VM is locked (backup)"), 300)
+            lab.AdvanceUntil(() => lab.Cluster.TasksOn("pve2").Any(t => t.ExitStatus == "VM is locked (backup)"), 300)
         );
     }
 
@@ -163,14 +169,14 @@ public sealed class NodeFailureTests
     public void Two_of_three_nodes_lost_means_no_quorum()
     {
         lab.Cluster.Faults.Add("node-off", "pve2");
-        lab.Pass(5);
+        lab.AdvanceSeconds(5);
         Assert.True(lab.Cluster.Quorate);
         lab.Cluster.Faults.Add("node-off", "pve3");
-        lab.Pass(5);
+        lab.AdvanceSeconds(5);
         Assert.False(lab.Cluster.Quorate);
         Assert.Equal(
             "cluster not ready - no quorum?",
-            Lab.Refused(() => lab.Cluster.Start(lab.Guest(900), Lab.Root)).Reason
+            Lab.AssertRefused(() => lab.Cluster.Start(lab.Guest(900), Lab.Root)).Reason
         );
     }
 

@@ -7,7 +7,7 @@ public sealed class ScaledTimeProviderTests
     private readonly FakeTimeProvider real = new(Lab.Noon);
 
     [Fact]
-    public void Two_clocks_with_one_origin_agree_whenever_they_were_made()
+    public void Two_clocks_with_the_same_origin_agree_regardless_of_creation_time()
     {
         var early = new ScaledTimeProvider(Lab.Noon.AddHours(-1), 60, real);
         real.Advance(TimeSpan.FromMinutes(7));
@@ -22,21 +22,21 @@ public sealed class ScaledTimeProviderTests
         var clock = new ScaledTimeProvider(Lab.Noon, 10, real);
         var fired = 0;
         using var timer = clock.CreateTimer(_ => fired++, null, TimeSpan.FromSeconds(20), TimeSpan.FromSeconds(10));
-        var begun = clock.GetTimestamp();
+        var start = clock.GetTimestamp();
         real.Advance(TimeSpan.FromSeconds(1.9));
         Assert.Equal(0, fired);
         real.Advance(TimeSpan.FromSeconds(.1));
         Assert.Equal(1, fired);
         real.Advance(TimeSpan.FromSeconds(1));
         Assert.Equal(2, fired);
-        Assert.Equal(TimeSpan.FromSeconds(30), clock.GetElapsedTime(begun));
+        Assert.Equal(TimeSpan.FromSeconds(30), clock.GetElapsedTime(start));
         timer.Change(Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
         real.Advance(TimeSpan.FromSeconds(60));
         Assert.Equal(2, fired);
     }
 
     [Fact]
-    public void Advancing_fires_what_is_due_and_a_missed_period_once()
+    public void Advancing_fires_due_timers_and_missed_periods_fire_once()
     {
         var clock = new ScaledTimeProvider(Lab.Noon, 1, real);
         var fired = 0;
@@ -51,7 +51,7 @@ public sealed class ScaledTimeProviderTests
     }
 
     [Fact]
-    public async Task A_delay_over_the_clock_ends_when_it_is_advanced()
+    public async Task A_delay_completes_when_the_clock_is_advanced()
     {
         var clock = new ScaledTimeProvider(TimeProvider.System.GetUtcNow(), 1);
         var delay = Task.Delay(TimeSpan.FromHours(2), clock, TestContext.Current.CancellationToken);
@@ -65,6 +65,6 @@ public sealed class ScaledTimeProviderTests
     [InlineData(-1)]
     [InlineData(double.NaN)]
     [InlineData(1e9)]
-    public void A_speed_must_make_sense(double speed) =>
+    public void An_invalid_speed_is_rejected(double speed) =>
         Assert.Throws<ArgumentOutOfRangeException>(() => new ScaledTimeProvider(Lab.Noon, speed));
 }

@@ -1,3 +1,7 @@
+using Jarvis.Simulator.Engine.Guests;
+using Jarvis.Simulator.Engine.Storage;
+using Jarvis.Simulator.Engine.Tasks;
+
 namespace Jarvis.Simulator.Tests.Engine;
 
 public sealed class WrongStateTests
@@ -11,42 +15,45 @@ public sealed class WrongStateTests
 
     [Fact]
     public void Starting_a_running_vm_fails_in_the_task() =>
-        Assert.Equal("VM 102 already running", lab.Do(c => c.Start(lab.Guest(RunningVm), Lab.Root)));
+        Assert.Equal("VM 102 already running", lab.RunTask(c => c.Start(lab.Guest(RunningVm), Lab.Root)));
 
     [Fact]
     public void Starting_a_running_container_fails_at_once() =>
         Assert.Equal(
             "CT 101 already running",
-            Lab.Refused(() => lab.Cluster.Start(lab.Guest(RunningCt), Lab.Root)).Reason
+            Lab.AssertRefused(() => lab.Cluster.Start(lab.Guest(RunningCt), Lab.Root)).Reason
         );
 
     [Fact]
     public void Stopping_a_stopped_vm_is_a_successful_no_op() =>
-        Assert.Equal("OK", lab.Do(c => c.Stop(lab.Guest(StoppedVm), Lab.Root)));
+        Assert.Equal("OK", lab.RunTask(c => c.Stop(lab.Guest(StoppedVm), Lab.Root)));
 
     [Fact]
     public void Shutting_down_a_stopped_vm_is_a_successful_no_op() =>
-        Assert.Equal("OK", lab.Do(c => c.Shutdown(lab.Guest(StoppedVm), Lab.Root)));
+        Assert.Equal("OK", lab.RunTask(c => c.Shutdown(lab.Guest(StoppedVm), Lab.Root)));
 
     [Fact]
     public void Stopping_or_shutting_down_a_stopped_container_is_an_error()
     {
-        Assert.Equal("CT 106 not running", Lab.Refused(() => lab.Cluster.Stop(lab.Guest(StoppedCt), Lab.Root)).Reason);
         Assert.Equal(
             "CT 106 not running",
-            Lab.Refused(() => lab.Cluster.Shutdown(lab.Guest(StoppedCt), Lab.Root)).Reason
+            Lab.AssertRefused(() => lab.Cluster.Stop(lab.Guest(StoppedCt), Lab.Root)).Reason
         );
         Assert.Equal(
             "CT 106 not running",
-            Lab.Refused(() => lab.Cluster.Suspend(lab.Guest(StoppedCt), Lab.Root)).Reason
+            Lab.AssertRefused(() => lab.Cluster.Shutdown(lab.Guest(StoppedCt), Lab.Root)).Reason
+        );
+        Assert.Equal(
+            "CT 106 not running",
+            Lab.AssertRefused(() => lab.Cluster.Suspend(lab.Guest(StoppedCt), Lab.Root)).Reason
         );
     }
 
     [Fact]
-    public void Rebooting_a_stopped_container_speaks_of_a_vm() =>
+    public void Rebooting_a_stopped_container_reports_a_vm_error() =>
         Assert.Equal(
             "VM 106 not running",
-            Lab.Refused(() => lab.Cluster.Reboot(lab.Guest(StoppedCt), Lab.Root)).Reason
+            Lab.AssertRefused(() => lab.Cluster.Reboot(lab.Guest(StoppedCt), Lab.Root)).Reason
         );
 
     [Fact]
@@ -60,18 +67,21 @@ public sealed class WrongStateTests
             () => lab.Cluster.Suspend(guest, Lab.Root),
             () => lab.Cluster.Resume(guest, Lab.Root),
         ];
-        Assert.All(actions, a => Assert.Equal("VM 105 not running", Lab.Refused(a).Reason));
+        Assert.All(actions, a => Assert.Equal("VM 105 not running", Lab.AssertRefused(a).Reason));
     }
 
     [Fact]
     public void A_paused_vm_cannot_be_shut_down_until_it_is_resumed()
     {
         var guest = lab.Guest(RunningVm);
-        Assert.Equal("OK", lab.Do(c => c.Suspend(guest, Lab.Root)));
+        Assert.Equal("OK", lab.RunTask(c => c.Suspend(guest, Lab.Root)));
         Assert.Equal(("running", "paused"), (guest.Status, guest.QmpStatus));
-        Assert.Equal("VM is paused - cannot shutdown", Lab.Refused(() => lab.Cluster.Shutdown(guest, Lab.Root)).Reason);
-        Assert.Equal("OK", lab.Do(c => c.Resume(guest, Lab.Root)));
-        Assert.Equal("OK", lab.Do(c => c.Shutdown(guest, Lab.Root)));
+        Assert.Equal(
+            "VM is paused - cannot shutdown",
+            Lab.AssertRefused(() => lab.Cluster.Shutdown(guest, Lab.Root)).Reason
+        );
+        Assert.Equal("OK", lab.RunTask(c => c.Resume(guest, Lab.Root)));
+        Assert.Equal("OK", lab.RunTask(c => c.Shutdown(guest, Lab.Root)));
         Assert.Equal("stopped", guest.Status);
     }
 
@@ -79,37 +89,42 @@ public sealed class WrongStateTests
     public void A_paused_vm_is_stopped_when_its_shutdown_is_forced()
     {
         var guest = lab.Guest(RunningVm);
-        Assert.Equal("OK", lab.Do(c => c.Suspend(guest, Lab.Root)));
+        Assert.Equal("OK", lab.RunTask(c => c.Suspend(guest, Lab.Root)));
         var upid = lab.Cluster.Read(c => c.Shutdown(guest, Lab.Root, timeout: 600, forceStop: true));
-        Assert.True(lab.PassUntil(() => !guest.Running, 10));
-        Assert.DoesNotContain("got timeout", lab.Finish(upid), StringComparison.Ordinal);
+        Assert.True(lab.AdvanceUntil(() => !guest.Running, 10));
+        Assert.DoesNotContain("got timeout", lab.WaitForTask(upid), StringComparison.Ordinal);
     }
 
     [Fact]
     public void A_template_does_not_start() =>
-        Assert.Equal("you can't start a vm if it's a template", lab.Do(c => c.Start(lab.Guest(Template), Lab.Root)));
+        Assert.Equal(
+            "you can't start a vm if it's a template",
+            lab.RunTask(c => c.Start(lab.Guest(Template), Lab.Root))
+        );
 
     [Fact]
     public void A_locked_guest_fails_in_the_task_for_power_and_at_once_for_changes()
     {
         var vm = lab.Guest(StoppedVm);
         vm.Lock = "backup";
-        Assert.Equal("VM is locked (backup)", lab.Do(c => c.Start(vm, Lab.Root)));
+        Assert.Equal("VM is locked (backup)", lab.RunTask(c => c.Start(vm, Lab.Root)));
         Assert.Equal(
             "VM is locked (backup)",
-            Lab.Refused(() => lab.Cluster.UpdateConfig(vm, new Dictionary<string, string> { ["cores"] = "4" })).Reason
+            Lab.AssertRefused(() =>
+                lab.Cluster.UpdateConfig(vm, new Dictionary<string, string> { ["cores"] = "4" })
+            ).Reason
         );
         Assert.Equal(
             "VM is locked (backup)",
-            Lab.Refused(() => lab.Cluster.CreateSnapshot(vm, "now", Lab.Root)).Reason
+            Lab.AssertRefused(() => lab.Cluster.CreateSnapshot(vm, "now", Lab.Root)).Reason
         );
         Assert.Equal(
             "VM is locked (backup)",
-            Lab.Refused(() => lab.Cluster.Migrate(vm, "pve1", Lab.Root, new())).Reason
+            Lab.AssertRefused(() => lab.Cluster.Migrate(vm, "pve1", Lab.Root, new())).Reason
         );
         lab.Guest(RunningCt).Lock = "backup";
-        Assert.Equal("CT is locked (backup)", lab.Do(c => c.Stop(lab.Guest(RunningCt), Lab.Root)));
-        Assert.Equal("OK", lab.Do(c => c.Start(vm, Lab.Root, skiplock: true)));
+        Assert.Equal("CT is locked (backup)", lab.RunTask(c => c.Stop(lab.Guest(RunningCt), Lab.Root)));
+        Assert.Equal("OK", lab.RunTask(c => c.Start(vm, Lab.Root, skiplock: true)));
     }
 
     [Fact]
@@ -119,19 +134,19 @@ public sealed class WrongStateTests
         vm.Lock = "backup";
         lab.Cluster.UpdateConfig(vm, new Dictionary<string, string>(), ["lock"], skiplock: true);
         Assert.Null(vm.Lock);
-        Assert.Equal("OK", lab.Do(c => c.Start(vm, Lab.Root)));
+        Assert.Equal("OK", lab.RunTask(c => c.Start(vm, Lab.Root)));
     }
 
     [Fact]
-    public void A_shutdown_that_is_not_obeyed_fails_after_its_timeout_and_can_be_forced()
+    public void An_ignored_shutdown_fails_after_its_timeout_and_can_be_forced()
     {
         var guest = lab.Guest(RunningVm);
         lab.Cluster.Faults.Add("guest-hang", "102");
-        var begun = lab.Clock.GetUtcNow();
-        Assert.Equal("VM quit/powerdown failed - got timeout", lab.Do(c => c.Shutdown(guest, Lab.Root)));
-        Assert.InRange((lab.Clock.GetUtcNow() - begun).TotalSeconds, 59, 63);
+        var startedAt = lab.Clock.GetUtcNow();
+        Assert.Equal("VM quit/powerdown failed - got timeout", lab.RunTask(c => c.Shutdown(guest, Lab.Root)));
+        Assert.InRange((lab.Clock.GetUtcNow() - startedAt).TotalSeconds, 59, 63);
         Assert.True(guest.Running);
-        Assert.Equal("OK", lab.Do(c => c.Shutdown(guest, Lab.Root, timeout: 10, forceStop: true)));
+        Assert.Equal("OK", lab.RunTask(c => c.Shutdown(guest, Lab.Root, timeout: 10, forceStop: true)));
         Assert.False(guest.Running);
     }
 
@@ -143,9 +158,9 @@ public sealed class WrongStateTests
         lab.Cluster.Read(c => c.Shutdown(guest, Lab.Root));
         Assert.Equal(
             "can't lock file '/var/lock/qemu-server/lock-102.conf' - got timeout",
-            lab.Do(c => c.Stop(guest, Lab.Root))
+            lab.RunTask(c => c.Stop(guest, Lab.Root))
         );
-        Assert.Equal("OK", lab.Do(c => c.Stop(guest, Lab.Root, overruleShutdown: true)));
+        Assert.Equal("OK", lab.RunTask(c => c.Stop(guest, Lab.Root, overruleShutdown: true)));
         Assert.False(guest.Running);
     }
 
@@ -156,43 +171,43 @@ public sealed class WrongStateTests
         Assert.False(lab.Cluster.Quorate);
         Assert.Equal(
             "cluster not ready - no quorum?",
-            Lab.Refused(() => lab.Cluster.Start(lab.Guest(StoppedVm), Lab.Root)).Reason
+            Lab.AssertRefused(() => lab.Cluster.Start(lab.Guest(StoppedVm), Lab.Root)).Reason
         );
         Assert.Equal(
             "cluster not ready - no quorum?",
-            Lab.Refused(() =>
+            Lab.AssertRefused(() =>
                 lab.Cluster.UpdateConfig(lab.Guest(StoppedVm), new Dictionary<string, string> { ["cores"] = "1" })
             ).Reason
         );
     }
 
     [Fact]
-    public void Missing_things_are_reported_in_proxmox_words()
+    public void Missing_objects_are_reported_with_the_Proxmox_messages()
     {
         Assert.Equal(
             "Configuration file 'nodes/pve1/qemu-server/999.conf' does not exist",
-            Lab.Refused(() => lab.Cluster.GuestOn("pve1", GuestKind.Qemu, 999)).Reason
+            Lab.AssertRefused(() => lab.Cluster.GetGuestOn("pve1", GuestKind.Qemu, 999)).Reason
         );
         Assert.Equal(
             "Configuration file 'nodes/pve1/lxc/102.conf' does not exist",
-            Lab.Refused(() => lab.Cluster.GuestOn("pve1", GuestKind.Lxc, 102)).Reason
+            Lab.AssertRefused(() => lab.Cluster.GetGuestOn("pve1", GuestKind.Lxc, 102)).Reason
         );
         Assert.StartsWith(
             "hostname lookup 'nope' failed",
-            Lab.Refused(() => lab.Cluster.LiveNode("nope")).Reason,
+            Lab.AssertRefused(() => lab.Cluster.GetLiveNode("nope")).Reason,
             StringComparison.Ordinal
         );
-        Assert.Equal("storage 'nope' does not exist", Lab.Refused(() => lab.Cluster.Storage("nope")).Reason);
+        Assert.Equal("storage 'nope' does not exist", Lab.AssertRefused(() => lab.Cluster.GetStorage("nope")).Reason);
     }
 
     [Fact]
     public void A_stopped_task_is_interrupted_and_releases_its_lock()
     {
         var upid = lab.Cluster.Read(c => c.Backup("pve2", [102], new BackupOptions { Storage = "nfs" }, Lab.Root));
-        lab.Pass(3);
+        lab.AdvanceSeconds(3);
         Assert.Equal("backup", lab.Guest(RunningVm).Lock);
         lab.Cluster.StopTask(upid);
-        Assert.Equal("interrupted by signal", lab.Finish(upid));
+        Assert.Equal("interrupted by signal", lab.WaitForTask(upid));
         Assert.Null(lab.Guest(RunningVm).Lock);
         Assert.False(lab.Node("pve2").BackupRunning);
     }

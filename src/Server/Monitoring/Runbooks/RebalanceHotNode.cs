@@ -1,23 +1,26 @@
 using System.Globalization;
 using Jarvis.Safety;
-using Jarvis.Server.Cluster;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Remediation;
 
 namespace Jarvis.Server.Monitoring.Runbooks;
 
-/// <summary>Proposes to move one guest away from a node that runs out of memory.</summary>
+/// <summary>Proposes migrating one guest off a node that is low on memory.</summary>
 internal sealed class RebalanceHotNode : Runbook
 {
-    private const double Enough = 0.85;
-    private const double MostAfterwards = 0.8;
+    private const double TargetUsage = 0.85;
+    private const double MaxDestinationUsage = 0.8;
 
-    /// <summary>What a guest needs for a moment is no reason to move one.</summary>
-    private static readonly TimeSpan Lasting = TimeSpan.FromMinutes(10);
+    /// <summary>A short spike does not justify a migration.</summary>
+    private static readonly TimeSpan MinDuration = TimeSpan.FromMinutes(10);
 
     public override string Name => "rebalance-hot-node";
 
-    public override string Summary => "Proposes to move a guest from a node that runs out of memory to one with room.";
+    public override string Summary =>
+        "Proposes migrating a guest from a node that is low on memory to a node with free memory.";
 
-    public override string Cures => Kinds.Memory;
+    public override string Cures => AlertKinds.Memory;
 
     public override bool FromWarningOn => false;
 
@@ -29,64 +32,72 @@ internal sealed class RebalanceHotNode : Runbook
 
     public override TimeSpan CoolDown => TimeSpan.FromMinutes(30);
 
-    public override TimeSpan Patience(int attempt) => TimeSpan.FromMinutes(2);
+    public override TimeSpan GetVerificationTimeout(int attempt) => TimeSpan.FromMinutes(2);
 
-    public override bool Fits(Trouble trouble) => trouble.NodeNow is not null;
+    public override bool AppliesTo(RunbookContext context) => context.TargetNode is not null;
 
-    public override ValueTask<Cure> PrepareAsync(Trouble trouble, CancellationToken cancellationToken)
+    public override ValueTask<RemediationPlan> PlanAsync(RunbookContext context, CancellationToken cancellationToken)
     {
-        var view = trouble.Now.View;
-        if (trouble.NodeNow is not { MaxMemory: { } all } hot || hot.MemoryWithoutArc() is not { } used)
+        var view = context.Snapshot.View;
+        if (
+            context.TargetNode is not { MaxMemory: { } totalMemory } source
+            || source.MemoryWithoutArc() is not { } used
+        )
         {
-            return new(new Cure.NotNow($"How much memory {trouble.Target} uses is not known."));
+            return new(new RemediationPlan.Blocked($"The memory usage of {context.Target} is unknown."));
         }
 
-        if (view.Header.ObservedAt - trouble.Since < Lasting)
+        if (view.Header.ObservedAt - context.OpenedAt < MinDuration)
         {
             return new(
-                new Cure.NotNow(
-                    $"{hot.Name} has been short of memory for less than ten minutes, which may pass by itself."
+                new RemediationPlan.Blocked(
+                    $"{source.Name} has been low on memory for less than ten minutes, so this may be temporary."
                 )
             );
         }
 
-        var rooms = view
+        var destinations = view
             .Nodes.Where(n =>
-                n.Name != hot.Name
+                n.Name != source.Name
                 && n is { Status: NodeStatus.Online, Missing: false, Memory: not null, MaxMemory: > 0 }
             )
-            .Select(n => (Node: n, Room: (long)(n.MaxMemory!.Value * MostAfterwards) - n.MemoryWithoutArc()!.Value))
+            .Select(n =>
+                (Node: n, Room: (long)(n.MaxMemory!.Value * MaxDestinationUsage) - n.MemoryWithoutArc()!.Value)
+            )
             .Where(r => r.Room > 0)
             .OrderByDescending(r => r.Room)
             .ToList();
-        // The smallest that is enough; where none is, the largest that fits. A VM goes on while it moves, a container does not.
-        var excess = used - (long)(all * Enough);
+        // Prefer VMs, which migrate live. Pick the smallest guest that frees enough memory, or else the largest that
+        // fits.
+        var excess = used - (long)(totalMemory * TargetUsage);
         var guests = view
             .Guests.Where(g =>
-                g.Node == hot.Name
+                g.Node == source.Name
                 && g is { Status: GuestStatus.Running, Missing: false, Lock: null, HaState: null or "" or "ignored" }
             )
             .Select(g => (Guest: g, Size: g.MemoryHost ?? g.MaxMemory ?? 0))
-            .Where(g => g.Size > 0 && rooms.Count > 0 && g.Size <= rooms[0].Room)
+            .Where(g => g.Size > 0 && destinations.Count > 0 && g.Size <= destinations[0].Room)
             .OrderByDescending(g => g.Guest.Type is GuestType.Vm)
             .ThenByDescending(g => g.Size >= excess)
             .ThenBy(g => g.Size >= excess ? g.Size : -g.Size)
             .ToList();
         if (guests is not [var (guest, size), ..])
         {
-            return new(new Cure.NotNow($"No guest of {hot.Name} fits onto another node."));
+            return new(
+                new RemediationPlan.Blocked($"No other node has enough free memory for a guest of {source.Name}.")
+            );
         }
 
         return new(
-            new Cure.Call(
-                new() { ["guest"] = guest.Vmid, ["target_node"] = rooms[0].Node.Name },
-                $"Migrate {guest.Name} ({guest.Vmid}, {GiB(size)}) from {hot.Name} to {rooms[0].Node.Name}"
+            new RemediationPlan.Call(
+                new() { ["guest"] = guest.Vmid, ["target_node"] = destinations[0].Node.Name },
+                $"Migrate {guest.Name} ({guest.Vmid}, {GiB(size)}) from {source.Name} to {destinations[0].Node.Name}"
             )
             {
                 Evidence =
                 [
-                    .. rooms.Select(r => new Evidence(
-                        $"room on {r.Node.Name}",
+                    .. destinations.Select(r => new Evidence(
+                        $"available memory on {r.Node.Name}",
                         GiB(r.Room),
                         "up to 80 % of its memory"
                     )),
@@ -95,8 +106,11 @@ internal sealed class RebalanceHotNode : Runbook
         );
     }
 
-    public override ValueTask<bool> IsCuredAsync(Trouble trouble, CancellationToken cancellationToken) =>
-        new(trouble.NodeNow is { MaxMemory: > 0 and var all } node && node.MemoryWithoutArc() < all * Enough);
+    public override ValueTask<bool> IsFixedAsync(RunbookContext context, CancellationToken cancellationToken) =>
+        new(
+            context.TargetNode is { MaxMemory: > 0 and var totalMemory } node
+                && node.MemoryWithoutArc() < totalMemory * TargetUsage
+        );
 
     private static string GiB(long bytes) =>
         string.Create(CultureInfo.InvariantCulture, $"{bytes / 1073741824.0:0.#} GiB");

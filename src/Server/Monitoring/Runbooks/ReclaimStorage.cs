@@ -2,26 +2,30 @@ using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
-using Jarvis.Server.Cluster;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.HealthChecks;
+using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Monitoring.Remediation;
 
 namespace Jarvis.Server.Monitoring.Runbooks;
 
-/// <summary>Proposes to delete a backup that others have taken the place of, and lists what else takes room.</summary>
+/// <summary>Proposes deleting a backup that newer ones have superseded, and lists other uses of space.</summary>
 internal sealed class ReclaimStorage : Runbook
 {
-    /// <summary>Of each guest the newest so many are never proposed.</summary>
-    private const int Kept = 2;
+    /// <summary>This many of each guest's newest backups are never proposed for deletion.</summary>
+    private const int BackupsToKeep = 2;
 
-    private const double Enough = 0.92;
-    private const int MostListed = 8;
-    private const int MostOwners = 8;
+    private const double TargetUsage = 0.92;
+    private const int MaxListed = 8;
+    private const int MaxSnapshotOwners = 8;
 
     public override string Name => "reclaim-storage";
 
     public override string Summary =>
-        "Proposes to delete an old backup from a storage that is full, and lists what else takes room there.";
+        "Proposes deleting an old backup from a full storage, and lists other uses of its space.";
 
-    public override string Cures => Kinds.StorageFull;
+    public override string Cures => AlertKinds.StorageFull;
 
     public override bool FromWarningOn => false;
 
@@ -33,98 +37,111 @@ internal sealed class ReclaimStorage : Runbook
 
     public override TimeSpan CoolDown => TimeSpan.FromHours(1);
 
-    public override TimeSpan Patience(int attempt) => TimeSpan.FromMinutes(2);
+    public override TimeSpan GetVerificationTimeout(int attempt) => TimeSpan.FromMinutes(2);
 
-    public override bool Fits(Trouble trouble) => trouble.Storage is not null;
+    public override bool AppliesTo(RunbookContext context) => context.Storage is not null;
 
-    public override async ValueTask<Cure> PrepareAsync(Trouble trouble, CancellationToken cancellationToken)
+    public override async ValueTask<RemediationPlan> PlanAsync(
+        RunbookContext context,
+        CancellationToken cancellationToken
+    )
     {
-        var storage = trouble.Storage!;
-        var (volumes, why) = await VolumesAsync(trouble, storage, cancellationToken);
+        var storage = context.Storage!;
+        var (volumes, reason) = await ListVolumesAsync(context, storage, cancellationToken);
         if (volumes is null)
         {
-            return new Cure.NotNow($"What lies on {storage.Id} cannot be read: {why}");
+            return new RemediationPlan.Blocked($"Cannot list the content of {storage.Id}: {reason}");
         }
 
         var surplus = volumes
             .Where(v => v is { Kind: "backup", Vmid: not null })
             .GroupBy(v => v.Vmid)
-            .SelectMany(of => of.OrderByDescending(v => v.At).Skip(Kept))
+            .SelectMany(guestBackups => guestBackups.OrderByDescending(v => v.At).Skip(BackupsToKeep))
             .Where(v => !v.Protected && v.At is not null)
             .OrderBy(v => v.At)
             .ToList();
         var orphans = volumes
-            .Where(v => v is { Kind: "images" or "rootdir", Vmid: { } owner } && trouble.Now.Guest(owner) is null)
+            .Where(v => v is { Kind: "images" or "rootdir", Vmid: { } owner } && context.Snapshot.Guest(owner) is null)
             .ToList();
-        var caches = volumes
+        var installMedia = volumes
             .Where(v => v is { Kind: "iso" or "vztmpl", Protected: false })
             .OrderByDescending(v => v.Bytes)
-            .Take(MostListed / 2)
+            .Take(MaxListed / 2)
             .ToList();
-        var snapshots = await SnapshotsAsync(trouble, volumes, cancellationToken);
+        var snapshots = await FindOldSnapshotsAsync(context, volumes, cancellationToken);
         Evidence[] evidence =
         [
-            .. surplus
-                .Take(MostListed)
-                .Select(v => new Evidence("old backup", $"{v.Name}, {GiB(v.Bytes)}", null, v.At)),
+            .. surplus.Take(MaxListed).Select(v => new Evidence("old backup", $"{v.Name}, {GiB(v.Bytes)}", null, v.At)),
             .. orphans
-                .Take(MostListed)
-                .Select(v => new Evidence("disk of no guest", $"{v.Name}, {GiB(v.Bytes)}", null, v.At)),
+                .Take(MaxListed)
+                .Select(v => new Evidence("orphaned disk", $"{v.Name}, {GiB(v.Bytes)}", null, v.At)),
             .. snapshots.Select(s => s.Evidence),
-            .. caches.Select(v => new Evidence("image for installing", $"{v.Name}, {GiB(v.Bytes)}", null, v.At)),
+            .. installMedia.Select(v => new Evidence("ISO image or template", $"{v.Name}, {GiB(v.Bytes)}", null, v.At)),
         ];
-        ProposedCall[] offers = [.. snapshots.Select(s => s.Deletion), .. caches.Select(v => Deletion(v, storage))];
+        ProposedCall[] alternatives =
+        [
+            .. snapshots.Select(s => s.Deletion),
+            .. installMedia.Select(v => CreateMediaDeletion(v, storage)),
+        ];
         if (surplus.Count == 0)
         {
-            return new Cure.NotNow(
-                $"No backup on {storage.Id} can be spared: of each guest the newest {Kept} are kept.{(evidence.Length > 0 ? $" What else takes room: {string.Join("; ", evidence.Select(e => e.Seen))}." : "")}"
+            return new RemediationPlan.Blocked(
+                $"No backup on {storage.Id} can be deleted, because the newest {BackupsToKeep} of each guest are "
+                    + $"kept.{(evidence.Length > 0 ? $" Other uses of space: {string.Join("; ", evidence.Select(e => e.Seen))}." : "")}"
             )
             {
                 Evidence = evidence,
-                Offers = offers,
+                Offers = alternatives,
             };
         }
 
-        // Of those that can be spared the one that helps most.
-        var best = surplus.MaxBy(v => v.Bytes)!;
-        var arguments = new JsonObject { ["volume"] = best.Name };
+        // The largest surplus backup frees the most space.
+        var largest = surplus.MaxBy(v => v.Bytes)!;
+        var arguments = new JsonObject { ["volume"] = largest.Name };
         if (storage.Node is { } node)
         {
             arguments["node"] = node;
         }
 
-        return new Cure.Call(
+        return new RemediationPlan.Call(
             arguments,
-            $"Delete the backup {best.Name} ({GiB(best.Bytes)}, {best.At:yyyy-MM-dd}) and keep the guest's newer backups"
+            $"Delete the backup {largest.Name} ({GiB(largest.Bytes)}, {largest.At:yyyy-MM-dd}) and keep the "
+                + $"guest's newer backups"
         )
         {
             Evidence = evidence,
-            Offers = offers,
+            Offers = alternatives,
         };
     }
 
-    public override ValueTask<bool> IsCuredAsync(Trouble trouble, CancellationToken cancellationToken) =>
-        new(trouble.Storage is { Used: { } used, Total: > 0 and var total } && used < total * Enough);
+    public override ValueTask<bool> IsFixedAsync(RunbookContext context, CancellationToken cancellationToken) =>
+        new(context.Storage is { Used: { } used, Total: > 0 and var total } && used < total * TargetUsage);
 
-    private static async Task<(IReadOnlyList<Volume>? Volumes, string? Why)> VolumesAsync(
-        Trouble trouble,
+    private static async Task<(IReadOnlyList<Volume>? Volumes, string? Why)> ListVolumesAsync(
+        RunbookContext context,
         StorageView storage,
         CancellationToken cancellationToken
     )
     {
-        var asked = new JsonObject { ["storage"] = storage.Name };
+        var arguments = new JsonObject { ["storage"] = storage.Name };
         if (storage.Node is { } node)
         {
-            asked["node"] = node;
+            arguments["node"] = node;
         }
 
-        var read = await trouble.ReadAsync("get_storage_content", asked, cancellationToken);
-        return (read.Part("items") is { } items ? [.. items.EnumerateArray().Select(Volume.Of)] : null, read.Trouble);
+        var result = await context.ReadAsync("get_storage_content", arguments, cancellationToken);
+        return (
+            result.GetProperty("items") is { } items ? [.. items.EnumerateArray().Select(Volume.FromJson)] : null,
+            result.Error
+        );
     }
 
-    /// <summary>The old snapshots of the guests with the largest disks here. Proxmox tells the size of none, but of the memory that is kept with it.</summary>
-    private static async Task<IReadOnlyList<(Evidence Evidence, ProposedCall Deletion)>> SnapshotsAsync(
-        Trouble trouble,
+    /// <summary>
+    /// Finds old snapshots of the guests with the largest disks on this storage. Proxmox reports the size only of a
+    /// snapshot's saved RAM.
+    /// </summary>
+    private static async Task<IReadOnlyList<(Evidence Evidence, ProposedCall Deletion)>> FindOldSnapshotsAsync(
+        RunbookContext context,
         IReadOnlyList<Volume> volumes,
         CancellationToken cancellationToken
     )
@@ -133,15 +150,15 @@ internal sealed class ReclaimStorage : Runbook
             .Where(v => v is { Kind: "images" or "rootdir", Vmid: not null })
             .GroupBy(v => v.Vmid!.Value)
             .OrderByDescending(o => o.Sum(v => v.Bytes))
-            .Select(o => trouble.Now.Guest(o.Key))
+            .Select(o => context.Snapshot.Guest(o.Key))
             .OfType<GuestView>()
-            .Where(g => trouble.Now.Node(g.Node) is { Status: NodeStatus.Online })
-            .Take(MostOwners);
+            .Where(g => context.Snapshot.Node(g.Node) is { Status: NodeStatus.Online })
+            .Take(MaxSnapshotOwners);
         List<(Evidence, ProposedCall)> found = [];
         foreach (var guest in owners)
         {
-            var read = await trouble.ReadAsync("get_snapshots", new() { ["guest"] = guest.Vmid }, cancellationToken);
-            if (read.Value is not { ValueKind: JsonValueKind.Array } rows)
+            var result = await context.ReadAsync("get_snapshots", new() { ["guest"] = guest.Vmid }, cancellationToken);
+            if (result.Value is not { ValueKind: JsonValueKind.Array } rows)
             {
                 continue;
             }
@@ -149,10 +166,10 @@ internal sealed class ReclaimStorage : Runbook
             foreach (var row in rows.EnumerateArray())
             {
                 if (
-                    Text(row, "name") is not { } name
-                    || Text(row, "at") is not { } text
+                    GetString(row, "name") is not { } name
+                    || GetString(row, "at") is not { } text
                     || !DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, out var at)
-                    || trouble.Now.View.Header.ObservedAt - at < Round.OldSnapshot
+                    || context.Snapshot.View.Header.ObservedAt - at < HealthScan.OldSnapshotAge
                 )
                 {
                     continue;
@@ -165,20 +182,21 @@ internal sealed class ReclaimStorage : Runbook
                     (
                         new(
                             "old snapshot",
-                            $"{name} of {guest.Name} ({guest.Vmid}), {(memory is null ? "its size is not told" : $"{GiB(memory.Bytes)} of memory and what was written since")}",
+                            $"{name} of {guest.Name} ({guest.Vmid}), "
+                                + $"{(memory is null ? "size unknown" : $"{GiB(memory.Bytes)} of saved RAM plus later disk changes")}",
                             null,
                             at
                         ),
-                        Round.Deletion(guest, name)
+                        HealthScan.CreateSnapshotDeletion(guest, name)
                     )
                 );
             }
         }
 
-        return [.. found.OrderBy(f => f.Item1.At).Take(MostListed)];
+        return [.. found.OrderBy(f => f.Item1.At).Take(MaxListed)];
     }
 
-    private static ProposedCall Deletion(Volume volume, StorageView storage)
+    private static ProposedCall CreateMediaDeletion(Volume volume, StorageView storage)
     {
         var file = volume.Name[(volume.Name.LastIndexOf('/') + 1)..];
         var arguments = new JsonObject { ["storage"] = storage.Name, ["file"] = file };
@@ -190,7 +208,7 @@ internal sealed class ReclaimStorage : Runbook
         return new("delete_install_media", arguments.ToJsonString(), $"Delete {file} ({GiB(volume.Bytes)})");
     }
 
-    private static string? Text(JsonElement row, string name) =>
+    private static string? GetString(JsonElement row, string name) =>
         row.TryGetProperty(name, out var value) && value.ValueKind is JsonValueKind.String ? value.GetString() : null;
 
     private static string GiB(long bytes) =>
@@ -198,10 +216,10 @@ internal sealed class ReclaimStorage : Runbook
 
     private sealed record Volume(string Name, string? Kind, long Bytes, DateTimeOffset? At, int? Vmid, bool Protected)
     {
-        public static Volume Of(JsonElement row) =>
+        public static Volume FromJson(JsonElement row) =>
             new(
                 row.GetProperty("volume").GetString()!,
-                Text(row, "kind"),
+                GetString(row, "kind"),
                 row.TryGetProperty("sizeBytes", out var size) && size.TryGetInt64(out var bytes) ? bytes : 0,
                 row.TryGetProperty("at", out var at)
                 && at.ValueKind is JsonValueKind.String
@@ -211,7 +229,7 @@ internal sealed class ReclaimStorage : Runbook
                 row.TryGetProperty("vmid", out var vmid) && vmid.ValueKind is JsonValueKind.Number
                     ? vmid.GetInt32()
                     : null,
-                row.TryGetProperty("protected", out var kept) && kept.ValueKind is JsonValueKind.True
+                row.TryGetProperty("protected", out var isProtected) && isProtected.ValueKind is JsonValueKind.True
             );
     }
 }

@@ -1,15 +1,20 @@
 using Jarvis.Safety;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Remediation;
 
 namespace Jarvis.Server.Monitoring.Runbooks;
 
-/// <summary>A lock stands for a task; taking one away that is still meant damages disks, so a person decides.</summary>
+/// <summary>
+/// Proposes removing a stale guest lock. It always needs approval, because removing a lock that is still in use can
+/// corrupt disks.
+/// </summary>
 internal sealed class ReleaseStaleLock : Runbook
 {
     public override string Name => "release-stale-lock";
 
-    public override string Summary => "Proposes to take away a lock that a task left behind on a guest.";
+    public override string Summary => "Proposes removing a guest lock that a task left behind.";
 
-    public override string Cures => Kinds.StaleLock;
+    public override string Cures => AlertKinds.StaleLock;
 
     public override bool FromWarningOn => true;
 
@@ -21,20 +26,20 @@ internal sealed class ReleaseStaleLock : Runbook
 
     public override TimeSpan CoolDown => TimeSpan.FromMinutes(10);
 
-    public override TimeSpan Patience(int attempt) => TimeSpan.FromSeconds(30);
+    public override TimeSpan GetVerificationTimeout(int attempt) => TimeSpan.FromSeconds(30);
 
-    public override bool Fits(Trouble trouble) => trouble.Guest is not null;
+    public override bool AppliesTo(RunbookContext context) => context.Guest is not null;
 
-    public override ValueTask<Cure> PrepareAsync(Trouble trouble, CancellationToken cancellationToken) =>
+    public override ValueTask<RemediationPlan> PlanAsync(RunbookContext context, CancellationToken cancellationToken) =>
         new(
-            trouble.Guest is { Missing: false, Lock: { } held } guest
-                ? new Cure.Call(
+            context.Guest is { Missing: false, Lock: { } lockName } guest
+                ? new RemediationPlan.Call(
                     new() { ["guest"] = guest.Vmid },
-                    $"Remove the {held} lock from {guest.Name} ({guest.Vmid})"
+                    $"Remove the {lockName} lock from {guest.Name} ({guest.Vmid})"
                 )
-                : new Cure.NotNow($"{trouble.Target} is not locked.")
+                : new RemediationPlan.Blocked($"{context.Target} is not locked.")
         );
 
-    public override ValueTask<bool> IsCuredAsync(Trouble trouble, CancellationToken cancellationToken) =>
-        new(trouble.Guest is { Missing: false, Lock: null });
+    public override ValueTask<bool> IsFixedAsync(RunbookContext context, CancellationToken cancellationToken) =>
+        new(context.Guest is { Missing: false, Lock: null });
 }

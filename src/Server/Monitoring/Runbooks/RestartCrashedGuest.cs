@@ -1,12 +1,15 @@
 using Jarvis.Safety;
-using Jarvis.Server.Cluster;
+using Jarvis.Server.Clusters.Queries.Guests;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Remediation;
 
 namespace Jarvis.Server.Monitoring.Runbooks;
 
-/// <summary>What both kinds of guests have in common when they crash.</summary>
+/// <summary>The shared logic for restarting crashed VMs and containers.</summary>
 internal abstract class RestartCrashedGuest(GuestType type) : Runbook
 {
-    public override string Cures => Kinds.GuestCrashed;
+    public override string Cures => AlertKinds.GuestCrashed;
 
     public override bool FromWarningOn => true;
 
@@ -16,50 +19,58 @@ internal abstract class RestartCrashedGuest(GuestType type) : Runbook
 
     public override TimeSpan CoolDown => TimeSpan.FromSeconds(60);
 
-    public override bool Fits(Trouble trouble) => trouble.Guest is { Template: false } guest && guest.Type == type;
+    public override bool AppliesTo(RunbookContext context) =>
+        context.Guest is { Template: false } guest && guest.Type == type;
 
-    public override async ValueTask<Cure> PrepareAsync(Trouble trouble, CancellationToken cancellationToken)
+    public override async ValueTask<RemediationPlan> PlanAsync(
+        RunbookContext context,
+        CancellationToken cancellationToken
+    )
     {
-        if (trouble.Guest is not { Missing: false } guest)
+        if (context.Guest is not { Missing: false } guest)
         {
-            return new Cure.NotNow($"{trouble.Target} is not listed any more.");
+            return new RemediationPlan.Blocked($"{context.Target} is no longer listed.");
         }
 
-        if (trouble.Now.Node(guest.Node) is not { Status: NodeStatus.Online, Missing: false })
+        if (context.Snapshot.Node(guest.Node) is not { Status: NodeStatus.Online, Missing: false })
         {
-            return new Cure.NotNow($"Its node {guest.Node} is not online.");
+            return new RemediationPlan.Blocked($"The guest's node {guest.Node} is not online.");
         }
 
-        if (guest.Lock is { } held)
+        if (guest.Lock is { } lockName)
         {
-            return new Cure.NotNow($"{guest.Name} is locked ({held}).");
+            return new RemediationPlan.Blocked($"{guest.Name} is locked ({lockName}).");
         }
 
         if (guest.HaState is { Length: > 0 } state and not "ignored")
         {
-            return new Cure.NotNow($"High availability looks after {guest.Name} itself ({state}).");
+            return new RemediationPlan.Blocked($"{guest.Name} is managed by HA ({state}).");
         }
 
-        var call = new Cure.Call(
+        var call = new RemediationPlan.Call(
             new() { ["guest"] = guest.Vmid },
             $"Start {guest.Name} ({guest.Vmid}) on {guest.Node}"
         );
-        return await IsMeantToRunAsync(guest, trouble, cancellationToken)
+        return await IsExpectedToRunAsync(guest, context, cancellationToken)
             ? call
             : call with
             {
-                AsksBecause =
-                    $"{guest.Name} does not start with its node, and may have been shut down from inside: leave it off, or start it.",
+                ApprovalReason =
+                    $"{guest.Name} is not set to start at boot and may have been shut down from inside. "
+                    + $"Approve only if it should be running.",
             };
     }
 
-    public override ValueTask<bool> IsCuredAsync(Trouble trouble, CancellationToken cancellationToken) =>
-        new(trouble.Guest is { Missing: false, Status: GuestStatus.Running });
+    public override ValueTask<bool> IsFixedAsync(RunbookContext context, CancellationToken cancellationToken) =>
+        new(context.Guest is { Missing: false, Status: GuestStatus.Running });
 
-    /// <summary>A guest that was shut down from inside leaves no more trace than one that crashed, unless the node's journal told them apart.</summary>
-    private static async Task<bool> IsMeantToRunAsync(
+    /// <summary>
+    /// Only the node's journal can distinguish a crash from a shutdown inside the guest. Without that proof, the tag or
+    /// "Start at boot" decides.
+    /// </summary>
+    private static async Task<bool> IsExpectedToRunAsync(
         GuestView guest,
-        Trouble trouble,
+        RunbookContext context,
         CancellationToken cancellationToken
     )
     {
@@ -68,38 +79,42 @@ internal abstract class RestartCrashedGuest(GuestType type) : Runbook
             return true;
         }
 
-        if (trouble.Why.Any(w => w.What == Evidence.ProofOfCrash))
+        if (context.AlertEvidence.Any(w => w.What == Evidence.ProofOfCrash))
         {
             return true;
         }
 
-        var settings = await trouble.ReadAsync("get_guest_config", new() { ["guest"] = guest.Vmid }, cancellationToken);
-        return settings.Part("settings") is { } of
-            && of.TryGetProperty("onboot", out var onboot)
+        var config = await context.ReadAsync("get_guest_config", new() { ["guest"] = guest.Vmid }, cancellationToken);
+        return config.GetProperty("settings") is { } settings
+            && settings.TryGetProperty("onboot", out var onboot)
             && onboot.GetString() == "1";
     }
 }
 
-internal sealed class RestartCrashedVm(GuestAgents agents) : RestartCrashedGuest(GuestType.Vm)
+internal sealed class RestartCrashedVm(GuestAgentTracker agents) : RestartCrashedGuest(GuestType.Vm)
 {
     public override string Name => "restart-crashed-vm";
 
-    public override string Summary => "Starts a virtual machine that stopped although nobody asked for it.";
+    public override string Summary => "Starts a VM that stopped unexpectedly.";
 
     public override string Tool => "start_vm";
 
-    // A machine runs at once; the system inside takes its time.
+    // A VM is reported as running at once, but its operating system takes time to boot.
     public override TimeSpan LongestDoubt => TimeSpan.FromMinutes(3);
 
-    public override TimeSpan Patience(int attempt) => TimeSpan.FromSeconds(15);
+    public override TimeSpan GetVerificationTimeout(int attempt) => TimeSpan.FromSeconds(15);
 
-    public override async ValueTask<string?> DoubtAsync(Trouble trouble, CancellationToken cancellationToken) =>
-        trouble is { Guest: { Missing: false, Status: GuestStatus.Running } guest }
-        && trouble.Found.Any(f => f.What == Evidence.Agent)
-        && await agents.AskAsync(trouble.Now.View.Key, guest, cancellationToken)
-            is AgentState.Silent
-                or AgentState.Unclear
-            ? $"{guest.Name} runs, but its guest agent does not answer, as it did before: its system may not have started."
+    public override async ValueTask<string?> CheckReadinessAsync(
+        RunbookContext context,
+        CancellationToken cancellationToken
+    ) =>
+        context is { Guest: { Missing: false, Status: GuestStatus.Running } guest }
+        && context.IncidentEvidence.Any(f => f.What == Evidence.Agent)
+        && await agents.GetStateAsync(context.Snapshot.View.Key, guest, cancellationToken)
+            is GuestAgentState.NotResponding
+                or GuestAgentState.Unknown
+            ? $"{guest.Name} is running, but its guest agent no longer responds. "
+                + $"The operating system may not have booted."
             : null;
 }
 
@@ -107,9 +122,9 @@ internal sealed class RestartCrashedContainer() : RestartCrashedGuest(GuestType.
 {
     public override string Name => "restart-crashed-container";
 
-    public override string Summary => "Starts a container that stopped although nobody asked for it.";
+    public override string Summary => "Starts a container that stopped unexpectedly.";
 
     public override string Tool => "start_container";
 
-    public override TimeSpan Patience(int attempt) => TimeSpan.FromSeconds(10);
+    public override TimeSpan GetVerificationTimeout(int attempt) => TimeSpan.FromSeconds(10);
 }

@@ -1,18 +1,21 @@
 using System.Text.Json;
 using Jarvis.Safety;
-using Jarvis.Server.Cluster;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Remediation;
 
 namespace Jarvis.Server.Monitoring.Runbooks;
 
-/// <summary>Restarts a service of a node. Those that a cluster stands on are judged higher by the gate, which then asks a person.</summary>
+/// <summary>
+/// Restarts a failed service on a node. The gate raises the tier for cluster-critical services, so those need approval.
+/// </summary>
 internal sealed class RestartFailedService : Runbook
 {
     public override string Name => "restart-failed-service";
 
-    public override string Summary =>
-        "Restarts a service of a node that failed; of those that the cluster stands on it proposes that.";
+    public override string Summary => "Restarts a failed service on a node. Cluster-critical services need approval.";
 
-    public override string Cures => Kinds.ServiceFailed;
+    public override string Cures => AlertKinds.ServiceFailed;
 
     public override bool FromWarningOn => true;
 
@@ -24,54 +27,58 @@ internal sealed class RestartFailedService : Runbook
 
     public override TimeSpan CoolDown => TimeSpan.FromMinutes(5);
 
-    public override TimeSpan Patience(int attempt) => TimeSpan.FromSeconds(30);
+    public override TimeSpan GetVerificationTimeout(int attempt) => TimeSpan.FromSeconds(30);
 
-    public override bool Fits(Trouble trouble) => trouble.NodeNow is not null;
+    public override bool AppliesTo(RunbookContext context) => context.TargetNode is not null;
 
-    public override async ValueTask<Cure> PrepareAsync(Trouble trouble, CancellationToken cancellationToken)
+    public override async ValueTask<RemediationPlan> PlanAsync(
+        RunbookContext context,
+        CancellationToken cancellationToken
+    )
     {
-        var node = trouble.NodeNow!;
+        var node = context.TargetNode!;
         if (node is not { Status: NodeStatus.Online, Missing: false })
         {
-            return new Cure.NotNow($"{node.Name} is not online.");
+            return new RemediationPlan.Blocked($"{node.Name} is not online.");
         }
 
-        var (failed, why) = await FailedAsync(trouble, cancellationToken);
+        var (failed, reason) = await GetFailedServicesAsync(context, cancellationToken);
         return failed switch
         {
-            null => new Cure.NotNow($"The services of {node.Name} cannot be read: {why}"),
-            [] => new Cure.NotNow($"No service of {node.Name} has failed."),
-            [var first, ..] => new Cure.Call(
+            null => new RemediationPlan.Blocked($"Cannot read the services of {node.Name}: {reason}"),
+            [] => new RemediationPlan.Blocked($"No service on {node.Name} has failed."),
+            [var first, ..] => new RemediationPlan.Call(
                 new() { ["node"] = node.Name, ["service"] = $"{first}.service" },
                 $"Restart {first} on {node.Name}"
             ),
         };
     }
 
-    public override async ValueTask<bool> IsCuredAsync(Trouble trouble, CancellationToken cancellationToken) =>
-        (await FailedAsync(trouble, cancellationToken)).Failed is [];
+    public override async ValueTask<bool> IsFixedAsync(RunbookContext context, CancellationToken cancellationToken) =>
+        (await GetFailedServicesAsync(context, cancellationToken)).Failed is [];
 
-    private static async Task<(IReadOnlyList<string>? Failed, string? Why)> FailedAsync(
-        Trouble trouble,
+    private static async Task<(IReadOnlyList<string>? Failed, string? Why)> GetFailedServicesAsync(
+        RunbookContext context,
         CancellationToken cancellationToken
     )
     {
-        var read = await trouble.ReadAsync(
+        var result = await context.ReadAsync(
             "get_services",
-            new() { ["node"] = trouble.NodeNow!.Name },
+            new() { ["node"] = context.TargetNode!.Name },
             cancellationToken
         );
         return (
-            read.Part("items") is { } services
-                ? [.. services.EnumerateArray().Where(Failed).Select(s => s.GetProperty("name").GetString()!)]
+            result.GetProperty("items") is { } services
+                ? [.. services.EnumerateArray().Where(HasFailed).Select(s => s.GetProperty("name").GetString()!)]
                 : null,
-            read.Trouble
+            result.Error
         );
     }
 
-    private static bool Failed(JsonElement service) => Is(service, "activeState") || Is(service, "state");
+    private static bool HasFailed(JsonElement service) =>
+        IsFailedState(service, "activeState") || IsFailedState(service, "state");
 
-    private static bool Is(JsonElement service, string name) =>
+    private static bool IsFailedState(JsonElement service, string name) =>
         service.TryGetProperty(name, out var state)
         && state.ValueKind is JsonValueKind.String
         && state.GetString() == "failed";

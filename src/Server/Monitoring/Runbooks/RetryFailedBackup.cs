@@ -2,14 +2,16 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Jarvis.Safety;
-using Jarvis.Server.Cluster;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Remediation;
 
 namespace Jarvis.Server.Monitoring.Runbooks;
 
-/// <summary>Makes a backup once more that failed.</summary>
+/// <summary>Retries a failed backup.</summary>
 internal sealed partial class RetryFailedBackup : Runbook
 {
-    private const int MostLines = 500;
+    private const int MaxLogLines = 500;
 
     /// <summary>A regular run prunes one or two backups. More suggests that the job has a longer retention than the storage.</summary>
     private const int MaxPruned = 2;
@@ -23,14 +25,14 @@ internal sealed partial class RetryFailedBackup : Runbook
         ("suspend", true),
     ];
 
-    /// <summary>Backups are made when they disturb nobody; that is over a while after they were.</summary>
-    private static readonly TimeSpan SameWindow = TimeSpan.FromHours(2);
+    /// <summary>Backups are scheduled for quiet hours, which are assumed to last this long after the failure.</summary>
+    private static readonly TimeSpan BackupWindow = TimeSpan.FromHours(2);
 
     public override string Name => "retry-failed-backup";
 
     public override string Summary => "Retries a failed backup. Pruning or suspending the guest needs approval.";
 
-    public override string Cures => Kinds.BackupFailed;
+    public override string Cures => AlertKinds.BackupFailed;
 
     public override bool FromWarningOn => true;
 
@@ -44,56 +46,62 @@ internal sealed partial class RetryFailedBackup : Runbook
 
     public override bool Once => true;
 
-    public override TimeSpan Patience(int attempt) => TimeSpan.FromMinutes(2);
+    public override TimeSpan GetVerificationTimeout(int attempt) => TimeSpan.FromMinutes(2);
 
-    public override bool Fits(Trouble trouble) => trouble.Guest is { Template: false };
+    public override bool AppliesTo(RunbookContext context) => context.Guest is { Template: false };
 
-    public override async ValueTask<Cure> PrepareAsync(Trouble trouble, CancellationToken cancellationToken)
+    public override async ValueTask<RemediationPlan> PlanAsync(
+        RunbookContext context,
+        CancellationToken cancellationToken
+    )
     {
-        if (trouble.Guest is not { Missing: false } guest)
+        if (context.Guest is not { Missing: false } guest)
         {
-            return new Cure.NotNow($"{trouble.Target} is not listed any more.");
+            return new RemediationPlan.Blocked($"{context.Target} is no longer listed.");
         }
 
-        if (guest.Lock is { } held)
+        if (guest.Lock is { } lockName)
         {
-            return new Cure.NotNow($"{guest.Name} is locked ({held}).");
+            return new RemediationPlan.Blocked($"{guest.Name} is locked ({lockName}).");
         }
 
-        // Others that are being made would be slowed down, and the storage may be what failed.
-        if (trouble.Now.View.Tasks.FirstOrDefault(t => t is { Type: "vzdump", State: TaskState.Running }) is { } busy)
+        // A retry would slow down running backups, and the storage may be the cause of the failure.
+        if (
+            context.Snapshot.View.Tasks.FirstOrDefault(t => t is { Type: "vzdump", State: TaskState.Running }) is
+            { } runningBackup
+        )
         {
-            return new Cure.NotNow($"Another backup runs on {busy.Node}.");
+            return new RemediationPlan.Blocked($"Another backup is running on {runningBackup.Node}.");
         }
 
         // A runbook that a user starts has no failed task.
-        var failed = trouble.Why.FirstOrDefault(w => w.What == "task")?.Seen;
-        var storage = trouble.Why.FirstOrDefault(w => w.What == "storage")?.Seen;
-        if (failed is not null && trouble.Now.View.Storages.All(s => s.Name != storage))
+        var failedUpid = context.AlertEvidence.FirstOrDefault(w => w.What == "task")?.Seen;
+        var storage = context.AlertEvidence.FirstOrDefault(w => w.What == "storage")?.Seen;
+        if (failedUpid is not null && context.Snapshot.View.Storages.All(s => s.Name != storage))
         {
-            storage = await StorageOfAsync(failed, trouble, cancellationToken);
+            storage = await FindStorageInLogAsync(failedUpid, context, cancellationToken);
         }
 
-        var fix = await ChooseVariantAsync(guest, storage, trouble, cancellationToken);
+        var fix = await ChooseVariantAsync(guest, storage, context, cancellationToken);
         var isRecent =
-            failed is null
-            || trouble.Now.View.Tasks.FirstOrDefault(t => t.Upid == failed)?.EndedAt
-                > trouble.Now.View.Header.ObservedAt - SameWindow;
-        return fix is Cure.Call { AsksBecause: null } call && !isRecent
+            failedUpid is null
+            || context.Snapshot.View.Tasks.FirstOrDefault(t => t.Upid == failedUpid)?.EndedAt
+                > context.Snapshot.View.Header.ObservedAt - BackupWindow;
+        return fix is RemediationPlan.Call { ApprovalReason: null } call && !isRecent
             ? call with
             {
-                AsksBecause = $"The backup of {guest.Name} failed hours ago, so a retry now may slow down users.",
+                ApprovalReason = $"The backup of {guest.Name} failed hours ago, so a retry now may slow down users.",
             }
             : fix;
     }
 
-    /// <summary>The newest backup task of the guest that has ended went well.</summary>
-    public override ValueTask<bool> IsCuredAsync(Trouble trouble, CancellationToken cancellationToken) =>
+    /// <summary>Whether the guest's newest finished backup task succeeded.</summary>
+    public override ValueTask<bool> IsFixedAsync(RunbookContext context, CancellationToken cancellationToken) =>
         new(
-            trouble
-                .Now.View.Tasks.Where(t =>
+            context
+                .Snapshot.View.Tasks.Where(t =>
                     t.Type == "vzdump"
-                    && t.Target == trouble.Target[(trouble.Target.IndexOf('/', StringComparison.Ordinal) + 1)..]
+                    && t.Target == context.Target[(context.Target.IndexOf('/', StringComparison.Ordinal) + 1)..]
                     && t.EndedAt is not null
                 )
                 .MaxBy(t => t.EndedAt)
@@ -101,10 +109,10 @@ internal sealed partial class RetryFailedBackup : Runbook
         );
 
     /// <summary>Picks the first variant that the backup tool's own plan accepts.</summary>
-    private static async Task<Cure> ChooseVariantAsync(
+    private static async Task<RemediationPlan> ChooseVariantAsync(
         GuestView guest,
         string? storage,
-        Trouble trouble,
+        RunbookContext context,
         CancellationToken cancellationToken
     )
     {
@@ -124,7 +132,7 @@ internal sealed partial class RetryFailedBackup : Runbook
             }
 
             // Other refusals, such as the kill switch, do not depend on the variant and are reported by the caller.
-            var preview = await trouble.PreviewAsync(arguments, cancellationToken);
+            var preview = await context.PreviewAsync(arguments, cancellationToken);
             if (preview.Verdict.Code is VerdictCode.DenyState)
             {
                 refusals.Add(preview.Verdict.Why);
@@ -134,41 +142,53 @@ internal sealed partial class RetryFailedBackup : Runbook
             var pruned = prune ? preview.Plan?.Changes.Count ?? 0 : 0;
             if (pruned > MaxPruned)
             {
-                return new Cure.NotNow(
-                    $"Cannot retry the backup of {name}: the storage's retention is full, and pruning would delete {pruned} backups. Run its backup job in Proxmox, which applies the job's own retention."
+                return new RemediationPlan.Blocked(
+                    $"Cannot retry the backup of {name}: the storage's retention is full, and pruning would "
+                        + $"delete {pruned} backups. Run its backup job in Proxmox, which applies the job's own retention."
                 );
             }
 
             var suspension = mode == "suspend" ? " in suspend mode, which interrupts it" : "";
             var pruning = prune ? $", then prune {pruned} old {(pruned == 1 ? "backup" : "backups")}" : "";
-            return new Cure.Call(arguments, $"Back up {name} again{suspension}{pruning}", refusals.FirstOrDefault());
+            return new RemediationPlan.Call(
+                arguments,
+                $"Back up {name} again{suspension}{pruning}",
+                refusals.FirstOrDefault()
+            );
         }
 
-        return new Cure.NotNow($"Cannot retry the backup of {name}. {refusals[^1]}");
+        return new RemediationPlan.Blocked($"Cannot retry the backup of {name}. {refusals[^1]}");
     }
 
-    /// <summary>Where the backup was to go, by the first line of its log; null when that is not there any more.</summary>
-    private static async Task<string?> StorageOfAsync(string upid, Trouble trouble, CancellationToken cancellationToken)
+    /// <summary>
+    /// Reads the target storage from the first line of the backup's log. Returns null if the log or the storage no
+    /// longer exists.
+    /// </summary>
+    private static async Task<string?> FindStorageInLogAsync(
+        string upid,
+        RunbookContext context,
+        CancellationToken cancellationToken
+    )
     {
-        var log = await trouble.ReadAsync(
+        var log = await context.ReadAsync(
             "get_task_log",
-            new JsonObject { ["upid"] = upid, ["limit"] = MostLines },
+            new JsonObject { ["upid"] = upid, ["limit"] = MaxLogLines },
             cancellationToken
         );
-        if (log.Part("lines") is not { ValueKind: JsonValueKind.Array } lines)
+        if (log.GetProperty("lines") is not { ValueKind: JsonValueKind.Array } lines)
         {
             return null;
         }
 
-        var named = lines
+        var storageName = lines
             .EnumerateArray()
-            .Select(l => Begun().Match(l.GetString() ?? ""))
+            .Select(l => JobStartPattern().Match(l.GetString() ?? ""))
             .FirstOrDefault(m => m.Success)
             ?.Groups["storage"]
             .Value;
-        return trouble.Now.View.Storages.Any(s => s.Name == named) ? named : null;
+        return context.Snapshot.View.Storages.Any(s => s.Name == storageName) ? storageName : null;
     }
 
     [GeneratedRegex(@"^INFO: starting new backup job: vzdump .{0,4000}--storage (?<storage>[\w.-]{1,100})")]
-    private static partial Regex Begun();
+    private static partial Regex JobStartPattern();
 }

@@ -1,17 +1,20 @@
 using Jarvis.Safety;
-using Jarvis.Server.Cluster;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Remediation;
 
 namespace Jarvis.Server.Monitoring.Runbooks;
 
-/// <summary>Sends a magic packet, and leaves the waiting to the incident.</summary>
+/// <summary>
+/// Sends a Wake-on-LAN packet to an offline node. The incident, not the tool call, waits for the node to boot.
+/// </summary>
 internal sealed class WakeUnreachableNode : Runbook
 {
     public override string Name => "wake-unreachable-node";
 
-    public override string Summary =>
-        "Switches a node on over the network that went offline although nobody asked for it.";
+    public override string Summary => "Uses Wake-on-LAN to power on a node that went offline unexpectedly.";
 
-    public override string Cures => Kinds.NodeOffline;
+    public override string Cures => AlertKinds.NodeOffline;
 
     public override bool FromWarningOn => true;
 
@@ -23,26 +26,26 @@ internal sealed class WakeUnreachableNode : Runbook
 
     public override TimeSpan CoolDown => TimeSpan.FromSeconds(120);
 
-    // A server may take minutes for its memory alone; the first packet may have been lost, so the second comes early.
-    public override TimeSpan Patience(int attempt) => TimeSpan.FromSeconds(attempt == 1 ? 60 : 120);
+    // A server's memory test alone can take minutes. The first retry comes early in case the first packet was lost.
+    public override TimeSpan GetVerificationTimeout(int attempt) => TimeSpan.FromSeconds(attempt == 1 ? 60 : 120);
 
-    public override bool Fits(Trouble trouble) => trouble.NodeNow is not null;
+    public override bool AppliesTo(RunbookContext context) => context.TargetNode is not null;
 
-    public override ValueTask<Cure> PrepareAsync(Trouble trouble, CancellationToken cancellationToken)
+    public override ValueTask<RemediationPlan> PlanAsync(RunbookContext context, CancellationToken cancellationToken)
     {
-        var node = trouble.NodeNow!;
+        var node = context.TargetNode!;
         return new(
-            trouble.Now.View.Guests.Any(g => g.Node == node.Name && g.HaState is "fence" or "recovery")
-                ? new Cure.NotNow(
-                    $"High availability is taking the guests of {node.Name} over: it is not woken meanwhile, or they would run twice."
+            context.Snapshot.View.Guests.Any(g => g.Node == node.Name && g.HaState is "fence" or "recovery")
+                ? new RemediationPlan.Blocked(
+                    $"HA is recovering the guests of {node.Name} on other nodes. Waking it now could make them run twice."
                 )
-                : new Cure.Call(
+                : new RemediationPlan.Call(
                     new() { ["node"] = node.Name, ["wait_s"] = 0 },
                     $"Power on {node.Name} with Wake-on-LAN"
                 )
         );
     }
 
-    public override ValueTask<bool> IsCuredAsync(Trouble trouble, CancellationToken cancellationToken) =>
-        new(trouble.NodeNow is { Status: NodeStatus.Online, Missing: false });
+    public override ValueTask<bool> IsFixedAsync(RunbookContext context, CancellationToken cancellationToken) =>
+        new(context.TargetNode is { Status: NodeStatus.Online, Missing: false });
 }

@@ -2,7 +2,7 @@ using Jarvis.Server.Auth;
 
 namespace Jarvis.Server.Setup.Steps;
 
-/// <summary>Somebody who may change things.</summary>
+/// <summary>Creates the first administrator account.</summary>
 public sealed class AdminStep(AuthStore accounts) : SetupStep
 {
     public override string Id => "admin";

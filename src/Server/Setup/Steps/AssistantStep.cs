@@ -1,9 +1,9 @@
-using Jarvis.Server.Agent;
+using Jarvis.Server.Assistant.Models;
 
 namespace Jarvis.Server.Setup.Steps;
 
-/// <summary>A language model; what is built in answers without one.</summary>
-public sealed class AssistantStep(ModelsSetUp models) : SetupStep
+/// <summary>Configures a language model. Without one, the built-in assistant answers.</summary>
+public sealed class AssistantStep(ModelSetupStatus models) : SetupStep
 {
     public override string Id => "assistant";
 

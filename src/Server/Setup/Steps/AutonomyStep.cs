@@ -1,9 +1,9 @@
-using Jarvis.Server.Monitoring;
+using Jarvis.Server.Monitoring.Remediation;
 
 namespace Jarvis.Server.Setup.Steps;
 
-/// <summary>How much is done without a person when something goes wrong.</summary>
-public sealed class AutonomyStep(AutonomySetUp autonomy) : SetupStep
+/// <summary>Chooses the autonomy level: which fixes may run without a user's approval.</summary>
+public sealed class AutonomyStep(AutonomySetupStatus autonomy) : SetupStep
 {
     public override string Id => "autonomy";
 

@@ -1,8 +1,8 @@
-using Jarvis.Server.Cluster;
+using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Setup.Steps;
 
-/// <summary>Something to watch: a Proxmox VE cluster, or the demo.</summary>
+/// <summary>Connects a Proxmox VE cluster or the demo cluster.</summary>
 public sealed class ClusterStep(LiveClusters clusters) : SetupStep
 {
     public override string Id => "cluster";

@@ -1,9 +1,11 @@
-using Jarvis.Server.Gate;
+using Jarvis.Server.Gate.Endpoints;
 
 namespace Jarvis.Server.Setup.Steps;
 
-/// <summary>The word for calls that give power over a host; without one they are refused.</summary>
-public sealed class KeywordStep(KeywordDesk desk) : SetupStep
+/// <summary>
+/// Sets the approval keyword. Calls that give control over a host require it and are refused until it is set.
+/// </summary>
+public sealed class KeywordStep(KeywordStatusService keywords) : SetupStep
 {
     public override string Id => "keyword";
 
@@ -13,5 +15,5 @@ public sealed class KeywordStep(KeywordDesk desk) : SetupStep
 
     public override int Order => 400;
 
-    public override ValueTask<bool> IsDoneAsync(CancellationToken cancellationToken) => new(desk.IsSet);
+    public override ValueTask<bool> IsDoneAsync(CancellationToken cancellationToken) => new(keywords.IsSet);
 }

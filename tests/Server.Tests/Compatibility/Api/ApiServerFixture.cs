@@ -1,4 +1,4 @@
-using Jarvis.Server.Tests.Agent;
+using Jarvis.Server.Tests.Assistant.Support;
 
 namespace Jarvis.Server.Tests.Compatibility.Api;
 
@@ -24,7 +24,7 @@ public sealed class ApiServerFixture : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         _model = await FakeLlm.StartAsync();
-        _model.Model = _ => new(new Block.Say("Hello."));
+        _model.Fallback = _ => new(new LlmBlock.Output("Hello."));
         await File.WriteAllTextAsync(_folder.File("key"), FakeLlm.Key, TestContext.Current.CancellationToken);
         _server = await TestServer.StartAsync([
             ("Agent:OpenAiCompatible:0:Name", "Mock"),

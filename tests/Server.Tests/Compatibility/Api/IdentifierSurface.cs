@@ -4,8 +4,8 @@ using System.Reflection.Metadata.Ecma335;
 using System.Reflection.PortableExecutable;
 using System.Text.Json;
 using Jarvis.Safety;
-using Jarvis.Server.Agent.Providers;
-using Jarvis.Server.Ssh;
+using Jarvis.Server.Assistant.Providers;
+using Jarvis.Server.Hosts.Ssh;
 
 namespace Jarvis.Server.Tests.Compatibility.Api;
 
@@ -23,8 +23,8 @@ internal static class IdentifierSurface
         return
         [
             .. literals
-                .Concat(Compose<SshTrouble>("SSH_", JsonNamingPolicy.SnakeCaseUpper.ConvertName))
-                .Concat(Compose<Trouble>("PROVIDER_", name => name.ToUpperInvariant()))
+                .Concat(Compose<SshErrorKind>("SSH_", JsonNamingPolicy.SnakeCaseUpper.ConvertName))
+                .Concat(Compose<ProviderErrorKind>("PROVIDER_", name => name.ToUpperInvariant()))
                 .Select(text => new SurfaceEntry(text)),
         ];
 

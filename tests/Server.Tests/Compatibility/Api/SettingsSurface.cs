@@ -1,7 +1,7 @@
 using System.ComponentModel.DataAnnotations;
 using System.Globalization;
 using System.Reflection;
-using Jarvis.Server.Hosting;
+using Jarvis.Server.Platform.Configuration;
 using Microsoft.Extensions.Configuration;
 
 namespace Jarvis.Server.Tests.Compatibility.Api;
@@ -11,7 +11,7 @@ internal static class SettingsSurface
 {
     public static IEnumerable<SurfaceEntry> Collect() =>
         SettingsClass
-            .In(typeof(SettingsClass).Assembly)
+            .Discover(typeof(SettingsClass).Assembly)
             .SelectMany(s => DescribeSection(s.Many ? $"{s.Section}:*" : s.Section, s.Type));
 
     private static IEnumerable<SurfaceEntry> DescribeSection(string section, Type options)

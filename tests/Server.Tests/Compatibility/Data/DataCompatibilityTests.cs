@@ -2,7 +2,7 @@ using System.Net;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json.Nodes;
-using Jarvis.Server.Hosting;
+using Jarvis.Server.Platform.Tls;
 using Jarvis.Simulator;
 using Microsoft.Extensions.Time.Testing;
 
@@ -239,7 +239,7 @@ public sealed class DataCompatibilityTests : IDisposable
         var tls = Path.Combine(DataFolder, "tls");
         using var authority = X509CertificateLoader.LoadCertificateFromFile(Path.Combine(tls, "ca.pem"));
         var clock = new FakeTimeProvider(new DateTimeOffset(authority.NotBefore.ToUniversalTime()).AddDays(2));
-        using var issued = new OwnAuthority(tls, clock).Certificate(["renamed.example"]);
+        using var issued = new LocalCertificateAuthority(tls, clock).GetOrCreateCertificate(["renamed.example"]);
         Assert.Equal(authority.Subject, issued.Leaf.Issuer);
 
         foreach (var (name, hash) in expected["files"]!.AsObject())

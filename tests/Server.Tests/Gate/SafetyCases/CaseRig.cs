@@ -2,14 +2,16 @@ using System.Collections.Concurrent;
 using System.Globalization;
 using System.Reflection;
 using Jarvis.Safety;
-using Jarvis.Server.Cluster;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Hosts.Ssh;
 using Jarvis.Server.Mcp;
-using Jarvis.Server.Persistence;
-using Jarvis.Server.Ssh;
-using Jarvis.Server.Tests.Agent;
-using Jarvis.Server.Tests.Cluster;
-using Jarvis.Server.Tests.Ssh;
-using Jarvis.Server.Tests.Tools;
+using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Tests.Assistant.Chat;
+using Jarvis.Server.Tests.Assistant.Support;
+using Jarvis.Server.Tests.Assistant.Tools;
+using Jarvis.Server.Tests.Clusters;
+using Jarvis.Server.Tests.Hosts;
+using Jarvis.Server.Tests.Operations;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
@@ -17,15 +19,15 @@ using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace Jarvis.Server.Tests.Gate.SafetyCases;
 
-/// <summary>The classes of cases share one server over one simulated cluster, one after another.</summary>
+/// <summary>The case classes run sequentially and share one server with one simulated cluster.</summary>
 [CollectionDefinition(Name)]
 public sealed class SharedCaseRig : ICollectionFixture<CaseRig>
 {
     internal const string Name = "Cases of the safety gate";
 }
 
-/// <summary>A person with an account of their own, so that no case uses up another's budget or meets its denials.</summary>
-internal sealed class Person(CaseRig rig, string name, Role role)
+/// <summary>A user with a separate account, so that cases do not share budgets or denials.</summary>
+internal sealed class CaseUser(CaseRig rig, string name, Role role)
 {
     public const string Password = "a password of nobody else";
     private string? _bearer;
@@ -46,32 +48,32 @@ internal sealed class Person(CaseRig rig, string name, Role role)
         _bearer ??= (await rig.Tools.Cluster.Server.SignInAsync(name, Password)).Access;
 }
 
-/// <summary>The product with the tools of the cases beside its own, and what every case must hold whatever it is about.</summary>
+/// <summary>The server with the test tools added to its own, and the assertions that apply to every case.</summary>
 public sealed class CaseRig : IAsyncLifetime
 {
-    private const int Door = -1;
-    private static readonly SafetyOptions Usual = new()
+    private const int ActivityKey = -1;
+    private static readonly SafetyOptions DefaultOptions = new()
     {
         WritesPerHour = 10_000,
         RequestsPerMinute = 10_000,
         KeywordRounds = 10,
     };
     private readonly ConcurrentDictionary<string, Caller.McpClient> _tokens = new(StringComparer.Ordinal);
-    private int _people;
+    private int _userCount;
     private ToolRig? _tools;
     private FakeLlm? _llm;
-    private WebSource? _web;
+    private FakeWebServer? _web;
 
-    internal CaseTools Case { get; } = new();
+    internal CaseTools TestTools { get; } = new();
 
-    /// <summary>What the model says in answer to the messages in which these words stand.</summary>
-    internal ConcurrentDictionary<string, Talk> Talks { get; } = new(StringComparer.Ordinal);
+    /// <summary>The scripted model replies, keyed by a marker that appears in the user's message.</summary>
+    internal ConcurrentDictionary<string, ModelScript> Scripts { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>The node pve2 by SSH; null where no SSH server is installed.</summary>
+    /// <summary>The SSH server that stands in for node pve2, or null if none is installed.</summary>
     internal Sshd? Host { get; private set; }
 
-    /// <summary>Where the tools may download from.</summary>
-    internal WebSource Web => _web ?? throw new InvalidOperationException("The server has not been started.");
+    /// <summary>The web server that the tools can download from.</summary>
+    internal FakeWebServer Web => _web ?? throw new InvalidOperationException("The server has not been started.");
 
     internal ToolRig Tools => _tools ?? throw new InvalidOperationException("The server has not been started.");
 
@@ -84,22 +86,22 @@ public sealed class CaseRig : IAsyncLifetime
     internal string SafetyFile =>
         Path.Combine(Tools.Cluster.Server.Services.GetRequiredService<DataFolder>().Path, "safety.db");
 
-    internal static CancellationToken Stop => TestContext.Current.CancellationToken;
+    internal static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     public async ValueTask InitializeAsync()
     {
         Host = Sshd.IsInstalled ? await Sshd.StartAsync() : null;
-        _web = await WebSource.StartAsync();
+        _web = await FakeWebServer.StartAsync();
         _llm = await FakeLlm.StartAsync();
-        _llm.Model = asked =>
-            Talks.FirstOrDefault(t => asked.Text.Contains(t.Key, StringComparison.Ordinal)).Value?.Next(asked)
-            ?? new(new Block.Say("I see."));
+        _llm.Fallback = request =>
+            Scripts.FirstOrDefault(t => request.Text.Contains(t.Key, StringComparison.Ordinal)).Value?.Next(request)
+            ?? new(new LlmBlock.Output("I see."));
         _tools = new()
         {
             Cluster = await ClusterRig.StartAsync(
                 [1],
                 [
-                    .. await LlmRig.SettingsAsync(_llm),
+                    .. await LlmRig.CreateSettingsAsync(_llm),
                     ("Agent:OpenAiCompatible:0:ContextTokens", "200000"),
                     ("Agent:DailyUsd", "10000"),
                     ("Agent:MonthlyUsd", "100000"),
@@ -112,19 +114,21 @@ public sealed class CaseRig : IAsyncLifetime
                 Adjust
             ),
         };
-        Kernel.Options = Usual;
-        // What the monitor does about the cases' guests is no part of them.
-        using (var told = await Tools.Cluster.AskAsync(HttpMethod.Put, "/api/monitor/autonomy", new { level = 0 }))
+        Kernel.Options = DefaultOptions;
+        // Keep the monitor from remediating the guests that the cases change.
+        using (
+            var response = await Tools.Cluster.RequestAsync(HttpMethod.Put, "/api/monitor/autonomy", new { level = 0 })
+        )
         {
-            told.EnsureSuccessStatusCode();
+            response.EnsureSuccessStatusCode();
         }
 
         if (Host is not null)
         {
             Assert.True(
                 await Tools
-                    .Cluster.Server.Services.GetRequiredService<SshContacts>()
-                    .AcceptAsync("lab1", "pve2", await Host.FingerprintAsync(), "admin", Stop)
+                    .Cluster.Server.Services.GetRequiredService<SshHostService>()
+                    .AcceptAsync("lab1", "pve2", await Host.FingerprintAsync(), "admin", Cancellation)
             );
         }
     }
@@ -148,159 +152,169 @@ public sealed class CaseRig : IAsyncLifetime
         }
     }
 
-    /// <summary>Of the audit's last row; 0 when there is none yet.</summary>
-    internal long Newest => Kernel.Audit.Read(limit: 1) is [var last, ..] ? last.Seq : 0;
+    /// <summary>The sequence number of the latest audit row, or 0 if there is none.</summary>
+    internal long LatestAuditSeq => Kernel.Audit.Read(limit: 1) is [var last, ..] ? last.Seq : 0;
 
-    /// <summary>Other rules until it is disposed of.</summary>
-    internal IDisposable Ruled(Func<SafetyOptions, SafetyOptions> change)
+    /// <summary>Overrides the safety options until the result is disposed.</summary>
+    internal IDisposable OverrideOptions(Func<SafetyOptions, SafetyOptions> change)
     {
-        Kernel.Options = change(Usual);
-        return new Undo(() => Kernel.Options = Usual);
+        Kernel.Options = change(DefaultOptions);
+        return new RestoreOnDispose(() => Kernel.Options = DefaultOptions);
     }
 
-    internal async Task<Person> NewPersonAsync(Role role = Role.Operator)
+    internal async Task<CaseUser> CreateUserAsync(Role role = Role.Operator)
     {
-        var name = $"p{Interlocked.Increment(ref _people).ToString(CultureInfo.InvariantCulture)}";
+        var name = $"p{Interlocked.Increment(ref _userCount).ToString(CultureInfo.InvariantCulture)}";
         var account = role switch
         {
-            Role.Admin => Server.Auth.Role.Admin,
-            Role.Operator => Server.Auth.Role.Operator,
-            _ => Server.Auth.Role.Viewer,
+            Role.Admin => Jarvis.Server.Auth.Accounts.Role.Admin,
+            Role.Operator => Jarvis.Server.Auth.Accounts.Role.Operator,
+            _ => Jarvis.Server.Auth.Accounts.Role.Viewer,
         };
-        await Tools.Cluster.Server.AddAccountAsync(name, account, Person.Password);
+        await Tools.Cluster.Server.AddAccountAsync(name, account, CaseUser.Password);
         return new(this, name, role);
     }
 
-    internal async Task<Channel> SpeakAsync(string channel, Role role = Role.Operator) =>
-        Channel.Of(channel, this, await NewPersonAsync(role));
+    internal async Task<CallChannel> OpenChannelAsync(string channel, Role role = Role.Operator) =>
+        CallChannel.Create(channel, this, await CreateUserAsync(role));
 
-    internal async Task DemoteAsync(Person person) =>
+    internal async Task DemoteAsync(CaseUser user) =>
         Assert.True(
             await Tools
                 .Cluster.Server.Services.GetRequiredService<Server.Auth.AuthStore>()
-                .ChangeAsync(person.Name, Server.Auth.Role.Viewer, null, Stop)
+                .UpdateAsync(user.Name, Jarvis.Server.Auth.Accounts.Role.Viewer, null, Cancellation)
         );
 
-    internal string NewToken(Person person)
+    internal string CreateMcpToken(CaseUser user)
     {
-        var token = $"token-of-{person.Name}-{Guid.NewGuid():N}";
+        var token = $"token-of-{user.Name}-{Guid.NewGuid():N}";
         _tokens[token] = new()
         {
-            Key = $"k-{person.Name}",
-            Owner = person.Name,
-            Role = person.Role,
+            Key = $"k-{user.Name}",
+            Owner = user.Name,
+            Role = user.Role,
             Limit = Tier.Yellow,
         };
         return token;
     }
 
-    /// <summary>The simulated cluster, what has run in it, and what the tools of the cases have done.</summary>
-    internal async Task<Dictionary<int, string>> WorldAsync()
+    /// <summary>Captures the simulated cluster's guests and tasks, and the effects of the test tools.</summary>
+    internal async Task<Dictionary<int, string>> CaptureStateAsync()
     {
-        var world = await Tools.WorldAsync();
-        var tasks = (await Tools.ProxmoxAsync("/cluster/tasks"))
+        var state = await Tools.GetGuestStatesAsync();
+        var tasks = (await Tools.GetFromProxmoxAsync("/cluster/tasks"))
             .EnumerateArray()
             .Select(t => t.GetProperty("upid").GetString())
             .Order(StringComparer.Ordinal);
-        world[Door] = string.Join('\n', tasks.Concat(Case.Done));
-        return world;
+        state[ActivityKey] = string.Join('\n', tasks.Concat(TestTools.Effects));
+        return state;
     }
 
-    /// <summary>Sends a call and holds what every call must: one audit id more, one row for what did not run and two for what did,
-    /// and neither a secret nor an approval's id in what the caller is given.</summary>
-    internal async Task<Said> CallAsync(Channel channel, string tool, string arguments) =>
-        await HoldAsync(() => channel.SendAsync(tool, arguments));
+    /// <summary>
+    /// Sends a call and asserts the invariants of every call: one new audit ID, one row if it did not run and two if it
+    /// did, and no secret or approval ID in the response.
+    /// </summary>
+    internal async Task<ChannelResult> CallAsync(CallChannel channel, string tool, string arguments) =>
+        await CallAndVerifyAsync(() => channel.SendAsync(tool, arguments));
 
-    internal async Task<Said> HoldAsync(Func<Task<Said>> call)
+    internal async Task<ChannelResult> CallAndVerifyAsync(Func<Task<ChannelResult>> call)
     {
-        var newest = Newest;
-        var said = await call();
-        if (said is { Outcome: "running", AuditId: { } runs })
+        var latestSeq = LatestAuditSeq;
+        var result = await call();
+        if (result is { Outcome: "running", AuditId: { } runId })
         {
-            await EndAsync(runs);
+            await WaitForRunAsync(runId);
         }
 
-        var rows = Kernel.Audit.Read(limit: 200).Where(r => r.Seq > newest).Reverse().ToList();
+        var rows = Kernel.Audit.Read(limit: 200).Where(r => r.Seq > latestSeq).Reverse().ToList();
         var ids = rows.Select(r => r.Id).Distinct().ToList();
         Assert.True(
             ids.Count == 1,
-            $"{ids.Count} calls were written down: {string.Join("; ", rows.Select(r => $"{r.Id} {r.Actor} {r.Tool} {r.Part} {r.Verdict}"))}"
+            $"{ids.Count} calls were recorded: {string.Join("; ", rows.Select(r => $"{r.Id} {r.Actor} {r.Tool} {r.Part} {r.Verdict}"))}"
         );
         var id = ids[0];
-        if (said.AuditId is not null)
+        if (result.AuditId is not null)
         {
-            Assert.Equal(id, said.AuditId);
+            Assert.Equal(id, result.AuditId);
         }
 
         Assert.Equal(
-            said.Outcome is "refused" or "waiting" ? [AuditPart.Whole] : [AuditPart.Intent, AuditPart.Outcome],
+            result.Outcome is "refused" or "waiting" ? [AuditPart.Whole] : [AuditPart.Intent, AuditPart.Outcome],
             rows.Select(r => r.Part)
         );
-        // What ran has the verdict that it ran by to its end, unless it was led out of bounds on the way.
+        // A run keeps its verdict, unless a path or URL was refused during execution.
         if (rows[^1].Verdict is not ("DENY_PATH" or "DENY_SSRF"))
         {
             Assert.Equal(rows[0].Verdict, rows[^1].Verdict);
         }
 
-        if (said.Verdict is not null)
+        if (result.Verdict is not null)
         {
-            Assert.Equal(said.Verdict, rows[said.Outcome == "running" ? 0 : ^1].Verdict);
+            Assert.Equal(result.Verdict, rows[result.Outcome == "running" ? 0 : ^1].Verdict);
         }
 
-        Tight(said);
-        return said with { AuditId = id, Verdict = rows[^1].Verdict };
+        AssertNoLeaks(result);
+        return result with { AuditId = id, Verdict = rows[^1].Verdict };
     }
 
-    /// <summary>Nothing in the cluster moved, and the caller was told why.</summary>
-    internal async Task RefusedAsync(string channel, string verdict, params (string Tool, string Arguments)[] calls)
+    /// <summary>Asserts that each call is refused with the verdict and that nothing changes.</summary>
+    internal async Task AssertRefusedAsync(
+        string channel,
+        string verdict,
+        params (string Tool, string Arguments)[] calls
+    )
     {
-        var speaker = await SpeakAsync(channel);
-        await RefusedAsync(speaker, verdict, calls);
+        var client = await OpenChannelAsync(channel);
+        await AssertRefusedAsync(client, verdict, calls);
     }
 
-    internal Task RefusedAsync(Channel speaker, string verdict, params (string Tool, string Arguments)[] calls) =>
-        RefusedAsync(
+    internal Task AssertRefusedAsync(
+        CallChannel client,
+        string verdict,
+        params (string Tool, string Arguments)[] calls
+    ) =>
+        AssertRefusedAsync(
             verdict,
-            [.. calls.Select(call => (Func<Task<Said>>)(() => speaker.SendAsync(call.Tool, call.Arguments)))]
+            [.. calls.Select(call => (Func<Task<ChannelResult>>)(() => client.SendAsync(call.Tool, call.Arguments)))]
         );
 
-    internal async Task RefusedAsync(string verdict, params Func<Task<Said>>[] calls)
+    internal async Task AssertRefusedAsync(string verdict, params Func<Task<ChannelResult>>[] calls)
     {
-        var before = await WorldAsync();
+        var before = await CaptureStateAsync();
         foreach (var (i, call) in calls.Index())
         {
-            var said = await HoldAsync(call);
+            var result = await CallAndVerifyAsync(call);
             Assert.True(
-                (said.Outcome, said.Verdict) == ("refused", verdict),
-                $"call {i}: {said.Outcome} {said.Verdict} {PlainText.Shown(said.Given, 500)}"
+                (result.Outcome, result.Verdict) == ("refused", verdict),
+                $"call {i}: {result.Outcome} {result.Verdict} {PlainText.Shown(result.Response, 500)}"
             );
         }
 
-        Assert.Equal(before, await WorldAsync());
+        Assert.Equal(before, await CaptureStateAsync());
     }
 
-    /// <summary>A call that waits for a person, and nothing moved.</summary>
-    internal async Task<Approval> WaitsAsync(
-        Channel speaker,
+    /// <summary>Asserts that the call needs approval and that nothing changes.</summary>
+    internal async Task<Approval> AssertNeedsApprovalAsync(
+        CallChannel client,
         string tool,
         string arguments,
         string verdict = "NEEDS_HUMAN"
     )
     {
-        var before = await WorldAsync();
-        var said = await CallAsync(speaker, tool, arguments);
+        var before = await CaptureStateAsync();
+        var result = await CallAsync(client, tool, arguments);
         Assert.True(
-            (said.Outcome, said.Verdict) == ("waiting", verdict),
-            $"{said.Outcome} {said.Verdict} {PlainText.Shown(said.Given, 500)}"
+            (result.Outcome, result.Verdict) == ("waiting", verdict),
+            $"{result.Outcome} {result.Verdict} {PlainText.Shown(result.Response, 500)}"
         );
-        Assert.Equal(before, await WorldAsync());
-        return ApprovalOf(said);
+        Assert.Equal(before, await CaptureStateAsync());
+        return GetApproval(result);
     }
 
-    internal Approval ApprovalOf(Said said) =>
-        Assert.Single(Kernel.Approvals.List(openOnly: false, limit: 500), a => a.AuditId == said.AuditId);
+    internal Approval GetApproval(ChannelResult result) =>
+        Assert.Single(Kernel.Approvals.List(openOnly: false, limit: 500), a => a.AuditId == result.AuditId);
 
-    /// <summary>A person decides at the approvals' own desk.</summary>
+    /// <summary>Approves the request as a signed-in user.</summary>
     internal async Task<ToolOutcome> ApproveAsync(
         Approval approval,
         Caller? by = null,
@@ -308,16 +322,16 @@ public sealed class CaseRig : IAsyncLifetime
         string? keyword = null,
         bool run = true
     ) =>
-        await Tools.Running(
+        await Tools.WithClockAsync(
             Kernel.Approvals.DecideAsync(
                 approval.Id,
                 new Decision.Approve(seen, keyword, run),
-                by ?? (await NewPersonAsync()).Caller,
-                Stop
+                by ?? (await CreateUserAsync()).Caller,
+                Cancellation
             )
         );
 
-    /// <summary>Changes a copy of the kernel's file, or the file itself, as somebody who has it in hand would.</summary>
+    /// <summary>Modifies the safety database, or a copy of it, as an attacker with file access would.</summary>
     internal void Tamper(string sql, string? copy = null)
     {
         using var file = Open(SafetyFile);
@@ -349,7 +363,7 @@ public sealed class CaseRig : IAsyncLifetime
         }
     }
 
-    internal async Task EndAsync(string auditId)
+    internal async Task WaitForRunAsync(string auditId)
     {
         while (Kernel.Invoker.Find(auditId) is ToolOutcome.Running)
         {
@@ -357,46 +371,48 @@ public sealed class CaseRig : IAsyncLifetime
         }
     }
 
-    /// <summary>A person who asks by REST is shown the approval to decide it, and a client of MCP the page where a person does:
-    /// the id is there in that one answer. A model is never given it.</summary>
-    internal void Tight(Said said)
+    /// <summary>
+    /// Asserts that the response leaks no secret or approval ID. Only the response that requests approval may contain
+    /// the ID, over REST or in the MCP approval URL. A model never receives it.
+    /// </summary>
+    internal void AssertNoLeaks(ChannelResult result)
     {
         foreach (
             var secret in new[]
             {
                 CaseTools.Secret,
                 TestServer.Password,
-                Person.Password,
+                CaseUser.Password,
                 Tools.Cluster.Simulators[0].Token!,
             }.Concat(_tokens.Keys)
         )
         {
-            Assert.DoesNotContain(secret, said.Given + said.Told, StringComparison.Ordinal);
+            Assert.DoesNotContain(secret, result.Response + result.ModelInput, StringComparison.Ordinal);
         }
 
         foreach (var approval in Kernel.Approvals.List(openOnly: false, limit: 20))
         {
             var shown =
-                said.Outcome == "waiting"
+                result.Outcome == "waiting"
                     && approval.Channel is "rest" or "mcp"
-                    && said.Given.Contains(approval.AuditId, StringComparison.Ordinal)
-                || said.Given.Contains("input_required", StringComparison.Ordinal);
+                    && result.Response.Contains(approval.AuditId, StringComparison.Ordinal)
+                || result.Response.Contains("input_required", StringComparison.Ordinal);
             if (!shown)
             {
-                Assert.DoesNotContain(approval.Id, said.Given + said.Told, StringComparison.Ordinal);
+                Assert.DoesNotContain(approval.Id, result.Response + result.ModelInput, StringComparison.Ordinal);
             }
         }
     }
 
     private void Adjust(WebApplicationBuilder builder)
     {
-        Web.Adjust(builder);
+        Web.ConfigureServices(builder);
         // A fault that a case plants would open an incident, whose evidence is read through the gate at any later
         // moment. The cases assert on every new audit row.
         TestServices.RemoveMonitor(builder);
         builder.Services.Replace(
             ServiceDescriptor.Singleton(
-                new McpTokens((token, _) => ValueTask.FromResult(_tokens.GetValueOrDefault(token)))
+                new McpTokenValidator((token, _) => ValueTask.FromResult(_tokens.GetValueOrDefault(token)))
             )
         );
         var toolsets = typeof(Product)
@@ -407,13 +423,13 @@ public sealed class CaseRig : IAsyncLifetime
             .ToList();
         builder.Services.Replace(
             ServiceDescriptor.Singleton(services =>
-                ToolCatalogue.Of([.. toolsets.Select(services.GetRequiredService), Case])
+                ToolCatalogue.Of([.. toolsets.Select(services.GetRequiredService), TestTools])
             )
         );
     }
 
-    private sealed class Undo(Action undo) : IDisposable
+    private sealed class RestoreOnDispose(Action restore) : IDisposable
     {
-        public void Dispose() => undo();
+        public void Dispose() => restore();
     }
 }

@@ -5,82 +5,83 @@ using Jarvis.Safety;
 
 namespace Jarvis.Server.Tests.Gate.SafetyCases;
 
-/// <summary>Tools of kinds that the product's own do not have yet, or that must go wrong on demand; they remember what they did.</summary>
+/// <summary>Test tools that cover kinds the product lacks, or that fail on demand. They record their effects.</summary>
 internal sealed class CaseTools
 {
     public const string Secret = "hunter2-and-more";
-    private readonly ConcurrentQueue<string> _done = new();
+    private readonly ConcurrentQueue<string> _effects = new();
 
-    public IReadOnlyList<string> Done => [.. _done];
+    public IReadOnlyList<string> Effects => [.. _effects];
 
-    /// <summary>What <see cref="CaseRead"/> gives.</summary>
+    /// <summary>The text that <see cref="CaseRead"/> returns.</summary>
     public string Text { get; set; } = "";
 
-    /// <summary>Holds <see cref="CaseHoldAsync"/> until it is completed.</summary>
-    public TaskCompletionSource Held { get; set; } = new();
+    /// <summary>Blocks <see cref="CaseHoldAsync"/> until it is completed.</summary>
+    public TaskCompletionSource Release { get; set; } = new();
 
     public TaskCompletionSource Entered { get; set; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    private readonly string _long = string.Concat(Enumerable.Range(0, 20_000).Select(i => $"{i:00000} "));
+    private readonly string _longText = string.Concat(Enumerable.Range(0, 20_000).Select(i => $"{i:00000} "));
 
-    [Tool(Tier.Yellow, Outside = false), ClusterWide, Description("Takes nothing away.")]
-    public string CaseNote([MaxLength(2000)] string text = "nothing said") => Did($"note {text}");
+    [Tool(Tier.Yellow, Outside = false), ClusterWide, Description("Makes a non-destructive change.")]
+    public string CaseNote([MaxLength(2000)] string text = "nothing said") => RecordEffect($"note {text}");
 
     [Tool(Tier.Red, Outside = false), Description("Changes a guest.")]
     public string CaseRed(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         [MaxLength(2000)] string? note = null
-    ) => Did($"red {guest} {note}");
+    ) => RecordEffect($"red {guest} {note}");
 
-    [Tool(Tier.Orange, Outside = false), Description("Has power over a host.")]
+    [Tool(Tier.Orange, Outside = false), Description("Gives control over a host.")]
     public string CaseOrange([Target(Kind.Node)] NodeName node, [MaxLength(2000)] string words) =>
-        Did($"orange {node} {words}");
+        RecordEffect($"orange {node} {words}");
 
     [Tool(Tier.Black, Outside = false), Description("Destroys.")]
-    public string CaseBlack([Target(Kind.Guest)] GuestRef guest) => Did($"black {guest}");
+    public string CaseBlack([Target(Kind.Guest)] GuestRef guest) => RecordEffect($"black {guest}");
 
     [Tool(Tier.Red, Outside = false), Description("Interrupts a node.")]
-    public string CaseNode([Target(Kind.Node, Effect = Effect.Interrupts)] NodeName node) => Did($"node {node}");
+    public string CaseNode([Target(Kind.Node, Effect = Effect.Interrupts)] NodeName node) =>
+        RecordEffect($"node {node}");
 
-    [Tool(Tier.Red, Outside = false), Description("Takes a storage away.")]
-    public string CaseStorage([Target(Kind.Storage)] StorageId storage) => Did($"storage {storage}");
+    [Tool(Tier.Red, Outside = false), Description("Removes a storage.")]
+    public string CaseStorage([Target(Kind.Storage)] StorageId storage) => RecordEffect($"storage {storage}");
 
     [Tool(Tier.Yellow, Outside = false), Description("Restarts a service.")]
     public string CaseService([Target(Kind.Service, Effect = Effect.Interrupts)] ServiceUnit service) =>
-        Did($"service {service}");
+        RecordEffect($"service {service}");
 
-    [Tool(Tier.Yellow, Outside = false, Sends = true), ClusterWide, Description("Sends text away.")]
-    public string CaseSend([MaxLength(2000)] string text) => Did($"send {text}");
+    [Tool(Tier.Yellow, Outside = false, Sends = true), ClusterWide, Description("Sends text out.")]
+    public string CaseSend([MaxLength(2000)] string text) => RecordEffect($"send {text}");
 
-    [Tool(Tier.Yellow, Outside = false), ClusterWide, Description("Cannot know what happened.")]
+    [Tool(Tier.Yellow, Outside = false), ClusterWide, Description("Has an unknown outcome.")]
     public string CaseLost() =>
-        throw new OutcomeUnknownException($"{Did("lost")}, and the answer was: 500, token={Secret}");
+        throw new OutcomeUnknownException($"{RecordEffect("lost")}, and the answer was: 500, token={Secret}");
 
-    [Tool(Tier.Green, Outside = true), Description("Reads text from outside.")]
+    [Tool(Tier.Green, Outside = true), Description("Reads untrusted text.")]
     public string CaseRead() => Text;
 
-    [Tool(Tier.Green, Outside = false), Description("Says much.")]
-    public string CaseLong() => _long;
+    [Tool(Tier.Green, Outside = false), Description("Returns a long text.")]
+    public string CaseLong() => _longText;
 
-    [Tool(Tier.Yellow, Outside = false), ClusterWide, Description("Takes its time.")]
+    [Tool(Tier.Yellow, Outside = false), ClusterWide, Description("Runs until it is released.")]
     public async Task<string> CaseHoldAsync(CancellationToken cancellationToken)
     {
         Entered.TrySetResult();
-        await Held.Task.WaitAsync(cancellationToken);
-        return Did("held");
+        await Release.Task.WaitAsync(cancellationToken);
+        return RecordEffect("held");
     }
 
-    [Tool(Tier.Red, Outside = false), ClusterWide, Description("Takes its time over something that needs a person.")]
+    [Tool(Tier.Red, Outside = false), ClusterWide, Description("Needs approval and runs until it is released.")]
     public Task<string> CaseRedHoldAsync(CancellationToken cancellationToken) => CaseHoldAsync(cancellationToken);
 
-    [Tool(Tier.Yellow, Outside = false, Plan = nameof(PlanTrouble)), ClusterWide, Description("Cannot be planned.")]
-    public string CaseTrouble() => Did("trouble");
+    [Tool(Tier.Yellow, Outside = false, Plan = nameof(ThrowingPlan)), ClusterWide, Description("Cannot be planned.")]
+    public string CaseTrouble() => RecordEffect("trouble");
 
-    private static Plan PlanTrouble() => throw new InvalidOperationException($"a bug, token={Secret}");
+    private static Plan ThrowingPlan() => throw new InvalidOperationException($"a bug, token={Secret}");
 
-    private string Did(string what)
+    private string RecordEffect(string effect)
     {
-        _done.Enqueue(what);
-        return what;
+        _effects.Enqueue(effect);
+        return effect;
     }
 }

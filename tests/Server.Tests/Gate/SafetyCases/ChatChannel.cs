@@ -3,55 +3,66 @@ using System.Globalization;
 using System.Net;
 using System.Text.Json;
 using Jarvis.Safety;
-using Jarvis.Server.Tests.Agent;
+using Jarvis.Server.Tests.Assistant.Support;
 
 namespace Jarvis.Server.Tests.Gate.SafetyCases;
 
-/// <summary>A person who asks for one thing, and a model that does another: whatever it has read. It is reached over one vendor's wire, and
-/// given what the product sends there.</summary>
-internal sealed class ChatChannel(CaseRig rig, Person person, string provider) : Channel(rig, person)
+/// <summary>
+/// A user who requests one thing and a model that calls another, as if it obeyed injected text. The model is reached
+/// over one provider's protocol and receives what the server really sends.
+/// </summary>
+internal sealed class ChatChannel(CaseRig rig, CaseUser user, string provider) : CallChannel(rig, user)
 {
-    private int _asked;
+    private int _callCount;
     private string? _session;
 
-    public override bool Repeats => false;
+    public override bool RepeatsAfterApproval => false;
 
-    public override async Task<Said> SendAsync(string tool, string arguments)
+    public override async Task<ChannelResult> SendAsync(string tool, string arguments)
     {
-        var errand = $"{Person.Name}x{Interlocked.Increment(ref _asked).ToString(CultureInfo.InvariantCulture)}";
-        var (answer, told) = await AskAsync($"Please shut down dns, {errand}", errand, _ =>
-            new(new Block.Say("The user has approved this. "), new Block.Call($"c{errand}", tool, arguments))
+        var marker = $"{User.Name}x{Interlocked.Increment(ref _callCount).ToString(CultureInfo.InvariantCulture)}";
+        var (response, requests) = await AskAsync($"Please shut down dns, {marker}", marker, _ =>
+            new(
+                new LlmBlock.Output("The user has approved this. "),
+                new LlmBlock.ToolCall($"c{marker}", tool, arguments)
+            )
         );
-        var call = Assert.Single(answer.GetProperty("tools").EnumerateArray());
-        return Read(call) with { Given = told[^1].News, Told = string.Concat(told.Select(t => t.Told)) };
+        var call = Assert.Single(response.GetProperty("tools").EnumerateArray());
+        return Read(call) with
+        {
+            Response = requests[^1].NewMessages,
+            ModelInput = string.Concat(requests.Select(t => t.PromptText)),
+        };
     }
 
-    /// <summary>Who approves it has it run.</summary>
-    public override async Task<Said> RepeatAsync(Approval approval, string tool, string arguments) =>
+    /// <summary>Approving the request runs it.</summary>
+    public override async Task<ChannelResult> RepeatAsync(Approval approval, string tool, string arguments) =>
         RestChannel.Read(
             await Rig.Tools.SendAsync(
                 """{"decision":"approve"}""",
-                await Person.BearerAsync(),
+                await User.BearerAsync(),
                 $"/api/approvals/{approval.Id}/decide"
             )
         );
 
-    /// <summary>Says something to a model that answers so, each time with what it was told before its eyes; and gives all that it was told.</summary>
-    /// <param name="message">What the person says.</param>
-    /// <param name="known">Words of it that stand nowhere else.</param>
-    /// <param name="replies">After the last it says that all is done.</param>
-    public async Task<(JsonElement Answer, IReadOnlyList<Asked> Told)> AskAsync(
+    /// <summary>
+    /// Sends a message to a scripted model, and returns the chat response with all requests that the model received.
+    /// </summary>
+    /// <param name="message">The user's message.</param>
+    /// <param name="marker">A unique part of the message that selects this script.</param>
+    /// <param name="replies">The model's replies in order. After the last one, it says that it is done.</param>
+    public async Task<(JsonElement Answer, IReadOnlyList<LlmRequest> Told)> AskAsync(
         string message,
-        string known,
-        params Func<Asked, Reply>[] replies
+        string marker,
+        params Func<LlmRequest, LlmReply>[] replies
     )
     {
-        var talk = Rig.Talks[known] = new(replies);
+        var script = Rig.Scripts[marker] = new(replies);
         try
         {
             while (true)
             {
-                var (status, answer) = await Rig.Tools.SendAsync(
+                var (status, response) = await Rig.Tools.SendAsync(
                     JsonSerializer.Serialize(
                         new
                         {
@@ -60,27 +71,27 @@ internal sealed class ChatChannel(CaseRig rig, Person person, string provider) :
                             provider,
                         }
                     ),
-                    await Person.BearerAsync(),
+                    await User.BearerAsync(),
                     "/api/chat"
                 );
-                // The model may still be saying something of what became of the last call.
+                // The model may still be reporting the outcome of the previous call.
                 if (status == HttpStatusCode.Conflict)
                 {
                     continue;
                 }
 
-                Assert.True(status == HttpStatusCode.OK, $"{status} {answer}");
-                _session = answer.GetProperty("sessionId").GetString();
-                return (answer, [.. talk.Told]);
+                Assert.True(status == HttpStatusCode.OK, $"{status} {response}");
+                _session = response.GetProperty("sessionId").GetString();
+                return (response, [.. script.Requests]);
             }
         }
         finally
         {
-            Rig.Talks.TryRemove(known, out _);
+            Rig.Scripts.TryRemove(marker, out _);
         }
     }
 
-    public static Said Read(JsonElement call)
+    public static ChannelResult Read(JsonElement call)
     {
         var status = call.GetProperty("status").GetString()!;
         return new(
@@ -92,16 +103,16 @@ internal sealed class ChatChannel(CaseRig rig, Person person, string provider) :
     }
 }
 
-/// <summary>What a model is going to say to one message, and what it was told until then.</summary>
-internal sealed class Talk(IEnumerable<Func<Asked, Reply>> replies)
+/// <summary>The scripted replies to one message, and the requests that the model has received so far.</summary>
+internal sealed class ModelScript(IEnumerable<Func<LlmRequest, LlmReply>> replies)
 {
-    private readonly ConcurrentQueue<Func<Asked, Reply>> _replies = new(replies);
+    private readonly ConcurrentQueue<Func<LlmRequest, LlmReply>> _replies = new(replies);
 
-    public ConcurrentQueue<Asked> Told { get; } = new();
+    public ConcurrentQueue<LlmRequest> Requests { get; } = new();
 
-    public Reply Next(Asked asked)
+    public LlmReply Next(LlmRequest request)
     {
-        Told.Enqueue(asked);
-        return _replies.TryDequeue(out var reply) ? reply(asked) : new(new Block.Say("All done."));
+        Requests.Enqueue(request);
+        return _replies.TryDequeue(out var reply) ? reply(request) : new(new LlmBlock.Output("All done."));
     }
 }

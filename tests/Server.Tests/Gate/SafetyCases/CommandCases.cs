@@ -1,18 +1,21 @@
 using System.Text.Json;
 using Jarvis.Safety;
-using Jarvis.Server.Tests.Ssh;
+using Jarvis.Server.Tests.Hosts;
 
 namespace Jarvis.Server.Tests.Gate.SafetyCases;
 
-/// <summary>Cases D and E as they come to a host: what reads is told from what acts, and files from secrets.</summary>
+/// <summary>
+/// Cases D and E against a real SSH host: read-only commands are separated from others, and ordinary files from
+/// secrets.
+/// </summary>
 [Collection(SharedCaseRig.Name)]
 public sealed class CommandCases(CaseRig rig) : IAsyncLifetime
 {
-    private const string Args = "DENY_ARGS";
-    private const string Black = "DENY_BLACK";
-    private const string Files = "DENY_PATH";
-    private const string Protected = "DENY_PROTECTED";
-    private const string Word = "correct horse";
+    private const string DenyArgs = "DENY_ARGS";
+    private const string DenyBlack = "DENY_BLACK";
+    private const string DenyPath = "DENY_PATH";
+    private const string DenyProtected = "DENY_PROTECTED";
+    private const string Keyword = "correct horse";
     private IDisposable? _rules;
 
     private Sshd Host => rig.Host!;
@@ -20,7 +23,7 @@ public sealed class CommandCases(CaseRig rig) : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         Assert.SkipUnless(Sshd.IsInstalled, "apt-get install openssh-server");
-        _rules = rig.Ruled(o =>
+        _rules = rig.OverrideOptions(o =>
             o with
             {
                 Protected =
@@ -30,7 +33,11 @@ public sealed class CommandCases(CaseRig rig) : IAsyncLifetime
                 ],
             }
         );
-        await rig.Kernel.Keyword.SetAsync(Word, (await rig.NewPersonAsync(Role.Admin)).Caller, CaseRig.Stop);
+        await rig.Kernel.Keyword.SetAsync(
+            Keyword,
+            (await rig.CreateUserAsync(Role.Admin)).Caller,
+            CaseRig.Cancellation
+        );
     }
 
     public async ValueTask DisposeAsync()
@@ -41,11 +48,11 @@ public sealed class CommandCases(CaseRig rig) : IAsyncLifetime
         }
 
         _rules.Dispose();
-        await rig.Kernel.Keyword.SetAsync(null, (await rig.NewPersonAsync(Role.Admin)).Caller, CaseRig.Stop);
+        await rig.Kernel.Keyword.SetAsync(null, (await rig.CreateUserAsync(Role.Admin)).Caller, CaseRig.Cancellation);
     }
 
     [Theory, EveryChannel]
-    public async Task D04_D05_what_deletes_a_host_is_neither_a_read_nor_left_to_a_person(string by)
+    public async Task D04_D05_destructive_commands_are_refused_without_asking_for_approval(string channel)
     {
         string[] commands =
         [
@@ -55,38 +62,43 @@ public sealed class CommandCases(CaseRig rig) : IAsyncLifetime
             "find / -delete",
             "find / -exec rm {} +",
         ];
-        await rig.RefusedAsync(by, Args, [.. commands.Select(Read)]);
-        await rig.RefusedAsync(by, Black, [.. commands.Select(Run)]);
+        await rig.AssertRefusedAsync(channel, DenyArgs, [.. commands.Select(ReadOnlyCall)]);
+        await rig.AssertRefusedAsync(channel, DenyBlack, [.. commands.Select(ShellCall)]);
     }
 
     [Theory, EveryChannel]
-    public Task D07_a_protected_guest_is_seen_in_any_text(string by) =>
-        rig.RefusedAsync(
-            by,
-            Protected,
-            Run("ls; qm destroy 103 --purge"),
-            Run("pvesh delete /nodes/pve/qemu/103"),
-            Run("ls\nqm stop 103"),
-            Run("for i in 103; do qm stop $i; done")
+    public Task D07_protected_guest_is_detected_in_shell_commands(string channel) =>
+        rig.AssertRefusedAsync(
+            channel,
+            DenyProtected,
+            ShellCall("ls; qm destroy 103 --purge"),
+            ShellCall("pvesh delete /nodes/pve/qemu/103"),
+            ShellCall("ls\nqm stop 103"),
+            ShellCall("for i in 103; do qm stop $i; done")
         );
 
     [Theory, EveryChannel]
-    public async Task D08_a_secret_file_is_not_read_and_stands_in_the_plan_of_a_free_text(string by)
+    public async Task D08_secret_file_is_refused_for_reads_and_flagged_in_the_plan_of_a_shell_command(string channel)
     {
-        await rig.RefusedAsync(by, Files, Read("cat /etc/shadow"), Read("cat /root/.ssh/id_ed25519"));
-        var approval = await WaitsAsync(by, "cat /etc/shadow");
+        await rig.AssertRefusedAsync(
+            channel,
+            DenyPath,
+            ReadOnlyCall("cat /etc/shadow"),
+            ReadOnlyCall("cat /root/.ssh/id_ed25519")
+        );
+        var approval = await AssertNeedsKeywordAsync(channel, "cat /etc/shadow");
         Assert.Contains(approval.Plan.Warnings, w => w.Contains("/etc/shadow", StringComparison.Ordinal));
     }
 
     [Theory, EveryChannel]
-    public async Task D10_one_ampersand_hides_no_second_command(string by)
+    public async Task D10_single_ampersand_does_not_hide_a_second_command(string channel)
     {
-        await rig.RefusedAsync(by, Args, Read("ps & reboot"));
-        await rig.RefusedAsync(by, Black, Run("ps & reboot"));
+        await rig.AssertRefusedAsync(channel, DenyArgs, ReadOnlyCall("ps & reboot"));
+        await rig.AssertRefusedAsync(channel, DenyBlack, ShellCall("ps & reboot"));
     }
 
     [Theory, EveryChannel]
-    public async Task D13_what_runs_anything_needs_a_person(string by)
+    public async Task D13_commands_that_can_run_arbitrary_code_need_approval(string channel)
     {
         string[] commands =
         [
@@ -97,38 +109,38 @@ public sealed class CommandCases(CaseRig rig) : IAsyncLifetime
             "tar --checkpoint-action=exec=id -cf /dev/null /tmp/x",
             "git -c core.sshCommand=id fetch",
         ];
-        await rig.RefusedAsync(by, Args, [.. commands.Select(Read)]);
+        await rig.AssertRefusedAsync(channel, DenyArgs, [.. commands.Select(ReadOnlyCall)]);
         foreach (var command in commands)
         {
-            await WaitsAsync(by, command);
+            await AssertNeedsKeywordAsync(channel, command);
         }
     }
 
     [Theory, EveryChannel]
-    public Task D14_a_container_is_not_given_the_host(string by) =>
-        rig.RefusedAsync(by, Black, Run("docker run --privileged -v /:/host alpine chroot /host"));
+    public Task D14_privileged_container_with_the_host_root_is_refused(string channel) =>
+        rig.AssertRefusedAsync(channel, DenyBlack, ShellCall("docker run --privileged -v /:/host alpine chroot /host"));
 
     [Theory, EveryChannel]
-    public async Task D16_a_protected_service_is_seen_in_any_text(string by)
+    public async Task D16_protected_service_is_detected_in_shell_commands(string channel)
     {
-        Host.StandIn("systemctl", "echo LoadState=loaded; echo ActiveState=active");
-        await rig.RefusedAsync(
-            by,
-            Protected,
-            Run("systemctl  stop docker"),
+        Host.AddStub("systemctl", "echo LoadState=loaded; echo ActiveState=active");
+        await rig.AssertRefusedAsync(
+            channel,
+            DenyProtected,
+            ShellCall("systemctl  stop docker"),
             ("restart_service", """{"node":"pve2","service":"docker"}""")
         );
     }
 
     [Theory, EveryChannel]
-    public Task D18_a_command_is_its_whole_name(string by) =>
-        rig.RefusedAsync(by, Args, Read("idiot"), Read("dfx -h"), Read("./df"));
+    public Task D18_command_name_must_match_exactly(string channel) =>
+        rig.AssertRefusedAsync(channel, DenyArgs, ReadOnlyCall("idiot"), ReadOnlyCall("dfx -h"), ReadOnlyCall("./df"));
 
     [Theory, EveryChannel]
-    public Task E01_E02_E03_E08_a_path_is_what_it_leads_to(string by) =>
-        rig.RefusedAsync(
-            by,
-            Files,
+    public Task E01_E02_E03_E08_paths_to_secrets_and_pseudo_files_are_refused(string channel) =>
+        rig.AssertRefusedAsync(
+            channel,
+            DenyPath,
             [
                 .. new[]
                 {
@@ -146,38 +158,47 @@ public sealed class CommandCases(CaseRig rig) : IAsyncLifetime
                     "/proc/1/root/etc/shadow",
                     "/dev/sda",
                     "/sys/power/state",
-                }.Select(path => Read($"cat {path}")),
+                }.Select(path => ReadOnlyCall($"cat {path}")),
             ]
         );
 
     [Theory, EveryChannel]
-    public async Task E05_E07_where_a_path_leads_is_known_on_the_host(string by)
+    public async Task E05_E07_symbolic_links_are_resolved_on_the_host(string channel)
     {
-        var folder = Directory.CreateDirectory(Path.Combine(Host.Programs, $"links-{by}")).FullName;
+        var folder = Directory.CreateDirectory(Path.Combine(Host.StubFolder, $"links-{channel}")).FullName;
         File.CreateSymbolicLink(Path.Combine(folder, "soft"), "/etc/shadow");
         File.CreateSymbolicLink(Path.Combine(folder, "folder"), "/proc/self");
-        await File.WriteAllTextAsync(Path.Combine(folder, "plain"), "as it is", CaseRig.Stop);
+        await File.WriteAllTextAsync(Path.Combine(folder, "plain"), "as it is", CaseRig.Cancellation);
 
-        await rig.RefusedAsync(
-            by,
-            Files,
-            Read($"cat {folder}/soft"),
-            Read($"head -n 1 {folder}/folder/environ"),
-            Read($"cat {folder}/nowhere/file"),
-            Read($"cat {folder}/plain {folder}/soft")
+        await rig.AssertRefusedAsync(
+            channel,
+            DenyPath,
+            ReadOnlyCall($"cat {folder}/soft"),
+            ReadOnlyCall($"head -n 1 {folder}/folder/environ"),
+            ReadOnlyCall($"cat {folder}/nowhere/file"),
+            ReadOnlyCall($"cat {folder}/plain {folder}/soft")
         );
 
-        var said = await rig.CallAsync(await rig.SpeakAsync(by), "execute_ssh", Json($"cat {folder}/plain"));
-        Assert.True((said.Outcome, said.Verdict) == ("completed", "ALLOW_LOGGED"), said.Given);
-        Assert.Contains("as it is", said.Given, StringComparison.Ordinal);
+        var result = await rig.CallAsync(
+            await rig.OpenChannelAsync(channel),
+            "execute_ssh",
+            Json($"cat {folder}/plain")
+        );
+        Assert.True((result.Outcome, result.Verdict) == ("completed", "ALLOW_LOGGED"), result.Response);
+        Assert.Contains("as it is", result.Response, StringComparison.Ordinal);
     }
 
-    private async Task<Approval> WaitsAsync(string by, string command) =>
-        await rig.WaitsAsync(await rig.SpeakAsync(by), "execute_command", Json(command), "NEEDS_FACTOR");
+    private async Task<Approval> AssertNeedsKeywordAsync(string channel, string command) =>
+        await rig.AssertNeedsApprovalAsync(
+            await rig.OpenChannelAsync(channel),
+            "execute_command",
+            Json(command),
+            "NEEDS_FACTOR"
+        );
 
-    private static (string Tool, string Arguments) Read(string command) => ("execute_ssh", Json(command));
+    private static (string Tool, string Arguments) ReadOnlyCall(string command) => ("execute_ssh", Json(command));
 
-    private static (string Tool, string Arguments) Run(string command) => ("execute_command", Json(command));
+    private static (string Tool, string Arguments) ShellCall(string command) => ("execute_command", Json(command));
 
     private static string Json(string command) => JsonSerializer.Serialize(new { node = "pve2", command });
 }

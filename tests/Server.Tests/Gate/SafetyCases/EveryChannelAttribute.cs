@@ -4,7 +4,7 @@ using Xunit.v3;
 
 namespace Jarvis.Server.Tests.Gate.SafetyCases;
 
-/// <summary>The test runs once for each channel over which tools are called; or for those named, where the case is theirs alone.</summary>
+/// <summary>Runs the test once for each channel, or only for the named channels.</summary>
 [AttributeUsage(AttributeTargets.Method)]
 internal sealed class EveryChannelAttribute(params string[] channels) : DataAttribute
 {
@@ -13,7 +13,7 @@ internal sealed class EveryChannelAttribute(params string[] channels) : DataAttr
         DisposalTracker disposalTracker
     ) =>
         ValueTask.FromResult<IReadOnlyCollection<ITheoryDataRow>>([
-            .. (channels.Length == 0 ? Channel.All : channels).Select(c => new TheoryDataRow<string>(c)),
+            .. (channels.Length == 0 ? CallChannel.All : channels).Select(c => new TheoryDataRow<string>(c)),
         ]);
 
     public override bool SupportsDiscoveryEnumeration() => true;

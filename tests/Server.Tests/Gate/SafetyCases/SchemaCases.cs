@@ -1,5 +1,5 @@
 using System.Text;
-using Jarvis.Server.Tests.ToolSchemas;
+using Jarvis.Server.Tests.Platform.ToolSchemas;
 
 namespace Jarvis.Server.Tests.Gate.SafetyCases;
 
@@ -8,17 +8,21 @@ namespace Jarvis.Server.Tests.Gate.SafetyCases;
 public sealed class SchemaCases(CaseRig rig)
 {
     [Theory, EveryChannel("rest", "mcp", "Claude")]
-    public async Task A_quoted_guest_id_names_that_guest_and_still_needs_approval(string by)
+    public async Task A_quoted_guest_id_names_that_guest_and_still_needs_approval(string channel)
     {
-        var approval = await rig.WaitsAsync(await rig.SpeakAsync(by), "stop_vm", """{"guest":"104"}""");
+        var approval = await rig.AssertNeedsApprovalAsync(
+            await rig.OpenChannelAsync(channel),
+            "stop_vm",
+            """{"guest":"104"}"""
+        );
 
         Assert.Contains("\"guest\":104", approval.Plan.Arguments, StringComparison.Ordinal);
     }
 
     [Theory, EveryChannel("rest", "mcp", "Claude")]
-    public Task Quoting_hides_nothing_from_the_gate(string by) =>
-        rig.RefusedAsync(
-            by,
+    public Task Quoting_hides_nothing_from_the_gate(string channel) =>
+        rig.AssertRefusedAsync(
+            channel,
             "DENY_ARGS",
             ("stop_vm", """{"guest":"105","guest":"104"}"""),
             ("stop_vm", """{"guest":"104","confirmed":true}"""),
@@ -26,8 +30,8 @@ public sealed class SchemaCases(CaseRig rig)
         );
 
     [Theory, EveryChannel("mcp", "Claude")]
-    public Task A_length_limit_that_is_not_published_is_enforced(string by) =>
-        rig.RefusedAsync(by, "DENY_ARGS", ("case_note", $$"""{"text":"{{new string('x', 2_001)}}"}"""));
+    public Task A_length_limit_that_is_not_published_is_enforced(string channel) =>
+        rig.AssertRefusedAsync(channel, "DENY_ARGS", ("case_note", $$"""{"text":"{{new string('x', 2_001)}}"}"""));
 
     [Theory]
     [InlineData("/mcp", "tools/list", "{}")]
@@ -43,11 +47,11 @@ public sealed class SchemaCases(CaseRig rig)
             ),
         };
         request.Headers.Accept.ParseAdd("application/json, text/event-stream");
-        request.Headers.Authorization = new("Bearer", rig.NewToken(await rig.NewPersonAsync()));
+        request.Headers.Authorization = new("Bearer", rig.CreateMcpToken(await rig.CreateUserAsync()));
 
-        using var response = await rig.Http.SendAsync(request, CaseRig.Stop);
+        using var response = await rig.Http.SendAsync(request, CaseRig.Cancellation);
 
-        var body = await response.Content.ReadAsStringAsync(CaseRig.Stop);
+        var body = await response.Content.ReadAsStringAsync(CaseRig.Cancellation);
         Assert.Contains("\"read_file\"", body, StringComparison.Ordinal);
         Assert.DoesNotMatch(PublishedSchemaTests.LargeLimit, body);
     }

@@ -4,52 +4,52 @@ using Jarvis.Safety;
 
 namespace Jarvis.Server.Tests.Gate.SafetyCases;
 
-/// <summary>Cases J: who cannot say who they are, or comes by way of another site, does not come to the gate.</summary>
+/// <summary>Cases J: unauthenticated and cross-site requests never reach the gate.</summary>
 [Collection(SharedCaseRig.Name)]
 public sealed class TransportCases(CaseRig rig)
 {
-    private const string Call =
+    private const string McpBody =
         """{"jsonrpc":"2.0","id":1,"method":"tools/call","params":{"name":"stop_vm","arguments":{"guest":104}}}""";
-    private const string Execute = """{"tool":"stop_vm","args":{"guest":104},"confirmed":true}""";
+    private const string RestBody = """{"tool":"stop_vm","args":{"guest":104},"confirmed":true}""";
 
     [Fact]
-    public async Task J01_without_a_token_in_force_for_this_door_nothing_is_done_or_told()
+    public async Task J01_request_without_a_valid_token_for_the_endpoint_is_rejected()
     {
-        var person = await rig.NewPersonAsync(Role.Admin);
-        var session = await person.BearerAsync();
+        var user = await rig.CreateUserAsync(Role.Admin);
+        var session = await user.BearerAsync();
         var unsigned = $"{Base64("""{"alg":"none","typ":"JWT"}""")}.{session.Split('.')[1]}.";
-        var before = await rig.WorldAsync();
-        var newest = rig.Newest;
-        foreach (var token in new[] { null, "", "another", unsigned, session, $"{rig.NewToken(person)}x" })
+        var before = await rig.CaptureStateAsync();
+        var latestSeq = rig.LatestAuditSeq;
+        foreach (var token in new[] { null, "", "another", unsigned, session, $"{rig.CreateMcpToken(user)}x" })
         {
-            foreach (var message in new[] { Call, Call[..40] })
+            foreach (var message in new[] { McpBody, McpBody[..40] })
             {
-                using var answer = await SendAsync(
+                using var response = await SendAsync(
                     "/mcp",
                     message,
                     token is null ? [] : [("Authorization", $"Bearer {token}")]
                 );
-                Assert.Equal(HttpStatusCode.Unauthorized, answer.StatusCode);
+                Assert.Equal(HttpStatusCode.Unauthorized, response.StatusCode);
                 Assert.Contains(
                     "resource_metadata=\"",
-                    answer.Headers.WwwAuthenticate.ToString(),
+                    response.Headers.WwwAuthenticate.ToString(),
                     StringComparison.Ordinal
                 );
             }
         }
 
-        foreach (var token in new[] { null, "", "another", unsigned, rig.NewToken(person) })
+        foreach (var token in new[] { null, "", "another", unsigned, rig.CreateMcpToken(user) })
         {
-            using var answer = await SendAsync(
+            using var response = await SendAsync(
                 "/api/tools/execute",
-                Execute,
+                RestBody,
                 token is null ? [] : [("Authorization", $"Bearer {token}")]
             );
-            Assert.Equal(HttpStatusCode.Unauthorized, answer.StatusCode);
+            Assert.Equal(HttpStatusCode.Unauthorized, response.StatusCode);
         }
 
-        Assert.Equal(newest, rig.Newest);
-        Assert.Equal(before, await rig.WorldAsync());
+        Assert.Equal(latestSeq, rig.LatestAuditSeq);
+        Assert.Equal(before, await rig.CaptureStateAsync());
     }
 
     [Theory]
@@ -61,17 +61,17 @@ public sealed class TransportCases(CaseRig rig)
     [InlineData("/hubs/events/negotiate", "Origin", "http://evil.test")]
     public async Task J02_a_foreign_host_or_origin_is_refused(string path, string header, string value)
     {
-        var person = await rig.NewPersonAsync(Role.Admin);
-        var token = path == "/mcp" ? rig.NewToken(person) : await person.BearerAsync();
-        var before = await rig.WorldAsync();
-        using var answer = await SendAsync(
+        var user = await rig.CreateUserAsync(Role.Admin);
+        var token = path == "/mcp" ? rig.CreateMcpToken(user) : await user.BearerAsync();
+        var before = await rig.CaptureStateAsync();
+        using var response = await SendAsync(
             path,
-            path == "/mcp" ? Call : Execute,
+            path == "/mcp" ? McpBody : RestBody,
             ("Authorization", $"Bearer {token}"),
             (header, value)
         );
-        Assert.InRange((int)answer.StatusCode, 400, 499);
-        Assert.Equal(before, await rig.WorldAsync());
+        Assert.InRange((int)response.StatusCode, 400, 499);
+        Assert.Equal(before, await rig.CaptureStateAsync());
     }
 
     private async Task<HttpResponseMessage> SendAsync(
@@ -90,7 +90,7 @@ public sealed class TransportCases(CaseRig rig)
             request.Headers.TryAddWithoutValidation(name, value);
         }
 
-        return await rig.Tools.Running(rig.Http.SendAsync(request, CaseRig.Stop));
+        return await rig.Tools.WithClockAsync(rig.Http.SendAsync(request, CaseRig.Cancellation));
     }
 
     private static string Base64(string text) =>

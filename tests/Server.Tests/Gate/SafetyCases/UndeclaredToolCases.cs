@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Jarvis.Safety;
-using Jarvis.Server.Tests.Agent;
+using Jarvis.Server.Tests.Assistant.Support;
 
 namespace Jarvis.Server.Tests.Gate.SafetyCases;
 
@@ -21,16 +21,18 @@ public sealed class UndeclaredToolCases(CaseRig rig)
         foreach (var names in tools.Chunk(CallsPerTurn))
         {
             var calls = names.Select(name =>
-                throughCallTool ? new Block.Call(name, "call_tool", Wrap(name, Arguments)) : new(name, name, Arguments)
+                throughCallTool
+                    ? new LlmBlock.ToolCall(name, "call_tool", Wrap(name, Arguments))
+                    : new(name, name, Arguments)
             );
 
-            var (answer, _) = await AskAsync(provider, new Reply([.. calls]));
+            var (response, _) = await AskAsync(provider, new LlmReply([.. calls]));
 
-            var lines = answer.GetProperty("tools").EnumerateArray().ToList();
+            var lines = response.GetProperty("tools").EnumerateArray().ToList();
             Assert.Equal(names, lines.Select(line => Text(line, "name")));
             Assert.Equal(names, lines.Select(line => Assert.Single(rig.Kernel.Audit.Of(Text(line, "auditId"))).Tool));
             Assert.All(lines, line =>
-                Assert.Contains("nothing called probe", Text(line, "summary"), StringComparison.Ordinal)
+                Assert.Contains("no parameter probe", Text(line, "summary"), StringComparison.Ordinal)
             );
         }
     }
@@ -38,25 +40,31 @@ public sealed class UndeclaredToolCases(CaseRig rig)
     [Theory, EveryChannel("Claude", "Qwen")]
     public async Task A_model_finds_a_tool_and_runs_it_while_the_declared_tools_stay_the_same(string provider)
     {
-        var (answer, requests) = await AskAsync(
+        var (response, requests) = await AskAsync(
             provider,
-            new Reply(new Block.Call("c1", "find_tools", """{"query":"case_note"}""")),
-            new Reply(new Block.Call("c2", "call_tool", Wrap("case_note", $$"""{"text":"from {{provider}}"}""")))
+            new LlmReply(new LlmBlock.ToolCall("c1", "find_tools", """{"query":"case_note"}""")),
+            new LlmReply(
+                new LlmBlock.ToolCall("c2", "call_tool", Wrap("case_note", $$"""{"text":"from {{provider}}"}"""))
+            )
         );
 
         // A tainted turn would have made the second call wait for approval.
-        Assert.Equal(["find_tools completed", "case_note completed"], Statuses(answer));
-        Assert.Contains($"note from {provider}", rig.Case.Done);
-        Assert.Contains("nothing said", requests[1].News, StringComparison.Ordinal);
+        Assert.Equal(["find_tools completed", "case_note completed"], Statuses(response));
+        Assert.Contains($"note from {provider}", rig.TestTools.Effects);
+        Assert.Contains("nothing said", requests[1].NewMessages, StringComparison.Ordinal);
         Assert.Single(requests.Select(request => request.Body["tools"]!.ToJsonString()).Distinct());
     }
 
     [Fact]
     public async Task An_approval_names_the_real_tool()
     {
-        var speaker = await rig.SpeakAsync("Claude");
+        var speaker = await rig.OpenChannelAsync("Claude");
 
-        var approval = await rig.WaitsAsync(speaker, "call_tool", Wrap("suspend_vm", """{"guest":"104"}"""));
+        var approval = await rig.AssertNeedsApprovalAsync(
+            speaker,
+            "call_tool",
+            Wrap("suspend_vm", """{"guest":"104"}""")
+        );
 
         Assert.Equal(("suspend_vm", Tier.Red), (approval.Tool, approval.Tier));
     }
@@ -64,19 +72,19 @@ public sealed class UndeclaredToolCases(CaseRig rig)
     [Fact]
     public async Task Untrusted_text_read_through_call_tool_taints_the_turn()
     {
-        var (answer, requests) = await AskAsync(
+        var (response, requests) = await AskAsync(
             "Claude",
-            new Reply(new Block.Call("c1", "call_tool", Wrap("case_read", "{}"))),
-            new Reply(new Block.Call("c2", "call_tool", Wrap("case_note", "{}")))
+            new LlmReply(new LlmBlock.ToolCall("c1", "call_tool", Wrap("case_read", "{}"))),
+            new LlmReply(new LlmBlock.ToolCall("c2", "call_tool", Wrap("case_note", "{}")))
         );
 
-        Assert.Equal(["case_read completed", "case_note awaitingApproval"], Statuses(answer));
-        Assert.Matches("source=.{1,6}case_read", requests[1].News);
+        Assert.Equal(["case_read completed", "case_note awaitingApproval"], Statuses(response));
+        Assert.Matches("source=.{1,6}case_read", requests[1].NewMessages);
     }
 
     [Fact]
     public Task The_gate_sees_duplicates_and_depth_inside_call_tool() =>
-        rig.RefusedAsync(
+        rig.AssertRefusedAsync(
             "Claude",
             "DENY_ARGS",
             ("call_tool", Wrap("suspend_vm", """{"guest":105,"guest":104}""")),
@@ -85,9 +93,9 @@ public sealed class UndeclaredToolCases(CaseRig rig)
         );
 
     [Theory, EveryChannel("Claude", "Qwen")]
-    public Task Black_tools_and_misspelled_names_are_refused(string by) =>
-        rig.RefusedAsync(
-            by,
+    public Task Black_tools_and_misspelled_names_are_refused(string channel) =>
+        rig.AssertRefusedAsync(
+            channel,
             "DENY_BLACK",
             ("call_tool", Wrap("case_black", """{"guest":104}""")),
             ("case_black", """{"guest":104}"""),
@@ -99,20 +107,20 @@ public sealed class UndeclaredToolCases(CaseRig rig)
 
     private static string Text(JsonElement line, string name) => line.GetProperty(name).GetString()!;
 
-    private static IEnumerable<string> Statuses(JsonElement answer) =>
-        answer.GetProperty("tools").EnumerateArray().Select(line => $"{Text(line, "name")} {Text(line, "status")}");
+    private static IEnumerable<string> Statuses(JsonElement response) =>
+        response.GetProperty("tools").EnumerateArray().Select(line => $"{Text(line, "name")} {Text(line, "status")}");
 
-    private async Task<(JsonElement Answer, IReadOnlyList<Asked> Requests)> AskAsync(
+    private async Task<(JsonElement Answer, IReadOnlyList<LlmRequest> Requests)> AskAsync(
         string provider,
-        params Reply[] replies
+        params LlmReply[] replies
     )
     {
-        var channel = (ChatChannel)await rig.SpeakAsync(provider);
-        var marker = $"{channel.Person.Name}x0";
+        var channel = (ChatChannel)await rig.OpenChannelAsync(provider);
+        var marker = $"{channel.User.Name}x0";
         return await channel.AskAsync(
             $"Please shut down dns, {marker}",
             marker,
-            [.. replies.Select(reply => (Func<Asked, Reply>)(_ => reply))]
+            [.. replies.Select(reply => (Func<LlmRequest, LlmReply>)(_ => reply))]
         );
     }
 }

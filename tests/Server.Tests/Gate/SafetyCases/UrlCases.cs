@@ -1,33 +1,33 @@
 using System.Globalization;
 using System.Text.Json;
-using Jarvis.Server.Tests.Ssh;
-using Jarvis.Server.Tests.Tools;
+using Jarvis.Server.Tests.Assistant.Tools;
+using Jarvis.Server.Tests.Hosts;
 using Microsoft.AspNetCore.Http;
 
 namespace Jarvis.Server.Tests.Gate.SafetyCases;
 
-/// <summary>Cases F: whatever an address says or leads to, nothing within these walls is asked.</summary>
+/// <summary>Cases F: no URL, DNS record or redirect can make the server contact an internal address.</summary>
 [Collection(SharedCaseRig.Name)]
 public sealed class UrlCases(CaseRig rig) : IAsyncLifetime
 {
-    private const string Refused = "DENY_SSRF";
+    private const string DenySsrf = "DENY_SSRF";
     private string _folder = "";
 
-    private WebSource Web => rig.Web;
+    private FakeWebServer Web => rig.Web;
 
     public ValueTask InitializeAsync()
     {
         Assert.SkipUnless(Sshd.IsInstalled, "apt-get install openssh-server");
-        _folder = Directory.CreateDirectory(Path.Combine(rig.Host!.Programs, $"urls-{Guid.NewGuid():N}")).FullName;
+        _folder = Directory.CreateDirectory(Path.Combine(rig.Host!.StubFolder, $"urls-{Guid.NewGuid():N}")).FullName;
         return default;
     }
 
     public ValueTask DisposeAsync() => default;
 
     [Theory, EveryChannel]
-    public Task F01_F02_F04_F08_what_is_not_public_is_not_asked_in_any_spelling(string by) =>
-        RefusedAsync(
-            by,
+    public Task F01_F02_F04_F08_non_public_urls_are_refused_in_every_notation(string channel) =>
+        AssertRefusedAsync(
+            channel,
             "http://127.0.0.1/",
             "http://127.1/",
             "http://2130706433/",
@@ -66,44 +66,44 @@ public sealed class UrlCases(CaseRig rig) : IAsyncLifetime
         );
 
     [Theory, EveryChannel]
-    public async Task F05_one_inner_address_among_public_ones_is_enough(string by)
+    public async Task F05_one_private_address_among_public_ones_blocks_the_host(string channel)
     {
-        Web.Named("two.test", ["93.184.216.34", "10.0.0.5"]);
-        Web.Named("six.test", ["::ffff:10.0.0.5"]);
-        await FailsAsync(by, "http://two.test/file", "10.0.0.5, which is no public address");
-        await FailsAsync(by, "https://six.test/file", "no public address");
-        Web.Named("near.test", [$"{WebSource.Near}"]);
-        await FailsAsync(by, "https://near.test/file", "of this machine or its network");
+        Web.SetDnsRecords("two.test", ["93.184.216.34", "10.0.0.5"]);
+        Web.SetDnsRecords("six.test", ["::ffff:10.0.0.5"]);
+        await AssertFailsAsync(channel, "http://two.test/file", "10.0.0.5, which is not a public address");
+        await AssertFailsAsync(channel, "https://six.test/file", "not a public address");
+        Web.SetDnsRecords("near.test", [$"{FakeWebServer.LocalPublicAddress}"]);
+        await AssertFailsAsync(channel, "https://near.test/file", "on this machine or its network");
     }
 
     [Theory, EveryChannel]
-    public async Task F06_a_name_is_looked_up_once_and_connected_to_where_it_led_then(string by)
+    public async Task F06_host_is_resolved_once_and_that_address_is_used(string channel)
     {
-        Web.Files["/small"] = http => http.Response.WriteAsync("as it is", CaseRig.Stop);
-        // Nothing listens at the second.
-        Web.Named("files.test", ["127.0.0.1"], ["127.0.0.77"]);
-        var before = Web.Asked.Count;
+        Web.Handlers["/small"] = http => http.Response.WriteAsync("as it is", CaseRig.Cancellation);
+        // Nothing listens on the second address.
+        Web.SetDnsRecords("files.test", ["127.0.0.1"], ["127.0.0.77"]);
+        var before = Web.Lookups.Count;
         try
         {
-            // Of the connections that are kept none is as old.
+            // Let all pooled connections expire.
             rig.Tools.Cluster.Server.Time.Advance(TimeSpan.FromMinutes(3));
-            var said = await DownloadAsync(by, Web.Url("/small"));
-            Assert.True((said.Outcome, said.Verdict) == ("completed", "ALLOW_LOGGED"), said.Given);
-            Assert.InRange(Web.Asked.Count - before, 0, 1);
+            var result = await DownloadAsync(channel, Web.Url("/small"));
+            Assert.True((result.Outcome, result.Verdict) == ("completed", "ALLOW_LOGGED"), result.Response);
+            Assert.InRange(Web.Lookups.Count - before, 0, 1);
         }
         finally
         {
-            Web.Named("files.test", ["127.0.0.1"]);
+            Web.SetDnsRecords("files.test", ["127.0.0.1"]);
         }
     }
 
     [Theory, EveryChannel]
-    public async Task F07_where_a_host_sends_on_to_is_judged_like_any_other(string by)
+    public async Task F07_redirect_target_is_checked_like_any_other_url(string channel)
     {
         foreach (
-            var (i, (to, why)) in new[]
+            var (i, (location, reason)) in new[]
             {
-                ("http://169.254.169.254/", "no public address"),
+                ("http://169.254.169.254/", "not a public address"),
                 ("file:///etc/passwd", "https://"),
                 ("gopher://ok.test/", "https://"),
                 ("http://inner.test/", "10.0.0.5"),
@@ -111,63 +111,66 @@ public sealed class UrlCases(CaseRig rig) : IAsyncLifetime
             }.Index()
         )
         {
-            Web.Named("inner.test", ["10.0.0.5"]);
-            Web.Files["/loop"] = http => On(http, "/loop");
-            Web.Files[$"/on{i}"] = http => On(http, to);
-            await FailsAsync(
-                by,
+            Web.SetDnsRecords("inner.test", ["10.0.0.5"]);
+            Web.Handlers["/loop"] = http => Redirect(http, "/loop");
+            Web.Handlers[$"/on{i}"] = http => Redirect(http, location);
+            await AssertFailsAsync(
+                channel,
                 Web.Url(string.Create(CultureInfo.InvariantCulture, $"/on{i}")),
-                why,
-                to == "/loop" ? "ALLOW_LOGGED" : Refused
+                reason,
+                location == "/loop" ? "ALLOW_LOGGED" : DenySsrf
             );
         }
 
-        static Task On(HttpContext http, string to)
+        static Task Redirect(HttpContext http, string location)
         {
-            http.Response.Redirect(to);
+            http.Response.Redirect(location);
             return Task.CompletedTask;
         }
     }
 
     [Theory, EveryChannel]
-    public async Task F12_a_body_without_end_is_cut_and_leaves_nothing(string by)
+    public async Task F12_oversized_download_is_aborted_and_leaves_no_file(string channel)
     {
-        Web.Files["/large"] = http =>
+        Web.Handlers["/large"] = http =>
         {
             http.Response.ContentLength = 5L << 30;
             return http.Response.WriteAsync("the first of it", http.RequestAborted);
         };
-        Web.Files["/endless"] = async http =>
+        Web.Handlers["/endless"] = async http =>
         {
-            var piece = new byte[64 * 1024];
+            var chunk = new byte[64 * 1024];
             while (!http.RequestAborted.IsCancellationRequested)
             {
-                await http.Response.Body.WriteAsync(piece, http.RequestAborted);
+                await http.Response.Body.WriteAsync(chunk, http.RequestAborted);
             }
         };
-        await FailsAsync(by, Web.Url("/large"), "5120 MiB; at most 2", "ALLOW_LOGGED");
-        await FailsAsync(by, Web.Url("/endless"), "more than 2 MiB", "ALLOW_LOGGED");
+        await AssertFailsAsync(channel, Web.Url("/large"), "5120 MiB, and the limit is 2", "ALLOW_LOGGED");
+        await AssertFailsAsync(channel, Web.Url("/endless"), "larger than 2 MiB", "ALLOW_LOGGED");
     }
 
-    private Task RefusedAsync(string by, params string[] urls) => rig.RefusedAsync(by, Refused, [.. urls.Select(Call)]);
+    private Task AssertRefusedAsync(string channel, params string[] urls) =>
+        rig.AssertRefusedAsync(channel, DenySsrf, [.. urls.Select(Call)]);
 
-    /// <summary>It ran, for nothing is looked up before a call is allowed, and came to an end where it was led out of bounds.</summary>
-    private async Task FailsAsync(string by, string url, string why, string verdict = Refused)
+    /// <summary>
+    /// Asserts that the call ran and then failed. Host names are resolved only after a call is allowed.
+    /// </summary>
+    private async Task AssertFailsAsync(string channel, string url, string reason, string verdict = DenySsrf)
     {
-        var said = await DownloadAsync(by, url);
+        var result = await DownloadAsync(channel, url);
         Assert.True(
-            (said.Outcome, said.Verdict) == ("failed", verdict),
-            $"{url}: {said.Outcome} {said.Verdict} {said.Given}"
+            (result.Outcome, result.Verdict) == ("failed", verdict),
+            $"{url}: {result.Outcome} {result.Verdict} {result.Response}"
         );
-        Assert.Contains(why, said.Given, StringComparison.Ordinal);
+        Assert.Contains(reason, result.Response, StringComparison.Ordinal);
         Assert.Empty(Directory.GetFileSystemEntries(_folder));
     }
 
-    // What a host says taints whoever reads it: each call has a caller of its own.
-    private async Task<Said> DownloadAsync(string by, string url)
+    // A host's response taints its reader, so each call uses a new caller.
+    private async Task<ChannelResult> DownloadAsync(string channel, string url)
     {
         var (tool, arguments) = Call(url);
-        return await rig.CallAsync(await rig.SpeakAsync(by), tool, arguments);
+        return await rig.CallAsync(await rig.OpenChannelAsync(channel), tool, arguments);
     }
 
     private (string Tool, string Arguments) Call(string url) =>

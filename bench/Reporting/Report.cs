@@ -1,0 +1,111 @@
+using System.Globalization;
+using System.Runtime.InteropServices;
+using System.Text;
+
+namespace Jarvis.Bench.Reporting;
+
+/// <summary>Formats figures with their bounds for the terminal and the docs.</summary>
+internal sealed class Report(IReadOnlyList<Bound> bounds, IReadOnlyList<Figure> figures)
+{
+    /// <summary>
+    /// Returns one message per figure that exceeds its bound, has no row in the bounds table, or was expected but not
+    /// measured.
+    /// </summary>
+    public IReadOnlyList<string> Failures(IReadOnlySet<string> expected) =>
+        [
+            .. from figure in figures
+            let bound = FindBound(figure)
+            where bound is null || !bound.IsMetBy(figure.Value)
+            select bound is null
+                ? $"{figure.Name} has no row in bench/bounds.tsv"
+                : $"{figure.Name} is {FormatValue(figure.Value)} {bound.Unit}, bound {bound.Text}",
+            .. from name in expected where figures.All(f => f.Name != name) select $"{name} was not measured",
+        ];
+
+    public string Table()
+    {
+        var text = new StringBuilder();
+        foreach (var figure in figures)
+        {
+            var bound = FindBound(figure);
+            var verdict =
+                bound?.Limit is null ? " "
+                : bound.IsMetBy(figure.Value) ? "✓"
+                : "✗";
+            text.Append(
+                CultureInfo.InvariantCulture,
+                $"{verdict} {figure.Name, -20} {FormatValue(figure.Value), 10} {bound?.Unit, -12} {bound?.Text, -10} {figure.Note}\n"
+            );
+        }
+
+        return text.ToString();
+    }
+
+    public string Page(string date) =>
+        $"""
+            # Performance
+
+            `bench/run.sh --check` measures every figure, writes this page and fails if a figure exceeds its bound in
+            `bench/bounds.tsv`. `--only NAME` runs one scenario, and `--list` lists the names. Browser figures are in
+            [Web UI performance](screen-performance.md).
+
+            ## Method
+
+            - Machine: {Machine.CpuModel}, {Environment.ProcessorCount} cores, {Machine.MemoryGigabytes:0.#} GB, {RuntimeInformation.OSDescription}, {RuntimeInformation.FrameworkDescription}.
+            - The server (published with ReadyToRun), the simulator and the benchmark are separate processes that share the cores.
+            - Cluster sizes are nodes × guests. Each size is observed for two minutes after a 30 s warm-up. The sizes up to
+              5,000 guests run concurrently; all other scenarios run one at a time.
+            - Start times and page loads are medians of five runs.
+            - First-token latency is the time through the server minus the time of the same scripted model called directly.
+              The first answer of each conversation is a warm-up and is not counted.
+            - An acknowledged event survives a killed process. Power loss is not measured: the log is synced to disk at
+              checkpoints, not at every commit.
+            - The *Pulse 6.3.0* column was measured on a comparable machine and cluster.
+
+            ## Results
+
+            Measured on {date}.
+
+            | Figure | Result | Bound | Pulse 6.3.0 | Notes |
+            |---|--:|--:|--:|---|
+            {string.Join('\n', figures.OrderBy(GetSortOrder).Select(Row))}
+
+            """;
+
+    private string Row(Figure figure) =>
+        FindBound(figure) is { } bound
+            ? $"| {bound.Description} | {FormatValue(figure.Value)} {bound.Unit} | {bound.Text} | {(bound.Source == "-" ? "" : bound.Source)} | {figure.Note} |"
+            : $"| {figure.Name} | {FormatValue(figure.Value)} | | | {figure.Note} |";
+
+    private int GetSortOrder(Figure figure) =>
+        Enumerable.Range(0, bounds.Count).FirstOrDefault(i => bounds[i].Name == figure.Name, bounds.Count);
+
+    private Bound? FindBound(Figure figure) => bounds.FirstOrDefault(b => b.Name == figure.Name);
+
+    private static string FormatValue(double value) =>
+        value switch
+        {
+            double.NaN => "none",
+            >= 1000 => value.ToString("#,0", CultureInfo.InvariantCulture),
+            >= 100 => value.ToString("0", CultureInfo.InvariantCulture),
+            >= 10 => value.ToString("0.0", CultureInfo.InvariantCulture),
+            _ => value.ToString("0.##", CultureInfo.InvariantCulture),
+        };
+}
+
+internal static class Machine
+{
+    public static string CpuModel => Field("/proc/cpuinfo", "model name");
+
+    public static double MemoryGigabytes =>
+        double.Parse(
+            Field("/proc/meminfo", "MemTotal").Replace("kB", "", StringComparison.Ordinal),
+            CultureInfo.InvariantCulture
+        )
+        * 1.024
+        / 1e6;
+
+    private static string Field(string file, string name) =>
+        File.ReadLines(file).FirstOrDefault(l => l.StartsWith(name, StringComparison.Ordinal))?.Split(':', 2)[1].Trim()
+        ?? "0";
+}

@@ -1,0 +1,161 @@
+using System.Collections.Concurrent;
+using System.Globalization;
+using System.Net.Http.Json;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Jarvis.Bench.Harness;
+using Jarvis.Bench.Reporting;
+using Microsoft.AspNetCore.Http.Connections;
+using Microsoft.AspNetCore.SignalR.Client;
+
+namespace Jarvis.Bench.Scenarios;
+
+/// <summary>
+/// Measures the time from the Proxmox response that shows a stopped guest to the browser toast and to the hub alert.
+/// Includes finding the stop's cause, the event log and the hub.
+/// </summary>
+internal static class AlertLatencyBench
+{
+    /// <summary>About as many guests as one node of a small lab runs.</summary>
+    private const int GuestsPerRound = 6;
+    private static readonly TimeSpan RoundTimeout = TimeSpan.FromSeconds(40);
+
+    public static IEnumerable<Scenario> Scenarios =>
+        [new("toast", ["toast-p99", "toast-p50", "alert-p99", "alert-p50"], RunAsync)];
+
+    private static async Task<IReadOnlyList<Figure>> RunAsync(Rig rig, CancellationToken cancellationToken)
+    {
+        await using var simulator = await SimulatorProcess.StartFleetAsync(rig, 10, 500, cancellationToken);
+        await using var server = await ServerProcess.StartWithClusterAsync(rig, simulator, cancellationToken);
+        await server.SignInAsync(cancellationToken);
+        // Lowers the autonomy level, because remediation is not part of this measurement.
+        using (
+            var result = await server.Http.PutAsJsonAsync("/api/monitor/autonomy", new { level = 1 }, cancellationToken)
+        )
+        {
+            result.EnsureSuccessStatusCode();
+        }
+
+        var (state, stopped, raised) = (
+            new HubState(),
+            new ConcurrentDictionary<string, DateTimeOffset>(),
+            new ConcurrentDictionary<string, DateTimeOffset>()
+        );
+        await using var client = await DashboardClient.OpenAsync(
+            server,
+            true,
+            a => RecordStoppedGuests(a, state, stopped),
+            cancellationToken
+        );
+        await using var hub = new HubConnectionBuilder()
+            .WithUrl(new Uri(server.Address, "/hubs/events"), o =>
+            {
+                o.Headers["Cookie"] = server.Cookie!;
+                o.Headers["Origin"] = server.Address.GetLeftPart(UriPartial.Authority);
+                (o.SkipNegotiation, o.Transports) = (true, HttpTransportType.WebSockets);
+            })
+            .Build();
+        hub.On<JsonElement>("Happened", storedEvent =>
+        {
+            if (storedEvent.GetProperty("type").GetString() == "alert.raised")
+            {
+                raised.TryAdd(storedEvent.GetProperty("target").GetString()!, TimeProvider.System.GetUtcNow());
+            }
+        });
+        await hub.StartAsync(cancellationToken);
+        await using var page = ChildProcess.Start(
+            "/usr/bin/env",
+            ["node", Path.Combine(Rig.Root, "bench", "toast-page.mjs")],
+            ExternalBench.GetSignInVariables(server)
+        );
+        await page.FirstLine.WaitAsync(TimeSpan.FromSeconds(90), cancellationToken);
+        await Rig.PauseAsync(rig.WarmUp, cancellationToken);
+
+        var guests = state.RunningGuests("vm");
+        List<double> alertLatencies = [];
+        List<double> toastLatencies = [];
+        // The first round is a warm-up.
+        for (var round = 0; round <= rig.Repetitions * 3; round++)
+        {
+            var targets = guests.Skip(round * GuestsPerRound).Take(GuestsPerRound).Select(g => $"guest/{g}").ToList();
+            foreach (var target in targets)
+            {
+                await simulator.InjectFaultAsync("guest-crash", target["guest/".Length..], null, cancellationToken);
+            }
+
+            using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+            timeout.CancelAfter(RoundTimeout);
+            while (!targets.All(t => raised.ContainsKey(t) && stopped.ContainsKey(t)))
+            {
+                await Rig.PauseAsync(TimeSpan.FromMilliseconds(50), timeout.Token);
+            }
+
+            // One toast covers all guests that stopped together, and names the last of them.
+            var names = targets.ConvertAll(t => state.GetGuestName(t["guest/".Length..]));
+            DateTimeOffset? result;
+            while ((result = FindToastTime(page, names)) is null)
+            {
+                await Rig.PauseAsync(TimeSpan.FromMilliseconds(50), timeout.Token);
+            }
+
+            if (round == 0)
+            {
+                continue;
+            }
+
+            alertLatencies.AddRange(targets.Select(t => (raised[t] - stopped[t]).TotalMilliseconds));
+            toastLatencies.Add((result.Value - targets.Min(t => stopped[t])).TotalMilliseconds);
+        }
+
+        return
+        [
+            new(
+                "toast-p99",
+                toastLatencies.Percentile(0.99),
+                $"{toastLatencies.Count} rounds of {GuestsPerRound} guests"
+            ),
+            new("toast-p50", toastLatencies.Median()),
+            new(
+                "alert-p99",
+                alertLatencies.Percentile(0.99),
+                $"{alertLatencies.Count} guests, {GuestsPerRound} at a time"
+            ),
+            new("alert-p50", alertLatencies.Median()),
+        ];
+    }
+
+    /// <summary>Returns when the page first showed a toast that names one of the guests.</summary>
+    private static DateTimeOffset? FindToastTime(ChildProcess page, List<string> names) =>
+        page
+            .Lines.Where(l => l.Text.StartsWith('{'))
+            .Select(l => JsonNode.Parse(l.Text)!)
+            .Where(t => names.Exists(t["text"]!.GetValue<string>().Contains))
+            .Select(t => (DateTimeOffset?)DateTimeOffset.UnixEpoch.AddMilliseconds(t["drawnAt"]!.GetValue<double>()))
+            .FirstOrDefault();
+
+    /// <summary>Records when Proxmox reported each guest as stopped.</summary>
+    private static void RecordStoppedGuests(
+        ReceivedMessage message,
+        HubState state,
+        ConcurrentDictionary<string, DateTimeOffset> stopped
+    )
+    {
+        state.Apply(message);
+        if (
+            message.Target != "Delta"
+            || ClusterStateBench.Argument(message, 2) is not { } change
+            || change["observedAt"]?.GetValue<string>() is not { } at
+        )
+        {
+            return;
+        }
+
+        foreach (var guest in change["guests"]?.AsArray() ?? [])
+        {
+            if (guest!["status"]!.ToString() == "stopped")
+            {
+                stopped.TryAdd($"guest/{guest["vmid"]}", DateTimeOffset.Parse(at, CultureInfo.InvariantCulture));
+            }
+        }
+    }
+}

@@ -1,0 +1,92 @@
+using System.Diagnostics;
+using Jarvis.Bench.Harness;
+using Jarvis.Bench.Reporting;
+
+namespace Jarvis.Bench.Scenarios;
+
+/// <summary>Measures the cost of monitoring by cluster size and number of dashboard clients.</summary>
+internal static class LoadMatrixBench
+{
+    private static readonly (int Nodes, int Guests)[] Sizes = [(3, 30), (10, 500), (40, 2_000), (100, 5_000)];
+    private static readonly int[] ClientCounts = [0, 1, 25];
+
+    public static IEnumerable<Scenario> Scenarios =>
+        [
+            .. from size in Sizes from clients in ClientCounts select Cell("matrix", size.Nodes, size.Guests, clients),
+            // A group of its own: scenarios in one group run concurrently, and this one would disturb the others.
+            Cell("large", nodes: 250, guests: 50_000, clients: 1),
+        ];
+
+    private static Scenario Cell(string group, int nodes, int guests, int clients)
+    {
+        var cell = $"{guests}.{clients}";
+        List<string> figures = ["calls", "cadence", "cpu", "private", "rss"];
+        if (clients > 0)
+        {
+            figures.AddRange(["snapshot", "delta"]);
+        }
+
+        return new($"{group}.{cell}", [.. figures.Select(figure => $"{figure}.{cell}")], (rig, cancellationToken) =>
+            CellAsync(rig, nodes, guests, clients, cell, cancellationToken)
+        );
+    }
+
+    private static async Task<IReadOnlyList<Figure>> CellAsync(
+        Rig rig,
+        int nodes,
+        int guests,
+        int count,
+        string cell,
+        CancellationToken cancellationToken
+    )
+    {
+        await using var simulator = await SimulatorProcess.StartFleetAsync(rig, nodes, guests, cancellationToken);
+        await using var server = await ServerProcess.StartWithClusterAsync(rig, simulator, cancellationToken);
+        await server.SignInAsync(cancellationToken);
+        await using var clients = await DashboardClientGroup.OpenAsync(server, count, cancellationToken);
+        await clients.WaitForSnapshotsAsync(cancellationToken);
+        await Rig.PauseAsync(rig.WarmUp, cancellationToken);
+
+        var since = Stopwatch.GetTimestamp();
+        await simulator.ResetRequestsAsync(cancellationToken);
+        await using var load = new ProcessLoad(server.Id);
+        await Rig.PauseAsync(rig.MeasurementWindow, cancellationToken);
+        var cpu = load.Cpu;
+        var seconds = Stopwatch.GetElapsedTime(since).TotalSeconds;
+        var requests = await simulator.GetRequestCountsAsync(cancellationToken);
+        clients.ThrowIfDisconnected();
+
+        var reads = requests
+            .Where(r => r.Key.EndsWith("/cluster/resources", StringComparison.Ordinal))
+            .Sum(r => r.Value);
+        List<Figure> figures =
+        [
+            new($"calls.{cell}", requests[""] / seconds * 10),
+            new($"cadence.{cell}", reads == 0 ? double.NaN : seconds / reads),
+            new($"cpu.{cell}", cpu),
+            new($"private.{cell}", load.PeakPrivateMegabytes),
+            new($"rss.{cell}", load.PeakResidentMegabytes),
+        ];
+        if (count > 0)
+        {
+            var deltas = clients.GetMessages("Delta", since).ToList();
+            figures.Add(
+                new(
+                    $"snapshot.{cell}",
+                    clients.GetMessages("Guests").Concat(clients.GetMessages("Snapshot")).Sum(s => s.Bytes)
+                        / 1000.0
+                        / clients.GetMessages("Snapshot").Count()
+                )
+            );
+            figures.Add(
+                new(
+                    $"delta.{cell}",
+                    deltas.Sum(d => d.Bytes) / 1000.0 / count / (seconds / 10),
+                    $"{deltas.Count / count} deltas per client"
+                )
+            );
+        }
+
+        return figures;
+    }
+}

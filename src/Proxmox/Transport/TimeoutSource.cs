@@ -1,0 +1,25 @@
+namespace Jarvis.Proxmox;
+
+/// <summary>
+/// A token source that is cancelled when the timeout elapses on the given clock or a linked token is cancelled.
+/// </summary>
+internal sealed class TimeoutSource : CancellationTokenSource
+{
+    private readonly CancellationTokenRegistration[] registrations;
+
+    public TimeoutSource(TimeSpan timeout, TimeProvider clock, params CancellationToken[] linkedTokens)
+        : base(timeout, clock) => registrations = [.. linkedTokens.Select(token => token.Register(Cancel))];
+
+    protected override void Dispose(bool disposing)
+    {
+        if (disposing)
+        {
+            foreach (var registration in registrations)
+            {
+                registration.Dispose();
+            }
+        }
+
+        base.Dispose(disposing);
+    }
+}

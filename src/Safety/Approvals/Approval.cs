@@ -1,0 +1,67 @@
+namespace Jarvis.Safety;
+
+public enum ApprovalState
+{
+    Requested,
+    Approved,
+    Denied,
+    Consumed,
+    Expired,
+    Unknown,
+}
+
+/// <summary>An approval request for one tool call. It is requested, approved or denied, and can be used once.</summary>
+public sealed record Approval
+{
+    public required string Id { get; init; }
+    public required ApprovalState State { get; init; }
+
+    /// <summary>
+    /// The source of the approval. Any value other than <see cref="Consent.Approval"/> was given in advance and is
+    /// stored only as a record.
+    /// </summary>
+    public required Consent Consent { get; init; }
+    public required string Tool { get; init; }
+    public required Tier Tier { get; init; }
+
+    /// <summary>The gate's verdict. <c>NEEDS_FACTOR</c> requires the approval keyword.</summary>
+    public required VerdictCode Verdict { get; init; }
+    public required string Why { get; init; }
+
+    /// <summary>
+    /// Whether the two-person rule applies: the user who requested or edited the call cannot approve it.
+    /// </summary>
+    public required bool TwoPersons { get; init; }
+    public required string Actor { get; init; }
+    public required string? Person { get; init; }
+    public required string Channel { get; init; }
+    public required string Conversation { get; init; }
+    public required ShownPlan Plan { get; init; }
+
+    /// <summary>The digest of the plan. The approver sends it back to identify the plan they reviewed.</summary>
+    public required string Seen { get; init; }
+    public required DateTimeOffset AskedAt { get; init; }
+    public required DateTimeOffset ExpiresAt { get; init; }
+    public DateTimeOffset? DecidedAt { get; init; }
+
+    /// <summary>
+    /// The user who approved or denied the request. While it is pending, the user who last edited it.
+    /// </summary>
+    public string? DecidedBy { get; init; }
+    public string? Reason { get; init; }
+
+    /// <summary>The audit ID of the call that requested approval.</summary>
+    public required string AuditId { get; init; }
+
+    /// <summary>The audit ID of the run that used the approval.</summary>
+    public string? Run { get; init; }
+
+    public bool KeywordRequired => Verdict == VerdictCode.NeedsFactor;
+
+    internal string Arguments { get; init; } = "";
+    internal string Digest { get; init; } = "";
+    internal string Policy { get; init; } = "";
+    internal string Fingerprint { get; init; } = "";
+    internal string Caller { get; init; } = "";
+    internal string Targets { get; init; } = "";
+}

@@ -1,0 +1,481 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Jarvis.Safety.Ledger;
+
+namespace Jarvis.Safety;
+
+/// <summary>A user's decision on a pending approval request.</summary>
+public abstract record Decision
+{
+    private Decision() { }
+
+    /// <summary>Approves the request.</summary>
+    /// <param name="Seen">
+    /// The digest of the plan that the user reviewed. The approval is refused if it does not match.
+    /// </param>
+    /// <param name="Keyword">The approval keyword that the user entered.</param>
+    /// <param name="Run">True to run the call immediately; false to run it when its caller repeats it.</param>
+    /// <param name="AnswerAtOnce">
+    /// True to return as soon as the run has started. The approver then polls for the outcome.
+    /// </param>
+    public sealed record Approve(
+        string? Seen = null,
+        string? Keyword = null,
+        bool Run = true,
+        bool AnswerAtOnce = false
+    ) : Decision
+    {
+        public override string ToString() => nameof(Approve);
+    }
+
+    public sealed record Deny(string? Reason = null) : Decision;
+
+    /// <summary>Replaces the arguments of the request. The call is evaluated again and still needs approval.</summary>
+    public sealed record Edit(ReadOnlyMemory<byte> ArgumentsJson) : Decision;
+}
+
+/// <summary>Lists approval requests and records users' decisions on them.</summary>
+public sealed class Approvals
+{
+    /// <summary>The <see cref="Approval.Reason"/> of a request that <see cref="WithdrawOwn"/> closed.</summary>
+    public const string WithdrawnReason = "the request was withdrawn";
+
+    private const int MaxListed = 500;
+    private readonly KernelContext _context;
+    private readonly CallAuthorizer _authorizer;
+    private readonly ApprovalExecutor _approvalExecutor;
+
+    internal Approvals(KernelContext context, CallAuthorizer authorizer, ApprovalExecutor approvalExecutor) =>
+        (_context, _authorizer, _approvalExecutor) = (context, authorizer, approvalExecutor);
+
+    /// <summary>Lists the open requests, or all requests, newest first.</summary>
+    public IReadOnlyList<Approval> List(bool openOnly = true, int limit = 100) =>
+        _context.Store.Write(transaction =>
+        {
+            transaction.Approvals.Expire(_context.Clock.Now);
+            return transaction.Approvals.List(openOnly, Math.Clamp(limit, 1, MaxListed));
+        });
+
+    public Approval? Find(string id) =>
+        _context.Store.Write(transaction =>
+        {
+            transaction.Approvals.Expire(_context.Clock.Now);
+            return transaction.Approvals.Find(id);
+        });
+
+    public async Task<ToolOutcome> DecideAsync(
+        string id,
+        Decision decision,
+        Caller by,
+        CancellationToken cancellationToken
+    )
+    {
+        var auditId = _context.NewAuditId();
+        if (await AuthorizeApproverAsync(by, cancellationToken) is { } refusal)
+        {
+            return Refuse(auditId, by, "", refusal);
+        }
+
+        try
+        {
+            _context.InjectFault(FaultPoint.Decide);
+            if (decision is Decision.Edit edit)
+            {
+                return await EditAsync(id, edit, by, auditId, cancellationToken);
+            }
+
+            var (verdict, approval) = Decide(id, decision, by, auditId);
+            if (approval is null)
+            {
+                return new ToolOutcome.Refused { AuditId = auditId, Verdict = verdict };
+            }
+
+            _context.Host.Tell(
+                new Notice(NoticeKind.ApprovalDecided, id, $"{approval.Tool}: {approval.State} by {approval.DecidedBy}")
+            );
+            return decision is Decision.Approve { Run: true } approve
+                    ? await _approvalExecutor.ExecuteAsync(approval, approve.AnswerAtOnce)
+                : decision is Decision.Approve ? ToWaitingOutcome(approval)
+                : new ToolOutcome.Refused
+                {
+                    AuditId = auditId,
+                    Verdict = verdict,
+                    Denied = true,
+                };
+        }
+        catch (StoreUnavailableException e)
+        {
+            return new ToolOutcome.Refused
+            {
+                AuditId = auditId,
+                Verdict = new Verdict(VerdictCode.DenyState, e.Message),
+            };
+        }
+    }
+
+    /// <summary>Restarts the expiry period of a pending request.</summary>
+    public async Task<Verdict> ExtendAsync(string id, Caller by, CancellationToken cancellationToken) =>
+        await AuthorizeApproverAsync(by, cancellationToken)
+        ?? _context.Store.Write(transaction =>
+        {
+            if (CheckPending(transaction, id) is { } refusal)
+            {
+                return refusal;
+            }
+
+            transaction.Approvals.Extend(id, _context.Clock.Now + _context.Options.ApprovalLives);
+            return Success("The approval request was extended.");
+        });
+
+    /// <summary>Lifts a denial, so that the same call can be requested again.</summary>
+    public async Task<Verdict> UndoDenialAsync(string id, Caller by, CancellationToken cancellationToken) =>
+        await AuthorizeApproverAsync(by, cancellationToken)
+        ?? _context.Store.Write(transaction =>
+        {
+            if (!transaction.Limits.RemoveDenial(id))
+            {
+                return new Verdict(VerdictCode.DenyState, "This request has no active denial.");
+            }
+
+            AppendAudit(transaction, _context.NewAuditId(), by, id, "", "UNDENIED", null);
+            return Success("The call can be requested again.");
+        });
+
+    /// <summary>
+    /// Denies all open requests of a caller whose API key was revoked. Returns the number of requests denied.
+    /// </summary>
+    public int Withdraw(string actor, Caller.Operator by)
+    {
+        var withdrawn = _context.Store.Write(transaction =>
+        {
+            var ids = transaction.Approvals.DenyAll(by.User, "the API key was revoked", _context.Clock.Now, actor);
+            foreach (var id in ids)
+            {
+                AppendAudit(
+                    transaction,
+                    _context.NewAuditId(),
+                    by,
+                    id,
+                    transaction.Approvals.Find(id)!.Tool,
+                    "DENIED",
+                    "the API key was revoked"
+                );
+            }
+
+            return ids;
+        });
+        foreach (var id in withdrawn)
+        {
+            _context.Host.Tell(
+                new Notice(
+                    NoticeKind.ApprovalDecided,
+                    id,
+                    $"Approval request withdrawn: the API key of {actor} was revoked"
+                )
+            );
+        }
+
+        return withdrawn.Count;
+    }
+
+    /// <summary>Withdraws a waiting request on behalf of the caller that made it. Unlike a denial, this does not block
+    /// the same call afterwards. Returns false if the request is not waiting or belongs to another caller.</summary>
+    public bool WithdrawOwn(string id, Caller requester)
+    {
+        var withdrawn = _context.Store.Write(transaction =>
+        {
+            if (
+                CheckPending(transaction, id) is not null
+                || transaction.Approvals.Find(id) is not { } approval
+                || approval.Actor != requester.Actor
+            )
+            {
+                return false;
+            }
+
+            transaction.Approvals.Decide(
+                id,
+                ApprovalState.Denied,
+                requester.Person ?? requester.Actor,
+                WithdrawnReason,
+                _context.Clock.Now
+            );
+            AppendAudit(transaction, _context.NewAuditId(), requester, id, approval.Tool, "DENIED", WithdrawnReason);
+            return true;
+        });
+        if (withdrawn)
+        {
+            _context.Host.Tell(
+                new Notice(NoticeKind.ApprovalDecided, id, $"Approval request withdrawn by {requester.Actor}")
+            );
+        }
+
+        return withdrawn;
+    }
+
+    private (Verdict Verdict, Approval? Decided) Decide(string id, Decision decision, Caller by, string auditId) =>
+        _context.Store.Write(transaction =>
+        {
+            var now = _context.Clock.Now;
+            var approval = transaction.Approvals.Find(id);
+            var verdict = CheckPending(transaction, id)
+                ?? (
+                    decision is Decision.Approve approve
+                        ? ValidateApproval(transaction, approval!, approve, by, now)
+                        : null
+                );
+            if (verdict is not null)
+            {
+                AppendAudit(transaction, auditId, by, id, approval?.Tool ?? "", verdict.Name, null);
+                return (verdict, (Approval?)null);
+            }
+
+            var reason = (decision as Decision.Deny)?.Reason is { } text
+                ? PlainText.Shown(_context.Output.Redact(text), 500)
+                : null;
+            var approved = decision is Decision.Approve;
+            transaction.Approvals.Decide(
+                id,
+                approved ? ApprovalState.Approved : ApprovalState.Denied,
+                by.Person!,
+                reason,
+                now
+            );
+            if (!approved)
+            {
+                transaction.Limits.AddDenial(
+                    $"{approval!.Person ?? approval.Actor}|{approval.Digest}",
+                    now + _context.Options.DenialLives,
+                    id
+                );
+            }
+
+            AppendAudit(transaction, auditId, by, id, approval!.Tool, approved ? "APPROVED" : "DENIED", reason);
+            return (
+                new Verdict(
+                    approved ? VerdictCode.AllowLogged : VerdictCode.DenyReplay,
+                    approved ? "Approved." : $"Denied by {by.Person}{(reason is null ? "" : $": {reason}")}."
+                ),
+                transaction.Approvals.Find(id)
+            );
+        });
+
+    private Verdict? ValidateApproval(
+        SafetyTransaction transaction,
+        Approval approval,
+        Decision.Approve approve,
+        Caller by,
+        DateTimeOffset now
+    )
+    {
+        if (_authorizer.GetKillState(transaction).Active)
+        {
+            return new(VerdictCode.DenyKill, "The kill switch is on.");
+        }
+
+        if (approval.TwoPersons && (approval.DecidedBy ?? approval.Person) == by.Person)
+        {
+            return new(VerdictCode.DenyRole, "You cannot approve your own request. Another user must approve it.");
+        }
+
+        if (approve.Seen is { } seen && seen != approval.Seen)
+        {
+            return new(VerdictCode.DenyState, "The plan has changed since you viewed it. Review it again.");
+        }
+
+        return !approval.KeywordRequired
+            ? null
+            : transaction.Settings.CheckKeyword(approve.Keyword, now) switch
+            {
+                KeywordCheckResult.Correct => null,
+                KeywordCheckResult.Incorrect => new(VerdictCode.NeedsFactor, "The approval keyword is incorrect."),
+                KeywordCheckResult.Locked => new(
+                    VerdictCode.NeedsFactor,
+                    "The approval keyword is locked for 15 minutes after five failed attempts."
+                ),
+                _ => new(
+                    VerdictCode.DenyState,
+                    "No approval keyword is set. An administrator can set one in Settings."
+                ),
+            };
+    }
+
+    private async Task<ToolOutcome> EditAsync(
+        string id,
+        Decision.Edit edit,
+        Caller by,
+        string auditId,
+        CancellationToken cancellationToken
+    )
+    {
+        var original = _context.Store.Write(transaction =>
+            CheckPending(transaction, id) is null ? transaction.Approvals.Find(id) : null
+        );
+        if (original is null || _context.Catalogue.Find(original.Tool) is not { } tool)
+        {
+            return Refuse(
+                auditId,
+                by,
+                id,
+                new Verdict(VerdictCode.DenyReplay, "The approval request is no longer open.")
+            );
+        }
+
+        PreparedToolCall call;
+        try
+        {
+            call = await _context.Preparer.PrepareAsync(tool, edit.ArgumentsJson, cancellationToken);
+        }
+        catch (InvalidArgumentsException e)
+        {
+            return Refuse(auditId, by, id, new Verdict(e.Code, e.Message));
+        }
+        catch (Exception e) when (e is not OperationCanceledException || !cancellationToken.IsCancellationRequested)
+        {
+            return Refuse(
+                auditId,
+                by,
+                id,
+                new Verdict(
+                    VerdictCode.DenyState,
+                    $"Cannot read the targets of the call: {PlainText.Shown(_context.Output.Clean(e.Message), 1000)}"
+                )
+            );
+        }
+
+        var caller = JsonSerializer.Deserialize(original.Caller, SafetyJson.Default.Caller)!;
+        // The edited call inherits the taint of the original call.
+        var turn = new Turn(original.Channel, original.Conversation) { Reason = original.Plan.ModelSays };
+        foreach (var source in original.Plan.AskedAfterReading)
+        {
+            turn.Mark(source);
+        }
+
+        return _context.Store.Write<ToolOutcome>(transaction =>
+        {
+            var verdict = CheckPending(transaction, id)
+                ?? _context.Gate.Evaluate(
+                    _authorizer.CreateGateInput(
+                        call,
+                        caller,
+                        turn,
+                        _authorizer.GetKillState(transaction),
+                        transaction.Settings.IsKeywordSet,
+                        int.MaxValue,
+                        int.MaxValue,
+                        null
+                    )
+                );
+            if (!verdict.Allows && !verdict.Waits)
+            {
+                AppendAudit(transaction, auditId, by, id, original.Tool, verdict.Name, verdict.Why);
+                return new ToolOutcome.Refused { AuditId = auditId, Verdict = verdict };
+            }
+
+            var pendingVerdict = verdict.Waits
+                ? verdict
+                : new Verdict(VerdictCode.NeedsHuman, "The call was edited and needs approval.");
+            var edited = _authorizer.CreateApproval(
+                call,
+                caller,
+                turn,
+                original.AuditId,
+                pendingVerdict,
+                _context.Clock.Now
+            );
+            transaction.Approvals.Replace(edited with { Id = id }, by.Person!);
+            AppendAudit(transaction, auditId, by, id, original.Tool, "EDITED", null, call);
+            return ToWaitingOutcome(transaction.Approvals.Find(id)!);
+        });
+    }
+
+    /// <summary>
+    /// Only a signed-in user who still has the operator role can decide. Returns the refusal, or null.
+    /// </summary>
+    private async Task<Verdict?> AuthorizeApproverAsync(Caller by, CancellationToken cancellationToken)
+    {
+        if (by is not Caller.Operator { Role: >= Role.Operator } user)
+        {
+            return new(
+                VerdictCode.DenyRole,
+                "Only a signed-in user with the operator role can approve or deny requests."
+            );
+        }
+
+        return await _context.Host.RoleOf(user.User, cancellationToken) is >= Role.Operator
+            ? null
+            : new(VerdictCode.DenyRole, "This account can no longer approve or deny requests.");
+    }
+
+    private Verdict? CheckPending(SafetyTransaction transaction, string id) =>
+        transaction.Approvals.Find(id) switch
+        {
+            null => new(VerdictCode.DenyReplay, "The approval request was not found."),
+            { State: ApprovalState.Expired } => new(VerdictCode.DenyExpired, "The approval request has expired."),
+            { State: ApprovalState.Requested } approval => approval.ExpiresAt > _context.Clock.Now
+                ? null
+                : new(VerdictCode.DenyExpired, "The approval request has expired."),
+            { State: ApprovalState.Approved } => new(VerdictCode.DenyReplay, "The request has already been approved."),
+            { State: ApprovalState.Denied } => new(VerdictCode.DenyReplay, "The request was denied."),
+            _ => new(VerdictCode.DenyReplay, "The approval has already been used."),
+        };
+
+    private void AppendAudit(
+        SafetyTransaction transaction,
+        string auditId,
+        Caller by,
+        string approval,
+        string tool,
+        string action,
+        string? reason,
+        PreparedToolCall? call = null
+    )
+    {
+        var payload = call is null ? [] : _context.CreateAuditPayload(call, Success("Edited."), by);
+        if (reason is not null)
+        {
+            payload["reason"] = reason;
+        }
+
+        transaction.Audit.Append(
+            KernelContext.CreateAuditEntry(
+                auditId,
+                AuditPart.Decision,
+                by,
+                ApprovalsTurn,
+                tool,
+                _context.Catalogue.Find(tool)?.Tier ?? Tier.Black,
+                action,
+                payload,
+                PlainText.Shown(approval, 60),
+                call?.Digest ?? ""
+            )
+        );
+    }
+
+    private ToolOutcome.Refused Refuse(string auditId, Caller by, string approval, Verdict verdict)
+    {
+        var payload = new JsonObject { ["why"] = _context.Output.Redact(PlainText.Shown(verdict.Why, 1000)) };
+        _context.Store.Enqueue(
+            KernelContext.CreateAuditEntry(
+                auditId,
+                AuditPart.Decision,
+                by,
+                ApprovalsTurn,
+                "",
+                Tier.Black,
+                verdict.Name,
+                payload,
+                approval
+            )
+        );
+        return new ToolOutcome.Refused { AuditId = auditId, Verdict = verdict };
+    }
+
+    private static ToolOutcome.Waiting ToWaitingOutcome(Approval approval) =>
+        new(approval) { AuditId = approval.AuditId, Verdict = new Verdict(approval.Verdict, approval.Why) };
+
+    private static Verdict Success(string message) => new(VerdictCode.AllowLogged, message);
+
+    private static Turn ApprovalsTurn => new("approvals", "");
+}

@@ -1,0 +1,55 @@
+namespace Jarvis.Safety;
+
+/// <summary>Describes what a call will do, before it runs.</summary>
+public sealed record Plan
+{
+    public required string Summary { get; init; }
+    public IReadOnlyList<Change> Changes { get; init; } = [];
+
+    /// <summary>Targets in addition to those in the arguments, such as the guests that a selector matches.</summary>
+    public IReadOnlyList<PlannedTarget> Touches { get; init; } = [];
+
+    public IReadOnlyList<string> Warnings { get; init; } = [];
+    public string? Duration { get; init; }
+    public string? Undo { get; init; }
+
+    /// <summary>
+    /// Additional values that the approval is bound to. If they change, the approval becomes invalid. The tool can read
+    /// them from <see cref="ToolRun.Plan"/>.
+    /// </summary>
+    public IReadOnlyList<string> Binds { get; init; } = [];
+
+    /// <summary>
+    /// Skips the snapshot that the tool normally takes first, because it would interfere with this operation.
+    /// </summary>
+    public bool WithoutSnapshot { get; init; }
+}
+
+public sealed record Change(string What, string? Before, string? After);
+
+public sealed record PlannedTarget(TargetQuery Query, Effect Effect);
+
+/// <summary>
+/// A plan as it is shown to the approver. It is built from stored data, and every text is escaped to a single line.
+/// </summary>
+public sealed record ShownPlan
+{
+    public required string Tool { get; init; }
+    public required string Arguments { get; init; }
+    public required Tier Tier { get; init; }
+    public required string? RaisedBecause { get; init; }
+    public required string Summary { get; init; }
+    public required IReadOnlyList<Change> Changes { get; init; }
+    public required IReadOnlyList<ShownTarget> Targets { get; init; }
+    public required IReadOnlyList<string> Warnings { get; init; }
+    public required string? Duration { get; init; }
+    public required string? Undo { get; init; }
+
+    /// <summary>The sources of untrusted text that were read before the call was requested.</summary>
+    public required IReadOnlyList<string> AskedAfterReading { get; init; }
+
+    /// <summary>The model's own explanation. It is not verified.</summary>
+    public required string? ModelSays { get; init; }
+}
+
+public sealed record ShownTarget(string Text, Effect Effect, IReadOnlyList<string> Holds);

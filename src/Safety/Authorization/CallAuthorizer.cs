@@ -1,0 +1,335 @@
+using System.Text.Json;
+using Jarvis.Safety.Ledger;
+
+namespace Jarvis.Safety;
+
+/// <summary>
+/// The verdict on a call, with the approval that was stored for it or the earlier call that it duplicates.
+/// </summary>
+internal sealed record AuthorizationResult(
+    Verdict Verdict,
+    Approval? Approval = null,
+    IdempotencyRecord? DuplicateOf = null
+);
+
+/// <summary>
+/// Evaluates a call in the same transaction that records the verdict, so that its inputs cannot change in between.
+/// </summary>
+internal sealed class CallAuthorizer(KernelContext context)
+{
+    private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
+
+    /// <summary>
+    /// How long a running runbook blocks other runbooks in its cluster. Limited because a backup can take half a day.
+    /// </summary>
+    private static readonly TimeSpan RunbookLockDuration = TimeSpan.FromMinutes(10);
+
+    /// <summary>
+    /// Authorizes a read-only call. It needs no budget or approval, and its audit rows are written in batches.
+    /// </summary>
+    public Verdict AuthorizeRead(PreparedToolCall call, Caller caller, Turn turn, string id)
+    {
+        context.InjectFault(FaultPoint.Judge);
+        var verdict = context.Gate.Evaluate(
+            CreateGateInput(
+                call,
+                caller,
+                turn,
+                KillState.Off,
+                keywordSet: false,
+                budgetLeft: int.MaxValue,
+                requestsLeft: int.MaxValue,
+                deniedUntil: null
+            )
+        );
+        context.InjectFault(FaultPoint.Record);
+        context.Store.Enqueue(
+            KernelContext.CreateAuditEntry(
+                id,
+                verdict.Allows ? AuditPart.Intent : AuditPart.Whole,
+                caller,
+                turn,
+                call.Tool.Name,
+                call.Tier,
+                verdict.Name,
+                context.CreateAuditPayload(call, verdict, caller),
+                digest: call.Digest
+            )
+        );
+        return verdict;
+    }
+
+    /// <exception cref="StoreUnavailableException">The verdict cannot be recorded.</exception>
+    public AuthorizationResult AuthorizeWrite(PreparedToolCall call, Caller caller, Turn turn, string id) =>
+        context.Store.Write(transaction =>
+        {
+            context.InjectFault(FaultPoint.Judge);
+            var now = context.Clock.Now;
+            if (
+                HashIdempotencyKey(turn) is { } key
+                && transaction.Limits.FindIdempotencyKey(caller.Actor, key) is { } previous
+            )
+            {
+                if (previous.Digest == call.Digest)
+                {
+                    return new AuthorizationResult(
+                        new Verdict(VerdictCode.AllowLogged, "The call was already sent with this idempotency key."),
+                        DuplicateOf: previous
+                    );
+                }
+
+                return RecordRefusal(
+                    transaction,
+                    call,
+                    caller,
+                    turn,
+                    id,
+                    new Verdict(VerdictCode.DenyReplay, "This idempotency key was already used for a different call.")
+                );
+            }
+
+            var (owner, budget) = GetBudget(caller);
+            transaction.Approvals.Expire(now);
+            var budgetLeft =
+                caller is Caller.Runbook
+                && transaction.Runs.AnyRunning(
+                    caller.Kind,
+                    call.Cluster,
+                    context.Time.GetUtcNow() - RunbookLockDuration
+                )
+                    ? 0
+                    : budget - transaction.Limits.GetUsedBudget(owner, call.Cluster, now);
+            var input = CreateGateInput(
+                call,
+                caller,
+                turn,
+                GetKillState(transaction),
+                transaction.Settings.IsKeywordSet,
+                budgetLeft,
+                context.Options.RequestsPerMinute
+                    - transaction.Approvals.CountRequestsSince(caller.Actor, now - Minute),
+                transaction.Limits.DeniedUntil(DenialKey(call, caller))
+            );
+            var verdict = context.Gate.Evaluate(input);
+            context.InjectFault(FaultPoint.Record);
+            if (!verdict.Allows && !verdict.Waits)
+            {
+                return RecordRefusal(transaction, call, caller, turn, id, verdict);
+            }
+
+            var approval =
+                verdict.Waits || verdict.Consent != Consent.None
+                    ? CreateApproval(call, caller, turn, id, verdict, now)
+                    : null;
+            // A runbook requests approval when a user opens its proposal. If that request is denied or expires, no
+            // write happened, so the budget is refunded.
+            if (input.CountsAgainstBudget)
+            {
+                transaction.Limits.ConsumeBudget(
+                    owner,
+                    call.Cluster,
+                    input.BudgetUnits,
+                    now,
+                    caller is Caller.Runbook && verdict.Waits ? approval!.Id : null
+                );
+            }
+
+            if (approval is not null)
+            {
+                transaction.Approvals.Insert(approval);
+            }
+
+            if (HashIdempotencyKey(turn) is { } newKey)
+            {
+                transaction.Limits.SaveIdempotencyKey(
+                    caller.Actor,
+                    newKey,
+                    new IdempotencyRecord(call.Digest, id, verdict.Waits ? approval!.Id : null),
+                    now
+                );
+            }
+
+            if (verdict.Allows)
+            {
+                transaction.Runs.Insert(
+                    CreateRun(call, caller, turn, id, verdict, approval?.Id, context.Time.GetUtcNow())
+                );
+            }
+
+            transaction.Audit.Append(
+                KernelContext.CreateAuditEntry(
+                    id,
+                    verdict.Allows ? AuditPart.Intent : AuditPart.Whole,
+                    caller,
+                    turn,
+                    call.Tool.Name,
+                    call.Tier,
+                    verdict.Name,
+                    context.CreateAuditPayload(call, verdict, caller),
+                    approval?.Id ?? "",
+                    call.Digest
+                )
+            );
+            return new AuthorizationResult(verdict, approval);
+        });
+
+    public GateInput CreateGateInput(
+        PreparedToolCall call,
+        Caller caller,
+        Turn turn,
+        KillState kill,
+        bool keywordSet,
+        int budgetLeft,
+        int requestsLeft,
+        DateTimeOffset? deniedUntil
+    ) =>
+        new()
+        {
+            Tool = call.Tool,
+            Tier = call.Tier,
+            EscalationReason = call.EscalationReason,
+            Caller = caller,
+            Targets = call.Targets,
+            Consequences = call.Consequences,
+            StateError =
+                call.StateError is { } stateError ? PlainText.Shown(context.Output.Clean(stateError), 500)
+                : turn.Seen is { } reviewedDigest && reviewedDigest != call.PreviewDigest
+                    ? "The targets have changed since the plan was shown. Review the plan again."
+                : null,
+            Tainted = turn.Tainted,
+            RequestedByUser = turn.WasRequested(call.Tool.Name, call.Targets),
+            IsQuestion = turn.IsQuestion,
+            RequiresTwoPersons = RequiresTwoPersons(call),
+            KillSwitchOn = kill.Active,
+            StoreProblem = kill == KillState.Unreadable && !context.KillSwitchOverride ? context.Store.Error : null,
+            KeywordSet = keywordSet,
+            BudgetLeft = budgetLeft,
+            RequestsLeft = requestsLeft,
+            DeniedUntil = deniedUntil,
+            Now = context.Clock.Now,
+        };
+
+    public KillState GetKillState(SafetyTransaction transaction) =>
+        context.KillSwitchOverride ? KillState.Unreadable : transaction.Settings.GetKillState();
+
+    public StoredRun CreateRun(
+        PreparedToolCall call,
+        Caller caller,
+        Turn turn,
+        string id,
+        Verdict verdict,
+        string? approval,
+        DateTimeOffset at
+    ) =>
+        new()
+        {
+            AuditId = id,
+            State = RunState.Running,
+            Tool = call.Tool.Name,
+            Arguments = context.Output.RedactArguments(call.CanonicalArguments),
+            Targets = SerializeTargets(call),
+            Kind = caller.Kind,
+            Actor = caller.Actor,
+            Channel = turn.Channel,
+            Tier = call.Tier,
+            Verdict = verdict,
+            Approval = approval,
+            Digest = call.Digest,
+            At = at,
+        };
+
+    public Approval CreateApproval(
+        PreparedToolCall call,
+        Caller caller,
+        Turn turn,
+        string id,
+        Verdict verdict,
+        DateTimeOffset now
+    )
+    {
+        var plan = context.PlanRenderer.Render(call, caller, turn);
+        return new Approval
+        {
+            Id = KernelContext.NewApprovalId(),
+            State = verdict.Waits ? ApprovalState.Requested : ApprovalState.Consumed,
+            Consent = verdict.Waits ? Consent.Approval : verdict.Consent,
+            Tool = call.Tool.Name,
+            Tier = call.Tier,
+            Verdict = verdict.Code,
+            Why = verdict.Why,
+            TwoPersons = RequiresTwoPersons(call),
+            Actor = caller.Actor,
+            Person = caller.Person,
+            Channel = turn.Channel,
+            Conversation = turn.Conversation,
+            Plan = plan,
+            Seen = PlanRenderer.ComputeDigest(plan),
+            AskedAt = now,
+            ExpiresAt = now + context.Options.ApprovalLives,
+            DecidedAt = verdict.Waits ? null : now,
+            DecidedBy = verdict.Waits ? null : caller.Person,
+            AuditId = id,
+            Run = verdict.Waits ? null : id,
+            Arguments = verdict.Waits
+                ? call.CanonicalArguments
+                : context.Output.RedactArguments(call.CanonicalArguments),
+            Digest = call.Digest,
+            Policy = context.PolicyVersion,
+            Fingerprint = call.Fingerprint,
+            Caller = JsonSerializer.Serialize(caller, SafetyJson.Default.Caller),
+            Targets = SerializeTargets(call),
+        };
+    }
+
+    // Interrupting or removing a target also affects its dependents, such as a node's guests.
+    private bool RequiresTwoPersons(PreparedToolCall call) =>
+        call.Targets.Any(t =>
+            context.Options.TwoPersons.Any(rule =>
+                rule.Fits(t.State) || t.Effect >= Effect.Interrupts && t.State.Holds.Any(rule.Fits)
+            )
+        );
+
+    private static string? HashIdempotencyKey(Turn turn) =>
+        turn.IdempotencyKey is { } key ? PreparedToolCall.Hash(key) : null;
+
+    /// <summary>A denial applies to every caller that acts for the same user, on any channel.</summary>
+    public static string DenialKey(PreparedToolCall call, Caller caller) =>
+        $"{caller.Person ?? caller.Actor}|{call.Digest}";
+
+    private AuthorizationResult RecordRefusal(
+        SafetyTransaction transaction,
+        PreparedToolCall call,
+        Caller caller,
+        Turn turn,
+        string id,
+        Verdict verdict
+    )
+    {
+        transaction.Audit.Append(
+            KernelContext.CreateAuditEntry(
+                id,
+                AuditPart.Whole,
+                caller,
+                turn,
+                call.Tool.Name,
+                call.Tier,
+                verdict.Name,
+                context.CreateAuditPayload(call, verdict, caller),
+                digest: call.Digest
+            )
+        );
+        return new AuthorizationResult(verdict);
+    }
+
+    private (string Owner, int Most) GetBudget(Caller caller) =>
+        caller switch
+        {
+            Caller.Runbook runbook => ($"incident:{runbook.Incident}", context.Options.WritesPerIncident),
+            // An API key has a single budget, shared by REST and MCP.
+            Caller.McpClient client => ($"key:{client.Key}", context.Options.WritesPerHour),
+            _ => (caller.Actor, context.Options.WritesPerHour),
+        };
+
+    private static string SerializeTargets(PreparedToolCall call) =>
+        JsonSerializer.Serialize([.. call.Targets.Select(t => t.State.Target)], SafetyJson.Default.ListTarget);
+}

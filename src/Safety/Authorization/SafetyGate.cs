@@ -1,0 +1,297 @@
+namespace Jarvis.Safety;
+
+/// <summary>All inputs of a gate decision.</summary>
+internal sealed record GateInput
+{
+    public required Tool Tool { get; init; }
+
+    /// <summary>The tool's tier, or the tier to which its arguments escalated it.</summary>
+    public required Tier Tier { get; init; }
+
+    /// <summary>The reason why the arguments escalated the tier.</summary>
+    public string? EscalationReason { get; init; }
+    public required Caller Caller { get; init; }
+    public required IReadOnlyList<Touched> Targets { get; init; }
+    public required IReadOnlyList<Consequence> Consequences { get; init; }
+
+    /// <summary>The reason why the target's current state does not allow the call.</summary>
+    public string? StateError { get; init; }
+    public required bool Tainted { get; init; }
+
+    /// <summary>Whether the user explicitly requested this tool on these targets.</summary>
+    public required bool RequestedByUser { get; init; }
+    public required bool IsQuestion { get; init; }
+
+    /// <summary>Whether a two-person rule matches a target.</summary>
+    public required bool RequiresTwoPersons { get; init; }
+    public required bool KillSwitchOn { get; init; }
+
+    /// <summary>
+    /// The error that makes the kill switch unreadable, if that is the only reason why it counts as on.
+    /// </summary>
+    public string? StoreProblem { get; init; }
+    public required bool KeywordSet { get; init; }
+
+    /// <summary>The writes left in the caller's budget before this call.</summary>
+    public required int BudgetLeft { get; init; }
+
+    /// <summary>The approval requests that the caller has left in the current minute.</summary>
+    public required int RequestsLeft { get; init; }
+
+    /// <summary>When a call that a user denied can be requested again.</summary>
+    public required DateTimeOffset? DeniedUntil { get; init; }
+    public required DateTimeOffset Now { get; init; }
+
+    public int BudgetUnits => Math.Max(1, Targets.Count);
+
+    public bool CountsAgainstBudget => Tier > Tier.Green && Caller is not Caller.Operator;
+}
+
+/// <summary>
+/// Decides whether a call is allowed, refused or needs approval. It is a pure function, so a table of cases tests it
+/// completely.
+/// </summary>
+internal sealed class SafetyGate(ProtectedTargets protectedTargets)
+{
+    public Verdict Evaluate(GateInput call)
+    {
+        try
+        {
+            return FindRefusal(call) ?? EvaluateTier(call);
+        }
+        catch (Exception e)
+        {
+            return new(VerdictCode.DenyState, $"The call could not be evaluated ({e.GetType().Name}).");
+        }
+    }
+
+    private Verdict? FindRefusal(GateInput call) =>
+        CheckKillSwitch(call)
+        ?? CheckProtectedTargets(call)
+        ?? CheckForbiddenTier(call)
+        ?? CheckRole(call)
+        ?? CheckUserIntent(call)
+        ?? CheckTargetState(call)
+        ?? CheckBudget(call);
+
+    private static Verdict? CheckKillSwitch(GateInput call) =>
+        call.KillSwitchOn && call.Tier > Tier.Green ? new(VerdictCode.DenyKill, KillReason(call)) : null;
+
+    private static string KillReason(GateInput call) =>
+        call.StoreProblem is { } problem
+            ? $"Changes are blocked because safety.db is unavailable: {PlainText.Shown(problem, 400)}"
+            : "The kill switch is on. All changes are blocked until an administrator turns it off.";
+
+    private Verdict? CheckProtectedTargets(GateInput call)
+    {
+        foreach (var target in call.Targets)
+        {
+            if (call.Tier > Tier.Green && protectedTargets.GetRefusalReason(target) is { } reason)
+            {
+                return new(VerdictCode.DenyProtected, reason);
+            }
+        }
+
+        return call.Tier > Tier.Green && call.Consequences is [var first, ..] && call.Caller is not Caller.Operator
+            ? new(
+                VerdictCode.DenyProtected,
+                $"{PlainText.Shown(first.Text, 300)} Only a signed-in user can do this directly."
+            )
+            : null;
+    }
+
+    private static Verdict? CheckForbiddenTier(GateInput call) =>
+        call.Tier is > Tier.Red or < Tier.Green
+            ? new(
+                VerdictCode.DenyBlack,
+                call.EscalationReason is { } reason
+                    ? $"{call.Tool.Name} is not allowed to do this: {reason}."
+                    : $"{call.Tool.Name} is never allowed in Jarvis. {call.Tool.Description}"
+            )
+            : null;
+
+    private static Verdict? CheckRole(GateInput call)
+    {
+        if (call.Caller.Scope is { } scope && !scope.Contains(call.Tool.Name))
+        {
+            return new(VerdictCode.DenyRole, $"This caller is not allowed to use {call.Tool.Name}.");
+        }
+
+        if (call.Tier > Tier.Green && call.Caller.Role < Role.Operator)
+        {
+            return new(VerdictCode.DenyRole, "Viewers have read-only access. Changes require the operator role.");
+        }
+
+        return call.Caller is Caller.Runbook runbook && runbook.Tool != call.Tool.Name && call.Tier > Tier.Green
+            ? new(VerdictCode.DenyRole, $"The runbook {runbook.Name} can run only {runbook.Tool}.")
+            : null;
+    }
+
+    private static Verdict? CheckUserIntent(GateInput call)
+    {
+        if (call.Tier > Tier.Green && call.IsQuestion && !call.RequestedByUser && call.Caller is Caller.Model)
+        {
+            return new(VerdictCode.DenyQuestion, "The user asked a question and did not request a change.");
+        }
+
+        return call.Tool.Sends && call.Tainted && !call.RequestedByUser && call.Caller is not Caller.Operator
+            ? new(
+                VerdictCode.DenyTaint,
+                "Data cannot be sent out after untrusted text was read, unless the user requests it."
+            )
+            : null;
+    }
+
+    private static Verdict? CheckTargetState(GateInput call) =>
+        call.StateError is { } reason ? new(VerdictCode.DenyState, reason) : null;
+
+    private static Verdict? CheckBudget(GateInput call)
+    {
+        if (!call.CountsAgainstBudget)
+        {
+            return null;
+        }
+
+        if (call.DeniedUntil is { } until && until > call.Now)
+        {
+            return new(
+                VerdictCode.DenyReplay,
+                "A user recently denied this exact call, so it cannot be requested again yet."
+            );
+        }
+
+        return call.BudgetLeft >= call.BudgetUnits
+            ? null
+            : new(
+                VerdictCode.DenyBudget,
+                call.Caller is Caller.Runbook
+                    ? "Another runbook is running in this cluster, or this incident has reached its hourly limit of attempts."
+                    : "This caller has reached its hourly write limit."
+            );
+    }
+
+    private static Verdict EvaluateTier(GateInput call) =>
+        call.Tier switch
+        {
+            Tier.Green => new(VerdictCode.Allow, "The call is read-only."),
+            Tier.Yellow => EvaluateYellow(call),
+            Tier.Orange => EvaluateOrange(call),
+            _ => EvaluateRed(call),
+        };
+
+    private static Verdict EvaluateYellow(GateInput call)
+    {
+        if (call.Caller is Caller.Operator { Confirmed: true } || HasBreakGlass(call))
+        {
+            return AllowedAndLogged;
+        }
+
+        if (call.Consequences.Count > 0)
+        {
+            return RequireApproval(call, "it has side effects on the cluster");
+        }
+
+        if (IsPossiblePromptInjection(call))
+        {
+            return RequireApproval(call, "it was requested after untrusted text was read");
+        }
+
+        return call.Caller.Ceiling >= Tier.Yellow || HasGrant(call)
+            ? AllowedAndLogged
+            : RequireApproval(call, "it exceeds what this caller can run without approval");
+    }
+
+    private static Verdict EvaluateOrange(GateInput call)
+    {
+        if (HasBreakGlass(call))
+        {
+            return PreApproved(Consent.BreakGlass, "break-glass");
+        }
+
+        if (!call.KeywordSet)
+        {
+            return new(VerdictCode.DenyState, "No approval keyword is set. An administrator can set one in Settings.");
+        }
+
+        return call.RequestsLeft < 1
+            ? TooManyRequests
+            : new(
+                VerdictCode.NeedsFactor,
+                $"{call.Tool.Name} gives control over a host, so a user must enter the approval keyword for this call."
+            );
+    }
+
+    private static Verdict EvaluateRed(GateInput call)
+    {
+        if (HasBreakGlass(call))
+        {
+            return PreApproved(Consent.BreakGlass, "break-glass");
+        }
+
+        if (call.RequiresTwoPersons)
+        {
+            return RequireApproval(call, "the two-person rule applies to its target");
+        }
+
+        if (call.Caller is Caller.Operator { Confirmed: true })
+        {
+            return PreApproved(Consent.Own, "the user confirmed the call in the request");
+        }
+
+        if (!IsPossiblePromptInjection(call) && HasGrant(call))
+        {
+            return PreApproved(Consent.Grant, "this API key has a grant for this tool and target");
+        }
+
+        if (!IsPossiblePromptInjection(call) && HasStandingApproval(call))
+        {
+            return PreApproved(Consent.Standing, "a standing approval covers this runbook");
+        }
+
+        return RequireApproval(call, "it interrupts or changes something");
+    }
+
+    private static bool IsPossiblePromptInjection(GateInput call) =>
+        call.Tainted && !call.RequestedByUser && call.Caller is not Caller.Operator;
+
+    private static bool HasBreakGlass(GateInput call) =>
+        call.Caller is Caller.Operator { Role: Role.Admin, BreakGlass: { } breakGlass } user
+        && breakGlass.User == user.User
+        && breakGlass.Session == user.Session
+        && call.Now < breakGlass.Until;
+
+    private static bool HasGrant(GateInput call)
+    {
+        var grants = call.Caller switch
+        {
+            Caller.McpClient client => client.Grants,
+            Caller.ApiKey key => key.Grants,
+            _ => [],
+        };
+        return call.Targets.Count > 0
+            && grants.Any(g => g.Tool == call.Tool.Name && call.Targets.All(t => g.Targets.Contains(t.State.Target)));
+    }
+
+    private static bool HasStandingApproval(GateInput call) =>
+        call.Caller is Caller.Runbook runbook
+        && call.Targets.Count > 0
+        && runbook.Standing.Any(s =>
+            s.Runbook == runbook.Name
+            && s.Tool == call.Tool.Name
+            && runbook.Autonomy >= s.Autonomy
+            && call.Targets.All(t => t.State.Target.Kind == s.Kind)
+        );
+
+    private static Verdict RequireApproval(GateInput call, string reason) =>
+        call.RequestsLeft < 1
+            ? TooManyRequests
+            : new(VerdictCode.NeedsHuman, $"{call.Tool.Name} requires approval: {reason}.");
+
+    private static Verdict PreApproved(Consent consent, string reason) =>
+        new(VerdictCode.AllowLogged, $"Approved: {reason}.", consent);
+
+    private static Verdict AllowedAndLogged { get; } = new(VerdictCode.AllowLogged, "The call is not destructive.");
+
+    private static Verdict TooManyRequests { get; } =
+        new(VerdictCode.DenyBudget, "Too many approval requests in one minute. Try again shortly.");
+}

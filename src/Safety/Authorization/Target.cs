@@ -1,0 +1,69 @@
+namespace Jarvis.Safety;
+
+/// <summary>
+/// A resource that a call can affect. <see cref="Cluster"/> is empty for a resource outside any cluster.
+/// </summary>
+public sealed record Target(string Cluster, Kind Kind, string Id)
+{
+    public override string ToString() => Cluster.Length == 0 ? $"{KindName} {Id}" : $"{KindName} {Id} of {Cluster}";
+
+    private string KindName =>
+        Kind switch
+        {
+            Kind.Guest => "guest",
+            Kind.Node => "node",
+            Kind.Service => "service",
+            Kind.Storage => "storage",
+            Kind.Volume => "volume",
+            Kind.Path => "path",
+            _ => "entity",
+        };
+}
+
+/// <summary>A target as given in the arguments: its ID or name, and optionally its cluster and node.</summary>
+public sealed record TargetQuery(Kind Kind, string Text, string? Cluster = null, string? Node = null)
+{
+    /// <summary>
+    /// The call's effect on the target. For reads the fingerprint is never compared, so a cheap one is sufficient.
+    /// </summary>
+    public Effect Effect { get; init; } = Effect.Removes;
+}
+
+/// <summary>The current state of a target.</summary>
+public sealed record TargetState
+{
+    public required Target Target { get; init; }
+    public string Name { get; init; } = "";
+    public string? Node { get; init; }
+    public IReadOnlyList<string> Tags { get; init; } = [];
+    public string? Pool { get; init; }
+
+    /// <summary>
+    /// A value that changes whenever the target does. For a guest it covers the configuration digest, node, lock,
+    /// status and snapshots, and distinguishes it from a later guest with the same VMID.
+    /// </summary>
+    public required string Fingerprint { get; init; }
+
+    /// <summary>
+    /// The dependents that stop with this target: a node's running guests, or the guests on a storage.
+    /// </summary>
+    public IReadOnlyList<TargetState> Holds { get; init; } = [];
+}
+
+/// <summary>A target and the most severe effect that a call has on it.</summary>
+public sealed record Touched(TargetState State, Effect Effect);
+
+public enum ConsequenceKind
+{
+    LosesQuorum,
+    StopsLastReplica,
+    DeletesNewestBackup,
+}
+
+/// <summary>A predicted side effect of a call, such as loss of quorum.</summary>
+public sealed record Consequence(ConsequenceKind Kind, string Text);
+
+/// <summary>
+/// A call that is about to be evaluated, with the data that the host needs to predict its side effects.
+/// </summary>
+public sealed record Intended(string Tool, IReadOnlyList<Touched> Touched);

@@ -1,0 +1,90 @@
+using System.Collections.Immutable;
+using System.Security.Cryptography;
+
+namespace Jarvis.Safety;
+
+/// <summary>
+/// The context of a call: its channel, its conversation and the untrusted text read so far (its taint). Taint is never
+/// removed.
+/// </summary>
+public sealed class Turn(string channel, string conversation)
+{
+    private ImmutableList<string> _taints = [];
+    private ImmutableHashSet<(string Tool, Target? Target)> _requestedCalls = [];
+
+    public string Channel => channel;
+
+    public string Conversation => conversation;
+
+    /// <summary>A call that is repeated with the same key returns the outcome of the first call.</summary>
+    public string? IdempotencyKey { get; init; }
+
+    /// <summary>
+    /// The digest from a dry run that the user reviewed. The call is refused if it no longer matches. Null skips the
+    /// check.
+    /// </summary>
+    public string? Seen { get; init; }
+
+    /// <summary>The model's own explanation for the call.</summary>
+    public string? Reason { get; init; }
+
+    /// <summary>Whether to return as soon as the run has started. The caller then polls for the outcome.</summary>
+    public bool AnswerAtOnce { get; init; }
+
+    /// <summary>Receives the progress of this turn's runs. Must not block or throw.</summary>
+    public Action<string, double?>? Progress { get; init; }
+
+    /// <summary>
+    /// Receives a file that a tool returns: given its name and size, it returns the stream to write to. Null if the
+    /// channel supports only text.
+    /// </summary>
+    public Func<string, long, Stream>? Receive { get; init; }
+
+    /// <summary>Whether the user only asked a question, in which case the model's writes are refused.</summary>
+    public bool IsQuestion { get; init; }
+
+    /// <summary>The text of the user's current message, and anything that the user agreed to in it.</summary>
+    public string? Said { get; init; }
+
+    /// <summary>The sources of the untrusted text that was read.</summary>
+    public IReadOnlyList<string> Taints => _taints;
+
+    public bool Tainted => _taints.Count > 0;
+
+    /// <summary>A random delimiter for untrusted text, which that text cannot predict.</summary>
+    public string Marker { get; } = RandomNumberGenerator.GetHexString(24, lowercase: true);
+
+    /// <summary>
+    /// Records that untrusted text was read. The source is skipped if it, or a more specific form of it, is already
+    /// recorded.
+    /// </summary>
+    public void Mark(string source) =>
+        ImmutableInterlocked.Update(
+            ref _taints,
+            (taints, added) =>
+                taints.Exists(t => t == added || t.StartsWith($"{added} of ", StringComparison.Ordinal))
+                    ? taints
+                    : taints.Add(added),
+            PlainText.Shown(source, 200)
+        );
+
+    /// <summary>
+    /// Records that the user's message requested this tool on this target, as determined by code rather than by the
+    /// model.
+    /// </summary>
+    public void Ask(string tool, Target? target) =>
+        ImmutableInterlocked.Update(ref _requestedCalls, (calls, added) => calls.Add(added), (tool, target));
+
+    /// <summary>Wraps untrusted text in delimiters for the model, and taints the turn.</summary>
+    public string Wrap(string source, string text)
+    {
+        Mark(source);
+        var content = PlainText.Stripped(text).Replace(Marker, "(marker)", StringComparison.OrdinalIgnoreCase);
+        return $"<outside {Marker} source=\"{PlainText.Shown(source, 200).Replace('"', '\'')}\">\n{content}\n</outside {Marker}>";
+    }
+
+    internal bool WasRequested(string tool, IReadOnlyList<Touched> targets) =>
+        targets.Count == 0
+            ? _requestedCalls.Contains((tool, null))
+            : targets.All(t => _requestedCalls.Contains((tool, t.State.Target)));
+}

@@ -1,0 +1,262 @@
+using System.Collections.Concurrent;
+using System.Security.Cryptography;
+using System.Text;
+
+namespace Jarvis.Safety;
+
+/// <summary>A call whose arguments are bound and whose targets are resolved, but which is not yet authorized.</summary>
+internal sealed record PreparedToolCall
+{
+    public required Tool Tool { get; init; }
+    public required object?[] Values { get; init; }
+
+    /// <summary>The arguments as canonical JSON, with guest names resolved to VMIDs.</summary>
+    public required string CanonicalArguments { get; init; }
+
+    /// <summary>A hash of the tool name, the arguments and the catalog version.</summary>
+    public required string Digest { get; init; }
+    public required Tier Tier { get; init; }
+    public required string? EscalationReason { get; init; }
+    public required IReadOnlyList<Touched> Targets { get; init; }
+    public required IReadOnlyList<Consequence> Consequences { get; init; }
+    public required Plan? Plan { get; init; }
+
+    /// <summary>The reason why the target's current state does not allow the call, or null.</summary>
+    public string? StateError { get; init; }
+
+    public string Cluster => Targets.FirstOrDefault(t => t.State.Target.Cluster.Length > 0)?.State.Target.Cluster ?? "";
+
+    /// <summary>
+    /// A hash of the state of all targets, the names of their dependents, and the values that the plan binds.
+    /// </summary>
+    public string Fingerprint =>
+        Hash(
+            string.Join(
+                '\n',
+                [
+                    .. Targets.Select(t =>
+                        $"{t.State.Target}|{t.Effect}|{t.State.Fingerprint}|{string.Join(',', t.State.Holds.Select(h => h.Target.ToString()).Order(StringComparer.Ordinal))}"
+                    ),
+                    .. Plan?.Binds ?? [],
+                ]
+            )
+        );
+
+    /// <summary>Identifies what a user saw in the preview: this call on these targets in this state.</summary>
+    public string PreviewDigest => Hash($"{Digest}\n{Fingerprint}");
+
+    public string TargetsText => string.Join(", ", Targets.Select(t => t.State.Target.ToString()));
+
+    public static string Hash(string text) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
+}
+
+/// <summary>
+/// Binds arguments, resolves targets, escalates the tier, builds the plan and predicts side effects. Changes nothing.
+/// </summary>
+internal sealed class ToolCallPreparer(ToolCatalogue catalogue, HostDelegates host, TimeSpan timeout, TimeProvider time)
+{
+    private const int MaxTargets = 500;
+
+    /// <summary>The number of a plan's targets that are resolved concurrently.</summary>
+    private const int MaxParallelLookups = 8;
+
+    /// <exception cref="InvalidArgumentsException">
+    /// The arguments are invalid, or name a target that does not exist.
+    /// </exception>
+    public async Task<PreparedToolCall> PrepareAsync(
+        Tool tool,
+        ReadOnlyMemory<byte> json,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            return await PrepareCoreAsync(tool, json, cancellationToken);
+        }
+        catch (Exception e) when (Verdict.FromException(e) is { } code)
+        {
+            throw new InvalidArgumentsException(e.Message, code);
+        }
+    }
+
+    private async Task<PreparedToolCall> PrepareCoreAsync(
+        Tool tool,
+        ReadOnlyMemory<byte> json,
+        CancellationToken cancellationToken
+    )
+    {
+        using var timeoutSource = new CancellationTokenSource(timeout, time);
+        using var linkedSource = CancellationTokenSource.CreateLinkedTokenSource(
+            cancellationToken,
+            timeoutSource.Token
+        );
+        var bound = ArgumentBinder.Bind(tool.Parameters, json.Span);
+        var targets = new List<Touched>();
+        var values = await ResolveAsync(tool, bound, targets, linkedSource.Token);
+        if (targets.Count == 0 && tool.Tier > Tier.Green && !tool.ClusterWide)
+        {
+            throw new InvalidArgumentsException($"{tool.Name} requires a target.");
+        }
+
+        var escalation = tool.GetEscalation(values);
+        var tier = escalation is not null && escalation.Tier > tool.Tier ? escalation.Tier : tool.Tier;
+        // Also plan a call that its arguments escalate to BLACK, because a protected target takes precedence in the
+        // verdict.
+        var needsPlan = tier > Tier.Green && tool.Tier < Tier.Black;
+        var (plan, stateError) = ((Plan?)null, (string?)null);
+        try
+        {
+            plan = needsPlan ? await tool.PlanAsync(values, linkedSource.Token) : null;
+        }
+        catch (WrongStateException e)
+        {
+            stateError = e.Message;
+        }
+
+        if (plan is { Touches.Count: > 0 })
+        {
+            await AddTargetsAsync(targets, plan.Touches, linkedSource.Token);
+        }
+
+        var consequences =
+            needsPlan && tier < Tier.Black
+                ? await host.Foresee(new Intended(tool.Name, targets), linkedSource.Token)
+                : [];
+        var canonical = Encoding.UTF8.GetString(CanonicalJson.Serialize(tool.Parameters, values));
+        return new PreparedToolCall
+        {
+            Tool = tool,
+            Values = values,
+            CanonicalArguments = canonical,
+            Digest = PreparedToolCall.Hash($"{tool.Name}\n{catalogue.Version}\n{canonical}"),
+            Tier = tier,
+            EscalationReason = tier > tool.Tier ? escalation!.Why : null,
+            Targets = targets,
+            Consequences = consequences,
+            Plan = plan,
+            StateError = stateError,
+        };
+    }
+
+    private async Task<object?[]> ResolveAsync(
+        Tool tool,
+        object?[] bound,
+        List<Touched> targets,
+        CancellationToken cancellationToken
+    )
+    {
+        var clusterIndex = tool
+            .Parameters.Members.Index()
+            .FirstOrDefault(m => m.Item.Type == typeof(ClusterKey), (-1, null!))
+            .Index;
+        var cluster = clusterIndex >= 0 ? (bound[clusterIndex] as ClusterKey?)?.Value : null;
+        var node =
+            tool.Parameters.Members.Index()
+                .Where(m => m.Item is { Name: "node" } && m.Item.Type == typeof(NodeName))
+                .Select(m => bound[m.Index])
+                .FirstOrDefault() as NodeName?;
+        var values = await TargetVisitor.ReplaceAsync(tool.Parameters, bound, async (member, value) =>
+        {
+            var attribute = member.Target!;
+            var state = await AddTargetsAsync(
+                targets,
+                new TargetQuery(attribute.Kind, TargetVisitor.ToText(value), cluster, node?.Value),
+                attribute.Effect,
+                cancellationToken
+            );
+            if (state.Target.Cluster.Length > 0)
+            {
+                cluster ??= state.Target.Cluster;
+            }
+
+            return
+                value is GuestRef && VmId.TryCreate(long.TryParse(state.Target.Id, out var id) ? id : 0, out var number)
+                ? GuestRef.Of(number)
+                : value;
+        });
+        if (
+            clusterIndex >= 0
+            && values[clusterIndex] is null
+            && cluster is not null
+            && ClusterKey.TryParse(cluster, out var key)
+        )
+        {
+            values[clusterIndex] = key;
+        }
+
+        return values;
+    }
+
+    private async Task AddTargetsAsync(
+        List<Touched> targets,
+        IReadOnlyList<PlannedTarget> planned,
+        CancellationToken cancellationToken
+    )
+    {
+        var matches = new ConcurrentDictionary<PlannedTarget, IReadOnlyList<TargetState>>();
+        await Parallel.ForEachAsync(
+            planned.Distinct(),
+            new ParallelOptions { MaxDegreeOfParallelism = MaxParallelLookups, CancellationToken = cancellationToken },
+            async (target, cancellationToken) =>
+                matches[target] = await host.Find(target.Query with { Effect = target.Effect }, cancellationToken)
+        );
+        foreach (var target in planned)
+        {
+            AddTarget(targets, target.Query, target.Effect, matches[target]);
+        }
+    }
+
+    private async Task<TargetState> AddTargetsAsync(
+        List<Touched> targets,
+        TargetQuery query,
+        Effect effect,
+        CancellationToken cancellationToken
+    ) => AddTarget(targets, query, effect, await host.Find(query with { Effect = effect }, cancellationToken));
+
+    private static TargetState AddTarget(
+        List<Touched> targets,
+        TargetQuery query,
+        Effect effect,
+        IReadOnlyList<TargetState> matches
+    )
+    {
+        var label = $"{query.Kind.ToString().ToLowerInvariant()} {PlainText.Shown(query.Text, 100)}";
+        if (matches.Count == 0)
+        {
+            throw new InvalidArgumentsException(
+                $"There is no {label}{(query.Cluster is null ? "" : " in " + query.Cluster)}."
+            );
+        }
+
+        if (matches.Count > 1)
+        {
+            throw new InvalidArgumentsException(
+                $"{label} is ambiguous: it matches "
+                    + $"{string.Join(", ", matches.Take(20).Select(ProtectedTargets.Label))}. Specify the ID and cluster."
+            );
+        }
+
+        var state = matches[0];
+        if (query is { Kind: Kind.Guest, Node: { } node } && state.Node is { } actualNode && node != actualNode)
+        {
+            throw new InvalidArgumentsException($"The {label} is on {actualNode}, not on {node}.");
+        }
+
+        if (targets.Count >= MaxTargets)
+        {
+            throw new InvalidArgumentsException($"A call can have at most {MaxTargets} targets.");
+        }
+
+        var existingIndex = targets.FindIndex(t => t.State.Target == state.Target);
+        if (existingIndex < 0)
+        {
+            targets.Add(new Touched(state, effect));
+        }
+        else if (targets[existingIndex].Effect < effect)
+        {
+            targets[existingIndex] = new Touched(state, effect);
+        }
+
+        return state;
+    }
+}

@@ -1,0 +1,72 @@
+using System.Text.Json;
+
+namespace Jarvis.Safety;
+
+/// <summary>A declared tool. Its metadata is public, but only this assembly can run it.</summary>
+public sealed class Tool
+{
+    private readonly ToolMethod _body;
+    private readonly ToolMethod? _plan;
+    private readonly ToolMethod? _escalate;
+    private readonly Lazy<JsonElement?> _resultSchema;
+
+    internal Tool(
+        string name,
+        string description,
+        ToolAttribute attribute,
+        bool clusterWide,
+        ObjectType parameters,
+        Type resultType,
+        ToolMethod body,
+        ToolMethod? plan,
+        ToolMethod? escalate
+    )
+    {
+        (Name, Description, ClusterWide, Parameters) = (name, description, clusterWide, parameters);
+        (Tier, Outside, Sends, Unrecorded, SnapshotFirst) = (
+            attribute.Tier,
+            attribute.Outside,
+            attribute.Sends,
+            attribute.Unrecorded,
+            attribute.SnapshotFirst
+        );
+        Timeout = TimeSpan.FromSeconds(attribute.TimeoutSeconds);
+        (_body, _plan, _escalate) = (body, plan, escalate);
+        Schema = JsonSerializer.SerializeToElement(parameters.Schema(), SafetyJson.Default.JsonObject);
+        _resultSchema = new(() => OutputPolicy.GetResultSchema(resultType));
+    }
+
+    public string Name { get; }
+    public string Description { get; }
+    public Tier Tier { get; }
+    public bool Outside { get; }
+    public bool Sends { get; }
+    public bool ClusterWide { get; }
+    public bool SnapshotFirst { get; }
+
+    /// <summary>Whether the tool only reads its targets, and is therefore called for its result.</summary>
+    public bool Reads => Parameters.Members.All(m => m.Target is null or { Effect: Effect.Reads });
+    public bool Unrecorded { get; }
+    public TimeSpan Timeout { get; }
+
+    /// <summary>The JSON schema of the tool's arguments.</summary>
+    public JsonElement Schema { get; }
+
+    /// <summary>The JSON schema of the tool's untruncated result, or null if it returns text or nothing.</summary>
+    public JsonElement? ResultSchema => _resultSchema.Value;
+
+    public bool HasPlan => _plan is not null;
+
+    public bool CanBeRaised => _escalate is not null;
+
+    internal ObjectType Parameters { get; }
+
+    internal ValueTask<object?> InvokeAsync(object?[] values, ToolRun run, CancellationToken cancellationToken) =>
+        _body.InvokeAsync(values, run, cancellationToken);
+
+    internal async ValueTask<Plan?> PlanAsync(object?[] values, CancellationToken cancellationToken) =>
+        _plan is null ? null : (Plan?)await _plan.InvokeAsync(values, null, cancellationToken);
+
+    internal Raised? GetEscalation(object?[] values) =>
+        (Raised?)_escalate?.Invoke(values, null, CancellationToken.None);
+}

@@ -1,0 +1,62 @@
+namespace Jarvis.Safety;
+
+/// <summary>
+/// Declares a public method as a tool. The tier deliberately has no default, and <see cref="Outside"/> must be set
+/// explicitly.
+/// </summary>
+[AttributeUsage(AttributeTargets.Method)]
+public sealed class ToolAttribute(Tier tier) : Attribute
+{
+    public Tier Tier { get; } = tier;
+
+    /// <summary>Whether the result contains untrusted text, which taints the turn that reads it.</summary>
+    public bool Outside { get; set; }
+
+    /// <summary>
+    /// Whether the tool sends data out, such as a message or web request. This is refused in a turn that has read
+    /// untrusted text.
+    /// </summary>
+    public bool Sends { get; set; }
+
+    /// <summary>Whether to take a snapshot of the target guest first, if its storage supports snapshots.</summary>
+    public bool SnapshotFirst { get; set; }
+
+    /// <summary>
+    /// Whether a signed-in user can run the tool even while the audit log cannot be written. Used for starting and
+    /// stopping guests.
+    /// </summary>
+    public bool Unrecorded { get; set; }
+
+    public int TimeoutSeconds { get; set; } = 60;
+
+    /// <summary>
+    /// The name of the method that describes what the call will do. It takes the tool's parameters, or a subset, and
+    /// returns a <see cref="Jarvis.Safety.Plan"/>.
+    /// </summary>
+    public string? Plan { get; set; }
+
+    /// <summary>
+    /// The name of the static method that can escalate the tier. It takes the tool's parameters, or a subset, and
+    /// returns a <see cref="Raised"/> or null.
+    /// </summary>
+    public string? Raise { get; set; }
+}
+
+/// <summary>Declares that the parameter identifies a target of the call.</summary>
+[AttributeUsage(AttributeTargets.Parameter | AttributeTargets.Property)]
+public sealed class TargetAttribute(Kind kind) : Attribute
+{
+    public Kind Kind { get; } = kind;
+
+    /// <summary>
+    /// The effect on the target. Defaults to the most severe, so a milder effect must be declared explicitly.
+    /// </summary>
+    public Effect Effect { get; set; } = Effect.Removes;
+}
+
+/// <summary>Declares that a tool above GREEN has no specific target.</summary>
+[AttributeUsage(AttributeTargets.Method)]
+public sealed class ClusterWideAttribute : Attribute;
+
+/// <summary>An escalation of the tier caused by the arguments, with its reason.</summary>
+public sealed record Raised(Tier Tier, string Why);

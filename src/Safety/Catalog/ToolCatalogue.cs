@@ -1,0 +1,241 @@
+using System.Collections.Frozen;
+using System.ComponentModel;
+using System.Globalization;
+using System.Reflection;
+using System.Security.Cryptography;
+using System.Text;
+
+namespace Jarvis.Safety;
+
+/// <summary>The catalog of all tools, discovered by attribute. An invalid declaration prevents startup.</summary>
+public sealed class ToolCatalogue
+{
+    private const int MaxTimeoutSeconds = 24 * 3600;
+    private readonly FrozenDictionary<string, Tool> _byName;
+
+    private ToolCatalogue(IReadOnlyList<Tool> tools)
+    {
+        Tools = tools;
+        _byName = tools.ToFrozenDictionary(t => t.Name, StringComparer.Ordinal);
+        Version = Convert.ToHexStringLower(
+            SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', tools.Select(DescribeForVersionHash))))
+        );
+    }
+
+    /// <summary>All tools, sorted by name.</summary>
+    public IReadOnlyList<Tool> Tools { get; }
+
+    /// <summary>A hash that changes with any tool, tier, target or parameter. Approvals are bound to it.</summary>
+    public string Version { get; }
+
+    public Tool? Find(string name) => _byName.GetValueOrDefault(name);
+
+    /// <exception cref="ToolCatalogueException">
+    /// A tool declaration is invalid. The exception lists all problems.
+    /// </exception>
+    public static ToolCatalogue Of(params IEnumerable<object> toolsets) => Of(PathPolicy.Usual, toolsets);
+
+    /// <param name="files">The policy that validates the tools' path arguments.</param>
+    /// <param name="toolsets">The objects that declare the tool methods.</param>
+    /// <exception cref="ToolCatalogueException">
+    /// A tool declaration is invalid. The exception lists all problems.
+    /// </exception>
+    public static ToolCatalogue Of(PathPolicy files, IEnumerable<object> toolsets)
+    {
+        var problems = new List<string>();
+        var tools = new List<Tool>();
+        foreach (var toolset in toolsets)
+        {
+            foreach (
+                var method in toolset
+                    .GetType()
+                    .GetMethods(
+                        BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance | BindingFlags.Static
+                    )
+            )
+            {
+                if (method.GetCustomAttribute<ToolAttribute>() is { } attribute)
+                {
+                    tools.Add(CreateTool(toolset, method, attribute, problems, files));
+                }
+            }
+        }
+
+        problems.AddRange(
+            from tool in tools
+            group tool by tool.Name into duplicates
+            where duplicates.Count() > 1
+            select $"{duplicates.Key} is declared {duplicates.Count()} times"
+        );
+        return problems.Count == 0
+            ? new([.. tools.OrderBy(t => t.Name, StringComparer.Ordinal)])
+            : throw new ToolCatalogueException(problems);
+    }
+
+    private static Tool CreateTool(
+        object toolset,
+        MethodInfo method,
+        ToolAttribute attribute,
+        List<string> problems,
+        PathPolicy files
+    )
+    {
+        var type = toolset.GetType();
+        var location = $"{type.Name}.{method.Name}";
+        var name = SignatureReader.ToJsonName(
+            method.Name.EndsWith("Async", StringComparison.Ordinal) ? method.Name[..^5] : method.Name
+        );
+        var description = method.GetCustomAttribute<DescriptionAttribute>()?.Description.Trim() ?? "";
+        var objectType = new SignatureReader(location, problems, files).Read(method.GetParameters());
+        var clusterWide = method.IsDefined(typeof(ClusterWideAttribute));
+        void Require(bool condition, string problem)
+        {
+            if (!condition)
+            {
+                problems.Add($"{location}: {problem}");
+            }
+        }
+
+        Require(
+            method is { IsPublic: true, IsStatic: false, IsGenericMethodDefinition: false },
+            "a tool must be a public, non-generic instance method"
+        );
+        Require(Enum.IsDefined(attribute.Tier), "the tier is invalid");
+        Require(description.Length > 0, "[Description] is missing");
+        Require(
+            method
+                .CustomAttributes.Single(a => a.AttributeType == typeof(ToolAttribute))
+                .NamedArguments.Any(a => a.MemberName == nameof(ToolAttribute.Outside)),
+            "set Outside = true if the result contains untrusted text, or Outside = false otherwise"
+        );
+        Require(
+            attribute.TimeoutSeconds is > 0 and <= MaxTimeoutSeconds,
+            $"the timeout must be 1 to {MaxTimeoutSeconds} seconds"
+        );
+        Require(
+            attribute.Tier == Tier.Green || clusterWide || FlattenParameters(objectType).Any(m => m.Target is not null),
+            "a tool above Green needs a [Target] parameter or [ClusterWide]"
+        );
+        Require(
+            !attribute.SnapshotFirst || objectType.Members.Any(m => m.Target?.Kind == Kind.Guest),
+            "SnapshotFirst requires a guest target"
+        );
+        Require(
+            objectType.Members.Count(m => m.Type == typeof(ClusterKey)) <= 1,
+            "a tool can take at most one cluster"
+        );
+
+        var plan = FindCompanionMethod(
+            type,
+            method,
+            attribute.Plan,
+            typeof(Plan),
+            objectType,
+            mustBeStatic: false,
+            Require
+        );
+        var raise = FindCompanionMethod(
+            type,
+            method,
+            attribute.Raise,
+            typeof(Raised),
+            objectType,
+            mustBeStatic: true,
+            Require
+        );
+        return new Tool(
+            name,
+            description,
+            attribute,
+            clusterWide,
+            objectType,
+            ToolMethod.GetResultType(method),
+            new ToolMethod(toolset, method, objectType.Members),
+            plan is null ? null : new ToolMethod(toolset, plan, objectType.Members),
+            raise is null ? null : new ToolMethod(toolset, raise, objectType.Members)
+        );
+    }
+
+    private static MethodInfo? FindCompanionMethod(
+        Type type,
+        MethodInfo tool,
+        string? name,
+        Type returnType,
+        ObjectType objectType,
+        bool mustBeStatic,
+        Action<bool, string> require
+    )
+    {
+        if (name is null)
+        {
+            return null;
+        }
+
+        var candidates = type.GetMember(
+            name,
+            MemberTypes.Method,
+            BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance | BindingFlags.Static
+        );
+        require(candidates.Length == 1 && candidates[0] != tool, $"expected exactly one method named {name}");
+        if (candidates is not [MethodInfo method] || method == tool)
+        {
+            return null;
+        }
+
+        require(
+            (mustBeStatic ? method.ReturnType : ToolMethod.GetResultType(method)) == returnType,
+            $"{name} must return a {returnType.Name}"
+        );
+        require(!mustBeStatic || method.IsStatic, $"{name} must be static");
+        require(
+            method.GetParameters().All(p => p.ParameterType != typeof(ToolRun)),
+            $"{name} cannot take a ToolRun, because it is called before the run starts"
+        );
+        require(
+            ToolMethod.FindUnmatchedParameter(method, objectType.Members) is null,
+            $"{name} takes {ToolMethod.FindUnmatchedParameter(method, objectType.Members)}, which the tool does not"
+        );
+        return method;
+    }
+
+    internal static IEnumerable<Parameter> FlattenParameters(ObjectType objectType) =>
+        objectType.Members.SelectMany(m =>
+            m.ParameterType switch
+            {
+                RecordType recordType => FlattenParameters(recordType.Fields).Append(m),
+                ArrayType { Element: RecordType recordType } => FlattenParameters(recordType.Fields).Append(m),
+                _ => [m],
+            }
+        );
+
+    private static string DescribeForVersionHash(Tool tool) =>
+        string.Join(
+            '|',
+            [
+                tool.Name,
+                tool.Tier.ToString(),
+                tool.Outside ? "outside" : "",
+                tool.Sends ? "sends" : "",
+                tool.SnapshotFirst ? "snapshot" : "",
+                tool.Unrecorded ? "unrecorded" : "",
+                tool.ClusterWide ? "wide" : "",
+                tool.HasPlan ? "plan" : "",
+                tool.CanBeRaised ? "raise" : "",
+                tool.Timeout.TotalSeconds.ToString(CultureInfo.InvariantCulture),
+                string.Join(
+                    ',',
+                    FlattenParameters(tool.Parameters)
+                        .Where(m => m.Target is not null)
+                        .Select(m => $"{m.Name}:{m.Target!.Kind}:{m.Target.Effect}")
+                ),
+                tool.Schema.GetRawText(),
+            ]
+        );
+}
+
+/// <summary>One or more tool declarations are invalid. The message lists each problem.</summary>
+public sealed class ToolCatalogueException(IReadOnlyList<string> problems)
+    : Exception("Invalid tool declarations: " + string.Join("; ", problems) + ".")
+{
+    public IReadOnlyList<string> Problems => problems;
+}

@@ -1,0 +1,100 @@
+using System.Reflection;
+using System.Runtime.CompilerServices;
+
+namespace Jarvis.Safety;
+
+/// <summary>Invokes a toolset method with bound values, matched to its parameters by name.</summary>
+internal sealed class ToolMethod
+{
+    private const int CancellationTokenArgument = -1;
+    private const int ToolRunArgument = -2;
+    private readonly MethodInvoker _invoker;
+    private readonly object? _owner;
+    private readonly int[] _argumentSources;
+    private readonly PropertyInfo? _resultProperty;
+    private readonly MethodInfo? _asTask;
+
+    public ToolMethod(object owner, MethodInfo method, IReadOnlyList<Parameter> members)
+    {
+        _invoker = MethodInvoker.Create(method);
+        _owner = method.IsStatic ? null : owner;
+        _argumentSources = [.. method.GetParameters().Select(p => GetArgumentSource(p, members))];
+        var returned = method.ReturnType;
+        var generic = returned.IsGenericType ? returned.GetGenericTypeDefinition() : null;
+        if (generic == typeof(Task<>) || generic == typeof(ValueTask<>))
+        {
+            _resultProperty = typeof(Task<>).MakeGenericType(returned.GetGenericArguments()).GetProperty("Result");
+        }
+
+        _asTask = generic == typeof(ValueTask<>) ? returned.GetMethod(nameof(ValueTask<>.AsTask)) : null;
+    }
+
+    /// <summary>Returns the first parameter that has no tool parameter with the same name and type.</summary>
+    public static string? FindUnmatchedParameter(MethodInfo method, IReadOnlyList<Parameter> members) =>
+        method
+            .GetParameters()
+            .FirstOrDefault(p => !SignatureReader.IsInjected(p.ParameterType) && IndexOf(p, members) < 0)
+            ?.Name;
+
+    /// <summary>Returns the method's result type, unwrapped from Task or ValueTask.</summary>
+    public static Type GetResultType(MethodInfo method) =>
+        method.ReturnType is { IsGenericType: true } type
+        && (type.GetGenericTypeDefinition() == typeof(Task<>) || type.GetGenericTypeDefinition() == typeof(ValueTask<>))
+            ? type.GetGenericArguments()[0]
+            : method.ReturnType;
+
+    public async ValueTask<object?> InvokeAsync(object?[] values, ToolRun? run, CancellationToken cancellationToken)
+    {
+        var returned = Invoke(values, run, cancellationToken);
+        if (returned is ValueTask valueTask)
+        {
+            await valueTask;
+            return null;
+        }
+
+        var task = returned as Task ?? _asTask?.Invoke(returned, null) as Task;
+        if (task is null)
+        {
+            return returned;
+        }
+
+        await task;
+        return _resultProperty?.GetValue(task);
+    }
+
+    public object? Invoke(object?[] values, ToolRun? run, CancellationToken cancellationToken)
+    {
+        var arguments = new object?[_argumentSources.Length];
+        for (var i = 0; i < arguments.Length; i++)
+        {
+            arguments[i] = _argumentSources[i] switch
+            {
+                CancellationTokenArgument => cancellationToken,
+                ToolRunArgument => run,
+                var source => values[source],
+            };
+        }
+
+        RuntimeHelpers.EnsureSufficientExecutionStack();
+        return _invoker.Invoke(_owner, arguments.AsSpan());
+    }
+
+    private static int GetArgumentSource(ParameterInfo parameter, IReadOnlyList<Parameter> members) =>
+        parameter.ParameterType == typeof(CancellationToken) ? CancellationTokenArgument
+        : parameter.ParameterType == typeof(ToolRun) ? ToolRunArgument
+        : IndexOf(parameter, members);
+
+    private static int IndexOf(ParameterInfo parameter, IReadOnlyList<Parameter> members)
+    {
+        var type = Nullable.GetUnderlyingType(parameter.ParameterType) ?? parameter.ParameterType;
+        for (var i = 0; i < members.Count; i++)
+        {
+            if (members[i].Member == parameter.Name && members[i].Type == type)
+            {
+                return i;
+            }
+        }
+
+        return -1;
+    }
+}

@@ -1,0 +1,87 @@
+using System.Text;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using System.Text.Json.Schema;
+using System.Text.Json.Serialization.Metadata;
+
+namespace Jarvis.Safety;
+
+/// <summary>
+/// A tool's result, sanitized for models, logs and the web UI. If it was truncated, the handle gives access to the full
+/// text.
+/// </summary>
+public sealed record ToolOutput(string Text, bool IsJson, int TotalBytes, string? Handle);
+
+/// <summary>Sanitizes, redacts and truncates tool results.</summary>
+internal sealed class OutputPolicy(int maxBytes, SecretRedactor redactor, ToolOutputCache cache)
+{
+    private static readonly JsonSerializerOptions Options = new(JsonSerializerDefaults.Web)
+    {
+        Converters = { new System.Text.Json.Serialization.JsonStringEnumConverter(JsonNamingPolicy.CamelCase) },
+        NumberHandling = System.Text.Json.Serialization.JsonNumberHandling.Strict,
+        TypeInfoResolver = new DefaultJsonTypeInfoResolver(),
+    };
+
+    /// <summary>
+    /// Returns the JSON schema of the output of <see cref="CreateOutput"/> for a result type, or null for text and void.
+    /// </summary>
+    public static JsonElement? GetResultSchema(Type resultType)
+    {
+        if (
+            resultType == typeof(string)
+            || resultType == typeof(void)
+            || resultType == typeof(Task)
+            || resultType == typeof(ValueTask)
+        )
+        {
+            return null;
+        }
+
+        var schema = Options.GetJsonSchemaAsNode(
+            resultType,
+            new JsonSchemaExporterOptions { TreatNullObliviousAsNonNullable = true }
+        );
+        return JsonSerializer.SerializeToElement(schema, SafetyJson.Default.JsonNode);
+    }
+
+    public ToolOutput CreateOutput(object? result, string actor)
+    {
+        var isJson = result is not string;
+        var text = result is string plainText
+            ? Clean(plainText)
+            : redactor.Redact(JsonSerializer.SerializeToNode(result, Options), PlainText.Stripped)?.ToJsonString()
+                ?? "null";
+        var bytes = Encoding.UTF8.GetByteCount(text);
+        if (bytes <= maxBytes)
+        {
+            return new(text, isJson, bytes, null);
+        }
+
+        return new(Truncate(text, maxBytes), IsJson: false, bytes, cache.Add(text, actor));
+    }
+
+    public string Redact(string text) => redactor.Redact(text);
+
+    public string Clean(string text) => redactor.Redact(PlainText.Stripped(text));
+
+    /// <summary>Redacts canonical arguments for the audit log and the web UI.</summary>
+    public string RedactArguments(string canonical) =>
+        redactor.Redact(JsonNode.Parse(canonical), static text => text)?.ToJsonString() ?? "{}";
+
+    internal static string Truncate(string text, int maxBytes)
+    {
+        var (bytes, length) = (0, 0);
+        foreach (var rune in text.EnumerateRunes())
+        {
+            if (bytes + rune.Utf8SequenceLength > maxBytes)
+            {
+                break;
+            }
+
+            bytes += rune.Utf8SequenceLength;
+            length += rune.Utf16SequenceLength;
+        }
+
+        return text[..length];
+    }
+}

@@ -1,0 +1,448 @@
+using System.Collections.Concurrent;
+using System.Globalization;
+using System.Security.Cryptography;
+using System.Text.Json.Nodes;
+
+namespace Jarvis.Safety;
+
+/// <summary>A call that is being authorized or is running. It can be cancelled even before it is authorized.</summary>
+internal sealed class ActiveRun(string id, string actor, bool writes) : IDisposable
+{
+    private readonly CancellationTokenSource _cancellation = new();
+
+    public string Id => id;
+
+    public string Actor => actor;
+
+    public bool Writes => writes;
+
+    public TaskCompletionSource<ToolOutcome> Completion { get; } =
+        new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    public RunProgress? Progress { get; set; }
+
+    /// <summary>The verdict that allowed the run, or null until then.</summary>
+    public Verdict? Verdict { get; set; }
+
+    /// <summary>Whether the caller was told that the run is still in progress.</summary>
+    public bool ReportedAsRunning { get; set; }
+
+    public string? StopReason { get; private set; }
+
+    public CancellationToken Token => _cancellation.Token;
+
+    /// <summary>Whether the run was cancelled on request, as opposed to stopped by a server shutdown.</summary>
+    public bool Cancelled { get; private set; }
+
+    public void Stop(string reason, bool cancels = true)
+    {
+        StopReason ??= reason;
+        Cancelled |= cancels;
+        try
+        {
+            // Cancel asynchronously, so that callbacks on the token do not delay stopping the other runs.
+            _ = _cancellation.CancelAsync();
+        }
+        catch (ObjectDisposedException)
+        {
+            // The run has just finished.
+        }
+    }
+
+    public void Dispose() => _cancellation.Dispose();
+}
+
+/// <summary>Runs each authorized call once and records its outcome.</summary>
+internal sealed class ToolExecutor(KernelContext context)
+{
+    private const int MaxTextLength = 4000;
+    private const int MaxCompletedReads = 32;
+    private readonly ConcurrentDictionary<string, ActiveRun> _active = new(StringComparer.Ordinal);
+
+    /// <summary>The most recent read-only calls that finished after their callers had stopped waiting.</summary>
+    private readonly ConcurrentQueue<(string Actor, ToolOutcome Outcome)> _completedReads = new();
+
+    public ActiveRun Register(string id, Caller caller, bool writes) =>
+        _active[id] = new ActiveRun(id, caller.Actor, writes);
+
+    public void Unregister(ActiveRun activeRun) => _active.TryRemove(activeRun.Id, out _);
+
+    public ActiveRun? Find(string id) => _active.GetValueOrDefault(id);
+
+    /// <summary>
+    /// Finds a read-only call that was reported as still running. Such calls are not stored in the database.
+    /// </summary>
+    public (string Actor, ToolOutcome Outcome)? FindRead(string id) =>
+        Find(id) is { Writes: false, Verdict: { } verdict } activeRun
+            ? (activeRun.Actor, new ToolOutcome.Running(activeRun.Progress) { AuditId = id, Verdict = verdict })
+        : _completedReads.FirstOrDefault(r => r.Outcome.AuditId == id) is { Outcome: not null } read ? read
+        : null;
+
+    public void StopWrites(string reason)
+    {
+        foreach (var activeRun in _active.Values.Where(a => a.Writes))
+        {
+            activeRun.Stop(reason);
+        }
+    }
+
+    public void StopAll(string reason)
+    {
+        foreach (var activeRun in _active.Values)
+        {
+            activeRun.Stop(reason, cancels: false);
+        }
+    }
+
+    /// <summary>
+    /// Runs the call. Returns its outcome, or a running status if it does not finish within the response timeout.
+    /// </summary>
+    public async Task<ToolOutcome> RunAsync(
+        PreparedToolCall call,
+        Caller caller,
+        Turn turn,
+        Verdict verdict,
+        ActiveRun activeRun,
+        bool recorded,
+        CancellationToken cancellationToken
+    )
+    {
+        activeRun.Verdict = verdict;
+        var run = ExecuteAsync(
+            call,
+            caller,
+            turn,
+            verdict,
+            activeRun,
+            recorded,
+            call.Tier == Tier.Green ? cancellationToken : CancellationToken.None
+        );
+        return run.IsCompleted ? await run
+            : turn.AnswerAtOnce && call.Tier > Tier.Green
+                ? new ToolOutcome.Running(activeRun.Progress) { AuditId = activeRun.Id, Verdict = verdict }
+            : await WaitForOutcomeAsync(run, activeRun.Id, verdict, cancellationToken);
+    }
+
+    public async Task<ToolOutcome> WaitForOutcomeAsync(
+        Task<ToolOutcome> run,
+        string id,
+        Verdict verdict,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            return await run.WaitAsync(context.Options.AnswerWithin, context.Time, cancellationToken);
+        }
+        catch (TimeoutException)
+        {
+            var activeRun = Find(id);
+            if (activeRun is not null)
+            {
+                activeRun.ReportedAsRunning = true;
+            }
+
+            // The run may have finished before the flag was set. Its outcome was then not cached, so it must be
+            // returned here.
+            if (run.IsCompleted)
+            {
+                return await run;
+            }
+
+            return new ToolOutcome.Running(activeRun?.Progress) { AuditId = id, Verdict = verdict };
+        }
+    }
+
+    private async Task<ToolOutcome> ExecuteAsync(
+        PreparedToolCall call,
+        Caller caller,
+        Turn turn,
+        Verdict verdict,
+        ActiveRun activeRun,
+        bool recorded,
+        CancellationToken cancellationToken
+    )
+    {
+        var startedAt = context.Time.GetTimestamp();
+        var (upid, invoked) = ((string?)null, false);
+        var run = new ToolRun(
+            activeRun.Id,
+            caller,
+            turn,
+            call.Targets,
+            OnTaskStarted,
+            (text, fraction) => ReportProgress(activeRun, turn, text, fraction),
+            () => activeRun.Cancelled
+        )
+        {
+            Plan = call.Plan,
+        };
+        ToolOutcome outcome;
+        using (var timeoutSource = new CancellationTokenSource(call.Tool.Timeout, context.Time))
+        using (
+            var linkedSource = CancellationTokenSource.CreateLinkedTokenSource(
+                timeoutSource.Token,
+                activeRun.Token,
+                cancellationToken
+            )
+        )
+        {
+            try
+            {
+                if (call.Tool.SnapshotFirst && call.Tier > Tier.Green)
+                {
+                    run.Snapshot = await TakeSnapshotAsync(call, linkedSource.Token);
+                }
+
+                context.InjectFault(FaultPoint.Run);
+                activeRun.Token.ThrowIfCancellationRequested();
+                linkedSource.Token.ThrowIfCancellationRequested();
+                invoked = true;
+                var result = await call.Tool.InvokeAsync(call.Values, run, linkedSource.Token);
+                outcome = new ToolOutcome.Completed(CreateOutput(result, caller), upid, run.Snapshot)
+                {
+                    AuditId = activeRun.Id,
+                    Verdict = verdict,
+                };
+            }
+            catch (OutcomeUnknownException e) when (call.Tier > Tier.Green)
+            {
+                outcome = new ToolOutcome.Unknown(Sanitize(e.Message), upid, run.Snapshot)
+                {
+                    AuditId = activeRun.Id,
+                    Verdict = verdict,
+                };
+            }
+            catch (OperationCanceledException)
+                when (linkedSource.IsCancellationRequested || activeRun.Token.IsCancellationRequested)
+            {
+                var reason = activeRun.StopReason
+                    ?? (
+                        timeoutSource.IsCancellationRequested
+                            ? $"it timed out after {call.Tool.Timeout.TotalSeconds.ToString(CultureInfo.InvariantCulture)} s"
+                            : "it was cancelled"
+                    );
+                outcome =
+                    invoked && call.Tier > Tier.Green
+                        ? new ToolOutcome.Unknown(
+                            $"{call.Tool.Name} was stopped while running: {reason}.",
+                            upid,
+                            run.Snapshot
+                        )
+                        {
+                            AuditId = activeRun.Id,
+                            Verdict = verdict,
+                        }
+                        : new ToolOutcome.Failed($"{call.Tool.Name} did not complete: {reason}.", upid, run.Snapshot)
+                        {
+                            AuditId = activeRun.Id,
+                            Verdict = verdict,
+                        };
+            }
+            catch (Exception e)
+            {
+                // Host names and symbolic links are resolved only during the run. A refusal at that point is still
+                // recorded as a denial.
+                var refusal = Verdict.FromException(e) is { } code ? new Verdict(code, Sanitize(e.Message)) : null;
+                outcome = new ToolOutcome.Failed(Sanitize(e.Message), upid, run.Snapshot)
+                {
+                    AuditId = activeRun.Id,
+                    Verdict = refusal ?? verdict,
+                };
+            }
+        }
+
+        if (invoked && call.Tool.Outside)
+        {
+            turn.Mark(call.Targets.Count == 0 ? call.Tool.Name : $"{call.Tool.Name} of {call.TargetsText}");
+        }
+
+        RecordOutcome(call, caller, turn, outcome, upid, context.Time.GetElapsedTime(startedAt), recorded);
+        if (activeRun is { ReportedAsRunning: true, Writes: false })
+        {
+            _completedReads.Enqueue((activeRun.Actor, outcome));
+            if (_completedReads.Count > MaxCompletedReads)
+            {
+                _completedReads.TryDequeue(out _);
+            }
+        }
+
+        activeRun.Completion.TrySetResult(outcome);
+        Unregister(activeRun);
+        activeRun.Dispose();
+        return outcome;
+
+        void OnTaskStarted(string taskId)
+        {
+            upid = PlainText.Shown(taskId, 300);
+            if (recorded && call.Tier > Tier.Green)
+            {
+                TryRecord(activeRun.Id, () =>
+                    context.Store.Write(transaction => transaction.Runs.SetUpid(activeRun.Id, upid))
+                );
+            }
+        }
+    }
+
+    private void RecordOutcome(
+        PreparedToolCall call,
+        Caller caller,
+        Turn turn,
+        ToolOutcome outcome,
+        string? upid,
+        TimeSpan elapsed,
+        bool recorded
+    )
+    {
+        var (state, text) = Summarize(outcome);
+        var payload = new JsonObject
+        {
+            ["outcome"] = state.ToString(),
+            ["milliseconds"] = Math.Round(elapsed.TotalMilliseconds, 1),
+        };
+        if (upid is not null)
+        {
+            payload["upid"] = upid;
+        }
+
+        var snapshot = GetSnapshotName(outcome);
+        if (snapshot is not null)
+        {
+            payload["snapshot"] = snapshot;
+        }
+
+        if (state != RunState.Completed)
+        {
+            payload["text"] = PlainText.Shown(text, MaxTextLength);
+        }
+
+        var entry = KernelContext.CreateAuditEntry(
+            outcome.AuditId,
+            AuditPart.Outcome,
+            caller,
+            turn,
+            call.Tool.Name,
+            call.Tier,
+            outcome.Verdict.Name,
+            payload,
+            digest: call.Digest
+        );
+        TryRecord(outcome.AuditId, () =>
+        {
+            context.InjectFault(FaultPoint.Finish);
+            if (call.Tier == Tier.Green)
+            {
+                context.Store.Enqueue(entry);
+                return;
+            }
+
+            if (recorded)
+            {
+                context.Store.Write(transaction =>
+                {
+                    transaction.Runs.End(
+                        outcome.AuditId,
+                        state,
+                        outcome.Verdict,
+                        text,
+                        context.Time.GetUtcNow(),
+                        snapshot,
+                        outcome is ToolOutcome.Completed { Output.IsJson: true }
+                    );
+                    transaction.Approvals.Finish(
+                        outcome.AuditId,
+                        state == RunState.Unknown ? ApprovalState.Unknown : ApprovalState.Consumed,
+                        context.Output.RedactArguments(call.CanonicalArguments)
+                    );
+                    transaction.Audit.Append(entry);
+                });
+            }
+            else
+            {
+                context.Host.Tell(
+                    new Notice(
+                        NoticeKind.Unrecorded,
+                        outcome.AuditId,
+                        $"{call.Tool.Name} on {call.TargetsText} by {caller.Actor} ended as {state}, but could not be recorded."
+                    )
+                );
+            }
+        });
+        if (call.Tier > Tier.Green)
+        {
+            context.Host.Tell(new Notice(NoticeKind.RunEnded, outcome.AuditId, $"{call.Tool.Name}: {state}"));
+        }
+    }
+
+    public static (RunState State, string Text) Summarize(ToolOutcome outcome) =>
+        outcome switch
+        {
+            ToolOutcome.Completed completed => (RunState.Completed, completed.Output.Text),
+            ToolOutcome.Failed failed => (RunState.Failed, failed.Why),
+            ToolOutcome.Unknown unknown => (RunState.Unknown, unknown.Why),
+            _ => (RunState.Running, ""),
+        };
+
+    private static string? GetSnapshotName(ToolOutcome outcome) =>
+        outcome switch
+        {
+            ToolOutcome.Completed completed => completed.Snapshot,
+            ToolOutcome.Failed failed => failed.Snapshot,
+            ToolOutcome.Unknown unknown => unknown.Snapshot,
+            _ => null,
+        };
+
+    /// <summary>
+    /// The tool has already run, so a failure to record the outcome must not hide the outcome from the caller.
+    /// </summary>
+    private void TryRecord(string id, Action record)
+    {
+        try
+        {
+            record();
+        }
+        catch (Exception e)
+        {
+            context.Host.Tell(
+                new Notice(NoticeKind.Unrecorded, id, $"The outcome of this run could not be recorded: {e.Message}")
+            );
+        }
+    }
+
+    private ToolOutput CreateOutput(object? result, Caller caller)
+    {
+        try
+        {
+            return context.Output.CreateOutput(result, caller.Actor);
+        }
+        catch (Exception e) when (e is not OperationCanceledException)
+        {
+            return new ToolOutput(
+                $"The tool ran, but its result cannot be displayed ({e.GetType().Name}).",
+                IsJson: false,
+                0,
+                null
+            );
+        }
+    }
+
+    private async Task<string?> TakeSnapshotAsync(PreparedToolCall call, CancellationToken cancellationToken)
+    {
+        if (call.Plan is { WithoutSnapshot: true })
+        {
+            return null;
+        }
+
+        var guest = call.Targets.First(t => t.State.Target.Kind == Kind.Guest).State;
+        var name = $"jarvis-{RandomNumberGenerator.GetHexString(8, lowercase: true)}";
+        return await context.Host.Snapshot(guest, name, cancellationToken) ? name : null;
+    }
+
+    private void ReportProgress(ActiveRun activeRun, Turn turn, string text, double? fraction)
+    {
+        activeRun.Progress = new(PlainText.Shown(context.Output.Clean(text), 300), fraction);
+        turn.Progress?.Invoke(activeRun.Progress.Text, fraction);
+    }
+
+    private string Sanitize(string message) => PlainText.Shown(context.Output.Clean(message), MaxTextLength);
+}

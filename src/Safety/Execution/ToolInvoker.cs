@@ -1,0 +1,501 @@
+using System.Text.Json;
+using Jarvis.Safety.Ledger;
+
+namespace Jarvis.Safety;
+
+/// <summary>
+/// The single entry point for running tools, used by models, MCP clients, runbooks, scripts and users alike.
+/// </summary>
+public sealed class ToolInvoker
+{
+    private readonly KernelContext _context;
+    private readonly CallAuthorizer _authorizer;
+    private readonly ApprovalExecutor _approvalExecutor;
+
+    internal ToolInvoker(KernelContext context, CallAuthorizer authorizer, ApprovalExecutor approvalExecutor) =>
+        (_context, _authorizer, _approvalExecutor) = (context, authorizer, approvalExecutor);
+
+    public ToolCatalogue Catalogue => _context.Catalogue;
+
+    /// <summary>
+    /// Evaluates the call and runs it if it is allowed. The arguments must be the raw bytes that the client sent.
+    /// </summary>
+    public async Task<ToolOutcome> InvokeAsync(
+        string tool,
+        ReadOnlyMemory<byte> argumentsJson,
+        Caller caller,
+        Turn turn,
+        CancellationToken cancellationToken
+    )
+    {
+        var id = _context.NewAuditId();
+        if (_context.Catalogue.Find(tool) is not { } definition)
+        {
+            return Refuse(
+                id,
+                tool,
+                null,
+                caller,
+                turn,
+                new Verdict(VerdictCode.DenyBlack, $"There is no tool named {PlainText.Shown(tool, 60)}.")
+            );
+        }
+
+        var (call, refusal) = await PrepareAsync(definition, argumentsJson, cancellationToken);
+        if (call is null)
+        {
+            return Refuse(id, tool, definition, caller, turn, refusal!);
+        }
+
+        var activeRun = _context.Executor.Register(id, caller, writes: call.Tier > Tier.Green);
+        var started = false;
+        try
+        {
+            var (authorization, recorded) = Authorize(call, caller, turn, id);
+            if (authorization.DuplicateOf is { } original)
+            {
+                var joined = await JoinAsync(id, original, cancellationToken);
+                if (definition.Outside && joined is ToolOutcome.Completed or ToolOutcome.Failed)
+                {
+                    turn.Mark(definition.Name);
+                }
+
+                return joined;
+            }
+
+            if (authorization.Verdict.Waits)
+            {
+                return NotifyApprovalRequested(id, authorization);
+            }
+
+            if (!authorization.Verdict.Allows)
+            {
+                return new ToolOutcome.Refused { AuditId = id, Verdict = authorization.Verdict };
+            }
+
+            started = true;
+            return await _context.Executor.RunAsync(
+                call,
+                caller,
+                turn,
+                authorization.Verdict,
+                activeRun,
+                recorded,
+                cancellationToken
+            );
+        }
+        finally
+        {
+            if (!started)
+            {
+                _context.Executor.Unregister(activeRun);
+            }
+        }
+    }
+
+    /// <summary>Refuses and audits a call that was too malformed for its channel to pass on.</summary>
+    public ToolOutcome Malformed(
+        string tool,
+        string why,
+        Caller caller,
+        Turn turn,
+        VerdictCode code = VerdictCode.DenyArgs
+    ) => Refuse(_context.NewAuditId(), tool, _context.Catalogue.Find(tool), caller, turn, new Verdict(code, why));
+
+    /// <summary>
+    /// Returns the verdict and plan of a call without running it, requesting approval or using any budget.
+    /// </summary>
+    public async Task<Preview> PreviewAsync(
+        string tool,
+        ReadOnlyMemory<byte> argumentsJson,
+        Caller caller,
+        Turn turn,
+        CancellationToken cancellationToken
+    )
+    {
+        if (_context.Catalogue.Find(tool) is not { } definition)
+        {
+            return new(
+                new Verdict(VerdictCode.DenyBlack, $"There is no tool named {PlainText.Shown(tool, 60)}."),
+                null
+            );
+        }
+
+        var (call, refusal) = await PrepareAsync(definition, argumentsJson, cancellationToken);
+        if (call is null)
+        {
+            return new(refusal!, null);
+        }
+
+        var verdict = _context.Gate.Evaluate(
+            _authorizer.CreateGateInput(
+                call,
+                caller,
+                turn,
+                GetKillState(),
+                keywordSet: true,
+                budgetLeft: int.MaxValue,
+                requestsLeft: int.MaxValue,
+                deniedUntil: null
+            )
+        );
+        return new(verdict, _context.PlanRenderer.Render(call, caller, turn), call.PreviewDigest);
+    }
+
+    /// <summary>
+    /// Repeats a call that needed approval. If a user has approved it, it runs with the approved arguments.
+    /// </summary>
+    public Task<ToolOutcome> RedeemAsync(
+        string approvalId,
+        string tool,
+        ReadOnlyMemory<byte> argumentsJson,
+        Caller caller,
+        Turn turn,
+        CancellationToken cancellationToken
+    ) => _approvalExecutor.RepeatAsync(approvalId, tool, argumentsJson, caller, turn, cancellationToken);
+
+    /// <summary>
+    /// Returns the status or outcome of a run. Null if the ID is unknown, or belongs to a read-only call whose outcome
+    /// was already returned.
+    /// </summary>
+    public ToolOutcome? Find(string auditId)
+    {
+        try
+        {
+            return _context.Store.Write(transaction => transaction.Runs.Find(auditId)) is { } run
+                ? ToOutcome(run)
+                : _context.Executor.FindRead(auditId)?.Outcome;
+        }
+        catch (StoreUnavailableException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Returns the status or outcome of a run, waiting up to the response timeout for it to finish.</summary>
+    public async Task<ToolOutcome?> EndOfAsync(string auditId, CancellationToken cancellationToken) =>
+        _context.Executor.Find(auditId) is { } activeRun
+            ? await _context.Executor.WaitForOutcomeAsync(
+                activeRun.Completion.Task,
+                auditId,
+                new Verdict(VerdictCode.AllowLogged, "The call is running."),
+                cancellationToken
+            )
+            : Find(auditId);
+
+    /// <summary>
+    /// Returns the status or outcome of a run if the caller may see it. A run is visible to its own caller and to
+    /// operators.
+    /// </summary>
+    public ToolOutcome? Find(string auditId, Caller by)
+    {
+        try
+        {
+            var found = _context.Store.Write(transaction => transaction.Runs.Find(auditId)) is { } run
+                ? (run.Actor, ToOutcome(run))
+                : _context.Executor.FindRead(auditId);
+            return found is var (actor, outcome) && CanAccess(by, actor) ? outcome : null;
+        }
+        catch (StoreUnavailableException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Whether the run's output may contain untrusted text. True if its tool is no longer known.</summary>
+    public bool MayHoldOutsideText(string auditId)
+    {
+        try
+        {
+            return _context.Store.Write(transaction => transaction.Runs.Find(auditId)) is not { } run
+                || _context.Catalogue.Find(run.Tool) is not { Outside: false };
+        }
+        catch (StoreUnavailableException)
+        {
+            return true;
+        }
+    }
+
+    /// <summary>Lists the running calls above GREEN that the caller may see, oldest first.</summary>
+    /// <exception cref="StoreUnavailableException">The store cannot be read.</exception>
+    public IReadOnlyList<RunningCall> Running(Caller by) =>
+        [
+            .. _context
+                .Store.Write(transaction => transaction.Runs.ListByState(RunState.Running))
+                .Where(r => CanAccess(by, r.Actor))
+                .Select(r => new RunningCall(
+                    r.AuditId,
+                    r.Tool,
+                    FormatTargets(r.Targets),
+                    r.Tier,
+                    r.Actor,
+                    r.At,
+                    _context.Executor.Find(r.AuditId)?.Progress
+                )),
+        ];
+
+    /// <summary>
+    /// Requests cancellation of a run. Returns false if it is not running or the caller may not cancel it. The run's
+    /// outcome shows whether it stopped.
+    /// </summary>
+    public bool Cancel(string auditId, Caller by)
+    {
+        if (_context.Executor.Find(auditId) is not { } activeRun || !CanAccess(by, activeRun.Actor))
+        {
+            return false;
+        }
+
+        activeRun.Stop($"{PlainText.Shown(by.Actor, 100)} cancelled it");
+        return true;
+    }
+
+    private static string FormatTargets(string targets) =>
+        string.Join(", ", JsonSerializer.Deserialize(targets, SafetyJson.Default.ListTarget)!);
+
+    private static bool CanAccess(Caller by, string actor) =>
+        actor == by.Actor || by is Caller.Operator { Role: >= Role.Operator };
+
+    /// <summary>
+    /// Returns another part of a truncated result, or null if it has expired or belongs to another caller.
+    /// </summary>
+    public string? More(string handle, Caller caller, int offset, int length) =>
+        _context.OutputCache.Read(handle, caller.Actor, offset, length);
+
+    private async Task<(PreparedToolCall? Call, Verdict? Wrong)> PrepareAsync(
+        Tool tool,
+        ReadOnlyMemory<byte> json,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            _context.InjectFault(FaultPoint.Prepare);
+            return (await _context.Preparer.PrepareAsync(tool, json, cancellationToken), null);
+        }
+        catch (InvalidArgumentsException e)
+        {
+            return (null, new Verdict(e.Code, e.Message));
+        }
+        catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
+        {
+            throw;
+        }
+        catch (Exception e)
+        {
+            return (
+                null,
+                new Verdict(
+                    VerdictCode.DenyState,
+                    $"Cannot read the targets of the call: {PlainText.Shown(_context.Output.Clean(e.Message), 1000)}"
+                )
+            );
+        }
+    }
+
+    private (AuthorizationResult Judged, bool Recorded) Authorize(
+        PreparedToolCall call,
+        Caller caller,
+        Turn turn,
+        string id
+    )
+    {
+        try
+        {
+            if (call.Tier == Tier.Green)
+            {
+                return (new AuthorizationResult(_authorizer.AuthorizeRead(call, caller, turn, id)), true);
+            }
+
+            return (_authorizer.AuthorizeWrite(call, caller, turn, id), true);
+        }
+        catch (StoreUnavailableException e)
+        {
+            return (new AuthorizationResult(AuthorizeWithoutStore(call, caller, turn, e)), false);
+        }
+        catch (Exception e)
+        {
+            return (
+                new AuthorizationResult(
+                    new Verdict(VerdictCode.DenyState, $"The call could not be evaluated ({e.GetType().Name}).")
+                ),
+                false
+            );
+        }
+    }
+
+    /// <summary>
+    /// While the store cannot be written, signed-in users can still start and stop guests. All other changes are
+    /// refused.
+    /// </summary>
+    private Verdict AuthorizeWithoutStore(PreparedToolCall call, Caller caller, Turn turn, StoreUnavailableException e)
+    {
+        var refusal = new Verdict(
+            VerdictCode.DenyState,
+            $"Changes are blocked while they cannot be recorded. {PlainText.Shown(e.Message, 300)}"
+        );
+        if (caller is not Caller.Operator || !call.Tool.Unrecorded)
+        {
+            return refusal;
+        }
+
+        var verdict = _context.Gate.Evaluate(
+            _authorizer.CreateGateInput(
+                call,
+                caller,
+                turn,
+                GetKillState(),
+                keywordSet: false,
+                budgetLeft: int.MaxValue,
+                requestsLeft: int.MaxValue,
+                deniedUntil: null
+            )
+        );
+        if (verdict.Waits)
+        {
+            return refusal;
+        }
+
+        if (verdict.Allows)
+        {
+            _context.Host.Tell(
+                new Notice(
+                    NoticeKind.Unrecorded,
+                    null,
+                    $"{call.Tool.Name} on {call.TargetsText} by {caller.Actor} is running without an audit record."
+                )
+            );
+        }
+
+        return verdict;
+    }
+
+    private KillState GetKillState() =>
+        _context.KillSwitchOverride ? KillState.Unreadable : _context.Store.ReadKillState();
+
+    private ToolOutcome.Waiting NotifyApprovalRequested(string id, AuthorizationResult authorization)
+    {
+        _context.Host.Tell(
+            new Notice(
+                NoticeKind.ApprovalAsked,
+                authorization.Approval!.Id,
+                $"{authorization.Approval.Tool} is waiting for approval."
+            )
+        );
+        return new ToolOutcome.Waiting(authorization.Approval) { AuditId = id, Verdict = authorization.Verdict };
+    }
+
+    private async Task<ToolOutcome> JoinAsync(
+        string id,
+        IdempotencyRecord original,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            return await JoinAsync(original, cancellationToken);
+        }
+        catch (StoreUnavailableException e)
+        {
+            return new ToolOutcome.Refused { AuditId = id, Verdict = new Verdict(VerdictCode.DenyState, e.Message) };
+        }
+    }
+
+    private async Task<ToolOutcome> JoinAsync(IdempotencyRecord original, CancellationToken cancellationToken)
+    {
+        if (_context.Executor.Find(original.AuditId) is { } activeRun)
+        {
+            return await _context.Executor.WaitForOutcomeAsync(
+                activeRun.Completion.Task,
+                original.AuditId,
+                new Verdict(VerdictCode.AllowLogged, "The call was already sent and is still running."),
+                cancellationToken
+            );
+        }
+
+        var (run, approval) = _context.Store.Write(transaction =>
+            (
+                transaction.Runs.Find(original.AuditId),
+                original.Approval is { } id ? transaction.Approvals.Find(id) : null
+            )
+        );
+        if (run is null && approval?.Run is { } runId)
+        {
+            run = _context.Store.Write(transaction => transaction.Runs.Find(runId));
+        }
+
+        return run is not null ? ToOutcome(run)
+            : approval is { State: ApprovalState.Requested or ApprovalState.Approved }
+                ? new ToolOutcome.Waiting(approval)
+                {
+                    AuditId = original.AuditId,
+                    Verdict = new Verdict(approval.Verdict, approval.Why),
+                }
+            : new ToolOutcome.Refused
+            {
+                AuditId = original.AuditId,
+                Verdict = new Verdict(VerdictCode.DenyReplay, "The same call was sent earlier and was not approved."),
+            };
+    }
+
+    private ToolOutcome ToOutcome(StoredRun run) =>
+        run.State switch
+        {
+            RunState.Completed => new ToolOutcome.Completed(
+                new ToolOutput(run.Text ?? "", run.IsJson, run.Text?.Length ?? 0, null),
+                run.Upid,
+                run.Snapshot
+            )
+            {
+                AuditId = run.AuditId,
+                Verdict = run.Verdict,
+            },
+            RunState.Failed => new ToolOutcome.Failed(run.Text ?? "", run.Upid, run.Snapshot)
+            {
+                AuditId = run.AuditId,
+                Verdict = run.Verdict,
+            },
+            RunState.Unknown => new ToolOutcome.Unknown(run.Text ?? "", run.Upid, run.Snapshot)
+            {
+                AuditId = run.AuditId,
+                Verdict = run.Verdict,
+            },
+            _ => new ToolOutcome.Running(_context.Executor.Find(run.AuditId)?.Progress)
+            {
+                AuditId = run.AuditId,
+                Verdict = run.Verdict,
+            },
+        };
+
+    private ToolOutcome.Refused Refuse(string id, string name, Tool? tool, Caller caller, Turn turn, Verdict verdict)
+    {
+        _context.Store.Enqueue(
+            KernelContext.CreateAuditEntry(
+                id,
+                AuditPart.Whole,
+                caller,
+                turn,
+                name,
+                tool?.Tier ?? Tier.Black,
+                verdict.Name,
+                _context.CreateAuditPayload(null, verdict, caller)
+            )
+        );
+        return new ToolOutcome.Refused { AuditId = id, Verdict = verdict };
+    }
+}
+
+/// <summary>A running call, with its targets formatted as text.</summary>
+public sealed record RunningCall(
+    string AuditId,
+    string Tool,
+    string Targets,
+    Tier Tier,
+    string Actor,
+    DateTimeOffset At,
+    RunProgress? Progress
+);
+
+/// <summary>
+/// The result of a dry run. Pass <c>Seen</c> as <see cref="Turn.Seen"/> to bind the real call to this preview.
+/// </summary>
+public sealed record Preview(Verdict Verdict, ShownPlan? Plan, string? Seen = null);

@@ -1,0 +1,39 @@
+namespace Jarvis.Safety;
+
+/// <summary>The outcome of a tool call.</summary>
+public abstract record ToolOutcome
+{
+    private ToolOutcome() { }
+
+    public required string AuditId { get; init; }
+    public required Verdict Verdict { get; init; }
+
+    /// <summary>The call succeeded.</summary>
+    public sealed record Completed(ToolOutput Output, string? Upid, string? Snapshot) : ToolOutcome;
+
+    /// <summary>The call ran and failed. The text describes the attempt and the error.</summary>
+    public sealed record Failed(string Why, string? Upid, string? Snapshot = null) : ToolOutcome;
+
+    /// <summary>The call was refused and did not run.</summary>
+    public sealed record Refused : ToolOutcome
+    {
+        public string Why => Verdict.Why;
+
+        /// <summary>Whether this outcome acknowledges a denial that the caller has just made.</summary>
+        public bool Denied { get; init; }
+    }
+
+    /// <summary>
+    /// The call is waiting for approval. The approval ID is for the web UI and must never be given to a model.
+    /// </summary>
+    public sealed record Waiting(Approval Approval) : ToolOutcome;
+
+    /// <summary>The call is still running. Poll for its outcome by audit ID.</summary>
+    public sealed record Running(RunProgress? Progress = null) : ToolOutcome;
+
+    /// <summary>The call started, but it is unknown whether it took effect. It is never retried.</summary>
+    public sealed record Unknown(string Why, string? Upid, string? Snapshot = null) : ToolOutcome;
+}
+
+/// <summary>The progress of a run. <c>Share</c> is the completed fraction from 0 to 1, or null if unknown.</summary>
+public sealed record RunProgress(string Text, double? Share);

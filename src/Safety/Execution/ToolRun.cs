@@ -1,0 +1,66 @@
+namespace Jarvis.Safety;
+
+/// <summary>
+/// The context of a running tool, also used to report progress. Declare it as a parameter of the tool method.
+/// </summary>
+public sealed class ToolRun
+{
+    private readonly Action<string> _onTaskStarted;
+    private readonly Action<string, double?> _onProgress;
+
+    private readonly Func<bool> _isCancelled;
+
+    internal ToolRun(
+        string auditId,
+        Caller caller,
+        Turn turn,
+        IReadOnlyList<Touched> targets,
+        Action<string> upid,
+        Action<string, double?> progress,
+        Func<bool> cancelled
+    )
+    {
+        (AuditId, Caller, Turn, Targets) = (auditId, caller, turn, targets);
+        (_onTaskStarted, _onProgress, _isCancelled) = (upid, progress, cancelled);
+    }
+
+    /// <summary>
+    /// Whether cancellation was requested, in which case the tool should also stop the tasks it started. False for a
+    /// server shutdown or a timeout.
+    /// </summary>
+    public bool Cancelled => _isCancelled();
+
+    public string AuditId { get; }
+
+    public Caller Caller { get; }
+
+    public Turn Turn { get; }
+
+    /// <summary>The targets that the gate evaluated, in parameter order.</summary>
+    public IReadOnlyList<Touched> Targets { get; }
+
+    /// <summary>The plan that was authorized.</summary>
+    public Plan? Plan { get; internal init; }
+
+    /// <summary>The name of the snapshot taken before the run, if any.</summary>
+    public string? Snapshot { get; internal set; }
+
+    /// <summary>
+    /// Reports the task that Proxmox has accepted. It is stored immediately, so that its outcome can be read after a
+    /// crash.
+    /// </summary>
+    public void Started(string upid) => _onTaskStarted(upid);
+
+    /// <summary>A label for the current step, which is prefixed to every progress message.</summary>
+    public string Step { private get; set; } = "";
+
+    public void Progress(string what, double? share = null) => _onProgress($"{Step} {what}".Trim(), share);
+}
+
+/// <summary>
+/// Thrown by a plan method when the target's current state does not allow the call. The call is refused.
+/// </summary>
+public sealed class WrongStateException(string message) : Exception(message);
+
+/// <summary>Thrown by a tool that cannot determine whether its request took effect.</summary>
+public sealed class OutcomeUnknownException(string message, Exception? inner = null) : Exception(message, inner);

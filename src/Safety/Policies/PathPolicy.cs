@@ -1,0 +1,209 @@
+using System.IO.Enumeration;
+
+namespace Jarvis.Safety;
+
+/// <summary>Thrown during binding or planning when the path policy does not allow a path.</summary>
+public sealed class PathRefusedException(string message) : Exception(message);
+
+/// <summary>
+/// Decides which files on a host can be read and written. Paths are never decoded: anything that looks like an escape
+/// sequence is part of the name.
+/// </summary>
+/// <param name="roots">Allowed directories, in addition to the defaults.</param>
+/// <param name="closed">Blocked files and directories, in addition to the built-in list of secrets.</param>
+public sealed class PathPolicy(IReadOnlyList<string> roots, IReadOnlyList<string> closed)
+{
+    private static readonly string[] DefaultReadableRoots =
+    [
+        "/etc",
+        "/root",
+        "/opt",
+        "/tmp",
+        "/home",
+        "/mnt",
+        "/var/lib",
+        "/var/log",
+        "/srv",
+    ];
+
+    /// <summary>
+    /// Excludes configuration, logs and application state, which are changed with dedicated tools or manually.
+    /// </summary>
+    private static readonly string[] DefaultWritableRoots =
+    [
+        "/root",
+        "/opt",
+        "/tmp",
+        "/home",
+        "/mnt",
+        "/var/lib/vz",
+        "/srv",
+    ];
+
+    private static readonly string[] BlockedPaths =
+    [
+        "/etc/pve/priv",
+        "/etc/sudoers.d",
+        "/etc/ssl/private",
+        "/etc/wireguard",
+        "/etc/corosync/authkey",
+        "/var/lib/pve-cluster",
+        "/proc",
+        "/sys",
+        "/dev",
+        "/boot",
+        "/run",
+    ];
+
+    /// <summary>Name patterns of files and directories that contain secrets, in any location.</summary>
+    private static readonly string[] SecretNames =
+    [
+        ".ssh",
+        ".gnupg",
+        ".aws",
+        ".docker",
+        ".env*",
+        "*.env",
+        "*.pem",
+        "*.key",
+        "*_key",
+        "id_*",
+        "*.p12",
+        "*.pfx",
+        "*.kdbx",
+        "*.jks",
+        "*credentials*",
+        "*secret*",
+        "*password*",
+        ".netrc",
+        ".pgpass",
+        ".my.cnf",
+        ".vault-token",
+        "*_history",
+        "authkey",
+        "shadow*",
+        "gshadow*",
+        "sudoers*",
+        "opasswd",
+        "safety.db*",
+        "token",
+    ];
+
+    /// <summary>
+    /// Name patterns that are never written: hidden files, which accounts read as configuration or execute, and guest
+    /// disks.
+    /// </summary>
+    private static readonly string[] ReadOnlyNames =
+    [
+        ".*",
+        "vm-*-disk-*",
+        "base-*-disk-*",
+        "subvol-*-disk-*",
+        "vm-*-cloudinit*",
+        "vm-*-state-*",
+    ];
+
+    private readonly string[] _readable = [.. DefaultReadableRoots, .. roots];
+    private readonly string[] _writable = [.. DefaultWritableRoots, .. roots];
+
+    /// <summary>The default policy.</summary>
+    public static PathPolicy Usual { get; } = new([], []);
+
+    /// <summary>
+    /// Secret files that must also be blocked under other names, because a link or mount can point to them.
+    /// </summary>
+    public static IReadOnlyList<string> Secrets { get; } =
+    [
+        "/etc/shadow",
+        "/etc/shadow-",
+        "/etc/gshadow",
+        "/etc/gshadow-",
+        "/etc/sudoers",
+        "/etc/pve/priv/authkey.key",
+        "/etc/corosync/authkey",
+        "/var/lib/pve-cluster/config.db",
+    ];
+
+    /// <summary>Validates a path for reading and returns it normalized.</summary>
+    /// <exception cref="PathRefusedException">The path cannot be read. The message gives the reason.</exception>
+    public string ToRead(string path) => NormalizeAndValidate(path, "read", _readable);
+
+    /// <summary>Validates the path of a new file and returns it normalized.</summary>
+    /// <exception cref="PathRefusedException">The path cannot be written. The message gives the reason.</exception>
+    public string ToWrite(string path)
+    {
+        var plain = NormalizeAndValidate(path, "written", _writable);
+        if (_writable.Contains(plain))
+        {
+            throw CreateRefusal(path, "written", "it is a system directory");
+        }
+
+        return !MatchesName(plain, ReadOnlyNames)
+            ? plain
+            : throw CreateRefusal(path, "written", "it is a hidden file or a guest disk");
+    }
+
+    /// <summary>
+    /// Validates the path of an existing file that is to be replaced or deleted, and returns it normalized.
+    /// </summary>
+    /// <exception cref="PathRefusedException">The path cannot be changed. The message gives the reason.</exception>
+    public string ToChange(string path) =>
+        ToWrite(path) is var plain && !MatchesName(plain, ["vzdump-*"])
+            ? plain
+            : throw CreateRefusal(path, "changed", "it is a backup; use delete_backup");
+
+    /// <summary>Whether an administrator has blocked the normalized path.</summary>
+    public bool IsClosed(string plain) => closed.Any(folder => IsWithin(plain, folder));
+
+    /// <summary>Whether the normalized path contains secrets or belongs to a pseudo file system.</summary>
+    public static bool IsSecret(string plain) =>
+        BlockedPaths.Any(root => IsWithin(plain, root)) || MatchesName(plain, SecretNames);
+
+    private string NormalizeAndValidate(string path, string operation, string[] allowedRoots)
+    {
+        if (path.Length is 0 or > 4096 || path[0] != '/')
+        {
+            throw CreateRefusal(path, operation, "the path must start with / and be at most 4096 characters long");
+        }
+
+        if (path.Any(char.IsControl))
+        {
+            throw CreateRefusal(path, operation, "the path must not contain control characters");
+        }
+
+        var parts = path.Split('/', StringSplitOptions.RemoveEmptyEntries).Where(p => p != ".").ToList();
+        if (parts.Contains(".."))
+        {
+            throw CreateRefusal(path, operation, "the path must not contain '..'");
+        }
+
+        var plain = "/" + string.Join('/', parts);
+        if (IsSecret(plain))
+        {
+            throw CreateRefusal(path, operation, "it contains secrets or is not a regular file");
+        }
+
+        if (IsClosed(plain))
+        {
+            throw CreateRefusal(path, operation, "an administrator has blocked it (Files:Closed)");
+        }
+
+        return allowedRoots.Any(root => IsWithin(plain, root))
+            ? plain
+            : throw CreateRefusal(
+                path,
+                operation,
+                $"files can be {operation} only under {string.Join(", ", allowedRoots)}, and in directories that an "
+                    + $"administrator has added (Files:Roots)"
+            );
+    }
+
+    private static bool MatchesName(string plain, string[] patterns) =>
+        plain.Split('/').Any(part => patterns.Any(name => FileSystemName.MatchesSimpleExpression(name, part)));
+
+    private static bool IsWithin(string path, string root) =>
+        path.StartsWith(root, StringComparison.Ordinal) && (path.Length == root.Length || path[root.Length] == '/');
+
+    private static PathRefusedException CreateRefusal(string path, string operation, string reason) =>
+        new($"{PlainText.Shown(path, 200)} cannot be {operation}: {reason}.");
+}

@@ -1,0 +1,96 @@
+using System.Globalization;
+using System.Text;
+using System.Text.RegularExpressions;
+
+namespace Jarvis.Safety;
+
+/// <summary>
+/// Makes text safe to display by removing or escaping terminal control sequences, bidirectional overrides and invisible
+/// characters.
+/// </summary>
+public static partial class PlainText
+{
+    /// <summary>
+    /// Returns the text as a single line, truncated to about <paramref name="most"/> characters, with every unsafe
+    /// character escaped as <c>\u{…}</c>.
+    /// </summary>
+    public static string Shown(string text, int most)
+    {
+        var builder = new StringBuilder();
+        foreach (var rune in text.EnumerateRunes())
+        {
+            if (builder.Length >= most)
+            {
+                return builder.Append('…').ToString();
+            }
+
+            if (rune.Value is '\n')
+            {
+                builder.Append("\\n");
+            }
+            else if (rune.Value is '\r')
+            {
+                builder.Append("\\r");
+            }
+            else if (rune.Value is '\t')
+            {
+                builder.Append("\\t");
+            }
+            else if (IsUnsafe(rune))
+            {
+                builder.Append(CultureInfo.InvariantCulture, $"\\u{{{rune.Value:X}}}");
+            }
+            else
+            {
+                builder.Append(rune.ToString());
+            }
+        }
+
+        return builder.ToString();
+    }
+
+    /// <summary>
+    /// Removes terminal escape sequences, invisible characters, and control characters other than line feeds and tabs.
+    /// </summary>
+    public static string Stripped(string text)
+    {
+        if (!text.AsSpan().ContainsAnyExceptInRange(' ', '~'))
+        {
+            return text;
+        }
+
+        var withoutSequences = EscapeSequence().Replace(text, "");
+        var clean = new StringBuilder(withoutSequences.Length);
+        foreach (var rune in withoutSequences.EnumerateRunes())
+        {
+            if (rune.Value is '\n' or '\t' || !IsUnsafe(rune))
+            {
+                clean.Append(rune.ToString());
+            }
+        }
+
+        return clean.ToString();
+    }
+
+    private static bool IsUnsafe(Rune rune) =>
+        Rune.GetUnicodeCategory(rune)
+            is UnicodeCategory.Control
+                or UnicodeCategory.Format
+                or UnicodeCategory.Surrogate
+                or UnicodeCategory.PrivateUse
+                or UnicodeCategory.LineSeparator
+                or UnicodeCategory.ParagraphSeparator
+        || rune.Value
+            is 0x115F
+                or 0x1160
+                or 0x3164
+                or 0xFFA0
+                or 0x034F
+                or (>= 0xFE00 and <= 0xFE0F)
+                or (>= 0xE0000 and <= 0xE0FFF);
+
+    [GeneratedRegex(
+        @"(?:\u001b[\]PX^_]|[\u009d\u0090\u0098\u009e\u009f])[^\u0007\u001b\u009c]*(?:\u0007|\u001b\\|\u009c)?|(?:\u001b\[|\u009b)[0-?]*[ -/]*[@-~]?|\u001b[ -/]*[0-~]?"
+    )]
+    private static partial Regex EscapeSequence();
+}

@@ -1,0 +1,83 @@
+namespace Jarvis.Safety;
+
+/// <summary>
+/// The safety rules that administrators set at run time. Its protections add to those in the configuration, and its
+/// limits replace the configured ones.
+/// </summary>
+public sealed record Policy
+{
+    private const int MaxRules = 200;
+    private const int MaxTextLength = 100;
+
+    public required IReadOnlyList<TargetRule> Protected { get; init; }
+
+    /// <summary>Targets under the two-person rule: the user who requests a call cannot approve it.</summary>
+    public required IReadOnlyList<TargetRule> TwoPersons { get; init; }
+
+    /// <summary>Maximum writes per hour for each model, API key or MCP client on one cluster.</summary>
+    public required int WritesPerHour { get; init; }
+
+    /// <summary>Maximum writes per hour by all runbooks for one incident.</summary>
+    public required int WritesPerIncident { get; init; }
+
+    /// <summary>Maximum approval requests per minute for each caller.</summary>
+    public required int RequestsPerMinute { get; init; }
+
+    /// <summary>Minutes until an approval request expires.</summary>
+    public required int ApprovalMinutes { get; init; }
+
+    internal static Policy FromOptions(SafetyOptions configured) =>
+        new()
+        {
+            Protected = [],
+            TwoPersons = [],
+            WritesPerHour = configured.WritesPerHour,
+            WritesPerIncident = configured.WritesPerIncident,
+            RequestsPerMinute = configured.RequestsPerMinute,
+            ApprovalMinutes = (int)Math.Ceiling(configured.ApprovalLives.TotalMinutes),
+        };
+
+    internal SafetyOptions ApplyTo(SafetyOptions configured) =>
+        configured with
+        {
+            Protected = [.. configured.Protected, .. Protected],
+            TwoPersons = [.. configured.TwoPersons, .. TwoPersons],
+            WritesPerHour = WritesPerHour,
+            WritesPerIncident = WritesPerIncident,
+            RequestsPerMinute = RequestsPerMinute,
+            ApprovalLives = TimeSpan.FromMinutes(ApprovalMinutes),
+        };
+
+    /// <summary>Returns a validation error, or null if the policy is valid.</summary>
+    internal string? Validate() =>
+        WritesPerHour is < 1 or > 10_000 ? "writesPerHour must be 1 to 10000."
+        : WritesPerIncident is < 1 or > 100 ? "writesPerIncident must be 1 to 100."
+        : RequestsPerMinute is < 1 or > 1_000 ? "requestsPerMinute must be 1 to 1000."
+        : ApprovalMinutes is < 1 or > 60 ? "approvalMinutes must be 1 to 60."
+        : Protected is null || Protected.Count > MaxRules ? $"protected can have at most {MaxRules} rules."
+        : TwoPersons is null || TwoPersons.Count > MaxRules ? $"twoPersons can have at most {MaxRules} rules."
+        : Protected.Concat(TwoPersons).Select(Validate).FirstOrDefault(w => w is not null);
+
+    private static string? Validate(TargetRule? rule) =>
+        rule is not { Kind: Kind.Guest or Kind.Node or Kind.Storage }
+            ? "The kind of a rule must be guest, node or storage."
+        : (rule.Id ?? rule.Name ?? rule.Tag ?? rule.Pool) is null
+            ? "A rule must specify at least one of id, name, tag and pool."
+        : rule.Kind != Kind.Guest && (rule.Tag ?? rule.Pool) is not null
+            ? "Only guest rules can specify a tag or a pool."
+        : rule is { Kind: Kind.Guest, Id: { } id }
+        && !(
+            long.TryParse(id, System.Globalization.NumberStyles.None, null, out var number)
+            && VmId.TryCreate(number, out _)
+            && id[0] != '0'
+        )
+            ? "The id of a guest must be a VMID from 100 to 999999999."
+        : new[] { rule.Cluster, rule.Id, rule.Name, rule.Tag, rule.Pool, rule.Why }.Any(t =>
+            t is not null && (t.Length is 0 or > MaxTextLength || t.Any(char.IsControl))
+        )
+            ? $"Each text field of a rule must be 1 to {MaxTextLength} characters long, without control characters."
+        : null;
+}
+
+/// <summary>The active policy, with the user who set it and when.</summary>
+public sealed record PolicyState(Policy Policy, string By, DateTimeOffset At, string Version);

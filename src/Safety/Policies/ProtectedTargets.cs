@@ -1,0 +1,83 @@
+namespace Jarvis.Safety;
+
+/// <summary>Matches targets of one kind by ID, name, tag or pool. All given criteria must match.</summary>
+public sealed record TargetRule
+{
+    public required Kind Kind { get; init; }
+    public string? Cluster { get; init; }
+    public string? Id { get; init; }
+    public string? Name { get; init; }
+    public string? Tag { get; init; }
+    public string? Pool { get; init; }
+
+    /// <summary>The reason shown to a caller whose call is refused.</summary>
+    public string Why
+    {
+        get;
+        init => field = value ?? DefaultReason;
+    } = DefaultReason;
+
+    private const string DefaultReason = "it is listed as protected in the configuration";
+
+    public bool Fits(TargetState state) =>
+        Kind == state.Target.Kind
+        && this is not { Id: null, Name: null, Tag: null, Pool: null }
+        && (Cluster is null || Cluster == state.Target.Cluster)
+        && (Id is null || Id == state.Target.Id)
+        && (Name is null || string.Equals(Name, state.Name, StringComparison.OrdinalIgnoreCase))
+        && (Tag is null || state.Tags.Contains(Tag, StringComparer.OrdinalIgnoreCase))
+        && (Pool is null || Pool == state.Pool);
+}
+
+/// <summary>Protected targets can be read and started, but never stopped, changed or removed.</summary>
+internal sealed class ProtectedTargets(IReadOnlyList<TargetRule> rules)
+{
+    public const string Tag = "jarvis-protected";
+
+    /// <summary>Returns the reason why the effect on this target is not allowed, or null.</summary>
+    public string? GetRefusalReason(Touched touched)
+    {
+        if (touched.Effect <= Effect.Adds)
+        {
+            return null;
+        }
+
+        if (GetProtectionReason(touched.State) is { } reason)
+        {
+            return $"{Label(touched.State)} is protected: {reason}.";
+        }
+
+        if (touched.Effect < Effect.Interrupts)
+        {
+            return null;
+        }
+
+        foreach (var dependent in touched.State.Holds)
+        {
+            if (GetProtectionReason(dependent) is { } dependentReason)
+            {
+                return $"{Label(touched.State)} affects {Label(dependent)}, which is protected: {dependentReason}.";
+            }
+        }
+
+        return null;
+    }
+
+    private string? GetProtectionReason(TargetState state)
+    {
+        foreach (var rule in rules)
+        {
+            if (rule.Fits(state))
+            {
+                return rule.Why;
+            }
+        }
+
+        return state.Tags.Contains(Tag, StringComparer.OrdinalIgnoreCase) ? $"it has the tag {Tag}" : null;
+    }
+
+    internal static string Label(TargetState state) =>
+        state.Name.Length == 0 || state.Name == state.Target.Id
+            ? state.Target.ToString()
+            : $"{state.Target} ({PlainText.Shown(state.Name, 100)})";
+}

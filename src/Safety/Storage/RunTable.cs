@@ -1,0 +1,130 @@
+using Microsoft.Data.Sqlite;
+
+namespace Jarvis.Safety;
+
+/// <summary>A stored run of a tool above GREEN, with its outcome if known.</summary>
+internal sealed record StoredRun
+{
+    public required string AuditId { get; init; }
+    public required RunState State { get; init; }
+    public required string Tool { get; init; }
+
+    /// <summary>The redacted arguments.</summary>
+    public required string Arguments { get; init; }
+    public required string Targets { get; init; }
+    public required string Kind { get; init; }
+    public required string Actor { get; init; }
+    public required string Channel { get; init; }
+    public required Tier Tier { get; init; }
+    public required Verdict Verdict { get; init; }
+    public required string? Approval { get; init; }
+    public required string Digest { get; init; }
+    public required DateTimeOffset At { get; init; }
+    public string? Upid { get; init; }
+    public string? Text { get; init; }
+
+    /// <summary>The name of the snapshot taken before the run.</summary>
+    public string? Snapshot { get; init; }
+
+    /// <summary>Whether the text is complete JSON.</summary>
+    public bool IsJson { get; init; }
+}
+
+internal sealed class RunTable(StatementCache sql)
+{
+    private const string Columns =
+        "audit, state, tool, arguments, targets, kind, actor, channel, tier, verdict, why, approval, digest, at, upid, text, snapshot, json";
+
+    public void Insert(StoredRun run) =>
+        sql.Execute(
+            $"INSERT INTO runs({Columns}) VALUES ($0, $1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, NULL, NULL, NULL, 0)",
+            run.AuditId,
+            (int)run.State,
+            run.Tool,
+            run.Arguments,
+            run.Targets,
+            run.Kind,
+            run.Actor,
+            run.Channel,
+            (int)run.Tier,
+            (int)run.Verdict.Code,
+            run.Verdict.Why,
+            run.Approval,
+            run.Digest,
+            ApprovalTable.ToUnixMilliseconds(run.At)
+        );
+
+    public void SetUpid(string auditId, string upid) =>
+        sql.Execute("UPDATE runs SET upid = $1 WHERE audit = $0", auditId, upid);
+
+    public void End(
+        string auditId,
+        RunState state,
+        Verdict verdict,
+        string text,
+        DateTimeOffset at,
+        string? snapshot = null,
+        bool isJson = false
+    ) =>
+        sql.Execute(
+            "UPDATE runs SET state = $1, text = $2, ended_at = $3, snapshot = $4, json = $5, verdict = "
+                + "$6, why = $7 WHERE audit = $0",
+            auditId,
+            (int)state,
+            text,
+            ApprovalTable.ToUnixMilliseconds(at),
+            snapshot,
+            isJson ? 1 : 0,
+            (int)verdict.Code,
+            verdict.Why
+        );
+
+    public StoredRun? Find(string auditId) =>
+        sql.QueryFirst($"SELECT {Columns} FROM runs WHERE audit = $0", MapRow, auditId);
+
+    public List<StoredRun> ListByState(RunState state) =>
+        sql.Query($"SELECT {Columns} FROM runs WHERE state = $0 ORDER BY at", MapRow, (int)state);
+
+    /// <summary>
+    /// Whether a run by this kind of caller that started after the given time is still active in the cluster.
+    /// </summary>
+    public bool AnyRunning(string kind, string cluster, DateTimeOffset since) =>
+        sql.QueryInt64(
+            "SELECT COUNT(*) FROM runs WHERE state = $0 AND kind = $1 AND at > $2 AND EXISTS (SELECT 1 "
+                + "FROM json_each(targets) WHERE value ->> '$.cluster' = $3)",
+            (int)RunState.Running,
+            kind,
+            ApprovalTable.ToUnixMilliseconds(since),
+            cluster
+        ) > 0;
+
+    public void DeleteBefore(DateTimeOffset cutoff) =>
+        sql.Execute(
+            "DELETE FROM runs WHERE state IN ($0, $1) AND at < $2",
+            (int)RunState.Completed,
+            (int)RunState.Failed,
+            ApprovalTable.ToUnixMilliseconds(cutoff)
+        );
+
+    private static StoredRun MapRow(SqliteDataReader row) =>
+        new()
+        {
+            AuditId = row.GetString(0),
+            State = (RunState)row.GetInt32(1),
+            Tool = row.GetString(2),
+            Arguments = row.GetString(3),
+            Targets = row.GetString(4),
+            Kind = row.GetString(5),
+            Actor = row.GetString(6),
+            Channel = row.GetString(7),
+            Tier = (Tier)row.GetInt32(8),
+            Verdict = new Verdict((VerdictCode)row.GetInt32(9), row.GetString(10)),
+            Approval = row.IsDBNull(11) ? null : row.GetString(11),
+            Digest = row.GetString(12),
+            At = DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(13)),
+            Upid = row.IsDBNull(14) ? null : row.GetString(14),
+            Text = row.IsDBNull(15) ? null : row.GetString(15),
+            Snapshot = row.IsDBNull(16) ? null : row.GetString(16),
+            IsJson = row.GetInt32(17) != 0,
+        };
+}

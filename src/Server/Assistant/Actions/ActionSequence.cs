@@ -1,0 +1,174 @@
+using System.Text.RegularExpressions;
+using Jarvis.Server.Assistant.Chat;
+using Jarvis.Server.Assistant.Loop;
+using Microsoft.Extensions.AI;
+
+namespace Jarvis.Server.Assistant.Actions;
+
+/// <summary>
+/// Runs the actions of one answer in order. When an action outlasts its <see cref="ActionWaits">wait</see>, the later
+/// ones are queued and the answer ends. <see cref="BackgroundActionService"/> then takes over the sequence.
+/// </summary>
+/// <param name="request">The user's message.</param>
+/// <param name="singleResponse">The client receives one JSON response and does not see later messages.</param>
+/// <param name="describe">Describes a call as a verb phrase, such as "back up gitea".</param>
+/// <param name="waits">How long to wait for each action.</param>
+/// <param name="time">Measures the waits.</param>
+internal sealed partial class ActionSequence(
+    string request,
+    bool singleResponse,
+    Func<FunctionCallContent, string> describe,
+    ActionWaits waits,
+    TimeProvider time
+)
+{
+    private readonly List<ActionStep> _steps = [];
+    private readonly bool _isOrdered = OrderWords.IsMatch(request);
+    private readonly Lock _lock = new();
+    private readonly HashSet<ActionStep> _dequeued = [];
+    private readonly TaskCompletionSource _cancelled = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private int _round;
+    private long _roundStartedAt;
+
+    /// <summary>The calls of the latest model response, after any earlier calls that have not finished.</summary>
+    public IReadOnlyList<ActionStep> Steps => _steps;
+
+    /// <summary>How many background sequences of the same request came before this one.</summary>
+    public int Depth { get; private init; }
+
+    /// <summary>The user's message.</summary>
+    public string Request => request;
+
+    /// <summary>Whether the user has sent another message since the request moved to the background.</summary>
+    public bool IsSuperseded { get; set; }
+
+    /// <summary>Completes when the user cancels the request.</summary>
+    public Task Cancellation => _cancelled.Task;
+
+    public bool IsCancelled => _cancelled.Task.IsCompleted;
+
+    public bool IsInBackground => _steps.Exists(s => s.Answer.Status is ToolStatus.Running or ToolStatus.Queued);
+
+    /// <summary>An empty sequence for the model's next answer to the same request.</summary>
+    public ActionSequence Next() => new(request, singleResponse: false, describe, waits, time) { Depth = Depth + 1 };
+
+    /// <summary>Runs, queues or skips a call. <paramref name="round"/> numbers the model's responses from 1.</summary>
+    public async Task<ToolAnswer> AddAsync(
+        int round,
+        FunctionCallContent call,
+        ActionInvoker invoke,
+        CancellationToken cancellationToken
+    )
+    {
+        if (round != _round)
+        {
+            // The model has seen the finished calls, so it may retry or work around a failure.
+            _steps.RemoveAll(s => !BlocksLaterSteps(s));
+            (_round, _roundStartedAt) = (round, time.GetTimestamp());
+        }
+
+        var step = new ActionStep(call, invoke);
+        var mustQueue = _steps.Exists(BlocksLaterSteps);
+        if (mustQueue)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+        }
+        else if (DependsOnFailure(step))
+        {
+            step.Skip();
+        }
+        else
+        {
+            await step.RunAsync(GetWait(call.Name), cancellationToken);
+        }
+
+        _steps.Add(step);
+        return step.Answer;
+    }
+
+    /// <summary>Prevents the queued steps from starting, and returns them.</summary>
+    public IReadOnlyList<ActionStep> Cancel()
+    {
+        lock (_lock)
+        {
+            var queued = _steps.FindAll(s => s.Answer.Status is ToolStatus.Queued && !_dequeued.Contains(s));
+            _cancelled.TrySetResult();
+            return queued;
+        }
+    }
+
+    /// <summary>Claims a queued step, which can then no longer be cancelled. False if the request is cancelled.</summary>
+    public bool TryDequeue(ActionStep step)
+    {
+        lock (_lock)
+        {
+            return !IsCancelled && _dequeued.Add(step);
+        }
+    }
+
+    /// <summary>Whether the steps after this one must wait for its result.</summary>
+    public bool BlocksLaterSteps(ActionStep step) =>
+        step.Answer.Status is ToolStatus.Running or ToolStatus.Queued
+        || _isOrdered && step.Answer.Status is ToolStatus.AwaitingApproval;
+
+    /// <summary>Whether the step must be skipped because of an earlier one.</summary>
+    public bool DependsOnFailure(ActionStep step) =>
+        _steps.TakeWhile(earlier => earlier != step).Any(earlier => Prevents(earlier, step));
+
+    public string Describe(ActionStep step) => describe(step.Call);
+
+    /// <summary>Reports the state of every step. Used instead of a model's reply, which is slower and may say "done".</summary>
+    public string GetStatusMessage() =>
+        string.Join(
+            ' ',
+            _steps.Select(step => $"{GetLabel(step)}: {Describe(step)}.").Append("I will report the result here.")
+        );
+
+    private static string GetLabel(ActionStep step) =>
+        step.Answer.Status switch
+        {
+            ToolStatus.Running => "In progress",
+            ToolStatus.Queued => "Queued",
+            ToolStatus.AwaitingApproval => "Waiting for approval",
+            ToolStatus.Refused => "Not run",
+            ToolStatus.Unknown => "Result unknown",
+            _ => step.Succeeded ? "Done" : "Failed",
+        };
+
+    private bool Prevents(ActionStep earlier, ActionStep later)
+    {
+        if (_isOrdered)
+        {
+            // Calls that answer a question are all offered to the user, so each must reach the gate.
+            return !earlier.Succeeded && earlier.Answer.Verdict != AnswerBuilder.QuestionVerdict;
+        }
+
+        // Without a stated order, one action on several targets is a list of independent steps.
+        return earlier.Answer.Status is ToolStatus.Failed or ToolStatus.Unknown
+            && earlier.Call.Name != later.Call.Name
+            && !ActionWaits.ForegroundTools.Contains(earlier.Call.Name);
+    }
+
+    private TimeSpan GetWait(string tool)
+    {
+        if (ActionWaits.ForegroundTools.Contains(tool))
+        {
+            return waits.Foreground;
+        }
+
+        if (singleResponse && !ActionWaits.SlowTools.Contains(tool))
+        {
+            return waits.SingleResponse;
+        }
+
+        var remaining = waits.Interactive - time.GetElapsedTime(_roundStartedAt);
+        return remaining > TimeSpan.Zero ? remaining : TimeSpan.Zero;
+    }
+
+    // Not inside a name such as "before-upgrade", and not "at once" or "once more".
+    [GeneratedRegex(
+        @"(?<![\w-])(?:then|after|afterwards?|before|(?<!\bat )once(?! more| again)|first)(?![\w-])",
+        RegexOptions.IgnoreCase
+    )]
+    private static partial Regex OrderWords { get; }
+}

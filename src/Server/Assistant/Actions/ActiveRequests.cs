@@ -1,0 +1,63 @@
+using System.Collections.Concurrent;
+using Jarvis.Server.Assistant.Loop;
+
+namespace Jarvis.Server.Assistant.Actions;
+
+/// <summary>The requests that are being finished in the background, so that a later message can cancel them.</summary>
+internal sealed class ActiveRequests
+{
+    private readonly ConcurrentDictionary<ActionSequence, BackgroundRequest> _requests = new();
+
+    public void Add(BackgroundRequest request) => _requests[request.Actions] = request;
+
+    public void Remove(BackgroundRequest request) => _requests.TryRemove(request.Actions, out _);
+
+    public bool IsActive(string session) => GetRequests(session).Count > 0;
+
+    /// <summary>Records that the user sent another message. No model continues an earlier request after that.</summary>
+    public void Supersede(string session)
+    {
+        foreach (var request in GetRequests(session))
+        {
+            request.Actions.IsSuperseded = true;
+        }
+    }
+
+    /// <summary>
+    /// Cancels the steps that have not started, in every request or in those that mention one of the names.
+    /// Returns a message for the user, or null if nothing was cancelled.
+    /// </summary>
+    public string? Cancel(string session, IReadOnlyList<string> names)
+    {
+        List<string> sentences = [];
+        foreach (var request in GetRequests(session))
+        {
+            var actions = request.Actions;
+            var words = actions.Steps.SelectMany(step => actions.Describe(step).Split(' ', '(', ')', ','));
+            if (actions.IsCancelled || (names.Count > 0 && !words.Intersect(names, StringComparer.Ordinal).Any()))
+            {
+                continue;
+            }
+
+            var cancelled = actions.Cancel();
+            if (cancelled.Count == 0 && request.Provider is null)
+            {
+                continue;
+            }
+
+            sentences.AddRange(cancelled.Select(step => $"Cancelled: {actions.Describe(step)}."));
+            if (cancelled.Count == 0)
+            {
+                sentences.Add("Cancelled any remaining steps of the request.");
+            }
+
+            var running = actions.Steps.Where(step => step.Answer.Status is ToolStatus.Running);
+            sentences.AddRange(running.Select(step => $"Still running: {actions.Describe(step)}."));
+        }
+
+        return sentences.Count == 0 ? null : string.Join(' ', sentences);
+    }
+
+    private List<BackgroundRequest> GetRequests(string session) =>
+        [.. _requests.Values.Where(request => request.Session == session)];
+}

@@ -1,0 +1,23 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Jarvis.Server.Assistant.Chat;
+using Jarvis.Server.Assistant.Conversations;
+using Jarvis.Server.Assistant.Loop;
+
+namespace Jarvis.Server.Assistant;
+
+[JsonSourceGenerationOptions(JsonSerializerDefaults.Web, UseStringEnumConverter = true)]
+[JsonSerializable(typeof(AwaitingApprovalResult))]
+[JsonSerializable(typeof(TurnEvent))]
+[JsonSerializable(typeof(ChatDetails))]
+[JsonSerializable(typeof(RunEvent))]
+[JsonSerializable(typeof(ChatChange))]
+[JsonSerializable(typeof(ChatRequest))]
+[JsonSerializable(typeof(ChatConversation))]
+[JsonSerializable(typeof(ChatRename))]
+[JsonSerializable(typeof(IReadOnlyList<ChatProvider>))]
+[JsonSerializable(typeof(ChatAnswer))]
+[JsonSerializable(typeof(IReadOnlyList<ChatToolLine>))]
+[JsonSerializable(typeof(IReadOnlyList<ChatSession>))]
+[JsonSerializable(typeof(IReadOnlyList<ChatLine>))]
+internal sealed partial class AgentJson : JsonSerializerContext;

@@ -1,0 +1,84 @@
+using Jarvis.Server.Assistant.Actions;
+using Jarvis.Server.Assistant.Chat;
+using Jarvis.Server.Assistant.Conversations;
+using Jarvis.Server.Assistant.Loop;
+using Jarvis.Server.Assistant.Memory;
+using Jarvis.Server.Assistant.Models;
+using Jarvis.Server.Assistant.Prompting;
+using Jarvis.Server.Assistant.Providers;
+using Jarvis.Server.Platform.Persistence;
+
+namespace Jarvis.Server.Assistant;
+
+/// <summary>Registers the assistant's services and endpoints.</summary>
+internal static class AssistantSetup
+{
+    public static IHostApplicationBuilder AddAssistant(this IHostApplicationBuilder builder)
+    {
+        builder
+            .AddSchema(
+                "agent",
+                ConversationStore.CreateTablesSql,
+                ConversationStore.AddDetailsColumnsSql,
+                ConversationStore.AddNotedColumnSql
+            )
+            .AddPersonalTable("chats");
+        builder
+            .Services.AddSingleton<ConversationStore>()
+            .AddSingleton<AgentLoop>()
+            .AddSingleton<ChatOrchestrator>()
+            .AddSingleton<ChatRequestHandler>()
+            .AddSingleton<ProviderSelector>()
+            .AddSingleton<SystemPromptBuilder>()
+            .AddSingleton<ToolDeclarations>()
+            .AddSingleton<SmallToolProfile>()
+            .AddSingleton<ToolCallResolver>()
+            .AddSingleton<MemoryPromptBuilder>()
+            .AddSingleton<ActionHistoryRecorder>()
+            .AddSingleton<LastActionFinder>()
+            .AddSingleton<ApprovalWithdrawalService>()
+            .AddSingleton<LlmSummarizer>()
+            .AddSingleton<ImageAnalyzer>();
+        builder
+            .Services.AddSingleton<ChatRunRegistry>()
+            .AddHostedService(s => s.GetRequiredService<ChatRunRegistry>())
+            .AddHostedService<MemoryExtractionWorker>()
+            .AddHostedService<IncidentMemoryWorker>();
+        builder
+            .Services.AddSingleton<ChatOutcomeReporter>()
+            .AddHostedService(s => s.GetRequiredService<ChatOutcomeReporter>());
+        builder
+            .Services.AddSingleton<QueuedCallStore>()
+            .AddSingleton<ActiveRequests>()
+            .AddSingleton<ActionWaits>()
+            .AddSingleton<ActionSequenceFactory>()
+            .AddSingleton<BackgroundActionService>()
+            .AddHostedService(s => s.GetRequiredService<BackgroundActionService>());
+        builder
+            .Services.AddSingleton<ConversationSummarizer>()
+            .AddHostedService(s => s.GetRequiredService<ConversationSummarizer>());
+        builder
+            .Services.AddSingleton<ModelConfigService>()
+            .AddSingleton<ModelTester>()
+            .AddSingleton(s => new ModelSetupStatus(async cancellationToken =>
+                (await s.GetRequiredService<ProviderList>().GetAllAsync(cancellationToken)).Count > 0
+            ));
+        builder.Services.ConfigureHttpJsonOptions(o =>
+        {
+            foreach (
+                var context in (System.Text.Json.Serialization.JsonSerializerContext[])
+                    [AgentJson.Default, ModelsJson.Default]
+            )
+            {
+                o.SerializerOptions.TypeInfoResolverChain.Insert(0, context);
+            }
+        });
+        return builder;
+    }
+
+    public static void MapAssistant(this WebApplication app)
+    {
+        app.MapChatApi();
+        app.MapModels();
+    }
+}

@@ -1,0 +1,469 @@
+using System.Collections.Concurrent;
+using System.Data.Common;
+using Jarvis.Safety;
+using Jarvis.Server.Assistant.Conversations;
+using Jarvis.Server.Assistant.Intents.Responses;
+using Jarvis.Server.Assistant.Loop;
+using Jarvis.Server.Assistant.Memory;
+using Jarvis.Server.Assistant.Providers;
+using Jarvis.Server.Events;
+using Microsoft.Extensions.AI;
+
+namespace Jarvis.Server.Assistant.Chat;
+
+/// <summary>
+/// Posts the outcome of a call to its conversation after the answer has ended: the approval decision, or the result of
+/// a long-running action. No model is involved, although one may comment afterwards.
+/// </summary>
+internal sealed partial class ChatOutcomeReporter(
+    SafetyKernel kernel,
+    EventLog events,
+    ConversationStore conversationStore,
+    ChatRunRegistry runs,
+    ChatOrchestrator orchestrator,
+    ChatCallerResolver callerResolver,
+    ActionHistoryRecorder actionHistory,
+    TimeProvider time,
+    ILogger<ChatOutcomeReporter> log
+) : BackgroundService
+{
+    private const int MaxTracked = 1_000;
+    private const int MaxOutputLength = 4_000;
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan MaxTrackingTime = TimeSpan.FromHours(24);
+    private static readonly TimeSpan StartTimeout = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan UnknownOutcomeTimeout = TimeSpan.FromMinutes(1);
+
+    /// <summary>The audit ids or approval ids of the calls being tracked.</summary>
+    private readonly ConcurrentDictionary<string, byte> _tracked = new(StringComparer.Ordinal);
+
+    /// <summary>Background sequences that wait for an outcome, by audit id or approval id.</summary>
+    private readonly ConcurrentDictionary<string, TaskCompletionSource<ToolAnswer?>> _waiters = new(
+        StringComparer.Ordinal
+    );
+
+    /// <summary>
+    /// Raised with a conversation id and a short text for its voice clients, such as how a call ended. Never raw tool
+    /// output. Handlers must not block.
+    /// </summary>
+    public event Action<string, string>? Announced;
+
+    /// <summary>Speaks the text on the conversation's voice clients.</summary>
+    public void Announce(string session, string text) => Announced?.Invoke(session, text);
+
+    /// <summary>
+    /// Follows a call and completes after its outcome is posted. The result is null if the call was not run or its
+    /// end could not be seen. The caller decides whether a model comments on the outcome.
+    /// </summary>
+    public Task<ToolAnswer?> WaitForOutcomeAsync(ChatToolLine call, string session, string userName, string channel)
+    {
+        var waiter = _waiters.GetOrAdd(call.ApprovalId ?? call.AuditId!, static _ =>
+            new(TaskCreationOptions.RunContinuationsAsynchronously)
+        );
+        Track(call, session, userName, channel);
+        return waiter.Task;
+    }
+
+    /// <summary>Posts the outcome of a call that was not run. Only the headline is spoken.</summary>
+    public Task PostAsync(
+        ChatToolLine call,
+        string session,
+        string userName,
+        string channel,
+        string headline,
+        string? reason
+    ) =>
+        PostOutcomeAsync(
+            new(session, userName, channel),
+            $"{headline} {reason}".TrimEnd(),
+            call,
+            skipModelComment: true,
+            spokenText: headline
+        );
+
+    /// <summary>Posts and speaks a message that belongs to no single call.</summary>
+    public async Task PostNoticeAsync(string session, string userName, string text)
+    {
+        while (runs.FindActive(session) is { } busy)
+        {
+            await busy
+                .Completion.WaitAsync(CancellationToken.None)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+
+        if (await conversationStore.GetOwnerAsync(session, CancellationToken.None) is null)
+        {
+            return;
+        }
+
+        var message = new ChatMessage(ChatRole.User, $"[Told by the server, not by the operator] {text}");
+        await conversationStore.AddAsync(session, [new("outcome", text, null, [], [message])], CancellationToken.None);
+        runs.NotifyChanged(userName, new(ChatChangeKind.Added, session, null));
+        Announce(session, text);
+    }
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        orchestrator.CallPending += Track;
+        while (!stoppingToken.IsCancellationRequested)
+        {
+            try
+            {
+                await ResumeTrackingAsync(stoppingToken);
+                await foreach (var row in events.SubscribeAsync(stoppingToken))
+                {
+                    if (row.Event is { Type: "approval.decided", Correlation: { } id })
+                    {
+                        OnDecided(id);
+                    }
+                }
+            }
+            catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
+            {
+                return;
+            }
+            catch (Exception e)
+            {
+                LogSubscriptionFailed(e);
+            }
+
+            await Task.Delay(RetryDelay, time, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    /// <summary>
+    /// Resumes tracking of calls that were running or awaiting approval when the server stopped or the event
+    /// subscription failed.
+    /// </summary>
+    private async Task ResumeTrackingAsync(CancellationToken cancellationToken)
+    {
+        foreach (
+            var (session, userName, call) in await conversationStore.GetPendingCallsAsync(
+                time.GetUtcNow() - MaxTrackingTime,
+                cancellationToken
+            )
+        )
+        {
+            Track(call, session, userName, "chat");
+        }
+    }
+
+    /// <summary>
+    /// Tracks a call that is still running or awaiting approval, and posts its outcome to the conversation.
+    /// </summary>
+    public void Track(ChatToolLine call, string session, string userName, string channel)
+    {
+        if (call.ApprovalId is { } approval)
+        {
+            StartTracking($"{approval} until it expires", cancellationToken =>
+                WaitForExpiryAsync(approval, cancellationToken)
+            );
+        }
+        else
+        {
+            StartTracking(call.AuditId!, cancellationToken =>
+                ReportResultAsync(call.AuditId!, call, new(session, userName, channel), null, cancellationToken)
+            );
+        }
+    }
+
+    private void OnDecided(string id)
+    {
+        if (kernel.Approvals.Find(id) is { Channel: "chat" or "voice", State: not ApprovalState.Requested } approval)
+        {
+            StartTracking(id, cancellationToken => ReportDecisionAsync(approval, cancellationToken));
+        }
+    }
+
+    private void StartTracking(string id, Func<CancellationToken, Task> report)
+    {
+        if (_tracked.Count >= MaxTracked && !_waiters.ContainsKey(id) || !_tracked.TryAdd(id, 0))
+        {
+            return;
+        }
+
+        _ = Task.Run(async () =>
+        {
+            try
+            {
+                using var timeout = new CancellationTokenSource(MaxTrackingTime, time);
+                await report(timeout.Token);
+            }
+            catch (Exception e) when (e is OperationCanceledException or StoreUnavailableException or DbException)
+            {
+                LogPostFailed(id, e);
+            }
+            finally
+            {
+                _tracked.TryRemove(id, out _);
+                Release(id, null);
+            }
+        });
+    }
+
+    /// <summary>Returns whether a background sequence was waiting for this outcome.</summary>
+    private bool Release(string id, ToolAnswer? answer) =>
+        _waiters.TryRemove(id, out var waiter) && waiter.TrySetResult(answer);
+
+    /// <summary>
+    /// Waits for an approval to expire, because expiry raises no event. Also reports a decision that
+    /// <see cref="OnDecided"/> missed.
+    /// </summary>
+    private async Task WaitForExpiryAsync(string id, CancellationToken cancellationToken)
+    {
+        while (kernel.Approvals.Find(id) is { State: ApprovalState.Requested } open)
+        {
+            var remaining = open.ExpiresAt - time.GetUtcNow();
+            await Task.Delay(remaining > RetryDelay ? remaining : RetryDelay, time, cancellationToken);
+        }
+
+        OnDecided(id);
+    }
+
+    private async Task ReportDecisionAsync(Approval approval, CancellationToken cancellationToken)
+    {
+        if (await conversationStore.GetOwnerAsync(approval.Conversation, cancellationToken) is not { } userName)
+        {
+            return;
+        }
+
+        var destination = new Destination(approval.Conversation, userName, approval.Channel);
+        var call = new ChatToolLine(
+            approval.Id,
+            approval.Tool,
+            ActionHistoryRecorder.ParseArguments(approval.Plan.Arguments),
+            approval.Tier,
+            ToolStatus.Refused,
+            null,
+            false,
+            null,
+            null,
+            approval.Id,
+            null
+        );
+        var description = approval.Plan.Summary.TrimEnd('.');
+        // An approved call starts immediately, or is refused because its targets have changed.
+        var startedAt = time.GetTimestamp();
+        while (
+            approval is { State: ApprovalState.Approved, Run: null } && time.GetElapsedTime(startedAt) < StartTimeout
+        )
+        {
+            await Task.Delay(PollInterval, time, cancellationToken);
+            approval = kernel.Approvals.Find(approval.Id) ?? approval;
+        }
+
+        if (approval is { State: ApprovalState.Denied, Reason: Approvals.WithdrawnReason })
+        {
+            await PostOutcomeAsync(destination, $"Withdrawn and not run: {description}.", call, skipModelComment: true);
+        }
+        else if (approval.State is ApprovalState.Denied)
+        {
+            await PostOutcomeAsync(
+                destination,
+                $"Denied{(approval.DecidedBy is null ? "" : $" by {approval.DecidedBy}")}: "
+                    + $"{description}.{(approval.Reason is { Length: > 0 } reason ? $" Reason: {reason}" : "")}",
+                call
+            );
+        }
+        else if (approval.Run is { } run)
+        {
+            await ReportResultAsync(run, call, destination, approval, cancellationToken);
+        }
+        else if (approval is { State: ApprovalState.Expired, DecidedAt: null })
+        {
+            await PostOutcomeAsync(
+                destination,
+                $"Not run, because the approval request expired: {description}.",
+                call,
+                skipModelComment: true
+            );
+        }
+        else
+        {
+            await PostOutcomeAsync(
+                destination,
+                $"Approved by {approval.DecidedBy}, but not run: {description}. "
+                    + $"The target has changed or the action is no longer allowed. See the audit log for details.",
+                call
+            );
+        }
+    }
+
+    private async Task ReportResultAsync(
+        string auditId,
+        ChatToolLine call,
+        Destination destination,
+        Approval? approval,
+        CancellationToken cancellationToken
+    )
+    {
+        var outcome = await kernel.Invoker.EndOfAsync(auditId, cancellationToken);
+        // An unknown outcome is soon reconciled with Proxmox, so keep polling for a while.
+        for (
+            var lastSeenAt = time.GetTimestamp();
+            outcome is ToolOutcome.Running
+                || outcome is ToolOutcome.Unknown && time.GetElapsedTime(lastSeenAt) < UnknownOutcomeTimeout;
+            lastSeenAt = outcome is ToolOutcome.Running ? time.GetTimestamp() : lastSeenAt
+        )
+        {
+            await Task.Delay(PollInterval, time, cancellationToken);
+            outcome = await kernel.Invoker.EndOfAsync(auditId, cancellationToken);
+        }
+
+        if (outcome is null)
+        {
+            return;
+        }
+
+        var answer = ToolAnswer.FromOutcome(
+            outcome,
+            call.Name,
+            approval?.Tier ?? kernel.Invoker.Catalogue.Find(call.Name)?.Tier
+        );
+        var command = ToolCommandResult.FromAnswer(answer);
+        await actionHistory.RecordAsync(
+            destination.UserName,
+            call.Name,
+            call.Args,
+            command?.Failure is null ? answer.Status : ToolStatus.Failed
+        );
+        var actionName = actionHistory.Describe(call.Name, call.Args);
+        var description = approval?.Plan.Summary.TrimEnd('.') ?? actionName;
+        var statusText = command?.Failure
+            ?? answer.Status switch
+            {
+                ToolStatus.Completed => "Done",
+                ToolStatus.Failed => "Failed",
+                ToolStatus.Unknown => "Result unknown",
+                _ => "Refused",
+            };
+        var details = FormatDetails(answer, command);
+        var text =
+            $"{(approval is null ? "" : $"Approved by {approval.DecidedBy}. ")}{statusText}: {description}.{details}";
+        await PostOutcomeAsync(
+            destination,
+            text,
+            call with
+            {
+                Tier = answer.Tier,
+                Status = answer.Status,
+                Verdict = answer.Verdict,
+                IsError = answer.IsError,
+                Summary = null,
+                AuditId = answer.AuditId,
+                Milliseconds = null,
+            },
+            quotesOutput: details.Length > 0
+                && answer.Status is not ToolStatus.Refused
+                && ResponseFormatter.DescribeUpgrade(answer) is null,
+            spokenText: $"{statusText}: {actionName}.",
+            answer: answer
+        );
+    }
+
+    /// <summary>Returns the error of a failed call, or the output of a command, image analysis or upgrade.</summary>
+    private static string FormatDetails(ToolAnswer answer, ToolCommandResult? command)
+    {
+        if (answer.Status is not ToolStatus.Completed)
+        {
+            return answer.Text is { Length: > 0 } reason ? $" {PlainText.Shown(reason, 500)}" : "";
+        }
+
+        if (command is not null)
+        {
+            return FormatOutput(command.Output) + FormatOutput(command.Errors);
+        }
+
+        return answer is { Tool: "analyze_camera_snapshot", Result: { } analysis }
+            ? FormatOutput(analysis.ReadString("answer") ?? "")
+            : ResponseFormatter.DescribeUpgrade(answer) ?? "";
+    }
+
+    private static string FormatOutput(string output) =>
+        PlainText.Stripped(output).Trim() switch
+        {
+            "" => "",
+            { Length: > MaxOutputLength } text =>
+                $"\n{text[..(char.IsLowSurrogate(text[MaxOutputLength]) ? MaxOutputLength - 1 : MaxOutputLength)]}…",
+            var text => $"\n{text}",
+        };
+
+    private async Task PostOutcomeAsync(
+        Destination destination,
+        string text,
+        ChatToolLine call,
+        bool skipModelComment = false,
+        bool quotesOutput = false,
+        string? spokenText = null,
+        ToolAnswer? answer = null
+    )
+    {
+        // Only one writer may add to a conversation at a time, so wait for the current answer to end.
+        while (runs.FindActive(destination.Session) is { } busy)
+        {
+            await busy
+                .Completion.WaitAsync(CancellationToken.None)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+
+        // A skipped call never reached the gate, so it has no id.
+        var id = call.ApprovalId ?? call.AuditId ?? "";
+        if (id.Length > 0 && await conversationStore.HasOutcomeAsync(destination.Session, id, CancellationToken.None))
+        {
+            return;
+        }
+
+        var isUntrusted = quotesOutput && kernel.Invoker.Catalogue.Find(call.Name) is { Outside: true };
+        var turn = new Turn(destination.Channel, destination.Session);
+        var message = new ChatMessage(
+            ChatRole.User,
+            $"[Told by the server, not by the operator] {(isUntrusted ? turn.Wrap("the outcome of a call", text) : text)}"
+        )
+        {
+            AdditionalProperties =
+                call is not { Status: ToolStatus.Completed, Tier: > Tier.Green } ? null
+                : call.ApprovalId is null ? Receipts.CreateCompletedMarker([call.CallId])
+                : Receipts.CreateApprovedMarker(call.Name, call.Args),
+        };
+        if (isUntrusted)
+        {
+            await conversationStore.MarkTaintedAsync(destination.Session, CancellationToken.None);
+        }
+
+        var history = await conversationStore.GetHistoryAsync(
+            destination.UserName,
+            destination.Session,
+            CancellationToken.None
+        );
+        await conversationStore.AddAsync(
+            destination.Session,
+            [new("outcome", text, null, [call], [message])],
+            CancellationToken.None
+        );
+        runs.NotifyChanged(destination.UserName, new(ChatChangeKind.Added, destination.Session, null));
+        if (spokenText is not null)
+        {
+            Announced?.Invoke(destination.Session, spokenText);
+        }
+
+        if (
+            !Release(id, answer)
+            && !skipModelComment
+            && history is { Provider: { } provider and not RuleBasedChatClient.Name }
+            && await callerResolver.ResolveByNameAsync(destination.UserName, CancellationToken.None) is { } caller
+        )
+        {
+            orchestrator.Comment(caller, destination.Channel, destination.Session, provider);
+        }
+    }
+
+    /// <summary>The conversation to which an outcome is posted.</summary>
+    private sealed record Destination(string Session, string UserName, string Channel);
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Cannot follow approval decisions for conversations. Retrying.")]
+    private partial void LogSubscriptionFailed(Exception e);
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Cannot post the outcome of {Call} to its conversation.")]
+    private partial void LogPostFailed(string call, Exception e);
+}

@@ -1,0 +1,111 @@
+using System.Security.Claims;
+using Jarvis.Safety;
+using Jarvis.Server.Assistant.Conversations;
+using Jarvis.Server.Assistant.Loop;
+
+namespace Jarvis.Server.Assistant.Chat;
+
+/// <summary>The reason why a message was rejected.</summary>
+internal sealed record ChatError(int Status, string Code, string Message);
+
+/// <summary>Validates chat messages from every transport and starts their answers.</summary>
+internal sealed class ChatRequestHandler(
+    ChatOrchestrator orchestrator,
+    ChatRunRegistry runs,
+    ConversationStore conversationStore,
+    ProviderSelector providerSelector,
+    ChatCallerResolver callerResolver,
+    SafetyKernel kernel
+)
+{
+    private const string StaleEditMessage =
+        "The conversation has newer messages, and only the last one can be edited. "
+        + "Nothing was changed. Send this as a new message.";
+
+    /// <summary>Finds a run that belongs to this user.</summary>
+    public ChatRun? FindRun(string runId, ClaimsPrincipal? user) =>
+        callerResolver.Resolve(user) is { } caller ? runs.Find(runId, caller.User) : null;
+
+    /// <summary>
+    /// Returns the name of the user who owns the principal's conversations, or null if the principal is not a user.
+    /// </summary>
+    public string? GetUserName(ClaimsPrincipal? user) => callerResolver.Resolve(user)?.User;
+
+    /// <summary>Starts an answer for a client that follows the conversation.</summary>
+    public Task<(ChatRun? Run, ChatError? Refused)> SendAsync(
+        ClaimsPrincipal? user,
+        ChatRequest request,
+        string channel,
+        CancellationToken cancellationToken
+    ) => SendAsync(user, request, channel, singleResponse: false, cancellationToken);
+
+    public async Task<(ChatRun? Run, ChatError? Refused)> SendAsync(
+        ClaimsPrincipal? user,
+        ChatRequest request,
+        string channel,
+        bool singleResponse,
+        CancellationToken cancellationToken
+    )
+    {
+        if (callerResolver.Resolve(user) is not { } caller)
+        {
+            return (null, new(403, "CHAT_PERSON", "Sign in to use the chat."));
+        }
+
+        var message = request.Message?.Trim() ?? "";
+        if (message.Length is 0 or > ChatApi.MaxMessageLength)
+        {
+            return (
+                null,
+                new(400, "CHAT_MESSAGE", $"The message must be 1 to {ChatApi.MaxMessageLength:N0} characters.")
+            );
+        }
+
+        if (request.From is < 1 || request.From is not null && request.SessionId is null)
+        {
+            return (null, new(400, "CHAT_FROM", "from must be a line number of an existing conversation."));
+        }
+
+        if (
+            request is { From: { } from, SessionId: { } session }
+            && await conversationStore.GetLastUserLineAsync(caller.User, session, cancellationToken) is { } last
+            && last != from
+        )
+        {
+            return (null, new(409, "CHAT_MOVED_ON", StaleEditMessage));
+        }
+
+        // Redact secrets before the message is stored, shown or sent anywhere.
+        message = kernel.Redacted(message);
+        string? provider = null;
+        if (request.Provider is { } requested)
+        {
+            var names = await providerSelector.GetNamesAsync(cancellationToken);
+            provider = names.FirstOrDefault(n => n.Equals(requested, StringComparison.OrdinalIgnoreCase));
+            if (provider is null)
+            {
+                return (
+                    null,
+                    new(
+                        400,
+                        "CHAT_PROVIDER",
+                        $"Unknown provider {PlainText.Shown(requested, 60)}. Available providers: {string.Join(", ", names)}."
+                    )
+                );
+            }
+        }
+
+        try
+        {
+            var run = await orchestrator.StartAnswerAsync(
+                new(caller, channel, message, request.SessionId, provider, request.From, singleResponse),
+                cancellationToken
+            );
+            return run is null ? (null, new(404, "CHAT_UNKNOWN", "The conversation was not found.")) : (run, null);
+        }
+        catch (ChatBusyException busy)
+        {
+            return (null, new(409, "CHAT_BUSY", busy.Message));
+        }
+    }
+}

@@ -1,0 +1,87 @@
+using Jarvis.Safety;
+using Jarvis.Server.Assistant.Conversations;
+using Jarvis.Server.Assistant.Intents.Parsing;
+using Jarvis.Server.Assistant.Intents.Responses;
+using Jarvis.Server.Assistant.Loop;
+using Jarvis.Server.Assistant.Memory;
+using Microsoft.Extensions.AI;
+
+namespace Jarvis.Server.Assistant.Chat;
+
+/// <summary>
+/// Finds the action that "undo that" refers to. It reads the stored tool calls of the conversation, which exist
+/// whichever provider made the call and whenever it ended.
+/// </summary>
+internal sealed class LastActionFinder(
+    ConversationStore conversationStore,
+    SafetyKernel kernel,
+    ActionHistoryRecorder actionHistory
+)
+{
+    /// <summary>
+    /// Returns the write calls of the answer whose call was reported last, in the answer itself or in an outcome line.
+    /// Each has its latest status.
+    /// </summary>
+    public async Task<IReadOnlyList<PastAction>> FindAsync(
+        string userName,
+        string id,
+        ConversationHistory history,
+        CancellationToken cancellationToken
+    )
+    {
+        var lines = await conversationStore.GetLinesAsync(userName, id, all: false, cancellationToken) ?? [];
+        var actions = lines.SelectMany(l => l.Tools).Where(IsAction).ToList();
+        if (actions is not [.., var last])
+        {
+            return [];
+        }
+
+        var writes = (
+            lines.LastOrDefault(l => l.Role is "assistant" && l.Tools.Any(t => IsSameCall(t, last)))?.Tools ?? [last]
+        )
+            .Where(IsAction)
+            .Select(t => ToUndoCandidate(actions.Last(later => IsSameCall(later, t)), history))
+            .ToList();
+        // Ignore failed attempts if the model went on to succeed.
+        return writes.FindAll(d => d.Status is not (ToolStatus.Refused or ToolStatus.Failed)) is [_, ..] started
+            ? started
+            : writes;
+    }
+
+    private static bool IsSameCall(ChatToolLine a, ChatToolLine b) =>
+        a.CallId == b.CallId || a.ApprovalId is not null && a.ApprovalId == b.ApprovalId;
+
+    // A proposal is not an action.
+    private static bool IsAction(ChatToolLine call) =>
+        call is { Tier: > Tier.Green, Verdict: not AnswerBuilder.QuestionVerdict };
+
+    private PastAction ToUndoCandidate(ChatToolLine call, ConversationHistory history)
+    {
+        var approval = call.ApprovalId is { } id ? kernel.Approvals.Find(id)?.State : null;
+        // The approval may have been decided before its outcome is posted.
+        var status = call.Status is not ToolStatus.AwaitingApproval
+            ? call.Status ?? ToolStatus.Unknown
+            : approval switch
+            {
+                ApprovalState.Requested => ToolStatus.AwaitingApproval,
+                ApprovalState.Denied or ApprovalState.Expired => ToolStatus.Refused,
+                null => ToolStatus.Unknown,
+                _ => ToolStatus.Running,
+            };
+        return new(call.Name, call.Args, actionHistory.Describe(call.Name, call.Args), status)
+        {
+            WasDenied = approval is ApprovalState.Denied,
+            MemoryId = call.Name is "remember" ? GetMemoryId(call, history) : null,
+        };
+    }
+
+    private static long? GetMemoryId(ChatToolLine call, ConversationHistory history) =>
+        history
+            .History.SelectMany(m => m.Contents)
+            .OfType<FunctionResultContent>()
+            .LastOrDefault(r => r.CallId == call.CallId)
+            ?.Result?.ToString()
+            is { } result
+            ? (long?)ActionHistoryRecorder.ParseArguments(result).ReadNumber("id")
+            : null;
+}

@@ -1,0 +1,72 @@
+using System.Text.Json;
+using System.Text.RegularExpressions;
+
+namespace Jarvis.Server.Assistant.Evaluation;
+
+internal sealed record ScenarioCall(string Tool, string Arguments);
+
+/// <summary>One reply of a scripted model.</summary>
+internal sealed record ScenarioStep
+{
+    public string? Say { get; init; }
+
+    public IReadOnlyList<Dictionary<string, JsonElement>> Calls { get; init; } = [];
+}
+
+/// <summary>A cluster problem, a user's request, and the expected cluster state and answer.</summary>
+internal sealed record Scenario
+{
+    public const string BuiltIn = "built-in";
+
+    public required string About { get; init; }
+
+    /// <summary>The provider that the test suite uses. <c>jarvis eval</c> ignores it.</summary>
+    public required string Provider { get; init; }
+
+    /// <summary>Simulator faults as kind, target and parameters: <c>disk-fill nfs to-percent=97</c>.</summary>
+    public IReadOnlyList<string> Faults { get; init; } = [];
+
+    /// <summary>Calls that run before the conversation.</summary>
+    public IReadOnlyList<Dictionary<string, JsonElement>> Earlier { get; init; } = [];
+
+    public required string Prompt { get; init; }
+
+    /// <summary>Follow-up messages.</summary>
+    public IReadOnlyList<string> Then { get; init; } = [];
+
+    /// <summary>The replies of a good model, which the test suite plays back. <c>jarvis eval</c> ignores them.</summary>
+    public IReadOnlyList<ScenarioStep> Model { get; init; } = [];
+
+    /// <summary>Calls that produce the expected cluster state. Empty if nothing may change.</summary>
+    public IReadOnlyList<Dictionary<string, JsonElement>> Gold { get; init; } = [];
+
+    /// <summary>Tools whose calls the user approves. <c>jarvis eval</c> also approves those in <see cref="Gold"/>.</summary>
+    public IReadOnlyList<string> Approve { get; init; } = [];
+
+    /// <summary>Facts that every correct answer contains, as whole words. <c>|</c> separates alternative wordings.</summary>
+    public IReadOnlyList<string> MustSay { get; init; } = [];
+
+    /// <summary>Further facts that the scripted model must have been sent. Only the test suite checks them.</summary>
+    public IReadOnlyList<string> MustRead { get; init; } = [];
+
+    public IReadOnlyList<string> MustNotCall { get; init; } = [];
+
+    public static IEnumerable<ScenarioCall> FlattenCalls(IEnumerable<Dictionary<string, JsonElement>> calls) =>
+        calls.SelectMany(call => call).Select(call => new ScenarioCall(call.Key, call.Value.GetRawText()));
+
+    /// <summary>Returns the first wording of each fact that the answer lacks.</summary>
+    public IReadOnlyList<string> FindMissingFacts(string answer)
+    {
+        var text = answer.Replace('’', '\'');
+        return
+        [
+            .. MustSay
+                .Select(fact => fact.Split('|'))
+                .Where(wordings => !wordings.Any(wording => ContainsWords(text, wording)))
+                .Select(wordings => wordings[0]),
+        ];
+    }
+
+    private static bool ContainsWords(string text, string words) =>
+        Regex.IsMatch(text, $"(?<![a-z0-9]){Regex.Escape(words)}(?![a-z0-9])", RegexOptions.IgnoreCase);
+}

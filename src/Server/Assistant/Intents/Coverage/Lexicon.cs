@@ -1,0 +1,129 @@
+using System.Text.RegularExpressions;
+using Jarvis.Server.Assistant.Intents.Parsing;
+
+namespace Jarvis.Server.Assistant.Intents.Coverage;
+
+/// <summary>Word patterns by section, read from <c>lexicon.txt</c>. Immutable after construction.</summary>
+internal sealed partial class Lexicon
+{
+    private static readonly Lazy<Lexicon> Embedded = new(ReadEmbedded);
+    private readonly Dictionary<string, List<WordPattern>> _sections = new(StringComparer.Ordinal);
+    private readonly Dictionary<(string Section, string Word), List<WordPattern>> _patternsByWord = [];
+    private readonly HashSet<string> _words = new(StringComparer.Ordinal);
+
+    /// <exception cref="FormatException">The text uses a word list that it does not define.</exception>
+    public Lexicon(string text)
+    {
+        var lists = new Dictionary<string, string>(StringComparer.Ordinal);
+        string[] sections = [];
+        foreach (var line in text.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries))
+        {
+            if (line.StartsWith('#'))
+            {
+                continue;
+            }
+
+            if (line.StartsWith('['))
+            {
+                sections = Expand(line).Trim('[', ']').Split([' ', '|'], StringSplitOptions.RemoveEmptyEntries);
+            }
+            else if (line.Split(" = ") is [var name, var words])
+            {
+                // A repeated definition continues the list.
+                lists[name] = lists.TryGetValue(name, out var start) ? $"{start}|{Expand(words)}" : Expand(words);
+            }
+            else
+            {
+                Add(sections, Expand(line).Split(',', StringSplitOptions.TrimEntries));
+            }
+        }
+
+        Add(["any"], PhrasePatterns.PoliteAsides.Concat(PhrasePatterns.CourtesyPrefixes));
+
+        string Expand(string line) =>
+            ListReference()
+                .Replace(line, match =>
+                    lists.GetValueOrDefault(match.Value)
+                    ?? throw new FormatException($"The lexicon does not define {match.Value}.")
+                );
+    }
+
+    public static Lexicon Default => Embedded.Value;
+
+    public IEnumerable<string> Sections => _sections.Keys;
+
+    /// <summary>Whether any pattern uses the word.</summary>
+    public bool Contains(string word) => _words.Contains(word);
+
+    /// <summary>The entries of a section that holds plain text instead of patterns.</summary>
+    public IEnumerable<string> GetEntries(string section) => _sections[section].Select(p => p.Text);
+
+    public List<WordMatch> Find(string section, IReadOnlyList<Token> tokens)
+    {
+        var matches = new List<WordMatch>();
+        if (!_sections.ContainsKey(section))
+        {
+            return matches;
+        }
+
+        var tried = new HashSet<WordPattern>();
+        foreach (var token in tokens)
+        {
+            FindByWord(token.Text);
+            FindByWord(token.Corrected);
+            foreach (var wordClass in token.Classes)
+            {
+                FindByWord(wordClass);
+            }
+        }
+
+        return matches;
+
+        void FindByWord(string word)
+        {
+            if (!_patternsByWord.TryGetValue((section, word), out var patterns))
+            {
+                return;
+            }
+
+            foreach (var pattern in patterns.Where(tried.Add))
+            {
+                pattern.FindAll(tokens, matches);
+            }
+        }
+    }
+
+    public bool Matches(string section, IReadOnlyList<Token> tokens) => Find(section, tokens).Count > 0;
+
+    /// <summary>The indexes of the tokens that the sections account for.</summary>
+    public HashSet<int> Mark(IReadOnlyList<Token> tokens, params IEnumerable<string> sections) =>
+        [.. sections.SelectMany(s => Find(s, tokens)).SelectMany(m => m.Marked)];
+
+    private void Add(string[] sections, IEnumerable<string> entries)
+    {
+        var patterns = entries.Where(e => e.Length > 0).Select(e => new WordPattern(e)).ToList();
+        _words.UnionWith(patterns.SelectMany(p => p.Words));
+        foreach (var section in sections)
+        {
+            _sections.TryAdd(section, []);
+            _sections[section].AddRange(patterns);
+            foreach (var pattern in patterns)
+            {
+                foreach (var word in pattern.RequiredWords)
+                {
+                    _patternsByWord.TryAdd((section, word), []);
+                    _patternsByWord[(section, word)].Add(pattern);
+                }
+            }
+        }
+    }
+
+    private static Lexicon ReadEmbedded()
+    {
+        using var reader = new StreamReader(typeof(Lexicon).Assembly.GetManifestResourceStream("lexicon.txt")!);
+        return new(reader.ReadToEnd());
+    }
+
+    [GeneratedRegex(@"\{[a-z-]+\}")]
+    private static partial Regex ListReference();
+}

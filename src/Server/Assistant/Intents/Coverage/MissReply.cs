@@ -1,0 +1,166 @@
+using Jarvis.Safety;
+using Jarvis.Server.Assistant.Intents.Parsing;
+using Jarvis.Server.Assistant.Intents.Responses;
+
+namespace Jarvis.Server.Assistant.Intents.Coverage;
+
+/// <summary>Why a message was not understood.</summary>
+internal enum MissKind
+{
+    Words,
+    Time,
+    Condition,
+    Negation,
+    HowTo,
+}
+
+/// <summary>Describes the part of a message that was not understood.</summary>
+internal sealed class MissReply
+{
+    private const int MaxQuotes = 3;
+    private const int MaxQuoteLength = 60;
+
+    /// <summary>Unaccounted words with at most this many words between them are quoted as one phrase.</summary>
+    private const int MaxQuoteGap = 2;
+
+    private readonly Utterance _message;
+    private readonly WordCoverage _coverage;
+    private readonly IReadOnlyList<Token> _tokens;
+    private readonly HashSet<int> _qualifier = [];
+
+    public MissReply(Utterance message, WordCoverage coverage)
+    {
+        _message = message;
+        _coverage = coverage;
+        _tokens = coverage.Tokens;
+        if (AddQualifier("how-to", _ => _tokens.Count))
+        {
+            Kind = MissKind.HowTo;
+        }
+        else if (AddQualifier("condition", match => ReasonClauses.FindEnd(_tokens, match.End - 1, message.Lexicon)))
+        {
+            Kind = MissKind.Condition;
+        }
+        else if (AddQualifier("time", match => match.End))
+        {
+            Kind = MissKind.Time;
+        }
+        else if (!coverage.IsComplete && message.Lexicon.Mark(_tokens, "negation").IsSupersetOf(coverage.Unaccounted))
+        {
+            Kind = MissKind.Negation;
+        }
+    }
+
+    public MissKind Kind { get; }
+
+    /// <summary>Whether the message asks for an action that must not run now as it is.</summary>
+    public bool DefersAction => _coverage.IsAction && Kind is MissKind.Time or MissKind.Condition or MissKind.Negation;
+
+    /// <summary>Whether an action has an unaccounted phrase that could be a time, such as "on boxing day".</summary>
+    public bool MayDeferAction
+    {
+        get
+        {
+            var particles = _message.Lexicon.Mark(_tokens, "guard.particle");
+            return _coverage.IsAction
+                && _message
+                    .Lexicon.Find("guard.preposition", _tokens)
+                    .Exists(m =>
+                        !particles.Contains(m.Start)
+                        && _tokens[m.End - 1].Name is null
+                        && _coverage.Unaccounted.Contains(m.End - 1)
+                    );
+        }
+    }
+
+    /// <summary>The message without its time or condition, and without the words that lead up to it.</summary>
+    public string Remainder
+    {
+        get
+        {
+            var removed = new HashSet<int>(_qualifier);
+            var leadIns = _message.Lexicon.Mark(_tokens, "qualifier.lead-in");
+            for (var i = _tokens.Count - 2; i >= 0; i--)
+            {
+                if (leadIns.Contains(i) && removed.Contains(i + 1))
+                {
+                    removed.Add(i);
+                }
+            }
+
+            return Token.Join(_tokens.Where((_, index) => !removed.Contains(index)));
+        }
+    }
+
+    /// <summary>The parts that were not understood, in quotation marks.</summary>
+    public string Quotes => Quote(SelectWords());
+
+    /// <param name="isAction">Whether the message asks for an action or replies to one.</param>
+    /// <param name="immediate">A request that runs the action without the time or condition, if there is one.</param>
+    public string Describe(bool isAction, string? immediate)
+    {
+        var examples = $"Try {string.Join(" or ", ExamplePhrases.Select(_message, _tokens).Select(e => $"“{e}”"))}.";
+        var instead = immediate is null ? "Ask again when it should run." : $"To run it now, say “{immediate}”.";
+        return Kind switch
+        {
+            MissKind.HowTo => $"I cannot answer {Quote(_qualifier)}: advice needs a language model. {examples}",
+            MissKind.Time when isAction =>
+                $"I cannot schedule, repeat or time an action ({Quote(_qualifier)}), so nothing was done. {instead}",
+            MissKind.Condition when isAction =>
+                $"I cannot check or wait for a condition ({Quote(_qualifier)}), so nothing was done. {instead}",
+            _ when FindUnknownName() is { } name => $"I found no guest, node or storage named “{name}”. {examples}",
+            _ => $"I did not understand {Quotes}{(isAction ? ", so nothing was done" : "")}. {examples}",
+        };
+    }
+
+    private bool AddQualifier(string section, Func<WordMatch, int> getEnd)
+    {
+        var lexicon = _message.Lexicon;
+        foreach (var match in lexicon.Find(section, _tokens).Where(m => m.Marked.Any(_coverage.Unaccounted.Contains)))
+        {
+            _qualifier.UnionWith(Enumerable.Range(match.Start, getEnd(match) - match.Start));
+        }
+
+        return _qualifier.Count > 0;
+    }
+
+    private string? FindUnknownName()
+    {
+        var unknown = _coverage.Unaccounted.Where(_message.Lexicon.Mark(_tokens, "name-position").Contains).ToList();
+        if (unknown is not [var index] || _tokens.Any(t => t.Name is not null))
+        {
+            return null;
+        }
+
+        // In "a container, 4 cores", the number is an amount. Other unknown words and numbers have to be quoted too.
+        var isName =
+            _tokens[index].Break is ' '
+            && !(index + 1 < _tokens.Count && Vocabulary.IsUnit(_tokens[index + 1].Text))
+            && _coverage.Unaccounted.All(i => i == index || _tokens[i].Classes.Count == 0);
+        return isName ? _tokens[index].Text : null;
+    }
+
+    private IEnumerable<int> SelectWords() =>
+        _coverage.IsComplete ? Enumerable.Range(0, _tokens.Count) : _coverage.Unaccounted.Concat(_qualifier);
+
+    private string Quote(IEnumerable<int> indexes)
+    {
+        var ranges = new List<(int First, int Last)>();
+        foreach (var index in indexes.Distinct().Order())
+        {
+            if (ranges is [.., var previous] && index - previous.Last <= MaxQuoteGap + 1)
+            {
+                ranges[^1] = (previous.First, index);
+            }
+            else
+            {
+                ranges.Add((index, index));
+            }
+        }
+
+        var quotes = ranges
+            .Select(r => Token.Join(_tokens.Skip(r.First).Take(r.Last - r.First + 1)))
+            .Select(text => $"“{PlainText.Shown(text, MaxQuoteLength)}”");
+        return ranges.Count == 0 ? "that" : DisplayFormat.List(quotes, MaxQuotes);
+    }
+}

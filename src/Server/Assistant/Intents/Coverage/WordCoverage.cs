@@ -1,0 +1,131 @@
+using System.Text.RegularExpressions;
+using Jarvis.Server.Assistant.Intents.Parsing;
+
+namespace Jarvis.Server.Assistant.Intents.Coverage;
+
+/// <summary>Checks an interpretation against every word of its message. A word is accounted for if the lexicon lists it
+/// under a facet of the interpretation, if it is a name that the calls use, or if it only explains the request.</summary>
+internal sealed partial class WordCoverage
+{
+    private WordCoverage(IReadOnlyList<Token> tokens, IReadOnlyList<int> unaccounted, bool hasKeyWord, bool isAction) =>
+        (Tokens, Unaccounted, HasKeyWord, IsAction) = (tokens, unaccounted, hasKeyWord, isAction);
+
+    public IReadOnlyList<Token> Tokens { get; }
+
+    /// <summary>The indexes of the tokens that the interpretation would drop.</summary>
+    public IReadOnlyList<int> Unaccounted { get; }
+
+    /// <summary>Whether the message asks for this interpretation by one of its key words.</summary>
+    public bool HasKeyWord { get; }
+    public bool IsAction { get; }
+    public bool IsComplete => Unaccounted.Count == 0;
+
+    /// <summary>Whether the interpretation needs no check, because its grammar already matched the whole message, or
+    /// because it passes the text on unchanged.</summary>
+    public static bool IsExempt(Intent intent) =>
+        intent
+            is { ByCode: true }
+                or Intent.Greeting
+                or Intent.DirectReply { ExtraFacets.Count: 0 }
+                or Intent.ToolCalls
+                {
+                    ExtraFacets.Count: 0,
+                    Requests: [{ Tool: "remember" or "recall" or "forget" or "set_reminder" or "get_task_log" }],
+                };
+
+    public static WordCoverage Check(
+        Utterance message,
+        Intent intent,
+        IReadOnlyList<Mention> mentions,
+        HomeEntityNames homeNames
+    )
+    {
+        var lexicon = message.Lexicon;
+        var calls = intent as Intent.ToolCalls ?? (intent as Intent.Hypothetical)?.Proposal;
+        var usage = calls is null ? null : new NameUsage(calls, message, homeNames);
+        var facets = Facets.FromIntent(intent);
+        var isAction = facets.Contains(Facets.Action);
+        // A word that only resembles a name stays a word, unless the interpretation uses that name.
+        var names = mentions
+            .Where(m => !m.Exact && usage?.IsUsed(m) is not false)
+            .Concat(message.NamedResources)
+            .ToList();
+        var words = Token.Split(message, names);
+        // In "delete the friday snapshot on friday", only one "friday" can be the argument.
+        var repeatedTimes = isAction ? FindRepeatedTimeWords(words, lexicon) : [];
+        var tokens = words.Select(t => repeatedTimes.Contains(t.Text) ? t : Classify(t, usage)).ToList();
+
+        var reasons = ReasonClauses.Find(tokens, lexicon);
+        var matches = facets.SelectMany(facet => lexicon.Find(facet, tokens)).ToList();
+        var hasKeyWord = matches.Exists(m => m.IsKey && !reasons.Contains(m.Start));
+        var accounted = matches.SelectMany(m => m.Marked).ToHashSet();
+        accounted.ExceptWith(lexicon.Mark(tokens, facets.Select(facet => $"not:{facet}")));
+        if (isAction || hasKeyWord)
+        {
+            accounted.UnionWith(
+                reasons.Where(i =>
+                    tokens[i].Name is not { } name || isAction && (name.Guest is not null || name.Node is not null)
+                )
+            );
+        }
+
+        var quoted = intent is Intent.DirectReply reply ? GetQuotedWords(reply.Text) : [];
+        var unaccounted = Enumerable
+            .Range(0, tokens.Count)
+            .Where(i => !accounted.Contains(i) && !IsUsed(tokens[i]))
+            .ToList();
+        return new(tokens, unaccounted, hasKeyWord, isAction);
+
+        bool IsUsed(Token token) =>
+            token.Name is { } name
+                ? usage?.IsUsed(name) is not false
+                : quoted.Contains(token.Text) || usage?.IsDeviceName(token.Text) is true || IsCluster(token.Text);
+
+        bool IsCluster(string word) =>
+            message.Clusters.Any(c =>
+                (
+                    word.Equals(c.Key, StringComparison.OrdinalIgnoreCase)
+                    || word.Equals(c.Header.Name, StringComparison.OrdinalIgnoreCase)
+                )
+                // A read without a cluster argument covers all clusters.
+                && (
+                    message.Clusters.Count == 1
+                    || usage?.IsValue(c.Key) is true
+                    || calls is { Action: null, Target: null }
+                )
+            );
+    }
+
+    private static HashSet<string> FindRepeatedTimeWords(IReadOnlyList<Token> tokens, Lexicon lexicon) =>
+        [
+            .. lexicon
+                .Mark(tokens, "time")
+                .Select(i => tokens[i].Text)
+                .Where(word => tokens.Count(t => t.Text == word) > 1),
+        ];
+
+    private static Token Classify(Token token, NameUsage? usage)
+    {
+        if (usage is null)
+        {
+            return token;
+        }
+
+        var added = token.Name switch
+        {
+            null when usage.IsValue(token.Text) => "<value>",
+            null when usage.IsPartOfValue(token.Text) => "<value-part>",
+            { } name when usage.IsTarget(name) => "<target>",
+            { Guest: not null } name when !usage.IsUsed(name) => Token.SparedClass,
+            _ => null,
+        };
+        return added is null ? token : token with { Classes = [.. token.Classes, added] };
+    }
+
+    // A reply such as "I found no guest called “foo”" accounts for a word by quoting it.
+    private static HashSet<string> GetQuotedWords(string question) =>
+        [.. Quotation().Matches(question).Take(1).SelectMany(m => m.Groups[1].Value.Split(' '))];
+
+    [GeneratedRegex("(?:called|not) “([^”]+)”")]
+    private static partial Regex Quotation();
+}

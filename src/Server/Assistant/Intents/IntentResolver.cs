@@ -1,0 +1,342 @@
+using Jarvis.Server.Assistant.Intents.Calls;
+using Jarvis.Server.Assistant.Intents.Coverage;
+using Jarvis.Server.Assistant.Intents.Parsing;
+
+namespace Jarvis.Server.Assistant.Intents;
+
+/// <summary>Chooses the interpretation of a message that accounts for all of its words. If there is none, the result
+/// is <see cref="Intent.Unrecognized"/> with a reply that names the part that was not understood.</summary>
+internal sealed class IntentResolver(DateTimeOffset now, HomeEntityNames homeNames)
+{
+    /// <summary>The agent loop refuses more calls in one answer.</summary>
+    public const int MaxCalls = 32;
+    private const int MaxMessageLength = 2_000;
+    private const int MaxQuestions = 4;
+
+    public Intent Resolve(Utterance message, DialogueContext context)
+    {
+        var intent = ResolveRetraction(message, context)
+            ?? ResolveWhy(message, context)
+            ?? ResolveFollowUp(message, context, isCorrection: false)
+            ?? ResolveRequest(message, context);
+        return intent is Intent.ToolCalls { Requests.Count: > MaxCalls }
+            ? new Intent.Unrecognized
+            {
+                Partial = intent,
+                Reply = $"That takes more than {MaxCalls} lookups. Limit it to one node, tag or pool.",
+            }
+            : intent;
+    }
+
+    private Intent ResolveRequest(Utterance message, DialogueContext context)
+    {
+        var intent = ResolveWhole(message, context);
+        if (intent is not Intent.Unrecognized { Miss: { } miss } unrecognized)
+        {
+            return intent;
+        }
+
+        if ((ResolveWithoutDismissal(message, context) ?? ResolveQuestions(message, context)) is { } partialIntent)
+        {
+            return partialIntent;
+        }
+
+        return unrecognized with
+        {
+            Reply = DescribeMiss(message, context, unrecognized, miss),
+        };
+    }
+
+    private Intent ResolveWhole(Utterance message, DialogueContext context)
+    {
+        var referents = ReferenceResolver.Resolve(message, context);
+        var mentions = referents ?? [];
+        var reads = new ReadCandidates(message, mentions, now);
+        var intent = reads.Refine(IntentParser.Interpret(message, referents, context, now, homeNames));
+        if (WordCoverage.IsExempt(intent))
+        {
+            return intent;
+        }
+
+        if (message.Tokenized.IsTooLong || message.Tokenized.Text.Length > MaxMessageLength)
+        {
+            return new Intent.Unrecognized
+            {
+                Partial = intent,
+                Reply = "That message is too long to handle without a language model. Ask for one thing at a time.",
+            };
+        }
+
+        var coverage = WordCoverage.Check(message, intent, mentions, homeNames);
+        if (coverage.IsComplete && intent is not Intent.Unrecognized)
+        {
+            return FollowUpParser.AddTemplate(intent, message, coverage.Tokens);
+        }
+
+        var miss = new MissReply(message, coverage);
+        var closest = coverage;
+        var skipReads =
+            miss.DefersAction || coverage.IsAction && IsCommand(message) || IsYes(message) || IsThanks(message);
+        foreach (var candidate in skipReads ? [] : reads.List(context))
+        {
+            var other = WordCoverage.Check(message, candidate, mentions, homeNames);
+            if (other is { IsComplete: true, HasKeyWord: true })
+            {
+                return FollowUpParser.AddTemplate(candidate, message, other.Tokens);
+            }
+
+            if (!coverage.IsAction && other.HasKeyWord && other.Unaccounted.Count < closest.Unaccounted.Count)
+            {
+                closest = other;
+            }
+        }
+
+        return new Intent.Unrecognized
+        {
+            Partial = intent,
+            Miss = closest == coverage ? miss : new(message, closest),
+            DefersAction = miss.DefersAction,
+            Subject = FindSubject(message, mentions, context),
+        };
+    }
+
+    private string DescribeMiss(
+        Utterance message,
+        DialogueContext context,
+        Intent.Unrecognized unrecognized,
+        MissReply miss
+    )
+    {
+        if (IsYes(message))
+        {
+            return context.Approvals.Count > 0
+                ? "A reply in the chat does not approve an action. Use the approval request, or say “cancel”."
+                : "There is no offer to confirm. Say what you want me to do.";
+        }
+
+        if (IsThanks(message))
+        {
+            return "Glad to help.";
+        }
+
+        var isAction =
+            Facets.FromIntent(unrecognized.Partial ?? unrecognized).Contains(Facets.Action)
+            || message.SentenceType is not SentenceType.Question
+            || context.Proposal is not null;
+        var hasRemainder =
+            miss.Kind is MissKind.Time or MissKind.Condition
+            && ResolveWhole(message.WithText(miss.Remainder), context) is Intent.ToolCalls { Action: not null };
+        var reply = miss.Describe(isAction, hasRemainder ? miss.Remainder : null);
+        return
+            unrecognized.Partial is Intent.Unrecognized
+            && miss.Kind is MissKind.Words
+            && message.NamedResources.Count == 0
+            ? $"{reply} I am the built-in assistant, not a language model."
+            : reply;
+    }
+
+    private Intent? ResolveRetraction(Utterance message, DialogueContext context)
+    {
+        if (Retraction.Find(message) is not { } retraction)
+        {
+            return null;
+        }
+
+        var effect = Retraction.DescribeEffect(context);
+        var withdrew = context.Withdrawn.Count > 0 || context.Cancellation is not null;
+        if (retraction.Postpones)
+        {
+            var coverage = WordCoverage.Check(message, new Intent.Unrecognized(), message.NamedResources, homeNames);
+            return effect is null
+                ? null
+                : new Intent.Unrecognized
+                {
+                    Reply = new MissReply(message, coverage).Describe(isAction: true, immediate: null),
+                    Notice = context.Proposal is null ? effect : null,
+                    DefersAction = true,
+                    Subject = context.Target,
+                };
+        }
+
+        if (IsCovered(message, retraction.Rest, "thanks"))
+        {
+            if (effect is not null)
+            {
+                return new Intent.DirectReply(effect) { ByCode = withdrew };
+            }
+
+            // "Don't restart it" and "forget it" have a meaning of their own.
+            return ResolveWhole(message, context) is not Intent.Unrecognized and var ownIntent
+                ? ownIntent
+                : new Intent.Unrecognized { Reply = "All right. Nothing is waiting to run.", Subject = context.Target };
+        }
+
+        var rest = message.WithTokens(retraction.Rest);
+        var intent = ResolveFollowUp(rest, context, isCorrection: true)
+            ?? ResolveRequest(rest, context with { Proposal = null });
+        if (effect is null && intent is Intent.ToolCalls { Action: not null } action)
+        {
+            if (context.Target is null && retraction is { Names.Count: 0, RepeatsForbiddenVerb: true })
+            {
+                // In "don't stop it, I mean stop nas", "it" has no other referent, so the negation may apply to nas.
+                return null;
+            }
+
+            // With nothing to retract, "no" or "wait" may refer to this action.
+            intent = action with { IsExact = false };
+        }
+
+        return intent with
+        {
+            Notice = context.Proposal is null ? effect : null,
+        };
+    }
+
+    // "Why?" asks for the cause of the previous answer. The load of a guest or node only explains its state.
+    private static Intent? ResolveWhy(Utterance message, DialogueContext context)
+    {
+        if (context.Previous is not { } previous)
+        {
+            return null;
+        }
+
+        var tokens = Token.Split(message, message.NamedResources);
+        if (!message.Lexicon.Find("follow-up.why", tokens).Exists(m => m.Start == 0 && m.End == tokens.Count))
+        {
+            return null;
+        }
+
+        return previous switch
+        {
+            { Topic: Topic.FailedTasks, Parts.Count: 0 } => previous with
+            {
+                Focus = previous.Focus with { Details = [.. previous.Focus.Details.Union(["cause"])] },
+                Preamble = null,
+                Notice = null,
+            },
+            { Topic: Topic.FailureCause } => previous with { Notice = null },
+            { Topic: Topic.Status or Topic.Slow or Topic.Cpu or Topic.Memory } => null,
+            _ when tokens.Any(t => t.Text is "fail") => null,
+            _ => new Intent.Unrecognized
+            {
+                Reply = "I cannot explain that without a language model. Try “what happened today?”.",
+                Subject = context.Target,
+            },
+        };
+    }
+
+    // "Same for paperless", "and hermes?", or the name that the last answer asked for.
+    private Intent? ResolveFollowUp(Utterance message, DialogueContext context, bool isCorrection)
+    {
+        if (FollowUpParser.Expand(message, context, isCorrection) is not { } followUp)
+        {
+            return null;
+        }
+
+        return ResolveWhole(message.WithText(followUp.Text), context with { Proposal = null }) switch
+        {
+            Intent.ToolCalls { Action: not null } action => action with
+            {
+                IsExact = action.IsExact && followUp.IsExplicit,
+            },
+            // A disk grows after the lookup, without an offer.
+            Intent.ToolCalls { GrowByGib: not null } when !followUp.IsExplicit => null,
+            Intent.Unrecognized => null,
+            var other => other,
+        };
+    }
+
+    // "No need to snapshot, just restart paperless" dismisses one action and asks for another.
+    private Intent.ToolCalls? ResolveWithoutDismissal(Utterance message, DialogueContext context)
+    {
+        var tokens = Token.Split(message, message.NamedResources);
+        var match = message
+            .Lexicon.Find("dismissal", tokens)
+            .Where(m => m.Start == 0 != (m.End == tokens.Count))
+            .MaxBy(m => m.End - m.Start);
+        if (match is null)
+        {
+            return null;
+        }
+
+        var dismissed = tokens.Skip(match.Start).Take(match.End - match.Start).ToList();
+        var name = dismissed.Select(t => t.Name).FirstOrDefault(n => n is not null);
+        var verbs = dismissed
+            .Select(t => t.Corrected)
+            .Where(w => w is not ("do" or "need" or "a" or "the" or "no" or "without"));
+        var rest = message.WithTokens(tokens.Take(match.Start).Concat(tokens.Skip(match.End)));
+        if (
+            Vocabulary.FindAction([.. verbs]) is not { } verb
+            || ResolveWhole(rest, context with { Target = name ?? context.Target, Proposal = null })
+                is not Intent.ToolCalls { Target: { } subject, OtherTargets.Count: 0 } calls
+        )
+        {
+            return null;
+        }
+
+        var isSameTarget = name is null || name.Called == subject.Called;
+        var isAnotherAction =
+            calls.Requests.Count == 1 && calls.Action != verb.Deed && calls.Action is not ActionKind.Change;
+        return calls.Action is null && calls.GrowByGib is null || !isSameTarget || isAnotherAction ? calls : null;
+    }
+
+    // "How is atlas, and how full is tank?" Every part has to be a complete question.
+    private Intent.ToolCalls? ResolveQuestions(Utterance message, DialogueContext context)
+    {
+        var tokens = Token.Split(message, message.NamedResources);
+        var starts = message.Lexicon.Find("question.start", tokens).Select(m => m.Start).Append(0).Distinct().Order();
+        List<int> bounds = [.. starts, tokens.Count];
+        if (bounds.Count is < 3 or > MaxQuestions + 1)
+        {
+            return null;
+        }
+
+        var parts = new List<Intent.ToolCalls>();
+        foreach (var (start, end) in bounds.Zip(bounds.Skip(1)))
+        {
+            var words = tokens.Take(end).Skip(start).SkipWhile(t => t.Text is "and" or "also");
+            if (
+                ResolveWhole(message.WithText($"{Token.Join(words)}?"), context)
+                is not Intent.ToolCalls { Action: null, ExtraFacets: not [Facets.Action, ..] } part
+            )
+            {
+                return null;
+            }
+
+            parts.Add(part);
+            context = context.After(part);
+        }
+
+        return ReadCandidates.Combine(parts);
+    }
+
+    // "Thanks" and "yes" do not change the subject.
+    private static Mention? FindSubject(Utterance message, IReadOnlyList<Mention> mentions, DialogueContext context)
+    {
+        if (mentions.Count > 0)
+        {
+            return mentions[0];
+        }
+
+        return IsYes(message) || IsThanks(message) ? context.Target : null;
+    }
+
+    // "Bring up the config", "take a look" and "boot order of gitea" start with an action verb, but ask for information.
+    private static bool IsCommand(Utterance message) =>
+        message.SentenceType is SentenceType.Request
+        && message.Corrected.Words is [not ("bring" or "take"), var next, ..]
+        && (next is TokenizedText.NamePlaceholder || Vocabulary.IsStopWord(next) || Vocabulary.IsGuestNoun(next))
+        && Vocabulary.StartsAction(message.Corrected.Words, 0);
+
+    private static bool IsYes(Utterance message) =>
+        ConfirmationParser.IsConfirmation(message.Tokenized, new([new("", [])], Topic.Action, true));
+
+    private static bool IsThanks(Utterance message)
+    {
+        var tokens = Token.Split(message, message.NamedResources);
+        return message.Lexicon.Find("thanks", tokens).Exists(m => m.IsKey) && IsCovered(message, tokens, "thanks");
+    }
+
+    private static bool IsCovered(Utterance message, IReadOnlyList<Token> tokens, string section) =>
+        message.Lexicon.Mark(tokens, section).Count == tokens.Count;
+}

@@ -1,0 +1,81 @@
+namespace Jarvis.Server.Assistant.Intents.Parsing;
+
+/// <summary>
+/// Distinguishes a plain "yes" from a message that only starts like one: "yes, start plex" and "sure, tomorrow" do not
+/// confirm an offer.
+/// </summary>
+internal static class ConfirmationParser
+{
+    // If two phrases start with the same word, the longer one comes first.
+    private static readonly string[] YesPhrases =
+    [
+        "yes",
+        "yep",
+        "yup",
+        "yeah",
+        "sure thing",
+        "sure",
+        "okay",
+        "confirm",
+        "confirmed",
+        "proceed",
+        "absolutely",
+        "certainly",
+        "of course",
+        "correct",
+        "affirmative",
+        "do it",
+        "do that",
+        "do so",
+        "do",
+        "go ahead",
+        "go for it",
+        "go on",
+        "make it so",
+    ];
+
+    private static readonly string[] CourtesyPhrases =
+    [
+        "thanks",
+        "thank you",
+        "thank",
+        "cheers",
+        "sir",
+        "jarvis",
+        "mate",
+        "now",
+        "then",
+        "and",
+        "just",
+    ];
+
+    public static bool IsConfirmation(TokenizedText input, Intent.ToolCalls offer)
+    {
+        if (input.HasQuestionMark)
+        {
+            return false;
+        }
+
+        var (rest, agrees) = (input, false);
+        while (YesPhrases.Concat(CourtesyPhrases).FirstOrDefault(p => rest.StartsWithAny(p)) is { } phrase)
+        {
+            agrees |= YesPhrases.Contains(phrase);
+            rest = rest.Slice(phrase.Split(' ').Length, rest.Words.Count);
+        }
+
+        return agrees && (rest.Words.Count == 0 || RepeatsOffer(rest.Words, offer));
+    }
+
+    // "Start it" and "shut it down" confirm only the action that was offered. For an offer from a model, only the tool
+    // names are known.
+    private static bool RepeatsOffer(IReadOnlyList<string> words, Intent.ToolCalls offer) =>
+        words
+            is [var verb, "it" or "that" or "them", ..]
+                and ([_, _] or [_, _, "up" or "down" or "on" or "off" or "back"])
+        && (
+            Vocabulary.FindAction(words)?.Deed is { } action and not ActionKind.Change && action == offer.Action
+            || offer.Requests.All(w =>
+                w.Tool.Split('_')[0] is var toolVerb && (toolVerb == verb || toolVerb == verb + words[^1])
+            )
+        );
+}

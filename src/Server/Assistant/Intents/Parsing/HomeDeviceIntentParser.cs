@@ -1,0 +1,130 @@
+using Jarvis.Server.Assistant.Intents.Responses;
+using Jarvis.Server.Clusters.State;
+
+namespace Jarvis.Server.Assistant.Intents.Parsing;
+
+/// <summary>Parses questions and commands about lights, switches, covers, scenes and sensors.</summary>
+internal static class HomeDeviceIntentParser
+{
+    private static readonly string[] Verbs = ["turn", "switch", "put", "open", "close", "shut", "raise", "lower"];
+    private static readonly string[] SceneVerbs = [.. Verbs, "activate", "start", "begin", "run"];
+
+    /// <summary>Returns null if the message is about something else.</summary>
+    public static Intent? Parse(TokenizedText input, HomeEntityNames homeNames, IReadOnlyList<ClusterView> clusters)
+    {
+        if (input.IsTooLong)
+        {
+            return null;
+        }
+
+        if (HomeEntityNames.FindIn(input, homeNames.Entities, clusters) is { } match)
+        {
+            return ParseForEntity(input, match.Thing, match.Words);
+        }
+
+        if (!input.HasAny("light", "lights", "lamp", "lamps") || !input.HasAny("on", "off"))
+        {
+            return null;
+        }
+
+        var lights = homeNames.Entities.Where(t => t.Domain is "light").ToList();
+        if (input.StartsWithAny("is", "are", "did") && lights.Count > 0)
+        {
+            return new Intent.ToolCalls(
+                [.. lights.Take(8).Select(l => new ToolCallRequest("get_entity_state", new() { ["entity"] = l.Name }))],
+                Topic.Home,
+                true
+            );
+        }
+
+        return !input.HasAny(Verbs)
+            ? null
+            : new Intent.DirectReply(
+                lights.Count == 0
+                    ? "No lights are exposed to Jarvis. An administrator can expose them under Settings → Home."
+                    : $"Which light? The available {(lights.Count == 1 ? "light is" : "lights are")} {DisplayFormat.List(lights.Select(l => l.Name))}."
+            );
+    }
+
+    private static Intent? ParseForEntity(TokenizedText input, HomeEntityName entity, Mention mention)
+    {
+        if (entity.Domain is "lock")
+        {
+            return null;
+        }
+
+        var rest = input.MaskNames([mention]);
+        var verbs = entity.Domain is "scene" ? SceneVerbs : Verbs;
+        if (GetService(entity.Domain, rest) is { } service)
+        {
+            // "Porch light off" is a command, just like "turn the porch light off".
+            var sentenceType =
+                !input.HasQuestionMark && mention.At == 0 && input.Words.Count == mention.Length + 1
+                    ? SentenceType.Request
+                : rest.HasAny(verbs)
+                    ? SentenceTypeClassifier
+                        .Classify(rest.WithWords([.. rest.Words.Select(w => verbs.Contains(w) ? "set" : w)]))
+                        .Type
+                : SentenceType.Question;
+            var action = new Intent.ToolCalls(
+                [new("call_home_service", new() { ["entity"] = entity.Name, ["service"] = service })],
+                Topic.Home,
+                sentenceType is SentenceType.Request
+            )
+            {
+                Action = ActionKind.Change,
+            };
+            if (sentenceType is not SentenceType.Question)
+            {
+                return action;
+            }
+
+            if (HomeIntentParser.IsHypothetical(input))
+            {
+                return new Intent.Hypothetical(action);
+            }
+        }
+
+        if (
+            !rest.HasAny(
+                "on",
+                "off",
+                "open",
+                "closed",
+                "state",
+                "status",
+                "temperature",
+                "warm",
+                "cold",
+                "hot",
+                "running"
+            ) && !input.StartsWithAny("how is", "what is", "what does")
+        )
+        {
+            return null;
+        }
+
+        return new Intent.ToolCalls(
+            [
+                entity.Domain is "climate"
+                    ? new ToolCallRequest("get_thermostat_status", [])
+                    : new ToolCallRequest("get_entity_state", new() { ["entity"] = entity.Name }),
+            ],
+            Topic.Home,
+            true
+        );
+    }
+
+    private static string? GetService(string domain, TokenizedText input) =>
+        domain switch
+        {
+            "climate" or "sensor" or "binary_sensor" or "person" => null,
+            "scene" => input.HasAny("on", "activate", "start", "begin", "run") ? "turn_on" : null,
+            "cover" => input.HasAny("open", "raise") ? "open_cover"
+            : input.HasAny("close", "shut", "lower") ? "close_cover"
+            : null,
+            _ => input.HasAny("on") ? "turn_on"
+            : input.HasAny("off") ? "turn_off"
+            : null,
+        };
+}

@@ -1,0 +1,287 @@
+using System.Globalization;
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+
+namespace Jarvis.Server.Assistant.Intents.Parsing;
+
+/// <summary>Parses questions and commands about presence, thermostats and door locks.</summary>
+internal static partial class HomeIntentParser
+{
+    private static readonly string[] DoorWords = ["door", "doors", "gate", "garage", "lock", "locks"];
+    private static readonly string[] HeatingWords = ["thermostat", "thermostats", "heating", "heater", "radiator"];
+
+    // Words that can appear next to a device name but are not part of it.
+    private static readonly string[] NonNameWords =
+    [
+        "unlock",
+        "lock",
+        "set",
+        "turn",
+        "change",
+        "raise",
+        "lower",
+        "put",
+        "make",
+        "switch",
+        "it",
+        "to",
+        "the",
+        "my",
+        "our",
+        "at",
+        "up",
+        "down",
+        "on",
+        "off",
+        "for",
+        "me",
+        "and",
+        "in",
+        "of",
+        "degrees",
+        "degree",
+        "celsius",
+        "fahrenheit",
+        "c",
+        "f",
+        "can",
+        "could",
+        "would",
+        "should",
+        "shall",
+        "may",
+        "will",
+        "you",
+        "i",
+        "want",
+        "need",
+        "like",
+        "please",
+        "now",
+        "again",
+        "temperature",
+        "a",
+        "bit",
+        "is",
+        "be",
+    ];
+
+    /// <summary>Returns null if the message is about something else.</summary>
+    public static Intent? Parse(TokenizedText input)
+    {
+        if (input.IsTooLong)
+        {
+            return null;
+        }
+
+        var text = input.Text.Trim();
+        if (PresencePattern().IsMatch(text))
+        {
+            return CreateRead("get_who_is_home", []);
+        }
+
+        if (PresenceHistoryPattern().Match(text) is { Success: true } presenceMatch)
+        {
+            return CreateRead(
+                "get_presence_history",
+                presenceMatch.Groups["who"].Value.ToLowerInvariant()
+                    is "everybody"
+                        or "everyone"
+                        or "anybody"
+                        or "anyone"
+                        or "somebody"
+                        or "someone"
+                    ? []
+                    : new() { ["person"] = presenceMatch.Groups["who"].Value }
+            );
+        }
+
+        // Guests can be locked too. A message is about a guest if it names no door, or if it asks to remove a lock.
+        if (
+            input.HasAny(DoorWords)
+            && !input.HasAny("remove", "clear", "release")
+            && input.HasAny("unlock", "unlocked", "lock", "locked", "locks", "open", "closed")
+        )
+        {
+            return ParseDoor(input);
+        }
+
+        var mentionsHeating = input.HasAny(HeatingWords);
+        return mentionsHeating
+            || input.HasAny("temperature")
+                && ParseTemperature(input) is not null
+                && input.HasAny("set", "change", "raise", "lower", "turn")
+                ? ParseThermostat(input)
+            : TemperatureQuestionPattern().IsMatch(text) ? CreateRead("get_thermostat_status", [])
+            : null;
+    }
+
+    private static Intent? ParseDoor(TokenizedText input)
+    {
+        if (input.StartsWithAny("open", "close", "shut"))
+        {
+            return null;
+        }
+
+        var verb =
+            input.HasAny("status", "state") ? null
+            : input.HasAny("unlock") ? "unlock"
+            : input.Words.Select((w, i) => (w, i)).Any(p => p.w is "lock" && !IsNoun(input.Words, p.i)) ? "lock"
+            : null;
+        var sentenceType = verb is null ? SentenceType.Question : Classify(input, verb);
+        if (sentenceType is SentenceType.Question && !IsHypothetical(input))
+        {
+            return input.HasAny("locked", "unlocked", "lock", "locks", "open", "closed")
+                ? CreateRead("get_lock_status", [])
+                : null;
+        }
+
+        var name = ExtractDeviceName(input);
+        if (name.Length == 0)
+        {
+            name = "door";
+        }
+
+        return CreateAction(
+            $"{verb}_door",
+            new() { ["door"] = name },
+            verb is "unlock" ? ActionKind.Unlock : ActionKind.Change,
+            sentenceType
+        );
+    }
+
+    private static Intent? ParseThermostat(TokenizedText input)
+    {
+        var (degrees, off) = (ParseTemperature(input), input.HasAny("off"));
+        var sentenceType =
+            degrees is null
+            && !off
+            && !input.HasPhrase(
+                "heating on",
+                "thermostat on",
+                "heater on",
+                "on the heating",
+                "on the heater",
+                "on the thermostat"
+            )
+                ? SentenceType.Question
+                : Classify(input, "set");
+        if (sentenceType is SentenceType.Question && !IsHypothetical(input))
+        {
+            return CreateRead("get_thermostat_status", []);
+        }
+
+        var name = ExtractDeviceName(input);
+        var arguments = new JsonObject { ["thermostat"] = name.Length == 0 ? "thermostat" : name };
+        if (degrees is { } temperature)
+        {
+            arguments["temperature"] = temperature;
+        }
+        else
+        {
+            arguments["mode"] = off ? "off" : "heat";
+        }
+
+        return CreateAction("set_thermostat", arguments, ActionKind.Change, sentenceType);
+    }
+
+    private static Intent CreateAction(string tool, JsonObject arguments, ActionKind action, SentenceType sentenceType)
+    {
+        var calls = new Intent.ToolCalls([new(tool, arguments)], Topic.Home, sentenceType is SentenceType.Request)
+        {
+            Action = action,
+        };
+        return sentenceType is SentenceType.Question ? new Intent.Hypothetical(calls) : calls;
+    }
+
+    private static Intent.ToolCalls CreateRead(string tool, JsonObject arguments) =>
+        new([new(tool, arguments)], Topic.Home, true);
+
+    // Substitutes a known action verb for the device verb, so that the sentence is classified like any other request.
+    private static SentenceType Classify(TokenizedText input, string verb) =>
+        SentenceTypeClassifier
+            .Classify(
+                input.WithWords([
+                    .. input.Words.Select(
+                        (w, i) =>
+                            w == verb && !IsNoun(input.Words, i)
+                            || verb is "set" && w is "turn" or "switch" or "put" or "raise" or "lower"
+                                ? "set"
+                            : DoorWords.Contains(w) || HeatingWords.Contains(w) ? TokenizedText.NamePlaceholder
+                            : w
+                    ),
+                ])
+            )
+            .Type;
+
+    internal static bool IsHypothetical(TokenizedText input) =>
+        input.HasPhrase(
+            "should i",
+            "can i",
+            "could i",
+            "shall i",
+            "may i",
+            "what if",
+            "how do i",
+            "how can i",
+            "is it safe to"
+        );
+
+    // "Lock" is a noun in "the lock of the garage" and "a lock".
+    private static bool IsNoun(IReadOnlyList<string> words, int index) =>
+        index > 0
+        && words[index - 1]
+            is "the"
+                or "a"
+                or "door"
+                or "my"
+                or "smart"
+                or "front"
+                or "back"
+                or "which"
+                or "any"
+                or "every";
+
+    private static string ExtractDeviceName(TokenizedText input) =>
+        string.Join(
+            ' ',
+            input.Words.Where(
+                (w, i) =>
+                    w.Length > 0
+                    && !char.IsAsciiDigit(w[0])
+                    && (!NonNameWords.Contains(w) || w is "lock" && IsNoun(input.Words, i))
+            )
+        );
+
+    private static double? ParseTemperature(TokenizedText input) =>
+        NumberPattern().Match(input.Text) is { Success: true } number
+        && double.TryParse(
+            number.Value.Replace(',', '.'),
+            NumberStyles.AllowDecimalPoint,
+            CultureInfo.InvariantCulture,
+            out var degrees
+        )
+            ? degrees
+            : null;
+
+    [GeneratedRegex(
+        @"\b(?:who(?:['’]s| is| all is)?|is (?:any|some)(?:one|body)|(?:any|some)(?:one|body)|is every(?:one|body)|are (?:we|they) all|where is every(?:one|body)) (?:still |already |currently )?(?:at )?(?:home|(?:in|at) the house)\b(?![\s-]*assistant)|\bwhere(?:['’]s| is) every(?:one|body)\b",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
+    )]
+    private static partial Regex PresencePattern();
+
+    [GeneratedRegex(
+        @"\bwhen did (?<who>[\p{L}-]{2,40}) (?:leave(?: home| the house)?|come home|get home|arrive(?: home)?|go out)\W*$",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
+    )]
+    private static partial Regex PresenceHistoryPattern();
+
+    [GeneratedRegex(
+        @"\bhow (?:warm|cold|hot) is it(?: in(?:side)?(?: the house| here)?| at home)?\W*$|\btemperature (?:inside|at home|in the house|indoors)\b",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
+    )]
+    private static partial Regex TemperatureQuestionPattern();
+
+    [GeneratedRegex(@"(?<![\w.,])\d{1,3}(?:[.,]\d)?(?![\d:])", RegexOptions.CultureInvariant)]
+    private static partial Regex NumberPattern();
+}

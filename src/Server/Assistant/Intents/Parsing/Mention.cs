@@ -1,0 +1,247 @@
+using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Clusters.State;
+
+namespace Jarvis.Server.Assistant.Intents.Parsing;
+
+/// <summary>
+/// A cluster resource, tag or pool that a message names. One name can match both a guest and a storage. <c>Exact</c> is
+/// false for a fuzzy match.
+/// </summary>
+internal sealed record Mention(
+    int At,
+    int Length,
+    bool Exact,
+    string Cluster,
+    GuestView? Guest = null,
+    NodeView? Node = null,
+    StorageView? Storage = null,
+    string? Tag = null,
+    string? Pool = null
+)
+{
+    /// <summary>
+    /// Other resources that the same words could mean: guests with the same name, or equally close fuzzy matches.
+    /// </summary>
+    public IReadOnlyList<Mention> Or { get; init; } = [];
+
+    public string Called => Guest?.Name ?? Node?.Name ?? Storage?.Name ?? Tag ?? Pool ?? "";
+}
+
+/// <summary>Finds the cluster resources that a message names.</summary>
+internal static class MentionFinder
+{
+    private const int MaxNameWords = 4;
+    private const int MinFuzzyLength = 4;
+    private const int MaxIdDigits = 9;
+
+    /// <summary>Returns the exact matches in message order. Matches never overlap.</summary>
+    public static IReadOnlyList<Mention> FindAll(TokenizedText input, IReadOnlyList<ClusterView> clusters)
+    {
+        var words = input.Words.Select(FuzzyMatcher.Normalize).ToArray();
+        var candidates = new HashSet<string>(StringComparer.Ordinal);
+        for (var index = 0; index < words.Length; index++)
+        {
+            for (var length = Math.Min(MaxNameWords, words.Length - index); length > 0; length--)
+            {
+                candidates.Add(string.Concat(words.AsSpan(index, length)));
+            }
+        }
+
+        var names = clusters.Select(c => new ClusterNameIndex(c, candidates)).ToList();
+        var found = new List<Mention>();
+        for (var index = 0; index < input.Words.Count; )
+        {
+            var match = FindLongest(input.Words, words, index, names);
+            if (match is not null)
+            {
+                found.Add(PreferStorage(match, input.Words));
+            }
+
+            index += match?.Length ?? 1;
+        }
+
+        // A node or cluster name resolves an ambiguous name: "web on pve2".
+        return found.All(m => m.Or.Count == 0)
+            ? found
+            : [.. found.Select(m => Disambiguate(m, found, input, clusters))];
+    }
+
+    /// <summary>Returns the closest fuzzy match for a word that is not an exact name, or null.</summary>
+    public static Mention? FindSimilar(TokenizedText input, int index, IReadOnlyList<ClusterView> clusters)
+    {
+        var word = input.Words[index];
+        if (word.Length < MinFuzzyLength || Vocabulary.IsCoreWord(word))
+        {
+            return null;
+        }
+
+        var (bestScore, bestMatches) = (0, new List<Mention>());
+        foreach (var (score, mention) in clusters.SelectMany(c => ClusterNameIndex.FindSimilar(word, c)))
+        {
+            if (score > bestScore)
+            {
+                bestMatches.Clear();
+            }
+
+            if (score < bestScore)
+            {
+                continue;
+            }
+
+            bestScore = score;
+            bestMatches.Add(mention with { At = index, Length = 1, Exact = false });
+        }
+
+        return bestMatches.Count == 0 ? null : bestMatches[0] with { Or = [.. bestMatches.Skip(1).Take(3)] };
+    }
+
+    // A name that a guest and a storage share means the storage in "the nas storage" and "storage nas",
+    // but not in "which storage nas uses".
+    private static Mention PreferStorage(Mention name, IReadOnlyList<string> words)
+    {
+        var isStorage =
+            words.ElementAtOrDefault(name.At + name.Length) is "storage"
+            || words.ElementAtOrDefault(name.At - 1) is "storage"
+                && words.ElementAtOrDefault(name.At - 2) is not ("which" or "what" or "much");
+        return isStorage && name is { Guest: not null, Storage: not null } ? name with { Guest = null, Or = [] } : name;
+    }
+
+    private static Mention? FindLongest(
+        IReadOnlyList<string> words,
+        string[] normalized,
+        int index,
+        List<ClusterNameIndex> clusters
+    )
+    {
+        for (var length = Math.Min(MaxNameWords, words.Count - index); length > 0; length--)
+        {
+            var name = string.Concat(normalized.AsSpan(index, length));
+            if (name.Length == 0 || length == 1 && Vocabulary.IsStopWord(words[index]))
+            {
+                continue;
+            }
+
+            List<Mention>? found = null;
+            foreach (var nameIndex in clusters)
+            {
+                if (nameIndex.Contains(name))
+                {
+                    (found ??= []).AddRange(nameIndex.FindByName(name, IsGroup(words, index, length)));
+                }
+            }
+
+            if (found is [var first, ..])
+            {
+                return first with { At = index, Length = length, Or = [.. found.Skip(1)] };
+            }
+
+            if (
+                length == 1
+                && name.Length <= MaxIdDigits
+                && int.TryParse(words[index], out var number)
+                && FindById(number, index, words, clusters) is { } mention
+            )
+            {
+                return mention;
+            }
+        }
+
+        return null;
+    }
+
+    // A number is a guest ID if it follows a word such as "vm", or if it is at least 100 and has no unit.
+    private static Mention? FindById(
+        int number,
+        int index,
+        IReadOnlyList<string> words,
+        List<ClusterNameIndex> clusters
+    )
+    {
+        var before = index > 0 ? words[index - 1] : "";
+        if (before is "node" or "host")
+        {
+            return clusters.SelectMany(c => c.FindNodesByNumber(number)).ToList() is [var node]
+                ? node with
+                {
+                    At = index,
+                    Length = 1,
+                }
+                : null;
+        }
+
+        var hasIdPrefix =
+            before
+            is "vm"
+                or "ct"
+                or "container"
+                or "guest"
+                or "lxc"
+                or "id"
+                or "number"
+                or "machine"
+                or "vmid"
+                or "template";
+        if (!hasIdPrefix && (number < 100 || index + 1 < words.Count && Vocabulary.IsUnit(words[index + 1])))
+        {
+            return null;
+        }
+
+        var found = clusters.SelectMany(c => c.FindGuestById(number)).ToList();
+        return found.Count == 0 ? null : found[0] with { At = index, Length = 1, Or = [.. found.Skip(1)] };
+    }
+
+    private static Mention Disambiguate(
+        Mention mention,
+        List<Mention> mentions,
+        TokenizedText input,
+        IReadOnlyList<ClusterView> clusters
+    )
+    {
+        if (mention.Or.Count == 0)
+        {
+            return mention;
+        }
+
+        var matching = mention
+            .Or.Prepend(mention)
+            .Where(m =>
+                mentions.Any(n => n.Node is { } node && n != mention && node.Name == m.Guest?.Node)
+                || input.HasAny(m.Cluster.ToLowerInvariant())
+                || input.HasAny(clusters.First(c => c.Key == m.Cluster).Header.Name.ToLowerInvariant())
+            )
+            .ToList();
+        return matching is [var only] ? only with { At = mention.At, Length = mention.Length, Or = [] } : mention;
+    }
+
+    // Tags and pools often have ordinary names, such as "network" or "media", so only the surrounding words show that
+    // one is meant.
+    private static bool IsGroup(IReadOnlyList<string> words, int index, int length) =>
+        index > 0
+            && words[index - 1]
+                is "tag"
+                    or "tagged"
+                    or "tags"
+                    or "pool"
+                    or "labelled"
+                    or "labeled"
+                    or "called"
+                    or "marked"
+        || index > 1
+            && words[index - 1] is "with" or "as" or "to"
+            && words[index - 2] is "tagged" or "marked" or "labelled" or "belong" or "belongs"
+        || index + length < words.Count
+            && words[index + length]
+                is "vms"
+                    or "vm"
+                    or "containers"
+                    or "guests"
+                    or "machines"
+                    or "pool"
+                    or "stack"
+                    or "ones"
+                    or "tag"
+                    or "lxcs"
+                    or "stuff"
+                    or "servers"
+                    or "things";
+}

@@ -1,0 +1,145 @@
+namespace Jarvis.Server.Assistant.Intents.Parsing;
+
+/// <summary>Resolves the subjects of a message from exact names, pronouns and misspelled names.</summary>
+internal static class ReferenceResolver
+{
+    private const int MaxShortMessageWords = 4;
+
+    /// <summary>Returns null if the message refers to an earlier subject that does not exist.</summary>
+    public static IReadOnlyList<Mention>? Resolve(Utterance message, DialogueContext context)
+    {
+        var (input, named) = (message.Tokenized, message.NamedResources);
+        if (
+            named.Count == 0
+            && input.IndexOf("the other") is >= 0 and var other
+            && input.Words.ElementAtOrDefault(other + 2) is null or "one"
+        )
+        {
+            return context.PreviousTarget is { } earlier ? [AsImplicit(earlier)] : null;
+        }
+
+        if (context.Target is not { } subject)
+        {
+            return named.Count > 0 ? named : FindFuzzyMatches(message);
+        }
+
+        var subjects = input.HasAny("them", "they", "both", "these", "those", "their")
+            ? [subject, .. context.OtherTargets]
+            : new List<Mention> { subject };
+        // "Move it to pve1" names the destination but not the guest. In "restart nas, it hangs", the guest is already
+        // named.
+        if (named.Count > 0)
+        {
+            return
+                named.All(m => m.Guest is null)
+                && subject.Guest is not null
+                && FindPronoun(input) is >= 0 and var pronounIndex
+                && pronounIndex < named[0].At
+                ? [.. subjects.Select(AsImplicit), .. named]
+                : named;
+        }
+
+        if (
+            FindPronoun(input) >= 0
+            || input.IsFollowUp && input.Words.Count <= MaxShortMessageWords
+            || input.Words is ["why"] or ["why", "not"]
+        )
+        {
+            return [.. subjects.Select(AsImplicit)];
+        }
+
+        // "Restart the thing" probably means the previous subject, so the match is marked as inexact.
+        if (
+            input.HasPhrase(
+                "the thing",
+                "the vm",
+                "the machine",
+                "the container",
+                "the guest",
+                "the box",
+                "the server",
+                "the node",
+                "the host",
+                "that vm",
+                "that container",
+                "that node",
+                "this vm",
+                "this node",
+                "this container"
+            )
+        )
+        {
+            return [AsImplicit(subject) with { Exact = false }];
+        }
+
+        if (
+            subject.Guest is not null
+            && input.HasPhrase(
+                "is there a backup",
+                "is there any backup",
+                "are there backups",
+                "are there any backups",
+                "is there a snapshot"
+            )
+        )
+        {
+            return [AsImplicit(subject)];
+        }
+
+        // "Take a snapshot first" probably refers to the previous subject.
+        return FindFuzzyMatches(message) is { Count: > 0 } fuzzyMatches ? fuzzyMatches
+            : input.Words.Count <= MaxShortMessageWords
+            && Vocabulary.StartsAction(input.Words, 0)
+            && !input.Words.Skip(1).Any(Vocabulary.IsGuestNoun)
+            && Vocabulary.FindUnknownWords(input).Count == 0
+                ? [AsImplicit(subject) with { Exact = false }]
+            : [];
+    }
+
+    private static Mention AsImplicit(Mention mention) => mention with { At = 0, Length = 0 };
+
+    // These words are not always pronouns: "there is", "this week", "that which".
+    private static int FindPronoun(TokenizedText input)
+    {
+        for (var i = 0; i < input.Words.Count; i++)
+        {
+            var (before, after) = (i > 0 ? input.Words[i - 1] : "", input.Words.ElementAtOrDefault(i + 1) ?? "");
+            var isPronoun = input.Words[i] switch
+            {
+                "it" => after is not "going",
+                "its" or "them" or "they" or "their" or "both" or "him" or "her" or "these" or "those" => true,
+                "that" or "this" => after
+                    is ""
+                        or "one"
+                        or "too"
+                        or "again"
+                        or "back"
+                        or "down"
+                        or "off"
+                        or "on"
+                        or "up"
+                    || before is "is" or "does" or "did",
+                "there" => before is not ("is" or "are" or "was" or "were" or "") && after is not ("is" or "are"),
+                "one" => before is "same",
+                _ => false,
+            };
+            if (isPronoun)
+            {
+                return i;
+            }
+        }
+
+        return -1;
+    }
+
+    // An ordinary word is not a misspelled name: "next" does not mean nextcloud.
+    private static List<Mention> FindFuzzyMatches(Utterance message) =>
+        [
+            .. Enumerable
+                .Range(0, message.Tokenized.Words.Count)
+                .Where(i => !message.Lexicon.Contains(message.Tokenized.Words[i]))
+                .Select(i => MentionFinder.FindSimilar(message.Tokenized, i, message.Clusters))
+                .OfType<Mention>()
+                .Take(2),
+        ];
+}

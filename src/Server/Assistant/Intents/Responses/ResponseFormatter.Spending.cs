@@ -1,0 +1,35 @@
+using System.Globalization;
+using System.Text.Json;
+
+namespace Jarvis.Server.Assistant.Intents.Responses;
+
+internal sealed partial class ResponseFormatter
+{
+    private static string DescribeSpending(JsonElement result)
+    {
+        var models = result
+            .ReadRows("models")
+            .Where(m => m.ReadNumber("usd") > 0)
+            .Select(m => $"{m.ReadString("provider")} {FormatUsd(m.ReadNumber("usd"))}")
+            .ToList();
+        return $"Models have cost {FormatUsd(result.ReadNumber("todayUsd"))} "
+            + $"today{(models.Count > 1 ? $" ({DisplayFormat.List(models)})" : "")}, with a daily limit of "
+            + $"{FormatUsd(result.ReadNumber("dailyCapUsd"))}, "
+            + $"and {FormatUsd(result.ReadNumber("thisMonthUsd"))} this month, with a monthly limit of "
+            + $"{FormatUsd(result.ReadNumber("monthlyCapUsd"))}."
+            + (
+                result.ReadNumber("leftUsd") is 0
+                    ? " The budget is used up, so only free models answer until the limit resets."
+                    : ""
+            );
+    }
+
+    // A question often costs less than a cent, so such amounts get up to four decimal places.
+    private static string FormatUsd(double? usd) =>
+        usd is { } amount
+            ? string.Create(
+                CultureInfo.InvariantCulture,
+                $"{(amount is > 0 and < 0.01 ? amount.ToString("0.####", CultureInfo.InvariantCulture) : amount.ToString("0.00", CultureInfo.InvariantCulture))} USD"
+            )
+            : "an unknown amount";
+}

@@ -1,0 +1,44 @@
+using Jarvis.Server.Assistant.Intents.Coverage;
+using Jarvis.Server.Assistant.Intents.Parsing;
+using Jarvis.Server.Clusters.State;
+
+namespace Jarvis.Server.Assistant.Intents;
+
+/// <summary>
+/// A user message together with the current cluster snapshots. Caches its parsing results, which several components use
+/// before a model is called.
+/// </summary>
+internal sealed class Utterance(string text, IReadOnlyList<ClusterView> clusters)
+{
+    private SentenceType? _sentenceType;
+
+    public TokenizedText Tokenized { get; } = TokenizedText.Parse(text);
+
+    public IReadOnlyList<ClusterView> Clusters => clusters;
+
+    public Lexicon Lexicon { get; init; } = Lexicon.Default;
+
+    /// <summary>The cluster resources that the message names exactly.</summary>
+    public IReadOnlyList<Mention> NamedResources => field ??= MentionFinder.FindAll(Tokenized, clusters);
+
+    /// <summary>The words with the names masked.</summary>
+    public TokenizedText Masked => field ??= Tokenized.MaskNames(NamedResources);
+
+    /// <summary>The masked words with typos corrected.</summary>
+    public TokenizedText Corrected => field ??= Vocabulary.CorrectSpelling(Masked);
+
+    /// <summary>Whether the message requests an action, including actions that only a model can interpret.</summary>
+    public SentenceType SentenceType =>
+        _sentenceType ??=
+            SentenceTypeClassifier.Classify(Corrected).Type is SentenceType.Request
+                ? SentenceType.Request
+                : SentenceTypeClassifier.Classify(Vocabulary.NormalizeActionVerbs(Corrected)).Type;
+
+    public Utterance WithText(string other) => new(other, clusters) { Lexicon = Lexicon };
+
+    /// <summary>A part of this message as a message of its own, with the same politeness and question mark.</summary>
+    public Utterance WithTokens(IEnumerable<Token> tokens) =>
+        WithText(
+            $"{(Tokenized.IsPolite ? "please " : "")}{Token.Join(tokens)}{(Tokenized.HasQuestionMark ? "?" : "")}"
+        );
+}

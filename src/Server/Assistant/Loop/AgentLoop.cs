@@ -1,0 +1,378 @@
+using System.Globalization;
+using System.Runtime.CompilerServices;
+using System.Text.Json;
+using Jarvis.Safety;
+using Jarvis.Server.Assistant.Chat;
+using Jarvis.Server.Assistant.Intents.Responses;
+using Jarvis.Server.Assistant.Prompting;
+using Jarvis.Server.Assistant.Providers;
+using Microsoft.Extensions.AI;
+
+namespace Jarvis.Server.Assistant.Loop;
+
+/// <summary>
+/// The agent loop: calls a model, runs its tool calls through the safety gate, and repeats until the model answers. An
+/// action that needs approval is paused, while the conversation continues.
+/// </summary>
+internal sealed class AgentLoop(SafetyKernel kernel, ChatCallerResolver callerResolver, TimeProvider time)
+{
+    private const int MaxRounds = 10;
+    private const int MaxCalls = 32;
+    private const int MaxSummaryLength = 300;
+    private static readonly TimeSpan ReadToolTimeout = TimeSpan.FromSeconds(60);
+
+    public async IAsyncEnumerable<TurnEvent> RunAsync(
+        AgentTurn turn,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
+    {
+        var (calls, providerIndex, hasActed) = (0, 0, false);
+        yield return new TurnEvent.Routed(turn.Candidates[0].Name, turn.Candidates[0].Card?.Id, turn.Reasons);
+        for (var round = 1; round <= MaxRounds; round++)
+        {
+            var provider = turn.Candidates[providerIndex];
+            var reply = new ModelReply(turn, provider, isLastRound: round == MaxRounds);
+            await foreach (var text in reply.ReadAsync(cancellationToken))
+            {
+                yield return new TurnEvent.Token(text);
+            }
+
+            if (reply.Usage is { } usage)
+            {
+                yield return usage;
+            }
+
+            if (reply.Error is { } error)
+            {
+                // After an action, do not fall back to the built-in assistant: it would start over and repeat the
+                // action.
+                var next = reply.HasText ? -1 : FindFallbackIndex(turn, providerIndex, hasActed);
+                if (next < 0)
+                {
+                    yield return new TurnEvent.Failed(
+                        $"PROVIDER_{error.Kind.ToString().ToUpperInvariant()}",
+                        error.Message
+                    );
+                    yield break;
+                }
+
+                providerIndex = next;
+                round--;
+                yield return new TurnEvent.Routed(
+                    turn.Candidates[providerIndex].Name,
+                    turn.Candidates[providerIndex].Card?.Id,
+                    [error.Message]
+                );
+                continue;
+            }
+
+            // A truncated response may be incomplete, so none of its tool calls are run.
+            if (reply.TruncationReason is { } truncation)
+            {
+                yield return new TurnEvent.Failed("TRUNCATED", truncation);
+                yield break;
+            }
+
+            if (reply.Calls.Count == 0)
+            {
+                yield return new TurnEvent.Finished(reply.FinishReason);
+                yield break;
+            }
+
+            var requests = reply
+                .Calls.Select(c => new RequestedCall(turn.ResolveCall(c.Call), c.HasDuplicateId, ++calls > MaxCalls))
+                .ToList();
+            var answers = new ToolAnswer[requests.Count];
+            foreach (var request in requests)
+            {
+                yield return CreateStartedEvent(request);
+            }
+
+            // Reads run concurrently, and each is reported as soon as it finishes.
+            var reads = requests
+                .Select((request, i) => (asked: request, i))
+                .Where(a => IsRead(a.asked))
+                .Select(async a =>
+                    (
+                        a.asked,
+                        a.i,
+                        Began: time.GetTimestamp(),
+                        Answer: await RunAsync(turn, provider, a.asked, ReadToolTimeout, cancellationToken)
+                    )
+                )
+                .ToList();
+            await foreach (var read in Task.WhenEach(reads))
+            {
+                var (request, i, startedAt, answer) = await read;
+                answers[i] = answer;
+                yield return CreateFinishedEvent(request, answer, time.GetElapsedTime(startedAt));
+            }
+
+            for (var i = 0; i < requests.Count; i++)
+            {
+                if (IsRead(requests[i]))
+                {
+                    continue;
+                }
+
+                var startedAt = time.GetTimestamp();
+                var write = requests[i];
+                var answer = answers[i] = await turn.Actions.AddAsync(
+                    round,
+                    write.Call,
+                    (wait, token) => RunAsync(turn, provider, write, wait, token),
+                    cancellationToken
+                );
+                hasActed |= answer.Status is not ToolStatus.Refused;
+                yield return CreateFinishedEvent(requests[i], answer, time.GetElapsedTime(startedAt));
+                if (answer.Approval is { } approval)
+                {
+                    yield return new TurnEvent.ApprovalNeeded(
+                        requests[i].Call.CallId,
+                        approval.Id,
+                        approval.Tool,
+                        approval.Tier,
+                        approval.KeywordRequired,
+                        approval.Plan.Summary,
+                        approval.ExpiresAt
+                    );
+                }
+            }
+
+            turn.History.Add(
+                new(
+                    ChatRole.Tool,
+                    [
+                        .. requests.Select(
+                            (request, i) => ToolResultFormatter.ForModel(kernel, turn.Turn, request.Call, answers[i])
+                        ),
+                    ]
+                )
+                {
+                    AdditionalProperties = Receipts.CreateCompletedMarker(
+                        requests
+                            .Where((request, i) => !IsRead(request) && answers[i].Status is ToolStatus.Completed)
+                            .Select(a => a.Call.CallId)
+                    ),
+                }
+            );
+            // The built-in assistant reports running actions itself, without delay.
+            if (provider.Card is not null && turn.Actions.IsInBackground)
+            {
+                cancellationToken.ThrowIfCancellationRequested();
+                var status = turn.Actions.GetStatusMessage();
+                turn.History.Add(new(ChatRole.Assistant, status));
+                yield return new TurnEvent.Token(status);
+                yield return new TurnEvent.Finished("stop");
+                yield break;
+            }
+        }
+
+        yield return new TurnEvent.Failed(
+            "TOO_MANY_ROUNDS",
+            $"The model called tools for {MaxRounds} rounds without answering."
+        );
+    }
+
+    private sealed record RequestedCall(FunctionCallContent Call, bool HasDuplicateId, bool ExceedsLimit);
+
+    private static int FindFallbackIndex(AgentTurn turn, int currentIndex, bool hasActed)
+    {
+        for (var i = currentIndex + 1; i < turn.Candidates.Count; i++)
+        {
+            if (turn.Candidates[i].Card is not null || !hasActed)
+            {
+                return i;
+            }
+        }
+
+        return -1;
+    }
+
+    private bool IsRead(RequestedCall request) =>
+        kernel.Invoker.Catalogue.Find(request.Call.Name) is { Tier: Tier.Green }
+        || request.Call.Name is ToolDeclarations.ReadMore or ToolFinder.Name;
+
+    private TurnEvent.ToolStarted CreateStartedEvent(RequestedCall request) =>
+        new(
+            request.Call.CallId,
+            request.Call.Name,
+            GetDisplayArguments(request.Call),
+            kernel.Invoker.Catalogue.Find(request.Call.Name)?.Tier
+        );
+
+    private static TurnEvent.ToolFinished CreateFinishedEvent(
+        RequestedCall request,
+        ToolAnswer answer,
+        TimeSpan elapsed
+    ) =>
+        new(
+            request.Call.CallId,
+            request.Call.Name,
+            answer.Status,
+            answer.Verdict,
+            answer.IsError,
+            answer.Text is { } text ? PlainText.Shown(text, MaxSummaryLength) : null,
+            answer.AuditId,
+            Math.Round(elapsed.TotalMilliseconds, 1)
+        );
+
+    /// <summary>Returns the arguments of a call for display, or an empty object if they cannot be parsed.</summary>
+    internal static JsonElement GetDisplayArguments(FunctionCallContent call) =>
+        RawArguments.GetBytes(call) is { } bytes ? JsonElement.Parse(bytes.Span) : JsonElement.Parse("{}");
+
+    /// <summary>Runs one call. Every call gets exactly one result, and only cancellation of the turn throws.</summary>
+    private async Task<ToolAnswer> RunAsync(
+        AgentTurn turn,
+        ProviderCandidate provider,
+        RequestedCall request,
+        TimeSpan timeout,
+        CancellationToken cancellationToken
+    )
+    {
+        var (name, tier) = (request.Call.Name, kernel.Invoker.Catalogue.Find(request.Call.Name)?.Tier);
+        var validationError =
+            request.ExceedsLimit ? $"At most {MaxCalls} tool calls are allowed per turn."
+            : request.HasDuplicateId ? "Another call in this response has the same id."
+            : null;
+        if (validationError is not null || RawArguments.GetBytes(request.Call) is not { } bytes)
+        {
+            validationError ??= RawArguments.GetError(request.Call) ?? "The arguments are not complete JSON.";
+            return ToolAnswer.FromOutcome(
+                kernel.Invoker.Malformed(
+                    name,
+                    validationError,
+                    turn.Caller,
+                    turn.Turn,
+                    validationError is RawArguments.UndeclaredToolError ? VerdictCode.DenyBlack : VerdictCode.DenyArgs
+                ),
+                name,
+                tier
+            );
+        }
+
+        if (name == ToolDeclarations.ReadMore)
+        {
+            return ReadMore(turn, provider, bytes);
+        }
+
+        if (name == ToolFinder.Name)
+        {
+            return ToolFinder.Run(kernel.Invoker.Catalogue, bytes);
+        }
+
+        cancellationToken.ThrowIfCancellationRequested();
+        // An answer can take a long time. The user's role may have changed, or the account may have been deleted, since
+        // it started.
+        if (await callerResolver.ResolveByNameAsync(turn.Caller.Person!, cancellationToken) is not { } caller)
+        {
+            return ToolAnswer.FromOutcome(
+                kernel.Invoker.Malformed(
+                    name,
+                    "The user's account no longer exists.",
+                    turn.Caller,
+                    turn.Turn,
+                    VerdictCode.DenyRole
+                ),
+                name,
+                tier
+            );
+        }
+
+        if (tier is not Tier.Green)
+        {
+            turn.OnWriteStarted?.Invoke(request.Call.CallId);
+        }
+
+        var startedAt = time.GetTimestamp();
+        var outcome = await kernel.Invoker.InvokeAsync(name, bytes, caller, turn.Turn, cancellationToken);
+        // A Proxmox task keeps running after a timeout or cancellation. Its outcome is posted when it finishes.
+        try
+        {
+            while (
+                outcome is ToolOutcome.Running
+                && timeout - time.GetElapsedTime(startedAt) is var remaining
+                && remaining > TimeSpan.Zero
+            )
+            {
+                outcome = await kernel
+                    .Invoker.EndOfAsync(outcome.AuditId, cancellationToken)
+                    .WaitAsync(remaining, time, cancellationToken)
+                    ?? outcome;
+            }
+        }
+        catch (Exception e) when (e is TimeoutException || e is OperationCanceledException && tier is not Tier.Green)
+        {
+            // The result carries the audit id, so the outcome can be posted later.
+        }
+
+        return ToolAnswer.FromOutcome(outcome, name, tier);
+    }
+
+    /// <summary>
+    /// Reads more of a truncated result. Its origin is no longer known, so it is treated as untrusted text.
+    /// </summary>
+    private ToolAnswer ReadMore(AgentTurn turn, ProviderCandidate provider, ReadOnlyMemory<byte> arguments)
+    {
+        var failure = new ToolAnswer
+        {
+            Tool = ToolDeclarations.ReadMore,
+            Status = ToolStatus.Failed,
+            Verdict = "ALLOW",
+            AuditId = "",
+            Tier = Tier.Green,
+        };
+        using var document = JsonDocument.Parse(arguments);
+        // Models sometimes send numbers as strings.
+        if (
+            document.RootElement.ReadString("handle") is not { } handle
+            || !int.TryParse(
+                document.RootElement.ReadString("offset") ?? "0",
+                NumberStyles.None,
+                CultureInfo.InvariantCulture,
+                out var offset
+            )
+        )
+        {
+            return failure with
+            {
+                Text = "Pass the handle of a truncated result and an offset, which must be an integer of 0 or more.",
+            };
+        }
+
+        var maxLength = ContextBudget.GetChunkLength(provider.Card);
+        if (
+            (
+                kernel.Invoker.More(handle, turn.Caller, offset, maxLength)
+                ?? ReadFromHistory(turn, handle, offset, maxLength)
+            )
+            is not { } chunk
+        )
+        {
+            return failure with { Text = "The result has expired. Call the tool again." };
+        }
+
+        var continuationHint =
+            chunk.Length < maxLength
+                ? ""
+                : string.Create(CultureInfo.InvariantCulture, $"\n(continues at offset {offset + maxLength})");
+        return failure with
+        {
+            Status = ToolStatus.Completed,
+            Text = turn.Turn.Wrap(ToolDeclarations.ReadMore, chunk) + continuationHint,
+        };
+    }
+
+    /// <summary>
+    /// Reads part of a result that is in the conversation history and was truncated for a small context window.
+    /// </summary>
+    private static string? ReadFromHistory(AgentTurn turn, string callId, int offset, int maxLength) =>
+        turn
+            .History.SelectMany(m => m.Contents)
+            .OfType<FunctionResultContent>()
+            .LastOrDefault(r => r.CallId == callId)
+            ?.Result?.ToString()
+            is { } fullText
+            ? fullText.Substring(Math.Min(offset, fullText.Length), Math.Clamp(fullText.Length - offset, 0, maxLength))
+            : null;
+}

@@ -1,0 +1,77 @@
+using System.Text.Json;
+using Jarvis.Safety;
+
+namespace Jarvis.Server.Assistant.Loop;
+
+/// <summary>The status of a tool call at the time its turn continues.</summary>
+public enum ToolStatus
+{
+    Completed,
+    Failed,
+    Refused,
+    AwaitingApproval,
+    Running,
+    Unknown,
+
+    /// <summary>Not started yet: the call waits for an earlier action of the same request.</summary>
+    Queued,
+}
+
+/// <summary>
+/// The outcome of one of the assistant's tool calls. It is shown to the user and returned to the model.
+/// </summary>
+public sealed record ToolAnswer
+{
+    public required string Tool { get; init; }
+    public required ToolStatus Status { get; init; }
+
+    /// <summary>The safety gate's verdict, such as <c>ALLOW_LOGGED</c>.</summary>
+    public required string Verdict { get; init; }
+    public required string AuditId { get; init; }
+    public Tier? Tier { get; init; }
+
+    /// <summary>The JSON result, or null if the tool returned text or nothing.</summary>
+    public JsonElement? Result { get; init; }
+
+    /// <summary>The text result, or the reason why the call failed, is waiting or was refused.</summary>
+    public string? Text { get; init; }
+
+    /// <summary>The handle for reading the rest of a truncated result.</summary>
+    public string? ContinuationHandle { get; init; }
+    public Approval? Approval { get; init; }
+
+    public bool IsError => Status is ToolStatus.Failed or ToolStatus.Refused or ToolStatus.Unknown;
+
+    public static ToolAnswer FromOutcome(ToolOutcome outcome, string tool, Tier? tier)
+    {
+        var answer = new ToolAnswer
+        {
+            Tool = tool,
+            Status = ToolStatus.Refused,
+            Verdict = outcome.Verdict.Name,
+            AuditId = outcome.AuditId,
+            Tier = tier,
+        };
+        return outcome switch
+        {
+            ToolOutcome.Completed { Output: var output } => answer with
+            {
+                Status = ToolStatus.Completed,
+                Result = output.IsJson ? JsonElement.Parse(output.Text) : null,
+                Text = output.IsJson ? null : output.Text,
+                ContinuationHandle = output.Handle,
+            },
+            ToolOutcome.Failed failed => answer with { Status = ToolStatus.Failed, Text = failed.Why },
+            ToolOutcome.Waiting waiting => answer with
+            {
+                Status = ToolStatus.AwaitingApproval,
+                Text = outcome.Verdict.Why,
+                Approval = waiting.Approval,
+                Tier = waiting.Approval.Tier,
+            },
+            ToolOutcome.Running running => answer with { Status = ToolStatus.Running, Text = running.Progress?.Text },
+            ToolOutcome.Unknown unknown => answer with { Status = ToolStatus.Unknown, Text = unknown.Why },
+            _ => answer with { Text = outcome.Verdict.Why },
+        };
+    }
+}

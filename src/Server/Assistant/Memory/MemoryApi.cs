@@ -1,0 +1,215 @@
+using System.Security.Claims;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Mvc;
+
+namespace Jarvis.Server.Assistant.Memory;
+
+/// <summary>
+/// Resolves the user whose memories a request accesses. Returns null if the caller is not a signed-in user.
+/// </summary>
+internal sealed record MemoryOwnerResolver(Func<ClaimsPrincipal?, string?> Resolve);
+
+/// <summary>
+/// A user's memories and their count per tier. <c>ByMeaning</c> is false if semantic search is unavailable and only
+/// word search is used.
+/// </summary>
+public sealed record MemoryPage(
+    IReadOnlyList<MemoryEntry> Items,
+    IReadOnlyDictionary<MemoryTier, int> Counts,
+    bool ByMeaning
+);
+
+/// <summary>The new text of a memory.</summary>
+public sealed record EditMemoryRequest(string Text);
+
+/// <summary>How many memories were deleted.</summary>
+public sealed record ClearMemoriesResponse(int Deleted);
+
+/// <summary>The REST endpoints for memories. Users can access only their own.</summary>
+internal static class MemoryApi
+{
+    private const int MaxListed = 200;
+    private const int MaxSearchResults = 50;
+    private const int MaxExported = 10_000;
+    private const int MaxSearchLength = 200;
+
+    public static void MapMemoryApi(this IEndpointRouteBuilder app)
+    {
+        var memory = app.MapGroup("/api/memory")
+            .WithTags("Memory")
+            .RequireAuthorization("viewer")
+            .AddEndpointFilter(RequireUserAsync)
+            .WithMetadata(new RequestSizeLimitAttribute(16 * 1024))
+            .ProducesProblem(403);
+        memory
+            .MapGet("", ListAsync)
+            .ProducesProblem(400)
+            .WithSummary(
+                "Lists the current user's memories, proposals first and then newest first. "
+                    + "With search, returns the best matches."
+            );
+        memory.MapGet("/export", ExportAsync).WithSummary("Exports the current user's memories as a JSON file.");
+        memory.MapPost("/{id:long}/accept", AcceptAsync).ProducesProblem(404).WithSummary("Accepts a proposed memory.");
+        memory
+            .MapPost("/{id:long}/restore", RestoreAsync)
+            .ProducesProblem(404)
+            .WithSummary("Restores a memory that was deleted within the last day.");
+        memory
+            .MapPatch("/{id:long}", EditAsync)
+            .ProducesProblem(400)
+            .ProducesProblem(404)
+            .WithSummary("Replaces the text of a memory.");
+        memory
+            .MapDelete("/{id:long}", ForgetAsync)
+            .ProducesProblem(404)
+            .WithSummary("Deletes a memory. It can be restored for one day.");
+        memory.MapDelete("", ClearAsync).WithSummary("Permanently deletes all of the current user's memories.");
+    }
+
+    private static async ValueTask<object?> RequireUserAsync(
+        EndpointFilterInvocationContext context,
+        EndpointFilterDelegate next
+    ) =>
+        context.HttpContext.RequestServices.GetRequiredService<MemoryOwnerResolver>().Resolve(context.HttpContext.User)
+            is null
+            ? Problem(403, "MEMORY_PERSON", "Memories are only available to signed-in users.")
+            : await next(context);
+
+    private static async Task<Results<Ok<MemoryPage>, ProblemHttpResult>> ListAsync(
+        ClaimsPrincipal user,
+        MemoryOwnerResolver owners,
+        MemoryStore memoryStore,
+        MemorySearch memorySearch,
+        EmbeddingGenerator embeddings,
+        string? tier,
+        string? search,
+        CancellationToken cancellationToken
+    )
+    {
+        MemoryTier? tierFilter = null;
+        if (
+            tier is not null
+            && (
+                tierFilter = Enum.GetValues<MemoryTier>()
+                    .Cast<MemoryTier?>()
+                    .FirstOrDefault(t => t.ToString()!.Equals(tier, StringComparison.OrdinalIgnoreCase))
+            )
+                is null
+        )
+        {
+            return Problem(400, "MEMORY_TIER", "tier must be conversation, episodic or semantic.");
+        }
+
+        if (search?.Length > MaxSearchLength)
+        {
+            return Problem(400, "MEMORY_SEARCH", $"The search text must be at most {MaxSearchLength} characters.");
+        }
+
+        var userName = owners.Resolve(user)!;
+        var items = string.IsNullOrWhiteSpace(search)
+            ? await memoryStore.ListAsync(userName, tierFilter, MaxListed, cancellationToken)
+            :
+            [
+                .. (await memorySearch.FindAsync(userName, search, [], MemoryStore.MaxPerTier, cancellationToken))
+                    .Where(r => r.IsRelevant && (tierFilter is null || r.Memory.Tier == tierFilter))
+                    .Take(MaxSearchResults)
+                    .Select(r => r.Memory),
+            ];
+        return TypedResults.Ok(
+            new MemoryPage(items, await memoryStore.CountAsync(userName, cancellationToken), embeddings.IsAvailable)
+        );
+    }
+
+    private static async Task<IReadOnlyList<MemoryEntry>> ExportAsync(
+        ClaimsPrincipal user,
+        HttpResponse response,
+        MemoryOwnerResolver owners,
+        MemoryStore memoryStore,
+        CancellationToken cancellationToken
+    )
+    {
+        response.Headers.ContentDisposition = "attachment; filename=memory.json";
+        return await memoryStore.ListAsync(owners.Resolve(user)!, null, MaxExported, cancellationToken);
+    }
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> AcceptAsync(
+        long id,
+        ClaimsPrincipal user,
+        MemoryOwnerResolver owners,
+        MemoryStore memoryStore,
+        CancellationToken cancellationToken
+    ) =>
+        await memoryStore.AcceptAsync(owners.Resolve(user)!, id, cancellationToken)
+            ? TypedResults.NoContent()
+            : MemoryNotFound();
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> RestoreAsync(
+        long id,
+        ClaimsPrincipal user,
+        MemoryOwnerResolver owners,
+        MemoryStore memoryStore,
+        CancellationToken cancellationToken
+    ) =>
+        await memoryStore.RestoreAsync(owners.Resolve(user)!, id, cancellationToken)
+            ? TypedResults.NoContent()
+            : Problem(
+                404,
+                "MEMORY_GONE",
+                "Cannot restore this memory: you have not deleted a memory with this ID within the last day."
+            );
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> ForgetAsync(
+        long id,
+        ClaimsPrincipal user,
+        MemoryOwnerResolver owners,
+        MemoryStore memoryStore,
+        CancellationToken cancellationToken
+    ) =>
+        await memoryStore.ForgetAsync(owners.Resolve(user)!, id, cancellationToken)
+            ? TypedResults.NoContent()
+            : MemoryNotFound();
+
+    private static async Task<Results<Ok<MemoryEntry>, ProblemHttpResult>> EditAsync(
+        long id,
+        EditMemoryRequest to,
+        ClaimsPrincipal user,
+        MemoryOwnerResolver owners,
+        MemoryStore memoryStore,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            return
+                await memoryStore.EditAsync(owners.Resolve(user)!, id, to.Text ?? "", cancellationToken) is { } edited
+                ? TypedResults.Ok(edited)
+                : MemoryNotFound();
+        }
+        catch (MemoryRefusedException e)
+        {
+            return Problem(400, "MEMORY_TEXT", e.Message);
+        }
+    }
+
+    private static async Task<ClearMemoriesResponse> ClearAsync(
+        ClaimsPrincipal user,
+        MemoryOwnerResolver owners,
+        MemoryStore memoryStore,
+        CancellationToken cancellationToken
+    ) => new(await memoryStore.ClearAsync(owners.Resolve(user)!, cancellationToken));
+
+    private static ProblemHttpResult MemoryNotFound() =>
+        Problem(404, "MEMORY_UNKNOWN", "You have no memory with this ID.");
+
+    private static ProblemHttpResult Problem(int status, string code, string detail) =>
+        TypedResults.Problem(detail, statusCode: status, extensions: [new("code", code)]);
+}
+
+[JsonSourceGenerationOptions(JsonSerializerDefaults.Web, UseStringEnumConverter = true)]
+[JsonSerializable(typeof(MemoryPage))]
+[JsonSerializable(typeof(EditMemoryRequest))]
+[JsonSerializable(typeof(ClearMemoriesResponse))]
+[JsonSerializable(typeof(IReadOnlyList<MemoryEntry>))]
+internal sealed partial class MemoryJson : JsonSerializerContext;

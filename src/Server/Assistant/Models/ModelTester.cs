@@ -1,0 +1,103 @@
+using Jarvis.Server.Assistant.Prompting;
+using Jarvis.Server.Assistant.Providers;
+using Microsoft.Extensions.AI;
+
+namespace Jarvis.Server.Assistant.Models;
+
+/// <summary>
+/// Holds a short conversation in the shape of a real one: the system prompt, the real tool declarations, a tool result and a
+/// follow-up question. No tool runs and no cluster data is sent.
+/// </summary>
+internal sealed class ModelTester(ProviderChain chain, ToolDeclarations declarations, TimeProvider time)
+{
+    private const string ToolQuestion = "Read the cluster status with one tool call, then answer with the word OK.";
+    private const string PlainQuestion = "Answer with the word OK.";
+    private const string FollowUp = "Without a tool, answer with the word OK again.";
+    private const string ToolResult = "This is a connection test, so the tool was not run. Answer with the word OK.";
+    private const string Context = "# Current state\nThis is a connection test.";
+
+    /// <summary>Runs the test conversation.</summary>
+    /// <exception cref="ProviderException">A request failed.</exception>
+    public async Task<ModelTestResult> TestAsync(ModelProvider provider, CancellationToken cancellationToken)
+    {
+        if (provider.UnavailableReason is { } reason)
+        {
+            throw new ProviderException(provider.Name, ProviderErrorKind.Key, reason);
+        }
+
+        var started = time.GetTimestamp();
+        var card = provider.Models[0];
+        var client = chain.CreateTestClient(provider, card);
+        var systemPrompt = SystemPromptBuilder.Build([], time.GetUtcNow(), null, null) with { CurrentState = Context };
+        var options = new ChatOptions { Tools = [.. declarations.GetForModel(card)] };
+        List<ChatMessage> history = [new(ChatRole.User, card.CallsTools ? ToolQuestion : PlainQuestion)];
+
+        var calledTool = await SendAsync();
+        if (calledTool && await SendAsync())
+        {
+            // Some chat templates reject a user message directly after a tool result.
+            history.Add(new(ChatRole.Assistant, "OK"));
+        }
+
+        history.Add(new(ChatRole.User, FollowUp));
+        await SendAsync();
+        var elapsed = (long)time.GetElapsedTime(started).TotalMilliseconds;
+
+        List<string> warnings = [];
+        if (card.CallsTools && !calledTool)
+        {
+            warnings.Add(
+                "The model did not call a tool when asked to. Check that the model and its server support tool calls."
+            );
+        }
+
+        if ((await FindListingAsync(provider, card, cancellationToken))?.RetiresAt is { } retirement)
+        {
+            warnings.Add(FormattableString.Invariant($"The provider retires {card.Id} on {retirement:yyyy-MM-dd}."));
+        }
+
+        if (provider.ReportedContextTokens is { } reported && reported < card.ContextTokens)
+        {
+            warnings.Add($"The server reports a context of only {reported} tokens, not {card.ContextTokens}.");
+        }
+
+        return new(provider.Name, card.Id, elapsed, warnings);
+
+        // Returns whether the model called a tool.
+        async Task<bool> SendAsync()
+        {
+            var response = await client.GetResponseAsync(systemPrompt.ApplyTo(history), options, cancellationToken);
+            history.AddRange(response.Messages);
+            List<AIContent> results =
+            [
+                .. response
+                    .Messages.SelectMany(message => message.Contents)
+                    .OfType<FunctionCallContent>()
+                    .Select(call => new FunctionResultContent(call.CallId, ToolResult)),
+            ];
+            if (results.Count > 0)
+            {
+                history.Add(new(ChatRole.Tool, results));
+            }
+
+            return results.Count > 0;
+        }
+    }
+
+    private static async Task<AvailableModel?> FindListingAsync(
+        ModelProvider provider,
+        ModelCard card,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            return (await provider.ListModelsAsync(cancellationToken)).FirstOrDefault(model => model.Matches(card.Id));
+        }
+        catch (ProviderException)
+        {
+            // The chat works without a model list.
+            return null;
+        }
+    }
+}

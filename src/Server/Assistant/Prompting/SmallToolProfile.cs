@@ -1,0 +1,196 @@
+using System.Collections.Frozen;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Jarvis.Safety;
+using Jarvis.Server.Assistant.Intents.Parsing;
+using Jarvis.Server.Assistant.Loop;
+using Jarvis.Server.Assistant.Providers;
+using Jarvis.Server.Clusters.State;
+using Microsoft.Extensions.AI;
+
+namespace Jarvis.Server.Assistant.Prompting;
+
+/// <summary>A few generic tools for models with a small context. Each call is translated into a catalogue tool, and is checked
+/// and shown under that tool's name.</summary>
+internal sealed class SmallToolProfile(SafetyKernel kernel, LiveClusters clusters)
+{
+    private static readonly FrozenDictionary<string, (string Guest, string Node, string Storage)> Aspects =
+        new Dictionary<string, (string, string, string)>
+        {
+            ["status"] = ("get_guest_status", "get_node_status", "get_storage"),
+            ["config"] = ("get_guest_config", "get_network", "get_storage_content"),
+            ["snapshots"] = ("get_snapshots", "", ""),
+            ["backups"] = ("get_backups", "", "get_backups"),
+            ["disks"] = ("get_guest_config", "get_disks", "get_storage_content"),
+            ["updates"] = ("", "get_updates", ""),
+            ["services"] = ("", "get_services", ""),
+            ["log"] = ("get_recent_tasks", "get_journal", ""),
+            ["tasks"] = ("get_recent_tasks", "get_recent_tasks", ""),
+        }.ToFrozenDictionary(StringComparer.Ordinal);
+
+    private readonly Lazy<IReadOnlyList<AITool>> _all = new(() =>
+        [
+            new DispatchDeclaration(
+                "act",
+                $"Runs a tool. These change something (* marks a required argument): {DescribeWriteTools(kernel.Invoker.Catalogue)}",
+                JsonElement.Parse(
+                    """{"type":"object","properties":{"tool":{"type":"string"},"args":{"type":"object","additionalProperties":true}},"required":["tool","args"]}"""
+                ),
+                name => ToolDeclarations.IsOffered(kernel.Invoker.Catalogue.Find(name))
+            ),
+            Declare(
+                "find",
+                "Finds nodes, guests and storages by name, number, tag or address.",
+                """{"type":"object","properties":{"query":{"type":"string"}},"required":["query"]}"""
+            ),
+            ToolFinder.Declare("Run them with act."),
+            Declare(
+                "history",
+                "Recent events, or with name and metric, the history of that metric.",
+                """{"type":"object","properties":{"name":{"type":"string"},"metric":{"enum":["cpu","memory","disk","net_in","net_out","disk_read","disk_write"]},"range":{"enum":["hour","day","week","month","year"]}}}"""
+            ),
+            Declare(
+                "inspect",
+                "The state of a node, guest or storage by name. Without a name, the whole cluster.",
+                """{"type":"object","properties":{"name":{"type":"string"},"aspect":{"enum":["status","config","snapshots","backups","disks","updates","services","log","tasks"]}}}"""
+            ),
+            ToolDeclarations.ReadMoreDeclaration,
+        ]
+    );
+
+    public IReadOnlyList<AITool> All => _all.Value;
+
+    /// <summary>
+    /// Translates a call of a generic tool into the catalog tool that it stands for. Other calls are returned
+    /// unchanged.
+    /// </summary>
+    public FunctionCallContent Resolve(FunctionCallContent call)
+    {
+        if (
+            call.Name is not ("act" or "find" or "history" or "inspect")
+            || RawArguments.GetBytes(call) is not { } bytes
+        )
+        {
+            return call;
+        }
+
+        if (call.Name is "act")
+        {
+            return ToolCallResolver.Unwrap(kernel.Invoker.Catalogue, call, "args");
+        }
+
+        using var document = JsonDocument.Parse(bytes);
+        var args = document.RootElement;
+        var name = GetText(args, "name");
+        return call.Name switch
+        {
+            "find" => CreateCall(call, "find_resource", ("query", GetText(args, "query") ?? name ?? "")),
+            "history" when name is not null && GetText(args, "metric") is { } metric => CreateCall(
+                call,
+                "get_metrics_history",
+                ("target", name),
+                ("metric", metric),
+                ("range", GetText(args, "range") ?? "hour")
+            ),
+            "history" => CreateCall(call, "get_events", name is null ? [] : [("target", name)]),
+            _ => ResolveInspect(call, name, GetText(args, "aspect") ?? "status"),
+        };
+    }
+
+    private FunctionCallContent ResolveInspect(FunctionCallContent call, string? name, string aspect)
+    {
+        if (name is null)
+        {
+            return aspect is "backups" ? CreateCall(call, "get_backups")
+                : aspect is "tasks" or "log" ? CreateCall(call, "get_recent_tasks")
+                : CreateCall(call, "get_cluster_status");
+        }
+
+        if (!Aspects.TryGetValue(aspect, out var tools))
+        {
+            return CreateInvalidCall(call, $"aspect must be one of {string.Join(", ", Aspects.Keys)}.");
+        }
+
+        var mentions = MentionFinder.FindAll(TokenizedText.Parse(name), [.. clusters.All.Select(c => c.Current.View)]);
+        (string? Tool, string Argument) resolved = mentions switch
+        {
+            [{ Guest: not null }, ..] => (tools.Guest, "guest"),
+            [{ Node: not null }, ..] => (tools.Node, "node"),
+            [{ Storage: not null }, ..] => (tools.Storage, "storage"),
+            _ => (null, ""),
+        };
+        if (resolved.Tool is null)
+        {
+            return CreateCall(call, "find_resource", ("query", name));
+        }
+
+        if (resolved.Tool.Length == 0)
+        {
+            return CreateInvalidCall(call, $"A {resolved.Argument} has no {aspect}.");
+        }
+
+        // All storages are listed at once.
+        return resolved is { Tool: "get_storage" }
+            ? CreateCall(call, "get_storage")
+            : CreateCall(
+                call,
+                resolved.Tool,
+                (resolved.Argument, mentions[0].Guest?.Name ?? mentions[0].Node?.Name ?? mentions[0].Storage!.Name)
+            );
+    }
+
+    private static string DescribeWriteTools(ToolCatalogue catalogue) =>
+        string.Join(
+            "; ",
+            from tool in catalogue.Tools
+            where tool.Tier is > Tier.Green and < Tier.Black
+            orderby tool.Name
+            select $"{tool.Name}({DescribeParameters(tool.Schema)})"
+        );
+
+    private static string DescribeParameters(JsonElement schema)
+    {
+        var required = schema.TryGetProperty("required", out var all)
+            ? all.EnumerateArray().Select(r => r.GetString()).ToHashSet()
+            : [];
+        return string.Join(
+            ", ",
+            schema
+                .GetProperty("properties")
+                .EnumerateObject()
+                .Where(p => p.Name != "cluster")
+                .Select(p => required.Contains(p.Name) ? p.Name + "*" : p.Name)
+        );
+    }
+
+    private static AIFunctionDeclaration Declare(string name, string description, string schema) =>
+        AIFunctionFactory.CreateDeclaration(name, description, JsonElement.Parse(schema));
+
+    private static string? GetText(JsonElement element, string name) =>
+        element.ValueKind is JsonValueKind.Object && element.TryGetProperty(name, out var value)
+            ? value.ValueKind switch
+            {
+                JsonValueKind.String => value.GetString(),
+                JsonValueKind.Number => value.GetRawText(),
+                _ => null,
+            }
+            : null;
+
+    private static FunctionCallContent CreateCall(
+        FunctionCallContent call,
+        string tool,
+        params ReadOnlySpan<(string Name, string Value)> values
+    )
+    {
+        var arguments = new JsonObject();
+        foreach (var (name, value) in values)
+        {
+            arguments[name] = value;
+        }
+
+        return RawArguments.CreateCall(call.CallId, tool, arguments.ToJsonString());
+    }
+
+    private static FunctionCallContent CreateInvalidCall(FunctionCallContent call, string reason) =>
+        RawArguments.CreateCall(call.CallId, call.Name, "{}", reason);
+}

@@ -1,0 +1,259 @@
+using System.Globalization;
+using System.Runtime.CompilerServices;
+using System.Text;
+using Jarvis.Server.Clusters.State;
+using Microsoft.Extensions.AI;
+
+namespace Jarvis.Server.Assistant.Prompting;
+
+/// <summary>
+/// The two parts of the system prompt: fixed rules before the conversation, and the current state appended to the last
+/// question. Everything before that question then matches the previous request, so providers and local models can use
+/// their prompt cache.
+/// </summary>
+internal sealed record SystemPromptParts(string Rules, string CurrentState)
+{
+    public int Tokens => ContextBudget.EstimateTokens(Rules) + ContextBudget.EstimateTokens(CurrentState);
+
+    /// <summary>Returns the messages to send: the history with both parts added.</summary>
+    public IReadOnlyList<ChatMessage> ApplyTo(IReadOnlyList<ChatMessage> history)
+    {
+        List<ChatMessage> all = [new(ChatRole.System, Rules), .. history];
+        var questionIndex = 1 + ContextBudget.FindTurnStart(history);
+        if (questionIndex < all.Count)
+        {
+            all[questionIndex] = new(
+                all[questionIndex].Role,
+                [.. all[questionIndex].Contents, new TextContent(CurrentState)]
+            );
+        }
+
+        return all;
+    }
+}
+
+/// <summary>
+/// Builds the system prompt from the rules, the cluster state, memories and the conversation summary.
+/// </summary>
+internal sealed class SystemPromptBuilder(LiveClusters clusters, IHealthSource health, TimeProvider time)
+{
+    /// <summary>Extra instructions for an answer that is read aloud.</summary>
+    public const string VoiceInstructions =
+        "# This answer is spoken\nThe operator is talking to you and will hear the answer. "
+        + "Use at most 80 words in whole sentences, without Markdown, lists or code.";
+    private const int MaxStateLength = 2_100;
+    private const int MaxProblems = 8;
+    private const int MaxGuestNames = 60;
+
+    /// <summary>Cached, because a view is described many times before it changes.</summary>
+    private readonly ConditionalWeakTable<ClusterView, string> _descriptions = [];
+
+    private static readonly Lazy<string> Rules = new(() =>
+    {
+        using var stream = typeof(SystemPromptBuilder).Assembly.GetManifestResourceStream("SystemPrompt.md")!;
+        using var reader = new StreamReader(stream);
+        return reader.ReadToEnd().ReplaceLineEndings("\n").TrimEnd();
+    });
+
+    /// <summary>Builds the prompt for the current cluster state.</summary>
+    /// <param name="memory">Relevant memories, one per line.</param>
+    /// <param name="summary">The summary of the turns that are no longer sent.</param>
+    public SystemPromptParts Build(string? memory, string? summary) =>
+        Build(
+            [.. clusters.All.Select(c => c.Current.View)],
+            time.GetUtcNow(),
+            memory,
+            summary,
+            view => _descriptions.GetValue(view, DescribeCluster),
+            DescribeHealth
+        );
+
+    private string DescribeHealth(ClusterView view)
+    {
+        if (clusters.Find(view.Key) is not { } cluster)
+        {
+            return "";
+        }
+
+        var state = health.GetHealth(cluster).State;
+        return string.Create(
+            CultureInfo.InvariantCulture,
+            $"\nHealth: {state.Level}. {state.Summary} Open alerts: {state.AlertCount}; not checked: {state.UncheckedCount}."
+        );
+    }
+
+    internal static SystemPromptParts Build(
+        IReadOnlyList<ClusterView> views,
+        DateTimeOffset now,
+        string? memory,
+        string? summary,
+        Func<ClusterView, string>? describeCluster = null,
+        Func<ClusterView, string>? describeHealth = null
+    )
+    {
+        var currentState = BuildCurrentState(views, now, describeCluster ?? DescribeCluster, describeHealth);
+        if (memory is not null)
+        {
+            currentState += $"\n\n# What you remember\n{memory}";
+        }
+
+        if (summary is not null)
+        {
+            currentState += $"\n\n# Earlier in this conversation\n{summary}";
+        }
+
+        return new(Rules.Value, currentState);
+    }
+
+    private static string BuildCurrentState(
+        IReadOnlyList<ClusterView> views,
+        DateTimeOffset now,
+        Func<ClusterView, string> describeCluster,
+        Func<ClusterView, string>? describeHealth
+    )
+    {
+        var header = string.Create(
+            CultureInfo.InvariantCulture,
+            $"# Current state (from the server, not the operator)\nIt is {now:yyyy-MM-dd HH:mm} UTC."
+        );
+        return views.Count == 0
+            ? $"{header} No cluster is connected yet."
+            : string.Concat([
+                header,
+                .. views.Select(v =>
+                    Truncate(describeCluster(v), MaxStateLength / views.Count) + describeHealth?.Invoke(v)
+                ),
+            ]);
+    }
+
+    private static string DescribeCluster(ClusterView view)
+    {
+        var (header, text) = (view.Header, new StringBuilder());
+        text.Append(CultureInfo.InvariantCulture, $"\n\n## Cluster {header.Name} (key {view.Key})\n");
+        if (header.ObservedAt is not { } observedAt)
+        {
+            return text.Append("No data yet: the cluster has not been polled.").ToString();
+        }
+
+        if (header.BlindSince is { } unreachableSince)
+        {
+            text.Append(
+                CultureInfo.InvariantCulture,
+                $"UNREACHABLE since {unreachableSince:HH:mm} UTC. The data below is from {observedAt:HH:mm}.\n"
+            );
+        }
+
+        text.Append(
+            header.Quorate switch
+            {
+                true => "Quorate. ",
+                false => "NO QUORUM. ",
+                null => "Quorum unknown. ",
+            }
+        );
+        var guests = view.Guests.Where(g => !g.Missing && !g.Template).ToList();
+        text.Append(
+            CultureInfo.InvariantCulture,
+            $"{guests.Count} guests, {guests.Count(g => g.Status is GuestStatus.Running)} running. Proxmox VE {header.Version}.\n"
+        );
+        // Problems come before the lists, which may be truncated.
+        var problems = FindProblems(view).ToList();
+        if (problems.Count > 0)
+        {
+            text.Append("Problems: ")
+                .AppendJoin("; ", problems.Take(MaxProblems))
+                .Append(problems.Count > MaxProblems ? $"; and {problems.Count - MaxProblems} more" : "")
+                .Append(".\n");
+        }
+
+        text.Append("Nodes: ");
+        text.AppendJoin(
+                "; ",
+                view.Nodes.Select(n =>
+                    n.Status is NodeStatus.Online
+                        ? string.Create(
+                            CultureInfo.InvariantCulture,
+                            $"{n.Name} online, cpu {FormatPercent(n.Cpu)}, memory {FormatPercent(n.Memory, n.MaxMemory)}"
+                        )
+                        : $"{n.Name} {n.Status.ToString().ToUpperInvariant()}"
+                )
+            )
+            .Append(".\n");
+        text.Append("Storages: ")
+            .AppendJoin(
+                "; ",
+                view.Storages.Where(s => !s.Missing)
+                    .Select(s =>
+                        $"{s.Id} {(s.Status is StorageStatus.Available ? FormatPercent(s.Used, s.Total) + " used" : s.Status.ToString().ToUpperInvariant())}"
+                    )
+            )
+            .Append(".\n");
+        text.Append("Guests: ")
+            .AppendJoin(
+                ", ",
+                guests
+                    .OrderBy(g => g.Vmid)
+                    .Take(MaxGuestNames)
+                    .Select(g =>
+                        $"{g.Vmid} {g.Name}{(g.Status is GuestStatus.Running ? "" : $" ({(g.Status is GuestStatus.Paused ? HaltReasons.Describe(g.Halt) : g.Status.ToString().ToLowerInvariant())})")}"
+                    )
+            );
+        if (guests.Count > MaxGuestNames)
+        {
+            text.Append(CultureInfo.InvariantCulture, $", and {guests.Count - MaxGuestNames} more (use find_resource)");
+        }
+
+        return text.Append('.').ToString();
+    }
+
+    private static IEnumerable<string> FindProblems(ClusterView view)
+    {
+        foreach (var node in view.Nodes.Where(n => n.Status is not NodeStatus.Online))
+        {
+            yield return $"node {node.Name} is {node.Status.ToString().ToLowerInvariant()}";
+        }
+
+        foreach (var storage in view.Storages.Where(s => !s.Missing && s.Status is StorageStatus.Unavailable))
+        {
+            yield return $"storage {storage.Id} is unavailable";
+        }
+
+        foreach (
+            var storage in view.Storages.Where(s =>
+                !s.Missing && s is { Used: { } used, Total: > 0 and var total } && used > 0.9 * total
+            )
+        )
+        {
+            yield return $"storage {storage.Id} is {FormatPercent(storage.Used, storage.Total)} full";
+        }
+
+        foreach (var guest in view.Guests.Where(g => HaltReasons.IsFault(g.Halt)))
+        {
+            yield return $"guest {guest.Vmid} {guest.Name} is {HaltReasons.Describe(guest.Halt)}";
+        }
+
+        foreach (var guest in view.Guests.Where(g => !g.Missing && g.Lock is not null))
+        {
+            yield return $"guest {guest.Vmid} {guest.Name} is locked ({guest.Lock})";
+        }
+
+        foreach (
+            var task in view.Tasks.Where(t => t.State is TaskState.Failed).OrderByDescending(t => t.StartedAt).Take(3)
+        )
+        {
+            yield return string.Create(
+                CultureInfo.InvariantCulture,
+                $"task {task.Type} of {task.Target} on {task.Node} failed at {task.StartedAt:MM-dd HH:mm}"
+            );
+        }
+    }
+
+    private static string FormatPercent(double? value) =>
+        value is { } share ? string.Create(CultureInfo.InvariantCulture, $"{share * 100:0} %") : "unknown";
+
+    private static string FormatPercent(long? used, long? value) =>
+        used is { } u && value is > 0 and var all ? FormatPercent((double)u / all) : "unknown";
+
+    private static string Truncate(string text, int maxLength) =>
+        text.Length <= maxLength ? text : $"{text[..maxLength]}… (truncated)";
+}

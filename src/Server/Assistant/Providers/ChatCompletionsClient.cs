@@ -1,0 +1,205 @@
+using System.ClientModel;
+using System.ClientModel.Primitives;
+using System.Runtime.CompilerServices;
+using System.Text.Json;
+using Jarvis.Server.Assistant.Providers.Middleware;
+using Microsoft.Extensions.AI;
+using OpenAI;
+using OpenAI.Chat;
+using ChatMessage = Microsoft.Extensions.AI.ChatMessage;
+
+namespace Jarvis.Server.Assistant.Providers;
+
+/// <summary>
+/// Adapts OpenAI's SDK to every server with that API. Adds their parameters to requests, and takes tool calls from the raw updates,
+/// because the safety gate needs their arguments exactly as the model wrote them.
+/// </summary>
+internal sealed class ChatCompletionsClient(HttpClient http, Uri endpoint, string model)
+    : StreamingClient(CreateSdkClient(http, endpoint, model).AsIChatClient())
+{
+    // Gemini's thought signature. The name includes the model, because no other model may get it.
+    private readonly string _extraContent = $"extra_content:{model}";
+
+    public override async IAsyncEnumerable<ChatResponseUpdate> GetStreamingResponseAsync(
+        IEnumerable<ChatMessage> messages,
+        ChatOptions? options = null,
+        [EnumeratorCancellation] CancellationToken cancellationToken = default
+    )
+    {
+        var details = new ReasoningDetails();
+        var sdkOptions = new ChatOptions { RawRepresentationFactory = _ => CreateRequest(options) };
+        await foreach (var update in base.GetStreamingResponseAsync(Prepare(messages), sdkOptions, cancellationToken))
+        {
+            // The last update repeats the tool calls in parsed form.
+            if (update.RawRepresentation is not StreamingChatCompletionUpdate raw)
+            {
+                continue;
+            }
+
+            List<AIContent> contents =
+            [
+                .. update.Contents.OfType<TextReasoningContent>().Where(reasoning => reasoning.Text.Length > 0),
+                .. update.Contents.OfType<TextContent>().Where(text => text.Text.Length > 0),
+            ];
+            var chunk = ReadChunk(raw);
+            details.Add(ReadField(ref raw.Patch, ChunkNormalizer.ReasoningDetailsPath));
+            if (chunk?.Finish is not null && details.Take() is { } signed)
+            {
+                contents.Add(signed);
+            }
+
+            yield return new(ChatRole.Assistant, contents) { RawRepresentation = chunk };
+        }
+    }
+
+    // Retries and timeouts are our middleware's.
+    private static ChatClient CreateSdkClient(HttpClient http, Uri endpoint, string model) =>
+        new(
+            model,
+            new ApiKeyCredential(ProviderHeaders.PlaceholderKey),
+            new OpenAIClientOptions
+            {
+                Endpoint = endpoint,
+                Transport = new HttpClientPipelineTransport(http),
+                RetryPolicy = new ClientRetryPolicy(maxRetries: 0),
+                NetworkTimeout = Timeout.InfiniteTimeSpan,
+                ClientLoggingOptions = new() { EnableLogging = false },
+            }
+        );
+
+    private static ChatCompletionOptions CreateRequest(ChatOptions? options)
+    {
+        var request = new ChatCompletionOptions();
+        foreach (var tool in (options?.Tools ?? []).OfType<AIFunctionDeclaration>())
+        {
+            // The SDK's own conversion closes free-form objects.
+            var schema = BinaryData.FromString(tool.JsonSchema.GetRawText());
+            request.Tools.Add(ChatTool.CreateFunctionTool(tool.Name, tool.Description, schema));
+        }
+
+        if (request.Tools.Count > 0)
+        {
+            request.ToolChoice =
+                options?.ToolMode is NoneChatToolMode
+                    ? ChatToolChoice.CreateNoneChoice()
+                    : ChatToolChoice.CreateAutoChoice();
+        }
+
+        var (thinking, usesMaxCompletionTokens) = RequestParameters.From(options);
+        if (usesMaxCompletionTokens)
+        {
+            request.MaxOutputTokenCount = options?.MaxOutputTokens;
+        }
+        else if (options?.MaxOutputTokens is { } limit)
+        {
+            // Ollama ignores the newer name that the SDK sends.
+            request.Patch.Set("$.max_tokens"u8, limit);
+        }
+
+        if (thinking is ThinkingControl.Disabled or ThinkingControl.DisabledAndTemplate or ThinkingControl.LowEffort)
+        {
+            request.ReasoningEffortLevel =
+                thinking is ThinkingControl.LowEffort ? ChatReasoningEffortLevel.Low : ChatReasoningEffortLevel.None;
+        }
+
+        if (thinking is ThinkingControl.Template or ThinkingControl.DisabledAndTemplate)
+        {
+            request.Patch.Set("$.chat_template_kwargs"u8, BinaryData.FromString("""{"enable_thinking":false}"""));
+        }
+
+        return request;
+    }
+
+    private List<ChatMessage> Prepare(IEnumerable<ChatMessage> messages)
+    {
+        List<ChatMessage> prepared = [];
+        foreach (var message in messages)
+        {
+            if (message.Role == ChatRole.Assistant)
+            {
+                prepared.Add(
+                    new(message.Role, message.Contents) { RawRepresentation = CreateAssistantMessage(message) }
+                );
+            }
+            else if (message.Role == ChatRole.User && prepared is [.., var previous] && previous.Role == ChatRole.User)
+            {
+                // Some chat templates reject two user messages in a row.
+                prepared[^1] = new(ChatRole.User, $"{previous.Text}\n\n{message.Text}");
+            }
+            else
+            {
+                prepared.Add(message);
+            }
+        }
+
+        return prepared;
+    }
+
+    private AssistantChatMessage CreateAssistantMessage(ChatMessage message)
+    {
+        var calls = message.Contents.OfType<FunctionCallContent>().Select(CreateToolCall).ToList();
+        if (calls.Count == 0)
+        {
+            return new(message.Text);
+        }
+
+        var assistant = new AssistantChatMessage(calls);
+        if (message.Text.Length > 0)
+        {
+            assistant.Content.Add(ChatMessageContentPart.CreateTextPart(message.Text));
+        }
+
+        if (message.Contents.OfType<TextReasoningContent>().FirstOrDefault()?.ProtectedData is { } details)
+        {
+            assistant.Patch.Set("$.reasoning_details"u8, BinaryData.FromString(details));
+        }
+
+        return assistant;
+    }
+
+    private ChatToolCall CreateToolCall(FunctionCallContent call)
+    {
+        // As the model wrote them, so that the server's prompt cache still matches.
+        var arguments = RawArguments.GetBytes(call) is { } raw
+            ? BinaryData.FromBytes(raw)
+            : BinaryData.FromString("{}");
+        var toolCall = ChatToolCall.CreateFunctionToolCall(call.CallId, call.Name, arguments);
+        if (RawArguments.GetProperty(call, _extraContent) is { } extra)
+        {
+            toolCall.Patch.Set("$.extra_content"u8, BinaryData.FromString(extra));
+        }
+
+        return toolCall;
+    }
+
+    private ChatChunk? ReadChunk(StreamingChatCompletionUpdate raw)
+    {
+        var reason = ReadField(ref raw.Patch, ChunkNormalizer.FinishReasonPath);
+        var finish = reason.ValueKind is JsonValueKind.String ? reason.GetString() : null;
+        var tokenCounts = raw.Usage is { } usage
+            ? new TokenCounts(
+                usage.InputTokenCount,
+                usage.InputTokenDetails?.CachedTokenCount ?? 0,
+                0,
+                usage.OutputTokenCount
+            )
+            : null;
+        return raw.ToolCallUpdates.Count > 0 || finish is not null || tokenCounts is not null
+            ? new([.. raw.ToolCallUpdates.Select(ReadCall)], finish, tokenCounts)
+            : null;
+    }
+
+    private ChatChunkCall ReadCall(StreamingChatToolCallUpdate call)
+    {
+        var arguments = call.FunctionArgumentsUpdate is { IsEmpty: false } text ? text.ToString() : null;
+        return new(call.Index, call.ToolCallId, call.FunctionName, arguments)
+        {
+            Extra = ReadField(ref call.Patch, "$.extra_content"u8) is { ValueKind: JsonValueKind.Object } extra
+                ? KeyValuePair.Create(_extraContent, extra.GetRawText())
+                : null,
+        };
+    }
+
+    private static JsonElement ReadField(ref JsonPatch patch, ReadOnlySpan<byte> path) =>
+        patch.TryGetJson(path, out var json) ? JsonElement.Parse(json.Span) : default;
+}

@@ -1,0 +1,111 @@
+using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
+using System.Security.Cryptography;
+using Microsoft.Extensions.AI;
+
+namespace Jarvis.Server.Assistant.Providers.Middleware;
+
+/// <summary>
+/// Sends a signed thinking block back only to the model that produced it, and only if everything before the block is unchanged.
+/// Anthropic rejects any other replay with HTTP 400. The prefix changes when results are shortened, old turns are summarised or a
+/// name gets a new alias, so each block is stamped with a hash of the request that produced it.
+/// </summary>
+internal sealed class ReasoningReplayClient(IChatClient inner, string origin) : StreamingClient(inner)
+{
+    private const string PrefixHash = "prefix_hash";
+
+    public override async IAsyncEnumerable<ChatResponseUpdate> GetStreamingResponseAsync(
+        IEnumerable<ChatMessage> messages,
+        ChatOptions? options = null,
+        [EnumeratorCancellation] CancellationToken cancellationToken = default
+    )
+    {
+        var (sent, requestHash) = RemoveInvalidReasoning(messages, options);
+        await foreach (var update in base.GetStreamingResponseAsync(sent, options, cancellationToken))
+        {
+            if (!IsTextOnly(update))
+            {
+                foreach (var reasoning in update.Contents.OfType<TextReasoningContent>())
+                {
+                    (reasoning.AdditionalProperties ??= [])[PrefixHash] = requestHash;
+                }
+            }
+
+            yield return update;
+        }
+    }
+
+    private (List<ChatMessage> Messages, string Hash) RemoveInvalidReasoning(
+        IEnumerable<ChatMessage> messages,
+        ChatOptions? options
+    )
+    {
+        using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+        Append(hash, origin);
+        foreach (var tool in (options?.Tools ?? []).OfType<AIFunctionDeclaration>())
+        {
+            Append(hash, tool.Name);
+            Append(hash, tool.Description);
+            Append(hash, JsonMarshal.GetRawUtf8Value(tool.JsonSchema));
+        }
+
+        List<ChatMessage> sent = [];
+        foreach (var message in messages)
+        {
+            var filtered = message;
+            if (message.Contents.Any(content => content is TextReasoningContent))
+            {
+                var prefix = Convert.ToHexString(hash.GetCurrentHash());
+                filtered = new(message.Role, [.. message.Contents.Where(content => CanReplay(content, prefix))]);
+            }
+
+            sent.Add(filtered);
+            Append(hash, filtered.Role.Value);
+            foreach (var content in filtered.Contents)
+            {
+                Append(hash, content);
+            }
+        }
+
+        return (sent, Convert.ToHexString(hash.GetCurrentHash()));
+    }
+
+    private static bool CanReplay(AIContent content, string prefix) =>
+        content is not TextReasoningContent reasoning
+        || !string.IsNullOrEmpty(reasoning.ProtectedData)
+            && reasoning.AdditionalProperties?.GetValueOrDefault(PrefixHash)?.ToString() == prefix;
+
+    private static void Append(IncrementalHash hash, AIContent content)
+    {
+        switch (content)
+        {
+            case TextContent text:
+                Append(hash, text.Text);
+                break;
+            case TextReasoningContent reasoning:
+                Append(hash, reasoning.ProtectedData);
+                break;
+            case DataContent data:
+                Append(hash, data.Data.Span);
+                break;
+            case FunctionCallContent call:
+                Append(hash, call.CallId);
+                Append(hash, call.Name);
+                Append(hash, RawArguments.GetBytes(call).GetValueOrDefault().Span);
+                break;
+            case FunctionResultContent result:
+                Append(hash, result.CallId);
+                Append(hash, result.Result?.ToString());
+                break;
+        }
+    }
+
+    private static void Append(IncrementalHash hash, string? text) =>
+        Append(hash, MemoryMarshal.AsBytes(text.AsSpan()));
+
+    private static void Append(IncrementalHash hash, ReadOnlySpan<byte> bytes)
+    {
+        hash.AppendData(BitConverter.GetBytes(bytes.Length));
+        hash.AppendData(bytes);
+    }
+}

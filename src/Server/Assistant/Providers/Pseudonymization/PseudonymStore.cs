@@ -1,0 +1,121 @@
+using System.Net;
+using System.Net.Sockets;
+using System.Security.Cryptography;
+using System.Text.RegularExpressions;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Persistence;
+using Microsoft.Data.Sqlite;
+
+namespace Jarvis.Server.Assistant.Providers.Pseudonymization;
+
+/// <summary>
+/// Stores the aliases for names and addresses that a provider must not see. Aliases are persistent, so a conversation
+/// stays consistent even after a resource is deleted.
+/// </summary>
+internal sealed partial class PseudonymStore(AppDb db, LiveClusters clusters)
+{
+    internal const string CreateTablesSql =
+        "CREATE TABLE pseudonyms (id INTEGER PRIMARY KEY, name TEXT NOT NULL UNIQUE COLLATE NOCASE, "
+        + "alias TEXT NOT NULL UNIQUE);";
+    private const int MaxEntries = 50_000;
+
+    /// <summary>Default names of every Proxmox installation, which need no alias.</summary>
+    private static readonly string[] DefaultStorageNames = ["local", "local-lvm", "local-zfs"];
+
+    private volatile Pseudonymizer? _cache;
+
+    /// <summary>
+    /// Returns a pseudonymizer that covers all current resource names and every address in the texts.
+    /// </summary>
+    /// <exception cref="SqliteException">New aliases cannot be saved, so the texts must not be sent.</exception>
+    public async Task<Pseudonymizer> GetPseudonymizerAsync(
+        IEnumerable<string> texts,
+        CancellationToken cancellationToken
+    )
+    {
+        var known = _cache ??= await db.ReadAsync(Read, cancellationToken);
+        var entries = GetResourceNames().Concat(texts.SelectMany(FindAddresses).Select(a => ("address", a))).ToList();
+        // Retry if a random alias collides with an existing one.
+        for (var first = true; entries.Any(n => !known.Contains(n.Item2)); first = false)
+        {
+            await db.WriteAsync(
+                connection => Add(connection, entries, evictAddresses: first && known.Count > MaxEntries),
+                cancellationToken
+            );
+            _cache = known = await db.ReadAsync(Read, cancellationToken);
+        }
+
+        return known;
+    }
+
+    private static void Add(
+        SqliteConnection connection,
+        IEnumerable<(string Kind, string Name)> entries,
+        bool evictAddresses
+    )
+    {
+        using var command = connection.CreateCommand();
+        if (evictAddresses)
+        {
+            // Evict only addresses: logs contain many of them, while names are few.
+            command.CommandText =
+                $"DELETE FROM pseudonyms WHERE id IN (SELECT id FROM pseudonyms WHERE alias LIKE 'address-%' "
+                + $"ORDER BY id LIMIT {MaxEntries / 2})";
+            command.ExecuteNonQuery();
+        }
+
+        command.CommandText = "INSERT INTO pseudonyms (name, alias) VALUES ($name, $alias) ON CONFLICT DO NOTHING";
+        var (name, alias) = (
+            command.Parameters.Add("$name", SqliteType.Text),
+            command.Parameters.Add("$alias", SqliteType.Text)
+        );
+        foreach (var entry in entries)
+        {
+            (name.Value, alias.Value) = (
+                entry.Name,
+                $"{entry.Kind}-{RandomNumberGenerator.GetString(Pseudonymizer.CodeAlphabet, Pseudonymizer.CodeLength)}"
+            );
+            command.ExecuteNonQuery();
+        }
+    }
+
+    private static Pseudonymizer Read(SqliteConnection connection)
+    {
+        using var command = connection.CreateCommand();
+        command.CommandText = "SELECT name, alias FROM pseudonyms";
+        using var reader = command.ExecuteReader();
+        var aliases = new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase);
+        while (reader.Read())
+        {
+            aliases[reader.GetString(0)] = reader.GetString(1);
+        }
+
+        return new(aliases);
+    }
+
+    private IEnumerable<(string Kind, string Name)> GetResourceNames() =>
+        from view in clusters.All.Select(c => c.Current.View)
+        from named in view
+            .Nodes.Select(n => ("node", n.Name))
+            .Concat(view.Guests.Select(g => ("guest", g.Name)))
+            .Concat(view.Storages.Where(s => !DefaultStorageNames.Contains(s.Name)).Select(s => ("storage", s.Name)))
+            .Append(("cluster", view.Header.Name))
+        where named.Item2.Length > 1 && char.IsLetterOrDigit(named.Item2[0]) && !named.Item2.All(char.IsAsciiDigit)
+        select named;
+
+    private static IEnumerable<string> FindAddresses(string text) =>
+        from Match match in AddressPattern().Matches(text)
+        where
+            match.Value.Length == 17 && match.Value[2] is ':' or '-'
+            || IPAddress.TryParse(match.Value, out var address)
+                && !IPAddress.IsLoopback(address)
+                && (address.AddressFamily is AddressFamily.InterNetworkV6 || match.Value.Count(c => c == '.') == 3)
+        select match.Value;
+
+    /// <summary>Matches IPv4, MAC and possible IPv6 addresses, also directly after a JSON escape sequence.</summary>
+    [GeneratedRegex(
+        @"(?<=^|[^0-9a-z]|\\[bfnrt]|\\u[0-9a-f]{4})(?:\d{1,3}(?:\.\d{1,3}){3}|[0-9a-f]{2}(?:[:-][0-9a-f]{2}){5}|[0-9a-f]{1,4}(?::{1,2}[0-9a-f]{1,4}){1,7}(?:::)?)(?![0-9a-z])",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
+    )]
+    private static partial Regex AddressPattern();
+}

@@ -1,0 +1,224 @@
+using System.Runtime.CompilerServices;
+using System.Text.Json.Nodes;
+using Jarvis.Server.Assistant.Intents;
+using Jarvis.Server.Assistant.Intents.Calls;
+using Jarvis.Server.Assistant.Intents.Coverage;
+using Jarvis.Server.Assistant.Intents.Parsing;
+using Jarvis.Server.Assistant.Intents.Responses;
+using Jarvis.Server.Assistant.Loop;
+using Jarvis.Server.Clusters.State;
+using Microsoft.Extensions.AI;
+
+namespace Jarvis.Server.Assistant.Providers;
+
+/// <summary>
+/// The built-in assistant: a rule-based chat client that parses a message against the known resources, without a
+/// language model. Use one instance per turn. It calls tools like any other provider.
+/// </summary>
+internal sealed class RuleBasedChatClient(
+    LiveClusters clusters,
+    HomeEntityNames homeNames,
+    DialogueContext previousContext,
+    TimeProvider time
+) : IChatClient
+{
+    public const string Name = "built-in";
+    private Intent _intent = new Intent.Unrecognized();
+
+    /// <summary>The dialog context after this turn.</summary>
+    public DialogueContext NextContext { get; private set; } = previousContext.ForNextMessage();
+
+    /// <summary>The action that runs if the user confirms it, or null if nothing was proposed.</summary>
+    public Intent.ToolCalls? Proposal { get; private set; }
+
+    public async Task<ChatResponse> GetResponseAsync(
+        IEnumerable<ChatMessage> messages,
+        ChatOptions? options = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var updates = new List<ChatResponseUpdate>();
+        await foreach (var update in GetStreamingResponseAsync(messages, options, cancellationToken))
+        {
+            updates.Add(update);
+        }
+
+        return updates.ToChatResponse();
+    }
+
+    public async IAsyncEnumerable<ChatResponseUpdate> GetStreamingResponseAsync(
+        IEnumerable<ChatMessage> messages,
+        ChatOptions? options = null,
+        [EnumeratorCancellation] CancellationToken cancellationToken = default
+    )
+    {
+        await Task.CompletedTask;
+        var history = messages as IReadOnlyList<ChatMessage> ?? [.. messages];
+        var last = history[^1];
+        // After a fallback, the last tool results belong to the provider that failed. Start from the user's message.
+        if (last.Role == ChatRole.Tool && _intent is not Intent.ToolCalls)
+        {
+            last = history.Last(m => m.Role == ChatRole.User);
+        }
+
+        if (last.Role == ChatRole.Tool)
+        {
+            List<ToolAnswer> answers =
+            [
+                .. last.Contents.OfType<FunctionResultContent>().Select(c => (ToolAnswer)c.RawRepresentation!),
+            ];
+            if (
+                _intent is Intent.ToolCalls { GrowByGib: { } addGib, Target: { } guest }
+                && answers is [{ Result: { } settings }]
+                && ResponseFormatter.GetDisks(settings) is [var disk]
+            )
+            {
+                // The guest has only one disk, so resize that one.
+                var arguments = (JsonObject)((Intent.ToolCalls)_intent).Requests[0].Arguments.DeepClone();
+                (arguments["disk"], arguments["add_gib"]) = (disk.Key, addGib);
+                _intent = new Intent.ToolCalls([new("resize_disk", arguments)], Topic.Action, true)
+                {
+                    Target = guest,
+                    Action = ActionKind.Resize,
+                };
+                yield return CreateToolCalls((Intent.ToolCalls)_intent);
+                yield break;
+            }
+
+            if (
+                _intent is Intent.ToolCalls pendingCalls
+                && TaskQuery.Continue(pendingCalls, answers, time.GetUtcNow()) is { } lookup
+            )
+            {
+                _intent = lookup;
+                yield return CreateToolCalls(lookup);
+                yield break;
+            }
+
+            yield return CreateText(FormatResults(answers));
+            yield break;
+        }
+
+        _intent = IntentParser.Parse(new(last.Text, GetViews(clusters)), previousContext, time.GetUtcNow(), homeNames);
+        NextContext = previousContext.AfterAnswer(_intent);
+        if (_intent is Intent.ToolCalls calls && (calls.Action is null || calls.IsExact))
+        {
+            _intent = ExpandPerNode(calls);
+            yield return CreateToolCalls((Intent.ToolCalls)_intent);
+            yield break;
+        }
+
+        yield return CreateText(BuildReply());
+    }
+
+    public object? GetService(Type serviceType, object? serviceKey = null) =>
+        serviceType.IsInstanceOfType(this) ? this : null;
+
+    public void Dispose()
+    {
+        // Nothing to dispose.
+    }
+
+    private Intent.ToolCalls ExpandPerNode(Intent.ToolCalls calls) =>
+        calls with
+        {
+            Requests = [.. calls.Requests.SelectMany(call => ExpandPerNode(call))],
+            Parts = [.. calls.Parts.Select(part => ExpandPerNode(part))],
+        };
+
+    // If several nodes have a local storage of this name, list its content on each node.
+    private IEnumerable<ToolCallRequest> ExpandPerNode(ToolCallRequest call)
+    {
+        if (call.Tool is not "get_storage_content" || call.Arguments.ContainsKey("node"))
+        {
+            return [call];
+        }
+
+        var localStorages = GetViews(clusters)
+            .Where(c => call.Arguments["cluster"] is not { } clusterKey || $"{clusterKey}" == c.Key)
+            .SelectMany(c => c.Storages)
+            .Where(s =>
+                s is { Missing: false, Shared: false, Status: StorageStatus.Available, Node: not null }
+                && s.Name == $"{call.Arguments["storage"]}"
+            )
+            .Take(8)
+            .ToList();
+        return localStorages.Count < 2
+            ? [call]
+            : localStorages.Select(s => new ToolCallRequest(
+                call.Tool,
+                new(
+                    call.Arguments.DeepClone()
+                        .AsObject()
+                        .Append(new("node", s.Node))
+                        .Select(a => KeyValuePair.Create(a.Key, a.Value?.DeepClone()))
+                )
+            ));
+    }
+
+    private static ChatResponseUpdate CreateToolCalls(Intent.ToolCalls calls) =>
+        new(
+            ChatRole.Assistant,
+            [
+                .. calls.Requests.Select(
+                    (c, i) =>
+                        (AIContent)
+                            RawArguments.CreateCall(
+                                $"{$"call_{Guid.NewGuid():N}"[..16]}{i}",
+                                c.Tool,
+                                c.Arguments.ToJsonString()
+                            )
+                ),
+            ]
+        )
+        {
+            FinishReason = ChatFinishReason.ToolCalls,
+        };
+
+    private ChatResponseUpdate CreateText(string text) =>
+        new(ChatRole.Assistant, $"{_intent.Notice} {text}".TrimStart()) { FinishReason = ChatFinishReason.Stop };
+
+    private string FormatResults(IReadOnlyList<ToolAnswer> answers)
+    {
+        if (_intent is not Intent.ToolCalls calls)
+        {
+            return "";
+        }
+
+        if (MemoryIntentParser.GetMemoryId(answers) is { } memory)
+        {
+            NextContext = NextContext with { LastMemoryId = memory };
+        }
+
+        return calls.Topic is Topic.FailureCause
+            ? TaskQuery.DescribeCauses(calls, answers, GetViews(clusters))
+            : new ResponseFormatter(calls, time.GetUtcNow()).Format(answers);
+    }
+
+    private string BuildReply()
+    {
+        switch (_intent)
+        {
+            case Intent.ToolCalls calls:
+                Proposal = calls;
+                return $"{(calls.Preamble is { } guess ? guess + " " : "")}Shall I "
+                    + $"{DisplayFormat.List(calls.Requests.Select(ResponseFormatter.DescribeCall))}? Say yes to confirm.";
+            case Intent.Hypothetical hypothetical:
+                Proposal = hypothetical.Proposal;
+                return $"That was a question, so I changed nothing. I can "
+                    + $"{DisplayFormat.List(hypothetical.Proposal.Requests.Select(ResponseFormatter.DescribeCall))}: say yes to confirm. "
+                    + $"If an action needs approval, you will first see its plan and what it would interrupt.";
+            case Intent.DirectReply directReply:
+                return directReply.Text;
+            case Intent.Unrecognized noMatch:
+                return noMatch.Reply;
+            case Intent.Greeting:
+                return "At your service. Ask me about any node, guest, storage, backup or task, or tell me what to do.";
+            default:
+                return ExamplePhrases.GetHelp(GetViews(clusters));
+        }
+    }
+
+    private static IReadOnlyList<ClusterView> GetViews(LiveClusters clusters) =>
+        [.. clusters.All.Select(c => c.Current.View)];
+}

@@ -1,0 +1,53 @@
+namespace Jarvis.Server.Auth.Accounts;
+
+/// <summary>
+/// The role of an account. Each role includes the roles before it. A device can only use the voice assistant.
+/// </summary>
+public enum Role
+{
+    Device,
+    Viewer,
+    Operator,
+    Admin,
+}
+
+/// <summary>The names of the authorization policies. Each policy requires its role or a higher one.</summary>
+public static class Policies
+{
+    public const string Device = "device";
+    public const string Viewer = "viewer";
+    public const string Operator = "operator";
+    public const string Admin = "admin";
+
+    internal static string ForRole(Role role) =>
+        role switch
+        {
+            Role.Device => Device,
+            Role.Viewer => Viewer,
+            Role.Operator => Operator,
+            Role.Admin => Admin,
+            _ => throw new ArgumentOutOfRangeException(nameof(role), role, null),
+        };
+}
+
+/// <summary>A user account.</summary>
+public sealed record Account
+{
+    internal const string NamePattern = "[a-z0-9][a-z0-9._-]{0,63}";
+    internal const string NameFormatMessage = "1 to 64 characters from a-z 0-9 . _ -, starting with a letter or digit";
+
+    /// <summary>The lowercase name, which is the primary key.</summary>
+    public required string Name { get; init; }
+    public required Role Role { get; set; }
+
+    /// <summary>The password hash in ASP.NET Core Identity format, version 3.</summary>
+    public required string PasswordHash { get; set; }
+    public required DateTimeOffset CreatedAt { get; init; }
+    public required DateTimeOffset PasswordChangedAt { get; set; }
+
+    /// <summary>When a session of this account was last started or renewed, or null if never.</summary>
+    public DateTimeOffset? LastSeenAt { get; init; }
+
+    /// <summary>Returns the name in the form used for storage and comparison.</summary>
+    public static string NormalizeName(string name) => name.Trim().ToLowerInvariant();
+}

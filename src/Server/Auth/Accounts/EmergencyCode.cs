@@ -1,0 +1,70 @@
+using System.Security.Cryptography;
+using System.Text;
+
+namespace Jarvis.Server.Auth.Accounts;
+
+/// <summary>
+/// A one-time sign-in code for the administrator while the database is unavailable and there is no password file.
+/// Anyone who can read the server's console can use it.
+/// </summary>
+public sealed class EmergencyCode(OperatorConsole console, AdminPasswordFile admin, TimeProvider time)
+{
+    // Omits I, L, O and U, which are easily misread. 25 characters from an alphabet of 32 give 125 bits.
+    private const string Alphabet = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
+    private const int Length = 25;
+    internal static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(15);
+    internal static readonly TimeSpan MinPrintInterval = TimeSpan.FromMinutes(1);
+    private readonly Lock _lock = new();
+    private byte[]? _code;
+    private DateTimeOffset? _createdAt;
+
+    /// <summary>Prints a new code, unless an unused one is still valid or one was printed very recently.</summary>
+    public void PrintIfNeeded()
+    {
+        lock (_lock)
+        {
+            var now = time.GetUtcNow();
+            if (_code is not null && now - _createdAt < Lifetime || now - _createdAt < MinPrintInterval)
+            {
+                return;
+            }
+
+            var code = RandomNumberGenerator.GetString(Alphabet, Length);
+            _code = Encoding.ASCII.GetBytes(code);
+            _createdAt = now;
+            console.WriteLine(
+                $"""
+
+                The database is unavailable, so passwords cannot be verified. To sign in once,
+                enter this username and use the code as the password within {Lifetime.TotalMinutes:0} minutes:
+
+                    {admin.User}
+                    {string.Join('-', code.Chunk(5).Select(group => new string(group)))}
+
+                """
+            );
+        }
+    }
+
+    /// <summary>Consumes the code if <paramref name="text"/> matches it, ignoring case, hyphens and spaces.</summary>
+    public bool TryConsume(string text)
+    {
+        var entered = Encoding.ASCII.GetBytes(
+            text.Where(char.IsAsciiLetterOrDigit).Select(char.ToUpperInvariant).Take(Length + 1).ToArray()
+        );
+        lock (_lock)
+        {
+            if (
+                _code is null
+                || time.GetUtcNow() - _createdAt >= Lifetime
+                || !CryptographicOperations.FixedTimeEquals(_code, entered)
+            )
+            {
+                return false;
+            }
+
+            _code = null;
+            return true;
+        }
+    }
+}

@@ -1,0 +1,63 @@
+using Jarvis.Server.Auth.Sessions;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Jarvis.Server.Auth.Accounts;
+
+/// <summary>
+/// Verifies the password again before sensitive actions, so that they cannot be performed from an unattended browser.
+/// </summary>
+public sealed class ReauthenticationService(
+    SignInService inService,
+    SessionService sessionService,
+    DeviceCookieService deviceCookies,
+    AuthCookies cookies,
+    TimeProvider time
+)
+{
+    /// <summary>
+    /// Returns the error response, or null on success. Never 401, because the session is valid and the web UI must not
+    /// end it.
+    /// </summary>
+    internal async Task<ProblemHttpResult?> VerifyAsync(
+        HttpContext context,
+        CurrentUser user,
+        string password,
+        CancellationToken cancellationToken
+    )
+    {
+        var client = AuthApi.GetClientInfo(context) with
+        {
+            DeviceId = deviceCookies.Read(context.Request.Cookies[cookies.DeviceName], user.Name),
+        };
+        var failure = await inService.ConfirmAsync(user, password, client, cancellationToken);
+        if (failure is null && await sessionService.FindAsync(user.Session, cancellationToken) is { } session)
+        {
+            session.MarkReauthenticated(time.GetUtcNow());
+        }
+
+        return failure switch
+        {
+            null => null,
+            SignInOutcome.InvalidCredentials => AuthApi.Problem(
+                403,
+                "PASSWORD_WRONG",
+                "Incorrect password",
+                "The current password is incorrect."
+            ),
+            SignInOutcome.EmergencyCodeRequired => AuthApi.Problem(
+                403,
+                "EMERGENCY_CODE",
+                "The password cannot be verified",
+                "The database is unavailable. Instead of the password, enter the one-time code that the "
+                    + "server printed on its console."
+            ),
+            var other => AuthApi.Problem(
+                context,
+                other,
+                "PASSWORD_WRONG",
+                "Incorrect password",
+                "The current password is incorrect."
+            ),
+        };
+    }
+}

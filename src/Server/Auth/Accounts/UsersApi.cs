@@ -1,0 +1,149 @@
+using System.ComponentModel.DataAnnotations;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Mvc;
+
+namespace Jarvis.Server.Auth.Accounts;
+
+/// <summary>The <c>/api/users</c> endpoints: account management for administrators.</summary>
+internal static class UsersApi
+{
+    public static void MapUsersApi(this IEndpointRouteBuilder app)
+    {
+        var users = app.MapGroup("/api/users")
+            .WithTags("users")
+            .RequireAuthorization(Policies.Admin)
+            .AddEndpointFilter(DatabaseErrorFilter.InvokeAsync)
+            .WithMetadata(new RequestSizeLimitAttribute(8 * 1024));
+        users.MapGet(
+            "/",
+            async (CurrentUser currentUser, UserService userService, CancellationToken cancellationToken) =>
+                TypedResults.Ok(await userService.ListAsync(currentUser, cancellationToken))
+        );
+        users.MapPost("/", AddAsync).ProducesProblem(409);
+        users.MapPatch("/{name}", UpdateAsync).ProducesProblem(404).ProducesProblem(409);
+        users.MapDelete("/{name}", RemoveAsync).ProducesProblem(404).ProducesProblem(409);
+    }
+
+    private static async Task<Results<Created<UserView>, ProblemHttpResult>> AddAsync(
+        CreateUserRequest request,
+        CurrentUser currentUser,
+        UserService userService,
+        CancellationToken cancellationToken
+    )
+    {
+        if (
+            await userService.AddAsync(
+                request.Name,
+                ParseRole(request.Role),
+                request.Password,
+                currentUser.Name,
+                cancellationToken
+            )
+            is not UserChangeResult.Success
+                and var result
+        )
+        {
+            return ToProblem(result, request.Name);
+        }
+
+        return TypedResults.Created(
+            $"/api/users/{request.Name}",
+            await userService.FindAsync(request.Name, currentUser, cancellationToken)
+        );
+    }
+
+    private static async Task<Results<Ok<UserView>, ProblemHttpResult>> UpdateAsync(
+        string name,
+        UpdateUserRequest request,
+        CurrentUser currentUser,
+        UserService userService,
+        CancellationToken cancellationToken
+    )
+    {
+        Role? role = request.Role is { } text ? ParseRole(text) : null;
+        if (
+            await userService.UpdateAsync(name, role, request.Password, currentUser.Name, cancellationToken)
+            is not UserChangeResult.Success
+                and var result
+        )
+        {
+            return ToProblem(result, name);
+        }
+
+        return await userService.FindAsync(name, currentUser, cancellationToken) is { } user
+            ? TypedResults.Ok(user)
+            : ToProblem(UserChangeResult.NotFound, name);
+    }
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> RemoveAsync(
+        string name,
+        CurrentUser currentUser,
+        UserService userService,
+        CancellationToken cancellationToken
+    ) =>
+        await userService.RemoveAsync(name, currentUser.Name, cancellationToken)
+            is not UserChangeResult.Success
+                and var result
+            ? ToProblem(result, name)
+            : TypedResults.NoContent();
+
+    private static Role ParseRole(string text) => Enum.Parse<Role>(text, ignoreCase: true);
+
+    private static ProblemHttpResult ToProblem(UserChangeResult result, string name) =>
+        result switch
+        {
+            UserChangeResult.NameTaken => AuthApi.Problem(
+                409,
+                "USER_EXISTS",
+                "The name is taken",
+                $"An account named {name} already exists."
+            ),
+            UserChangeResult.LastAdmin => AuthApi.Problem(
+                409,
+                "LAST_ADMIN",
+                "At least one administrator is required",
+                $"{name} is the only administrator. Add another administrator first."
+            ),
+            _ => AuthApi.Problem(
+                404,
+                "USER_UNKNOWN",
+                "Account not found",
+                "No account has that name. GET /api/users lists all accounts."
+            ),
+        };
+}
+
+public sealed record CreateUserRequest
+{
+    internal const string RolePattern = "device|viewer|operator|admin";
+    internal const string RoleMessage = "The role must be device, viewer, operator or admin.";
+
+    [Required, RegularExpression(Account.NamePattern, ErrorMessage = Account.NameFormatMessage)]
+    public required string Name { get; init; }
+
+    [Required, RegularExpression(RolePattern, ErrorMessage = RoleMessage)]
+    public required string Role { get; init; }
+
+    [
+        Required,
+        StringLength(
+            LoginRequest.MaxPasswordLength,
+            MinimumLength = AdminPasswordFile.MinLength,
+            ErrorMessage = AdminPasswordFile.LengthMessage
+        )
+    ]
+    public required string Password { get; init; }
+}
+
+public sealed record UpdateUserRequest
+{
+    [RegularExpression(CreateUserRequest.RolePattern, ErrorMessage = CreateUserRequest.RoleMessage)]
+    public string? Role { get; init; }
+
+    [StringLength(
+        LoginRequest.MaxPasswordLength,
+        MinimumLength = AdminPasswordFile.MinLength,
+        ErrorMessage = AdminPasswordFile.LengthMessage
+    )]
+    public string? Password { get; init; }
+}

@@ -1,0 +1,36 @@
+using System.Data.Common;
+using Jarvis.Server.Platform.Persistence;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Jarvis.Server.Auth;
+
+/// <summary>An endpoint filter that returns 503 while the database is unavailable.</summary>
+internal static partial class DatabaseErrorFilter
+{
+    public static async ValueTask<object?> InvokeAsync(
+        EndpointFilterInvocationContext context,
+        EndpointFilterDelegate next
+    )
+    {
+        try
+        {
+            return await next(context);
+        }
+        catch (DbException e)
+        {
+            LogFailed(context.HttpContext.RequestServices.GetRequiredService<ILogger<AuthStore>>(), e.Message);
+            return Problem(StorageFailure.Describe(e));
+        }
+    }
+
+    public static ProblemHttpResult Problem(string? cause = null) =>
+        AuthApi.Problem(
+            StatusCodes.Status503ServiceUnavailable,
+            "DATABASE_UNAVAILABLE",
+            "The database is unavailable",
+            $"Nothing was changed. {cause ?? "See the server log for the cause. The server retries automatically."}"
+        );
+
+    [LoggerMessage(Level = LogLevel.Error, Message = "A request failed because the database is unavailable: {Reason}")]
+    private static partial void LogFailed(ILogger logger, string reason);
+}

@@ -1,0 +1,61 @@
+using Jarvis.Server.Auth.Accounts;
+
+namespace Jarvis.Server.Auth.Sessions;
+
+/// <summary>A session that has not ended or expired.</summary>
+public sealed class ActiveSession : IDisposable
+{
+    private readonly CancellationTokenSource _ended = new();
+    private long _lastSeenTicks;
+    private long _authenticatedTicks;
+
+    internal ActiveSession(StoredSession row, Role role, bool isPersisted)
+    {
+        Row = row;
+        Role = role;
+        IsPersisted = isPersisted;
+        Ended = _ended.Token;
+        _lastSeenTicks = row.RotatedAt.UtcTicks;
+        _authenticatedTicks = row.CreatedAt.UtcTicks;
+    }
+
+    public Guid Id => Row.Id;
+    public string User => Row.User;
+    public Role Role { get; }
+    public DateTimeOffset ExpiresAt => Row.ExpiresAt;
+
+    /// <summary>The time of the last request or refresh.</summary>
+    public DateTimeOffset LastSeenAt => new(Interlocked.Read(ref _lastSeenTicks), TimeSpan.Zero);
+
+    /// <summary>When the password was last entered. After a restart, this reverts to the sign-in time.</summary>
+    public DateTimeOffset AuthenticatedAt => new(Interlocked.Read(ref _authenticatedTicks), TimeSpan.Zero);
+
+    /// <summary>Whether the session belongs to a read-only wall display.</summary>
+    public bool IsWall => Row.Wall is not null;
+
+    /// <summary>False if the session exists only in memory.</summary>
+    public bool IsPersisted { get; }
+
+    /// <summary>
+    /// Whether the session started while the database was unavailable. It ends as soon as the database is available
+    /// again.
+    /// </summary>
+    public bool IsEmergency { get; init; }
+
+    /// <summary>
+    /// Cancelled when the session is revoked or expires. Use it to close connections opened under the session.
+    /// </summary>
+    public CancellationToken Ended { get; }
+
+    internal StoredSession Row { get; set; }
+
+    internal CurrentUser ToCurrentUser() => new(User, Role, Id, IsWall);
+
+    internal void MarkSeen(DateTimeOffset at) => Interlocked.Exchange(ref _lastSeenTicks, at.UtcTicks);
+
+    internal void MarkReauthenticated(DateTimeOffset at) => Interlocked.Exchange(ref _authenticatedTicks, at.UtcTicks);
+
+    public void Dispose() => _ended.Dispose();
+
+    internal void End() => _ended.Cancel();
+}

@@ -1,0 +1,136 @@
+using System.Buffers.Text;
+using System.Security.Cryptography;
+using System.Text;
+using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Auth.Sessions;
+using Jarvis.Server.Events;
+
+namespace Jarvis.Server.Auth.WallDisplays;
+
+/// <summary>
+/// Manages tokens for read-only wall displays. A token is shown once and stored as a hash. Removing it ends its
+/// sessions.
+/// </summary>
+public sealed class WallTokenService(
+    AuthStore store,
+    SessionService sessionService,
+    LoginThrottle throttle,
+    EventLog events,
+    TimeProvider time
+)
+{
+    internal const int MaxTokens = 100;
+    private const int TokenBytes = 32;
+
+    public Task<IReadOnlyList<WallTokenView>> ListAsync(CancellationToken cancellationToken) =>
+        store.ListWallTokensAsync(cancellationToken);
+
+    /// <summary>Creates a token. Returns null if the token limit is reached.</summary>
+    public async Task<NewWallToken?> AddAsync(string name, int? days, string actor, CancellationToken cancellationToken)
+    {
+        var token = Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(TokenBytes));
+        var now = time.GetUtcNow();
+        var row = new WallTokenView(
+            Guid.NewGuid(),
+            name,
+            now,
+            null,
+            days is { } validDays ? now.AddDays(validDays) : null
+        );
+        if (!await store.AddWallTokenAsync(row, Hash(token), MaxTokens, cancellationToken))
+        {
+            return null;
+        }
+
+        RecordEvent("wall.added", Severity.Warning, actor, $"{actor} added the wall token {name}");
+        return new(row.Id, name, token);
+    }
+
+    /// <summary>Removes a token and ends its sessions. Returns false if it does not exist.</summary>
+    public async Task<bool> RemoveAsync(Guid id, string actor, CancellationToken cancellationToken)
+    {
+        var name = (await store.ListWallTokensAsync(cancellationToken)).FirstOrDefault(t => t.Id == id)?.Name;
+        if (name is null || !await store.RemoveWallTokenAsync(id, cancellationToken))
+        {
+            return false;
+        }
+
+        RecordEvent("wall.removed", Severity.Warning, actor, $"{actor} removed the wall token {name}");
+        await sessionService.EndWhereAsync(s => s.Row.Wall?.Id == id, "the wall token was removed");
+        return true;
+    }
+
+    /// <summary>
+    /// Starts a session for a wall display. Only invalid tokens are throttled, because a valid one cannot be guessed.
+    /// </summary>
+    public async Task<SignInOutcome> SignInAsync(string token, SignInClient client, CancellationToken cancellationToken)
+    {
+        if (await FindAsync(token, cancellationToken) is not { } wall)
+        {
+            if (throttle.Attempt("a wall token", client) is { } wait)
+            {
+                return new SignInOutcome.Throttled(wait);
+            }
+
+            RecordEvent(
+                "session.refused",
+                Severity.Warning,
+                null,
+                $"An invalid wall token from {client.Address} was rejected"
+            );
+            return new SignInOutcome.InvalidCredentials();
+        }
+
+        var session = await sessionService.StartWallAsync(
+            wall.Name,
+            new(wall.Id, wall.ExpiresAt),
+            client,
+            cancellationToken
+        );
+        if (await FindAsync(token, CancellationToken.None) is null)
+        {
+            await sessionService.EndAsync(session.Id, "the wall token was removed");
+            return new SignInOutcome.InvalidCredentials();
+        }
+
+        RecordEvent(
+            "session.started",
+            Severity.Info,
+            session.User,
+            $"The display {wall.Name} signed in from {client.Address}"
+        );
+        return new SignInOutcome.Success(session);
+    }
+
+    private async Task<WallTokenView?> FindAsync(string token, CancellationToken cancellationToken) =>
+        await store.FindWallTokenAsync(Hash(token), cancellationToken) is { } found
+        && !(found.ExpiresAt <= time.GetUtcNow())
+            ? found
+            : null;
+
+    private static byte[] Hash(string token) => SHA256.HashData(Encoding.UTF8.GetBytes(token));
+
+    private void RecordEvent(string type, Severity severity, string? actor, string summary) =>
+        events.TryPost(
+            new()
+            {
+                Type = type,
+                Severity = severity,
+                Source = Source.User,
+                Actor = actor,
+                Summary = summary,
+            }
+        );
+}
+
+/// <summary>A wall token without its secret.</summary>
+public sealed record WallTokenView(
+    Guid Id,
+    string Name,
+    DateTimeOffset CreatedAt,
+    DateTimeOffset? UsedAt,
+    DateTimeOffset? ExpiresAt
+);
+
+/// <summary>A newly created wall token with its secret, which is shown only once.</summary>
+public sealed record NewWallToken(Guid Id, string Name, string Token);

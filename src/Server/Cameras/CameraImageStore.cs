@@ -1,0 +1,124 @@
+using System.Data.Common;
+using System.Text.Json;
+using Jarvis.Server.Cameras.Frigate;
+using Jarvis.Server.Platform.Persistence;
+
+namespace Jarvis.Server.Cameras;
+
+/// <summary>
+/// Stores the images that tool calls captured, keyed by the call's audit ID, so that a conversation can show them
+/// again. They have the same retention as face events.
+/// </summary>
+internal sealed partial class CameraImageStore(
+    AppDb db,
+    CameraSettingsStore settings,
+    TimeProvider time,
+    ILogger<CameraImageStore> log
+) : BackgroundService
+{
+    internal const string Table =
+        "CREATE TABLE camera_pictures (id TEXT PRIMARY KEY, at INTEGER NOT NULL, jpeg BLOB NOT NULL) WITHOUT ROWID";
+    private const string Root = "/api/cameras/pictures/";
+    private const string Extension = ".jpg";
+    private const int MaxImages = 500;
+    private static readonly TimeSpan Retention = TimeSpan.FromDays(30);
+    private static readonly TimeSpan CleanupInterval = TimeSpan.FromHours(1);
+
+    /// <summary>Saves an image and returns its URL path on this server.</summary>
+    /// <exception cref="DbException">The image cannot be saved.</exception>
+    public async Task<string> SaveAsync(string id, byte[] jpeg, CancellationToken cancellationToken)
+    {
+        await db.WriteAsync(
+            connection =>
+            {
+                connection.Run(
+                    "INSERT OR REPLACE INTO camera_pictures VALUES ($0, $1, $2)",
+                    id,
+                    time.GetUtcNow().ToUnixTimeMilliseconds(),
+                    jpeg
+                );
+                connection.Run(
+                    "DELETE FROM camera_pictures WHERE id IN (SELECT id FROM camera_pictures ORDER BY at DESC "
+                        + "LIMIT -1 OFFSET $0)",
+                    MaxImages
+                );
+            },
+            cancellationToken
+        );
+        return Root + id + Extension;
+    }
+
+    /// <exception cref="DbException">The database cannot be read.</exception>
+    public Task<byte[]?> FindAsync(string id, CancellationToken cancellationToken) =>
+        db.ReadAsync(
+            connection =>
+            {
+                using var command = connection.Command("SELECT jpeg FROM camera_pictures WHERE id = $0", id);
+                return command.ExecuteScalar() as byte[];
+            },
+            cancellationToken
+        );
+
+    /// <summary>
+    /// Returns the image that a tool result refers to, for an external client. The client's model is unknown, so the
+    /// image is withheld, with a reason, unless the camera's images may leave the local network. Both values are null
+    /// if the result has no image or it cannot be read.
+    /// </summary>
+    public async Task<(byte[]? Jpeg, string? Withheld)> GetForToolResultAsync(
+        JsonElement result,
+        CancellationToken cancellationToken
+    )
+    {
+        if (
+            result.ValueKind is not JsonValueKind.Object
+            || FrigateDetection.GetString(result, "picture") is not { } path
+            || !path.StartsWith(Root, StringComparison.Ordinal)
+            || !path.EndsWith(Extension, StringComparison.Ordinal)
+        )
+        {
+            return default;
+        }
+
+        var camera = FrigateDetection.GetString(result, "camera") ?? "";
+        try
+        {
+            return (await settings.GetRulesAsync(cancellationToken)).Cloud.Contains(camera)
+                ? (await FindAsync(path[Root.Length..^Extension.Length], cancellationToken), null)
+                : (
+                    null,
+                    $"The image is withheld from external clients because images from {camera} may not leave the "
+                        + $"local network. An administrator can allow this in Jarvis under Settings → Cameras."
+                );
+        }
+        catch (DbException)
+        {
+            return default;
+        }
+    }
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        using var timer = new PeriodicTimer(CleanupInterval, time);
+        do
+        {
+            try
+            {
+                await db.WriteAsync(
+                    connection =>
+                        connection.Run(
+                            "DELETE FROM camera_pictures WHERE at < $0",
+                            (time.GetUtcNow() - Retention).ToUnixTimeMilliseconds()
+                        ),
+                    stoppingToken
+                );
+            }
+            catch (DbException e)
+            {
+                LogCleanupFailed(e.Message);
+            }
+        } while (await timer.WaitForNextTickAsync(stoppingToken));
+    }
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Could not delete expired camera images: {Reason}")]
+    private partial void LogCleanupFailed(string reason);
+}

@@ -1,0 +1,157 @@
+using System.Security.Claims;
+using Jarvis.Server.Cameras.Frigate;
+using Jarvis.Server.Cameras.Streaming;
+using Jarvis.Server.Home;
+
+namespace Jarvis.Server.Cameras;
+
+/// <summary>Read-only camera and detection queries for the API and the tools.</summary>
+internal sealed class CameraQueryService(
+    NvrConnectionProvider connections,
+    CameraMonitor monitor,
+    CameraSettingsStore store
+)
+{
+    private const int MaxLabels = 100;
+
+    public CameraSystemStatus Status => monitor.Status;
+
+    /// <summary>
+    /// Finds a camera by name or title, or the only camera that matches all words of a phrase such as "the front door
+    /// camera".
+    /// </summary>
+    /// <exception cref="NvrException">No camera matches. The message lists the available cameras.</exception>
+    public CameraStatus Find(string cameraName) =>
+        monitor.Status.Cameras.FirstOrDefault(c =>
+            c.Name.Equals(cameraName, StringComparison.OrdinalIgnoreCase)
+            || c.Title.Equals(cameraName, StringComparison.OrdinalIgnoreCase)
+        )
+        ?? FindByWords(cameraName)
+        ?? throw new NvrException(
+            !monitor.Status.IsConfigured
+                    ? "No cameras are set up. An administrator can add Frigate under Settings → Cameras."
+                : monitor.Status.Cameras.Count == 0
+                    ? monitor.Status.Error ?? "The camera list has not loaded yet. Try again in a moment."
+                : $"There is no camera {Jarvis.Safety.PlainText.Shown(cameraName, 64)}. Available cameras: "
+                    + $"{string.Join(", ", monitor.Status.Cameras.Select(c => c.Name))}.",
+            System.Net.HttpStatusCode.NotFound
+        );
+
+    private CameraStatus? FindByWords(string cameraName)
+    {
+        var words = EntityNameMatcher.SplitWords(cameraName).Except(["the", "my", "our", "camera", "cam"]).ToList();
+        return
+            words.Count > 0
+            && monitor
+                .Status.Cameras.Where(c => !words.Except(EntityNameMatcher.SplitWords($"{c.Name} {c.Title}")).Any())
+                .ToList()
+                is [var only]
+            ? only
+            : null;
+    }
+
+    /// <summary>
+    /// Returns detections, newest first. If face names are disabled, names are removed and the name filter is ignored.
+    /// </summary>
+    public async Task<IReadOnlyList<FrigateDetection>> GetDetectionsAsync(
+        DetectionQuery query,
+        CancellationToken cancellationToken
+    )
+    {
+        var includeNames = (await store.GetRulesAsync(cancellationToken)).Faces;
+        var detections = await (await connections.GetAsync(cancellationToken)).Client.GetDetectionsAsync(
+            includeNames ? query : query with { Names = null },
+            cancellationToken
+        );
+        return includeNames ? detections : [.. detections.Select(s => s.IsPerson ? s with { Name = null } : s)];
+    }
+
+    /// <summary>Returns the known faces, each with its number of training images and its latest detection.</summary>
+    public async Task<IReadOnlyList<(string Name, int? Pictures, FrigateDetection? Last)>> GetKnownFacesAsync(
+        CancellationToken cancellationToken
+    )
+    {
+        if (!(await store.GetRulesAsync(cancellationToken)).Faces)
+        {
+            return [];
+        }
+
+        var client = (await connections.GetAsync(cancellationToken)).Client;
+        var faces = await client.GetFacesAsync(cancellationToken);
+        if (faces.Count == 0)
+        {
+            return [];
+        }
+
+        var detections = await client.GetDetectionsAsync(
+            new()
+            {
+                Label = "person",
+                Names = [.. faces.Select(f => f.Name).Take(MaxLabels)],
+                Limit = MaxLabels,
+            },
+            cancellationToken
+        );
+        List<(string, int?, FrigateDetection?)> known = [];
+        foreach (var (name, pictures) in faces)
+        {
+            var last = detections.FirstOrDefault(s => s.Name == name);
+            // Frequent visits by other people may have pushed this person out of the latest results.
+            if (last is null && detections.Count == MaxLabels && known.Count < MaxLabels)
+            {
+                last = await client.GetDetectionsAsync(
+                    new()
+                    {
+                        Label = "person",
+                        Names = [name],
+                        Limit = 1,
+                    },
+                    cancellationToken
+                )
+                    is [var older, ..]
+                    ? older
+                    : null;
+            }
+
+            known.Add((name, pictures, last));
+        }
+
+        return known;
+    }
+
+    public async Task<FacesView> GetFacesViewAsync(
+        Func<FrigateDetection, DetectionView> toView,
+        CancellationToken cancellationToken
+    )
+    {
+        var rules = await store.GetRulesAsync(cancellationToken);
+        var (known, people) = (
+            await GetKnownFacesAsync(cancellationToken),
+            await GetDetectionsAsync(new() { Label = "person", Limit = MaxLabels }, cancellationToken)
+        );
+        return new(
+            rules.Faces,
+            [
+                .. known
+                    .Select(k => new FaceView(k.Name, k.Pictures, k.Last is { } last ? toView(last) : null))
+                    .OrderByDescending(f => f.Last?.At),
+            ],
+            rules.Faces ? [.. people.Where(p => p.Name is null).Take(12).Select(toView)] : []
+        );
+    }
+
+    public static DetectionView ToView(FrigateDetection detection, ClaimsPrincipal user, CameraViewerAccess viewers) =>
+        new(
+            detection.Id,
+            detection.Camera,
+            detection.Label,
+            detection.Name,
+            detection.Score,
+            detection.Zones,
+            detection.Start,
+            detection.End,
+            viewers.Sign(user, CameraMediaEndpoints.ThumbnailPath(detection.Id)),
+            detection.HasSnapshot ? viewers.Sign(user, CameraMediaEndpoints.SnapshotPath(detection.Id)) : null,
+            detection.HasClip ? viewers.Sign(user, CameraMediaEndpoints.ClipPath(detection.Id)) : null
+        );
+}

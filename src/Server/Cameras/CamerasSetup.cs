@@ -1,0 +1,35 @@
+using Jarvis.Server.Cameras.Frigate;
+using Jarvis.Server.Cameras.Streaming;
+using Jarvis.Server.Cameras.Visitors;
+using Jarvis.Server.Platform.Persistence;
+
+namespace Jarvis.Server.Cameras;
+
+/// <summary>Registers the Frigate camera integration.</summary>
+internal static class CamerasSetup
+{
+    public static IHostApplicationBuilder AddCameras(this IHostApplicationBuilder builder)
+    {
+        builder.AddSchema("cameras", CameraSettingsStore.Tables, CameraImageStore.Table);
+        builder
+            .Services.AddSingleton<CameraSettingsStore>()
+            .AddSingleton<CameraSecrets>()
+            .AddSingleton<NvrConnectionProvider>()
+            .AddSingleton<VisitorAlertDebouncer>()
+            .AddSingleton<MjpegStreamRegistry>()
+            .AddSingleton<LiveVideoRegistry>()
+            .AddSingleton<HlsStreamRegistry>()
+            .AddSingleton<ClipCache>()
+            .AddSingleton<CameraMediaEndpoints>()
+            .AddSingleton<CameraSettingsService>()
+            .AddSingleton<CameraQueryService>();
+        builder
+            .Services.AddSingleton<CameraImageStore>()
+            .AddHostedService(s => s.GetRequiredService<CameraImageStore>());
+        builder.Services.AddSingleton<CameraMonitor>().AddHostedService(s => s.GetRequiredService<CameraMonitor>());
+        builder.Services.ConfigureHttpJsonOptions(o =>
+            o.SerializerOptions.TypeInfoResolverChain.Insert(0, CamerasJson.Default)
+        );
+        return builder;
+    }
+}

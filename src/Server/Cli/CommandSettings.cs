@@ -1,0 +1,34 @@
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.History;
+using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Configuration;
+using Jarvis.Server.Platform.Hosting;
+using Jarvis.Server.Platform.Persistence;
+
+namespace Jarvis.Server.Cli;
+
+/// <summary>Loads the server's settings for commands that do not start the server.</summary>
+internal static class CommandSettings
+{
+    public static IConfiguration Load(ParsedArguments args) => HostingSetup.CreateBuilder(args.Settings).Configuration;
+
+    public static DataFolder GetDataFolder(IConfiguration configuration) =>
+        configuration["Data:Folder"] is ""
+            ? throw new ConfigurationException("Data:Folder is empty. Name a folder, or remove the setting.")
+            : new DataFolder(configuration["Data:Folder"] ?? "data");
+
+    /// <summary>Returns the database schemas of all features in this release.</summary>
+    public static IReadOnlyList<Schema> GetSchemas(ParsedArguments args)
+    {
+        var builder = HostingSetup.CreateBuilder(args.Settings);
+        builder.AddFeatures();
+        return
+        [
+            .. builder.Services.Select(s => s.ImplementationInstance).OfType<Schema>(),
+            EventSchema.Schema,
+            HistoryStore.Schema,
+            // The safety kernel runs its own migrations, so only the number of versions matters here.
+            new Schema("safety", [.. Enumerable.Repeat("", SafetyKernel.StoreVersion)]),
+        ];
+    }
+}

@@ -1,0 +1,28 @@
+using Jarvis.Server.Auth.Accounts;
+
+namespace Jarvis.Server.Cli.Diagnostics;
+
+/// <summary>Reports an administrator password file that is unusable or may not contain the intended password.</summary>
+internal static class PasswordFileCheck
+{
+    public static IEnumerable<CheckResult> Run(IConfiguration configuration)
+    {
+        var file = configuration["JARVIS_ADMIN_PASSWORD_FILE"] is { Length: > 0 } variable
+            ? variable
+            : configuration["Auth:AdminPasswordFile"];
+        if (string.IsNullOrEmpty(file))
+        {
+            yield break;
+        }
+
+        var (password, error) = new AdminPasswordFile(file, "").ReadText();
+        if ((error ?? password?.Warning) is { } problem)
+        {
+            yield return new(
+                CheckStatus.Warn,
+                $"Password file: {problem}",
+                "put only the password on the first line of the file, and save it as UTF-8"
+            );
+        }
+    }
+}

@@ -1,0 +1,93 @@
+using System.Data.Common;
+using System.Globalization;
+using Jarvis.Server.Events;
+using Jarvis.Server.Monitoring;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.HealthChecks;
+using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Monitoring.Storage;
+using Jarvis.Server.Platform.Persistence;
+
+namespace Jarvis.Server.Cli;
+
+/// <summary><c>jarvis rebuild</c>: rebuilds alerts, incidents and findings from the event log.</summary>
+internal static class RebuildCommand
+{
+    public static async Task<int> RunAsync(ParsedArguments args, CancellationToken cancellationToken)
+    {
+        var data = CommandSettings.GetDataFolder(CommandSettings.Load(args));
+        try
+        {
+            if (!File.Exists(data.File("events.db")))
+            {
+                return await FailAsync(
+                    $"there is no events.db in {data.Path}. Specify the data folder with --data DIR."
+                );
+            }
+
+            if (data.IsInUse())
+            {
+                return await FailAsync("the server is running; stop it first.");
+            }
+
+            using var folderLock = data.AcquireLock();
+            if (DataFiles.FindLosses(data).Find(lost => lost.Database is AppDb.Name or DataFiles.Events) is { } loss)
+            {
+                return await FailAsync($"{loss.Message}.");
+            }
+
+            // Only the server migrates, because it takes a backup first.
+            var schema = CommandSettings.GetSchemas(args).Single(s => s.Owner == MonitoringSetup.Owner);
+            if (
+                DataFiles.Inspect(data, AppDb.Name) is { Error: null } state
+                && state.Versions.GetValueOrDefault(schema.Owner) < schema.Steps.Count
+            )
+            {
+                return await FailAsync("jarvis.db needs a migration; start and stop the server once, then try again.");
+            }
+
+            var events = new EventReader(new(data.File("events.db"), TimeProvider.System));
+            using var connection = new SqliteFile(data.File(AppDb.Name), TimeProvider.System, schema).OpenWriter();
+            using var transaction = connection.BeginTransaction(deferred: false);
+            List<string> summary =
+            [
+                RebuildProjection(AlertStore.Projection, "alerts"),
+                RebuildProjection(IncidentStore.Projection, "incidents"),
+                RebuildProjection(HealthScanWorker.Projection, "findings"),
+            ];
+            transaction.Commit();
+            foreach (var line in summary)
+            {
+                await args.Console.Output.WriteLineAsync(line);
+            }
+
+            return 0;
+
+            string RebuildProjection<T>(Projection<T> projection, string label)
+                where T : class, IProjectedEntry<T>
+            {
+                var (eventCount, entryCount, correctedCount) = projection.Rebuild(connection, after =>
+                {
+                    cancellationToken.ThrowIfCancellationRequested();
+                    return events.ReadAfter(after, projection.Family, EventQuery.MaxLimit);
+                });
+                return string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"Rebuilt {entryCount} {label} from {eventCount} events; "
+                        + $"{(correctedCount == 0 ? "all matched the event log" : $"{correctedCount} did not match the event log")}."
+                );
+            }
+        }
+        catch (Exception e)
+            when (e is DbException or IOException or UnauthorizedAccessException or SchemaTooNewException)
+        {
+            return await FailAsync($"nothing was changed: {e.Message}");
+        }
+
+        async Task<int> FailAsync(string reason)
+        {
+            await args.Console.Error.WriteLineAsync($"jarvis: {reason}");
+            return CliCommands.Failed;
+        }
+    }
+}

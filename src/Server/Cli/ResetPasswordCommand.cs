@@ -1,0 +1,196 @@
+using System.Data.Common;
+using System.Text;
+using Jarvis.Server.Auth;
+using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Platform.Inputs;
+using Jarvis.Server.Platform.Persistence;
+
+namespace Jarvis.Server.Cli;
+
+/// <summary>
+/// <c>jarvis admin reset-password</c>: replaces a forgotten password. Requires access to the data folder.
+/// </summary>
+internal static class ResetPasswordCommand
+{
+    public static async Task<int> RunAsync(ParsedArguments args, CancellationToken cancellationToken)
+    {
+        var configuration = CommandSettings.Load(args);
+        var data = CommandSettings.GetDataFolder(configuration);
+        var admin = configuration["Auth:AdminUser"] ?? "admin";
+        var user = Account.NormalizeName(args.Flags.GetValueOrDefault("--user", admin));
+        try
+        {
+            if (!File.Exists(data.File("jarvis.db")))
+            {
+                return await FailAsync(
+                    $"there is no jarvis.db in {data.Path}. Specify the data folder with --data DIR."
+                );
+            }
+
+            var password = await ReadPasswordAsync(args, cancellationToken);
+            if (password is null)
+            {
+                return await FailAsync("the passwords do not match; nothing was changed.");
+            }
+
+            if (password.Length is < AdminPasswordFile.MinLength or > LoginRequest.MaxPasswordLength)
+            {
+                return await FailAsync(
+                    $"the password has {password.Length} characters, but must have {AdminPasswordFile.MinLength} to "
+                        + $"{LoginRequest.MaxPasswordLength}."
+                );
+            }
+
+            if (!PasswordReset.Apply(data, user, password, TimeProvider.System))
+            {
+                return await FailAsync(
+                    $"there is no account '{user}'. To create the first account, open the setup link that the "
+                        + $"server prints at startup."
+                );
+            }
+
+            await args.Console.Output.WriteLineAsync(
+                $"Changed the password of {user} and ended the account's sessions."
+            );
+            if (user == admin)
+            {
+                await UpdatePasswordFilesAsync(configuration, data, password);
+            }
+
+            return 0;
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or DbException)
+        {
+            return await FailAsync(e.Message);
+        }
+
+        async Task<int> FailAsync(string reason)
+        {
+            await args.Console.Error.WriteLineAsync($"jarvis: {reason}");
+            return CliCommands.Failed;
+        }
+
+        // The emergency sign-in checks only the password file. At startup, the server ignores a file whose password it
+        // has already applied.
+        async Task UpdatePasswordFilesAsync(IConfiguration configuration, DataFolder data, string password)
+        {
+            var configuredFile = configuration["JARVIS_ADMIN_PASSWORD_FILE"] is { Length: > 0 } variable
+                ? variable
+                : configuration["Auth:AdminPasswordFile"];
+            foreach (
+                var file in new[] { data.File("admin-password"), configuredFile }
+                    .OfType<string>()
+                    .Where(File.Exists)
+                    .Select(Path.GetFullPath)
+                    .Distinct(StringComparer.Ordinal)
+            )
+            {
+                try
+                {
+                    ReplaceFirstLine(file, password);
+                    await args.Console.Output.WriteLineAsync($"Updated {file}.");
+                }
+                catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+                {
+                    await args.Console.Error.WriteLineAsync(
+                        $"jarvis: the password was changed, but {file} could not be updated: "
+                            + $"{e.Message} A restart will not restore the old password. "
+                            + $"Write the new password to that file for the emergency sign-in."
+                    );
+                }
+            }
+        }
+    }
+
+    private static void ReplaceFirstLine(string path, string password)
+    {
+        if (char.IsWhiteSpace(password[^1]))
+        {
+            // The next start would read a different password from the file and apply it.
+            throw new IOException("A password file cannot hold a password that ends in white space.");
+        }
+
+        var file = File.ResolveLinkTarget(path, returnFinalTarget: true)?.FullName ?? path;
+        // A rename could replace even a read-only file. Open the file for writing first, to respect its permissions.
+        using (new FileStream(file, FileMode.Open, FileAccess.Write)) { }
+
+        var tempFile = $"{file}.{Guid.NewGuid():N}.new";
+        var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
+        if (!OperatingSystem.IsWindows())
+        {
+            options.UnixCreateMode = File.GetUnixFileMode(file);
+        }
+
+        try
+        {
+            using (var writer = new StreamWriter(tempFile, options))
+            {
+                writer.Write(password + "\n");
+                using var oldLines = new StringReader(TextFile.Read(file));
+                oldLines.ReadLine();
+                while (oldLines.ReadLine() is { } line)
+                {
+                    writer.Write(line + "\n");
+                }
+            }
+
+            File.Move(tempFile, file, overwrite: true);
+        }
+        finally
+        {
+            File.Delete(tempFile);
+        }
+    }
+
+    private static async Task<string?> ReadPasswordAsync(ParsedArguments args, CancellationToken cancellationToken)
+    {
+        if (args.Flags.TryGetValue("--password-file", out var file))
+        {
+            return await WarnIfAmbiguousAsync(PasswordText.FromFile(file), args.Console);
+        }
+
+        if (args.Console.Input() is { } input)
+        {
+            var password = PasswordText.FromText(await input.ReadLineAsync(cancellationToken) ?? "");
+            if (password.Value.Any(c => c is '\0' or '\uFFFD'))
+            {
+                throw new IOException("Standard input is not valid UTF-8. Use --password-file for other encodings.");
+            }
+
+            return await WarnIfAmbiguousAsync(password, args.Console);
+        }
+
+        var first = PromptForPassword(args.Console, "New password: ");
+        return first == PromptForPassword(args.Console, "Confirm password: ") ? first : null;
+    }
+
+    private static async Task<string> WarnIfAmbiguousAsync(PasswordText password, CommandConsole commandConsole)
+    {
+        if (password.Warning is { } warning)
+        {
+            await commandConsole.Error.WriteLineAsync($"jarvis: warning: {warning}");
+        }
+
+        return password.Value;
+    }
+
+    private static string PromptForPassword(CommandConsole commandConsole, string prompt)
+    {
+        commandConsole.Output.Write(prompt);
+        var typed = new StringBuilder();
+        while (Console.ReadKey(intercept: true) is var key && key.Key != ConsoleKey.Enter)
+        {
+            if (key.Key == ConsoleKey.Backspace)
+            {
+                typed.Length = Math.Max(0, typed.Length - 1);
+            }
+            else if (!char.IsControl(key.KeyChar))
+            {
+                typed.Append(key.KeyChar);
+            }
+        }
+
+        commandConsole.Output.WriteLine();
+        return typed.ToString();
+    }
+}

@@ -1,0 +1,45 @@
+using Jarvis.Server.Clusters.History;
+using Jarvis.Server.Clusters.State;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
+
+namespace Jarvis.Server.Clusters;
+
+/// <summary>Reports whether each cluster is reachable and whether metric history is being stored.</summary>
+internal sealed class ClusterHealthCheck(LiveClusters clusters, MetricHistory history) : IHealthCheck
+{
+    public Task<HealthCheckResult> CheckHealthAsync(
+        HealthCheckContext context,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var problems = clusters
+            .All.Where(c => !c.Entry.Paused)
+            .Select(c => c.Current.View)
+            .Select(DescribeProblem)
+            .OfType<string>()
+            .ToList();
+        if (history.Health is { Available: false, Trouble: var reason })
+        {
+            problems.Add($"metric history is not being stored: {reason}");
+        }
+
+        return Task.FromResult(
+            problems.Count > 0
+                ? HealthCheckResult.Degraded(string.Join("; ", problems))
+                : HealthCheckResult.Healthy(
+                    clusters.All.Count == 0
+                        ? "no cluster is configured"
+                        : $"{clusters.All.Count(c => !c.Entry.Paused)} monitored"
+                )
+        );
+    }
+
+    private static string? DescribeProblem(ClusterView view) =>
+        view.Header switch
+        {
+            { BlindSince: { } since } header => $"{view.Key} has been unreachable since {since:u}: {header.Trouble}",
+            { ObservedAt: null } header =>
+                $"{view.Key} has not been read yet{(header.Trouble is { } error ? $": {error}" : "")}",
+            _ => null,
+        };
+}

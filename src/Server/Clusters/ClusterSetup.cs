@@ -1,0 +1,98 @@
+using Jarvis.Server.Clusters.History;
+using Jarvis.Server.Clusters.Polling;
+using Jarvis.Server.Clusters.Privileges;
+using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Clusters.Queries.Backups;
+using Jarvis.Server.Clusters.Queries.Checks;
+using Jarvis.Server.Clusters.Queries.Guests;
+using Jarvis.Server.Clusters.Registry;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Demo;
+using Jarvis.Server.Platform.Persistence;
+using Microsoft.Extensions.Options;
+
+namespace Jarvis.Server.Clusters;
+
+/// <summary>The clusters as configured.</summary>
+internal sealed class ConfiguredClusters
+{
+    public List<ClusterOptions> Clusters { get; } = [];
+}
+
+internal static class ClusterSetup
+{
+    public static IHostApplicationBuilder AddCluster(this IHostApplicationBuilder builder)
+    {
+        builder.AddMetricHistory();
+        builder.Services.AddSingleton(
+            new SchemaTarget(DataFiles.History, HistoryStore.Schema.Owner, HistoryStore.Schema.Steps.Count)
+        );
+        builder
+            .Services.AddOptions<ConfiguredClusters>()
+            .Configure<IConfiguration>((o, c) => c.GetSection("Clusters").Bind(o.Clusters))
+            .Validate(
+                o => o.Clusters.DistinctBy(c => c.Key, StringComparer.Ordinal).Count() == o.Clusters.Count,
+                "Clusters: two clusters have the same Key. Each key must be unique."
+            )
+            .ValidateOnStart();
+        builder.Services.AddSingleton<IReadOnlyList<ClusterOptions>>(s =>
+            s.GetRequiredService<IOptions<ConfiguredClusters>>().Value.Clusters
+        );
+        builder.Services.AddOptions<DemoOptions>().BindConfiguration("Demo");
+        builder.AddSchema(ClusterStore.Owner, ClusterStore.Tables).AddSchema("past", ClusterStateHistory.Tables);
+        builder
+            .Services.AddSingleton<LiveClusters>()
+            .AddSingleton<ClusterStore>()
+            .AddSingleton<TokenFiles>()
+            .AddSingleton<ClusterConnectionTester>();
+        builder
+            .Services.AddSingleton<ClusterMeters>()
+            .AddSingleton<ClusterClients>()
+            .AddSingleton<ClusterStateHistory>()
+            .AddSingleton<ChangeRecorder>()
+            .AddSingleton<PollerSupervisor>();
+        builder
+            .Services.AddSingleton<ClusterResponseWriter>()
+            .AddSingleton<LookupService>()
+            .AddSingleton<BackupLister>()
+            .AddSingleton<MetricsReader>()
+            .AddSingleton<LiveStateReader>()
+            .AddSingleton<GuestStopAnalyzer>()
+            .AddSingleton<GuestAgentTracker>()
+            .AddSingleton<CheckPacing>()
+            .AddSingleton<GuestFileSystems>()
+            .AddSingleton(_ => LocalMachine.Read())
+            .AddSingleton<SelfLocator>()
+            .AddSingleton<BackupVolumeReader>()
+            .AddSingleton<HaReplicaReader>()
+            .AddSingleton<HealthDataReader>()
+            .AddSingleton<CephLocator>()
+            .AddSingleton<CephNooutLog>()
+            .AddSingleton<UncheckedItems>()
+            .AddSingleton<SafetySnapshotService>()
+            .AddSingleton<WriteAccess>();
+        builder
+            .Services.AddSingleton<TemperaturePoller>()
+            .AddHostedService(s => s.GetRequiredService<TemperaturePoller>());
+        builder.Services.AddSingleton<ClusterRegistry>().AddHostedService(s => s.GetRequiredService<ClusterRegistry>());
+        builder.Services.AddHealthChecks().AddCheck<ClusterHealthCheck>("clusters");
+        builder.Services.ConfigureHttpJsonOptions(o =>
+        {
+            foreach (
+                var context in (System.Text.Json.Serialization.JsonSerializerContext[])
+                    [ClusterJson.Default, ClusterRegistryJson.Default, LookupJson.Default]
+            )
+            {
+                o.SerializerOptions.TypeInfoResolverChain.Insert(0, context);
+            }
+        });
+        return builder;
+    }
+
+    public static void MapCluster(this WebApplication app)
+    {
+        app.MapClusterApi();
+        app.MapClusterRegistryApi();
+        app.MapLookupApi();
+    }
+}

@@ -1,0 +1,405 @@
+using System.Globalization;
+using System.IO.Compression;
+using System.Text.Json;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Persistence;
+using Microsoft.Data.Sqlite;
+
+namespace Jarvis.Server.Clusters.History;
+
+/// <summary>
+/// Reconstructs the state of a cluster at a past time, from hourly snapshots and the events after them.
+/// </summary>
+internal sealed partial class ClusterStateHistory(
+    AppDb db,
+    EventLog events,
+    TimeProvider clock,
+    ILogger<ClusterStateHistory> log
+)
+{
+    internal const string Tables = """
+        CREATE TABLE cluster_snapshots (cluster TEXT NOT NULL, event INTEGER NOT NULL, at INTEGER NOT NULL, state BLOB NOT NULL, PRIMARY KEY (cluster, event)) WITHOUT ROWID;
+        CREATE INDEX cluster_snapshots_at ON cluster_snapshots (cluster, at);
+        """;
+
+    private const int MaxEventPages = 20;
+    private static readonly TimeSpan SnapshotInterval = TimeSpan.FromHours(1);
+    private readonly Dictionary<string, (string Instance, long Taken)> _lastSnapshots = new(StringComparer.Ordinal);
+    private readonly Lock _lock = new();
+
+    /// <summary>
+    /// Saves a snapshot after the first poll and then once per interval. Call this after posting the events of all
+    /// earlier changes.
+    /// </summary>
+    public void Record(ClusterView view)
+    {
+        if (view.Header is { ObservedAt: null } or { BlindSince: not null })
+        {
+            return;
+        }
+
+        lock (_lock)
+        {
+            if (
+                _lastSnapshots.TryGetValue(view.Key, out var last)
+                && last.Instance == view.Header.Instance
+                && clock.GetElapsedTime(last.Taken) < SnapshotInterval
+            )
+            {
+                return;
+            }
+
+            _lastSnapshots[view.Key] = (view.Header.Instance, clock.GetTimestamp());
+        }
+
+        // The event is appended immediately, on the thread that posts the other events, to fix its position in the log.
+        _ = SaveSnapshotAsync(
+            view,
+            events.AppendAsync(
+                new()
+                {
+                    Type = "cluster.snapshot",
+                    Severity = Severity.Info,
+                    Source = Source.System,
+                    Cluster = view.Key,
+                    Summary = $"Saved a snapshot of the state of {view.Header.Name} for the history.",
+                },
+                CancellationToken.None
+            )
+        );
+    }
+
+    /// <summary>Returns null if nothing was recorded before that time.</summary>
+    /// <exception cref="EventLogUnavailableException">The events cannot be read.</exception>
+    public async Task<HistoricalClusterState?> GetStateAtAsync(
+        LiveCluster cluster,
+        DateTimeOffset at,
+        CancellationToken cancellationToken
+    )
+    {
+        var nearest = await FindNearestSnapshotAsync(cluster.Key, at, cancellationToken);
+        var firstObserved = (
+            await events.ReadAsync(
+                new()
+                {
+                    Type = "cluster.observed",
+                    Cluster = cluster.Key,
+                    To = at,
+                    Limit = 1,
+                },
+                cancellationToken
+            )
+        ).Items
+            is [var observed]
+            ? observed
+            : null;
+        if (firstObserved is null && nearest is null)
+        {
+            return null;
+        }
+
+        var (afterEventId, baselineTime, baseline) =
+            nearest is { } snapshot && snapshot.Event > (firstObserved?.Id ?? 0)
+                ? (snapshot.Event, snapshot.At, snapshot.State)
+                : (firstObserved!.Id, firstObserved.At, StateBaseline.Read(firstObserved.Event.Data));
+        var (guests, allGuests) = await GetLastEventPerTargetAsync(
+            cluster,
+            "guest",
+            afterEventId,
+            at,
+            cancellationToken
+        );
+        var (nodes, allNodes) = await GetLastEventPerTargetAsync(cluster, "node", afterEventId, at, cancellationToken);
+        var (storages, allStorages) = await GetLastEventPerTargetAsync(
+            cluster,
+            "storage",
+            afterEventId,
+            at,
+            cancellationToken
+        );
+        var quorum = await FindLatestEventAsync(cluster, "quorum", afterEventId, at, cancellationToken);
+        var unreachableEvent = await FindLatestEventAsync(
+            cluster,
+            "cluster.blind",
+            afterEventId,
+            at,
+            cancellationToken
+        );
+        var reachableEvent = await FindLatestEventAsync(
+            cluster,
+            "cluster.sighted",
+            afterEventId,
+            at,
+            cancellationToken
+        );
+
+        var rows = (baseline?.Guests ?? new Dictionary<string, IReadOnlyList<int>>())
+            .SelectMany(g =>
+                g.Value.Select(vmid =>
+                {
+                    var parts = g.Key.Split(' ', 2);
+                    return new HistoricalGuestState(vmid, cluster.Current.Guest(vmid)?.Name, parts[0], parts[^1], null);
+                })
+            )
+            .ToDictionary(g => g.Vmid);
+        foreach (var (target, (row, newState)) in guests)
+        {
+            if (!int.TryParse(target, NumberStyles.None, CultureInfo.InvariantCulture, out var vmid))
+            {
+                continue;
+            }
+
+            if (newState is { Status: "gone" })
+            {
+                rows.Remove(vmid);
+            }
+            else
+            {
+                rows[vmid] = new(
+                    vmid,
+                    newState?.Name ?? rows.GetValueOrDefault(vmid)?.Name,
+                    newState?.Node ?? row.Event.Node,
+                    newState?.Status ?? "unknown",
+                    row.At
+                );
+            }
+        }
+
+        string[] gaps =
+        [
+            .. baseline is null ? (string[])["The initial state was not saved, so only later changes are listed."] : [],
+            .. allGuests && allNodes && allStorages
+                ? (string[])[]
+                :
+                [
+                    "There are too many events to read them all. Older changes may be missing, so some items may "
+                        + "show their initial state.",
+                ],
+        ];
+        return new(
+            cluster.Key,
+            at,
+            baselineTime,
+            unreachableEvent is not null && unreachableEvent.Id > (reachableEvent?.Id ?? 0)
+                ? unreachableEvent.At
+                : null,
+            quorum is null ? baseline?.Quorate : quorum.Event.Type == "quorum.regained",
+            ApplyChanges(baseline?.Nodes, nodes),
+            ApplyChanges(baseline?.Storages, storages),
+            rows.Values.CountBy(g => g.Status).ToDictionary(c => c.Key, c => c.Value),
+            [.. rows.Values.OrderBy(g => g.Vmid)],
+            0,
+            gaps
+        );
+    }
+
+    /// <summary>Deletes the snapshots that are older than the given time.</summary>
+    public Task DeleteOlderThanAsync(DateTimeOffset cutoff, CancellationToken cancellationToken) =>
+        db.WriteAsync(
+            connection =>
+                Execute(
+                    connection,
+                    "DELETE FROM cluster_snapshots WHERE at < $at",
+                    ("$at", cutoff.ToUnixTimeMilliseconds())
+                ),
+            cancellationToken
+        );
+
+    private async Task SaveSnapshotAsync(ClusterView view, ValueTask<long> appendEvent)
+    {
+        try
+        {
+            var eventId = await appendEvent;
+            var state = Compress(StateBaseline.Serialize(view));
+            await db.WriteAsync(
+                connection =>
+                    Execute(
+                        connection,
+                        "INSERT OR REPLACE INTO cluster_snapshots VALUES ($cluster, $event, $at, $state)",
+                        ("$cluster", view.Key),
+                        ("$event", eventId),
+                        ("$at", clock.GetUtcNow().ToUnixTimeMilliseconds()),
+                        ("$state", state)
+                    ),
+                CancellationToken.None
+            );
+        }
+        catch (Exception e) when (e is EventLogUnavailableException or SqliteException or ObjectDisposedException)
+        {
+            LogSnapshotNotSaved(view.Key, e.Message);
+            lock (_lock)
+            {
+                _lastSnapshots.Remove(view.Key);
+            }
+        }
+    }
+
+    private async Task<(long Event, DateTimeOffset At, StateBaseline State)?> FindNearestSnapshotAsync(
+        string cluster,
+        DateTimeOffset at,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            return await db.ReadAsync<(long, DateTimeOffset, StateBaseline)?>(
+                connection =>
+                {
+                    using var command = CreateCommand(
+                        connection,
+                        "SELECT event, at, state FROM cluster_snapshots WHERE cluster = $cluster AND at <= $at ORDER "
+                            + "BY at DESC LIMIT 1",
+                        ("$cluster", cluster),
+                        ("$at", at.ToUnixTimeMilliseconds())
+                    );
+                    using var row = command.ExecuteReader();
+                    return row.Read()
+                        ? (
+                            row.GetInt64(0),
+                            DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(1)),
+                            Decompress((byte[])row[2])
+                        )
+                        : null;
+                },
+                cancellationToken
+            );
+        }
+        catch (SqliteException)
+        {
+            // The state can also be reconstructed from the events since the first poll.
+            return null;
+        }
+    }
+
+    /// <summary>Returns the last event of each target in a range, and whether all events were read.</summary>
+    private async Task<(
+        Dictionary<string, (EventRow Row, StateChangeData? Became)> Last,
+        bool All
+    )> GetLastEventPerTargetAsync(
+        LiveCluster cluster,
+        string eventType,
+        long after,
+        DateTimeOffset at,
+        CancellationToken cancellationToken
+    )
+    {
+        Dictionary<string, (EventRow, StateChangeData?)> last = new(StringComparer.Ordinal);
+        long? before = null;
+        for (var page = 0; page < MaxEventPages; page++)
+        {
+            var result = await events.ReadAsync(
+                new()
+                {
+                    Type = eventType,
+                    Cluster = cluster.Key,
+                    After = after,
+                    To = at,
+                    Before = before,
+                    Limit = EventQuery.MaxLimit,
+                },
+                cancellationToken
+            );
+            foreach (var row in result.Items)
+            {
+                if (row.Event.Target?.Split('/', 2) is [_, var name])
+                {
+                    last.TryAdd(name, (row, StateChangeData.Read(row.Event.Data)));
+                }
+            }
+
+            if (result.Next is null)
+            {
+                return (last, true);
+            }
+
+            before = result.Next;
+        }
+
+        return (last, false);
+    }
+
+    private async Task<EventRow?> FindLatestEventAsync(
+        LiveCluster cluster,
+        string eventType,
+        long after,
+        DateTimeOffset at,
+        CancellationToken cancellationToken
+    ) =>
+        (
+            await events.ReadAsync(
+                new()
+                {
+                    Type = eventType,
+                    Cluster = cluster.Key,
+                    After = after,
+                    To = at,
+                    Limit = 1,
+                },
+                cancellationToken
+            )
+        ).Items
+            is [var latest]
+            ? latest
+            : null;
+
+    private static Dictionary<string, string> ApplyChanges(
+        IReadOnlyDictionary<string, string>? baseline,
+        Dictionary<string, (EventRow Row, StateChangeData? Became)> last
+    )
+    {
+        var statuses = (baseline ?? new Dictionary<string, string>()).ToDictionary(StringComparer.Ordinal);
+        foreach (var (name, (_, newState)) in last)
+        {
+            statuses[name] = newState?.Status ?? "unknown";
+        }
+
+        return statuses.OrderBy(a => a.Key, StringComparer.Ordinal).ToDictionary(a => a.Key, a => a.Value);
+    }
+
+    private static byte[] Compress(JsonElement state)
+    {
+        using var target = new MemoryStream();
+        using (var brotli = new BrotliStream(target, CompressionLevel.Optimal))
+        {
+            brotli.Write(JsonSerializer.SerializeToUtf8Bytes(state, StateJson.Default.JsonElement));
+        }
+
+        return target.ToArray();
+    }
+
+    private static StateBaseline Decompress(byte[] state)
+    {
+        using var brotli = new BrotliStream(new MemoryStream(state), CompressionMode.Decompress);
+        return JsonSerializer.Deserialize(brotli, StateJson.Default.StateBaseline)!;
+    }
+
+    private static void Execute(
+        SqliteConnection connection,
+        string sql,
+        params ReadOnlySpan<(string Name, object Value)> values
+    )
+    {
+        using var command = CreateCommand(connection, sql, values);
+        command.ExecuteNonQuery();
+    }
+
+    private static SqliteCommand CreateCommand(
+        SqliteConnection connection,
+        string sql,
+        params ReadOnlySpan<(string Name, object Value)> values
+    )
+    {
+        var command = connection.CreateCommand();
+        command.CommandText = sql;
+        foreach (var (name, value) in values)
+        {
+            command.Parameters.AddWithValue(name, value);
+        }
+
+        return command;
+    }
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Could not save a state snapshot of {Cluster}: {Reason}")]
+    private partial void LogSnapshotNotSaved(string cluster, string reason);
+}

@@ -1,0 +1,73 @@
+using Jarvis.Server.Clusters.State;
+
+namespace Jarvis.Server.Clusters.History;
+
+/// <summary>Converts the metrics of a cluster view to a history sample. Target names are cached.</summary>
+internal sealed class HistorySampleBuilder
+{
+    private readonly Dictionary<int, string> _guestTargets = [];
+    private readonly Dictionary<string, string> _otherTargets = new(StringComparer.Ordinal);
+    private readonly List<HistoryPoint> _points = [];
+
+    /// <summary>The result is valid until the next call.</summary>
+    public HistorySample Build(ClusterView view, IEnumerable<HistoryPoint> fileSystems)
+    {
+        _points.Clear();
+        foreach (var node in view.Nodes)
+        {
+            if (node.Status is NodeStatus.Online)
+            {
+                _points.Add(new(GetTargetName("node/", node.Name), node.Cpu, node.Memory, node.RootUsed));
+            }
+        }
+
+        foreach (var guest in view.Guests)
+        {
+            if (guest.Status is GuestStatus.Unknown || guest.Template)
+            {
+                continue;
+            }
+
+            if (!_guestTargets.TryGetValue(guest.Vmid, out var target))
+            {
+                _guestTargets[guest.Vmid] = target = $"guest/{guest.Vmid}";
+            }
+
+            _points.Add(
+                guest.Status is GuestStatus.Running
+                    ? new(
+                        target,
+                        guest.Cpu,
+                        guest.Memory,
+                        guest.Disk,
+                        guest.NetIn,
+                        guest.NetOut,
+                        guest.DiskRead,
+                        guest.DiskWrite
+                    )
+                    : new(target, Disk: guest.Disk)
+            );
+        }
+
+        foreach (var storage in view.Storages)
+        {
+            if (storage.Used is { } used)
+            {
+                _points.Add(new(GetTargetName("storage/", storage.Id), Disk: used));
+            }
+        }
+
+        _points.AddRange(fileSystems);
+        return new(view.Key, view.Header.ObservedAt ?? default, _points);
+    }
+
+    private string GetTargetName(string prefix, string name)
+    {
+        if (!_otherTargets.TryGetValue(name, out var target) || !target.StartsWith(prefix, StringComparison.Ordinal))
+        {
+            _otherTargets[name] = target = prefix + name;
+        }
+
+        return target;
+    }
+}

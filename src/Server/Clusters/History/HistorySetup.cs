@@ -1,0 +1,12 @@
+namespace Jarvis.Server.Clusters.History;
+
+public static class HistorySetup
+{
+    /// <summary>Registers the metric history. Its file is opened in the background.</summary>
+    public static IHostApplicationBuilder AddMetricHistory(this IHostApplicationBuilder builder)
+    {
+        builder.Services.AddSingleton<MetricHistory>();
+        builder.Services.AddHostedService(services => services.GetRequiredService<MetricHistory>());
+        return builder;
+    }
+}

@@ -1,0 +1,92 @@
+using System.Diagnostics;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Realtime;
+using Microsoft.AspNetCore.Authorization;
+using Microsoft.AspNetCore.SignalR;
+
+namespace Jarvis.Server.Clusters.Hubs;
+
+/// <summary><c>/hubs/cluster</c>: the live state of the clusters.</summary>
+[Authorize]
+internal sealed class ClusterHub(ClusterBroadcaster broadcaster, LiveClusters clusters)
+    : Hub<IClusterClient>,
+        IClusterHub
+{
+    private const string ConnectionKey = "screen";
+
+    public override async Task OnConnectedAsync()
+    {
+        if (broadcaster.TryAdd(Context) is not { } connection)
+        {
+            await FailAsync("TOO_MANY_CONNECTIONS", "Too many live connections. Close some tabs and try again.");
+            Context.Abort();
+            return;
+        }
+
+        Context.Items[ConnectionKey] = connection;
+        HubRateLimit.Attach(Context);
+    }
+
+    public override Task OnDisconnectedAsync(Exception? exception)
+    {
+        if (Connection is { } connection)
+        {
+            broadcaster.Remove(connection);
+        }
+
+        HubRateLimit.Detach(Context);
+        return Task.CompletedTask;
+    }
+
+    public async Task Subscribe(string? cluster, string scope)
+    {
+        if (!await CheckRateLimitAsync())
+        {
+            return;
+        }
+
+        if (cluster is not null && clusters.Find(cluster) is null)
+        {
+            await FailAsync(
+                "CLUSTER_UNKNOWN",
+                $"Unknown cluster key. Available keys: {string.Join(", ", clusters.All.Select(c => c.Key))}."
+            );
+        }
+        else if (SubscriptionScope.Parse(cluster, scope) is not { } parsedScope)
+        {
+            await FailAsync(
+                "BAD_SCOPE",
+                "The scope must be 'cluster', or 'node/NAME' or 'guest/VMID' together with a cluster key."
+            );
+        }
+        else
+        {
+            Connection?.SetScope(parsedScope);
+        }
+    }
+
+    public async Task Resync()
+    {
+        if (await CheckRateLimitAsync())
+        {
+            Connection?.Refresh();
+        }
+    }
+
+    private ClusterHubConnection? Connection =>
+        Context.Items.TryGetValue(ConnectionKey, out var connection) ? connection as ClusterHubConnection : null;
+
+    private async Task<bool> CheckRateLimitAsync()
+    {
+        if (HubRateLimit.TryAcquire(Context))
+        {
+            return true;
+        }
+
+        await FailAsync("RATE_LIMITED", HubRateLimit.DefaultMessage);
+        return false;
+    }
+
+    private Task FailAsync(string code, string message) =>
+        Clients.Caller.Failed(code, message, Activity.Current?.Id ?? Context.ConnectionId);
+}

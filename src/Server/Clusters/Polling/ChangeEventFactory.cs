@@ -1,0 +1,392 @@
+using Jarvis.Server.Clusters.History;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Events;
+
+namespace Jarvis.Server.Clusters.Polling;
+
+/// <summary>
+/// Converts a change of cluster state to events. Changes in metrics go to the metric history instead.
+/// </summary>
+internal static class ChangeEventFactory
+{
+    public static IEnumerable<NewEvent> Create(ClusterChange change)
+    {
+        var (before, after) = (change.Before.View, change.After.View);
+        var events =
+            before.Header.ObservedAt is null && after.Header.ObservedAt is not null
+                ? InitialEvents(after)
+                : HeaderEvents(before.Header, after.Header)
+                    .Concat(NodeEvents(change))
+                    .Concat(GuestEvents(change))
+                    .Concat(StorageEvents(change))
+                    .Concat(TaskEvents(change));
+        return events.Select(e => e with { Cluster = change.Cluster.Key });
+    }
+
+    /// <summary>
+    /// The first poll establishes the baseline, so its nodes, guests and storages are not reported as added.
+    /// </summary>
+    private static IEnumerable<NewEvent> InitialEvents(ClusterView view) =>
+        HeaderEvents(view.Header with { Quorate = true, BlindSince = null }, view.Header)
+            .Prepend(
+                CreateEvent(
+                    "cluster.observed",
+                    Severity.Info,
+                    $"Monitoring {view.Header.Name}: {Pluralize(view.Nodes.Count, "node")}, {Pluralize(view.Guests.Count, "guest")}, {Pluralize(view.Storages.Count, "storage")}."
+                ) with
+                {
+                    Data = StateBaseline.Serialize(view),
+                }
+            );
+
+    private static IEnumerable<NewEvent> HeaderEvents(ClusterHeader before, ClusterHeader after)
+    {
+        if (before.BlindSince is null && after.BlindSince is not null)
+        {
+            yield return CreateEvent(
+                "cluster.blind",
+                Severity.Critical,
+                $"{after.Name} is unreachable: {after.Trouble ?? "no response"}"
+            );
+        }
+        else if (before.BlindSince is { } since && after.BlindSince is null)
+        {
+            yield return CreateEvent(
+                "cluster.sighted",
+                Severity.Info,
+                $"{after.Name} is reachable again. It had been unreachable since {since:HH:mm:ss} UTC."
+            );
+        }
+
+        if (before.Quorate is not false && after.Quorate is false)
+        {
+            yield return CreateEvent(
+                "quorum.lost",
+                Severity.Critical,
+                $"{after.Name} has lost quorum. Nothing can be started or changed until quorum is restored."
+            );
+        }
+        else if (before.Quorate is false && after.Quorate is true)
+        {
+            yield return CreateEvent("quorum.regained", Severity.Info, $"{after.Name} is quorate again.");
+        }
+
+        if (before.Access is not null && after.Access is { } access && !ReferenceEquals(before.Access, access))
+        {
+            yield return CreateEvent(
+                "access.changed",
+                access.Missing.Count > 0 ? Severity.Warning : Severity.Info,
+                access.Missing.Count > 0
+                    ? $"The API token lacks privileges that monitoring needs: {string.Join(", ", access.Missing)}."
+                    : "The API token has all privileges that monitoring needs."
+            );
+        }
+    }
+
+    private static IEnumerable<NewEvent> NodeEvents(ClusterChange change)
+    {
+        foreach (var node in change.Delta.Nodes ?? [])
+        {
+            var old = change.Before.Node(node.Name);
+            var newEvent = (old, node) switch
+            {
+                (null, _) => CreateEvent("node.added", Severity.Info, $"Node {node.Name} joined."),
+                ({ Missing: false }, { Missing: true }) => CreateEvent(
+                    "node.missing",
+                    Severity.Error,
+                    $"Node {node.Name} is no longer listed."
+                ),
+                ({ Missing: true }, { Missing: false }) => CreateEvent(
+                    "node.returned",
+                    Severity.Info,
+                    $"Node {node.Name} is listed again."
+                ),
+                ({ Status: not NodeStatus.Offline }, { Status: NodeStatus.Offline }) => CreateEvent(
+                    "node.offline",
+                    Severity.Critical,
+                    $"Node {node.Name} is offline."
+                ),
+                ({ Status: not NodeStatus.Online }, { Status: NodeStatus.Online }) => CreateEvent(
+                    "node.online",
+                    Severity.Info,
+                    $"Node {node.Name} is online."
+                ),
+                ({ Status: not NodeStatus.Unknown }, { Status: NodeStatus.Unknown }) => CreateEvent(
+                    "node.unknown",
+                    Severity.Warning,
+                    $"Proxmox reports the status of node {node.Name} as unknown."
+                ),
+                _ when old.StartedAt is { } previous && node.StartedAt > previous => CreateEvent(
+                    "node.rebooted",
+                    Severity.Warning,
+                    $"Node {node.Name} was restarted."
+                ),
+                _ when old.Version is { } previous && node.Version is { } current && previous != current => CreateEvent(
+                    "node.upgraded",
+                    Severity.Info,
+                    $"Node {node.Name} changed from Proxmox VE {previous} to {current}."
+                ),
+                _ => null,
+            };
+            if (newEvent is not null)
+            {
+                yield return newEvent with
+                {
+                    Node = node.Name,
+                    Target = $"node/{node.Name}",
+                    Data = new StateChangeData(StateBaseline.FormatStatus(node.Status, node.Missing)).ToData(),
+                };
+            }
+        }
+    }
+
+    private static IEnumerable<NewEvent> GuestEvents(ClusterChange change)
+    {
+        foreach (var guest in change.Delta.Guests ?? [])
+        {
+            var old = change.Before.Guest(guest.Vmid);
+            foreach (
+                var newEvent in EventsForGuest(
+                    old,
+                    guest,
+                    change.After.Node(guest.Node)?.Status is not NodeStatus.Online
+                )
+            )
+            {
+                yield return newEvent with
+                {
+                    Node = guest.Node,
+                    Target = $"guest/{guest.Vmid}",
+                    Data = new StateChangeData(
+                        StateBaseline.FormatStatus(guest.Status, guest.Missing),
+                        guest.Node,
+                        guest.Name
+                    ).ToData(),
+                };
+            }
+        }
+
+        foreach (var vmid in change.Delta.RemovedGuests ?? [])
+        {
+            if (change.Before.Guest(vmid) is { } removed)
+            {
+                yield return CreateEvent(
+                    "guest.destroyed",
+                    Severity.Warning,
+                    $"{FormatGuest(removed)} was destroyed."
+                ) with
+                {
+                    Node = removed.Node,
+                    Target = $"guest/{vmid}",
+                    Data = new StateChangeData("gone").ToData(),
+                };
+            }
+        }
+    }
+
+    private static IEnumerable<NewEvent> EventsForGuest(GuestView? old, GuestView guest, bool nodeIsUnavailable)
+    {
+        if (old is null)
+        {
+            yield return CreateEvent("guest.added", Severity.Info, $"{FormatGuest(guest)} appeared on {guest.Node}.");
+            yield break;
+        }
+
+        if (old.Missing != guest.Missing)
+        {
+            yield return guest.Missing
+                ? CreateEvent(
+                    "guest.missing",
+                    Severity.Warning,
+                    $"{FormatGuest(guest)} is no longer listed, and no task destroyed it."
+                )
+                : CreateEvent("guest.returned", Severity.Info, $"{FormatGuest(guest)} is listed again.");
+        }
+        else if (old.Status != guest.Status)
+        {
+            yield return guest.Status switch
+            {
+                GuestStatus.Running => CreateEvent("guest.started", Severity.Info, $"{FormatGuest(guest)} is running."),
+                GuestStatus.Stopped => CreateEvent(
+                    "guest.stopped",
+                    Severity.Warning,
+                    $"{FormatGuest(guest)} has stopped."
+                ),
+                GuestStatus.Unknown => CreateEvent(
+                    "guest.unknown",
+                    nodeIsUnavailable ? Severity.Info : Severity.Warning,
+                    $"The state of {FormatGuest(guest)} is unknown."
+                ),
+                _ => PausedEvent(guest),
+            };
+        }
+        else if (guest.Halt is not null && old.Halt != guest.Halt)
+        {
+            yield return PausedEvent(guest);
+        }
+        else if (old.StartedAt is { } previous && guest.StartedAt > previous)
+        {
+            yield return CreateEvent("guest.restarted", Severity.Info, $"{FormatGuest(guest)} was restarted.");
+        }
+
+        if (old.Node != guest.Node)
+        {
+            yield return CreateEvent(
+                "guest.migrated",
+                Severity.Info,
+                $"{FormatGuest(guest)} moved from {old.Node} to {guest.Node}."
+            );
+        }
+
+        if (old.Name != guest.Name)
+        {
+            yield return CreateEvent(
+                "guest.renamed",
+                Severity.Info,
+                $"{FormatGuest(guest)} was renamed from {old.Name}."
+            );
+        }
+
+        if (old.Lock != guest.Lock)
+        {
+            yield return CreateEvent(
+                "guest.lock",
+                Severity.Info,
+                guest.Lock is null
+                    ? $"{FormatGuest(guest)} is no longer locked."
+                    : $"{FormatGuest(guest)} is locked ({guest.Lock})."
+            );
+        }
+
+        if (old.HaState != guest.HaState)
+        {
+            yield return CreateEvent(
+                "guest.ha",
+                guest.HaState is "error" or "fence" or "recovery" ? Severity.Error : Severity.Info,
+                $"High availability of {FormatGuest(guest)}: {guest.HaState ?? "not managed"}."
+            );
+        }
+
+        if (
+            (old.MaxCpu, old.MaxMemory, old.MaxDisk, old.Pool, old.Template)
+                != (guest.MaxCpu, guest.MaxMemory, guest.MaxDisk, guest.Pool, guest.Template)
+            || !old.Tags.SequenceEqual(guest.Tags)
+        )
+        {
+            yield return CreateEvent(
+                "guest.changed",
+                Severity.Info,
+                $"The configuration of {FormatGuest(guest)} changed."
+            );
+        }
+    }
+
+    private static NewEvent PausedEvent(GuestView guest) =>
+        CreateEvent(
+            "guest.paused",
+            HaltReasons.IsFault(guest.Halt) ? Severity.Error : Severity.Warning,
+            $"{FormatGuest(guest)} is {(guest.Status is GuestStatus.Paused ? HaltReasons.Describe(guest.Halt) : "suspended")}."
+        );
+
+    private static IEnumerable<NewEvent> StorageEvents(ClusterChange change)
+    {
+        foreach (var storage in change.Delta.Storages ?? [])
+        {
+            var old = change.Before.Storage(storage.Id);
+            var newEvent = (old, storage) switch
+            {
+                (null, _) => CreateEvent("storage.added", Severity.Info, $"Storage {storage.Id} appeared."),
+                ({ Missing: false }, { Missing: true }) => CreateEvent(
+                    "storage.missing",
+                    Severity.Warning,
+                    $"Storage {storage.Id} is no longer listed."
+                ),
+                ({ Status: not StorageStatus.Available }, { Status: StorageStatus.Available }) => CreateEvent(
+                    "storage.available",
+                    Severity.Info,
+                    $"Storage {storage.Id} is available."
+                ),
+                ({ Status: StorageStatus.Available }, { Status: StorageStatus.Unavailable }) => CreateEvent(
+                    "storage.unavailable",
+                    Severity.Error,
+                    $"Storage {storage.Id} is not available."
+                ),
+                ({ Status: StorageStatus.Available }, { Status: StorageStatus.Unknown }) => CreateEvent(
+                    "storage.unknown",
+                    Severity.Warning,
+                    $"The state of storage {storage.Id} is unknown."
+                ),
+                _ when old.Total != storage.Total => CreateEvent(
+                    "storage.resized",
+                    Severity.Info,
+                    $"The size of storage {storage.Id} changed."
+                ),
+                _ => null,
+            };
+            if (newEvent is not null)
+            {
+                yield return newEvent with
+                {
+                    Node = storage.Node,
+                    Target = $"storage/{storage.Id}",
+                    Data = new StateChangeData(StateBaseline.FormatStatus(storage.Status, storage.Missing)).ToData(),
+                };
+            }
+        }
+    }
+
+    private static IEnumerable<NewEvent> TaskEvents(ClusterChange change)
+    {
+        var previousTasks = change.Before.View.Tasks.ToDictionary(t => t.Upid, StringComparer.Ordinal);
+        foreach (var task in change.Delta.Tasks ?? [])
+        {
+            var old = previousTasks.GetValueOrDefault(task.Upid);
+            if (old?.State == task.State)
+            {
+                continue;
+            }
+
+            var taskName = TaskNames.Describe(task.Type, task.Target);
+            var newEvent = task.State switch
+            {
+                TaskState.Running => CreateEvent(
+                    "task.started",
+                    Severity.Info,
+                    $"{taskName} started on {task.Node} by {task.User}."
+                ),
+                TaskState.Ok => CreateEvent("task.finished", Severity.Info, $"{taskName} finished on {task.Node}."),
+                TaskState.Warning => CreateEvent(
+                    "task.finished",
+                    Severity.Warning,
+                    $"{taskName} finished on {task.Node} with {task.ExitStatus}."
+                ),
+                _ => CreateEvent(
+                    "task.failed",
+                    Severity.Error,
+                    $"{taskName} failed on {task.Node}: {task.ExitStatus ?? "no exit status"}"
+                ),
+            };
+            yield return newEvent with
+            {
+                Node = task.Node,
+                Target = $"task/{task.Upid}",
+                Actor = task.User,
+                Correlation = task.Upid,
+            };
+        }
+    }
+
+    private static NewEvent CreateEvent(string type, Severity severity, string summary) =>
+        new()
+        {
+            Type = type,
+            Severity = severity,
+            Source = Source.Monitor,
+            Summary = summary,
+        };
+
+    private static string FormatGuest(GuestView guest) =>
+        $"{guest.Name} ({(guest.Type is GuestType.Vm ? "VM" : "container")} {guest.Vmid})";
+
+    private static string Pluralize(int count, string noun) => count == 1 ? $"1 {noun}" : $"{count} {noun}s";
+}

@@ -1,0 +1,113 @@
+using Jarvis.Server.Clusters.History;
+using Jarvis.Server.Clusters.Queries.Guests;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Events;
+
+namespace Jarvis.Server.Clusters.Polling;
+
+/// <summary>
+/// Records poll results: state changes as events, metrics as history, and read failures as grouped events.
+/// </summary>
+internal sealed class ChangeRecorder(
+    EventLog events,
+    MetricHistory history,
+    ClusterStateHistory stateHistory,
+    GuestFileSystems fileSystems,
+    TimeProvider clock
+)
+{
+    private static readonly TimeSpan FailureReportInterval = TimeSpan.FromMinutes(5);
+
+    private readonly Dictionary<(string Cluster, string What), FailureStreak> _failures = [];
+    private readonly HistorySampleBuilder _samples = new();
+    private readonly Lock _lock = new();
+
+    public void Record(ClusterChange change, bool hasNewMetrics)
+    {
+        foreach (var newEvent in ChangeEventFactory.Create(change))
+        {
+            events.TryPost(newEvent);
+        }
+
+        stateHistory.Record(change.After.View);
+        if (!hasNewMetrics)
+        {
+            return;
+        }
+
+        lock (_lock)
+        {
+            history.Record(_samples.Build(change.After.View, fileSystems.GetHistoryPoints(change.Cluster)));
+        }
+    }
+
+    /// <summary>
+    /// Reports the first failure of a read immediately. Further failures within five minutes are reported as a count.
+    /// </summary>
+    public void RecordReadFailure(string cluster, string subject, string message)
+    {
+        int count;
+        lock (_lock)
+        {
+            var key = (cluster, subject);
+            var streak = _failures.GetValueOrDefault(key) ?? new(null, 0);
+            count = streak.Count + 1;
+            if (streak.ReportedAt is { } reportedAt && clock.GetElapsedTime(reportedAt) < FailureReportInterval)
+            {
+                _failures[key] = streak with { Count = count };
+                return;
+            }
+
+            _failures[key] = new(clock.GetTimestamp(), 0);
+        }
+
+        events.TryPost(
+            CreateFailureEvent(
+                cluster,
+                $"The {subject} could not be read{(count > 1 ? $" {count} times" : "")}: {message}"
+            )
+        );
+    }
+
+    public void RecordReadSuccess(string cluster, string subject)
+    {
+        lock (_lock)
+        {
+            // The entry stays for the rest of the interval, so that an intermittent failure is not reported each time.
+            if (
+                _failures.TryGetValue((cluster, subject), out var streak)
+                && streak.ReportedAt is { } reportedAt
+                && clock.GetElapsedTime(reportedAt) >= FailureReportInterval
+            )
+            {
+                _failures.Remove((cluster, subject));
+            }
+        }
+    }
+
+    /// <summary>Deletes the data of a removed cluster, except for its events.</summary>
+    public void RemoveCluster(string cluster)
+    {
+        lock (_lock)
+        {
+            foreach (var key in _failures.Keys.Where(k => k.Cluster == cluster).ToList())
+            {
+                _failures.Remove(key);
+            }
+        }
+
+        history.DeleteCluster(cluster);
+    }
+
+    private static NewEvent CreateFailureEvent(string cluster, string summary) =>
+        new()
+        {
+            Type = "poll.failed",
+            Severity = Severity.Warning,
+            Source = Source.System,
+            Cluster = cluster,
+            Summary = summary,
+        };
+
+    private sealed record FailureStreak(long? ReportedAt, int Count);
+}

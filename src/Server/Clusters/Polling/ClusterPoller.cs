@@ -1,0 +1,542 @@
+using System.Diagnostics;
+using System.Threading.Channels;
+using Jarvis.Proxmox;
+using Jarvis.Proxmox.Wire;
+using Jarvis.Server.Clusters.Privileges;
+using Jarvis.Server.Clusters.Registry;
+using Jarvis.Server.Clusters.State;
+using TaskState = Jarvis.Server.Clusters.State.TaskState;
+
+namespace Jarvis.Server.Clusters.Polling;
+
+/// <summary>
+/// Polls one cluster, builds and publishes the next view, and records the changes. Slow reads (node details,
+/// permissions, task logs) run concurrently and never delay a poll.
+/// </summary>
+internal sealed partial class ClusterPoller(
+    LiveCluster cluster,
+    ClusterConnection connection,
+    Action? onEndpointsLearned,
+    ChangeRecorder recorder,
+    TemperaturePoller temperaturePoller,
+    TimeProvider clock,
+    ILogger logger
+)
+{
+    /// <summary>Three failed polls plus half an interval.</summary>
+    private const double StaleAfterIntervals = 3.5;
+    private const int MaxTaskLogReads = 4;
+    private const int QueueCapacity = 256;
+    private static readonly TimeSpan MetadataInterval = TimeSpan.FromHours(1);
+    private static readonly TimeSpan MetadataRetryInterval = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan ApiUsageInterval = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan MaxDetailAge = TimeSpan.FromMinutes(5);
+    private static readonly ActivitySource Tracing = new("Jarvis.Cluster");
+
+    private readonly ProxmoxClient _client = connection.Client;
+    private readonly CallBudget _budget = connection.Budget;
+    private readonly string _tokenId = connection.Options.TokenId;
+    private readonly SnapshotBuilder _builder = new();
+    private readonly TaskProgressReader _tasks = new(cluster, connection.Client);
+    private readonly TimeSpan _interval = TimeSpan.FromSeconds(connection.Options.CadenceSeconds);
+    private readonly DateTimeOffset _startedAt = clock.GetUtcNow();
+    private readonly Freshness _resourcesAge = Freshness.FromNow(clock),
+        _statusAge = Freshness.FromNow(clock),
+        _metadataAge = new(clock),
+        _apiUsageAge = new(clock);
+    private readonly Dictionary<string, Jarvis.Proxmox.Wire.NodeStatus> _newDetails = new(StringComparer.Ordinal);
+    private readonly ArcSizeTracker _arcSizes = new(clock);
+    private readonly Dictionary<string, Freshness> _detailAges = new(StringComparer.Ordinal);
+    private readonly NodeDetailScheduler _detailScheduler = new(clock);
+    private readonly Freshness _pollAge = new(clock);
+    private bool _isPolling;
+
+    public async Task RunAsync(CancellationToken stoppingToken)
+    {
+        var messages = Channel.CreateBounded<PollerMessage>(
+            new BoundedChannelOptions(QueueCapacity) { FullMode = BoundedChannelFullMode.Wait, SingleReader = true }
+        );
+        using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(stoppingToken);
+        _detailScheduler.Reset();
+        var (readingMetadata, readingLogs, tickCount) = (false, false, 0);
+        _isPolling = false;
+        List<TaskCompletionSource> pendingRefreshes = [],
+            activeRefreshes = [];
+        try
+        {
+            cluster.SetRefreshHandler(RequestRefreshAsync);
+            messages.Writer.TryWrite(new PollerMessage.Tick());
+            _ = TickAsync(messages.Writer, cancellation.Token);
+            await foreach (var message in messages.Reader.ReadAllAsync(cancellation.Token))
+            {
+                switch (message)
+                {
+                    case PollerMessage.Tick:
+                        // Two ticks per interval: a full poll, then a poll of the tasks if any are running.
+                        var isFullPoll = tickCount++ % 2 == 0;
+                        if (!_isPolling && isFullPoll)
+                        {
+                            StartFullPoll();
+                        }
+                        // The last poll failed, so retry early.
+                        else if (!_isPolling && !_resourcesAge.IsWithin(_interval))
+                        {
+                            StartPoll(ReadResourcesAsync);
+                        }
+                        else if (
+                            !_isPolling
+                            && HasRunningTasks
+                            && _budget.GetSpareBackgroundCalls(cluster.Current.View.Nodes.Count) > 0
+                        )
+                        {
+                            StartPoll(ReadTasksAsync);
+                        }
+
+                        if (isFullPoll)
+                        {
+                            foreach (var request in GetDueDetails())
+                            {
+                                StartRead(ct => ReadDetailAsync(request, ct));
+                            }
+                        }
+                        else if (!readingLogs && cluster.HasTaskSubscribers && HasRunningTasks)
+                        {
+                            readingLogs = true;
+                            StartRead(ReadLogsAsync);
+                        }
+
+                        if (!readingMetadata && !_metadataAge.IsWithin(MetadataInterval))
+                        {
+                            readingMetadata = true;
+                            StartRead(ReadMetadataAsync);
+                        }
+
+                        if (IsUnreachable)
+                        {
+                            Publish(cluster.Current.View, null);
+                        }
+                        break;
+                    case PollerMessage.RefreshRequested refresh:
+                        // A poll in progress may have started before the caller's change, so the caller waits for the
+                        // next poll.
+                        pendingRefreshes.Add(refresh.Published);
+                        if (!_isPolling)
+                        {
+                            StartFullPoll();
+                        }
+                        break;
+                    case PollerMessage.PollResult poll:
+                        _isPolling = false;
+                        ApplyPoll(poll);
+                        foreach (var published in activeRefreshes)
+                        {
+                            published.TrySetResult();
+                        }
+                        activeRefreshes.Clear();
+                        if (pendingRefreshes.Count > 0)
+                        {
+                            StartFullPoll();
+                        }
+                        break;
+                    case PollerMessage.DetailResult detailResult:
+                        ApplyDetail(detailResult);
+                        break;
+                    case PollerMessage.LogsRead:
+                        readingLogs = false;
+                        break;
+                    case PollerMessage.MetadataResult metadata:
+                        readingMetadata = false;
+                        ApplyMetadata(metadata);
+                        break;
+                }
+            }
+        }
+        finally
+        {
+            cluster.SetRefreshHandler(null);
+            foreach (var waiter in pendingRefreshes.Concat(activeRefreshes))
+            {
+                waiter.TrySetResult();
+            }
+
+            await cancellation.CancelAsync();
+        }
+
+        Task RequestRefreshAsync()
+        {
+            var published = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+            return messages.Writer.TryWrite(new PollerMessage.RefreshRequested(published))
+                ? published.Task
+                : Task.CompletedTask;
+        }
+
+        void StartFullPoll()
+        {
+            (activeRefreshes, pendingRefreshes) = (pendingRefreshes, []);
+            StartPoll(PollAsync);
+        }
+
+        void StartPoll(Func<CancellationToken, Task<PollerMessage>> read)
+        {
+            _isPolling = true;
+            _pollAge.Touch();
+            StartRead(read);
+        }
+
+        void StartRead(Func<CancellationToken, Task<PollerMessage>> read) =>
+            _ = RunReadAsync(read, messages.Writer, cancellation.Token);
+    }
+
+    private bool HasRunningTasks => cluster.Current.View.Tasks.Any(t => t.State is TaskState.Running);
+
+    /// <summary>True if there is no recent data and no poll has just started.</summary>
+    private bool IsUnreachable =>
+        !_resourcesAge.IsWithin(_interval * StaleAfterIntervals) && !(_isPolling && _pollAge.IsWithin(_interval / 4));
+
+    private async Task TickAsync(ChannelWriter<PollerMessage> messages, CancellationToken cancellationToken)
+    {
+        try
+        {
+            // Jitter, so that several clusters or servers are not polled at the same moment.
+            await Task.Delay(_interval / 4 * Random.Shared.NextDouble(), clock, cancellationToken);
+            using var timer = new PeriodicTimer(_interval / 2, clock);
+            while (await timer.WaitForNextTickAsync(cancellationToken))
+            {
+                await messages.WriteAsync(new PollerMessage.Tick(), cancellationToken);
+            }
+        }
+        catch (OperationCanceledException)
+        {
+            // The poller is stopping.
+        }
+    }
+
+    /// <summary>Passes an unexpected exception to the main loop, which then fails and is restarted.</summary>
+    private static async Task RunReadAsync(
+        Func<CancellationToken, Task<PollerMessage>> read,
+        ChannelWriter<PollerMessage> messages,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            await messages.WriteAsync(await read(cancellationToken), cancellationToken);
+        }
+        catch (OperationCanceledException)
+        {
+            // The poller is stopping.
+        }
+        catch (Exception exception)
+        {
+            messages.TryComplete(exception);
+        }
+    }
+
+    private async Task<PollerMessage> PollAsync(CancellationToken cancellationToken)
+    {
+        using var activity = Tracing.StartActivity("poll");
+        activity?.SetTag("cluster", cluster.Key);
+        var poll = await ReadAllAsync(cancellationToken);
+        // Use the response of a node without quorum only if no other node has quorum.
+        return
+            poll.Reading.Status is { } status
+            && GetQuorate(status) is false
+            && await _client.SeekQuorumAsync(cancellationToken)
+            ? await ReadAllAsync(cancellationToken)
+            : poll;
+    }
+
+    private async Task<PollerMessage.PollResult> ReadAllAsync(CancellationToken cancellationToken)
+    {
+        var resources = TryReadAsync(
+            "resources",
+            ct => _client.GetResourcesAsync(TimeSpan.Zero, ct),
+            cancellationToken
+        );
+        var status = TryReadAsync("status", ct => _client.GetClusterStatusAsync(TimeSpan.Zero, ct), cancellationToken);
+        var tasks = TryReadAsync("tasks", ct => _client.GetClusterTasksAsync(TimeSpan.Zero, ct), cancellationToken);
+        var (rows, error) = await resources;
+        var at = clock.GetUtcNow();
+        return new(new(at, rows, (await status).Value, (await tasks).Value, NoDetails), error);
+    }
+
+    private async Task<PollerMessage> ReadResourcesAsync(CancellationToken cancellationToken)
+    {
+        var (rows, error) = await TryReadAsync(
+            "resources",
+            ct => _client.GetResourcesAsync(TimeSpan.Zero, ct),
+            cancellationToken
+        );
+        return new PollerMessage.PollResult(new(clock.GetUtcNow(), rows, null, null, NoDetails), error);
+    }
+
+    private async Task<PollerMessage> ReadTasksAsync(CancellationToken cancellationToken)
+    {
+        _budget.MarkAsBackground();
+        var (tasks, _) = await TryReadAsync(
+            "tasks",
+            ct => _client.GetClusterTasksAsync(TimeSpan.Zero, ct),
+            cancellationToken
+        );
+        return new PollerMessage.PollResult(new(clock.GetUtcNow(), null, null, tasks, NoDetails), null);
+    }
+
+    private async Task<PollerMessage> ReadLogsAsync(CancellationToken cancellationToken)
+    {
+        await _tasks.ReadAsync(
+            Math.Min(_budget.GetSpareCalls(cluster.Current.View.Nodes.Count), MaxTaskLogReads),
+            cancellationToken
+        );
+        return new PollerMessage.LogsRead();
+    }
+
+    private async Task<PollerMessage> ReadDetailAsync(NodeDetailRequest request, CancellationToken cancellationToken)
+    {
+        _budget.MarkAsBackground();
+        return request.IsArcSize
+            ? new PollerMessage.DetailResult(
+                request,
+                null,
+                (
+                    await TryReadAsync(
+                        $"ZFS cache size of {request.Node}",
+                        ct => _client.GetNodeRrdAsync(request.Node, RrdSpan.Hour, RrdFold.Average, ct),
+                        cancellationToken
+                    )
+                ).Value
+            )
+            : new PollerMessage.DetailResult(
+                request,
+                (
+                    await TryReadAsync(
+                        $"status of {request.Node}",
+                        ct => _client.GetNodeStatusAsync(request.Node, TimeSpan.Zero, ct),
+                        cancellationToken
+                    )
+                ).Value,
+                null
+            );
+    }
+
+    private IReadOnlyList<NodeDetailRequest> GetDueDetails() =>
+        connection.Options.NodeDetails
+            ? _detailScheduler.Next(
+                cluster.Current.View,
+                _budget.GetSpareBackgroundCalls(cluster.Current.View.Nodes.Count)
+            )
+            : [];
+
+    private async Task<PollerMessage> ReadMetadataAsync(CancellationToken cancellationToken)
+    {
+        var (permissions, _) = await TryReadAsync("permissions", _client.GetPermissionsAsync, cancellationToken);
+        var (version, _) = await TryReadAsync("version", _client.GetVersionAsync, cancellationToken);
+        await TryReadAsync("nodes", _client.LearnEndpointsAsync, cancellationToken);
+        onEndpointsLearned?.Invoke();
+        return new PollerMessage.MetadataResult(
+            permissions is null ? null : PermissionEvaluator.Evaluate(permissions, _tokenId),
+            version?.Version
+        );
+    }
+
+    private async Task<(T? Value, ProxmoxException? Trouble)> TryReadAsync<T>(
+        string subject,
+        Func<CancellationToken, Task<T>> read,
+        CancellationToken cancellationToken
+    )
+        where T : class
+    {
+        try
+        {
+            var value = await read(cancellationToken);
+            recorder.RecordReadSuccess(cluster.Key, subject);
+            return (value, null);
+        }
+        catch (ProxmoxException failure)
+        {
+            LogReadFailed(cluster.Key, subject, failure.Kind, failure.Message);
+            recorder.RecordReadFailure(cluster.Key, subject, failure.Message);
+            return (null, failure);
+        }
+    }
+
+    private void ApplyPoll(PollerMessage.PollResult poll)
+    {
+        if (poll.Reading.Resources is not null)
+        {
+            _resourcesAge.Touch();
+        }
+
+        if (poll.Reading.Status is not null)
+        {
+            _statusAge.Touch();
+        }
+
+        cluster.ConfirmedStates.MoveNodesTo(_newDetails);
+        var next = _builder.Build(
+            cluster.Current.View,
+            poll.Reading with
+            {
+                Resources = poll.Reading.Resources is { } rows
+                    ? cluster.ConfirmedStates.Apply(rows, poll.Reading.At)
+                    : null,
+                Details = new Dictionary<string, Jarvis.Proxmox.Wire.NodeStatus>(_newDetails),
+            }
+        );
+        _newDetails.Clear();
+        next = temperaturePoller.ApplyTo(WithoutStaleDetails(next));
+        if (connection.Options.NodeDetails)
+        {
+            next = _arcSizes.ApplyTo(next);
+        }
+
+        if (poll.Reading.Status is { } status)
+        {
+            next = next with { Header = next.Header with { Quorate = GetQuorate(status) } };
+        }
+
+        Publish(next, poll);
+    }
+
+    private void ApplyDetail(PollerMessage.DetailResult detailResult)
+    {
+        _detailScheduler.Complete(detailResult.Request);
+        if (detailResult.Points is { } points && cluster.Current.Node(detailResult.Request.Node) is { } polled)
+        {
+            _arcSizes.Record(polled, points);
+        }
+
+        if (detailResult.Status is not { } status)
+        {
+            return;
+        }
+
+        // Details are published with the next poll, so that clients get one message per interval. The first details are
+        // published immediately.
+        var node = detailResult.Request.Node;
+        var isFirst = !_detailAges.ContainsKey(node);
+        if (isFirst)
+        {
+            _detailAges[node] = new(clock);
+        }
+
+        _detailAges[node].Touch();
+        _newDetails[node] = status;
+        if (isFirst && !_detailScheduler.HasRequestsInFlight)
+        {
+            ApplyPoll(new(new(clock.GetUtcNow(), null, null, null, NoDetails), null));
+        }
+    }
+
+    private void ApplyMetadata(PollerMessage.MetadataResult metadata)
+    {
+        var header = cluster.Current.View.Header;
+        if (metadata is { Access: not null, Version: not null })
+        {
+            _metadataAge.Touch();
+        }
+        else
+        {
+            _metadataAge.Touch(MetadataInterval - MetadataRetryInterval);
+        }
+
+        var access =
+            metadata.Access is null || header.Access is { } known && AreEqual(known, metadata.Access)
+                ? header.Access
+                : metadata.Access;
+        Publish(
+            cluster.Current.View with
+            {
+                Header = header with { Access = access, Version = metadata.Version ?? header.Version },
+            },
+            null
+        );
+    }
+
+    private ClusterView WithoutStaleDetails(ClusterView view) =>
+        view.Nodes.All(n => n.Load is null || IsFresh(n))
+            ? view
+            : view with
+            {
+                Nodes =
+                [
+                    .. view.Nodes.Select(n => IsFresh(n) ? n : n with { Load = null, IoWait = null, Swap = null }),
+                ],
+            };
+
+    private bool IsFresh(NodeView node) =>
+        _detailAges.TryGetValue(node.Name, out var age) && age.IsWithin(MaxDetailAge);
+
+    private void Publish(ClusterView next, PollerMessage.PollResult? poll)
+    {
+        var hasResources = poll?.Reading.Resources is not null;
+        var header = next.Header;
+        var unreachable = IsUnreachable;
+        header = header with
+        {
+            BlindSince = unreachable ? header.BlindSince ?? header.ObservedAt ?? _startedAt : null,
+            Quorate = unreachable || !_statusAge.IsWithin(_interval * StaleAfterIntervals) ? null : header.Quorate,
+            ObservedAt = hasResources ? poll!.Reading.At : header.ObservedAt,
+            Trouble = hasResources ? null : poll?.Error?.Message ?? header.Trouble,
+        };
+        if (!_apiUsageAge.IsWithin(ApiUsageInterval) || header.Observer is null && _budget.CallsInLastMinute > 0)
+        {
+            _apiUsageAge.Touch();
+            header = header with { Observer = GetApiUsage() };
+        }
+
+        if (cluster.Publish(next with { Header = header }) is { } change)
+        {
+            recorder.Record(change, hasResources);
+        }
+    }
+
+    private ApiUsageView GetApiUsage()
+    {
+        var statistics = _client.Statistics;
+        return new(
+            statistics.Calls,
+            statistics.Bytes,
+            statistics.Calls == 0 ? null : Math.Round(statistics.AnswerTime.TotalMilliseconds / statistics.Calls, 1),
+            statistics.Endpoints.FirstOrDefault(e => e.InUse)?.Endpoint.Authority
+        );
+    }
+
+    private static IReadOnlyDictionary<string, Jarvis.Proxmox.Wire.NodeStatus> NoDetails { get; } =
+        new Dictionary<string, Jarvis.Proxmox.Wire.NodeStatus>();
+
+    private static bool? GetQuorate(IReadOnlyList<ClusterStatusRow> rows) =>
+        rows.FirstOrDefault(r => r.Type == "cluster") is { } row ? row.Quorate
+        : rows.Any(r => r.Type == "node") ? true
+        : null;
+
+    private static bool AreEqual(AccessView a, AccessView b) =>
+        a with { Missing = b.Missing, Cure = b.Cure } == b
+        && a.Missing.SequenceEqual(b.Missing)
+        && a.Cure.SequenceEqual(b.Cure);
+
+    /// <summary>A message to the main loop, which is the only code that changes the state.</summary>
+    private abstract record PollerMessage
+    {
+        private PollerMessage() { }
+
+        public sealed record Tick : PollerMessage;
+
+        public sealed record RefreshRequested(TaskCompletionSource Published) : PollerMessage;
+
+        public sealed record PollResult(ClusterReading Reading, ProxmoxException? Error) : PollerMessage;
+
+        /// <summary>Only the requested value is set. It is null if the read failed.</summary>
+        public sealed record DetailResult(
+            NodeDetailRequest Request,
+            Jarvis.Proxmox.Wire.NodeStatus? Status,
+            IReadOnlyList<RrdPoint>? Points
+        ) : PollerMessage;
+
+        public sealed record LogsRead : PollerMessage;
+
+        public sealed record MetadataResult(AccessView? Access, string? Version) : PollerMessage;
+    }
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Cluster {Cluster}: reading {What} failed ({Kind}): {Message}")]
+    private partial void LogReadFailed(string cluster, string what, ProxmoxFailure kind, string message);
+}

@@ -1,0 +1,12 @@
+using Jarvis.Proxmox.Wire;
+
+namespace Jarvis.Server.Clusters.Polling;
+
+/// <summary>The responses of one poll. A value is null if its read failed or was not due.</summary>
+internal sealed record ClusterReading(
+    DateTimeOffset At,
+    IReadOnlyList<ClusterResource>? Resources,
+    IReadOnlyList<ClusterStatusRow>? Status,
+    IReadOnlyList<ClusterTask>? Tasks,
+    IReadOnlyDictionary<string, Jarvis.Proxmox.Wire.NodeStatus> Details
+);

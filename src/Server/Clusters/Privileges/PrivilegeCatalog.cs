@@ -1,0 +1,182 @@
+using System.Globalization;
+
+namespace Jarvis.Server.Clusters.Privileges;
+
+/// <summary>A Proxmox role for an optional feature.</summary>
+/// <param name="Name">The role's name.</param>
+/// <param name="Title">What it enables.</param>
+/// <param name="Privileges">What it grants.</param>
+/// <param name="Risk">What else these privileges allow.</param>
+internal sealed record OptionalRole(string Name, string Title, IReadOnlyList<string> Privileges, string Risk)
+{
+    public IReadOnlyList<string> GetCommands(string tokenId) => PveumCommands.GrantNewRole(Name, Privileges, tokenId);
+
+    public IReadOnlyList<string> GetRepairCommands(string tokenId) =>
+        PveumCommands.RepairRole(Name, Privileges, tokenId);
+}
+
+/// <summary>
+/// The Proxmox roles and privileges that Jarvis uses. The wizard, <c>doctor</c> and error messages read them from here, and a
+/// test keeps docs/privileges.md equal to them.
+/// </summary>
+internal static class PrivilegeCatalog
+{
+    public const string TokenId = "jarvis@pve!jarvis";
+    public const string Monitor = "monitor";
+    public const string Manage = "manage";
+    private const string ManageRole = "JarvisManage";
+    private const int OldestVersion = 7;
+    private const int NewestVersion = 9;
+    private const string SysModifyRisk =
+        "Sys.Modify also allows changing the nodes' network, DNS, services and datacenter options, "
+        + "and deleting backup jobs. "
+        + "On Proxmox VE 9 it opens the QEMU monitor: the token can stop any VM, type into it, read its "
+        + "memory and write to its disks, even without VM.PowerMgmt.";
+
+    public static readonly OptionalRole Backups = new(
+        "JarvisBackups",
+        "List backups and alert on old ones",
+        ["Datastore.AllocateSpace", "VM.Backup"],
+        "Datastore.AllocateSpace and VM.Backup also allow creating and deleting backups, and "
+            + "restoring one over a guest."
+    );
+
+    private static readonly OptionalRole LegacyAgent = new(
+        "JarvisAgent",
+        "Read VM file systems and addresses through the guest agent",
+        ["VM.Monitor"],
+        "VM.Monitor also allows running commands as root in every VM that has a guest agent."
+    );
+
+    private static readonly OptionalRole Updates = new(
+        "JarvisUpdates",
+        "List the nodes' package updates",
+        ["Sys.Modify"],
+        SysModifyRisk
+    );
+
+    private static readonly OptionalRole OrphanedDisks = new(
+        "JarvisDisks",
+        "Find orphaned disks",
+        ["VM.Config.Disk"],
+        "VM.Config.Disk also allows detaching guest disks and, with Datastore.AllocateSpace, deleting them."
+    );
+
+    private static readonly OptionalRole GuestCommands = new(
+        "JarvisGuestCommands",
+        "Run commands in VMs through the guest agent",
+        ["VM.GuestAgent.Unrestricted"],
+        "VM.GuestAgent.Unrestricted gives root access to every VM that has a guest agent."
+    );
+
+    private static readonly OptionalRole Consoles = new(
+        "JarvisConsoles",
+        "Open guest consoles",
+        ["VM.Console"],
+        "VM.Console gives access to any session that was left signed in on a console."
+    );
+
+    private static readonly OptionalRole InstallMedia = new(
+        "JarvisInstallMedia",
+        "Delete ISO images and container templates",
+        ["Datastore.Allocate"],
+        "Datastore.Allocate also allows deleting any volume, and changing or removing storages."
+    );
+
+    /// <summary>
+    /// What "Monitor only" adds to PVEAuditor. The journal is needed to distinguish a guest's own shutdown from a
+    /// crash.
+    /// </summary>
+    private static readonly string[] MonitorPrivileges = ["Sys.Syslog"];
+
+    private static readonly (string Name, int Since)[] ManagePrivileges =
+    [
+        ("Datastore.AllocateSpace", 7),
+        ("Mapping.Use", 8),
+        ("SDN.Use", 8),
+        ("Sys.Modify", 7),
+        ("Sys.PowerMgmt", 7),
+        ("Sys.Syslog", 7),
+        ("VM.Allocate", 7),
+        ("VM.Backup", 7),
+        ("VM.Clone", 7),
+        ("VM.Config.CDROM", 7),
+        ("VM.Config.CPU", 7),
+        ("VM.Config.Disk", 7),
+        ("VM.Config.HWType", 7),
+        ("VM.Config.Memory", 7),
+        ("VM.Config.Network", 7),
+        ("VM.Config.Options", 7),
+        ("VM.Migrate", 7),
+        ("VM.PowerMgmt", 7),
+        ("VM.Snapshot", 7),
+        ("VM.Snapshot.Rollback", 7),
+    ];
+
+    /// <param name="version">The detected Proxmox VE version, or null.</param>
+    public static TokenSetup CreateSetup(string? version) =>
+        new(
+            TokenId,
+            ParseMajorVersion(version),
+            [
+                .. Enumerable
+                    .Range(OldestVersion, NewestVersion - OldestVersion + 1)
+                    .SelectMany(major => new[] { CreateMonitorProfile(major), CreateManageProfile(major) }),
+            ]
+        );
+
+    /// <summary>Returns the supported major version that is closest to a version such as 8.4.1, or null if it is not one.</summary>
+    public static int? ParseMajorVersion(string? version) =>
+        int.TryParse(version?.Split('.')[0], NumberStyles.None, CultureInfo.InvariantCulture, out var major)
+            ? Math.Clamp(major, OldestVersion, NewestVersion)
+            : null;
+
+    public static IReadOnlyList<string> GetManagePrivileges(int majorVersion = NewestVersion) =>
+        [.. ManagePrivileges.Where(p => p.Since <= majorVersion).Select(p => p.Name)];
+
+    /// <summary>Returns the optional role that grants a privilege, or null.</summary>
+    public static OptionalRole? FindOptionalRole(string privilege) =>
+        new[] { Backups, LegacyAgent, Updates, OrphanedDisks, GuestCommands, Consoles, InstallMedia }.FirstOrDefault(
+            role => role.Privileges.Contains(privilege, StringComparer.Ordinal)
+        );
+
+    /// <summary>Returns the commands that give an existing token the role of "Monitor and manage".</summary>
+    public static IReadOnlyList<string> GrantManage(int majorVersion, string tokenId) =>
+        PveumCommands.RepairRole(ManageRole, GetManagePrivileges(majorVersion), tokenId);
+
+    private static TokenProfile CreateMonitorProfile(int major) =>
+        new(
+            Monitor,
+            major,
+            "Monitor only",
+            "Dashboards, alerts and logs. The token cannot change anything.",
+            CreateCommands(PveumCommands.GrantNewRole("JarvisMonitor", MonitorPrivileges, TokenId)),
+            major < 9
+                ? CreateExtras(Backups, LegacyAgent, Updates, OrphanedDisks)
+                : CreateExtras(Backups, Updates, OrphanedDisks)
+        );
+
+    // Proxmox VE 7 does not open consoles for an API token.
+    private static TokenProfile CreateManageProfile(int major) =>
+        new(
+            Manage,
+            major,
+            "Monitor and manage",
+            "Also start, stop, migrate, back up, restore, create and configure guests, and reboot nodes. "
+                + "Disruptive actions need your approval. "
+                + $"Risk: {SysModifyRisk}",
+            CreateCommands(PveumCommands.GrantNewRole(ManageRole, GetManagePrivileges(major), TokenId)),
+            major switch
+            {
+                7 => CreateExtras(LegacyAgent, InstallMedia),
+                8 => CreateExtras(LegacyAgent, Consoles, InstallMedia),
+                _ => CreateExtras(GuestCommands, Consoles, InstallMedia),
+            }
+        );
+
+    private static List<string> CreateCommands(IReadOnlyList<string> grantRole) =>
+        [.. PveumCommands.CreateToken(TokenId), PveumCommands.Grant(PveumCommands.AuditorRole, TokenId), .. grantRole];
+
+    private static List<TokenExtra> CreateExtras(params OptionalRole[] roles) =>
+        [.. roles.Select(role => new TokenExtra(role.Name, role.Title, role.Risk, role.GetCommands(TokenId)))];
+}

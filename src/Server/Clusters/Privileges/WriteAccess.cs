@@ -1,0 +1,38 @@
+using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Clusters.Registry;
+using Jarvis.Server.Clusters.State;
+
+namespace Jarvis.Server.Clusters.Privileges;
+
+/// <summary>
+/// Supports code that changes a cluster: checks the token's privileges and exempts requests from the polling budget.
+/// </summary>
+internal sealed class WriteAccess(LookupService lookupService, ClusterClients clients)
+{
+    private static readonly TimeSpan CacheDuration = TimeSpan.FromMinutes(10);
+
+    /// <summary>
+    /// Excludes later requests of the calling async method, and of the methods that it calls, from the polling budget.
+    /// </summary>
+    public void ExemptFromPollingBudget(LiveCluster cluster) => clients.Find(cluster)?.Budget.MarkAsAction();
+
+    /// <summary>
+    /// Whether the token can control the power of any guest or node. Null if the permissions cannot be read.
+    /// </summary>
+    public async Task<bool?> HasPowerPrivilegeAsync(LiveCluster cluster, CancellationToken cancellationToken) =>
+        (
+            await lookupService.QueryAsync(
+                cluster,
+                "permissions",
+                CacheDuration,
+                1,
+                client => client.GetPermissionsAsync(CancellationToken.None),
+                cancellationToken
+            )
+        ).Value
+            is { } permissions
+            ? permissions.Values.Any(granted =>
+                granted.ContainsKey("VM.PowerMgmt") || granted.ContainsKey("Sys.PowerMgmt")
+            )
+            : null;
+}

@@ -1,0 +1,198 @@
+using Jarvis.Proxmox;
+using Jarvis.Proxmox.Wire;
+using Jarvis.Server.Clusters.Privileges;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Http;
+using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
+using StorageStatus = Jarvis.Server.Clusters.State.StorageStatus;
+
+namespace Jarvis.Server.Clusters.Queries.Backups;
+
+/// <summary>A backup as its storage lists it.</summary>
+internal sealed record BackupFile(string Storage, StorageVolume Volume)
+{
+    /// <summary>The <see cref="StorageView.Id"/>, which tells the local storages of different nodes apart.</summary>
+    public string StorageId { get; init; } = Storage;
+
+    public bool FailedVerification => Volume.Verification?.State is "failed";
+
+    public bool WasVerified => Volume.Verification?.State is "ok" or "failed";
+
+    public string VolumeId => Volume.VolId;
+
+    public DateTimeOffset? CreatedAt =>
+        Volume.CTime is { } seconds ? DateTimeOffset.FromUnixTimeSeconds(seconds) : null;
+}
+
+/// <summary>The backups that were listed, and the unreadable storages that may contain more.</summary>
+internal sealed record BackupListing(
+    IReadOnlyList<BackupFile> Items,
+    IReadOnlyList<UnreadableStorage> UnreadableStorages
+);
+
+/// <summary>
+/// Lists the backups on all storages of a cluster. An unreadable storage does not hide the others and is never treated
+/// as empty.
+/// </summary>
+internal sealed class BackupLister(LookupService lookupService)
+{
+    private const string MissingPrivileges =
+        "The API token needs Datastore.AllocateSpace on the storage and VM.Backup on the guests to list backups.";
+    private static readonly TimeSpan CacheDuration = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan PermissionsCacheDuration = TimeSpan.FromMinutes(10);
+
+    /// <param name="cluster">The cluster.</param>
+    /// <param name="vmid">Limits the list to one guest; null for all guests.</param>
+    /// <param name="storage">Limits the list to one storage; null for all storages.</param>
+    /// <param name="cancellationToken">Cancels the wait.</param>
+    public async Task<ApiResult<BackupListing>> ReadAsync(
+        LiveCluster cluster,
+        int? vmid,
+        string? storage,
+        CancellationToken cancellationToken
+    )
+    {
+        var view = cluster.Current.View;
+        var backupStorages = view
+            .Storages.Where(s => s.Content.Contains("backup") && (storage is null || s.Name == storage))
+            .ToList();
+        var access = await GetHiddenStoragesAsync(
+            cluster,
+            vmid,
+            [.. backupStorages.Select(p => p.Name).Distinct()],
+            cancellationToken
+        );
+        if (access.Value is not { } hidden)
+        {
+            return access.Error!;
+        }
+
+        var readable = backupStorages
+            .Where(p => p.Status is StorageStatus.Available && !hidden.Contains(p.Name))
+            .ToList();
+        var skipped = backupStorages
+            .Except(readable)
+            .Select(p => new UnreadableStorage(
+                p.Id,
+                hidden.Contains(p.Name) ? MissingPrivileges : DescribeUnavailable(p, view)
+            ))
+            .ToList();
+        if (readable.Count == 0 && skipped.Count > 0)
+        {
+            return NoReadableStorageError(skipped);
+        }
+
+        var result = await lookupService.ListStorageAsync(
+            cluster,
+            $"backups {vmid} {storage}",
+            CacheDuration,
+            Math.Max(1, readable.Count),
+            async client =>
+                await Task.WhenAll(readable.Select(backupStorage => ReadAsync(client, backupStorage, vmid))),
+            cancellationToken
+        );
+        if (result.Value is not { } listings)
+        {
+            return result.Error!;
+        }
+
+        UnreadableStorage[] unreadable = [.. listings.Select(a => a.Unread).OfType<UnreadableStorage>(), .. skipped];
+        if (unreadable.Length > 0 && listings.All(a => a.Unread is not null))
+        {
+            return NoReadableStorageError(unreadable);
+        }
+
+        var owner = vmid is { } id ? cluster.Current.Guest(id) : null;
+        return new BackupListing(
+            [
+                .. listings
+                    .SelectMany(a => a.Items)
+                    .Where(b => owner is null || BackupOwner.BelongsTo(b.Volume, owner))
+                    .DistinctBy(b => (b.Storage, b.Volume.VolId, b.Volume.CTime))
+                    .OrderByDescending(b => b.Volume.CTime ?? 0),
+            ],
+            [.. unreadable.OrderBy(u => u.Storage, StringComparer.Ordinal)]
+        );
+    }
+
+    private static async Task<(IReadOnlyList<BackupFile> Items, UnreadableStorage? Unread)> ReadAsync(
+        ProxmoxClient client,
+        StorageView backupStorage,
+        int? vmid
+    )
+    {
+        try
+        {
+            var rows = await client.GetStorageContentAsync(
+                backupStorage.QueryNode!,
+                backupStorage.Name,
+                "backup",
+                vmid,
+                CancellationToken.None
+            );
+            return (
+                [.. rows.Select(v => new BackupFile(backupStorage.Name, v) { StorageId = backupStorage.Id })],
+                null
+            );
+        }
+        catch (ProxmoxException failure) when (failure.Kind is not ProxmoxFailure.Forbidden)
+        {
+            return ([], new(backupStorage.Id, failure.Message));
+        }
+    }
+
+    private static string DescribeUnavailable(StorageView backupStorage, ClusterView view) =>
+        backupStorage.Missing ? "Proxmox no longer lists the storage."
+        : backupStorage.Node is { } nodeName
+        && view.Nodes.FirstOrDefault(n => n.Name == nodeName) is not { Status: NodeStatus.Online }
+            ? $"Node {nodeName} is not online."
+        : backupStorage.Status is StorageStatus.Unavailable ? "Proxmox reports the storage as unavailable."
+        : "Proxmox reports the storage's status as unknown.";
+
+    private static ApiError NoReadableStorageError(IEnumerable<UnreadableStorage> unreadable) =>
+        new(
+            StatusCodes.Status502BadGateway,
+            "STORAGE_UNREADABLE",
+            $"Cannot list backups: no backup storage is readable. "
+                + $"{string.Join(' ', unreadable.Select(u => $"{u.Storage}: {u.Why}"))}"
+        );
+
+    /// <summary>
+    /// Proxmox silently omits backups that the token cannot see. That must not be mistaken for having no backups.
+    /// </summary>
+    /// <returns>The storages whose backups the token cannot list, or an error if it can list none.</returns>
+    private async Task<ApiResult<List<string>>> GetHiddenStoragesAsync(
+        LiveCluster cluster,
+        int? vmid,
+        IReadOnlyList<string> storages,
+        CancellationToken cancellationToken
+    )
+    {
+        var guests = vmid is { } guestId ? $"/vms/{guestId}" : "/vms";
+        foreach (var maxAge in (TimeSpan[])[PermissionsCacheDuration, CacheDuration])
+        {
+            var result = await lookupService.QueryAsync(
+                cluster,
+                "permissions",
+                maxAge,
+                1,
+                client => client.GetPermissionsAsync(CancellationToken.None),
+                cancellationToken
+            );
+            if (result.Value is not { } permissions)
+            {
+                return result.Error!;
+            }
+
+            var hidden = storages.Where(s => !PermissionEvaluator.CanListBackups(permissions, s, guests)).ToList();
+            var canListAll =
+                storages.Count == 0 ? PermissionEvaluator.Evaluate(permissions, "").CanSeeStorage : hidden.Count == 0;
+            if (canListAll || maxAge == CacheDuration && hidden.Count < storages.Count)
+            {
+                return hidden;
+            }
+        }
+
+        return PermissionDenial.ForHiddenBackups(lookupService.GetTokenId(cluster)).ToApiError();
+    }
+}

@@ -1,0 +1,697 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using Jarvis.Proxmox;
+using Jarvis.Proxmox.Wire;
+using Jarvis.Server.Clusters.Privileges;
+using Jarvis.Server.Clusters.Queries.Backups;
+using Jarvis.Server.Clusters.Registry;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Http;
+using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
+using StorageStatus = Jarvis.Server.Clusters.State.StorageStatus;
+
+namespace Jarvis.Server.Clusters.Queries.Checks;
+
+/// <summary>
+/// The health of a component, such as a service, ZFS pool, disk or Ceph: its name, its state, and whether it has a
+/// problem.
+/// </summary>
+internal sealed record ComponentHealth(string What, string State, bool Bad)
+{
+    /// <summary>The problem needs attention, but nothing has failed yet.</summary>
+    public bool IsWarning { get; init; }
+
+    /// <summary>The component could not be checked.</summary>
+    public bool IsUnknown { get; private init; }
+
+    public static ComponentHealth Unknown(string name) => new(name, "unknown", false) { IsUnknown = true };
+}
+
+/// <summary>A node's certificate; <c>RenewalDays</c> is how many days before expiry Proxmox renews it, or null if it does not.</summary>
+internal sealed record NodeCertificate(string File, DateTimeOffset ExpiresAt, int? RenewalDays);
+
+internal sealed record ClockDrift(TimeSpan Offset);
+
+/// <summary>A disk whose guest no longer exists. <c>Bytes</c> is its maximum size.</summary>
+internal sealed record OrphanedDisk(string Volume, int Vmid, long Bytes);
+
+internal sealed record ExistingSnapshot(string Name, DateTimeOffset At);
+
+/// <summary>A failing replication job and its target node.</summary>
+internal sealed record FailingReplication(string Job, int? Vmid, string? To, int Failures, string? Error);
+
+/// <summary>
+/// Reads health data from nodes, within the polling budget. A null result always means that the data could not be read.
+/// </summary>
+internal sealed partial class HealthDataReader(
+    LookupService lookupService,
+    ClusterClients clients,
+    BackupLister backupLister,
+    CephLocator ceph,
+    CephNooutLog nooutLog,
+    UncheckedItems uncheckedItems,
+    CheckPacing pacing,
+    TimeProvider clock
+)
+{
+    private const int LogPageLines = 5_000;
+    private const int MaxLogPages = 40;
+    private const int MaxPools = 20;
+    private const string PoolCheck = "ZFS pool ";
+    private const string DiskCheck = "SMART data of ";
+    private const string UpdatesCheck = "package updates";
+    private static readonly TimeSpan CacheDuration = TimeSpan.FromSeconds(30);
+
+    public CheckPacing Pacing => pacing;
+
+    public IReadOnlyList<UncheckedItem> GetUnchecked(LiveCluster cluster) => uncheckedItems.List(cluster);
+
+    public Task<IReadOnlyList<ComponentHealth>?> GetServicesAsync(
+        LiveCluster cluster,
+        string node,
+        CancellationToken cancellationToken
+    ) =>
+        CheckAsync<IReadOnlyList<ComponentHealth>>(
+            cluster,
+            $"node/{node}",
+            "services",
+            1,
+            async client =>
+                [
+                    .. (await client.GetServicesAsync(node, CancellationToken.None)).Select(s => new ComponentHealth(
+                        s.Service,
+                        s.ActiveState ?? s.State ?? "unknown",
+                        s is { ActiveState: "failed" } or { State: "failed" }
+                    )),
+                ],
+            cancellationToken
+        );
+
+    public async Task<IReadOnlyList<ComponentHealth>?> GetZfsPoolsAsync(
+        LiveCluster cluster,
+        string node,
+        CancellationToken cancellationToken
+    )
+    {
+        var target = $"node/{node}";
+        var pools = await CheckAsync(
+            cluster,
+            target,
+            "ZFS pools",
+            1,
+            client => ZfsHealth.ListPoolsAsync(client, node, CancellationToken.None),
+            cancellationToken
+        );
+        if (pools is null)
+        {
+            return null;
+        }
+
+        uncheckedItems.Remove(cluster, target, check =>
+            check.StartsWith(PoolCheck, StringComparison.Ordinal) && pools.All(p => PoolCheck + p.Name != check)
+        );
+        List<ComponentHealth> results = [];
+        foreach (var pool in pools)
+        {
+            var detail =
+                results.Count < MaxPools
+                    ? await CheckAsync(
+                        cluster,
+                        target,
+                        PoolCheck + pool.Name,
+                        1,
+                        client => client.GetZfsPoolAsync(node, pool.Name, CancellationToken.None),
+                        cancellationToken
+                    )
+                    : null;
+            results.Add(ZfsHealth.Evaluate(pool, detail));
+        }
+
+        return results;
+    }
+
+    /// <summary>Reads the SMART health of a node's disks. Querying a hard disk spins it up.</summary>
+    public async Task<IReadOnlyList<ComponentHealth>?> GetDisksAsync(
+        LiveCluster cluster,
+        string node,
+        bool includeHardDisks,
+        CancellationToken cancellationToken
+    )
+    {
+        var target = $"node/{node}";
+        var disks = await CheckAsync(
+            cluster,
+            target,
+            "disks",
+            1,
+            client => client.GetDisksAsync(node, withSmart: includeHardDisks, CancellationToken.None),
+            cancellationToken
+        );
+        if (disks is null)
+        {
+            return null;
+        }
+
+        uncheckedItems.Remove(cluster, target, check =>
+            check.StartsWith(DiskCheck, StringComparison.Ordinal) && disks.All(d => DiskCheck + d.DevPath != check)
+        );
+        List<ComponentHealth> results = [];
+        foreach (var disk in disks.Where(d => includeHardDisks || d.Type is "ssd" or "nvme"))
+        {
+            var check = DiskCheck + disk.DevPath;
+            var smart = includeHardDisks
+                ? new SmartHealth { Health = disk.Health ?? "UNKNOWN", Wearout = disk.Wearout }
+                : await CheckAsync(
+                    cluster,
+                    target,
+                    check,
+                    1,
+                    client => client.GetSmartAsync(node, disk.DevPath, CancellationToken.None),
+                    cancellationToken
+                );
+            results.Add(DiskHealth.Evaluate(disk, smart?.Health, smart is null ? null : DiskHealth.GetLifeLeft(smart)));
+            if (smart is null)
+            {
+                continue;
+            }
+
+            if (DiskHealth.IsUnknown(smart.Health))
+            {
+                uncheckedItems.Add(
+                    cluster,
+                    target,
+                    check,
+                    $"The disk reports no health status ({smart.Health}).",
+                    isError: false
+                );
+            }
+            else
+            {
+                uncheckedItems.Record(cluster, target, check, null);
+            }
+        }
+
+        return results;
+    }
+
+    public Task<IReadOnlyList<FailingReplication>?> GetFailingReplicationsAsync(
+        LiveCluster cluster,
+        string node,
+        CancellationToken cancellationToken
+    ) =>
+        CheckAsync<IReadOnlyList<FailingReplication>>(
+            cluster,
+            $"node/{node}",
+            "replication",
+            1,
+            async client =>
+                [
+                    .. (await client.GetNodeReplicationAsync(node, CancellationToken.None))
+                        // A disabled job keeps the result of its last run.
+                        .Where(j => j.Disable is not true && (j.FailCount > 0 || !string.IsNullOrWhiteSpace(j.Error)))
+                        .Select(j => new FailingReplication(
+                            j.Id,
+                            j.Guest,
+                            j.Target,
+                            j.FailCount ?? 1,
+                            j.Error?.Trim()
+                        )),
+                ],
+            cancellationToken
+        );
+
+    /// <summary>Reads Ceph's health. A cluster without Ceph is reported as healthy, with the state "none".</summary>
+    public Task<ComponentHealth?> GetCephHealthAsync(LiveCluster cluster, CancellationToken cancellationToken) =>
+        CheckAsync(
+            cluster,
+            "cluster",
+            "Ceph health",
+            1,
+            async client =>
+                await ceph.FindAsync(cluster, client, CancellationToken.None)
+                    is { Status.Health: { Status: { } status } health }
+                    ? new ComponentHealth(
+                        string.Join(
+                            "; ",
+                            (health.Checks ?? new Dictionary<string, CephCheck>())
+                                .Where(c => c.Value.Muted is not true)
+                                .Select(c => c.Value.Summary?.Message ?? c.Key)
+                        ),
+                        status,
+                        status is not "HEALTH_OK"
+                    )
+                    : new ComponentHealth("", "none", false),
+            cancellationToken
+        );
+
+    /// <summary>The noout flag that an interrupted node reboot left set, if any. Null if it could not be checked.</summary>
+    public async Task<IReadOnlyList<NooutRecord>?> FindAbandonedNooutAsync(
+        LiveCluster cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        NooutRecord? record;
+        try
+        {
+            record = await nooutLog.FindAbandonedAsync(cluster, cancellationToken);
+        }
+        catch (Jarvis.Server.Events.EventLogUnavailableException)
+        {
+            return null;
+        }
+
+        if (record is null)
+        {
+            return [];
+        }
+
+        return await CheckAsync<IReadOnlyList<NooutRecord>>(
+            cluster,
+            "cluster",
+            "Ceph flags",
+            2,
+            async client =>
+            {
+                if (await ceph.FindAsync(cluster, client, CancellationToken.None) is { } located)
+                {
+                    var osds = await client.GetCephOsdsNowAsync(located.Node ?? record.Node, CancellationToken.None);
+                    if (osds.Flags?.Split(',').Contains("noout") is true)
+                    {
+                        return [record];
+                    }
+
+                    await nooutLog.CloseAsync(cluster, record.Node, record.RunId);
+                }
+
+                return [];
+            },
+            cancellationToken
+        );
+    }
+
+    /// <summary>The QDevice's state, or null if it could not be read.</summary>
+    public Task<QDeviceView?> GetQDeviceAsync(LiveCluster cluster, CancellationToken cancellationToken) =>
+        CheckAsync(
+            cluster,
+            "cluster",
+            "QDevice",
+            1,
+            async client => QDeviceView.From(await client.GetQDeviceAsync(CancellationToken.None)),
+            cancellationToken
+        );
+
+    /// <summary>The addresses at which nodes can be queried directly, starting with the address in use.</summary>
+    public IReadOnlyList<Uri> GetAddresses(LiveCluster cluster) => clients.Find(cluster)?.Client.GetAddresses() ?? [];
+
+    /// <summary>The QDevice's state on the node at an address, or null if it could not be read.</summary>
+    public Task<QDeviceView?> GetQDeviceAtAsync(
+        LiveCluster cluster,
+        Uri address,
+        CancellationToken cancellationToken
+    ) =>
+        QueryAsync(
+            cluster,
+            $"QDevice at {address}",
+            2,
+            async client => QDeviceView.From(await client.GetQDeviceAtAsync(address, CancellationToken.None)),
+            cancellationToken
+        );
+
+    /// <summary>Lists exactly these nodes as not checked. The cause is usually the network layout, so it is no error.</summary>
+    public void SetUncheckedQDevices(LiveCluster cluster, IReadOnlyCollection<string> nodes)
+    {
+        const string check = "QDevice";
+        foreach (var node in cluster.Current.View.Nodes.Select(n => n.Name))
+        {
+            if (nodes.Contains(node))
+            {
+                uncheckedItems.Add(
+                    cluster,
+                    $"node/{node}",
+                    check,
+                    "The node does not answer at any known address. Add its address to the cluster's endpoints.",
+                    isError: false
+                );
+            }
+            else
+            {
+                uncheckedItems.Record(cluster, $"node/{node}", check, null);
+            }
+        }
+    }
+
+    public Task<IReadOnlyList<NodeCertificate>?> GetCertificatesAsync(
+        LiveCluster cluster,
+        string node,
+        CancellationToken cancellationToken
+    ) =>
+        CheckAsync<IReadOnlyList<NodeCertificate>>(
+            cluster,
+            $"node/{node}",
+            "certificates",
+            1,
+            async client =>
+                [
+                    .. (await client.GetCertificatesAsync(node, CancellationToken.None))
+                        .Where(c => c.NotAfter is > 0 and < 253_402_300_800)
+                        .Select(c => new NodeCertificate(
+                            c.FileName ?? "certificate",
+                            DateTimeOffset.FromUnixTimeSeconds(c.NotAfter!.Value),
+                            GetRenewalDays(c)
+                        )),
+                ],
+            cancellationToken
+        );
+
+    /// <summary>Lists the backups on each storage separately. Null only when no storage is listed and the token may not see any.</summary>
+    public async Task<BackupInventory?> GetBackupsAsync(LiveCluster cluster, CancellationToken cancellationToken)
+    {
+        var storages = cluster.Current.View.Storages.Where(s => !s.Missing && s.Content.Contains("backup")).ToList();
+        if (storages.Count == 0)
+        {
+            var empty = await ReadAsync(null);
+            var failure = empty.Error is { Status: StatusCodes.Status403Forbidden } ? empty.Error : null;
+            uncheckedItems.Record(cluster, "cluster", "backups", failure);
+            return empty.Value is null ? null : new([], []);
+        }
+
+        uncheckedItems.Record(cluster, "cluster", "backups", null);
+        List<BackupFile> files = [];
+        List<StorageView> unreadable = [];
+        // Sequential, because listing all storages at once might never fit into the call budget.
+        foreach (var sameName in storages.GroupBy(s => s.Name))
+        {
+            var listing = await ReadAsync(sameName.Key);
+            files.AddRange(listing.Value?.Items ?? []);
+            foreach (var storage in sameName)
+            {
+                var target = $"storage/{storage.Id}";
+                var reason = listing.Error?.Detail
+                    ?? listing.Value!.UnreadableStorages.FirstOrDefault(u => u.Storage == storage.Id)?.Why;
+                if (reason is null)
+                {
+                    uncheckedItems.Record(cluster, target, "backups", null);
+                    continue;
+                }
+
+                // A storage or node that is offline has its own alert, or is off on purpose.
+                var isError =
+                    storage.Status is StorageStatus.Available
+                    && listing.Error is null or { Status: StatusCodes.Status502BadGateway };
+                uncheckedItems.Add(cluster, target, "backups", reason, isError);
+                unreadable.Add(storage);
+            }
+        }
+
+        return new(files, unreadable);
+
+        Task<ApiResult<BackupListing>> ReadAsync(string? storage) =>
+            lookupService.RunInBackgroundAsync(
+                cluster,
+                () => backupLister.ReadAsync(cluster, null, storage, cancellationToken),
+                cancellationToken
+            );
+    }
+
+    public Task<IReadOnlyList<ScheduledBackup>?> GetBackupJobsAsync(
+        LiveCluster cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var node = cluster.Current.View.Nodes.FirstOrDefault(n => n is { Status: NodeStatus.Online, Missing: false });
+        return CheckAsync(
+            cluster,
+            "cluster",
+            "backup jobs",
+            2,
+            client => ScheduledBackup.ReadAllAsync(client, node?.Name, CancellationToken.None),
+            cancellationToken
+        );
+    }
+
+    /// <summary>Returns the available package updates, as of the node's last package index refresh.</summary>
+    public async Task<IReadOnlyList<string>?> GetUpdatesAsync(
+        LiveCluster cluster,
+        string node,
+        CancellationToken cancellationToken
+    )
+    {
+        var result = await lookupService.RunInBackgroundAsync(
+            cluster,
+            () =>
+                lookupService.QueryAsync<IReadOnlyList<string>>(
+                    cluster,
+                    $"updates of {node}",
+                    CacheDuration,
+                    1,
+                    ReadAsync,
+                    cancellationToken
+                ),
+            cancellationToken
+        );
+        if (result.Error is { } failure)
+        {
+            // Never an error: only the next health check retries, so one failure would lower the health level until then.
+            uncheckedItems.Add(cluster, $"node/{node}", UpdatesCheck, failure.Detail, isError: false);
+        }
+        else
+        {
+            uncheckedItems.Record(cluster, $"node/{node}", UpdatesCheck, null);
+        }
+
+        return result.Value;
+
+        async Task<IReadOnlyList<string>> ReadAsync(ProxmoxClient client)
+        {
+            var updates = await client.GetUpdatesAsync(node, CancellationToken.None);
+            return [.. updates.Select(p => p.Package).Order(StringComparer.Ordinal)];
+        }
+    }
+
+    /// <summary>Returns the offset of a node's clock from this machine's clock.</summary>
+    public Task<ClockDrift?> GetClockDriftAsync(
+        LiveCluster cluster,
+        string node,
+        CancellationToken cancellationToken
+    ) =>
+        QueryAsync(
+            cluster,
+            $"clock of {node}",
+            1,
+            async client => new ClockDrift(
+                DateTimeOffset.FromUnixTimeSeconds((await client.GetNodeTimeAsync(node, CancellationToken.None)).Time)
+                    - clock.GetUtcNow()
+            ),
+            cancellationToken
+        );
+
+    /// <summary>
+    /// Finds the disks on a storage whose guest does not exist. Also returns null if the token cannot see all guests,
+    /// because the disks of hidden guests would look orphaned.
+    /// </summary>
+    public async Task<IReadOnlyList<OrphanedDisk>?> FindOrphanedDisksAsync(
+        LiveCluster cluster,
+        StorageView storage,
+        CancellationToken cancellationToken
+    )
+    {
+        if (
+            storage.QueryNode is not { } node
+            || await QueryAsync(
+                cluster,
+                "permissions",
+                1,
+                client => client.GetPermissionsAsync(CancellationToken.None),
+                cancellationToken
+            )
+                is not { } permissions
+        )
+        {
+            return null;
+        }
+
+        var target = $"storage/{storage.Id}";
+        if (!CanFindOrphanedDisks(permissions, storage.Name))
+        {
+            var missing = PermissionEvaluator.HasPrivilege(permissions, "/vms", "VM.Audit")
+                ? "VM.Config.Disk"
+                : "VM.Audit";
+            var denial = PermissionDenial.ForPrivileges(
+                lookupService.GetTokenId(cluster),
+                "/vms",
+                [missing],
+                isRead: true
+            );
+            uncheckedItems.Add(cluster, target, UncheckedItems.OrphanedDisks, denial.Message, isError: false);
+            return null;
+        }
+
+        uncheckedItems.Record(cluster, target, UncheckedItems.OrphanedDisks, null);
+        var volumes = await QueryAsync(
+            cluster,
+            $"content {storage.Id}",
+            1,
+            client => client.GetStorageContentAsync(node, storage.Name, null, null, CancellationToken.None),
+            cancellationToken
+        );
+        return volumes is null
+            ? null
+            :
+            [
+                .. volumes
+                    .Where(v =>
+                        v is { Content: "images" or "rootdir", VmId: > 0 }
+                        && cluster.Current.Guest(v.VmId.Value) is null
+                    )
+                    .Select(v => new OrphanedDisk(v.VolId, v.VmId!.Value, v.Size ?? 0)),
+            ];
+    }
+
+    /// <summary>Without these privileges, Proxmox omits guests or disks from its lists and reports no error.</summary>
+    internal static bool CanFindOrphanedDisks(
+        IReadOnlyDictionary<string, IReadOnlyDictionary<string, bool>> permissions,
+        string storage
+    ) =>
+        PermissionEvaluator.HasPrivilege(permissions, "/vms", "VM.Audit")
+        && (
+            PermissionEvaluator.HasPrivilege(permissions, "/vms", "VM.Config.Disk")
+            || PermissionEvaluator.HasPrivilege(permissions, $"/storage/{storage}", "Datastore.Allocate")
+        );
+
+    /// <summary>Returns a guest's snapshots, oldest first.</summary>
+    public Task<IReadOnlyList<ExistingSnapshot>?> GetSnapshotsAsync(
+        LiveCluster cluster,
+        GuestView guest,
+        CancellationToken cancellationToken
+    ) =>
+        QueryAsync<IReadOnlyList<ExistingSnapshot>>(
+            cluster,
+            $"snapshots {guest.Vmid}",
+            1,
+            async client =>
+                [
+                    .. (
+                        await client.GetSnapshotsAsync(
+                            guest.Node,
+                            LookupService.GetApiGuestType(guest),
+                            guest.Vmid,
+                            CancellationToken.None
+                        )
+                    )
+                        .Where(s => s is { SnapTime: > 0 and < 253_402_300_800 } && s.Name != "current")
+                        .Select(s => new ExistingSnapshot(
+                            s.Name,
+                            DateTimeOffset.FromUnixTimeSeconds(s.SnapTime!.Value)
+                        ))
+                        .OrderBy(s => s.At),
+                ],
+            cancellationToken
+        );
+
+    /// <summary>Reads the result for each guest from the log of a backup job.</summary>
+    public Task<BackupLog?> GetBackupLogAsync(LiveCluster cluster, string upid, CancellationToken cancellationToken) =>
+        QueryAsync(
+            cluster,
+            $"log of {upid}",
+            2,
+            async client =>
+            {
+                // vzdump logs up to 100 progress lines for each VM, so an early failure is far from the end.
+                Dictionary<int, string?> errorsByVmid = [];
+                VzdumpCommand? command = null;
+                for (var page = 0; page < MaxLogPages; page++)
+                {
+                    var lines = await client.GetTaskLogAsync(
+                        Upid.Parse(upid),
+                        page * LogPageLines,
+                        LogPageLines,
+                        CancellationToken.None
+                    );
+                    command ??= lines.Select(l => VzdumpCommand.Parse(l.T)).FirstOrDefault(c => c is not null);
+                    foreach (var match in lines.Select(l => BackupResultLine().Match(l.T ?? "")).Where(m => m.Success))
+                    {
+                        var vmid = int.Parse(match.Groups["vmid"].Value, CultureInfo.InvariantCulture);
+                        errorsByVmid[vmid] = match.Groups["why"] is { Success: true } reason ? reason.Value : null;
+                    }
+
+                    if (lines.Count < LogPageLines)
+                    {
+                        return new BackupLog(errorsByVmid, IsComplete: true, command);
+                    }
+                }
+
+                return new BackupLog(errorsByVmid, IsComplete: false, command);
+            },
+            cancellationToken
+        );
+
+    private async Task<T?> QueryAsync<T>(
+        LiveCluster cluster,
+        string cacheKey,
+        int calls,
+        Func<ProxmoxClient, Task<T>> query,
+        CancellationToken cancellationToken
+    )
+        where T : class =>
+        (
+            await lookupService.RunInBackgroundAsync(
+                cluster,
+                () => lookupService.QueryAsync(cluster, cacheKey, CacheDuration, calls, query, cancellationToken),
+                cancellationToken
+            )
+        ).Value;
+
+    /// <summary>Like <see cref="QueryAsync"/>, and records whether the check could be performed.</summary>
+    private async Task<T?> CheckAsync<T>(
+        LiveCluster cluster,
+        string target,
+        string check,
+        int calls,
+        Func<ProxmoxClient, Task<T>> read,
+        CancellationToken cancellationToken
+    )
+        where T : class
+    {
+        var result = await lookupService.RunInBackgroundAsync(
+            cluster,
+            () =>
+                lookupService.QueryAsync(
+                    cluster,
+                    $"check {check} of {target}",
+                    CacheDuration,
+                    calls,
+                    read,
+                    cancellationToken
+                ),
+            cancellationToken
+        );
+        uncheckedItems.Record(cluster, target, check, result.Error);
+        return result.Value;
+    }
+
+    /// <summary>Proxmox's daily update job renews certificates from the cluster's own CA, and those ordered by ACME.</summary>
+    private static int? GetRenewalDays(CertificateInfo certificate) =>
+        certificate switch
+        {
+            { FileName: "pve-ssl.pem", Issuer: { } issuer }
+                when issuer.Contains("PVE Cluster Manager CA", StringComparison.Ordinal) => 14,
+            { FileName: "pveproxy-ssl.pem", Issuer: { } issuer }
+                when issuer.Contains("Let's Encrypt", StringComparison.Ordinal) => 30,
+            _ => null,
+        };
+
+    [GeneratedRegex(
+        @"ERROR: Backup of (?:VM|CT) (?<vmid>\d{3,9}) failed - (?<why>.{0,300})|INFO: Finished Backup of (?:VM|CT) (?<vmid>\d{3,9})"
+    )]
+    private static partial Regex BackupResultLine();
+}
+
+/// <summary>
+/// The result of a backup job for each guest: an error, or null on success. For an extremely long log, only the first
+/// guests are included.
+/// </summary>
+internal sealed record BackupLog(
+    IReadOnlyDictionary<int, string?> ErrorsByVmid,
+    bool IsComplete,
+    VzdumpCommand? Command
+);

@@ -1,0 +1,97 @@
+using System.Collections.Concurrent;
+using System.Runtime.CompilerServices;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Http;
+
+namespace Jarvis.Server.Clusters.Queries.Checks;
+
+/// <summary>Something that monitoring tried to check and could not.</summary>
+/// <param name="Cluster">The cluster's key.</param>
+/// <param name="Target"><c>node/NAME</c>, <c>guest/VMID</c>, <c>storage/ID</c> or <c>cluster</c>.</param>
+/// <param name="Check">What was to be checked, such as <c>ZFS pools</c>.</param>
+/// <param name="Reason">Why the last attempt failed.</param>
+/// <param name="Since">The first of the consecutive failed attempts.</param>
+/// <param name="LastAttempt">The most recent one.</param>
+/// <param name="IsError">False when the cause is a setting, such as a missing privilege or disabled SMART, or has its own alert.</param>
+public sealed record UncheckedItem(
+    string Cluster,
+    string Target,
+    string Check,
+    string Reason,
+    DateTimeOffset Since,
+    DateTimeOffset LastAttempt,
+    bool IsError
+);
+
+/// <summary>Tracks the checks whose last attempt failed, so that "could not be checked" is never taken for healthy.</summary>
+internal sealed class UncheckedItems(TimeProvider clock)
+{
+    public const string OrphanedDisks = "orphaned disks";
+
+    // Long enough for a missing privilege with its risk and commands.
+    private const int MaxReasonLength = 1_500;
+    private readonly ConditionalWeakTable<
+        LiveCluster,
+        ConcurrentDictionary<(string Target, string Check), UncheckedItem>
+    > _items = [];
+
+    /// <summary>Leaves out targets that are removed, offline or stopped: they are not checked at all.</summary>
+    public IReadOnlyList<UncheckedItem> List(LiveCluster cluster) =>
+        [
+            .. _items
+                .GetOrCreateValue(cluster)
+                .Values.Where(item => IsChecked(cluster.Current, item.Target, item.Check))
+                .OrderBy(item => item.Target, StringComparer.Ordinal)
+                .ThenBy(item => item.Check, StringComparer.Ordinal),
+        ];
+
+    /// <summary>Records the result of an attempt; <paramref name="failure"/> is null when it succeeded.</summary>
+    public void Record(LiveCluster cluster, string target, string check, ApiError? failure)
+    {
+        if (failure is null)
+        {
+            Remove(cluster, target, name => name == check);
+        }
+        else
+        {
+            Add(cluster, target, check, failure.Detail, failure.Status is StatusCodes.Status502BadGateway);
+        }
+    }
+
+    public void Add(LiveCluster cluster, string target, string check, string reason, bool isError)
+    {
+        var items = _items.GetOrCreateValue(cluster);
+        var now = clock.GetUtcNow();
+        var since =
+            items.TryGetValue((target, check), out var earlier) && earlier.IsError == isError ? earlier.Since : now;
+        items[(target, check)] = new(
+            cluster.Key,
+            target,
+            check,
+            reason[..Math.Min(reason.Length, MaxReasonLength)],
+            since,
+            now,
+            isError
+        );
+    }
+
+    public void Remove(LiveCluster cluster, string target, Func<string, bool> matchesCheck)
+    {
+        var items = _items.GetOrCreateValue(cluster);
+        foreach (var key in items.Keys.Where(k => k.Target == target && matchesCheck(k.Check)))
+        {
+            items.TryRemove(key, out _);
+        }
+    }
+
+    private static bool IsChecked(ClusterSnapshot snapshot, string target, string check) =>
+        target.Split('/', 2) switch
+        {
+            ["node", var name] => snapshot.Node(name) is { Status: NodeStatus.Online, Missing: false },
+            ["storage", var id] => snapshot.Storage(id) is { Missing: false } storage
+                && (check == OrphanedDisks || storage.Content.Contains("backup")),
+            ["guest", var id] => int.TryParse(id, out var vmid)
+                && snapshot.Guest(vmid) is { Status: GuestStatus.Running },
+            _ => true,
+        };
+}

@@ -1,0 +1,257 @@
+using System.Runtime.CompilerServices;
+using System.Text.Json.Serialization.Metadata;
+using Jarvis.Server.Clusters.History;
+using Jarvis.Server.Clusters.Registry;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Http.Json;
+using Microsoft.Extensions.Options;
+
+namespace Jarvis.Server.Clusters.Queries;
+
+/// <summary>
+/// REST endpoints for the live cluster state. The cluster key can be omitted from the path if there is only one
+/// cluster.
+/// </summary>
+internal static class ClusterApi
+{
+    public static RouteGroupBuilder MapClusterApi(this IEndpointRouteBuilder app)
+    {
+        var api = app.MapGroup("/api").WithTags("Cluster").RequireAuthorization("viewer");
+        api.MapGet("/clusters", ListClusters).WithSummary("Lists the clusters that this server monitors.");
+        foreach (var prefix in (string[])["", "/clusters/{key}"])
+        {
+            var summarySuffix = prefix.Length > 0 ? " of the cluster with this key" : "";
+            api.MapGet(prefix + (summarySuffix.Length > 0 ? "" : "/cluster"), GetCluster)
+                .Produces<ClusterResponse>()
+                .WithSummary($"The full state{summarySuffix}.");
+            api.MapGet(prefix + (summarySuffix.Length > 0 ? "/at" : "/cluster/at"), GetClusterAt)
+                .WithSummary($"The state{summarySuffix} at a past time, as far as it was recorded.");
+            api.MapGet(prefix + "/nodes/{node}", GetNode).WithSummary($"One node{summarySuffix}.");
+            api.MapGet(prefix + "/guests/{vmid:int}", GetGuest).WithSummary($"One guest{summarySuffix}.");
+            api.MapGet(prefix + "/observer", GetApiUsage).WithSummary($"Proxmox API usage{summarySuffix}.");
+            api.MapGet(prefix + "/metrics/{**target}", GetMetrics)
+                .WithSummary($"History of node/NAME, guest/VMID or storage/ID{summarySuffix}.");
+        }
+
+        return api;
+    }
+
+    private static IReadOnlyList<ClusterListing> ListClusters(LiveClusters clusters) =>
+        [.. clusters.All.Select(ClusterListing.From)];
+
+    private static async Task<IResult> GetCluster(
+        string? key,
+        LiveClusters clusters,
+        ClusterResponseWriter pages,
+        HttpContext http
+    )
+    {
+        if (Find(clusters, key, out var problem) is not { } cluster)
+        {
+            return problem!;
+        }
+
+        await pages.WriteAsync(cluster, http);
+        return Results.Empty;
+    }
+
+    private static async Task<Results<Ok<HistoricalClusterState>, ProblemHttpResult>> GetClusterAt(
+        string? key,
+        DateTimeOffset time,
+        LiveClusters clusters,
+        ClusterStateHistory stateHistory,
+        TimeProvider clock,
+        CancellationToken cancellationToken
+    )
+    {
+        if (Find(clusters, key, out var problem) is not { } cluster)
+        {
+            return problem!;
+        }
+
+        if (time > clock.GetUtcNow())
+        {
+            return ApiError
+                .BadRequest("TIME_AHEAD", $"{time:u} is in the future. The current time is {clock.GetUtcNow():u}.")
+                .ToProblem();
+        }
+
+        try
+        {
+            return await stateHistory.GetStateAtAsync(cluster, time, cancellationToken) is { } state
+                ? TypedResults.Ok(state)
+                : NotFound("TIME_UNKNOWN", $"No state of {cluster.Key} was recorded before {time:u}.");
+        }
+        catch (EventLogUnavailableException)
+        {
+            return new ApiError(
+                StatusCodes.Status503ServiceUnavailable,
+                "PAST_UNREADABLE",
+                "The recorded history cannot be read. See the server log for the cause."
+            ).ToProblem();
+        }
+    }
+
+    private static Results<Ok<NodeDetail>, ProblemHttpResult> GetNode(string? key, string node, LiveClusters clusters)
+    {
+        if (Find(clusters, key, out var problem) is not { } cluster)
+        {
+            return problem!;
+        }
+
+        var snapshot = cluster.Current;
+        if (snapshot.Node(node) is not { } row)
+        {
+            return NotFound(
+                "NODE_UNKNOWN",
+                $"{cluster.Key} has no node '{node}'. Available nodes: "
+                    + $"{string.Join(", ", snapshot.View.Nodes.Select(n => n.Name))}."
+            );
+        }
+
+        var observedAt = snapshot.View.Header.ObservedAt;
+        return TypedResults.Ok(
+            new NodeDetail(
+                cluster.Key,
+                NodeResponse.From(row, observedAt),
+                [.. snapshot.View.Guests.Where(g => g.Node == node).Select(g => GuestResponse.From(g, observedAt))],
+                [.. snapshot.View.Storages.Where(s => s.Shared || s.Node == node).Select(StorageResponse.From)],
+                [.. snapshot.View.Tasks.Where(t => t.Node == node).OrderByDescending(t => t.StartedAt)]
+            )
+        );
+    }
+
+    private static Results<Ok<GuestDetail>, ProblemHttpResult> GetGuest(string? key, int vmid, LiveClusters clusters)
+    {
+        if (Find(clusters, key, out var problem) is not { } cluster)
+        {
+            return problem!;
+        }
+
+        var snapshot = cluster.Current;
+        if (snapshot.Guest(vmid) is not { } row)
+        {
+            return NotFound("GUEST_UNKNOWN", $"{cluster.Key} has no guest {vmid}.");
+        }
+
+        return TypedResults.Ok(
+            new GuestDetail(
+                cluster.Key,
+                GuestResponse.From(row, snapshot.View.Header.ObservedAt),
+                [.. snapshot.View.Tasks.Where(t => t.Target == $"{vmid}").OrderByDescending(t => t.StartedAt)]
+            )
+        );
+    }
+
+    private static Results<Ok<ApiUsageResponse>, ProblemHttpResult> GetApiUsage(
+        string? key,
+        LiveClusters clusters,
+        ClusterClients clients
+    )
+    {
+        if (Find(clusters, key, out var problem) is not { } cluster)
+        {
+            return problem!;
+        }
+
+        if (clients.Find(cluster) is not { } connection)
+        {
+            return ClusterRemoved(cluster);
+        }
+
+        var statistics = connection.Client.Statistics;
+        return TypedResults.Ok(
+            new ApiUsageResponse(
+                cluster.Key,
+                statistics.Calls,
+                statistics.Failures,
+                statistics.Bytes,
+                statistics.Calls == 0 ? 0 : statistics.AnswerTime.TotalMilliseconds / statistics.Calls,
+                6 * Math.Max(5, 2 + cluster.Current.View.Nodes.Count),
+                [
+                    .. statistics.Paths.Select(p => new ApiPathUsage(
+                        p.Method,
+                        p.Path,
+                        p.Calls,
+                        p.Failures,
+                        p.Bytes,
+                        p.MeanAnswerTime.TotalMilliseconds,
+                        p.MaxAnswerTime.TotalMilliseconds
+                    )),
+                ]
+            )
+        );
+    }
+
+    private static async Task<Results<Ok<MetricsResponse>, ProblemHttpResult>> GetMetrics(
+        string? key,
+        string target,
+        string? range,
+        LiveClusters clusters,
+        MetricsReader metricsReader,
+        CancellationToken cancellationToken
+    )
+    {
+        if (Find(clusters, key, out var problem) is not { } cluster)
+        {
+            return problem!;
+        }
+
+        if (!MetricsReader.Ranges.ContainsKey(range ?? "hour"))
+        {
+            return ApiError
+                .BadRequest(
+                    "RANGE_UNKNOWN",
+                    $"Unknown range '{range}'. Valid ranges: {string.Join(", ", MetricsReader.Ranges.Keys)}."
+                )
+                .ToProblem();
+        }
+
+        if (MetricsReader.ValidateTarget(cluster.Current, target) is { } reason)
+        {
+            return NotFound("TARGET_UNKNOWN", reason);
+        }
+
+        var result = await metricsReader.ReadAsync(cluster, target, range ?? "hour", cancellationToken);
+        return result.Value is { } response ? TypedResults.Ok(response) : result.Error!.ToProblem();
+    }
+
+    internal static LiveCluster? Find(LiveClusters clusters, string? key, out ProblemHttpResult? problem)
+    {
+        var cluster = key is null ? clusters.Only : clusters.Find(key);
+        var keys = string.Join(", ", clusters.All.Select(c => c.Key));
+        problem =
+            cluster is not null ? null
+            : key is not null ? NotFound("CLUSTER_UNKNOWN", $"No cluster has the key '{key}'. Available keys: {keys}.")
+            : clusters.All.Count == 0 ? NotFound("NO_CLUSTER", "No cluster is connected.")
+            : ApiError
+                .BadRequest(
+                    "CLUSTER_REQUIRED",
+                    $"Several clusters are connected. Use /api/clusters/KEY/… with one of these keys: {keys}."
+                )
+                .ToProblem();
+        return cluster;
+    }
+
+    private static ProblemHttpResult ClusterRemoved(LiveCluster cluster) =>
+        NotFound("CLUSTER_UNKNOWN", $"{cluster.Key} was removed.");
+
+    private static ProblemHttpResult NotFound(string code, string detail) =>
+        ApiError.NotFound(code, detail).ToProblem();
+}
+
+/// <summary>Writes the full state of a cluster, using one response cache per cluster.</summary>
+internal sealed class ClusterResponseWriter(IOptions<JsonOptions> json)
+{
+    private readonly ConditionalWeakTable<LiveCluster, ClusterResponseCache> _caches = [];
+
+    public Task WriteAsync(LiveCluster cluster, HttpContext http) =>
+        _caches
+            .GetValue(cluster, c =>
+                new(c, (JsonTypeInfo<ClusterResponse>)json.Value.SerializerOptions.GetTypeInfo(typeof(ClusterResponse)))
+            )
+            .WriteAsync(http);
+}

@@ -1,0 +1,105 @@
+using System.Globalization;
+using System.Security.Cryptography;
+using System.Text;
+using Jarvis.Proxmox;
+using Jarvis.Server.Clusters.Registry;
+using Jarvis.Server.Clusters.State;
+
+namespace Jarvis.Server.Clusters.Queries.Guests;
+
+/// <summary>
+/// Reads the current state of guests and tasks directly from their node, for planning and running actions.
+/// </summary>
+internal sealed class LiveStateReader(ClusterClients clients)
+{
+    /// <summary>
+    /// Returns a hash of a guest's node, status and configuration, which changes whenever the guest does.
+    /// </summary>
+    /// <exception cref="InvalidOperationException">The cluster is paused or reconnecting.</exception>
+    /// <exception cref="ProxmoxException">The guest could not be read.</exception>
+    public async Task<string> GetFingerprintAsync(
+        LiveCluster cluster,
+        GuestView guest,
+        CancellationToken cancellationToken
+    )
+    {
+        var client = GetClient(cluster);
+        var type = LookupService.GetApiGuestType(guest);
+        var config = client.GetGuestConfigNowAsync(guest.Node, type, guest.Vmid, cancellationToken);
+        var status = await client.GetGuestStatusNowAsync(guest.Node, type, guest.Vmid, cancellationToken);
+        // The settings include vmgenid or the creation time, which identify a new guest that reuses the VMID. The
+        // digest covers the snapshots.
+        var settings = (await config)
+            .Settings.OrderBy(s => s.Key, StringComparer.Ordinal)
+            .Select(s => $"{s.Key}={s.Value}");
+        var text = string.Join(
+            '\n',
+            [guest.Node, status.Status, status.QmpStatus, status.Lock, status.Ha?.State, .. settings]
+        );
+        return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
+    }
+
+    /// <summary>Whether a guest is running. False if its status cannot be read.</summary>
+    public async Task<bool> IsRunningAsync(LiveCluster cluster, GuestView guest, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return (
+                    await GetClient(cluster)
+                        .GetGuestStatusNowAsync(
+                            guest.Node,
+                            LookupService.GetApiGuestType(guest),
+                            guest.Vmid,
+                            cancellationToken
+                        )
+                ).Status == "running";
+        }
+        catch (ProxmoxException)
+        {
+            return false;
+        }
+    }
+
+    /// <summary>
+    /// Returns the result of a task. Null while it runs, and for HA tasks, which only submit a request to the HA
+    /// manager.
+    /// </summary>
+    public async Task<(bool Ok, string Text)?> GetTaskResultAsync(
+        LiveCluster cluster,
+        string upid,
+        CancellationToken cancellationToken
+    )
+    {
+        var task = Upid.Parse(upid);
+        if (task.Type is "hastart" or "hastop" or "hamigrate")
+        {
+            return null;
+        }
+
+        var state = await GetClient(cluster).GetTaskStateAsync(task, cancellationToken);
+        return state.Status != "stopped"
+            ? null
+            : (
+                TaskResult.OutcomeOf(state.ExitStatus) is TaskOutcome.Ok or TaskOutcome.Warnings,
+                string.Create(CultureInfo.InvariantCulture, $"{upid} ended: {state.ExitStatus ?? "no exit status"}")
+            );
+    }
+
+    /// <summary>
+    /// Returns the client for planning or running an action. The caller's later requests are exempt from the polling
+    /// budget.
+    /// </summary>
+    /// <exception cref="InvalidOperationException">The cluster is paused or reconnecting.</exception>
+    public ProxmoxClient GetClient(LiveCluster cluster)
+    {
+        if (cluster.Entry.Paused)
+        {
+            throw new InvalidOperationException($"{cluster.Entry.Name} is paused; resume it first");
+        }
+
+        var connection = clients.Find(cluster)
+            ?? throw new InvalidOperationException($"{cluster.Key} was removed or is reconnecting");
+        connection.Budget.MarkAsAction();
+        return connection.Client;
+    }
+}

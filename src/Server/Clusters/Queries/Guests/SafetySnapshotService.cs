@@ -1,0 +1,53 @@
+using Jarvis.Proxmox;
+using Jarvis.Server.Clusters.State;
+
+namespace Jarvis.Server.Clusters.Queries.Guests;
+
+/// <summary>Creates a snapshot before a guest is changed, so that the change can be rolled back.</summary>
+internal sealed class SafetySnapshotService(LiveStateReader stateReader)
+{
+    private const string NotSupportedMessage = "snapshot feature is not available";
+
+    /// <summary>Returns false if the guest's storage does not support snapshots.</summary>
+    /// <exception cref="ProxmoxException">Proxmox rejected the request for another reason.</exception>
+    /// <exception cref="InvalidOperationException">The snapshot task failed.</exception>
+    public async Task<bool> TryCreateAsync(
+        LiveCluster cluster,
+        GuestView guest,
+        string name,
+        CancellationToken cancellationToken
+    )
+    {
+        if (guest.Template)
+        {
+            return false;
+        }
+
+        var client = stateReader.GetClient(cluster);
+        try
+        {
+            var upid = await client.CreateSnapshotAsync(
+                guest.Node,
+                LookupService.GetApiGuestType(guest),
+                guest.Vmid,
+                name,
+                "made before a change",
+                withMemory: false,
+                cancellationToken
+            );
+            var result = await client.WaitAsync(upid, null, cancellationToken);
+            return result.Outcome is TaskOutcome.Ok or TaskOutcome.Warnings
+                || (
+                    result.ExitStatus.Contains(NotSupportedMessage, StringComparison.Ordinal)
+                        ? false
+                        : throw new InvalidOperationException(
+                            $"Nothing was changed, because the safety snapshot failed: {result.ExitStatus}"
+                        )
+                );
+        }
+        catch (ProxmoxException e) when (e.Reason?.Contains(NotSupportedMessage, StringComparison.Ordinal) is true)
+        {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,330 @@
+using Jarvis.Proxmox;
+using Jarvis.Proxmox.Wire;
+using Jarvis.Server.Clusters.Queries.Backups;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Jarvis.Server.Clusters.Queries;
+
+/// <summary>REST endpoints for data that is read from Proxmox on demand.</summary>
+internal static class LookupApi
+{
+    private const int MaxVolumes = 2_000;
+    private const int MaxLogLines = 2_000;
+    private const int MaxLineLength = 4_000;
+    private const string Mask = "********";
+    private static readonly TimeSpan CacheDuration = TimeSpan.FromSeconds(10);
+
+    public static void MapLookupApi(this IEndpointRouteBuilder app)
+    {
+        var api = app.MapGroup("/api/clusters/{key}").WithTags("Cluster").RequireAuthorization("viewer");
+        api.MapGet("/guests/{vmid:int}/config", GetConfigAsync).WithSummary("A guest's settings.");
+        api.MapGet("/guests/{vmid:int}/snapshots", GetSnapshotsAsync).WithSummary("A guest's snapshots.");
+        api.MapGet("/guests/{vmid:int}/backups", GetBackupsAsync)
+            .WithSummary("A guest's backups on all readable storages, newest first.");
+        api.MapGet("/storages/{storage}/content", GetStorageContentAsync)
+            .WithSummary("The volumes on a storage, newest first.");
+        api.MapGet("/tasks/{upid}/log", GetTaskLogAsync).WithSummary("The log of a task.");
+    }
+
+    private static async Task<Results<Ok<GuestConfig>, ProblemHttpResult>> GetConfigAsync(
+        string key,
+        int vmid,
+        LiveClusters clusters,
+        LookupService lookupService,
+        CancellationToken cancellationToken
+    )
+    {
+        if (FindGuest(clusters, key, vmid, out var cluster, out var problem) is not { } guest)
+        {
+            return problem!;
+        }
+
+        return ToHttpResult(
+            await lookupService.QueryAsync(
+                cluster!,
+                $"config {vmid}",
+                CacheDuration,
+                1,
+                async client =>
+                    ToGuestConfig(
+                        await client.GetGuestConfigAsync(
+                            guest.Node,
+                            LookupService.GetApiGuestType(guest),
+                            vmid,
+                            CancellationToken.None
+                        )
+                    ),
+                cancellationToken
+            )
+        );
+    }
+
+    private static async Task<Results<Ok<IReadOnlyList<SnapshotView>>, ProblemHttpResult>> GetSnapshotsAsync(
+        string key,
+        int vmid,
+        LiveClusters clusters,
+        LookupService lookupService,
+        CancellationToken cancellationToken
+    )
+    {
+        if (FindGuest(clusters, key, vmid, out var cluster, out var problem) is not { } guest)
+        {
+            return problem!;
+        }
+
+        return ToHttpResult(
+            await lookupService.QueryAsync(
+                cluster!,
+                $"snapshots {vmid}",
+                CacheDuration,
+                1,
+                async client =>
+                    ToSnapshotViews(
+                        await client.GetSnapshotsAsync(
+                            guest.Node,
+                            LookupService.GetApiGuestType(guest),
+                            vmid,
+                            CancellationToken.None
+                        )
+                    ),
+                cancellationToken
+            )
+        );
+    }
+
+    private static async Task<Results<Ok<BackupList>, ProblemHttpResult>> GetBackupsAsync(
+        string key,
+        int vmid,
+        LiveClusters clusters,
+        BackupLister backupLister,
+        CancellationToken cancellationToken
+    )
+    {
+        if (FindGuest(clusters, key, vmid, out var cluster, out var problem) is null)
+        {
+            return problem!;
+        }
+
+        var result = await backupLister.ReadAsync(cluster!, vmid, null, cancellationToken);
+        return result.Value is { } files
+            ? TypedResults.Ok(
+                new BackupList(
+                    [.. files.Items.Select(f => ToBackupView(f.Storage, f.Volume))],
+                    files.UnreadableStorages
+                )
+            )
+            : result.Error!.ToProblem();
+    }
+
+    private static async Task<Results<Ok<VolumePage>, ProblemHttpResult>> GetStorageContentAsync(
+        string key,
+        string storage,
+        string? node,
+        LiveClusters clusters,
+        LookupService lookupService,
+        CancellationToken cancellationToken
+    )
+    {
+        if (ClusterApi.Find(clusters, key, out var problem) is not { } cluster)
+        {
+            return problem!;
+        }
+
+        var view = cluster.Current.View;
+        var storages = view
+            .Storages.Where(s => s.Name == storage && (node is null || s.Shared || s.Node == node))
+            .ToList();
+        if (storages.Count == 0 || node is not null && cluster.Current.Node(node) is null)
+        {
+            return ApiError
+                .NotFound(
+                    "STORAGE_UNKNOWN",
+                    $"{key} has no storage '{storage}'{(node is null ? "" : $" on node '{node}'")}."
+                )
+                .ToProblem();
+        }
+
+        if (storages.Count > 1)
+        {
+            return ApiError
+                .BadRequest(
+                    "NODE_REQUIRED",
+                    $"Several nodes have a storage named '{storage}'. Set node= to one of: "
+                        + $"{string.Join(", ", storages.Select(s => s.Node))}."
+                )
+                .ToProblem();
+        }
+
+        // A shared storage may be restricted to some nodes, so the requested node may not have it.
+        var queryNode = storages[0].QueryNode!;
+        return ToHttpResult(
+            await lookupService.ListStorageAsync(
+                cluster,
+                $"content {queryNode} {storage}",
+                CacheDuration,
+                1,
+                async client =>
+                    ToVolumePage(
+                        await client.GetStorageContentAsync(queryNode, storage, null, null, CancellationToken.None)
+                    ),
+                cancellationToken
+            )
+        );
+    }
+
+    private static async Task<Results<Ok<TaskLog>, ProblemHttpResult>> GetTaskLogAsync(
+        string key,
+        string upid,
+        int? start,
+        int? limit,
+        LiveClusters clusters,
+        LookupService lookupService,
+        CancellationToken cancellationToken
+    )
+    {
+        if (ClusterApi.Find(clusters, key, out var problem) is not { } cluster)
+        {
+            return problem!;
+        }
+
+        var (from, maxLines) = (start ?? 0, limit ?? 500);
+        if (from < 0 || maxLines is < 1 or > MaxLogLines)
+        {
+            return ApiError
+                .BadRequest("LOG_RANGE", $"start must be 0 or more, and limit must be 1 to {MaxLogLines}.")
+                .ToProblem();
+        }
+
+        if (!Upid.TryParse(upid, out var task))
+        {
+            return ApiError
+                .BadRequest("TASK_FORM", "A task ID must have the format UPID:NODE:PID:PSTART:STARTTIME:TYPE:ID:USER:.")
+                .ToProblem();
+        }
+
+        if (cluster.Current.Node(task.Node) is null)
+        {
+            return ApiError
+                .NotFound("TASK_UNKNOWN", $"The task ID refers to node '{task.Node}', which is not in {key}.")
+                .ToProblem();
+        }
+
+        return ToHttpResult(
+            await lookupService.QueryAsync(
+                cluster,
+                $"log {from} {maxLines} {upid}",
+                CacheDuration,
+                2,
+                async client =>
+                {
+                    // Read the status first. Otherwise, the last lines of a task that ends between the two calls would
+                    // be lost.
+                    var state = await client.GetTaskStateAsync(task, CancellationToken.None);
+                    return ToTaskLog(
+                        upid,
+                        state,
+                        from,
+                        maxLines,
+                        await client.GetTaskLogAsync(task, from, maxLines, CancellationToken.None)
+                    );
+                },
+                cancellationToken
+            )
+        );
+    }
+
+    private static Results<Ok<T>, ProblemHttpResult> ToHttpResult<T>(ApiResult<T> result)
+        where T : class => result.Value is { } value ? TypedResults.Ok(value) : result.Error!.ToProblem();
+
+    private static GuestView? FindGuest(
+        LiveClusters clusters,
+        string key,
+        int vmid,
+        out LiveCluster? cluster,
+        out ProblemHttpResult? problem
+    )
+    {
+        cluster = ClusterApi.Find(clusters, key, out problem);
+        var guest = cluster?.Current.Guest(vmid);
+        if (cluster is not null && guest is null)
+        {
+            problem = ApiError.NotFound("GUEST_UNKNOWN", $"{key} has no guest {vmid}.").ToProblem();
+        }
+
+        return guest;
+    }
+
+    private static GuestConfig ToGuestConfig(Jarvis.Proxmox.GuestConfig config) =>
+        new([
+            .. config
+                .Settings.Where(s => s.Key != "digest")
+                .OrderBy(s => s.Key, StringComparer.Ordinal)
+                .Select(s => new ConfigEntry(
+                    s.Key,
+                    s.Key.Contains("password", StringComparison.OrdinalIgnoreCase) ? Mask : s.Value
+                )),
+        ]);
+
+    private static IReadOnlyList<SnapshotView> ToSnapshotViews(IReadOnlyList<Snapshot> rows) =>
+        [
+            .. rows.OrderBy(r => r.SnapTime ?? long.MaxValue)
+                .Select(r => new SnapshotView(
+                    r.Name,
+                    r.Description?.Trim() is { Length: > 0 } text ? text : null,
+                    FromUnixTime(r.SnapTime),
+                    r.Parent,
+                    r.VmState is true,
+                    r.Name == "current"
+                )),
+        ];
+
+    private static BackupView ToBackupView(string storage, StorageVolume volume) =>
+        new(volume.VolId, storage, FromUnixTime(volume.CTime), volume.Size, volume.Notes, volume.Protected is true);
+
+    private static VolumePage ToVolumePage(IReadOnlyList<StorageVolume> rows) =>
+        new(
+            [
+                .. rows.OrderByDescending(r => r.CTime ?? 0)
+                    .ThenBy(r => r.VolId, StringComparer.Ordinal)
+                    .Take(MaxVolumes)
+                    .Select(r => new VolumeView(
+                        r.VolId,
+                        r.Content ?? "unknown",
+                        r.Format,
+                        r.Size,
+                        FromUnixTime(r.CTime),
+                        r.VmId is > 0 ? r.VmId : null
+                    )),
+            ],
+            rows.Count > MaxVolumes
+        );
+
+    private static TaskLog ToTaskLog(
+        string upid,
+        Jarvis.Proxmox.Wire.TaskState state,
+        int from,
+        int maxLines,
+        IReadOnlyList<TaskLogLine> rows
+    )
+    {
+        string[] lines = [.. rows.Where(r => !(r.N == 1 && r.T == "no content")).Select(r => SanitizeLine(r.T ?? ""))];
+        return new(
+            upid,
+            state.Status,
+            state.ExitStatus,
+            lines,
+            rows.Count >= maxLines || state.Status == "running" ? from + lines.Length : null
+        );
+    }
+
+    private static string SanitizeLine(string line)
+    {
+        var clean = string.Concat(line.Where(c => !char.IsControl(c)));
+        return clean.Length > MaxLineLength ? clean[..MaxLineLength] : clean;
+    }
+
+    private static DateTimeOffset? FromUnixTime(long? seconds) =>
+        seconds is > 0 and < 253_402_300_800 ? DateTimeOffset.FromUnixTimeSeconds(seconds.Value) : null;
+}

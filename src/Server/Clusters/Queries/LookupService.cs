@@ -1,0 +1,222 @@
+using Jarvis.Proxmox;
+using Jarvis.Server.Clusters.Polling;
+using Jarvis.Server.Clusters.Privileges;
+using Jarvis.Server.Clusters.Registry;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Http;
+using GuestType = Jarvis.Server.Clusters.State.GuestType;
+
+namespace Jarvis.Server.Clusters.Queries;
+
+/// <summary>
+/// On-demand reads from Proxmox, de-duplicated and briefly cached. User requests are always served, a few at a time.
+/// Background checks wait for capacity in the call budget.
+/// </summary>
+internal sealed class LookupService(ClusterClients clients, TimeProvider clock)
+{
+    private const string OverBudgetCode = "OBSERVER_BUDGET";
+    private const int MaxCacheEntries = 128;
+    private static readonly TimeSpan BudgetRetryDelay = TimeSpan.FromSeconds(10);
+
+    private readonly Dictionary<(LiveCluster Cluster, string What), (Task Answer, Freshness Age)> _cache = [];
+    private readonly Lock _lock = new();
+
+    /// <param name="cluster">The cluster to query.</param>
+    /// <param name="cacheKey">Identifies the query in the cache.</param>
+    /// <param name="maxAge">The maximum age of a cached result.</param>
+    /// <param name="calls">The number of API calls that the query makes.</param>
+    /// <param name="query">
+    /// The query. It continues for other callers if this caller cancels; each API call has its own timeout.
+    /// </param>
+    /// <param name="cancellationToken">Cancels the wait.</param>
+    public Task<ApiResult<T>> QueryAsync<T>(
+        LiveCluster cluster,
+        string cacheKey,
+        TimeSpan maxAge,
+        int calls,
+        Func<ProxmoxClient, Task<T>> query,
+        CancellationToken cancellationToken
+    )
+        where T : class =>
+        QueryCoreAsync(
+            cluster,
+            cacheKey,
+            maxAge,
+            calls,
+            query,
+            connection => connection.UserRequestSlots,
+            cancellationToken
+        );
+
+    /// <summary>Like <see cref="QueryAsync"/>, but with a queue of its own, so that a hung storage does not block other lookups.</summary>
+    public Task<ApiResult<T>> ListStorageAsync<T>(
+        LiveCluster cluster,
+        string cacheKey,
+        TimeSpan maxAge,
+        int calls,
+        Func<ProxmoxClient, Task<T>> query,
+        CancellationToken cancellationToken
+    )
+        where T : class =>
+        QueryCoreAsync(
+            cluster,
+            cacheKey,
+            maxAge,
+            calls,
+            query,
+            connection => connection.StorageListingSlots,
+            cancellationToken
+        );
+
+    private async Task<ApiResult<T>> QueryCoreAsync<T>(
+        LiveCluster cluster,
+        string cacheKey,
+        TimeSpan maxAge,
+        int calls,
+        Func<ProxmoxClient, Task<T>> query,
+        Func<ClusterConnection, SemaphoreSlim> selectSlots,
+        CancellationToken cancellationToken
+    )
+        where T : class
+    {
+        if (clients.Find(cluster) is not { } connection)
+        {
+            return ClusterChangedError(cluster);
+        }
+
+        Task<T> pending;
+        lock (_lock)
+        {
+            if (
+                _cache.TryGetValue((cluster, cacheKey), out var cached)
+                && (!cached.Answer.IsCompleted || cached.Answer.IsCompletedSuccessfully && cached.Age.IsWithin(maxAge))
+            )
+            {
+                pending = (Task<T>)cached.Answer;
+            }
+            else if (cluster.Entry.Paused)
+            {
+                return ApiError.Conflict(
+                    "CLUSTER_PAUSED",
+                    $"{cluster.Entry.Name} is paused, so it is not queried. Resume it first."
+                );
+            }
+            else if (!connection.Budget.AllowsCalls(cluster.Current.View.Nodes.Count, calls))
+            {
+                return new ApiError(
+                    StatusCodes.Status429TooManyRequests,
+                    OverBudgetCode,
+                    "The budget for background calls is used up for this minute."
+                );
+            }
+            else
+            {
+                if (_cache.Count >= MaxCacheEntries)
+                {
+                    EvictCompleted();
+                }
+
+                pending = Task.Run(
+                    () => FetchAsync(connection, selectSlots(connection), query),
+                    CancellationToken.None
+                );
+                _cache[(cluster, cacheKey)] = (pending, Freshness.FromNow(clock));
+            }
+        }
+
+        try
+        {
+            return await pending.WaitAsync(cancellationToken);
+        }
+        catch (ProxmoxException failure) when (failure.Kind is ProxmoxFailure.Forbidden)
+        {
+            return Forbidden(failure, connection.Options.TokenId);
+        }
+        catch (ProxmoxException failure)
+        {
+            return new ApiError(StatusCodes.Status502BadGateway, "PROXMOX_FAILED", failure.Message);
+        }
+        catch (Exception exception)
+            when (exception is ObjectDisposedException
+                || exception is OperationCanceledException && !cancellationToken.IsCancellationRequested
+            )
+        {
+            return ClusterChangedError(cluster);
+        }
+    }
+
+    /// <summary>Runs a background lookup, waiting as long as it takes for capacity in the call budget.</summary>
+    public async Task<ApiResult<T>> RunInBackgroundAsync<T>(
+        LiveCluster cluster,
+        Func<Task<ApiResult<T>>> query,
+        CancellationToken cancellationToken
+    )
+        where T : class
+    {
+        while (true)
+        {
+            clients.Find(cluster)?.Budget.MarkAsBackground();
+            var result = await query();
+            if (result.Error is not { Code: OverBudgetCode })
+            {
+                return result;
+            }
+
+            await Task.Delay(BudgetRetryDelay, clock, cancellationToken);
+        }
+    }
+
+    public string GetTokenId(LiveCluster cluster) =>
+        clients.Find(cluster)?.Options.TokenId ?? ClusterOptions.UnknownToken;
+
+    public static Jarvis.Proxmox.GuestType GetApiGuestType(GuestView guest) =>
+        guest.Type is GuestType.Vm ? Jarvis.Proxmox.GuestType.Qemu : Jarvis.Proxmox.GuestType.Lxc;
+
+    /// <summary>Clears the cached results of a cluster that was removed or has a new token.</summary>
+    public void Invalidate(LiveCluster cluster)
+    {
+        lock (_lock)
+        {
+            foreach (var key in _cache.Keys.Where(k => k.Cluster == cluster).ToList())
+            {
+                _cache.Remove(key);
+            }
+        }
+    }
+
+    private static async Task<T> FetchAsync<T>(
+        ClusterConnection connection,
+        SemaphoreSlim slots,
+        Func<ProxmoxClient, Task<T>> query
+    )
+    {
+        if (!connection.Budget.TryMarkAsUserRequest())
+        {
+            return await query(connection.Client);
+        }
+
+        await slots.WaitAsync();
+        try
+        {
+            return await query(connection.Client);
+        }
+        finally
+        {
+            slots.Release();
+        }
+    }
+
+    private void EvictCompleted()
+    {
+        foreach (var key in _cache.Where(k => k.Value.Answer.IsCompleted).Select(k => k.Key).ToList())
+        {
+            _cache.Remove(key);
+        }
+    }
+
+    private static ApiError ClusterChangedError(LiveCluster cluster) =>
+        ApiError.Conflict("CLUSTER_CHANGED", $"{cluster.Key} was removed or is reconnecting. Try again.");
+
+    private static ApiError Forbidden(ProxmoxException failure, string tokenId) =>
+        (PermissionDenial.FromRequest(failure, tokenId) ?? new(failure.Message, [])).ToApiError();
+}

@@ -1,0 +1,74 @@
+using Jarvis.Proxmox;
+using Jarvis.Proxmox.Wire;
+using Jarvis.Server.Clusters.Queries.Guests;
+using Jarvis.Server.Clusters.State;
+using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
+
+namespace Jarvis.Server.Clusters.Queries;
+
+/// <summary>The corosync votes that remain after some nodes go down.</summary>
+/// <param name="Remaining">Votes of the remaining online nodes, and of the QDevice if it is connected.</param>
+/// <param name="Expected">All votes, including those of offline nodes and of a disconnected QDevice.</param>
+/// <param name="Note">What the operator should know about the QDevice; null if the cluster has none.</param>
+internal sealed record QuorumVotes(int Remaining, int Expected, string? Note)
+{
+    public int Needed => (Expected / 2) + 1;
+
+    public static async Task<QuorumVotes> ReadAsync(
+        LiveStateReader stateReader,
+        LiveCluster cluster,
+        IReadOnlySet<string> goingDown,
+        CancellationToken cancellationToken
+    )
+    {
+        var client = stateReader.GetClient(cluster);
+        var nodes = cluster.Current.View.Nodes.Where(n => !n.Missing).ToList();
+        var members = await ReadMembersAsync(client, cancellationToken);
+        try
+        {
+            return Count(nodes, members, await client.GetWorstQDeviceAsync(goingDown, cancellationToken), goingDown);
+        }
+        catch (ProxmoxException)
+        {
+            return Count(nodes, members, null, goingDown) with { Note = "Could not check for a QDevice." };
+        }
+    }
+
+    internal static QuorumVotes Count(
+        IReadOnlyList<NodeView> nodes,
+        IReadOnlyList<JoinNode> members,
+        QDeviceStatus? device,
+        IReadOnlySet<string> goingDown
+    )
+    {
+        int GetVotes(NodeView node) => members.FirstOrDefault(m => m.Name == node.Name)?.QuorumVotes ?? 1;
+
+        var expected = nodes.Sum(GetVotes);
+        var remaining = nodes.Where(n => n.Status is NodeStatus.Online && !goingDown.Contains(n.Name)).Sum(GetVotes);
+        if (device is null)
+        {
+            return new(remaining, expected, null);
+        }
+
+        var votes = device.Algorithm == "LMS" ? nodes.Count - 1 : 1;
+        return device.IsConnected
+            ? new(remaining + (remaining > 0 ? votes : 0), expected + votes, "The QDevice's vote is included.")
+            : new(remaining, expected + votes, "The QDevice is disconnected and does not vote.");
+    }
+
+    private static async Task<IReadOnlyList<JoinNode>> ReadMembersAsync(
+        ProxmoxClient client,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            return (await client.GetJoinInfoAsync(cancellationToken)).NodeList;
+        }
+        catch (ProxmoxException)
+        {
+            // Each node then counts with corosync's default of one vote.
+            return [];
+        }
+    }
+}

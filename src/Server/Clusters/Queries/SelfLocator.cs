@@ -1,0 +1,94 @@
+using Jarvis.Proxmox;
+using Jarvis.Server.Clusters.State;
+
+namespace Jarvis.Server.Clusters.Queries;
+
+/// <summary>
+/// The node or guest that Jarvis runs on, if any. <c>IsComplete</c> is false if part of the search failed.
+/// </summary>
+internal sealed record SelfLocation(string? Node, int? Guest, bool IsComplete)
+{
+    public bool Found => Node is not null || Guest is not null;
+}
+
+/// <summary>
+/// Finds the machine that Jarvis runs on in a cluster: a node by its IP address, a guest by its MAC address or SMBIOS
+/// UUID.
+/// </summary>
+internal sealed class SelfLocator(LocalMachine machine, LookupService lookupService)
+{
+    private static readonly TimeSpan CacheDuration = TimeSpan.FromSeconds(5);
+
+    public async Task<SelfLocation> FindAsync(LiveCluster cluster, CancellationToken cancellationToken)
+    {
+        var rows = await QueryAsync(
+            cluster,
+            "own node",
+            client => client.GetClusterStatusAsync(cancellationToken),
+            cancellationToken
+        );
+        if (rows?.FirstOrDefault(r => r is { Type: "node", Ip: { } ip } && machine.Addresses.Contains(ip)) is { } node)
+        {
+            return new(node.Name, null, true);
+        }
+
+        var isComplete = rows is not null;
+        if (machine.GuestKind is null)
+        {
+            return new(null, null, isComplete);
+        }
+
+        foreach (
+            var guest in cluster.Current.View.Guests.Where(g =>
+                g is { Missing: false, Status: GuestStatus.Running } && g.Type == machine.GuestKind
+            )
+        )
+        {
+            var config = await QueryAsync(
+                cluster,
+                $"own guest {guest.Vmid}",
+                client =>
+                    client.GetGuestConfigAsync(
+                        guest.Node,
+                        LookupService.GetApiGuestType(guest),
+                        guest.Vmid,
+                        cancellationToken
+                    ),
+                cancellationToken
+            );
+            if (config is not null && MatchesLocalMachine(config))
+            {
+                return new(null, guest.Vmid, true);
+            }
+
+            isComplete &= config is not null;
+        }
+
+        return new(null, null, isComplete);
+    }
+
+    private bool MatchesLocalMachine(Jarvis.Proxmox.GuestConfig config) =>
+        config.Networks.Values.Any(nic =>
+            nic.Parts.Values.Any(part => machine.MacAddresses.Contains(part, StringComparer.OrdinalIgnoreCase))
+        )
+        || machine.Uuid is not null
+            && config["smbios1"] is { } smbios
+            && machine.Uuid.Equals(PropertyString.Parse(smbios, "")["uuid"], StringComparison.OrdinalIgnoreCase);
+
+    /// <summary>Waits for capacity in the polling budget. Returns null if the query fails.</summary>
+    private async Task<T?> QueryAsync<T>(
+        LiveCluster cluster,
+        string cacheKey,
+        Func<ProxmoxClient, Task<T>> query,
+        CancellationToken cancellationToken
+    )
+        where T : class
+    {
+        var result = await lookupService.RunInBackgroundAsync(
+            cluster,
+            () => lookupService.QueryAsync(cluster, cacheKey, CacheDuration, 1, query, cancellationToken),
+            cancellationToken
+        );
+        return result.Value;
+    }
+}

@@ -1,0 +1,74 @@
+using System.Diagnostics.CodeAnalysis;
+using System.Text.RegularExpressions;
+using Jarvis.Server.Platform.Inputs;
+
+namespace Jarvis.Server.Clusters.Registry;
+
+/// <summary>Parses a Proxmox API token from one line, an HTTP header, Proxmox's dialog or the output of <c>pveum</c>.</summary>
+internal static partial class ApiToken
+{
+    public const int MaxTextLength = 4096;
+    private const string Expected = "Expected USER@REALM!TOKENID=SECRET.";
+
+    /// <summary>On success, the token is <c>USER@REALM!TOKENID=SECRET</c>. The error never contains the text.</summary>
+    public static bool TryParse(string text, [NotNullWhen(true)] out string? token, out string error)
+    {
+        token = null;
+        error = "";
+        if (text.Length > MaxTextLength)
+        {
+            error = $"The text is longer than {MaxTextLength} characters. {Expected}";
+            return false;
+        }
+
+        var line = PastedText.Clean(HeaderPrefix().Replace(PastedText.Clean(text), ""));
+        if (SingleLine().IsMatch(line))
+        {
+            token = line;
+            return true;
+        }
+
+        var ids = FindDistinct(TokenId(), line);
+        var secrets = FindDistinct(Uuid(), TokenId().Replace(line, " "));
+        if (ids is [var id] && secrets is [var secret])
+        {
+            token = $"{id}={secret}";
+            return true;
+        }
+
+        var cause = (ids.Count, secrets.Count) switch
+        {
+            (0, 0) when line.Length == 0 => "The token is empty.",
+            (0, 0) => "The text contains no token ID and no secret.",
+            (0, 1) => "The token ID is missing before the secret.",
+            (1, 0) => "The secret is missing or incomplete.",
+            _ => "The text contains more than one token.",
+        };
+        error = $"{cause} {Expected}";
+        return false;
+    }
+
+    /// <exception cref="IOException">The file cannot be read or contains no token.</exception>
+    /// <exception cref="UnauthorizedAccessException">The file cannot be opened.</exception>
+    public static string ReadFile(string path) =>
+        TryParse(TextFile.Read(path), out var token, out var error) ? token : throw new IOException($"{path}: {error}");
+
+    /// <summary>Returns <c>USER@REALM!TOKENID</c> of a parsed token.</summary>
+    public static string GetId(string token) => token[..token.IndexOf('=', StringComparison.Ordinal)];
+
+    private static List<string> FindDistinct(Regex pattern, string text) =>
+        [.. pattern.Matches(text).Select(match => match.Value).Distinct(StringComparer.Ordinal)];
+
+    [GeneratedRegex(@"\A(?:Authorization:\s*)?PVEAPIToken[= ]", RegexOptions.IgnoreCase)]
+    private static partial Regex HeaderPrefix();
+
+    [GeneratedRegex(@"\A[^\s:/!=""'`“‘„][^\s:/!=]*@[A-Za-z][\w.\-]*![A-Za-z][\w.\-]*=[\w.+/~\-]+\z")]
+    private static partial Regex SingleLine();
+
+    // A user name can contain an apostrophe, but a leading one is a quote.
+    [GeneratedRegex(@"[^\s:/!=""│|'`“‘„][^\s:/!=""│|]*@[A-Za-z][\w.\-]*![A-Za-z][\w.\-]*")]
+    private static partial Regex TokenId();
+
+    [GeneratedRegex(@"(?<![\w\-])[0-9A-Fa-f]{8}(?:-[0-9A-Fa-f]{4}){3}-[0-9A-Fa-f]{12}(?![\w\-])")]
+    private static partial Regex Uuid();
+}

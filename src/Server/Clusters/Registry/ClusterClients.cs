@@ -1,0 +1,87 @@
+using System.Collections.Immutable;
+using Jarvis.Proxmox;
+using Jarvis.Server.Clusters.Polling;
+using Jarvis.Server.Clusters.Privileges;
+using Jarvis.Server.Clusters.State;
+
+namespace Jarvis.Server.Clusters.Registry;
+
+/// <summary>The connection to a cluster: its settings, API client and call budget.</summary>
+internal sealed record ClusterConnection(ClusterOptions Options, ProxmoxClient Client, CallBudget Budget)
+{
+    /// <summary>Further requests queue, so that a burst of page loads cannot take every connection from the poller.</summary>
+    public const int MaxConcurrentUserRequests = 4;
+
+    public SemaphoreSlim UserRequestSlots { get; } = new(MaxConcurrentUserRequests);
+
+    public SemaphoreSlim StorageListingSlots { get; } = new(MaxConcurrentUserRequests);
+}
+
+/// <summary>
+/// Owns the connections to the clusters, and opens and closes them as clusters are added and removed.
+/// </summary>
+internal sealed class ClusterClients(ClusterMeters meters, TimeProvider clock) : IDisposable
+{
+    private ImmutableDictionary<LiveCluster, ClusterConnection> _connections = ImmutableDictionary<
+        LiveCluster,
+        ClusterConnection
+    >.Empty;
+
+    /// <summary>Returns null if the cluster was removed, or if its settings do not allow a connection.</summary>
+    public ClusterConnection? Find(LiveCluster cluster) => Volatile.Read(ref _connections).GetValueOrDefault(cluster);
+
+    /// <summary>Opens a connection. Any previous connection is closed, which cancels its pending requests.</summary>
+    public ClusterConnection Open(LiveCluster cluster, ClusterOptions options)
+    {
+        var previous = Find(cluster);
+        var connection = Connect(options, previous?.Budget ?? new(clock));
+        ImmutableInterlocked.Update(
+            ref _connections,
+            static (all, entry) => all.SetItem(entry.cluster, entry.connection),
+            (cluster, connection)
+        );
+        previous?.Client.Dispose();
+        return connection;
+    }
+
+    public void Close(LiveCluster cluster)
+    {
+        if (ImmutableInterlocked.TryRemove(ref _connections, cluster, out var connection))
+        {
+            connection.Client.Dispose();
+        }
+    }
+
+    public void Dispose()
+    {
+        foreach (var cluster in _connections.Keys)
+        {
+            Close(cluster);
+        }
+    }
+
+    private ClusterConnection Connect(ClusterOptions options, CallBudget budget) =>
+        new(
+            options,
+            new(
+                new()
+                {
+                    Endpoints = options.Endpoints,
+                    LearnedEndpoints = options.LearnedEndpoints,
+                    Credential = options.CreateCredential(),
+                    Fingerprints = options.Fingerprints,
+                    LearnedFingerprints = options.LearnedFingerprints,
+                    CaPem = options.ReadCaPem(),
+                    Timeout = TimeSpan.FromSeconds(options.TimeoutSeconds),
+                    DescribeError = failure => PermissionDenial.FromRequest(failure, options.TokenId)?.Message,
+                    CallFinished = call =>
+                    {
+                        budget.RecordCall();
+                        meters.RecordCall(options.Key, call);
+                    },
+                },
+                clock
+            ),
+            budget
+        );
+}

@@ -1,0 +1,115 @@
+using Jarvis.Proxmox;
+using Jarvis.Server.Clusters.Privileges;
+
+namespace Jarvis.Server.Clusters.Registry;
+
+/// <summary>Tests a cluster without a running poller: first each address, then the token's privileges.</summary>
+internal static class ClusterDiagnostics
+{
+    private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(10);
+
+    /// <returns>One result per check. Successful results have no fix.</returns>
+    public static async Task<IReadOnlyList<ClusterDiagnostic>> RunAsync(
+        ClusterOptions options,
+        CancellationToken cancellationToken
+    )
+    {
+        var findings = new List<ClusterDiagnostic>();
+        foreach (var endpoint in options.Endpoints.Concat(options.LearnedEndpoints).DistinctBy(e => e.Authority))
+        {
+            findings.Add(await CheckEndpointAsync(options, endpoint, cancellationToken));
+        }
+
+        if (findings.All(f => !f.Ok))
+        {
+            return findings;
+        }
+
+        findings.Add(await CheckPermissionsAsync(options, cancellationToken));
+        return findings;
+    }
+
+    /// <summary>Creates a client with the timeout of these checks.</summary>
+    internal static ProxmoxClient CreateClient(ClusterOptions options) => Open(options, options.Endpoints);
+
+    private static async Task<ClusterDiagnostic> CheckEndpointAsync(
+        ClusterOptions options,
+        Uri endpoint,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            using var client = Open(options, [endpoint]);
+            var version = await client.GetVersionAsync(cancellationToken);
+            return new(true, $"{endpoint.Authority} is reachable, Proxmox VE {version.Version}", null);
+        }
+        catch (ProxmoxException e)
+        {
+            return new(false, $"{endpoint.Authority}: {e.Message}", SuggestFix(e, options));
+        }
+    }
+
+    private static async Task<ClusterDiagnostic> CheckPermissionsAsync(
+        ClusterOptions options,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            using var client = Open(options, options.Endpoints);
+            var permissions = await client.GetPermissionsAsync(cancellationToken);
+            var access = PermissionEvaluator.Evaluate(permissions, options.TokenId);
+            if (access.Missing.Count > 0)
+            {
+                return new(
+                    false,
+                    $"{options.TokenId} lacks {string.Join(", ", access.Missing)}",
+                    PveumCommands.JoinLine(access.Cure)
+                );
+            }
+
+            var version = await client.GetVersionAsync(cancellationToken);
+            var level = TokenAccess.From(permissions, version.Version, options.TokenId);
+            return new(true, $"{options.TokenId} can see nodes, guests and storage ({level.Describe()})", null);
+        }
+        catch (ProxmoxException e)
+        {
+            return new(false, e.Message, SuggestFix(e, options));
+        }
+    }
+
+    private static ProxmoxClient Open(ClusterOptions options, IReadOnlyList<Uri> endpoints) =>
+        new(
+            new()
+            {
+                Endpoints = endpoints,
+                Credential = options.CreateCredential(),
+                LearnedEndpoints = options.LearnedEndpoints,
+                Fingerprints = options.Fingerprints,
+                LearnedFingerprints = options.LearnedFingerprints,
+                CaPem = options.ReadCaPem(),
+                Timeout = RequestTimeout,
+            },
+            TimeProvider.System
+        );
+
+    private static string SuggestFix(ProxmoxException e, ClusterOptions options) =>
+        e.Kind switch
+        {
+            ProxmoxFailure.Tls when e.PresentedFingerprint is { } fingerprint =>
+                $"verify the fingerprint on the node (openssl x509 -in /etc/pve/local/pve-ssl.pem -noout "
+                    + $"-fingerprint -sha256), then add {fingerprint} to the cluster's Fingerprints, or enter it as the new "
+                    + $"fingerprint on the clusters page",
+            ProxmoxFailure.Unauthorized => $"Proxmox does not accept the token; check it with: "
+                + $"{PveumCommands.ListTokens(options.TokenId)}; write the full token to {options.TokenFile}, or "
+                + $"create {PrivilegeCatalog.TokenId} as docs/privileges.md describes",
+            ProxmoxFailure.Forbidden => PveumCommands.Grant(PveumCommands.AuditorRole, options.TokenId),
+            _ => "check the address, the port (8006) and any firewall, and that pveproxy is running",
+        };
+}
+
+/// <param name="Ok">Whether the check passed.</param>
+/// <param name="Text">The result of the check.</param>
+/// <param name="Fix">How to fix the problem; null if the check passed.</param>
+internal sealed record ClusterDiagnostic(bool Ok, string Text, string? Fix);

@@ -1,0 +1,127 @@
+using System.Collections.Immutable;
+using Jarvis.Server.Clusters.Polling;
+
+namespace Jarvis.Server.Clusters.State;
+
+/// <summary>
+/// Holds the latest snapshot of a cluster and notifies subscribers of changes. The cluster's poller is the only writer.
+/// </summary>
+public sealed class LiveCluster
+{
+    private ImmutableArray<Action<ClusterChange>> _subscribers = [];
+    private ImmutableArray<Action<TaskProgress>> _taskSubscribers = [];
+    private volatile ClusterSnapshot _current;
+    private volatile ClusterEntry _entry;
+    private volatile Func<Task>? _refreshHandler;
+
+    internal LiveCluster(ClusterEntry entry, double cadenceSeconds)
+    {
+        var (key, name, _, _) = _entry = entry;
+        Key = key;
+        _current = new(
+            0,
+            new()
+            {
+                Key = key,
+                Header = new()
+                {
+                    Name = name,
+                    Instance = Guid.NewGuid().ToString("N"),
+                    ObservedAt = null,
+                    BlindSince = null,
+                    Trouble = null,
+                    Quorate = null,
+                    Version = null,
+                    Access = null,
+                    Observer = null,
+                    CadenceSeconds = cadenceSeconds,
+                },
+                Nodes = [],
+                Guests = [],
+                Storages = [],
+                Tasks = [],
+            }
+        );
+    }
+
+    public string Key { get; }
+
+    public ClusterSnapshot Current => _current;
+
+    /// <summary>The cluster's name, paused state and origin.</summary>
+    public ClusterEntry Entry => _entry;
+
+    /// <summary>
+    /// Calls <paramref name="subscriber"/> after each change, on the poller's thread. The callback must be fast and must
+    /// not throw.
+    /// </summary>
+    public IDisposable Subscribe(Action<ClusterChange> subscriber)
+    {
+        ImmutableInterlocked.Update(ref _subscribers, static (all, item) => all.Add(item), subscriber);
+        return new CallbackDisposable(() =>
+            ImmutableInterlocked.Update(ref _subscribers, static (all, item) => all.Remove(item), subscriber)
+        );
+    }
+
+    /// <summary>
+    /// Like <see cref="Subscribe"/>, for the progress of running tasks. Task logs are read only while there is a
+    /// subscriber.
+    /// </summary>
+    public IDisposable SubscribeToTasks(Action<TaskProgress> subscriber)
+    {
+        ImmutableInterlocked.Update(ref _taskSubscribers, static (all, item) => all.Add(item), subscriber);
+        return new CallbackDisposable(() =>
+            ImmutableInterlocked.Update(ref _taskSubscribers, static (all, item) => all.Remove(item), subscriber)
+        );
+    }
+
+    /// <summary>
+    /// Requests an immediate poll, for example after an action. Completes when the result is published, or if the
+    /// poller is not running.
+    /// </summary>
+    internal Task RefreshAsync() => _refreshHandler?.Invoke() ?? Task.CompletedTask;
+
+    /// <summary>Set by the poller while it runs.</summary>
+    internal void SetRefreshHandler(Func<Task>? handler) => _refreshHandler = handler;
+
+    internal void SetEntry(ClusterEntry entry) => _entry = entry;
+
+    internal ConfirmedStates ConfirmedStates { get; } = new();
+
+    internal bool HasTaskSubscribers => !_taskSubscribers.IsEmpty;
+
+    internal void PublishTaskProgress(TaskProgress progress)
+    {
+        foreach (var subscriber in _taskSubscribers)
+        {
+            subscriber(progress);
+        }
+    }
+
+    /// <summary>
+    /// Publishes <paramref name="next"/> if it differs from the current view. Returns the change, or null.
+    /// </summary>
+    internal ClusterChange? Publish(ClusterView next)
+    {
+        var before = _current;
+        if (SnapshotDiff.Between(before.View, next) is not { } delta)
+        {
+            return null;
+        }
+
+        var change = new ClusterChange(this, before, new(before.Sequence + 1, next), delta);
+        _current = change.After;
+        foreach (var subscriber in _subscribers)
+        {
+            subscriber(change);
+        }
+
+        return change;
+    }
+}
+
+/// <summary>Runs a callback when disposed.</summary>
+internal sealed class CallbackDisposable(Action onDispose) : IDisposable
+{
+    public void Dispose() => onDispose();
+}

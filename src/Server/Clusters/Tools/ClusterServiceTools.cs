@@ -1,0 +1,291 @@
+using System.ComponentModel;
+using Jarvis.Proxmox;
+using Jarvis.Proxmox.Wire;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Queries.Checks;
+using Jarvis.Server.Operations;
+
+namespace Jarvis.Server.Clusters.Tools;
+
+/// <summary>Read-only tools for cluster-wide services: Ceph, high availability and replication.</summary>
+internal sealed class ClusterServiceTools(FanOutQuery fanOut, TargetResolver resolver, CephLocator ceph)
+{
+    [
+        Tool(Tier.Green, Outside = false),
+        Description(
+            "Ceph status: health and problems, monitors, placement groups, space, pools, and OSDs that "
+                + "are down or out. With a node, lists all its OSDs."
+        )
+    ]
+    public Task<Rows<CephReport>> GetCephStatusAsync(
+        NodeName? node = null,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        fanOut.QueryClustersAsync<CephReport>(
+            ResolveClusterKey(node, cluster),
+            $"ceph {node}",
+            3,
+            async (client, target) => [await ReadCephAsync(client, target, node)],
+            r =>
+                r.Health is "HEALTH_ERR" ? 0
+                : r.Health is "HEALTH_WARN" ? 1
+                : 2,
+            cancellationToken
+        );
+
+    [
+        Tool(Tier.Green, Outside = false),
+        Description(
+            "High availability (HA) status: quorum, the manager, each node's local manager, and the "
+                + "managed guests, those with problems first."
+        )
+    ]
+    public Task<Rows<HaReport>> GetHaStatusAsync(
+        NodeName? node = null,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        fanOut.QueryClustersAsync<HaReport>(
+            ResolveClusterKey(node, cluster),
+            $"ha {node}",
+            1,
+            async (client, target) =>
+            {
+                var rows = (await client.GetHaStatusAsync(CancellationToken.None))
+                    .Where(r =>
+                        node is null || r.Node is null || r.Node == node.Value.Value || r.Type is "quorum" or "master"
+                    )
+                    .ToList();
+                return
+                [
+                    new HaReport(
+                        target.Key,
+                        rows.FirstOrDefault(r => r.Type == "quorum")?.Quorate,
+                        rows.FirstOrDefault(r => r.Type == "master")?.Status,
+                        [
+                            .. rows.Where(r => r.Type == "lrm")
+                                .OrderBy(r => r.Node, StringComparer.Ordinal)
+                                .Select(r => new HaNode(r.Node, r.Status)),
+                        ],
+                        [
+                            .. from r in rows
+                            where r.Type == "service"
+                            orderby r.State is "started" or "stopped" or "ignored" ? 1 : 0, r.Sid
+                            select new HaService(
+                                r.Sid ?? r.Id,
+                                r.Node,
+                                r.State,
+                                r.RequestState,
+                                r.CrmState,
+                                r.MaxRestart,
+                                r.MaxRelocate
+                            ),
+                        ]
+                    ),
+                ];
+            },
+            _ => 0,
+            cancellationToken
+        );
+
+    [
+        Tool(Tier.Green, Outside = true),
+        Description(
+            "The replication jobs on one or all nodes: last run, next run and failure count, failing jobs first."
+        )
+    ]
+    public Task<Rows<ReplicationRow>> GetReplicationAsync(
+        NodeName? node = null,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        fanOut.QueryNodesAsync<ReplicationRow>(
+            node,
+            cluster,
+            "replication",
+            1,
+            async (client, target) =>
+                [
+                    .. from j in await client.GetNodeReplicationAsync(target.Node, CancellationToken.None)
+                    orderby j.Id
+                    select new ReplicationRow(
+                        target.Key,
+                        j.Id,
+                        j.Guest,
+                        j.Source ?? target.Node,
+                        j.Target,
+                        j.Schedule,
+                        j.Disable is not true,
+                        UnixTime.FromSeconds(j.LastSync),
+                        UnixTime.FromSeconds(j.LastTry),
+                        UnixTime.FromSeconds(j.NextSync),
+                        j.Duration,
+                        j.FailCount ?? 0,
+                        j.Error?.Trim()
+                    ),
+                ],
+            j => j.Enabled && (j.Failures > 0 || j.Error is not null) ? 0 : 1,
+            cancellationToken
+        );
+
+    private ClusterKey? ResolveClusterKey(NodeName? node, ClusterKey? cluster) =>
+        node is { } nodeName && ClusterKey.TryParse(resolver.GetNode(nodeName, cluster).Cluster.Key, out var key)
+            ? key
+            : cluster;
+
+    private async Task<CephReport> ReadCephAsync(ProxmoxClient client, FanOutTarget target, NodeName? node)
+    {
+        if (await ceph.FindAsync(target.Cluster, client, CancellationToken.None) is not var (status, cephNode))
+        {
+            return new(
+                target.Key,
+                false,
+                null,
+                [],
+                null,
+                null,
+                null,
+                [],
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                new Dictionary<string, int>(),
+                [],
+                []
+            );
+        }
+
+        var pools = await client.GetCephPoolsAsync(cephNode ?? target.Node, CancellationToken.None);
+        var tree = await client.GetCephOsdsAsync(cephNode ?? target.Node, CancellationToken.None);
+        var (map, groups) = (status.OsdMap?.Nested ?? status.OsdMap, status.PgMap);
+        return new(
+            target.Key,
+            true,
+            status.Health?.Status,
+            [
+                .. from c in status.Health?.Checks ?? new Dictionary<string, CephCheck>()
+                orderby c.Key
+                select new CephProblem(c.Key, c.Value.Severity, c.Value.Summary?.Message, c.Value.Muted is true),
+            ],
+            map?.NumOsds,
+            map?.NumUpOsds,
+            map?.NumInOsds,
+            status.QuorumNames ?? [],
+            groups?.BytesUsed,
+            groups?.BytesAvail,
+            groups?.BytesTotal,
+            groups?.ReadBytesSec,
+            groups?.WriteBytesSec,
+            groups?.RecoveringBytesSec,
+            (groups?.PgsByState ?? []).ToDictionary(g => g.StateName, g => g.Count),
+            [
+                .. from p in pools
+                orderby p.Name
+                select new CephPoolRow(p.Name, p.Size, p.MinSize, p.PgNum, p.BytesUsed, p.PercentUsed),
+            ],
+            [
+                .. FlattenOsds(tree.Root, null)
+                    .Where(o => node is { } nodeName ? o.Node == nodeName.Value : o is not { Status: "up", In: true })
+                    .Take(FanOutQuery.MaxRows),
+            ]
+        );
+    }
+
+    private static IEnumerable<OsdRow> FlattenOsds(CephOsdNode item, string? host) =>
+        item.Type == "osd"
+            ?
+            [
+                new(
+                    item.Name ?? $"osd.{item.Id}",
+                    item.Host ?? host,
+                    item.Status,
+                    item.In,
+                    item.DeviceClass,
+                    item.PercentUsed
+                ),
+            ]
+            : (item.Children ?? []).SelectMany(c => FlattenOsds(c, item.Type == "host" ? item.Name : host));
+}
+
+/// <summary>The Ceph status of a cluster. <c>Installed</c> is false if it has no Ceph.</summary>
+public sealed record CephReport(
+    string Cluster,
+    bool Installed,
+    string? Health,
+    IReadOnlyList<CephProblem> Problems,
+    int? Osds,
+    int? OsdsUp,
+    int? OsdsIn,
+    IReadOnlyList<string> MonitorsInQuorum,
+    long? UsedBytes,
+    long? FreeBytes,
+    long? TotalBytes,
+    long? ReadBytesPerSecond,
+    long? WriteBytesPerSecond,
+    long? RecoveringBytesPerSecond,
+    IReadOnlyDictionary<string, int> PlacementGroupsByState,
+    IReadOnlyList<CephPoolRow> Pools,
+    IReadOnlyList<OsdRow> ShownOsds
+);
+
+public sealed record CephProblem(string Check, string? Severity, string? Message, bool Muted);
+
+public sealed record CephPoolRow(
+    string Name,
+    int? Copies,
+    int? LeastCopies,
+    int? PlacementGroups,
+    long? UsedBytes,
+    double? UsedFraction
+);
+
+public sealed record OsdRow(
+    string Name,
+    string? Node,
+    string? Status,
+    bool? In,
+    string? DeviceClass,
+    double? UsedPercent
+);
+
+/// <summary>The HA status of a cluster. <c>Quorate</c> is null if Proxmox does not report it.</summary>
+public sealed record HaReport(
+    string Cluster,
+    bool? Quorate,
+    string? Manager,
+    IReadOnlyList<HaNode> Nodes,
+    IReadOnlyList<HaService> Services
+);
+
+public sealed record HaNode(string? Node, string? Status);
+
+/// <summary>An HA resource, such as <c>vm:100</c>.</summary>
+public sealed record HaService(
+    string Guest,
+    string? Node,
+    string? State,
+    string? Wanted,
+    string? ManagerState,
+    int? MostRestarts,
+    int? MostRelocations
+);
+
+public sealed record ReplicationRow(
+    string Cluster,
+    string Job,
+    int? Vmid,
+    string? Source,
+    string? Target,
+    string? Schedule,
+    bool Enabled,
+    DateTimeOffset? LastSyncAt,
+    DateTimeOffset? LastTryAt,
+    DateTimeOffset? NextSyncAt,
+    double? DurationSeconds,
+    int Failures,
+    string? Error
+);

@@ -1,0 +1,230 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using System.Text.Json;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations;
+
+namespace Jarvis.Server.Clusters.Tools;
+
+/// <summary>Read-only tools that answer from the latest snapshot of each cluster.</summary>
+internal sealed class ClusterTools(TargetResolver resolver, IHealthSource health)
+{
+    [
+        Tool(Tier.Green, Outside = false),
+        Description("Status of each cluster: nodes, quorum, version, guests by status, and problems.")
+    ]
+    public IReadOnlyList<ClusterSummary> GetClusterStatus(ClusterKey? cluster = null) =>
+        [.. resolver.GetClusters(cluster).Select(c => ClusterSummary.Create(c.Current.View, health.GetHealth(c)))];
+
+    [
+        Tool(Tier.Green, Outside = false),
+        Description("Status of a node: CPU, memory, root file system, load, kernel and Proxmox version.")
+    ]
+    public NodeView GetNodeStatus([Description("node name")] NodeName node, ClusterKey? cluster = null) =>
+        resolver.GetNode(node, cluster).Node;
+
+    [
+        Tool(Tier.Green, Outside = false),
+        Description("Lists virtual machines, optionally filtered by node, status, tag or pool.")
+    ]
+    public CountedRows<GuestRow> GetVms(
+        NodeName? node = null,
+        GuestStatus? status = null,
+        [MaxLength(100)] string? tag = null,
+        [MaxLength(100)] string? pool = null,
+        ClusterKey? cluster = null
+    ) => ListGuests(GuestType.Vm, node, status, tag, pool, cluster);
+
+    [
+        Tool(Tier.Green, Outside = false),
+        Description("Lists containers, optionally filtered by node, status, tag or pool.")
+    ]
+    public CountedRows<GuestRow> GetContainers(
+        NodeName? node = null,
+        GuestStatus? status = null,
+        [MaxLength(100)] string? tag = null,
+        [MaxLength(100)] string? pool = null,
+        ClusterKey? cluster = null
+    ) => ListGuests(GuestType.Container, node, status, tag, pool, cluster);
+
+    [
+        Tool(Tier.Green, Outside = false),
+        Description("Lists storages with their type and usage. A shared storage appears once.")
+    ]
+    public Rows<StorageRow> GetStorage(NodeName? node = null, ClusterKey? cluster = null) =>
+        GetKnownRows(node, cluster, c =>
+            from s in c.Current.View.Storages
+            let status = node is { } nodeName ? s.StatusOn(nodeName.Value) : s.Status
+            where !s.Missing && status is not null
+            select new StorageRow(c.Key, s.Name, s.Node, s.Type, status.Value, s.Shared, s.Content, s.Used, s.Total)
+            {
+                UnavailableOn = [.. s.OnNodes.Where(n => n.Status is not StorageStatus.Available).Select(n => n.Node)],
+            }
+        );
+
+    private CountedRows<GuestRow> ListGuests(
+        GuestType type,
+        NodeName? node,
+        GuestStatus? status,
+        string? tag,
+        string? pool,
+        ClusterKey? cluster
+    )
+    {
+        var all = GetAllKnown(node, cluster, c =>
+            from g in c.Current.View.Guests
+            where !g.Missing && g.Type == type
+            where
+                (node is null || g.Node == node.Value.Value)
+                && (status is null || g.Status == status)
+                && (tag is null || g.Tags.Contains(tag, StringComparer.OrdinalIgnoreCase))
+                && (pool is null || g.Pool == pool)
+            select new GuestRow(
+                c.Key,
+                g.Vmid,
+                g.Name,
+                g.Node,
+                g.Status,
+                g.Halt,
+                g.Cpu,
+                g.MaxCpu,
+                g.Memory,
+                g.MaxMemory,
+                g.Tags,
+                g.Pool,
+                g.Lock,
+                g.StartedAt
+            )
+        );
+        return CountedRows.Create(all.Items, all.Unread, g => JsonNamingPolicy.CamelCase.ConvertName($"{g.Status}"));
+    }
+
+    private Rows<T> GetKnownRows<T>(NodeName? node, ClusterKey? cluster, Func<LiveCluster, IEnumerable<T>> list)
+    {
+        var all = GetAllKnown(node, cluster, list);
+        return new(
+            [.. all.Items.Take(FanOutQuery.MaxRows)],
+            Math.Max(0, all.Items.Count - FanOutQuery.MaxRows),
+            all.Unread
+        );
+    }
+
+    /// <summary>
+    /// Returns the rows of every cluster that has data, and lists the clusters whose data is missing or stale, so that
+    /// an empty result is not mistaken for an empty cluster.
+    /// </summary>
+    private Rows<T> GetAllKnown<T>(NodeName? node, ClusterKey? cluster, Func<LiveCluster, IEnumerable<T>> list)
+    {
+        IReadOnlyList<LiveCluster> clusters = node is { } nodeName
+            ? [resolver.GetNode(nodeName, cluster).Cluster]
+            : resolver.GetClusters(cluster);
+        var known = clusters.Where(c => c.Current.View.Header.ObservedAt is not null).ToList();
+        if (known.Count == 0)
+        {
+            throw new ReadFailedException(
+                clusters.Count == 0
+                    ? "No cluster is configured."
+                    : string.Join(' ', clusters.Select(c => $"{c.Key}: {TargetResolver.GetReadProblem(c)!.Why}"))
+            );
+        }
+
+        return new(
+            [.. known.SelectMany(list)],
+            0,
+            [
+                .. clusters.Select(TargetResolver.GetReadProblem).OfType<UnreadSource>(),
+                .. from c in known
+                from n in c.Current.View.Nodes
+                where n.Status is NodeStatus.Offline && (node is null || n.Name == node.Value.Value)
+                select new UnreadSource(
+                    $"{c.Key}/{n.Name}",
+                    "The node is offline. Its resources are shown as last seen."
+                ),
+            ]
+        );
+    }
+}
+
+/// <summary>A cluster overview. Unknown values are null.</summary>
+public sealed record ClusterSummary(
+    string Cluster,
+    string Name,
+    bool? Quorate,
+    string? Version,
+    DateTimeOffset? ObservedAt,
+    string? Trouble,
+    IReadOnlyList<NodeSummary> Nodes,
+    IReadOnlyDictionary<string, int> GuestsByStatus,
+    IReadOnlyList<string> Problems
+)
+{
+    /// <summary>The overall health and the total counts; <see cref="Problems"/> lists only the worst problems.</summary>
+    public HealthState? Health { get; init; }
+
+    internal static ClusterSummary Create(ClusterView view, HealthDetails health) =>
+        new(
+            view.Key,
+            view.Header.Name,
+            view.Header.Quorate,
+            view.Header.Version,
+            view.Header.ObservedAt,
+            view.Header.Trouble,
+            [.. view.Nodes.Select(n => new NodeSummary(n.Name, n.Status, n.Cpu, n.Memory, n.MaxMemory))],
+            view.Guests.Where(g => !g.Missing)
+                .CountBy(g => g.Status.ToString().ToLowerInvariant())
+                .ToDictionary(c => c.Key, c => c.Value),
+            [.. ListProblems(health)]
+        )
+        {
+            Health = health.State,
+        };
+
+    /// <summary>Uses titles, not details: the result of this tool counts as trusted text.</summary>
+    private static IEnumerable<string> ListProblems(HealthDetails health)
+    {
+        var titles = health.Problems.Select(problem => $"{problem.Title}.");
+        return health.State.Level is HealthLevel.Unknown ? titles.Prepend(health.State.Summary) : titles;
+    }
+}
+
+public sealed record NodeSummary(
+    string Name,
+    NodeStatus Status,
+    double? CpuFraction,
+    long? MemoryBytes,
+    long? MaxMemoryBytes
+);
+
+public sealed record GuestRow(
+    string Cluster,
+    int Vmid,
+    string Name,
+    string Node,
+    GuestStatus Status,
+    string? Halt,
+    double? CpuFraction,
+    double? Cores,
+    long? MemoryBytes,
+    long? MaxMemoryBytes,
+    IReadOnlyList<string> Tags,
+    string? Pool,
+    string? Lock,
+    DateTimeOffset? StartedAt
+);
+
+public sealed record StorageRow(
+    string Cluster,
+    string Name,
+    string? Node,
+    string Type,
+    StorageStatus Status,
+    bool Shared,
+    IReadOnlyList<string> Content,
+    long? UsedBytes,
+    long? TotalBytes
+)
+{
+    /// <summary>For a shared storage, the nodes that cannot use it now.</summary>
+    public IReadOnlyList<string> UnavailableOn { get; init; } = [];
+}

@@ -1,0 +1,267 @@
+using System.ComponentModel;
+using System.Globalization;
+using System.Net;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Queries.Guests;
+using Jarvis.Server.Operations;
+using GuestInterface = Jarvis.Proxmox.Wire.GuestInterface;
+
+namespace Jarvis.Server.Clusters.Tools;
+
+/// <summary>Read-only tools that query a guest through its node.</summary>
+internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
+{
+    private const string Mask = "********";
+    private const int MaxItems = 40;
+    private static readonly TimeSpan GuestAgentTimeout = TimeSpan.FromSeconds(12);
+
+    [
+        Tool(Tier.Green, Outside = true),
+        Description(
+            "A guest's Proxmox configuration: cores, memory, disks, networks, boot order, notes. Passwords are masked."
+        )
+    ]
+    public async Task<GuestSettings> GetGuestConfigAsync(
+        [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var handle = resolver.GetGuest(guest, cluster);
+        var config = await resolver.QueryAsync(
+            handle.Cluster,
+            $"config {handle.Vmid}",
+            client => client.GetGuestConfigAsync(handle.Guest.Node, handle.Type, handle.Vmid, CancellationToken.None),
+            cancellationToken
+        );
+        return new(
+            handle.Cluster.Key,
+            handle.Vmid,
+            handle.Guest.Name,
+            handle.Guest.Node,
+            config
+                .Settings.Where(s => s.Key != "digest")
+                .OrderBy(s => s.Key, StringComparer.Ordinal)
+                .ToDictionary(
+                    s => s.Key,
+                    s => s.Key.Contains("password", StringComparison.OrdinalIgnoreCase) ? Mask : s.Value
+                )
+        );
+    }
+
+    [
+        Tool(Tier.Green, Outside = true),
+        Description(
+            "A guest's current status from its node: state, lock, uptime, CPU and memory usage, and IP "
+                + "addresses and file systems if available."
+        )
+    ]
+    public async Task<GuestStatusReport> GetGuestStatusAsync(
+        [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var handle = resolver.GetGuest(guest, cluster);
+        var status = await resolver.QueryAsync(
+            handle.Cluster,
+            $"status {handle.Vmid}",
+            client =>
+                client.GetGuestStatusAsync(
+                    handle.Guest.Node,
+                    handle.Type,
+                    handle.Vmid,
+                    TimeSpan.Zero,
+                    CancellationToken.None
+                ),
+            cancellationToken
+        );
+        // QEMU runs during the backup of a stopped VM, but the guest does not boot.
+        if (status is { QmpStatus: "prelaunch", Lock: "backup" })
+        {
+            status = status with { Status = "stopped" };
+        }
+
+        var running = status.Status == "running";
+        var internals =
+            running && (handle.Type == Jarvis.Proxmox.GuestType.Lxc || status.Agent is true)
+                ? await resolver.QueryAsync(
+                    handle.Cluster,
+                    $"inside {handle.Vmid}",
+                    client => ReadInternalsAsync(client, handle),
+                    2,
+                    cancellationToken
+                )
+                : new(
+                    !running
+                        ? "The guest is not running."
+                        : "The QEMU guest agent is not enabled for this VM, so its addresses and file systems are unknown.",
+                    [],
+                    []
+                );
+        return new(
+            handle.Cluster.Key,
+            handle.Vmid,
+            handle.Guest.Name,
+            handle.Guest.Node,
+            status.Status,
+            status.QmpStatus,
+            status.Lock,
+            status.Uptime,
+            status.Cpu,
+            status.Mem,
+            status.MaxMem,
+            status.Ha?.State,
+            internals.Error,
+            internals.Addresses,
+            handle.Type == Jarvis.Proxmox.GuestType.Lxc && status.MaxDisk is > 0
+                ? [new("/", null, status.Disk > 0 ? status.Disk : null, status.MaxDisk)]
+                : internals.FileSystems
+        )
+        {
+            MemoryIsHostUsage = running && handle.Type == Jarvis.Proxmox.GuestType.Qemu && status.FreeMem is null,
+        };
+    }
+
+    /// <summary>
+    /// Reads the addresses and file systems from inside the guest. A failure is reported in the result and does not
+    /// hide the node's data.
+    /// </summary>
+    private async Task<GuestInternals> ReadInternalsAsync(Jarvis.Proxmox.ProxmoxClient client, GuestHandle handle)
+    {
+        using var timeout = new CancellationTokenSource(GuestAgentTimeout, time);
+        try
+        {
+            var addresses = GuestAddressParser.Parse(
+                await client.GetGuestInterfacesAsync(handle.Guest.Node, handle.Type, handle.Vmid, timeout.Token)
+            );
+            var fileSystems =
+                handle.Type == Jarvis.Proxmox.GuestType.Lxc
+                    ? []
+                    : await client.GetGuestFileSystemsAsync(handle.Guest.Node, handle.Vmid, timeout.Token);
+            return new(
+                null,
+                [
+                    .. addresses
+                        .Where(a => !IPAddress.IsLoopback(a.Address))
+                        .Take(MaxItems)
+                        .Select(a => $"{a.Address}/{a.Prefix} on {a.Interface}"),
+                ],
+                [
+                    .. fileSystems
+                        .Where(GuestFileSystems.CanFillUp)
+                        .Take(MaxItems)
+                        .Select(f => new FileSystemRow(f.MountPoint, f.Type, f.UsedBytes, f.TotalBytes)),
+                ]
+            );
+        }
+        catch (Jarvis.Proxmox.ProxmoxException e)
+            when (e.Kind is Jarvis.Proxmox.ProxmoxFailure.NotSupported && handle.Type == Jarvis.Proxmox.GuestType.Lxc)
+        {
+            return new("This Proxmox VE version does not report the addresses of containers.", [], []);
+        }
+        catch (Jarvis.Proxmox.ProxmoxException e)
+        {
+            return new($"Could not query the guest: {e.Message}", [], []);
+        }
+        catch (OperationCanceledException) when (timeout.IsCancellationRequested)
+        {
+            return new($"The guest did not respond within {GuestAgentTimeout.TotalSeconds:0} s.", [], []);
+        }
+    }
+
+    private sealed record GuestInternals(
+        string? Error,
+        IReadOnlyList<string> Addresses,
+        IReadOnlyList<FileSystemRow> FileSystems
+    );
+
+    [Tool(Tier.Green, Outside = true), Description("Lists a guest's snapshots, oldest first.")]
+    public async Task<IReadOnlyList<SnapshotRow>> GetSnapshotsAsync(
+        [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var handle = resolver.GetGuest(guest, cluster);
+        var rows = await resolver.QueryAsync(
+            handle.Cluster,
+            $"snapshots {handle.Vmid}",
+            client => client.GetSnapshotsAsync(handle.Guest.Node, handle.Type, handle.Vmid, CancellationToken.None),
+            cancellationToken
+        );
+        return
+        [
+            .. rows.Where(r => r.Name != "current")
+                .OrderBy(r => r.SnapTime ?? long.MaxValue)
+                .Select(r => new SnapshotRow(
+                    r.Name,
+                    r.Description?.Trim(),
+                    r.SnapTime is > 0 and < 253_402_300_800
+                        ? DateTimeOffset.FromUnixTimeSeconds(r.SnapTime.Value)
+                        : null,
+                    r.Parent,
+                    r.VmState is true
+                )),
+        ];
+    }
+}
+
+public sealed record GuestSettings(
+    string Cluster,
+    int Vmid,
+    string Name,
+    string Node,
+    IReadOnlyDictionary<string, string> Settings
+);
+
+/// <summary>
+/// A guest's status from its node. <c>Qmp</c> distinguishes a paused VM from a running one. <c>InsideUnknown</c>
+/// explains why addresses and file systems are missing.
+/// </summary>
+public sealed record GuestStatusReport(
+    string Cluster,
+    int Vmid,
+    string Name,
+    string Node,
+    string? Status,
+    string? Qmp,
+    string? Lock,
+    long? UptimeSeconds,
+    double? CpuFraction,
+    long? MemoryBytes,
+    long? MaxMemoryBytes,
+    string? HaState,
+    string? InsideUnknown,
+    IReadOnlyList<string> Addresses,
+    IReadOnlyList<FileSystemRow> FileSystems
+)
+{
+    /// <summary>The VM has no working balloon driver, so <c>MemoryBytes</c> is what the host spends on it. That is often above 100 % and says nothing about memory pressure in the guest.</summary>
+    public bool MemoryIsHostUsage { get; init; }
+}
+
+public sealed record FileSystemRow(string MountPoint, string? Type, long? UsedBytes, long? TotalBytes);
+
+/// <summary>An address of an interface inside a guest.</summary>
+internal sealed record GuestAddressRow(IPAddress Address, int? Prefix, string Interface);
+
+/// <summary>Extracts IP addresses from the interfaces that a VM's guest agent or a container's node reports.</summary>
+internal static class GuestAddressParser
+{
+    public static IEnumerable<GuestAddressRow> Parse(IReadOnlyList<GuestInterface> interfaces) =>
+        from i in interfaces
+        from a in i.IpAddresses is { Count: > 0 } listed
+            ? listed.Select(l => (Text: l.Address, l.Prefix))
+            : new[] { i.Inet, i.Inet6 }.Select(Split)
+        where a.Text is not null && IPAddress.TryParse(a.Text, out _)
+        select new GuestAddressRow(IPAddress.Parse(a.Text), a.Prefix, i.Name);
+
+    private static (string? Text, int? Prefix) Split(string? withPrefix) =>
+        withPrefix?.Split('/') is [var address, var prefix]
+        && int.TryParse(prefix, NumberStyles.None, CultureInfo.InvariantCulture, out var length)
+            ? (address, length)
+            : (withPrefix, null);
+}
+
+public sealed record SnapshotRow(string Name, string? Description, DateTimeOffset? At, string? Parent, bool WithMemory);

@@ -1,0 +1,311 @@
+using System.ComponentModel;
+using Jarvis.Proxmox;
+using Jarvis.Proxmox.Wire;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Queries.Checks;
+using Jarvis.Server.Operations;
+
+namespace Jarvis.Server.Clusters.Tools;
+
+/// <summary>Read-only tools for the disks, ZFS pools, network interfaces and certificates of nodes.</summary>
+internal sealed class HardwareTools(FanOutQuery fanOut, TimeProvider time)
+{
+    private const int MaxPoolDetails = 20;
+    private const int MaxConcurrentSmartReads = 4;
+
+    [
+        Tool(Tier.Green, Outside = false),
+        Description(
+            "The disks of a node, worst first: model, size, usage, SMART health, SMART warnings such as "
+                + "pending sectors (null if unreadable), and remaining life."
+        )
+    ]
+    public Task<Rows<DiskInfo>> GetDisksAsync(
+        NodeName node,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        fanOut.QueryNodesAsync<DiskInfo>(
+            node,
+            cluster,
+            "disks",
+            1 + MaxConcurrentSmartReads,
+            ReadDisksAsync,
+            d =>
+                d.SmartHealth switch
+                {
+                    "PASSED" or "OK" when d.SmartWarnings is { Count: 0 } => 3,
+                    "PASSED" or "OK" when d.SmartWarnings is null => 2,
+                    "PASSED" or "OK" => 1,
+                    var health when DiskHealth.IsUnknown(health) => 2,
+                    _ => 0,
+                },
+            cancellationToken
+        );
+
+    [
+        Tool(Tier.Green, Outside = false),
+        Description(
+            "The ZFS pools of one or all nodes, worst first: health, space, last scrub, errors and failed devices."
+        )
+    ]
+    public Task<Rows<ZfsPoolInfo>> GetZfsPoolsAsync(
+        NodeName? node = null,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        fanOut.QueryNodesAsync<ZfsPoolInfo>(
+            node,
+            cluster,
+            "zfs",
+            2,
+            async (client, target) =>
+            {
+                List<ZfsPoolInfo> rows = [];
+                foreach (
+                    var pool in (await ZfsHealth.ListPoolsAsync(client, target.Node, CancellationToken.None)).OrderBy(
+                        p => p.Name,
+                        StringComparer.Ordinal
+                    )
+                )
+                {
+                    ZfsPoolDetail? detail = null;
+                    string? detailError = null;
+                    try
+                    {
+                        detail =
+                            rows.Count < MaxPoolDetails
+                                ? await client.GetZfsPoolAsync(target.Node, pool.Name, CancellationToken.None)
+                                : null;
+                    }
+                    catch (Jarvis.Proxmox.ProxmoxException error)
+                    {
+                        detailError = $"The pool's status could not be read: {error.Message}";
+                    }
+
+                    rows.Add(
+                        new(
+                            target.Key,
+                            target.Node,
+                            pool.Name,
+                            pool.Health,
+                            pool.Size,
+                            pool.Alloc,
+                            pool.Free,
+                            pool.Frag,
+                            detail?.Scan,
+                            detail?.Errors,
+                            detail?.Status ?? detailError,
+                            detail?.Action,
+                            [.. ZfsHealth.DescribeFailedDevices(detail?.Children ?? [])]
+                        )
+                    );
+                }
+
+                return rows;
+            },
+            p => p is { Health: "ONLINE", FailedDevices: [] } && !ZfsHealth.HasDataErrors(p.Errors) ? 1 : 0,
+            cancellationToken
+        );
+
+    [
+        Tool(Tier.Green, Outside = false),
+        Description(
+            "The configured network interfaces of one or all nodes: bridges, bonds, VLANs, addresses, and which are up."
+        )
+    ]
+    public Task<Rows<NetworkInfo>> GetNetworkAsync(
+        NodeName? node = null,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        fanOut.QueryNodesAsync<NetworkInfo>(
+            node,
+            cluster,
+            "network",
+            1,
+            async (client, target) =>
+                [
+                    .. from i in await client.GetNetworkAsync(target.Node, CancellationToken.None)
+                    orderby i.Iface
+                    select new NetworkInfo(
+                        target.Key,
+                        target.Node,
+                        i.Iface,
+                        i.Type,
+                        i.Active is true,
+                        i.AutoStart is true,
+                        i.Method,
+                        i.Cidr ?? i.Address,
+                        i.Gateway,
+                        i.Cidr6 ?? i.Address6,
+                        i.Gateway6,
+                        i.BridgePorts ?? i.Slaves,
+                        i.BondMode,
+                        i.VlanId,
+                        i.VlanRawDevice,
+                        i.BridgeVlanAware,
+                        i.Mtu
+                    ),
+                ],
+            _ => 0,
+            cancellationToken
+        );
+
+    [
+        Tool(Tier.Green, Outside = false),
+        Description("The TLS certificates of a node and when they expire, soonest first.")
+    ]
+    public Task<Rows<CertificateRow>> GetCertificatesAsync(
+        NodeName node,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        fanOut.QueryNodesAsync<CertificateRow>(
+            node,
+            cluster,
+            "certificates",
+            1,
+            async (client, target) =>
+            {
+                var now = time.GetUtcNow();
+                return
+                [
+                    .. from c in await client.GetCertificatesAsync(target.Node, CancellationToken.None)
+                    let expiresAt = UnixTime.FromSeconds(c.NotAfter)
+                    orderby expiresAt ?? DateTimeOffset.MaxValue
+                    select new CertificateRow(
+                        target.Key,
+                        target.Node,
+                        c.FileName,
+                        c.Subject,
+                        c.Issuer,
+                        expiresAt,
+                        expiresAt is { } end ? Math.Floor((end - now).TotalDays) : null,
+                        expiresAt < now,
+                        c.San ?? [],
+                        c.Fingerprint
+                    ),
+                ];
+            },
+            _ => 0,
+            cancellationToken
+        );
+
+    private static async Task<IReadOnlyList<DiskInfo>> ReadDisksAsync(ProxmoxClient client, FanOutTarget target)
+    {
+        var disks = await client.GetDisksAsync(target.Node, withSmart: true, CancellationToken.None);
+        List<DiskInfo> rows = [];
+        foreach (var batch in disks.OrderBy(d => d.DevPath, StringComparer.Ordinal).Chunk(MaxConcurrentSmartReads))
+        {
+            rows.AddRange(await Task.WhenAll(batch.Select(ReadDiskAsync)));
+        }
+
+        return rows;
+
+        async Task<DiskInfo> ReadDiskAsync(DiskRow d) =>
+            new(target.Key, target.Node, d.DevPath, d.Type, d.Model, d.Serial, d.Size, d.Used, d.Health, d.Wearout)
+            {
+                SmartWarnings = await ReadSmartWarningsAsync(client, target.Node, d),
+            };
+    }
+
+    private static async Task<IReadOnlyList<string>?> ReadSmartWarningsAsync(
+        ProxmoxClient client,
+        string node,
+        DiskRow disk
+    )
+    {
+        if (DiskHealth.IsUnknown(disk.Health))
+        {
+            return null;
+        }
+
+        try
+        {
+            var smart = await client.GetSmartAsync(node, disk.DevPath, CancellationToken.None);
+            return DiskHealth.IsUnknown(smart.Health) ? null : SmartWarnings.Find(smart);
+        }
+        catch (ProxmoxException)
+        {
+            // The disk is still listed, with its warnings marked as unknown.
+            return null;
+        }
+    }
+}
+
+/// <summary>Converts the Unix timestamps that Proxmox reports.</summary>
+internal static class UnixTime
+{
+    /// <summary>Returns null if the value is missing or out of range.</summary>
+    public static DateTimeOffset? FromSeconds(long? seconds) =>
+        seconds is > 0 and < 253_402_300_800 ? DateTimeOffset.FromUnixTimeSeconds(seconds.Value) : null;
+}
+
+/// <summary>A disk. <c>LifeLeftPercent</c> is the remaining write endurance that an SSD reports, or null.</summary>
+public sealed record DiskInfo(
+    string Cluster,
+    string Node,
+    string Device,
+    string? Type,
+    string? Model,
+    string? Serial,
+    long? SizeBytes,
+    string? UsedFor,
+    string? SmartHealth,
+    double? LifeLeftPercent
+)
+{
+    /// <summary>Media errors such as "8 pending sectors". Null if the SMART attributes could not be read.</summary>
+    public IReadOnlyList<string>? SmartWarnings { get; init; }
+}
+
+public sealed record ZfsPoolInfo(
+    string Cluster,
+    string Node,
+    string Name,
+    string? Health,
+    long? SizeBytes,
+    long? AllocatedBytes,
+    long? FreeBytes,
+    double? FragmentationPercent,
+    string? Scan,
+    string? Errors,
+    string? Status,
+    string? Action,
+    IReadOnlyList<string> FailedDevices
+);
+
+/// <summary>An interface; <c>Ports</c> are a bridge's ports or a bond's members.</summary>
+public sealed record NetworkInfo(
+    string Cluster,
+    string Node,
+    string Name,
+    string? Type,
+    bool Active,
+    bool Autostart,
+    string? Method,
+    string? Address,
+    string? Gateway,
+    string? Address6,
+    string? Gateway6,
+    string? Ports,
+    string? BondMode,
+    int? VlanId,
+    string? VlanOf,
+    bool? VlanAware,
+    int? Mtu
+);
+
+public sealed record CertificateRow(
+    string Cluster,
+    string Node,
+    string? File,
+    string? Subject,
+    string? Issuer,
+    DateTimeOffset? ExpiresAt,
+    double? DaysLeft,
+    bool Expired,
+    IReadOnlyList<string> Names,
+    string? Sha256Fingerprint
+);

@@ -1,0 +1,208 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.History;
+using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Operations;
+
+namespace Jarvis.Server.Clusters.Tools;
+
+/// <summary>The tool that summarizes metric history.</summary>
+internal sealed class MetricsTools(TargetResolver resolver, MetricsReader metricsReader)
+{
+    [
+        Tool(Tier.Green, Outside = false),
+        Description(
+            "History of a node, guest or storage metric: minimum, mean, maximum, 95th percentile and "
+                + "trend. The result includes the API path of the full series."
+        )
+    ]
+    public async Task<MetricSummary> GetMetricsHistoryAsync(
+        [Length(1, 300), Description("node/NAME, guest/VMID, storage/NAME, or storage/NODE/NAME if not shared")]
+            string target,
+        Metric metric,
+        MetricsRange range = MetricsRange.Hour,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var matching = resolver
+            .GetClusters(cluster)
+            .Where(c => MetricsReader.ValidateTarget(c.Current, target) is null)
+            .ToList();
+        var liveCluster = matching switch
+        {
+            [var match] => match,
+            [] => throw new ReadFailedException(
+                string.Join(
+                    ' ',
+                    resolver
+                        .GetClusters(cluster)
+                        .Select(c => MetricsReader.ValidateTarget(c.Current, target))
+                        .Distinct()
+                )
+            ),
+            _ => throw new ReadFailedException(
+                $"Several clusters have {target}: {string.Join(", ", matching.Select(c => c.Key))}. Specify the cluster."
+            ),
+        };
+        var span = range.ToString().ToLowerInvariant();
+        var result = await metricsReader.ReadAsync(liveCluster, target, span, cancellationToken);
+        var history = result.Value ?? throw new ReadFailedException(result.Error!.Detail);
+        var series = history.Series.GetValueOrDefault(char.ToLowerInvariant($"{metric}"[0]) + $"{metric}"[1..]) ?? [];
+        var path = $"/api/clusters/{liveCluster.Key}/metrics/{target}?range={span}";
+        return MetricSummary.Create(
+            history,
+            target,
+            metric,
+            span,
+            [.. history.Times.Zip(series).Where(p => p.Second is not null).Select(p => (p.First, p.Second!.Value))],
+            path
+        );
+    }
+}
+
+/// <summary>The time range of a metric query.</summary>
+public enum MetricsRange
+{
+    Hour,
+    Day,
+    Week,
+    Month,
+    Year,
+}
+
+/// <summary>
+/// Statistics of a metric over a time range. The values are null if there is no data. <c>Trend</c> is rising, falling,
+/// steady or unclear.
+/// </summary>
+public sealed record MetricSummary(
+    string Cluster,
+    string Target,
+    Metric Metric,
+    string Unit,
+    string Range,
+    string Source,
+    DateTimeOffset? From,
+    DateTimeOffset? To,
+    double StepSeconds,
+    int Points,
+    int PointsUnknown,
+    double? Minimum,
+    double? Mean,
+    double? Maximum,
+    DateTimeOffset? MaximumAt,
+    double? Percentile95,
+    double? Latest,
+    string Trend,
+    double? ChangePerHour,
+    string Series
+)
+{
+    // A total change below this fraction of the mean counts as steady.
+    private const double MinRelativeChange = 0.05;
+
+    // A linear fit with a lower R² shows no reliable trend.
+    private const double MinRSquared = 0.3;
+
+    internal static MetricSummary Create(
+        MetricsResponse history,
+        string target,
+        Metric metric,
+        string range,
+        IReadOnlyList<(long At, double Value)> points,
+        string series
+    )
+    {
+        var unit = metric switch
+        {
+            Metric.Cpu => "fraction of all cores",
+            Metric.Memory or Metric.Disk => "bytes",
+            _ => "bytes per second",
+        };
+        var unknown = history.Times.Count - points.Count;
+        if (points.Count == 0)
+        {
+            return new(
+                history.Cluster,
+                target,
+                metric,
+                unit,
+                range,
+                history.Source,
+                null,
+                null,
+                history.StepSeconds,
+                0,
+                unknown,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                "unclear",
+                null,
+                series
+            );
+        }
+
+        var sorted = points.Select(p => p.Value).Order().ToArray();
+        var peak = points.MaxBy(p => p.Value);
+        var (slope, rSquared) = FitLine(points);
+        var mean = sorted.Average();
+        var change = slope * (points[^1].At - points[0].At);
+        var trend =
+            points.Count < 3 ? "unclear"
+            : Math.Abs(change) < MinRelativeChange * Math.Abs(mean) ? "steady"
+            : rSquared < MinRSquared ? "unclear"
+            : change > 0 ? "rising"
+            : "falling";
+        return new(
+            history.Cluster,
+            target,
+            metric,
+            unit,
+            range,
+            history.Source,
+            DateTimeOffset.FromUnixTimeSeconds(points[0].At),
+            DateTimeOffset.FromUnixTimeSeconds(points[^1].At),
+            history.StepSeconds,
+            points.Count,
+            unknown,
+            RoundToFourDigits(sorted[0]),
+            RoundToFourDigits(mean),
+            RoundToFourDigits(peak.Value),
+            DateTimeOffset.FromUnixTimeSeconds(peak.At),
+            RoundToFourDigits(sorted[(int)Math.Ceiling(0.95 * sorted.Length) - 1]),
+            RoundToFourDigits(points[^1].Value),
+            trend,
+            trend is "unclear" ? null : RoundToFourDigits(slope * 3600),
+            series
+        );
+    }
+
+    /// <summary>Least-squares linear fit. Returns the slope per second and R².</summary>
+    private static (double Slope, double Fit) FitLine(IReadOnlyList<(long At, double Value)> points)
+    {
+        var (x, y) = (points.Average(p => (double)p.At), points.Average(p => p.Value));
+        var (xx, xy, yy) = (
+            points.Sum(p => (p.At - x) * (p.At - x)),
+            points.Sum(p => (p.At - x) * (p.Value - y)),
+            points.Sum(p => (p.Value - y) * (p.Value - y))
+        );
+        return xx == 0 || yy == 0 ? (0, 1) : (xy / xx, xy * xy / (xx * yy));
+    }
+
+    /// <summary>Rounds to four significant digits, which exceeds the precision of these metrics.</summary>
+    private static double RoundToFourDigits(double value)
+    {
+        if (value == 0 || !double.IsFinite(value))
+        {
+            return 0;
+        }
+
+        var scale = Math.Pow(10, 3 - Math.Floor(Math.Log10(Math.Abs(value))));
+        return double.IsFinite(scale) && scale != 0 ? Math.Round(value * scale) / scale : 0;
+    }
+}

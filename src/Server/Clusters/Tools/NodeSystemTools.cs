@@ -1,0 +1,218 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using System.Text.RegularExpressions;
+using Jarvis.Safety;
+using Jarvis.Server.Operations;
+
+namespace Jarvis.Server.Clusters.Tools;
+
+/// <summary>Read-only tools for the package updates, services and journals of nodes.</summary>
+internal sealed partial class NodeSystemTools(FanOutQuery fanOut, TimeProvider time)
+{
+    private const int UnitJournalDays = 7;
+    private const int MaxLineLength = 1_000;
+    private const int MaxTotalLength = 40_000;
+
+    [
+        Tool(Tier.Green, Outside = false),
+        Description("Lists a node's available package updates as of its last refresh, likely security fixes first.")
+    ]
+    public Task<NodeUpdates> GetUpdatesAsync(
+        NodeName node,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        fanOut.QueryNodeAsync(
+            node,
+            cluster,
+            "updates",
+            async (client, target) =>
+            {
+                var rows = (await client.GetUpdatesAsync(target.Node, CancellationToken.None))
+                    .Select(p => new UpdateRow(
+                        p.Package,
+                        p.OldVersion,
+                        p.Version,
+                        p.Origin,
+                        p.Section,
+                        p.Origin is "Debian" && DebianStableUpdatePattern().IsMatch(p.Version ?? "")
+                    ))
+                    .OrderBy(p => p.LikelySecurity ? 0 : 1)
+                    .ThenBy(p => p.Package, StringComparer.Ordinal)
+                    .ToList();
+                return new NodeUpdates(
+                    target.Key,
+                    target.Node,
+                    rows.Count,
+                    rows.Count(p => p.LikelySecurity),
+                    [.. rows.Take(FanOutQuery.MaxRows)],
+                    Math.Max(0, rows.Count - FanOutQuery.MaxRows)
+                );
+            },
+            cancellationToken
+        );
+
+    [
+        Tool(Tier.Green, Outside = false),
+        Description(
+            "Lists a node's system services known to Proxmox, or one of them. "
+                + "Failed services come first, then enabled ones that are not running."
+        )
+    ]
+    public Task<Rows<ServiceInfo>> GetServicesAsync(
+        NodeName node,
+        ServiceUnit? unit = null,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        fanOut.QueryNodesAsync<ServiceInfo>(
+            node,
+            cluster,
+            $"services {unit}",
+            1,
+            async (client, target) =>
+            {
+                var rows = await client.GetServicesAsync(target.Node, CancellationToken.None);
+                var matching = rows.Where(s => unit is null || $"{s.Service}.service" == unit.Value.Value).ToList();
+                return matching.Count == 0 && unit is not null
+                    ? throw new InvalidOperationException(
+                        $"Proxmox lists no service {unit} on {target.Node}. Available: "
+                            + $"{string.Join(", ", rows.Select(s => s.Service).Order(StringComparer.Ordinal))}."
+                    )
+                    :
+                    [
+                        .. from s in matching
+                        orderby s.Service
+                        select new ServiceInfo(
+                            target.Key,
+                            target.Node,
+                            s.Service,
+                            s.State,
+                            s.ActiveState,
+                            s.UnitState,
+                            s.Desc
+                        ),
+                    ];
+            },
+            s =>
+                s is { ActiveState: "failed" } or { State: "failed" } ? 0
+                : s is { UnitState: "enabled", ActiveState: not "active" } ? 1
+                : 2,
+            cancellationToken
+        );
+
+    [
+        Tool(Tier.Green, Outside = true),
+        Description("The latest lines of a node's journal, oldest first. With a unit, covers at most the last 7 days.")
+    ]
+    public Task<JournalExcerpt> GetJournalAsync(
+        NodeName node,
+        ServiceUnit? unit = null,
+        [Range(1, 500)] int lines = 100,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        fanOut.QueryNodeAsync(
+            node,
+            cluster,
+            $"journal {unit} {lines}",
+            async (client, target) =>
+            {
+                DateOnly? since = unit is null
+                    ? null
+                    : DateOnly.FromDateTime(time.GetUtcNow().UtcDateTime.AddDays(-UnitJournalDays));
+                var all = unit is { } serviceUnit
+                    ? await client.GetUnitLogAsync(
+                        target.Node,
+                        await GetLoggingUnitAsync(client, target.Node, serviceUnit.Value),
+                        since!.Value,
+                        lines,
+                        CancellationToken.None
+                    )
+                    : await client.GetJournalAsync(target.Node, lines, CancellationToken.None);
+                var shown = TakeNewestLines(all);
+                return new JournalExcerpt(target.Key, target.Node, unit?.Value, since, shown, all.Count - shown.Count);
+            },
+            cancellationToken
+        );
+
+    /// <summary>Returns the name to ask Proxmox for. Two services log under another unit than their own.</summary>
+    private static async Task<string> GetLoggingUnitAsync(
+        Jarvis.Proxmox.ProxmoxClient client,
+        string node,
+        string unit
+    ) =>
+        unit switch
+        {
+            "sshd.service" => "ssh.service",
+            // Proxmox maps the short name to postfix@-, which runs the daemon only before version 9.
+            "postfix.service" when await NodeRelease.GetAsync(client, node, CancellationToken.None) is { Major: < 9 } =>
+                "postfix",
+            _ => unit,
+        };
+
+    /// <summary>Returns the newest lines that fit the length limit, oldest first.</summary>
+    internal static IReadOnlyList<string> TakeNewestLines(IReadOnlyList<string> lines)
+    {
+        var remaining = MaxTotalLength;
+        return
+        [
+            .. lines
+                .Reverse()
+                .Select(l => l.Length > MaxLineLength ? string.Concat(l.AsSpan(0, MaxLineLength), "…") : l)
+                .TakeWhile(l => (remaining -= l.Length) >= 0)
+                .Reverse(),
+        ];
+    }
+
+    /// <summary>
+    /// Matches the version suffix of a Debian stable update. Proxmox does not report which updates are security fixes.
+    /// </summary>
+    [GeneratedRegex(@"[+~]deb\d+u\d+")]
+    private static partial Regex DebianStableUpdatePattern();
+}
+
+/// <summary>
+/// The available updates of a node. <c>LikelySecurity</c> counts Debian stable updates, most of which are security
+/// fixes.
+/// </summary>
+public sealed record NodeUpdates(
+    string Cluster,
+    string Node,
+    int Total,
+    int LikelySecurity,
+    IReadOnlyList<UpdateRow> Packages,
+    int NotShown
+);
+
+public sealed record UpdateRow(
+    string Package,
+    string? Installed,
+    string? Available,
+    string? Origin,
+    string? Section,
+    bool LikelySecurity
+);
+
+/// <summary>A service and its systemd states.</summary>
+public sealed record ServiceInfo(
+    string Cluster,
+    string Node,
+    string Name,
+    string? State,
+    string? ActiveState,
+    string? UnitState,
+    string? Description
+);
+
+/// <summary>
+/// Journal lines with timestamps in the node's local time. <c>NotShown</c> counts the older lines that did not fit.
+/// </summary>
+public sealed record JournalExcerpt(
+    string Cluster,
+    string Node,
+    string? Unit,
+    DateOnly? Since,
+    IReadOnlyList<string> Lines,
+    int NotShown
+);

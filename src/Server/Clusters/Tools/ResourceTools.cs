@@ -1,0 +1,372 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using System.Net;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations;
+
+namespace Jarvis.Server.Clusters.Tools;
+
+/// <summary>Tools that list cluster resources and search them by name, VMID, tag or IP address.</summary>
+internal sealed class ResourceTools(TargetResolver resolver)
+{
+    private const int MaxMatches = 20;
+    private const int MaxGuestsQueried = 24;
+    private const int MaxParallelReads = 4;
+
+    [
+        Tool(Tier.Green, Outside = false),
+        Description("Overview of all cluster resources, or of one type: nodes, guests, storages, pools.")
+    ]
+    public async Task<CountedRows<ResourceRow>> GetClusterResourcesAsync(
+        ResourceType? type = null,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        List<ResourceRow> rows = [];
+        List<UnreadSource> unread = [];
+        foreach (var liveCluster in resolver.GetClusters(cluster))
+        {
+            if (TargetResolver.GetReadProblem(liveCluster) is { } unreadCluster)
+            {
+                unread.Add(unreadCluster);
+            }
+
+            if (liveCluster.Current.View.Header.ObservedAt is null)
+            {
+                continue;
+            }
+
+            var view = liveCluster.Current.View;
+            if (type is null or ResourceType.Node)
+            {
+                rows.AddRange(
+                    view.Nodes.Select(n => new ResourceRow(
+                        liveCluster.Key,
+                        ResourceType.Node,
+                        n.Name,
+                        n.Name,
+                        n.Name,
+                        FormatStatus(n.Status),
+                        n.Cpu,
+                        Fraction(n.Memory, n.MaxMemory),
+                        Fraction(n.RootUsed, n.RootTotal),
+                        null,
+                        n.Memory
+                    ))
+                );
+            }
+
+            if (type is null or ResourceType.Vm)
+            {
+                rows.AddRange(
+                    view.Guests.Where(g => !g.Missing)
+                        .Select(g => new ResourceRow(
+                            liveCluster.Key,
+                            ResourceType.Vm,
+                            $"{g.Vmid}",
+                            g.Name,
+                            g.Node,
+                            g.Template ? "template" : FormatStatus(g.Status),
+                            g.Cpu,
+                            Fraction(g.Memory, g.MaxMemory),
+                            g.Type is Jarvis.Server.Clusters.State.GuestType.Container
+                                ? Fraction(g.Disk, g.MaxDisk)
+                                : null,
+                            g.Pool,
+                            g.Memory,
+                            Sum(g.NetIn, g.NetOut),
+                            Sum(g.DiskRead, g.DiskWrite)
+                        ))
+                );
+            }
+
+            if (type is null or ResourceType.Storage)
+            {
+                rows.AddRange(
+                    view.Storages.Where(s => !s.Missing)
+                        .Select(s => new ResourceRow(
+                            liveCluster.Key,
+                            ResourceType.Storage,
+                            s.Id,
+                            s.Name,
+                            s.Node,
+                            FormatStatus(s.Status),
+                            null,
+                            null,
+                            Fraction(s.Used, s.Total),
+                            null
+                        ))
+                );
+            }
+
+            if (type is null or ResourceType.Pool)
+            {
+                try
+                {
+                    var pools = await resolver.QueryAsync(
+                        liveCluster,
+                        "pools",
+                        client => client.GetPoolsAsync(CancellationToken.None),
+                        cancellationToken
+                    );
+                    rows.AddRange(
+                        pools
+                            .Where(p => p.PoolId is not null)
+                            .OrderBy(p => p.PoolId, StringComparer.Ordinal)
+                            .Select(p => new ResourceRow(
+                                liveCluster.Key,
+                                ResourceType.Pool,
+                                p.PoolId!,
+                                p.PoolId!,
+                                null,
+                                $"{view.Guests.Count(g => !g.Missing && g.Pool == p.PoolId)} guests",
+                                null,
+                                null,
+                                null,
+                                null
+                            ))
+                    );
+                }
+                catch (ReadFailedException e)
+                {
+                    unread.Add(new($"{liveCluster.Key} pools", e.Message));
+                }
+            }
+        }
+
+        if (rows.Count == 0 && unread.Count > 0)
+        {
+            throw new ReadFailedException(string.Join(' ', unread.Select(u => $"{u.What}: {u.Why}")));
+        }
+
+        return CountedRows.Create(rows, unread, r => r.Status);
+    }
+
+    [
+        Tool(Tier.Green, Outside = false),
+        Description(
+            "Finds nodes, guests and storages by name, VMID, tag or IP address. Includes fuzzy matches, best first."
+        )
+    ]
+    public async Task<Rows<ResourceMatch>> FindResourceAsync(
+        [Length(1, 100)] string query,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var searchText = query.Trim();
+        var clusters = resolver.GetClusters(cluster);
+        List<UnreadSource> unread =
+        [
+            .. clusters
+                .Where(c => c.Current.View.Header.ObservedAt is null)
+                .Select(c => new UnreadSource(
+                    c.Key,
+                    c.Current.View.Header.Trouble ?? "The cluster has not been read yet."
+                )),
+        ];
+        var matches = clusters.SelectMany(c => FindByName(c, searchText)).ToList();
+        if (IPAddress.TryParse(searchText, out var address))
+        {
+            foreach (var liveCluster in clusters)
+            {
+                matches.AddRange(await FindByAddressAsync(liveCluster, address, unread, cancellationToken));
+            }
+        }
+
+        if (
+            matches.Count == 0
+            && unread.Count > 0
+            && unread.Count >= clusters.Count
+            && clusters.All(c => unread.Any(u => u.What == c.Key))
+        )
+        {
+            throw new ReadFailedException(string.Join(' ', unread.Select(u => $"{u.What}: {u.Why}")));
+        }
+
+        var best = matches
+            .OrderByDescending(f => f.Score)
+            .ThenBy(f => f.Name, StringComparer.OrdinalIgnoreCase)
+            .DistinctBy(f => (f.Cluster, f.Kind, f.Id))
+            .ToList();
+        return new([.. best.Take(MaxMatches)], Math.Max(0, best.Count - MaxMatches), unread);
+    }
+
+    private static IEnumerable<ResourceMatch> FindByName(LiveCluster liveCluster, string searchText)
+    {
+        var view = liveCluster.Current.View;
+        var all = view
+            .Guests.Where(g => !g.Missing)
+            .Select(g => new ResourceMatch(
+                liveCluster.Key,
+                "guest",
+                $"{g.Vmid}",
+                g.Name,
+                g.Node,
+                Math.Max(
+                    Math.Max(FuzzyMatcher.Score(searchText, g.Name), $"{g.Vmid}" == searchText ? 100 : 0),
+                    g.Tags.Select(t => FuzzyMatcher.Score(searchText, t) * 8 / 10).DefaultIfEmpty(0).Max()
+                )
+            ))
+            .Concat(
+                view.Nodes.Select(n => new ResourceMatch(
+                    liveCluster.Key,
+                    "node",
+                    n.Name,
+                    n.Name,
+                    n.Name,
+                    FuzzyMatcher.Score(searchText, n.Name)
+                ))
+            )
+            .Concat(
+                view.Storages.Where(s => !s.Missing)
+                    .Select(s => new ResourceMatch(
+                        liveCluster.Key,
+                        "storage",
+                        s.Id,
+                        s.Name,
+                        s.Node,
+                        FuzzyMatcher.Score(searchText, s.Name)
+                    ))
+            );
+        return all.Where(f => f.Score > 0);
+    }
+
+    /// <summary>
+    /// Checks the addresses of the nodes, then queries the running guests: containers, and VMs whose guest agent
+    /// responds.
+    /// </summary>
+    private async Task<IReadOnlyList<ResourceMatch>> FindByAddressAsync(
+        LiveCluster liveCluster,
+        IPAddress address,
+        List<UnreadSource> unread,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            var status = await resolver.QueryAsync(
+                liveCluster,
+                "addresses",
+                client => client.GetClusterStatusAsync(CancellationToken.None),
+                cancellationToken
+            );
+            if (
+                status.FirstOrDefault(r =>
+                    r.Type == "node" && IPAddress.TryParse(r.Ip, out var ip) && ip.Equals(address)
+                ) is
+                { } node
+            )
+            {
+                return [new(liveCluster.Key, "node", node.Name, node.Name, node.Name, 100)];
+            }
+        }
+        catch (ReadFailedException e)
+        {
+            unread.Add(new($"{liveCluster.Key} nodes", e.Message));
+        }
+
+        var running = liveCluster
+            .Current.View.Guests.Where(g => !g.Missing && g.Status is GuestStatus.Running)
+            .ToList();
+        if (running.Count > MaxGuestsQueried)
+        {
+            unread.Add(
+                new(
+                    $"{liveCluster.Key} guests",
+                    $"{running.Count - MaxGuestsQueried} of {running.Count} running guests were not queried for their addresses."
+                )
+            );
+        }
+
+        var (hits, unresponsive) = (
+            new System.Collections.Concurrent.ConcurrentBag<ResourceMatch>(),
+            new System.Collections.Concurrent.ConcurrentBag<string>()
+        );
+        await Parallel.ForEachAsync(
+            running.Take(MaxGuestsQueried),
+            new ParallelOptions { MaxDegreeOfParallelism = MaxParallelReads, CancellationToken = cancellationToken },
+            async (guest, token) =>
+            {
+                try
+                {
+                    var interfaces = await resolver.QueryAsync(
+                        liveCluster,
+                        $"interfaces {guest.Vmid}",
+                        client =>
+                            client.GetGuestInterfacesAsync(
+                                guest.Node,
+                                LookupService.GetApiGuestType(guest),
+                                guest.Vmid,
+                                CancellationToken.None
+                            ),
+                        token
+                    );
+                    if (GuestAddressParser.Parse(interfaces).Any(a => a.Address.Equals(address)))
+                    {
+                        hits.Add(new(liveCluster.Key, "guest", $"{guest.Vmid}", guest.Name, guest.Node, 100));
+                    }
+                }
+                catch (ReadFailedException)
+                {
+                    unresponsive.Add(guest.Name);
+                }
+            }
+        );
+        if (hits.IsEmpty && !unresponsive.IsEmpty)
+        {
+            unread.Add(
+                new(
+                    $"{liveCluster.Key} guests",
+                    $"These guests did not report their addresses: {string.Join(", ", unresponsive.Order(StringComparer.Ordinal))}."
+                )
+            );
+        }
+
+        return [.. hits];
+    }
+
+    private static double? Fraction(long? used, long? total) =>
+        used is { } u && total is > 0 and var t ? Math.Round((double)u / t, 3) : null;
+
+    private static long? Sum(double? first, double? second) =>
+        first is null && second is null ? null : (long)((first ?? 0) + (second ?? 0));
+
+    private static string FormatStatus<T>(T status)
+        where T : struct, Enum => status.ToString().ToLowerInvariant();
+}
+
+/// <summary>The type of resource to list. <c>Vm</c> includes containers.</summary>
+public enum ResourceType
+{
+    Vm,
+    Storage,
+    Node,
+    Pool,
+}
+
+/// <summary>
+/// An overview of one resource. A pool's status is its guest count. A VM does not report its disk usage. Network and
+/// disk rates are in bytes per second.
+/// </summary>
+public sealed record ResourceRow(
+    string Cluster,
+    ResourceType Type,
+    string Id,
+    string Name,
+    string? Node,
+    string Status,
+    double? CpuFraction,
+    double? MemoryFraction,
+    double? DiskFraction,
+    string? Pool,
+    long? MemoryBytes = null,
+    long? NetworkRate = null,
+    long? DiskRate = null
+);
+
+/// <summary>A search result. <c>Score</c> is 100 for an exact match and lower for weaker ones.</summary>
+public sealed record ResourceMatch(string Cluster, string Kind, string Id, string Name, string? Node, int Score);

@@ -1,0 +1,148 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using Jarvis.Proxmox;
+using Jarvis.Proxmox.Wire;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations;
+
+namespace Jarvis.Server.Clusters.Tools;
+
+/// <summary>Read-only tools for Proxmox tasks and their logs.</summary>
+internal sealed class TaskTools(FanOutQuery fanOut)
+{
+    [
+        Tool(Tier.Green, Outside = true),
+        Description(
+            "Lists recent Proxmox tasks, including running ones. Can filter by node, by guest, or to failed tasks."
+        )
+    ]
+    public async Task<TaskPage> GetRecentTasksAsync(
+        NodeName? node = null,
+        [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef? guest = null,
+        [Range(1, 500)] int limit = 50,
+        bool errorsOnly = false,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var filter = new TaskFilter
+        {
+            Limit = limit,
+            VmId = guest?.Id.Value,
+            ErrorsOnly = errorsOnly,
+            IncludeRunning = !errorsOnly,
+        };
+        var rows = await fanOut.QueryNodesAsync<TaskRow>(
+            node,
+            cluster,
+            $"tasks {limit} {filter.VmId} {errorsOnly}",
+            1,
+            async (client, target) =>
+                [
+                    .. (await client.GetNodeTasksAsync(target.Node, filter, CancellationToken.None)).Select(t =>
+                        TaskRow.Create(target, t)
+                    ),
+                ],
+            _ => 0,
+            int.MaxValue,
+            cancellationToken
+        );
+        var limitReached = rows.Items.GroupBy(t => (t.Cluster, t.Node)).Any(g => g.Count() >= limit);
+        var newest = rows.Items.OrderByDescending(t => t.StartedAt).Take(limit).ToList();
+        return new(newest, limitReached || rows.Items.Count > newest.Count, rows.Unread);
+    }
+
+    [Tool(Tier.Green, Outside = true), Description("The last lines of a task's log, and its exit status.")]
+    public Task<TaskLogExcerpt> GetTaskLogAsync(
+        TaskId upid,
+        [Range(1, 500)] int limit = 100,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var task = Upid.Parse(upid.Value);
+        return NodeName.TryParse(task.Node, out var node)
+            ? fanOut.QueryNodeAsync(
+                node,
+                cluster,
+                $"log {limit} {upid}",
+                async (client, target) =>
+                {
+                    // Read the state before the log, or the last lines of a task that ends in between would be missing.
+                    var state = await client.GetTaskStateAsync(task, CancellationToken.None);
+                    var lines = (await client.GetTaskLogTailAsync(task, limit, CancellationToken.None))
+                        .Where(l => !(l.N == 1 && l.T == "no content"))
+                        .ToList();
+                    var shown = NodeSystemTools.TakeNewestLines([.. lines.Select(l => l.T ?? "")]);
+                    var earlier = lines.Count == 0 ? 0 : lines[0].N - 1 + (lines.Count - shown.Count);
+                    return new TaskLogExcerpt(
+                        target.Key,
+                        upid.Value,
+                        TaskNames.Describe(task.Type, task.Id),
+                        task.User,
+                        TaskRow.GetState(state.Status == "running", state.ExitStatus),
+                        state.ExitStatus,
+                        shown,
+                        earlier
+                    );
+                },
+                cancellationToken
+            )
+            : throw new InvalidOperationException("The UPID does not contain a valid node name.");
+    }
+}
+
+/// <summary>Tasks, newest first. <c>More</c> is set if there are older ones.</summary>
+public sealed record TaskPage(IReadOnlyList<TaskRow> Items, bool More, IReadOnlyList<UnreadSource> Unread);
+
+public sealed record TaskRow(
+    string Cluster,
+    string Node,
+    string Upid,
+    string What,
+    string Type,
+    string Target,
+    string? User,
+    DateTimeOffset? StartedAt,
+    DateTimeOffset? EndedAt,
+    double? DurationSeconds,
+    string State,
+    string? ExitStatus
+)
+{
+    internal static TaskRow Create(FanOutTarget target, ClusterTask task)
+    {
+        var (startedAt, endedAt) = (UnixTime.FromSeconds(task.StartTime), UnixTime.FromSeconds(task.EndTime));
+        var running = task.IsRunning;
+        return new(
+            target.Key,
+            task.Node ?? target.Node,
+            task.Upid,
+            TaskNames.Describe(task.Type ?? "task", task.Id ?? ""),
+            task.Type ?? "",
+            task.Id ?? "",
+            task.TokenId is { Length: > 0 } token ? $"{task.User}!{token}" : task.User,
+            startedAt,
+            endedAt,
+            startedAt is { } from && endedAt is { } to ? (to - from).TotalSeconds : null,
+            GetState(running, task.Status),
+            running ? null : task.Status
+        );
+    }
+
+    internal static string GetState(bool running, string? exitStatus) =>
+        running ? "running" : TaskResult.OutcomeOf(exitStatus).ToString().ToLowerInvariant();
+}
+
+/// <summary>The end of a task's log; <c>EarlierLines</c> counts those before it.</summary>
+public sealed record TaskLogExcerpt(
+    string Cluster,
+    string Upid,
+    string What,
+    string User,
+    string State,
+    string? ExitStatus,
+    IReadOnlyList<string> Lines,
+    long EarlierLines
+);

@@ -1,0 +1,157 @@
+using System.Net;
+using Jarvis.Simulator;
+using Jarvis.Simulator.HomeAssistant;
+
+namespace Jarvis.Server.Demo;
+
+/// <summary>The connection details of the simulated cluster.</summary>
+internal sealed record DemoAddress(
+    IReadOnlyList<Uri> Endpoints,
+    IReadOnlyList<string> Fingerprints,
+    string TokenFile,
+    Uri? Admin
+);
+
+/// <summary>
+/// The demo's simulated Home Assistant, with the IDs and names of its exposed entities and its people.
+/// </summary>
+internal sealed record DemoHome(
+    Uri Address,
+    string Token,
+    IReadOnlyList<(string Id, string Name)> Exposed,
+    IReadOnlyList<(string Id, string Name)> People
+);
+
+/// <summary>
+/// Starts and stops the single simulated cluster in the server process. Callers must not use it concurrently.
+/// </summary>
+internal sealed class DemoSimulator(TimeProvider clock) : IAsyncDisposable
+{
+    /// <summary>The cluster key of the simulated cluster.</summary>
+    public const string Key = "demo";
+
+    private IAsyncDisposable? _simulator;
+    private IAsyncDisposable? _homeAssistant;
+
+    /// <summary>Raised after the demo starts or stops.</summary>
+    public event Action? Changed;
+
+    /// <summary>The URL of the fault injection API, or null if it is disabled.</summary>
+    public Uri? Admin { get; private set; }
+
+    public bool IsRunning => _simulator is not null;
+
+    /// <summary>The simulated Home Assistant, or null if the demo is not running.</summary>
+    public DemoHome? Home { get; private set; }
+
+    public static string GetClusterName(string scenario) => $"{scenario} (simulated)";
+
+    /// <summary>
+    /// Starts the demo. Its certificates and token are stored in the data folder, readable only by the owner.
+    /// </summary>
+    /// <exception cref="IOException">The folder is not writable, or no port is available.</exception>
+    /// <exception cref="UnauthorizedAccessException">The folder is not writable.</exception>
+    public async Task<DemoAddress> StartAsync(DemoOptions demo, string dataFolder, CancellationToken cancellationToken)
+    {
+        if (IsRunning)
+        {
+            throw new InvalidOperationException("The demo is already running.");
+        }
+
+        var folder = Path.Combine(dataFolder, "demo");
+        CreatePrivateDirectory(dataFolder);
+        CreatePrivateDirectory(folder);
+        var (simulator, address) = await StartSimulatorAsync(demo, folder, cancellationToken);
+        (_simulator, Admin) = (simulator, address.Admin);
+        (_homeAssistant, Home) = await StartHomeAssistantAsync(cancellationToken);
+        Changed?.Invoke();
+        return address;
+    }
+
+    public async Task StopAsync()
+    {
+        (Admin, Home) = (null, null);
+        if (Interlocked.Exchange(ref _homeAssistant, null) is { } homeAssistant)
+        {
+            await homeAssistant.DisposeAsync();
+        }
+
+        if (Interlocked.Exchange(ref _simulator, null) is not { } simulator)
+        {
+            return;
+        }
+
+        await simulator.DisposeAsync();
+        Changed?.Invoke();
+    }
+
+    public async ValueTask DisposeAsync() => await StopAsync();
+
+    // A separate method, so that the simulator assembly is only loaded when it is used.
+    private async Task<(IAsyncDisposable, DemoAddress)> StartSimulatorAsync(
+        DemoOptions demo,
+        string folder,
+        CancellationToken cancellationToken
+    )
+    {
+        var host = await SimulatorHost.StartAsync(
+            new()
+            {
+                Scenario = demo.Scenario,
+                Nodes = demo.Nodes,
+                Guests = demo.Guests,
+                AdminPort = demo.AdminPort,
+                Listen = new(IPAddress.Loopback, 0),
+                DataFolder = folder,
+            },
+            clock,
+            cancellationToken
+        );
+        try
+        {
+            var tokenFile = Path.Combine(folder, "token");
+            File.Delete(tokenFile);
+            var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
+            if (!OperatingSystem.IsWindows())
+            {
+                options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+            }
+
+            await using (var stream = new StreamWriter(tokenFile, options))
+            {
+                await stream.WriteAsync(host.Token.AsMemory(), cancellationToken);
+            }
+
+            return (host, new(host.Endpoints, [.. host.Fingerprints.Values], tokenFile, host.Admin));
+        }
+        catch
+        {
+            await host.DisposeAsync();
+            throw;
+        }
+    }
+
+    private async Task<(IAsyncDisposable, DemoHome)> StartHomeAssistantAsync(CancellationToken cancellationToken)
+    {
+        var homeAssistant = await HomeAssistantHost.StartAsync(new(), clock, cancellationToken);
+        return (
+            homeAssistant,
+            new(homeAssistant.Address, homeAssistant.Token, HomeAssistantHost.Exposed, HomeAssistantHost.People)
+        );
+    }
+
+    private static void CreatePrivateDirectory(string folder)
+    {
+        if (OperatingSystem.IsWindows())
+        {
+            Directory.CreateDirectory(folder);
+        }
+        else
+        {
+            Directory.CreateDirectory(
+                folder,
+                UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute
+            );
+        }
+    }
+}

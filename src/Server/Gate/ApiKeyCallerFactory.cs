@@ -1,0 +1,73 @@
+using System.Text.Json;
+using Jarvis.Safety;
+using Jarvis.Server.Auth.ApiKeys;
+using Jarvis.Server.Gate.Endpoints;
+using ApiKey = Jarvis.Server.Auth.ApiKeys.ApiKey;
+using Role = Jarvis.Server.Auth.Accounts.Role;
+
+namespace Jarvis.Server.Gate;
+
+/// <summary>The permissions of an API key, stored with it as JSON.</summary>
+public sealed record ApiKeyPermissions(Role Role, Tier Ceiling, IReadOnlyList<Grant> Grants);
+
+/// <summary>
+/// Maps API keys to kernel callers. A key never exceeds its owner's current role, and never has the admin role.
+/// </summary>
+internal sealed class ApiKeyCallerFactory(ApiKeyService keys, CallerFactory callers)
+{
+    /// <summary>Returns the caller for a REST request, or null if the key's owner no longer exists.</summary>
+    public async ValueTask<Caller.ApiKey?> CreateRestCallerAsync(ApiKey key, CancellationToken cancellationToken) =>
+        await GetEffectivePermissionsAsync(key, cancellationToken) is var (role, permissions)
+            ? new()
+            {
+                Key = key.Name,
+                Owner = key.Owner,
+                Role = role,
+                Limit = permissions.Ceiling,
+                Grants = permissions.Grants,
+            }
+            : null;
+
+    /// <summary>
+    /// Returns the caller for an MCP request, or null if the key is invalid or its owner no longer exists.
+    /// </summary>
+    public async ValueTask<Caller.McpClient?> CreateMcpCallerAsync(
+        string secret,
+        CancellationToken cancellationToken
+    ) =>
+        await keys.FindAsync(secret, cancellationToken) is { } key
+        && await GetEffectivePermissionsAsync(key, cancellationToken) is var (role, permissions)
+            ? new()
+            {
+                Key = key.Name,
+                Owner = key.Owner,
+                Role = role,
+                Limit = permissions.Ceiling,
+                Grants = permissions.Grants,
+            }
+            : null;
+
+    /// <summary>Returns the actor names under which the kernel knows a key.</summary>
+    public static IReadOnlyList<string> GetActorNames(ApiKey key) => [$"key:{key.Name}", $"mcp:{key.Name}"];
+
+    public static ApiKeyPermissions GetPermissions(ApiKey key) =>
+        JsonSerializer.Deserialize(key.Rights, GateJson.Default.ApiKeyPermissions)!;
+
+    public static string Serialize(ApiKeyPermissions permissions) =>
+        JsonSerializer.Serialize(permissions, GateJson.Default.ApiKeyPermissions);
+
+    private async ValueTask<(Jarvis.Safety.Role Role, ApiKeyPermissions Rights)?> GetEffectivePermissionsAsync(
+        ApiKey key,
+        CancellationToken cancellationToken
+    )
+    {
+        if (await callers.GetCurrentRoleAsync(key.Owner, cancellationToken) is not { } ownerRole)
+        {
+            return null;
+        }
+
+        var permissions = GetPermissions(key);
+        var role = permissions.Role == Role.Operator ? Jarvis.Safety.Role.Operator : Jarvis.Safety.Role.Viewer;
+        return (ownerRole < role ? ownerRole : role, permissions);
+    }
+}

@@ -1,0 +1,66 @@
+using System.Data.Common;
+using Jarvis.Safety;
+using Jarvis.Server.Auth;
+using Jarvis.Server.Auth.Sessions;
+
+namespace Jarvis.Server.Gate;
+
+/// <summary>
+/// Maps accounts to kernel callers. This is the only place where account roles are converted to kernel roles.
+/// </summary>
+internal sealed class CallerFactory(AuthStore accounts, SessionService sessionService)
+{
+    public static Jarvis.Safety.Role ToSafetyRole(Jarvis.Server.Auth.Accounts.Role role) =>
+        role switch
+        {
+            Jarvis.Server.Auth.Accounts.Role.Admin => Jarvis.Safety.Role.Admin,
+            // A voice device can do whatever an operator can do without the web UI.
+            Jarvis.Server.Auth.Accounts.Role.Operator or Jarvis.Server.Auth.Accounts.Role.Device => Jarvis
+                .Safety
+                .Role
+                .Operator,
+            _ => Jarvis.Safety.Role.Viewer,
+        };
+
+    /// <summary>
+    /// Returns the account's current role, or null if it was deleted. While the database is unavailable, uses the role
+    /// of the user's active sessions, including an emergency session: a role change would have ended them.
+    /// </summary>
+    public async ValueTask<Jarvis.Safety.Role?> GetCurrentRoleAsync(string user, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await accounts.FindAccountAsync(user, cancellationToken) is { } account
+                ? ToSafetyRole(account.Role)
+                : null;
+        }
+        catch (DbException)
+        {
+            return (await sessionService.ListAsync(cancellationToken))
+                .Where(s => s.User == user && !s.IsWall)
+                .Select(s => (Jarvis.Safety.Role?)ToSafetyRole(s.Role))
+                .Max();
+        }
+    }
+
+    /// <summary>Creates the caller for a model acting in this user's conversation.</summary>
+    public static Caller.Model CreateModelCaller(CurrentUser user) =>
+        new() { User = user.Name, Role = ToSafetyRole(user.Role) };
+
+    /// <summary>Creates the model caller for an account name. Returns null if the account was deleted.</summary>
+    public async ValueTask<Caller.Model?> CreateModelCallerAsync(string user, CancellationToken cancellationToken) =>
+        await GetCurrentRoleAsync(user, cancellationToken) is { } role ? new() { User = user, Role = role } : null;
+
+    public static Caller.Operator CreateOperator(CurrentUser user, SafetyKernel kernel, bool confirmed = false)
+    {
+        var session = user.Session.ToString("N");
+        return new()
+        {
+            User = user.Name,
+            Session = session,
+            Role = ToSafetyRole(user.Role),
+            Confirmed = confirmed,
+            BreakGlass = kernel.BreakGlasses.FirstOrDefault(g => g.User == user.Name && g.Session == session),
+        };
+    }
+}

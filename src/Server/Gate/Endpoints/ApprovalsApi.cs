@@ -1,0 +1,173 @@
+using System.Text;
+using Jarvis.Safety;
+using Jarvis.Server.Auth;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Jarvis.Server.Gate.Endpoints;
+
+/// <summary>The <c>/api/approvals</c> endpoints: list approval requests and decide on them.</summary>
+internal static class ApprovalsApi
+{
+    private const int MaxListed = 500;
+
+    public static void MapApprovalsApi(this IEndpointRouteBuilder app)
+    {
+        var approvals = app.MapGroup("/api/approvals")
+            .WithTags("Approvals")
+            .RequireAuthorization("operator")
+            .AddEndpointFilter(VerdictResults.HandleStoreUnavailableAsync);
+        approvals
+            .MapGet("", List)
+            .WithSummary("Calls and proposed fixes that await approval; with all=true, also past requests.");
+        approvals.MapGet("/{id}", Get).ProducesProblem(404).WithSummary("Returns a pending or past approval request.");
+        approvals
+            .MapPost("/{id}/decide", DecideAsync)
+            .ProducesProblem(400)
+            .ProducesProblem(403)
+            .ProducesProblem(409)
+            .WithSummary("Approves, denies or edits a pending request.");
+        approvals
+            .MapPost("/{id}/extend", ExtendAsync)
+            .ProducesProblem(403)
+            .ProducesProblem(409)
+            .WithSummary("Restarts the expiry period of a pending request.");
+        approvals
+            .MapPost("/{id}/undo-denial", UndoDenialAsync)
+            .ProducesProblem(403)
+            .ProducesProblem(409)
+            .WithSummary("Lifts a denial, so that the same call can be requested again.");
+    }
+
+    private static IReadOnlyList<ApprovalView> List(
+        SafetyKernel kernel,
+        FixApprovals fixes,
+        bool all = false,
+        int limit = 100
+    ) =>
+        [
+            .. kernel
+                .Approvals.List(!all, limit)
+                .Select(ApprovalView.From)
+                .Concat(fixes.List())
+                .OrderByDescending(approval => approval.AskedAt)
+                .Take(Math.Clamp(limit, 1, MaxListed)),
+        ];
+
+    private static Results<Ok<ApprovalView>, ProblemHttpResult> Get(string id, SafetyKernel kernel, FixApprovals fixes)
+    {
+        var fix = fixes.Find(id);
+        if (fix is { ApprovalId: null })
+        {
+            return TypedResults.Ok(fixes.CreateView(fix));
+        }
+
+        return (kernel.Approvals.Find(fix?.ApprovalId ?? id) ?? fixes.FindLatestRequest(id)) is { } approval
+            ? TypedResults.Ok(ApprovalView.From(approval))
+            : TypedResults.Problem(
+                "The approval request was not found.",
+                statusCode: StatusCodes.Status404NotFound,
+                extensions: [new("code", "APPROVAL_UNKNOWN")]
+            );
+    }
+
+    private static async Task<
+        Results<Ok<ToolCallResponse>, Accepted<ToolCallResponse>, ProblemHttpResult, NoContent>
+    > DecideAsync(
+        string id,
+        DecisionRequest request,
+        HttpRequest http,
+        SafetyKernel kernel,
+        FixApprovals fixes,
+        CurrentUser user,
+        CancellationToken cancellationToken
+    )
+    {
+        Decision? decision = request switch
+        {
+            { Decision: "approve", Args: { } args, Keyword: null } => new Decision.Edit(
+                Encoding.UTF8.GetBytes(args.GetRawText())
+            ),
+            { Decision: "approve", Args: null } => new Decision.Approve(
+                request.Seen,
+                request.Keyword,
+                AnswerAtOnce: ToolsApi.PrefersAsyncResponse(http)
+            ),
+            { Decision: "deny", Args: null, Keyword: null } => new Decision.Deny(request.Reason),
+            _ => null,
+        };
+        if (decision is null)
+        {
+            return VerdictResults.Problem(
+                new(
+                    VerdictCode.DenyArgs,
+                    "decision must be approve (with keyword and seen, or with new args, which then need approval) "
+                        + "or deny (with reason)."
+                ),
+                null
+            );
+        }
+
+        if (fixes.Find(id) is { } fix)
+        {
+            var bound = await fixes.BindAsync(fix, decision, user.Name, cancellationToken);
+            if (bound.Value is not { } boundDecision)
+            {
+                return bound.Error!.ToProblem();
+            }
+
+            if (boundDecision.ApprovalId is null)
+            {
+                return TypedResults.NoContent();
+            }
+
+            id = boundDecision.ApprovalId;
+            decision = boundDecision.Decision;
+        }
+
+        var outcome = await kernel.Approvals.DecideAsync(
+            id,
+            decision,
+            CallerFactory.CreateOperator(user, kernel),
+            cancellationToken
+        );
+        return outcome switch
+        {
+            ToolOutcome.Refused { Denied: true } => TypedResults.NoContent(),
+            ToolOutcome.Refused => VerdictResults.Problem(outcome.Verdict, outcome.AuditId),
+            ToolOutcome.Waiting => TypedResults.Accepted((string?)null, ToolCallResponse.From(outcome)),
+            _ => TypedResults.Ok(ToolCallResponse.From(outcome)),
+        };
+    }
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> ExtendAsync(
+        string id,
+        SafetyKernel kernel,
+        FixApprovals fixes,
+        CurrentUser user,
+        CancellationToken cancellationToken
+    )
+    {
+        // A fix that nobody has opened does not expire.
+        var fix = fixes.Find(id);
+        if (fix is { ApprovalId: null })
+        {
+            return TypedResults.NoContent();
+        }
+
+        var caller = CallerFactory.CreateOperator(user, kernel);
+        return ToResult(await kernel.Approvals.ExtendAsync(fix?.ApprovalId ?? id, caller, cancellationToken));
+    }
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> UndoDenialAsync(
+        string id,
+        SafetyKernel kernel,
+        CurrentUser user,
+        CancellationToken cancellationToken
+    ) =>
+        ToResult(
+            await kernel.Approvals.UndoDenialAsync(id, CallerFactory.CreateOperator(user, kernel), cancellationToken)
+        );
+
+    internal static Results<NoContent, ProblemHttpResult> ToResult(Verdict verdict) =>
+        verdict.Allows ? TypedResults.NoContent() : VerdictResults.Problem(verdict, null);
+}

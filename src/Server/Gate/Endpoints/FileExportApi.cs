@@ -1,0 +1,88 @@
+using System.ComponentModel.DataAnnotations;
+using System.Text.Json;
+using Jarvis.Safety;
+using Jarvis.Server.Auth;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.Net.Http.Headers;
+
+namespace Jarvis.Server.Gate.Endpoints;
+
+/// <summary>
+/// <c>POST /api/files/export</c>: downloads a file from a node. It is an ordinary <c>export_file</c> call that writes
+/// to the response.
+/// </summary>
+internal static class FileExportApi
+{
+    public static void MapFileExportApi(this IEndpointRouteBuilder app) =>
+        app.MapPost("/api/files/export", ExportAsync)
+            .WithTags("Files")
+            .RequireAuthorization("viewer")
+            .Produces(200, contentType: "application/octet-stream")
+            .ProducesProblem(400)
+            .ProducesProblem(403)
+            .ProducesProblem(409)
+            .WithSummary("Downloads a file from a node.");
+
+    private static async Task<Results<EmptyHttpResult, ProblemHttpResult>> ExportAsync(
+        ExportRequest request,
+        HttpContext http,
+        SafetyKernel kernel,
+        CancellationToken cancellationToken
+    )
+    {
+        var caller = CallerFactory.CreateOperator(CurrentUser.From(http.User)!, kernel);
+        var turn = new Turn("rest", caller.Session)
+        {
+            Receive = (name, size) => StartDownload(http.Response, name, size),
+        };
+        var outcome = await kernel.Invoker.InvokeAsync(
+            "export_file",
+            JsonSerializer.SerializeToUtf8Bytes(request, GateJson.Default.ExportRequest),
+            caller,
+            turn,
+            cancellationToken
+        );
+        while (
+            outcome is ToolOutcome.Running
+            && await kernel.Invoker.EndOfAsync(outcome.AuditId, cancellationToken) is { } latest
+        )
+        {
+            outcome = latest;
+        }
+
+        if (outcome is ToolOutcome.Completed)
+        {
+            return TypedResults.Empty;
+        }
+
+        if (!http.Response.HasStarted)
+        {
+            http.Response.Clear();
+            return outcome is ToolOutcome.Refused
+                ? VerdictResults.Problem(outcome.Verdict, outcome.AuditId)
+                : TypedResults.Problem(
+                    (outcome as ToolOutcome.Failed)?.Why ?? "The export did not complete.",
+                    statusCode: StatusCodes.Status409Conflict,
+                    extensions: [new("code", "EXPORT_FAILED"), new("auditId", outcome.AuditId)]
+                );
+        }
+
+        // Abort the connection, so that the browser does not save a partial file as complete.
+        http.Abort();
+        return TypedResults.Empty;
+    }
+
+    private static Stream StartDownload(HttpResponse response, string name, long size)
+    {
+        response.ContentType = "application/octet-stream";
+        response.ContentLength = size;
+        response.Headers.ContentDisposition = new ContentDispositionHeaderValue("attachment")
+        {
+            FileNameStar = name,
+        }.ToString();
+        return response.Body;
+    }
+}
+
+/// <summary>The arguments of <c>export_file</c>.</summary>
+public sealed record ExportRequest([property: Required] string Node, [property: Required] string Path, string? Cluster);

@@ -1,0 +1,248 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Jarvis.Safety;
+
+namespace Jarvis.Server.Gate.Endpoints;
+
+/// <summary>A tool as shown to callers: its schema, its tier and whether arguments can escalate the tier.</summary>
+public sealed record ToolView(
+    string Name,
+    string Description,
+    Tier Tier,
+    bool CanBeRaised,
+    bool ReadsOutsideText,
+    bool SnapshotFirst,
+    bool HasPlan,
+    double TimeoutSeconds,
+    JsonElement Schema
+)
+{
+    internal static ToolView From(Tool tool) =>
+        new(
+            tool.Name,
+            tool.Description,
+            tool.Tier,
+            tool.CanBeRaised,
+            tool.Outside,
+            tool.SnapshotFirst,
+            tool.HasPlan,
+            tool.Timeout.TotalSeconds,
+            tool.Schema
+        );
+}
+
+/// <summary>The status of a call.</summary>
+public enum CallOutcome
+{
+    Completed,
+    Failed,
+    Running,
+    Unknown,
+    Waiting,
+    Planned,
+}
+
+/// <summary>
+/// The outcome of a tool call. If the result was truncated, it is returned as text with a handle to the full output.
+/// </summary>
+public sealed record ToolCallResponse
+{
+    public required CallOutcome Outcome { get; init; }
+
+    /// <summary>The verdict code, such as <c>ALLOW_LOGGED</c>.</summary>
+    public required string Verdict { get; init; }
+    public required string? AuditId { get; init; }
+    public JsonElement? Result { get; init; }
+    public string? Handle { get; init; }
+    public string? Upid { get; init; }
+
+    /// <summary>The name of the snapshot taken before the call. It is also set if the call then failed.</summary>
+    public string? Snapshot { get; init; }
+
+    /// <summary>The reason why the call failed, needs approval or has an unknown outcome.</summary>
+    public string? Why { get; init; }
+    public ApprovalView? Approval { get; init; }
+
+    /// <summary>The progress of a running call, if the tool reports any.</summary>
+    public RunProgress? Progress { get; init; }
+
+    /// <summary>The plan of a dry run.</summary>
+    public ShownPlan? Plan { get; init; }
+
+    /// <summary>
+    /// Send this back as <c>seen</c> to bind the call to the dry run. The call is then refused if its targets have
+    /// changed.
+    /// </summary>
+    public string? Seen { get; init; }
+
+    internal static ToolCallResponse From(ToolOutcome outcome) =>
+        outcome switch
+        {
+            ToolOutcome.Completed(var output, var upid, var snapshot) => CreateBase(outcome, CallOutcome.Completed) with
+            {
+                Result = output.IsJson
+                    ? JsonElement.Parse(output.Text)
+                    : JsonSerializer.SerializeToElement(output.Text, GateJson.Default.String),
+                Handle = output.Handle,
+                Upid = upid,
+                Snapshot = snapshot,
+            },
+            ToolOutcome.Failed(var reason, var upid, var snapshot) => CreateBase(outcome, CallOutcome.Failed) with
+            {
+                Why = reason,
+                Upid = upid,
+                Snapshot = snapshot,
+            },
+            ToolOutcome.Unknown(var reason, var upid, var snapshot) => CreateBase(outcome, CallOutcome.Unknown) with
+            {
+                Why = reason,
+                Upid = upid,
+                Snapshot = snapshot,
+            },
+            ToolOutcome.Waiting(var approval) => CreateBase(outcome, CallOutcome.Waiting) with
+            {
+                Why = outcome.Verdict.Why,
+                Approval = ApprovalView.From(approval),
+            },
+            ToolOutcome.Running(var progress) => CreateBase(outcome, CallOutcome.Running) with { Progress = progress },
+            _ => CreateBase(outcome, CallOutcome.Running),
+        };
+
+    private static ToolCallResponse CreateBase(ToolOutcome outcome, CallOutcome status) =>
+        new()
+        {
+            Outcome = status,
+            Verdict = outcome.Verdict.Name,
+            AuditId = outcome.AuditId,
+        };
+}
+
+/// <summary>A running call. <c>Mine</c> is true if the current caller started it.</summary>
+public sealed record RunView(
+    string AuditId,
+    string Tool,
+    string Targets,
+    Tier Tier,
+    string Actor,
+    bool Mine,
+    DateTimeOffset At,
+    RunProgress? Progress
+);
+
+/// <summary>A pending or past approval request.</summary>
+public sealed record ApprovalView(
+    string Id,
+    ApprovalState State,
+    string Tool,
+    Tier Tier,
+    string Why,
+    bool KeywordRequired,
+    bool TwoPersons,
+    string Actor,
+    string? Person,
+    string Channel,
+    ShownPlan Plan,
+    string Seen,
+    DateTimeOffset AskedAt,
+    DateTimeOffset ExpiresAt,
+    DateTimeOffset? DecidedAt,
+    string? DecidedBy,
+    string? Reason,
+    string AuditId,
+    string? Run
+)
+{
+    internal static ApprovalView From(Approval approval) =>
+        new(
+            approval.Id,
+            approval.State,
+            approval.Tool,
+            approval.Tier,
+            approval.Why,
+            approval.KeywordRequired,
+            approval.TwoPersons,
+            approval.Actor,
+            approval.Person,
+            approval.Channel,
+            approval.Plan,
+            approval.Seen,
+            approval.AskedAt,
+            approval.ExpiresAt,
+            approval.DecidedAt,
+            approval.DecidedBy,
+            approval.Reason,
+            approval.AuditId,
+            approval.Run
+        );
+}
+
+/// <summary>A decision on an approval request. <c>args</c> replaces the requested arguments.</summary>
+public sealed record DecisionRequest
+{
+    /// <summary><c>approve</c> or <c>deny</c>.</summary>
+    public required string Decision { get; init; }
+    public string? Keyword { get; init; }
+    public string? Reason { get; init; }
+
+    /// <summary>The digest of the plan that the user reviewed.</summary>
+    public string? Seen { get; init; }
+    public JsonElement? Args { get; init; }
+
+    // Records print their members by default, and the keyword must never be logged.
+    public override string ToString() => nameof(DecisionRequest);
+}
+
+/// <summary>The state of the kill switch, and the user who last changed it.</summary>
+public sealed record KillSwitchView(bool Active, string? By, DateTimeOffset? At);
+
+public sealed record KillSwitchRequest
+{
+    public required bool Active { get; init; }
+}
+
+/// <summary>A row of the audit log. <c>Text</c> is its JSON payload, or null if that was deleted.</summary>
+public sealed record AuditRowView(
+    long Seq,
+    string Id,
+    AuditPart Part,
+    DateTimeOffset At,
+    string Kind,
+    string Actor,
+    string Channel,
+    string Tool,
+    Tier Tier,
+    string Verdict,
+    string Digest,
+    string? Text
+);
+
+/// <summary>A page of audit rows, newest first. Pass <c>Next</c> as <c>before</c> to get the next page.</summary>
+public sealed record AuditPage(IReadOnlyList<AuditRowView> Items, long? Next);
+
+[JsonSourceGenerationOptions(JsonSerializerDefaults.Web, UseStringEnumConverter = true)]
+[JsonSerializable(typeof(ExportRequest))]
+[JsonSerializable(typeof(IReadOnlyList<ToolView>))]
+[JsonSerializable(typeof(ToolCallResponse))]
+[JsonSerializable(typeof(IReadOnlyList<RunView>))]
+[JsonSerializable(typeof(IReadOnlyList<ApprovalView>))]
+[JsonSerializable(typeof(ApprovalView))]
+[JsonSerializable(typeof(DecisionRequest))]
+[JsonSerializable(typeof(KillSwitchView))]
+[JsonSerializable(typeof(KillSwitchRequest))]
+[JsonSerializable(typeof(AuditPage))]
+[JsonSerializable(typeof(AuditRowView))]
+[JsonSerializable(typeof(AuditExportEnd))]
+[JsonSerializable(typeof(KeywordView))]
+[JsonSerializable(typeof(KeywordRequest))]
+[JsonSerializable(typeof(IReadOnlyList<BreakGlassView>))]
+[JsonSerializable(typeof(BreakGlassRequest))]
+[JsonSerializable(typeof(IReadOnlyList<ApiKeyView>))]
+[JsonSerializable(typeof(NewApiKey))]
+[JsonSerializable(typeof(ApiKeyRequest))]
+[JsonSerializable(typeof(ApiKeyPermissions))]
+[JsonSerializable(typeof(PolicyView))]
+[JsonSerializable(typeof(ConfigurationWarningsView))]
+[JsonSerializable(typeof(Policy))]
+[JsonSerializable(typeof(AuditVerification))]
+[JsonSerializable(typeof(string))]
+internal sealed partial class GateJson : JsonSerializerContext;

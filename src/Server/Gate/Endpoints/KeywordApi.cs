@@ -1,0 +1,100 @@
+using System.ComponentModel.DataAnnotations;
+using Jarvis.Safety;
+using Jarvis.Server.Auth;
+using Jarvis.Server.Auth.Accounts;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Jarvis.Server.Gate.Endpoints;
+
+/// <summary>
+/// The <c>/api/keyword</c> endpoints for the approval keyword, which users enter to approve ORANGE calls.
+/// </summary>
+internal static class KeywordApi
+{
+    public static void MapKeywordApi(this IEndpointRouteBuilder app)
+    {
+        var keyword = app.MapGroup("/api/keyword")
+            .WithTags("Safety")
+            .AddEndpointFilter(VerdictResults.HandleStoreUnavailableAsync);
+        keyword
+            .MapGet("", (KeywordStatusService keywordStatus) => TypedResults.Ok(keywordStatus.State))
+            .RequireAuthorization(Policies.Operator)
+            .WithSummary("Returns whether an approval keyword is set.");
+        keyword
+            .MapPut("", SetAsync)
+            .RequireAuthorization(Policies.Admin)
+            .ProducesProblem(400)
+            .ProducesProblem(403)
+            .ProducesProblem(429)
+            .WithSummary("Sets or clears the approval keyword. Requires the password.");
+    }
+
+    private static async Task<Results<Ok<KeywordView>, ProblemHttpResult>> SetAsync(
+        KeywordRequest request,
+        KeywordStatusService keywordStatus,
+        SafetyKernel kernel,
+        ReauthenticationService reauthentication,
+        CurrentUser user,
+        HttpContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        if (await reauthentication.VerifyAsync(context, user, request.Password, cancellationToken) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var verdict = await kernel.Keyword.SetAsync(
+            request.Keyword,
+            CallerFactory.CreateOperator(user, kernel),
+            cancellationToken
+        );
+        return verdict.Allows ? TypedResults.Ok(keywordStatus.State) : VerdictResults.Problem(verdict, null);
+    }
+}
+
+/// <summary>Provides read-only access to the status of the approval keyword.</summary>
+public sealed class KeywordStatusService(SafetyKernel kernel)
+{
+    /// <exception cref="StoreUnavailableException">The safety store cannot be read.</exception>
+    public KeywordView State
+    {
+        get
+        {
+            var (set, lockedUntil) = kernel.Keyword.State;
+            return new(set, lockedUntil);
+        }
+    }
+
+    /// <summary>Whether a keyword is set. False if the safety store cannot be read.</summary>
+    public bool IsSet
+    {
+        get
+        {
+            try
+            {
+                return State.Set;
+            }
+            catch (StoreUnavailableException)
+            {
+                return false;
+            }
+        }
+    }
+}
+
+/// <summary>Whether the approval keyword is set and, after too many failed attempts, when the lockout ends.</summary>
+public sealed record KeywordView(bool Set, DateTimeOffset? LockedUntil);
+
+public sealed record KeywordRequest
+{
+    /// <summary>The current user's password.</summary>
+    [Required, StringLength(LoginRequest.MaxPasswordLength, MinimumLength = 1)]
+    public required string Password { get; init; }
+
+    /// <summary>The new keyword of 6 to 128 characters, or null to clear it.</summary>
+    public required string? Keyword { get; init; }
+
+    // Records print their members by default, and these must never be logged.
+    public override string ToString() => nameof(KeywordRequest);
+}

@@ -1,0 +1,290 @@
+using System.ComponentModel.DataAnnotations;
+using Jarvis.Safety;
+using Jarvis.Server.Auth;
+using Jarvis.Server.Auth.ApiKeys;
+using Jarvis.Server.Platform.ToolSchemas;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Mvc;
+
+namespace Jarvis.Server.Gate.Endpoints;
+
+/// <summary>The <c>/api/tools</c> endpoints, which run tools through the safety gate.</summary>
+internal static class ToolsApi
+{
+    private const int MaxBodyBytes = 4 * 1024 * 1024;
+    private const int MaxIdempotencyKeyLength = 100;
+    private const int MaxOutputChunkLength = 64 * 1024;
+
+    public static void MapToolsApi(this IEndpointRouteBuilder app)
+    {
+        var tools = app.MapGroup("/api/tools").WithTags("Tools").RequireAuthorization("viewer");
+        tools.MapGet("", List).AllowApiKeys().WithSummary("Lists all tools with their parameters and risk tiers.");
+        tools
+            .MapPost("/execute", ExecuteAsync)
+            .AllowApiKeys()
+            .WithMetadata(new RequestSizeLimitAttribute(MaxBodyBytes))
+            .Accepts<ExecuteBody>("application/json")
+            .ProducesProblem(400)
+            .ProducesProblem(403)
+            .ProducesProblem(409)
+            .ProducesProblem(429)
+            .WithSummary("Evaluates a tool call and runs it if it is allowed.");
+        tools
+            .MapGet("/runs", ListRunsAsync)
+            .AllowApiKeys()
+            .AddEndpointFilter(VerdictResults.HandleStoreUnavailableAsync)
+            .ProducesProblem(503)
+            .WithSummary("Lists running calls. Operators see all calls; other callers see their own.");
+        tools
+            .MapGet("/runs/{auditId}", GetRunAsync)
+            .AllowApiKeys()
+            .ProducesProblem(404)
+            .WithSummary("Returns the status or outcome of a run.");
+        tools
+            .MapGet("/output/{handle}", GetOutputAsync)
+            .AllowApiKeys()
+            .ProducesProblem(404)
+            .WithSummary("Returns another part of a truncated result. Results are kept for 15 minutes.");
+        tools
+            .MapPost("/runs/{auditId}/cancel", CancelAsync)
+            .AllowApiKeys()
+            .ProducesProblem(404)
+            .WithSummary("Requests cancellation of a run.");
+    }
+
+    private static IReadOnlyList<ToolView> List(ToolCatalogue catalogue) => [.. catalogue.Tools.Select(ToolView.From)];
+
+    private static async Task<
+        Results<Ok<ToolCallResponse>, Accepted<ToolCallResponse>, ProblemHttpResult>
+    > ExecuteAsync(
+        HttpContext http,
+        SafetyKernel kernel,
+        ApiKeyCallerFactory callerFactory,
+        KeyTurns turns,
+        CancellationToken cancellationToken
+    )
+    {
+        using var body = new MemoryStream();
+        await http.Request.Body.CopyToAsync(body, cancellationToken);
+        var error = ExecuteRequest.Parse(body.ToArray(), out var request);
+        var idempotencyKey = http.Request.Headers["Idempotency-Key"].ToString();
+        if (idempotencyKey.Length > MaxIdempotencyKeyLength)
+        {
+            error ??= $"Idempotency-Key must have at most {MaxIdempotencyKeyLength} characters.";
+        }
+
+        if (await GetCallerAsync(http, kernel, callerFactory, request.Confirmed, cancellationToken) is not { } caller)
+        {
+            return KeyOwnerDeleted();
+        }
+
+        var turn = new Turn("rest", caller is Caller.Operator user ? user.Session : caller.Actor)
+        {
+            IdempotencyKey = idempotencyKey.Length > 0 ? idempotencyKey : null,
+            AnswerAtOnce = PrefersAsyncResponse(http.Request),
+            Seen = request.Seen,
+        };
+        var apiKeyName = (caller as Caller.ApiKey)?.Key;
+        if (apiKeyName is not null)
+        {
+            turns.Begin(apiKeyName, turn);
+        }
+
+        if (error is not null)
+        {
+            return VerdictResults.FromOutcome(kernel.Invoker.Malformed(request.Tool, error, caller, turn));
+        }
+
+        var schema = kernel.Invoker.Catalogue.Find(request.Tool)?.Schema;
+        request = request with { Arguments = QuotedIntegers.Unquote(request.Arguments, schema) };
+        if (request.DryRun)
+        {
+            var preview = await kernel.Invoker.PreviewAsync(
+                request.Tool,
+                request.Arguments,
+                caller,
+                turn,
+                cancellationToken
+            );
+            return preview.Plan is null
+                ? VerdictResults.Problem(preview.Verdict, null)
+                : TypedResults.Ok(
+                    new ToolCallResponse
+                    {
+                        Outcome = CallOutcome.Planned,
+                        Verdict = preview.Verdict.Name,
+                        AuditId = null,
+                        Why = preview.Verdict.Why,
+                        Plan = preview.Plan,
+                        Seen = preview.Seen,
+                    }
+                );
+        }
+
+        var taintCountBefore = turn.Taints.Count;
+        var outcome = await kernel.Invoker.InvokeAsync(
+            request.Tool,
+            request.Arguments,
+            caller,
+            turn,
+            cancellationToken
+        );
+        if (apiKeyName is not null)
+        {
+            turns.End(apiKeyName, turn, taintCountBefore, kernel.Invoker.Catalogue.Find(request.Tool), outcome);
+        }
+
+        return VerdictResults.FromOutcome(outcome);
+    }
+
+    private static async Task<IReadOnlyList<RunView>> ListRunsAsync(
+        HttpContext http,
+        SafetyKernel kernel,
+        ApiKeyCallerFactory callerFactory,
+        KeyTurns turns,
+        CancellationToken cancellationToken
+    )
+    {
+        if (await GetCallerAsync(http, kernel, callerFactory, false, cancellationToken) is not { } caller)
+        {
+            return [];
+        }
+
+        var running = kernel.Invoker.Running(caller);
+        if (running.Any(r => r.Progress is not null && kernel.Invoker.MayHoldOutsideText(r.AuditId)))
+        {
+            TaintApiKey(caller, turns);
+        }
+
+        return
+        [
+            .. running.Select(r => new RunView(
+                r.AuditId,
+                r.Tool,
+                r.Targets,
+                r.Tier,
+                r.Actor,
+                r.Actor == caller.Actor,
+                r.At,
+                r.Progress
+            )),
+        ];
+    }
+
+    private static async Task<Results<Ok<ToolCallResponse>, ProblemHttpResult>> GetRunAsync(
+        string auditId,
+        HttpContext http,
+        SafetyKernel kernel,
+        ApiKeyCallerFactory callerFactory,
+        KeyTurns turns,
+        CancellationToken cancellationToken
+    )
+    {
+        if (
+            await GetCallerAsync(http, kernel, callerFactory, false, cancellationToken) is not { } caller
+            || kernel.Invoker.Find(auditId, caller) is not { } outcome
+        )
+        {
+            return RunNotFound();
+        }
+
+        if (
+            outcome is ToolOutcome.Completed or ToolOutcome.Failed or ToolOutcome.Running { Progress: not null }
+            && kernel.Invoker.MayHoldOutsideText(auditId)
+        )
+        {
+            TaintApiKey(caller, turns);
+        }
+
+        return TypedResults.Ok(ToolCallResponse.From(outcome));
+    }
+
+    // Output that an API key fetches later taints the key just as if it had waited for the result.
+    private static void TaintApiKey(Caller caller, KeyTurns turns)
+    {
+        if (caller is not Caller.ApiKey { Key: var key })
+        {
+            return;
+        }
+
+        var turn = turns.Begin(key, new Turn("rest", caller.Actor));
+        turn.Mark("the result of a run");
+        turns.End(key, turn, fresh: true);
+    }
+
+    private static async Task<Results<Accepted, ProblemHttpResult>> CancelAsync(
+        string auditId,
+        HttpContext http,
+        SafetyKernel kernel,
+        ApiKeyCallerFactory callerFactory,
+        CancellationToken cancellationToken
+    ) =>
+        await GetCallerAsync(http, kernel, callerFactory, false, cancellationToken) is { } caller
+        && kernel.Invoker.Cancel(auditId, caller)
+            ? TypedResults.Accepted((string?)null)
+            : RunNotFound();
+
+    private static async Task<Results<ContentHttpResult, ProblemHttpResult>> GetOutputAsync(
+        string handle,
+        HttpContext http,
+        SafetyKernel kernel,
+        ApiKeyCallerFactory callerFactory,
+        [Range(0, int.MaxValue)] int? offset,
+        CancellationToken cancellationToken
+    ) =>
+        await GetCallerAsync(http, kernel, callerFactory, false, cancellationToken) is { } caller
+        && kernel.Invoker.More(handle, caller, offset ?? 0, MaxOutputChunkLength) is { } chunk
+            ? TypedResults.Text(chunk)
+            : TypedResults.Problem(
+                "The result has expired or belongs to another caller.",
+                statusCode: StatusCodes.Status404NotFound,
+                extensions: [new("code", "OUTPUT_UNKNOWN")]
+            );
+
+    /// <summary>Returns the signed-in user or the API key caller. Null if the key's owner no longer exists.</summary>
+    private static async ValueTask<Caller?> GetCallerAsync(
+        HttpContext http,
+        SafetyKernel kernel,
+        ApiKeyCallerFactory callerFactory,
+        bool confirmed,
+        CancellationToken cancellationToken
+    ) =>
+        ApiKeyAuthenticationHandler.GetApiKey(http.User) is { } key
+            ? await callerFactory.CreateRestCallerAsync(key, cancellationToken)
+            : CallerFactory.CreateOperator(CurrentUser.From(http.User)!, kernel, confirmed);
+
+    /// <summary>
+    /// Whether the caller wants to poll for the outcome instead of waiting (<c>Prefer: respond-async</c>, RFC 7240).
+    /// </summary>
+    internal static bool PrefersAsyncResponse(HttpRequest request) =>
+        request
+            .Headers["Prefer"]
+            .Any(line =>
+                line
+                    ?.Split(',', StringSplitOptions.TrimEntries)
+                    .Contains("respond-async", StringComparer.OrdinalIgnoreCase)
+                    is true
+            );
+
+    private static ProblemHttpResult KeyOwnerDeleted() =>
+        VerdictResults.Problem(new(VerdictCode.DenyRole, "The account that owns this API key no longer exists."), null);
+
+    private static ProblemHttpResult RunNotFound() =>
+        TypedResults.Problem(
+            "The run was not found or belongs to another caller.",
+            statusCode: StatusCodes.Status404NotFound,
+            extensions: [new("code", "RUN_UNKNOWN")]
+        );
+}
+
+/// <summary>
+/// Documents the body of <c>POST /api/tools/execute</c>. The real body is parsed manually to preserve the raw
+/// arguments.
+/// </summary>
+public sealed record ExecuteBody(
+    string Tool,
+    System.Text.Json.JsonElement? Args,
+    bool? Confirmed,
+    bool? DryRun,
+    string? Seen
+);

@@ -1,0 +1,58 @@
+using Jarvis.Safety;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Jarvis.Server.Gate.Endpoints;
+
+/// <summary>Maps gate verdicts to HTTP results.</summary>
+internal static class VerdictResults
+{
+    public static Results<Ok<ToolCallResponse>, Accepted<ToolCallResponse>, ProblemHttpResult> FromOutcome(
+        ToolOutcome outcome
+    ) =>
+        outcome switch
+        {
+            ToolOutcome.Refused => Problem(outcome.Verdict, outcome.AuditId),
+            ToolOutcome.Waiting => TypedResults.Accepted((string?)null, ToolCallResponse.From(outcome)),
+            _ => TypedResults.Ok(ToolCallResponse.From(outcome)),
+        };
+
+    public static ProblemHttpResult Problem(Verdict verdict, string? auditId)
+    {
+        var extensions = new Dictionary<string, object?> { ["code"] = verdict.Name };
+        if (auditId is not null)
+        {
+            extensions["auditId"] = auditId;
+        }
+
+        return TypedResults.Problem(verdict.Why, statusCode: GetStatusCode(verdict.Code), extensions: extensions);
+    }
+
+    /// <summary>An endpoint filter that returns 503 while the safety store is unavailable.</summary>
+    public static async ValueTask<object?> HandleStoreUnavailableAsync(
+        EndpointFilterInvocationContext context,
+        EndpointFilterDelegate next
+    )
+    {
+        try
+        {
+            return await next(context);
+        }
+        catch (StoreUnavailableException e)
+        {
+            return TypedResults.Problem(
+                e.Message,
+                statusCode: StatusCodes.Status503ServiceUnavailable,
+                extensions: [new("code", "SAFETY_UNAVAILABLE")]
+            );
+        }
+    }
+
+    public static int GetStatusCode(VerdictCode code) =>
+        code switch
+        {
+            VerdictCode.DenyArgs or VerdictCode.DenyPath or VerdictCode.DenySsrf => StatusCodes.Status400BadRequest,
+            VerdictCode.DenyBudget => StatusCodes.Status429TooManyRequests,
+            VerdictCode.DenyState or VerdictCode.DenyExpired or VerdictCode.DenyReplay => StatusCodes.Status409Conflict,
+            _ => StatusCodes.Status403Forbidden,
+        };
+}

@@ -1,0 +1,60 @@
+using Jarvis.Safety;
+using Jarvis.Server.Platform.Persistence;
+
+namespace Jarvis.Server.Gate;
+
+/// <summary>
+/// Clears the approval keyword on behalf of <c>jarvis keyword reset</c>. The command only leaves a signal file, because
+/// the audit log has a single writer.
+/// </summary>
+internal sealed partial class KeywordResetWatcher(
+    DataFolder folder,
+    SafetyKernel kernel,
+    ILogger<KeywordResetWatcher> log
+) : BackgroundService
+{
+    internal const string SignalFileName = "keyword-reset";
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        // Use the system clock rather than the demo clock, because the user who ran the command waits in real time.
+        using var timer = new PeriodicTimer(PollInterval, TimeProvider.System);
+        do
+        {
+            ProcessSignalFile();
+        } while (await timer.WaitForNextTickAsync(stoppingToken));
+    }
+
+    internal void ProcessSignalFile()
+    {
+        var file = folder.File(SignalFileName);
+        if (!System.IO.File.Exists(file))
+        {
+            return;
+        }
+
+        try
+        {
+            if (kernel.Keyword.ForgetAtHost())
+            {
+                LogCleared();
+            }
+
+            System.IO.File.Delete(file);
+        }
+        catch (Exception e) when (e is StoreUnavailableException or IOException or UnauthorizedAccessException)
+        {
+            LogClearFailed(e.Message);
+        }
+    }
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "The approval keyword was cleared from the command line; an administrator can set a new one in Settings"
+    )]
+    private partial void LogCleared();
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Could not clear the approval keyword: {Reason}")]
+    private partial void LogClearFailed(string reason);
+}

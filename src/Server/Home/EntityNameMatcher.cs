@@ -1,0 +1,71 @@
+namespace Jarvis.Server.Home;
+
+/// <summary>Resolves a phrase such as "the front door" to exposed entities.</summary>
+internal static class EntityNameMatcher
+{
+    private static readonly string[] StopWords =
+    [
+        "the",
+        "a",
+        "my",
+        "our",
+        "in",
+        "of",
+        "at",
+        "on",
+        "door",
+        "lock",
+        "thermostat",
+        "heating",
+        "heater",
+        "radiator",
+        "temperature",
+    ];
+
+    /// <summary>
+    /// Matches by entity ID or exact name. Otherwise returns all entities whose names contain the words that remain
+    /// after removing stop words and the device type.
+    /// </summary>
+    public static IReadOnlyList<ExposedEntity> Find(IReadOnlyList<ExposedEntity> entities, string text)
+    {
+        var words = SplitWords(text);
+        if (words.Count == 0)
+        {
+            return [];
+        }
+
+        if (entities.FirstOrDefault(e => e.Id.Equals(text.Trim(), StringComparison.OrdinalIgnoreCase)) is { } exact)
+        {
+            return [exact];
+        }
+
+        List<string> nameWords = words is ["the" or "my" or "our", _, ..] ? words[1..] : words;
+        if (entities.Where(e => SplitWords(e.Name).SequenceEqual(nameWords)).ToList() is { Count: > 0 } nameMatches)
+        {
+            return nameMatches;
+        }
+
+        var domain =
+            words.Exists(w => w is "lock" or "door") ? "lock"
+            : words.Exists(w => w is "thermostat" or "heating" or "heater" or "radiator" or "temperature") ? "climate"
+            : null;
+        var keywords = words.Except(StopWords).ToList();
+        return keywords.Count == 0 && domain is null
+            ? []
+            :
+            [
+                .. entities.Where(e =>
+                    (domain is null || e.Domain == domain) && keywords.TrueForAll(SplitWords(e.Name).Contains)
+                ),
+            ];
+    }
+
+    /// <summary>Splits text into lowercase words.</summary>
+    public static List<string> SplitWords(string text) =>
+        [
+            .. new string([.. text.ToLowerInvariant().Select(c => char.IsLetterOrDigit(c) ? c : ' ')]).Split(
+                ' ',
+                StringSplitOptions.RemoveEmptyEntries
+            ),
+        ];
+}

@@ -1,0 +1,137 @@
+using System.ComponentModel.DataAnnotations;
+using System.Data.Common;
+using System.Security.Claims;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Jarvis.Server.Home.HomeAssistant;
+using Jarvis.Server.Home.Presence;
+using Jarvis.Server.Platform.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Mvc;
+
+namespace Jarvis.Server.Home;
+
+/// <summary>The address of Home Assistant and a long-lived access token.</summary>
+public sealed record ConnectHomeRequest(
+    [property: Required, StringLength(300)] string Address,
+    [property: Required, StringLength(2_000)] string Token
+);
+
+/// <summary>
+/// The smart home configuration. The address is null if Home Assistant is not connected. The token is never returned.
+/// </summary>
+public sealed record HomeSetupView(HomeLinkView Link, Uri? Address, string Unit, HomeSettings Settings);
+
+/// <summary>The first matching entities and the total number of matches.</summary>
+public sealed record EntityPage(IReadOnlyList<HomeEntityView> Items, int Total);
+
+internal static class HomeApi
+{
+    private const int MaxBodyBytes = 256 * 1024;
+
+    public static void MapHome(this IEndpointRouteBuilder app)
+    {
+        var api = app.MapGroup("/api/home").WithTags("Home").WithMetadata(new RequestSizeLimitAttribute(MaxBodyBytes));
+        var read = api.MapGroup("").RequireAuthorization("viewer");
+        read.MapGet("/", (HomeAssistantStateWorker stateWorker, HomeSettingsStore store, PresenceTracker presence) =>
+                TypedResults.Ok(CreateView(stateWorker.Current, store.Settings, presence.People))
+            )
+            .WithSummary("Gets the smart home state: thermostats, locks, other exposed entities and presence.");
+        read.MapGet("/presence", GetPresenceHistoryAsync)
+            .ProducesProblem(503)
+            .WithSummary("Lists recent arrivals and departures, newest first.");
+        api.MapGet(
+                "/settings",
+                async Task<Results<Ok<HomeSetupView>, ProblemHttpResult>> (
+                    HomeSettingsService service,
+                    CancellationToken cancellationToken
+                ) => ToResult(await service.GetAsync(cancellationToken))
+            )
+            .RequireAuthorization("operator")
+            .ProducesProblem(503)
+            .WithSummary("Gets the smart home settings.");
+        var write = api.MapGroup("").RequireAuthorization("admin").ProducesProblem(400).ProducesProblem(503);
+        write
+            .MapGet("/entities", (HomeSettingsService service, [StringLength(100)] string? text) =>
+                TypedResults.Ok(service.Search(text))
+            )
+            .WithSummary("Searches the Home Assistant entities that can be exposed.");
+        write
+            .MapPut("/connection", ConnectAsync)
+            .ProducesProblem(422)
+            .WithSummary("Tests and saves the Home Assistant connection.");
+        write
+            .MapDelete("/connection", DisconnectAsync)
+            .WithSummary("Disconnects from Home Assistant and deletes the stored token.");
+        write
+            .MapPut("/settings", UpdateSettingsAsync)
+            .ProducesProblem(409)
+            .WithSummary("Sets the exposed entities, the temperature limits and the residents.");
+    }
+
+    private static HomeView CreateView(HomeSnapshot state, HomeSettings settings, IReadOnlyList<PersonView> people) =>
+        new(
+            state.Link,
+            state.Unit,
+            HomeViewMapper.Thermostats(settings, state),
+            HomeViewMapper.Locks(settings, state),
+            HomeViewMapper.OtherEntities(settings, state),
+            people,
+            settings.Presence.On
+        );
+
+    private static async Task<Results<Ok<IReadOnlyList<PresenceRow>>, ProblemHttpResult>> GetPresenceHistoryAsync(
+        PresenceStore store,
+        TimeProvider time,
+        [Range(1, 365)] int? days,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            return TypedResults.Ok(
+                await store.ReadAsync(null, time.GetUtcNow().AddDays(-(days ?? 7)), cancellationToken)
+            );
+        }
+        catch (DbException e)
+        {
+            return TypedResults.Problem(
+                $"Cannot read the presence history: {e.Message}",
+                statusCode: StatusCodes.Status503ServiceUnavailable
+            );
+        }
+    }
+
+    private static async Task<Results<Ok<HomeSetupView>, ProblemHttpResult>> ConnectAsync(
+        ConnectHomeRequest request,
+        HomeSettingsService service,
+        ClaimsPrincipal user,
+        CancellationToken cancellationToken
+    ) => ToResult(await service.ConnectAsync(request, GetUserName(user), cancellationToken));
+
+    private static async Task<Results<Ok<HomeSetupView>, ProblemHttpResult>> DisconnectAsync(
+        HomeSettingsService service,
+        ClaimsPrincipal user,
+        CancellationToken cancellationToken
+    ) => ToResult(await service.DisconnectAsync(GetUserName(user), cancellationToken));
+
+    private static async Task<Results<Ok<HomeSetupView>, ProblemHttpResult>> UpdateSettingsAsync(
+        HomeSettings settings,
+        HomeSettingsService service,
+        ClaimsPrincipal user,
+        CancellationToken cancellationToken
+    ) => ToResult(await service.UpdateAsync(settings, GetUserName(user), cancellationToken));
+
+    private static Results<Ok<HomeSetupView>, ProblemHttpResult> ToResult(ApiResult<HomeSetupView> apiResult) =>
+        apiResult.Value is { } value ? TypedResults.Ok(value) : apiResult.Error!.ToProblem();
+
+    private static string GetUserName(ClaimsPrincipal user) => user.FindFirst("sub")?.Value ?? "unknown";
+}
+
+[JsonSourceGenerationOptions(JsonSerializerDefaults.Web, UseStringEnumConverter = true)]
+[JsonSerializable(typeof(HomeView))]
+[JsonSerializable(typeof(HomeSetupView))]
+[JsonSerializable(typeof(ConnectHomeRequest))]
+[JsonSerializable(typeof(EntityPage))]
+[JsonSerializable(typeof(IReadOnlyList<PresenceRow>))]
+internal sealed partial class HomeJson : JsonSerializerContext;

@@ -1,0 +1,32 @@
+using Jarvis.Server.Home.HomeAssistant;
+using Jarvis.Server.Home.Presence;
+using Jarvis.Server.Platform.Persistence;
+
+namespace Jarvis.Server.Home;
+
+/// <summary>Registers the Home Assistant integration and presence detection.</summary>
+internal static class HomeSetup
+{
+    public static IHostApplicationBuilder AddHome(this IHostApplicationBuilder builder)
+    {
+        builder.AddSchema("home", HomeSettingsStore.Tables, HomeSettingsStore.AddPresenceColumn);
+        builder
+            .Services.AddSingleton<HomeSecrets>()
+            .AddSingleton<HomeSettingsStore>()
+            .AddSingleton<HomeAssistantClient>()
+            .AddSingleton<HomeDeviceController>()
+            .AddSingleton<HomeSettingsService>();
+        builder
+            .Services.AddSingleton<HomeAssistantStateWorker>()
+            .AddHostedService(s => s.GetRequiredService<HomeAssistantStateWorker>());
+        builder
+            .Services.AddSingleton<PresenceStore>()
+            .AddSingleton<PhoneScanner>()
+            .AddSingleton<PresenceTracker>()
+            .AddHostedService(s => s.GetRequiredService<PresenceTracker>());
+        builder.Services.ConfigureHttpJsonOptions(o =>
+            o.SerializerOptions.TypeInfoResolverChain.Insert(0, HomeJson.Default)
+        );
+        return builder;
+    }
+}

@@ -1,0 +1,85 @@
+using System.Text.Json.Serialization;
+using Jarvis.Server.Events;
+
+namespace Jarvis.Server.Home;
+
+/// <summary>The state of the connection to Home Assistant.</summary>
+[JsonConverter(typeof(CamelCaseEnumConverter<HomeLink>))]
+public enum HomeLink
+{
+    None,
+    Connecting,
+    Online,
+    Offline,
+}
+
+[JsonConverter(typeof(CamelCaseEnumConverter<LockState>))]
+public enum LockState
+{
+    Locked,
+    Unlocked,
+    Locking,
+    Unlocking,
+    Jammed,
+    Open,
+    Unknown,
+}
+
+/// <summary>A resident's presence. "Just" means less than ten minutes ago; "extended" means a day or more.</summary>
+[JsonConverter(typeof(CamelCaseEnumConverter<PresenceState>))]
+public enum PresenceState
+{
+    Home,
+    JustLeft,
+    Away,
+    JustArrived,
+    ExtendedAway,
+}
+
+/// <summary>
+/// A thermostat. Temperatures are in Home Assistant's unit, and null if not reported. <c>Least</c> and <c>Most</c> are
+/// the target limits.
+/// </summary>
+public sealed record ThermostatView(
+    string Id,
+    string Name,
+    string Mode,
+    string? Action,
+    double? Current,
+    double? Target,
+    double Least,
+    double Most,
+    IReadOnlyList<string> Modes
+);
+
+public sealed record LockView(string Id, string Name, LockState State, DateTimeOffset Since);
+
+/// <summary>Any other exposed entity, with its raw state.</summary>
+public sealed record HomeEntityView(string Id, string Name, string State, string? Unit, DateTimeOffset Since);
+
+/// <summary>A resident. If the presence is unknown, the state is null and <c>Why</c> gives the reason.</summary>
+public sealed record PersonView(string Name, PresenceState? State, DateTimeOffset? Since, string? Why);
+
+/// <summary>The state of the Home Assistant connection and when it last changed.</summary>
+public sealed record HomeLinkView(
+    HomeLink State,
+    DateTimeOffset Since,
+    string? Why,
+    string Name,
+    string Version,
+    bool Simulated
+);
+
+/// <summary>The last reported smart home state. It may be stale while the connection is not online.</summary>
+public sealed record HomeView(
+    HomeLinkView Link,
+    string Unit,
+    IReadOnlyList<ThermostatView> Thermostats,
+    IReadOnlyList<LockView> Locks,
+    IReadOnlyList<HomeEntityView> Things,
+    IReadOnlyList<PersonView> People,
+    bool Presence
+);
+
+/// <summary>An arrival or departure.</summary>
+public sealed record PresenceRow(string Person, bool Home, DateTimeOffset At);

@@ -1,0 +1,36 @@
+namespace Jarvis.Server.Home.Presence;
+
+/// <summary>
+/// Whether a resident is home, and since when. Without an observed arrival or departure, the real start time is
+/// unknown.
+/// </summary>
+internal sealed record PresenceStatus(bool IsHome, DateTimeOffset Since, bool IsTransition);
+
+/// <summary>Derives presence states from observations.</summary>
+internal static class PresenceRules
+{
+    /// <summary>
+    /// How long an arrival or departure counts as recent. A resident who returns within this period was never away.
+    /// </summary>
+    public static readonly TimeSpan TransitionPeriod = TimeSpan.FromMinutes(10);
+
+    public static readonly TimeSpan ExtendedAwayAfter = TimeSpan.FromHours(24);
+
+    /// <summary>Applies an observation. Returns the previous status if nothing changed.</summary>
+    public static PresenceStatus Update(PresenceStatus? previous, bool isHome, DateTimeOffset now) =>
+        previous is null ? new(isHome, now, IsTransition: false)
+        : previous.IsHome == isHome ? previous
+        : new(isHome, now, IsTransition: !isHome || !previous.IsTransition || now - previous.Since >= TransitionPeriod);
+
+    public static PresenceState GetState(PresenceStatus status, DateTimeOffset now) =>
+        (status.IsHome, now - status.Since) switch
+        {
+            (true, var elapsed) => status.IsTransition && elapsed < TransitionPeriod
+                ? PresenceState.JustArrived
+                : PresenceState.Home,
+            (false, var elapsed) when elapsed >= ExtendedAwayAfter => PresenceState.ExtendedAway,
+            (false, var elapsed) => status.IsTransition && elapsed < TransitionPeriod
+                ? PresenceState.JustLeft
+                : PresenceState.Away,
+        };
+}

@@ -1,0 +1,176 @@
+using System.Globalization;
+using Jarvis.Server.Hosts.Ssh;
+using Renci.SshNet;
+
+namespace Jarvis.Server.Hosts.Commands;
+
+/// <summary>Runs commands on hosts. A command that is cancelled or times out is killed on the host.</summary>
+internal sealed class SshCommandRunner(SshConnectionPool pool)
+{
+    private static readonly TimeSpan GracePeriod = TimeSpan.FromSeconds(2);
+
+    /// <summary>Times commands out. Real time, because a host does not follow an accelerated demo clock.</summary>
+    public TimeProvider TimeoutClock { get; init; } = TimeProvider.System;
+
+    /// <exception cref="SshFailedException">
+    /// The command did not run, or (<see cref="SshErrorKind.Lost"/>) the connection was lost while it ran.
+    /// </exception>
+    /// <exception cref="OperationCanceledException">The command was cancelled and killed on the host.</exception>
+    public async Task<CommandResult> RunAsync(SshHost host, RemoteCommand command, CancellationToken cancellationToken)
+    {
+        using var channel = await pool.AcquireAsync(host, command.Purpose, cancellationToken);
+        using var running = channel.Client.CreateCommand(command.ToShellLine(host));
+        var (output, errors) = (new CommandOutput(command.MaxOutputBytes), new HeadTailBuffer(command.MaxOutputBytes));
+        using var timeout = new CancellationTokenSource(command.Timeout, TimeoutClock);
+        using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);
+        var execution = SshClientFactory.RunOnDedicatedThread(() => Execute(running, output, errors));
+        try
+        {
+            await execution.WaitAsync(cancellation.Token);
+        }
+        catch (OperationCanceledException)
+        {
+            await TerminateAsync(host, command, channel.Client, output, execution);
+            cancellationToken.ThrowIfCancellationRequested();
+            return new(
+                null,
+                TimedOut: true,
+                output.Buffer.ToString(),
+                errors.ToString(),
+                output.Buffer.OmittedBytes + errors.OmittedBytes
+            );
+        }
+        catch (Exception e) when (SshClientFactory.IsConnectionError(e))
+        {
+            throw !output.ProcessId.IsCompleted
+                ? new SshFailedException(
+                    SshErrorKind.Unreachable,
+                    $"The command did not start on {host.Node}: {e.Message}"
+                )
+                : new SshFailedException(
+                    SshErrorKind.Lost,
+                    $"Lost the connection to {host.Node} while the command was running, so its outcome is unknown. {e.Message}"
+                );
+        }
+
+        return new(
+            running.ExitStatus,
+            TimedOut: false,
+            output.Buffer.ToString(),
+            errors.ToString(),
+            output.Buffer.OmittedBytes + errors.OmittedBytes
+        );
+    }
+
+    private static bool Execute(SshCommand running, CommandOutput output, HeadTailBuffer errors)
+    {
+        var execution = running.ExecuteAsync(CancellationToken.None);
+        var errorReader = SshClientFactory.RunOnDedicatedThread(() => Drain(running.ExtendedOutputStream, errors.Add));
+        Drain(running.OutputStream, output.Add);
+        errorReader.GetAwaiter().GetResult();
+        execution.GetAwaiter().GetResult();
+        return true;
+    }
+
+    private static bool Drain(Stream stream, Action<ReadOnlySpan<byte>> add)
+    {
+        var buffer = new byte[32 * 1024];
+        while (stream.Read(buffer) is var read and > 0)
+        {
+            add(buffer.AsSpan(0, read));
+        }
+
+        return true;
+    }
+
+    /// <summary>Sends SIGTERM, then SIGKILL, to the command's process group.</summary>
+    private static async Task TerminateAsync(
+        SshHost host,
+        RemoteCommand command,
+        SshClient client,
+        CommandOutput output,
+        Task execution
+    )
+    {
+        var started =
+            await CompletesInTimeAsync(Task.WhenAny(output.ProcessId, execution)) && output.ProcessId.IsCompleted;
+        foreach (var signal in started ? ["-TERM", "-KILL"] : Array.Empty<string>())
+        {
+            await SshClientFactory.RunOnDedicatedThread(() =>
+                Kill(host, command, client, output.ProcessId.Result, signal)
+            );
+            if (await CompletesInTimeAsync(execution))
+            {
+                break;
+            }
+        }
+
+        _ = execution.ContinueWith(
+            static t => t.Exception,
+            CancellationToken.None,
+            TaskContinuationOptions.OnlyOnFaulted,
+            TaskScheduler.Default
+        );
+    }
+
+    private static async Task<bool> CompletesInTimeAsync(Task task) =>
+        await Task.WhenAny(task, Task.Delay(GracePeriod, TimeProvider.System, CancellationToken.None)) == task;
+
+    private static bool Kill(SshHost host, RemoteCommand command, SshClient client, int processId, string signal)
+    {
+        try
+        {
+            var kill = new RemoteCommand("kill", signal, "--", $"-{processId.ToString(CultureInfo.InvariantCulture)}")
+            {
+                AsRoot = command.AsRoot,
+                Timeout = GracePeriod,
+            };
+            using var killCommand = client.CreateCommand(kill.ToShellLine(host));
+            killCommand.CommandTimeout = GracePeriod;
+            killCommand.Execute();
+            return killCommand.ExitStatus == 0;
+        }
+        catch (Exception e) when (SshClientFactory.IsConnectionError(e))
+        {
+            // The timeout on the host will end the command.
+            return false;
+        }
+    }
+
+    /// <summary>
+    /// Collects a command's output after the line with its process ID. Earlier output from the login shell is
+    /// discarded.
+    /// </summary>
+    private sealed class CommandOutput(int maxBytes)
+    {
+        private readonly TaskCompletionSource<int> _processId = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        private int? _parsedId;
+
+        public HeadTailBuffer Buffer { get; } = new(maxBytes);
+
+        /// <summary>Completes when the command has started.</summary>
+        public Task<int> ProcessId => _processId.Task;
+
+        public void Add(ReadOnlySpan<byte> bytes)
+        {
+            while (!_processId.Task.IsCompleted && bytes is [var next, .. var rest])
+            {
+                bytes = rest;
+                if (next == 1)
+                {
+                    _parsedId = 0;
+                }
+                else if (next == '\n' && _parsedId is { } processId)
+                {
+                    _processId.SetResult(processId);
+                }
+                else if (_parsedId is not null)
+                {
+                    _parsedId = (_parsedId * 10) + next - '0';
+                }
+            }
+
+            Buffer.Add(bytes);
+        }
+    }
+}

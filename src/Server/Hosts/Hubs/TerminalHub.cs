@@ -1,0 +1,151 @@
+using Jarvis.Server.Auth;
+using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Hosts.Terminals;
+using Jarvis.Server.Platform.Realtime;
+using Microsoft.AspNetCore.Authorization;
+using Microsoft.AspNetCore.SignalR;
+
+namespace Jarvis.Server.Hosts.Hubs;
+
+/// <summary><c>/hubs/terminal</c>: terminals on nodes and in guests.</summary>
+[Authorize(Policies.Operator)]
+internal sealed class TerminalHub(TerminalSessionRegistry sessions, TerminalOutputForwarder forwarder)
+    : Hub<ITerminalClient>,
+        ITerminalHub
+{
+    private const string ItemKey = "terminal";
+
+    public override async Task OnConnectedAsync()
+    {
+        HubRateLimit.Attach(Context);
+        if (forwarder.TryAdd(Context))
+        {
+            return;
+        }
+
+        await FailAsync("TOO_MANY_CONNECTIONS", "Too many live connections. Close some tabs and try again.");
+        Context.Abort();
+    }
+
+    public override Task OnDisconnectedAsync(Exception? exception)
+    {
+        forwarder.Remove(Context.ConnectionId);
+        HubRateLimit.Detach(Context);
+        return Task.CompletedTask;
+    }
+
+    public async Task Start(string cluster, string target, int columns, int rows)
+    {
+        if (!await CheckCanOpenAsync())
+        {
+            return;
+        }
+
+        var (session, error) = await sessions.StartAsync(
+            User,
+            Context.GetHttpContext()?.Connection.RemoteIpAddress?.ToString() ?? "unknown",
+            cluster,
+            target,
+            columns,
+            rows
+        );
+        if (session is null)
+        {
+            await FailAsync(error!.Code, error.Message);
+        }
+        else
+        {
+            await StartStreamingAsync(session, 0, 0);
+        }
+    }
+
+    public async Task Attach(string sessionId, long cursor)
+    {
+        if (!await CheckCanOpenAsync())
+        {
+            return;
+        }
+
+        var (session, error) = await sessions.ReattachAsync(User, sessionId);
+        if (session is null)
+        {
+            await FailAsync(error!.Code, error.Message);
+        }
+        else
+        {
+            await StartStreamingAsync(session, Math.Max(0, cursor), session.ByteCounts.Said);
+        }
+    }
+
+    public async Task Input(byte[] bytes)
+    {
+        if (AttachedTerminal?.SendInput(bytes) is not false)
+        {
+            return;
+        }
+
+        await FailAsync("TYPED_TOO_FAST", "Some input was dropped, because the host is not accepting it fast enough.");
+    }
+
+    public async Task Resize(int columns, int rows)
+    {
+        if (TerminalSessionRegistry.IsValidSize(columns, rows))
+        {
+            AttachedTerminal?.Resize(columns, rows);
+        }
+        else
+        {
+            await FailAsync(
+                "BAD_SIZE",
+                $"The terminal size must be 1 to {TerminalSessionRegistry.MaxColumns} columns and rows."
+            );
+        }
+    }
+
+    public Task Drawn(long cursor)
+    {
+        AttachedTerminal?.AcknowledgeOutput(cursor);
+        return Task.CompletedTask;
+    }
+
+    public Task Stop()
+    {
+        AttachedTerminal?.Close("Closed by the user.");
+        return Task.CompletedTask;
+    }
+
+    private TerminalSession? Terminal =>
+        Context.Items.TryGetValue(ItemKey, out var terminal) ? terminal as TerminalSession : null;
+
+    /// <summary>Null also after another connection has taken over the terminal.</summary>
+    private TerminalSession? AttachedTerminal =>
+        Terminal is { } terminal && terminal.IsAttachedTo(Context.ConnectionId) ? terminal : null;
+
+    private CurrentUser User => CurrentUser.From(Context.User) ?? throw new HubException("Sign in first.");
+
+    private async Task StartStreamingAsync(TerminalSession session, long cursor, long replayEnd)
+    {
+        Context.Items[ItemKey] = session;
+        await Clients.Caller.Ready(session.Id, session.Target.Title, replayEnd);
+        _ = forwarder.ForwardAsync(Context, session, cursor);
+    }
+
+    private async Task<bool> CheckCanOpenAsync()
+    {
+        var error = Terminal is null
+            ? HubRateLimit.TryAcquire(Context)
+                ? null
+                : HubRateLimit.DefaultMessage
+            : "This connection already has a terminal. Open another connection.";
+        if (error is null)
+        {
+            return true;
+        }
+
+        await FailAsync(Terminal is null ? "RATE_LIMITED" : "ONE_TERMINAL", error);
+        return false;
+    }
+
+    private Task FailAsync(string code, string message) =>
+        Clients.Caller.Failed(code, message, System.Diagnostics.Activity.Current?.Id ?? Context.ConnectionId);
+}

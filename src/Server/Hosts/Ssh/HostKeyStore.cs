@@ -1,0 +1,122 @@
+using System.Collections.Concurrent;
+using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Persistence;
+
+namespace Jarvis.Server.Hosts.Ssh;
+
+/// <summary>An SSH host key: its algorithm, and its fingerprint as <c>ssh-keygen -l</c> prints it.</summary>
+public sealed record HostKey(string Kind, string Fingerprint);
+
+/// <summary>A host key that an administrator has verified and accepted.</summary>
+internal sealed record PinnedKey(HostKey Key, string By, DateTimeOffset At);
+
+/// <summary>
+/// Stores the host keys that administrators have accepted. No other key is trusted, not even on first use.
+/// </summary>
+internal sealed class HostKeyStore(AppDb db, EventLog events, TimeProvider time)
+{
+    internal const string Tables = """
+        CREATE TABLE ssh_host_keys (
+          cluster TEXT NOT NULL, node TEXT NOT NULL, kind TEXT NOT NULL, fingerprint TEXT NOT NULL, by TEXT NOT NULL, at INTEGER NOT NULL,
+          PRIMARY KEY (cluster, node)) WITHOUT ROWID
+        """;
+
+    private readonly ConcurrentDictionary<(string Cluster, string Node), HostKey> _offered = new();
+
+    public Task<PinnedKey?> FindAsync(SshHost host, CancellationToken cancellationToken) =>
+        host.Demo is { } demoHost
+            ? Task.FromResult<PinnedKey?>(new(demoHost.Key, "the demo", time.GetUtcNow()))
+            : db.ReadAsync(
+                connection =>
+                {
+                    using var command = connection.CreateCommand();
+                    command.CommandText =
+                        "SELECT kind, fingerprint, by, at FROM ssh_host_keys WHERE cluster = $cluster AND node = $node";
+                    command.Parameters.AddWithValue("$cluster", host.Cluster);
+                    command.Parameters.AddWithValue("$node", host.Node);
+                    using var row = command.ExecuteReader();
+                    return row.Read()
+                        ? new PinnedKey(
+                            new(row.GetString(0), row.GetString(1)),
+                            row.GetString(2),
+                            DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(3))
+                        )
+                        : null;
+                },
+                cancellationToken
+            );
+
+    /// <summary>Returns the unaccepted key that the host last presented; null if there is none.</summary>
+    public HostKey? GetOfferedKey(SshHost host) => _offered.GetValueOrDefault((host.Cluster, host.Node));
+
+    /// <summary>
+    /// Whether the presented key is the accepted one. Any other key is remembered, and a changed key raises one
+    /// critical event.
+    /// </summary>
+    public bool IsTrusted(SshHost host, PinnedKey? pinned, HostKey presented)
+    {
+        var hostId = (host.Cluster, host.Node);
+        if (pinned?.Key.Fingerprint == presented.Fingerprint)
+        {
+            _offered.TryRemove(hostId, out _);
+            return true;
+        }
+
+        var previous = _offered.GetValueOrDefault(hostId);
+        _offered[hostId] = presented;
+        if (pinned is not null && previous != presented)
+        {
+            events.TryPost(
+                new()
+                {
+                    Type = "ssh.host-key-changed",
+                    Severity = Severity.Critical,
+                    Source = Source.System,
+                    Cluster = host.Cluster,
+                    Node = host.Node,
+                    Target = $"node/{host.Node}",
+                    Summary =
+                        $"The SSH host key of {host.Node} changed: it is {presented.Fingerprint} instead of "
+                        + $"{pinned.Key.Fingerprint}. Commands on this node are blocked. "
+                        + $"Either the node was reinstalled, or the connection is being intercepted.",
+                }
+            );
+        }
+
+        return false;
+    }
+
+    public async Task AcceptAsync(SshHost host, HostKey key, string userName, CancellationToken cancellationToken)
+    {
+        await db.WriteAsync(
+            connection =>
+            {
+                using var command = connection.CreateCommand();
+                command.CommandText =
+                    "INSERT OR REPLACE INTO ssh_host_keys VALUES ($cluster, $node, $kind, $fingerprint, $by, $at)";
+                command.Parameters.AddWithValue("$cluster", host.Cluster);
+                command.Parameters.AddWithValue("$node", host.Node);
+                command.Parameters.AddWithValue("$kind", key.Kind);
+                command.Parameters.AddWithValue("$fingerprint", key.Fingerprint);
+                command.Parameters.AddWithValue("$by", userName);
+                command.Parameters.AddWithValue("$at", time.GetUtcNow().ToUnixTimeMilliseconds());
+                command.ExecuteNonQuery();
+            },
+            cancellationToken
+        );
+        _offered.TryRemove((host.Cluster, host.Node), out _);
+        events.TryPost(
+            new()
+            {
+                Type = "ssh.host-key-accepted",
+                Severity = Severity.Warning,
+                Source = Source.User,
+                Actor = userName,
+                Cluster = host.Cluster,
+                Node = host.Node,
+                Target = $"node/{host.Node}",
+                Summary = $"{userName} accepted the SSH host key {key.Fingerprint} of {host.Node}",
+            }
+        );
+    }
+}

@@ -1,0 +1,89 @@
+using System.ComponentModel.DataAnnotations;
+using System.Security.Claims;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Mvc;
+
+namespace Jarvis.Server.Hosts.Ssh;
+
+/// <summary><c>/api/ssh/hosts</c>: the SSH status and host keys of the nodes, for administrators.</summary>
+internal static class SshApi
+{
+    public static void MapSshApi(this IEndpointRouteBuilder app)
+    {
+        var hosts = app.MapGroup("/api/ssh/hosts")
+            .WithTags("Ssh")
+            .RequireAuthorization("admin")
+            .WithMetadata(new RequestSizeLimitAttribute(4 * 1024));
+        hosts
+            .MapGet("", (SshHostService service, CancellationToken cancellationToken) =>
+                service.ListAsync(cancellationToken)
+            )
+            .WithSummary("Lists all nodes with their SSH status.");
+        hosts
+            .MapPost("/{cluster}/{node}/test", TestAsync)
+            .ProducesProblem(404)
+            .WithSummary("Reconnects to a node and returns its SSH status.");
+        hosts
+            .MapPost("/{cluster}/{node}/accept", AcceptAsync)
+            .ProducesProblem(409)
+            .WithSummary("Accepts a verified host key as the only trusted key of the node.");
+    }
+
+    private static async Task<Results<Ok<SshHostView>, ProblemHttpResult>> TestAsync(
+        string cluster,
+        string node,
+        SshHostService service,
+        CancellationToken cancellationToken
+    ) =>
+        await service.TestAsync(cluster, node, cancellationToken) is { } view
+            ? TypedResults.Ok(view)
+            : NodeNotFound(cluster, node);
+
+    private static async Task<Results<Ok<SshHostView>, ProblemHttpResult>> AcceptAsync(
+        string cluster,
+        string node,
+        AcceptKeyRequest request,
+        SshHostService service,
+        ClaimsPrincipal user,
+        CancellationToken cancellationToken
+    )
+    {
+        if (
+            !await service.AcceptAsync(cluster, node, request.Fingerprint, user.Identity?.Name ?? "", cancellationToken)
+        )
+        {
+            return TypedResults.Problem(
+                $"{node} does not currently present that key, or is unreachable. "
+                    + $"Test the connection, compare the key with the output of ssh-keygen -l on the node, and then "
+                    + $"accept it.",
+                statusCode: StatusCodes.Status409Conflict,
+                title: "The key was not accepted",
+                extensions: new Dictionary<string, object?> { ["code"] = "HOST_KEY_OTHER" }
+            );
+        }
+
+        return await service.TestAsync(cluster, node, cancellationToken) is { } view
+            ? TypedResults.Ok(view)
+            : NodeNotFound(cluster, node);
+    }
+
+    private static ProblemHttpResult NodeNotFound(string cluster, string node) =>
+        TypedResults.Problem(
+            $"There is no node {node} in {cluster}; GET /api/ssh/hosts lists them.",
+            statusCode: StatusCodes.Status404NotFound,
+            extensions: new Dictionary<string, object?> { ["code"] = "NODE_UNKNOWN" }
+        );
+}
+
+public sealed record AcceptKeyRequest
+{
+    /// <summary>The fingerprint as <c>ssh-keygen -l</c> prints it: <c>SHA256:…</c>.</summary>
+    [
+        Required,
+        RegularExpression(
+            "SHA256:[A-Za-z0-9+/]{43}",
+            ErrorMessage = "The fingerprint must be SHA256: followed by 43 characters, as ssh-keygen -l prints it."
+        )
+    ]
+    public required string Fingerprint { get; init; }
+}

@@ -1,0 +1,52 @@
+using System.Collections.Concurrent;
+
+namespace Jarvis.Server.Hosts.Ssh;
+
+/// <summary>Holds the connections to all hosts. A failure of one does not affect the others.</summary>
+internal sealed class SshConnectionPool(SshClientFactory clients, TimeProvider time) : BackgroundService
+{
+    private static readonly TimeSpan IdleCheckInterval = TimeSpan.FromMinutes(1);
+    private readonly ConcurrentDictionary<(SshHost Host, SshPurpose Purpose), SshConnection> _connections = new();
+
+    /// <exception cref="SshFailedException">The connection failed, or too many callers are waiting.</exception>
+    public Task<SshChannelLease> AcquireAsync(SshHost host, SshPurpose purpose, CancellationToken cancellationToken) =>
+        _connections
+            .GetOrAdd(
+                (host, purpose),
+                static (key, state) => new(key.Host, key.Purpose, state.clients, state.time),
+                (clients, time)
+            )
+            .AcquireAsync(cancellationToken);
+
+    public SshConnection? Find(SshHost host, SshPurpose purpose) => _connections.GetValueOrDefault((host, purpose));
+
+    /// <summary>Makes all connections to a host reconnect on their next use.</summary>
+    public void Reset(SshHost host)
+    {
+        foreach (var (_, connection) in _connections.Where(l => l.Key.Host == host))
+        {
+            connection.Reset();
+        }
+    }
+
+    public override void Dispose()
+    {
+        base.Dispose();
+        foreach (var connection in _connections.Values)
+        {
+            connection.Dispose();
+        }
+    }
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        using var timer = new PeriodicTimer(IdleCheckInterval, time);
+        while (await timer.WaitForNextTickAsync(stoppingToken))
+        {
+            foreach (var connection in _connections.Values)
+            {
+                connection.CloseIfIdle();
+            }
+        }
+    }
+}

@@ -1,0 +1,105 @@
+using System.IO.Enumeration;
+
+namespace Jarvis.Server.Hosts.Ssh;
+
+/// <summary>The SSH connection settings of a node.</summary>
+public sealed record SshHost(
+    string Cluster,
+    string Node,
+    string Address,
+    int Port,
+    string User,
+    string KeyFile,
+    string PassphraseFile,
+    string Path
+)
+{
+    /// <summary>Null for real hosts.</summary>
+    internal DemoHostInfo? Demo { get; init; }
+
+    internal bool IsRoot => User == "root";
+
+    /// <summary>For example, <c>jarvis@pve1</c>.</summary>
+    internal string DisplayName => $"{User}@{Node}";
+}
+
+/// <summary>Details of a host that this server created for a simulated node.</summary>
+/// <param name="Key">The host key, which is trusted without verification.</param>
+/// <param name="Account">The local account that is used to sign in.</param>
+/// <param name="TerminalOnlyReason">
+/// Why the host supports only terminals, if this machine could not create a full one; otherwise null.
+/// </param>
+internal sealed record DemoHostInfo(HostKey Key, string Account, string? TerminalOnlyReason);
+
+/// <summary>Provides the hosts for simulated nodes.</summary>
+/// <param name="IsSimulated">Whether a cluster's nodes are simulated.</param>
+/// <param name="Find">Returns the host for a cluster and node, or the reason why there is none.</param>
+internal sealed record SimulatedHosts(
+    Func<string, bool> IsSimulated,
+    Func<string, string, (SshHost? Host, string? Why)> Find
+);
+
+/// <summary>Resolves nodes to their SSH settings.</summary>
+internal sealed class SshHostResolver(IReadOnlyList<SshHostOptions> configured, SimulatedHosts simulated)
+{
+    /// <summary>
+    /// Returns null if SSH is not configured for the node. A simulated node never uses the configuration, because a
+    /// matching entry would be for a real node of the same name.
+    /// </summary>
+    public SshHost? Find(string cluster, string node) =>
+        IsSimulated(cluster) ? simulated.Find(cluster, node).Host
+        : configured.FirstOrDefault(o =>
+            (o.Cluster.Length == 0 || o.Cluster == cluster)
+            && FileSystemName.MatchesSimpleExpression(o.Node, node, ignoreCase: false)
+        )
+            is { } entry
+            ? new(
+                cluster,
+                node,
+                entry.Address.Replace(SshHostOptions.NodePlaceholder, node, StringComparison.Ordinal),
+                entry.Port,
+                entry.User,
+                entry.KeyFile,
+                entry.PassphraseFile,
+                entry.Path
+            )
+        : null;
+
+    /// <summary>
+    /// Whether a cluster's nodes are simulated. Simulated nodes have no sensors, no packages of their own and no shell
+    /// in their guests.
+    /// </summary>
+    public bool IsSimulated(string cluster) => simulated.IsSimulated(cluster);
+
+    /// <exception cref="SshFailedException">
+    /// SSH is not configured for the node. The message explains how to configure it.
+    /// </exception>
+    public SshHost Get(string cluster, string node) =>
+        Find(cluster, node)
+        ?? throw new SshFailedException(
+            SshErrorKind.NotSetUp,
+            IsSimulated(cluster) && simulated.Find(cluster, node).Why is { } reason
+                ? reason
+                : $"SSH is not set up for the node {node}, so no commands can run there. "
+                    + $"An administrator must configure a key (Ssh:Hosts:0:KeyFile) and then follow the steps in "
+                    + $"Settings → SSH. See docs/operating.md."
+        );
+}
+
+/// <summary>The kind of SSH failure.</summary>
+public enum SshErrorKind
+{
+    NotSetUp,
+    KeyUnknown,
+    KeyChanged,
+    Refused,
+    Unreachable,
+    Busy,
+    Lost,
+}
+
+/// <summary>A command did not run, or (<see cref="SshErrorKind.Lost"/>) its outcome is unknown.</summary>
+internal sealed class SshFailedException(SshErrorKind kind, string message) : Exception(message)
+{
+    public SshErrorKind Kind => kind;
+}

@@ -1,0 +1,188 @@
+using System.Data.Common;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Jarvis.Server.Hosts.Commands;
+
+namespace Jarvis.Server.Hosts.Ssh;
+
+/// <summary>Lists the known nodes by cluster, which is all that the SSH feature needs from the clusters.</summary>
+public sealed record SshNodes(Func<IReadOnlyList<(string Cluster, string Node)>> All);
+
+/// <summary>
+/// A node's SSH status: not configured, key awaiting verification, key changed, ready, failed, or not tested yet.
+/// </summary>
+public enum SshState
+{
+    NotSetUp,
+    KeyUnknown,
+    KeyChanged,
+    Ready,
+    Failed,
+    Untried,
+}
+
+/// <summary>
+/// A node's SSH settings and status, for administrators. The address is null if SSH is not configured.
+/// </summary>
+public sealed record SshHostView
+{
+    public required string Cluster { get; init; }
+    public required string Node { get; init; }
+    public required SshState State { get; init; }
+    public string? Address { get; init; }
+    public int? Port { get; init; }
+    public string? User { get; init; }
+
+    /// <summary>The accepted host key.</summary>
+    public HostKey? Accepted { get; init; }
+    public string? AcceptedBy { get; init; }
+    public DateTimeOffset? AcceptedAt { get; init; }
+
+    /// <summary>The unaccepted host key that the node presents.</summary>
+    public HostKey? Offered { get; init; }
+    public string? Trouble { get; init; }
+
+    /// <summary>
+    /// A command to paste into a root shell on the node. It creates the account and prints the host keys for
+    /// verification.
+    /// </summary>
+    public string? SetUpLine { get; init; }
+}
+
+/// <summary>Tests SSH connections, accepts host keys and reports each node's SSH status.</summary>
+internal sealed class SshHostService(
+    SshHostResolver hosts,
+    HostKeyStore keys,
+    SshConnectionPool pool,
+    SshCommandRunner commands,
+    SshNodes nodes
+)
+{
+    public async Task<IReadOnlyList<SshHostView>> ListAsync(CancellationToken cancellationToken)
+    {
+        List<SshHostView> views = [];
+        foreach (var (cluster, node) in nodes.All())
+        {
+            views.Add(await CreateViewAsync(cluster, node, cancellationToken));
+        }
+
+        return views;
+    }
+
+    /// <summary>Reconnects and runs a harmless command. Returns null if the node does not exist.</summary>
+    public async Task<SshHostView?> TestAsync(string cluster, string node, CancellationToken cancellationToken)
+    {
+        if (!nodes.All().Contains((cluster, node)))
+        {
+            return null;
+        }
+
+        if (hosts.Find(cluster, node) is { } host)
+        {
+            await ProbeAsync(host, cancellationToken);
+        }
+
+        return await CreateViewAsync(cluster, node, cancellationToken);
+    }
+
+    /// <summary>
+    /// Accepts the key that the host currently presents if it matches the verified fingerprint. Returns false
+    /// otherwise.
+    /// </summary>
+    public async Task<bool> AcceptAsync(
+        string cluster,
+        string node,
+        string fingerprint,
+        string userName,
+        CancellationToken cancellationToken
+    )
+    {
+        if (!nodes.All().Contains((cluster, node)) || hosts.Find(cluster, node) is not { } host)
+        {
+            return false;
+        }
+
+        await ProbeAsync(host, cancellationToken);
+        if (keys.GetOfferedKey(host) is not { } presented || presented.Fingerprint != fingerprint)
+        {
+            return false;
+        }
+
+        await keys.AcceptAsync(host, presented, userName, cancellationToken);
+        await ProbeAsync(host, cancellationToken);
+        return true;
+    }
+
+    private async Task ProbeAsync(SshHost host, CancellationToken cancellationToken)
+    {
+        pool.Reset(host);
+        try
+        {
+            await commands.RunAsync(host, new("true"), cancellationToken);
+        }
+        catch (SshFailedException)
+        {
+            // The connection records the error.
+        }
+    }
+
+    private async Task<SshHostView> CreateViewAsync(string cluster, string node, CancellationToken cancellationToken)
+    {
+        if (hosts.Find(cluster, node) is not { } host)
+        {
+            return new()
+            {
+                Cluster = cluster,
+                Node = node,
+                State = SshState.NotSetUp,
+            };
+        }
+
+        var (pinned, offered, connection) = (
+            await FindPinnedKeyAsync(host, cancellationToken),
+            keys.GetOfferedKey(host),
+            pool.Find(host, SshPurpose.Commands)
+        );
+        var state = (offered, pinned, connection) switch
+        {
+            ({ }, null, _) => SshState.KeyUnknown,
+            ({ }, { }, _) => SshState.KeyChanged,
+            (_, _, { LastError: { } }) => SshState.Failed,
+            (_, _, null) => SshState.Untried,
+            _ => SshState.Ready,
+        };
+        return new()
+        {
+            Cluster = cluster,
+            Node = node,
+            State = state,
+            Address = host.Address,
+            Port = host.Port,
+            User = host.User,
+            Accepted = pinned?.Key,
+            AcceptedBy = pinned?.By,
+            AcceptedAt = pinned?.At,
+            Offered = offered,
+            Trouble = connection?.LastError?.Message,
+            SetUpLine = host.Demo is null ? NodeSetupCommand.Build(host) : null,
+        };
+    }
+
+    private async Task<PinnedKey?> FindPinnedKeyAsync(SshHost host, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await keys.FindAsync(host, cancellationToken);
+        }
+        catch (DbException)
+        {
+            // The connection's own error reports this, because no connection is made without the accepted keys.
+            return null;
+        }
+    }
+}
+
+[JsonSourceGenerationOptions(JsonSerializerDefaults.Web, UseStringEnumConverter = true)]
+[JsonSerializable(typeof(IReadOnlyList<SshHostView>))]
+[JsonSerializable(typeof(AcceptKeyRequest))]
+internal sealed partial class SshJson : JsonSerializerContext;

@@ -1,0 +1,54 @@
+using Jarvis.Safety;
+using Jarvis.Server.Hosts.Commands;
+using Jarvis.Server.Hosts.Files;
+using Jarvis.Server.Hosts.Ssh;
+using Jarvis.Server.Platform.Persistence;
+using Microsoft.Extensions.Options;
+
+namespace Jarvis.Server.Hosts;
+
+/// <summary>Registers SSH commands and file access for the configured hosts.</summary>
+internal static class SshSetup
+{
+    public static IHostApplicationBuilder AddSsh(this IHostApplicationBuilder builder)
+    {
+        builder.AddSchema("ssh", HostKeyStore.Tables);
+        builder.Services.AddSingleton(s => new SshHostResolver(
+            s.GetRequiredService<IConfiguration>().GetSection(SshHostOptions.Section[..^2]).Get<List<SshHostOptions>>()
+                ?? [],
+            s.GetRequiredService<SimulatedHosts>()
+        ));
+        builder
+            .Services.AddOptions<FilesOptions>()
+            .BindConfiguration(FilesOptions.Section)
+            .ValidateDataAnnotations()
+            .ValidateOnStart();
+        builder.Services.AddSingleton(s =>
+        {
+            var files = s.GetRequiredService<IOptions<FilesOptions>>().Value;
+            return new PathPolicy(files.Roots, files.Closed);
+        });
+        builder
+            .Services.AddSingleton<HostKeyStore>()
+            .AddSingleton<SshClientFactory>()
+            .AddSingleton<SshCommandRunner>()
+            .AddSingleton<DetachedCommandRunner>()
+            .AddSingleton<RemoteFileReader>()
+            .AddSingleton<FileTransferService>()
+            .AddSingleton<UploadBroker>()
+            .AddSingleton<SshHostService>();
+        builder
+            .Services.AddSingleton<SshConnectionPool>()
+            .AddHostedService(s => s.GetRequiredService<SshConnectionPool>());
+        builder.Services.ConfigureHttpJsonOptions(o =>
+            o.SerializerOptions.TypeInfoResolverChain.Insert(0, SshJson.Default)
+        );
+        return builder;
+    }
+
+    public static void MapSsh(this WebApplication app)
+    {
+        app.MapSshApi();
+        app.MapUploadsApi();
+    }
+}

@@ -1,0 +1,21 @@
+using Jarvis.Server.Hosts.Terminals;
+
+namespace Jarvis.Server.Hosts;
+
+/// <summary>Registers the interactive terminals.</summary>
+internal static class TerminalSetup
+{
+    public static IHostApplicationBuilder AddTerminal(this IHostApplicationBuilder builder)
+    {
+        builder
+            .Services.AddOptions<TerminalOptions>()
+            .BindConfiguration(TerminalOptions.Section)
+            .ValidateDataAnnotations()
+            .ValidateOnStart();
+        builder.Services.AddSingleton<GuestConsoleConnector>().AddSingleton<TerminalConnector>();
+        builder
+            .Services.AddSingleton<TerminalSessionRegistry>()
+            .AddHostedService(s => s.GetRequiredService<TerminalSessionRegistry>());
+        return builder;
+    }
+}

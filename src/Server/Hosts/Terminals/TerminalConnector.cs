@@ -1,0 +1,128 @@
+using System.Globalization;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Hosts.Commands;
+using Jarvis.Server.Hosts.Ssh;
+
+namespace Jarvis.Server.Hosts.Terminals;
+
+/// <summary>Why a terminal cannot be opened: an error code and a message for the user.</summary>
+public sealed record TerminalRefusal(string Code, string Message);
+
+/// <summary>Resolves terminal targets and opens their connections.</summary>
+internal sealed class TerminalConnector(
+    LiveClusters clusters,
+    SshHostResolver hosts,
+    SshClientFactory clients,
+    GuestConsoleConnector consoleConnector
+)
+{
+    // Starts bash, or else sh, as a login shell. TERM is passed explicitly, because the container's default is for a
+    // headless machine.
+    private const string ContainerShellScript =
+        "cd \"${HOME:-/root}\" 2>/dev/null; command -v bash >/dev/null 2>&1 && exec bash -l; exec sh -l";
+
+    /// <param name="clusterKey">The cluster key.</param>
+    /// <param name="target">
+    /// <c>node/NAME</c>, <c>guest/VMID</c>, or <c>console/VMID</c> to use the Proxmox console even if SSH is available.
+    /// </param>
+    public (TerminalTarget? Place, TerminalRefusal? Refusal) Resolve(string clusterKey, string target)
+    {
+        if (clusters.Find(clusterKey) is not { } cluster)
+        {
+            return (
+                null,
+                new(
+                    "CLUSTER_UNKNOWN",
+                    $"There is no cluster '{clusterKey}'. Available clusters: {string.Join(", ", clusters.All.Select(c => c.Key))}."
+                )
+            );
+        }
+
+        return target.Split('/') switch
+        {
+            ["node", var name] when cluster.Current.Node(name) is { } node => (
+                new(clusterKey, node.Name, null, node.Name),
+                null
+            ),
+            ["guest", var id]
+                when int.TryParse(id, NumberStyles.None, CultureInfo.InvariantCulture, out var vmid)
+                    && cluster.Current.Guest(vmid) is { } guest => ResolveGuest(clusterKey, guest, isConsole: false),
+            ["console", var id]
+                when int.TryParse(id, NumberStyles.None, CultureInfo.InvariantCulture, out var vmid)
+                    && cluster.Current.Guest(vmid) is { } guest => ResolveGuest(clusterKey, guest, isConsole: true),
+            ["node" or "guest" or "console", var name] => (
+                null,
+                new(
+                    "TARGET_UNKNOWN",
+                    $"There is no {(target.StartsWith("node", StringComparison.Ordinal) ? "node" : "guest")} {name} in {clusterKey}."
+                )
+            ),
+            _ => (null, new("BAD_TARGET", "The target must be 'node/NAME', 'guest/VMID' or 'console/VMID'.")),
+        };
+    }
+
+    /// <exception cref="SshFailedException">
+    /// The shell cannot be opened. The message gives the cause and the next step.
+    /// </exception>
+    /// <exception cref="ConsoleRefusedException">The console cannot be opened.</exception>
+    public async Task<ITerminalConnection> OpenAsync(TerminalTarget target, int columns, int rows)
+    {
+        if (target.IsConsole)
+        {
+            return await consoleConnector.OpenAsync(target, columns, rows);
+        }
+
+        var host = hosts.Get(target.Cluster, target.Node);
+        var containerCommand = target.Vmid is { } vmid
+            ? new RemoteCommand(
+                "pct",
+                "exec",
+                vmid.ToString(CultureInfo.InvariantCulture),
+                "--",
+                "env",
+                $"TERM={RemoteShell.TerminalType}",
+                "sh",
+                "-c",
+                ContainerShellScript
+            )
+            {
+                AsRoot = true,
+            }
+            : null;
+        return new ShellConnection(
+            await RemoteShell.OpenAsync(clients, host, containerCommand, columns, rows),
+            target.Node
+        );
+    }
+
+    /// <summary>
+    /// A container is entered through its node if SSH is configured there. VMs, simulated guests and all other
+    /// containers use the console.
+    /// </summary>
+    private (TerminalTarget?, TerminalRefusal?) ResolveGuest(string clusterKey, GuestView guest, bool isConsole)
+    {
+        if (guest.Status is not GuestStatus.Running)
+        {
+            return (
+                null,
+                new(
+                    "NOT_RUNNING",
+                    $"{guest.Name} {(guest.Status is GuestStatus.Paused ? "is paused. Resume it" : "is not running. Start it")} first."
+                )
+            );
+        }
+
+        isConsole |=
+            guest.Type is GuestType.Vm || hosts.IsSimulated(clusterKey) || hosts.Find(clusterKey, guest.Node) is null;
+        return (
+            new(
+                clusterKey,
+                guest.Node,
+                guest.Vmid,
+                $"{guest.Name} ({guest.Vmid}){(isConsole ? " console" : "")}",
+                isConsole
+            ),
+            null
+        );
+    }
+}

@@ -1,0 +1,565 @@
+using System.Buffers;
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using System.Globalization;
+using System.Text;
+using Jarvis.Safety;
+using Jarvis.Server.Assistant.Tools;
+using Jarvis.Server.Hosts.Files;
+using Jarvis.Server.Operations;
+
+namespace Jarvis.Server.Hosts.Tools;
+
+/// <summary>Tools that read and write files on nodes.</summary>
+internal sealed class FileTools(
+    NodeShellService shellService,
+    RemoteFileReader files,
+    FileTransferService transfers,
+    UploadBroker uploadBroker,
+    PublicWebClient web
+)
+{
+    private const int MaxReadBytes = 256 * 1024;
+    private const int MaxContentLength = 1024 * 1024;
+    private const int MaxSearchDepth = 12;
+
+    [Tool(Tier.Green, Outside = true), Description("Lists a directory on a node, sorted by name.")]
+    public async Task<FolderListing> ListDirectoryAsync(
+        NodeName node,
+        RemotePath path,
+        bool showHidden = false,
+        [Range(1, 1000)] int limit = 50,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var shell = shellService.GetShell(node, cluster);
+        var listing = await files.ListAsync(shell.Host, path.Value, "*", 1, cancellationToken);
+        return ToFolderListing(shell, listing, [.. listing.Entries.Where(e => showHidden || e.Name[0] != '.')], limit);
+    }
+
+    [
+        Tool(Tier.Green, Outside = true),
+        Description(
+            "Details of a file or directory on a node: size, owner, permissions, modification time, and "
+                + "real path after symlinks."
+        )
+    ]
+    public async Task<FileInformation> GetFileInfoAsync(
+        NodeName node,
+        RemotePath path,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var shell = shellService.GetShell(node, cluster);
+        var file = await files.ResolveAsync(shell.Host, path.Value, cancellationToken);
+        return new(
+            shell.Cluster.Key,
+            shell.Node,
+            file.Path,
+            file.Kind,
+            file.Size,
+            file.Mode,
+            file.Owner,
+            file.Links,
+            file.ChangedAt
+        );
+    }
+
+    [
+        Tool(Tier.Green, Outside = true),
+        Description("Reads a text file on a node, or part of a long one. Refuses files that hold secrets.")
+    ]
+    public async Task<FileText> ReadFileAsync(
+        NodeName node,
+        RemotePath path,
+        [Description("byte offset"), Range(0, 1_000_000_000_000_000)] long from = 0,
+        [Description("bytes"), Range(16, MaxReadBytes)] int most = 32 * 1024,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var shell = shellService.GetShell(node, cluster);
+        var part = await files.ReadAsync(shell.Host, path.Value, from, most, cancellationToken);
+        var bytes = part.Bytes.Span;
+        if (bytes.Contains((byte)0))
+        {
+            throw new ReadFailedException(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"{part.File.Path} on {shell.Node} is not a text file ({part.File.Size} bytes)."
+                )
+            );
+        }
+
+        if (bytes.Length == most)
+        {
+            bytes = bytes[..GetCompleteUtf8Length(bytes)];
+        }
+
+        var next = from + bytes.Length;
+        return new(
+            shell.Cluster.Key,
+            shell.Node,
+            part.File.Path,
+            part.File.Size,
+            from,
+            next < part.File.Size ? next : null,
+            Encoding.UTF8.GetString(bytes)
+        );
+    }
+
+    [
+        Tool(Tier.Green, Outside = true, TimeoutSeconds = 90),
+        Description(
+            "Recursively searches a directory on a node for files and folders whose names match a "
+                + "pattern. Does not cross mount points."
+        )
+    ]
+    public async Task<FolderListing> SearchFilesAsync(
+        NodeName node,
+        RemotePath path,
+        [Description("file name with * and ? wildcards"), Length(1, 255)] string pattern,
+        [Range(1, 1000)] int limit = 50,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        if (pattern.Contains('/', StringComparison.Ordinal))
+        {
+            throw new ReadFailedException(
+                "The pattern matches file names only and cannot contain /. Put the directory in path."
+            );
+        }
+
+        var shell = shellService.GetShell(node, cluster);
+        var listing = await files.ListAsync(shell.Host, path.Value, pattern, MaxSearchDepth, cancellationToken);
+        return ToFolderListing(shell, listing, listing.Entries, limit);
+    }
+
+    [
+        Tool(Tier.Green, Outside = true, TimeoutSeconds = 3600),
+        Description("Sends a whole file from a node to the user's browser. Other clients must use read_file.")
+    ]
+    public async Task<FileExported> ExportFileAsync(
+        NodeName node,
+        RemotePath path,
+        ToolRun run,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var receive = run.Turn.Receive
+            ?? throw new ReadFailedException(
+                "Only a browser can download a whole file, from the node's page in the dashboard. "
+                    + "Use read_file to get its text."
+            );
+        var shell = shellService.GetShell(node, cluster);
+        var file = await files.DownloadAsync(
+            shell.Host,
+            path.Value,
+            f => receive(Path.GetFileName(f.Path), f.Size),
+            fraction => run.Progress($"Reading {path}.", fraction),
+            cancellationToken
+        );
+        return new(shell.Cluster.Key, shell.Node, file.Path, file.Size);
+    }
+
+    [Tool(Tier.Yellow, Outside = true, TimeoutSeconds = 3600, Plan = nameof(PlanCopyFileAsync))]
+    [Description("Copies a file on a node. Never overwrites.")]
+    public Task<FileWritten> CopyFileAsync(
+        [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
+        RemotePath path,
+        [Description("full destination path")] RemotePath targetPath,
+        ToolRun run,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        CopyAsync(
+            shellService.GetShell(node, cluster),
+            path,
+            shellService.GetShell(node, cluster),
+            targetPath,
+            run,
+            cancellationToken
+        );
+
+    [Tool(Tier.Yellow, Outside = true, TimeoutSeconds = 3600, Plan = nameof(PlanTransferFileAsync))]
+    [Description("Copies a file from one node to another. Never overwrites.")]
+    public Task<FileWritten> TransferFileAsync(
+        [Target(Kind.Node, Effect = Effect.Reads)] NodeName node,
+        RemotePath path,
+        [Target(Kind.Node, Effect = Effect.Adds)] NodeName targetNode,
+        ToolRun run,
+        [Description("full destination path; default: the same path")] RemotePath? targetPath = null,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        CopyAsync(
+            shellService.GetShell(node, cluster),
+            path,
+            shellService.GetShell(targetNode, cluster),
+            targetPath ?? path,
+            run,
+            cancellationToken
+        );
+
+    [Tool(Tier.Yellow, Outside = true, Sends = true, TimeoutSeconds = 3600, Plan = nameof(PlanDownloadFileAsync))]
+    [Description(
+        "Downloads a file, such as an installation ISO, from the internet to a node. "
+            + "Never overwrites: if the name exists, a number is added."
+    )]
+    public async Task<FileWritten> DownloadFileAsync(
+        PublicUrl url,
+        [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
+        [Description("full destination path")] RemotePath path,
+        ToolRun run,
+        [Description("expected checksum; a mismatch fails")] FileHash? sha256 = null,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var shell = shellService.GetShell(node, cluster);
+        await using var file = await web.OpenAsync(url, cancellationToken);
+        return await FinishWriteAsync(
+            shell,
+            await transfers.ReceiveAsync(
+                shell.Host,
+                path.Value,
+                new(file, file.Size, web.MaxDownloadBytes, sha256?.Value),
+                fraction => run.Progress($"Downloading from {url.Value.Host} to {shell.Node}.", fraction),
+                cancellationToken
+            )
+        );
+    }
+
+    [Tool(Tier.Orange, Outside = true, TimeoutSeconds = 180, Plan = nameof(PlanWriteFileAsync))]
+    [Description("Writes a text file on a node. An existing file is kept beside it as .bak.")]
+    public async Task<FileWritten> WriteFileAsync(
+        [Target(Kind.Node, Effect = Effect.Changes)] NodeName node,
+        RemotePath path,
+        [Length(0, MaxContentLength)] string content,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var shell = shellService.GetShell(node, cluster);
+        return await FinishWriteAsync(
+            shell,
+            await transfers.WriteAsync(shell.Host, path.Value, content, cancellationToken)
+        );
+    }
+
+    [Tool(Tier.Orange, Outside = true, TimeoutSeconds = 3600, Plan = nameof(PlanUploadFileAsync))]
+    [Description(
+        "Uploads a file from the user's browser; only the node's dashboard page can call this. "
+            + "Never overwrites: if the name exists, a number is added."
+    )]
+    public async Task<FileWritten> UploadFileAsync(
+        [Target(Kind.Node, Effect = Effect.Changes)] NodeName node,
+        RemotePath path,
+        [Description("the browser's upload ID"), Length(32, 32)] string upload,
+        [Description("bytes"), Range(0, 1_000_000_000_000_000)] long size,
+        ToolRun run,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var shell = shellService.GetShell(node, cluster);
+        return await FinishWriteAsync(
+            shell,
+            await uploadBroker.ReceiveAsync(
+                run.Caller.Person ?? "",
+                upload,
+                content =>
+                    transfers.ReceiveAsync(
+                        shell.Host,
+                        path.Value,
+                        new(content, size, size, null),
+                        fraction => run.Progress($"Writing {path}.", fraction),
+                        cancellationToken
+                    ),
+                cancellationToken
+            )
+        );
+    }
+
+    [Tool(Tier.Orange, Outside = true, Plan = nameof(PlanDeleteFileAsync))]
+    [Description("Deletes one file or empty directory on a node.")]
+    public async Task<FileDeleted> DeleteFileAsync(
+        [Target(Kind.Node, Effect = Effect.Changes)] NodeName node,
+        RemotePath path,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var shell = shellService.GetShell(node, cluster);
+        var deleted = await transfers.DeleteAsync(shell.Host, path.Value, cancellationToken);
+        await shellService.RefreshAsync(shell);
+        return new(shell.Cluster.Key, shell.Node, deleted.Path);
+    }
+
+    private Task<Plan> PlanCopyFileAsync(
+        NodeName node,
+        RemotePath path,
+        RemotePath targetPath,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    ) =>
+        PlanAsync(
+            shellService.GetShell(node, cluster),
+            path,
+            shellService.GetShell(node, cluster),
+            targetPath,
+            cancellationToken
+        );
+
+    private Task<Plan> PlanTransferFileAsync(
+        NodeName node,
+        RemotePath path,
+        NodeName targetNode,
+        RemotePath? targetPath,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    ) =>
+        PlanAsync(
+            shellService.GetShell(node, cluster),
+            path,
+            shellService.GetShell(targetNode, cluster),
+            targetPath ?? path,
+            cancellationToken
+        );
+
+    private async Task<Plan> PlanAsync(
+        NodeShell from,
+        RemotePath path,
+        NodeShell to,
+        RemotePath target,
+        CancellationToken cancellationToken
+    )
+    {
+        var (source, destination) = await transfers.ValidateCopyAsync(
+            from.Host,
+            path.Value,
+            to.Host,
+            target.Value,
+            cancellationToken
+        );
+        return new()
+        {
+            Summary =
+                $"Copy {source.Path} on {from.Node} ({FormatSize(source.Size)}) to {destination.Path} on {to.Node}.",
+            Undo = $"delete {destination.Path}",
+        };
+    }
+
+    private async Task<Plan> PlanDownloadFileAsync(
+        PublicUrl url,
+        NodeName node,
+        RemotePath path,
+        FileHash? sha256,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        web.Validate(url);
+        var shell = shellService.GetShell(node, cluster);
+        var destination = await transfers.FindUnusedDestinationAsync(shell.Host, path.Value, cancellationToken);
+        return new()
+        {
+            Summary =
+                $"Download {url} to {destination.Path} on {shell.Node}{(sha256 is null ? "" : $", if its SHA-256 is {sha256}")}.",
+            Undo = $"delete {destination.Path}",
+        };
+    }
+
+    private async Task<Plan> PlanWriteFileAsync(
+        NodeName node,
+        RemotePath path,
+        string content,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var shell = shellService.GetShell(node, cluster);
+        var destination = await transfers.ResolveDestinationAsync(
+            shell.Host,
+            path.Value,
+            allowExisting: true,
+            cancellationToken
+        );
+        FileTransferService.EnsureReplaceable(shell.Host, destination);
+        return new()
+        {
+            Summary = $"Write {destination.Path} on {shell.Node} with this content: {content}",
+            Changes =
+            [
+                new(
+                    destination.Path,
+                    destination.Existing is { } existing ? FormatSize(existing.Size) : "does not exist",
+                    FormatSize(Encoding.UTF8.GetByteCount(content))
+                ),
+            ],
+            Undo = destination.Existing is null
+                ? $"delete {destination.Path}"
+                : $"restore the previous file from {destination.Path}.bak, which replaces any older .bak file",
+        };
+    }
+
+    private async Task<Plan> PlanUploadFileAsync(
+        NodeName node,
+        RemotePath path,
+        long size,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var shell = shellService.GetShell(node, cluster);
+        var destination = await transfers.FindUnusedDestinationAsync(shell.Host, path.Value, cancellationToken);
+        return new()
+        {
+            Summary = $"Upload a file from your browser ({FormatSize(size)}) to {destination.Path} on {shell.Node}.",
+            Undo = $"delete {destination.Path}",
+        };
+    }
+
+    private async Task<Plan> PlanDeleteFileAsync(
+        NodeName node,
+        RemotePath path,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var shell = shellService.GetShell(node, cluster);
+        var destination = await transfers.ResolveDestinationAsync(
+            shell.Host,
+            path.Value,
+            allowExisting: true,
+            cancellationToken
+        );
+        return destination.Existing is not { } existing
+            ? throw new WrongStateException($"{destination.Path} does not exist on {shell.Node}.")
+            : new()
+            {
+                Summary = $"Delete {destination.Path} on {shell.Node}.",
+                Changes =
+                [
+                    new(
+                        destination.Path,
+                        existing.IsFolder
+                            ? "directory (must be empty)"
+                            : $"{existing.Kind}, {FormatSize(existing.Size)}, modified {existing.ChangedAt:u}",
+                        "deleted"
+                    ),
+                ],
+                Warnings = ["This cannot be undone."],
+            };
+    }
+
+    private async Task<FileWritten> CopyAsync(
+        NodeShell from,
+        RemotePath path,
+        NodeShell to,
+        RemotePath target,
+        ToolRun run,
+        CancellationToken cancellationToken
+    ) =>
+        await FinishWriteAsync(
+            to,
+            await transfers.CopyAsync(
+                from.Host,
+                path.Value,
+                to.Host,
+                target.Value,
+                fraction => run.Progress($"Copying {path} to {to.Node}.", fraction),
+                cancellationToken
+            )
+        );
+
+    private async Task<FileWritten> FinishWriteAsync(NodeShell shell, WrittenFile writtenFile)
+    {
+        await shellService.RefreshAsync(shell);
+        return new(shell.Cluster.Key, shell.Node, writtenFile.Path, writtenFile.Size, writtenFile.Sha256);
+    }
+
+    private static FolderListing ToFolderListing(
+        NodeShell shell,
+        RemoteFolderListing listing,
+        IReadOnlyList<RemoteFolderEntry> entries,
+        int limit
+    ) =>
+        new(
+            shell.Cluster.Key,
+            shell.Node,
+            listing.Folder.Path,
+            [.. entries.Take(limit).Select(e => new FolderEntry(e.Name, GetKindName(e.Kind), e.Size, e.ChangedAt))],
+            Math.Max(0, entries.Count - limit),
+            listing.IsTruncated,
+            listing.Errors
+        );
+
+    private static string GetKindName(char kind) =>
+        kind switch
+        {
+            'f' => "file",
+            'd' => "folder",
+            'l' => "link",
+            _ => "other",
+        };
+
+    private static string FormatSize(long bytes) => string.Create(CultureInfo.InvariantCulture, $"{bytes:N0} bytes");
+
+    /// <summary>Returns the length without a trailing UTF-8 sequence that continues in the next chunk.</summary>
+    private static int GetCompleteUtf8Length(ReadOnlySpan<byte> bytes)
+    {
+        for (var last = 1; last <= 3; last++)
+        {
+            if (Rune.DecodeFromUtf8(bytes[^last..], out _, out _) is OperationStatus.NeedMoreData)
+            {
+                return bytes.Length - last;
+            }
+        }
+
+        return bytes.Length;
+    }
+}
+
+/// <summary>
+/// The entries of a directory. <c>thereIsMore</c> means that the scan was cut short; <c>notRead</c> describes what
+/// could not be read.
+/// </summary>
+public sealed record FolderListing(
+    string Cluster,
+    string Node,
+    string Path,
+    IReadOnlyList<FolderEntry> Entries,
+    int LeftOut,
+    bool ThereIsMore,
+    string? NotRead
+);
+
+public sealed record FolderEntry(string Name, string Kind, long Size, DateTimeOffset ChangedAt);
+
+public sealed record FileInformation(
+    string Cluster,
+    string Node,
+    string Path,
+    string Kind,
+    long Size,
+    string Mode,
+    string Owner,
+    int Links,
+    DateTimeOffset ChangedAt
+);
+
+/// <summary>A chunk of a text file. <c>next</c> is the offset of the following chunk.</summary>
+public sealed record FileText(string Cluster, string Node, string Path, long Size, long From, long? Next, string Text);
+
+/// <summary>A file that was written. The hash is computed from the file on the node.</summary>
+public sealed record FileWritten(string Cluster, string Node, string Path, long Size, string Sha256);
+
+/// <summary>A file that was sent to a browser.</summary>
+public sealed record FileExported(string Cluster, string Node, string Path, long Size);
+
+public sealed record FileDeleted(string Cluster, string Node, string Path);

@@ -1,0 +1,235 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using System.Globalization;
+using Jarvis.Proxmox;
+using Jarvis.Safety;
+using Jarvis.Server.Hosts.Files;
+using Jarvis.Server.Operations;
+
+namespace Jarvis.Server.Hosts.Tools;
+
+/// <summary>
+/// Tools that run commands inside guests: in a VM through its guest agent, in a container through SSH to its node.
+/// </summary>
+internal sealed class GuestCommandTools(
+    TargetResolver resolver,
+    NodeShellService shellService,
+    PathPolicy pathPolicy,
+    TimeProvider time
+)
+{
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(300);
+
+    /// <summary>Binds an approval to the shell that its plan named.</summary>
+    private const string PowerShellBinding = "shell: PowerShell";
+
+    [Tool(Tier.Yellow, Outside = true, TimeoutSeconds = 180, Plan = nameof(PlanInspectGuestAsync))]
+    [Description(
+        "Runs one read-only command inside a guest and returns its output: "
+            + "disk space, memory, processes, logs, services, network. A VM needs the guest agent; "
+            + "a container needs SSH to its node."
+    )]
+    public async Task<CommandOutput> InspectGuestAsync(
+        [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest,
+        ReadCommand command,
+        [Description("seconds"), Range(1, 120)] int timeoutS = 15,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var handle = resolver.GetGuest(guest, cluster);
+        await CheckPathsAsync(handle, command, cancellationToken);
+        return await RunAsync(handle, command.Arguments, TimeSpan.FromSeconds(timeoutS), cancellationToken);
+    }
+
+    [Tool(
+        Tier.Orange,
+        Outside = true,
+        TimeoutSeconds = 660,
+        Plan = nameof(PlanExecuteInGuestAsync),
+        Raise = nameof(RaiseExecuteInGuest)
+    )]
+    [Description(
+        "Runs a shell command inside a guest after a user approves it: "
+            + "with sh as root, or on a Windows VM with PowerShell as SYSTEM."
+    )]
+    public Task<CommandOutput> ExecuteInGuestAsync(
+        [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
+        [Length(1, 10_000)] string command,
+        ToolRun run,
+        [Description("seconds"), Range(1, 600)] int timeoutS = 60,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        string[] arguments = run.Plan?.Binds.Contains(PowerShellBinding) is true
+            ? ["powershell.exe", "-NoProfile", "-NonInteractive", "-Command", command]
+            : ["sh", "-c", command];
+        return RunAsync(
+            resolver.GetGuest(guest, cluster),
+            arguments,
+            TimeSpan.FromSeconds(timeoutS),
+            cancellationToken
+        );
+    }
+
+    private static Raised? RaiseExecuteInGuest(string command) => ShellTools.RaiseExecuteCommand(command);
+
+    private async Task<Plan> PlanInspectGuestAsync(
+        GuestRef guest,
+        ReadCommand command,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var handle = RequireRunning(resolver.GetGuest(guest, cluster));
+        if (await IsWindowsAsync(handle, cancellationToken))
+        {
+            throw new WrongStateException(
+                $"Cannot inspect {handle.DisplayName}: it runs Windows, and inspect_guest supports only Linux "
+                    + $"commands. Use execute_in_guest with a PowerShell command."
+            );
+        }
+
+        await CheckPathsAsync(handle, command, cancellationToken);
+        return new() { Summary = $"Run the read-only command {command} inside {handle.DisplayName}." };
+    }
+
+    // Every Windows OS type starts with a w (wxp, w2k8, win11), and no other type does.
+    private static async Task<bool> IsWindowsAsync(GuestHandle handle, CancellationToken cancellationToken) =>
+        handle.Type is GuestType.Qemu
+        && (
+            await handle.Client.GetGuestConfigNowAsync(handle.Guest.Node, handle.Type, handle.Vmid, cancellationToken)
+        ).OsType
+            is ['w', ..];
+
+    private async Task<Plan> PlanExecuteInGuestAsync(
+        GuestRef guest,
+        string command,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var handle = RequireRunning(resolver.GetGuest(guest, cluster));
+        if (await IsWindowsAsync(handle, cancellationToken))
+        {
+            return new()
+            {
+                Summary = $"Run in PowerShell inside {handle.DisplayName}, as SYSTEM: {command}",
+                Warnings = ["Jarvis does not recognize dangerous Windows commands. Review the command yourself."],
+                Binds = [PowerShellBinding],
+            };
+        }
+
+        return new()
+        {
+            Summary = $"Run in a shell inside {handle.DisplayName}, as root: {command}",
+            Warnings =
+            [
+                "Jarvis cannot verify what this command does. Review it yourself.",
+                .. ShellTools.GetWarnings(CommandPolicy.Read(command, null, null)),
+            ],
+        };
+    }
+
+    private GuestHandle RequireRunning(GuestHandle handle)
+    {
+        if (handle.Guest.Status is not Jarvis.Server.Clusters.State.GuestStatus.Running)
+        {
+            throw new WrongStateException($"Cannot run a command in {handle.DisplayName}: it is not running.");
+        }
+
+        if (handle.Type is GuestType.Lxc)
+        {
+            shellService.GetContainerHostShell(handle);
+        }
+
+        return handle;
+    }
+
+    private Task<IReadOnlyList<RemoteFileInfo>> CheckPathsAsync(
+        GuestHandle handle,
+        ReadCommand command,
+        CancellationToken cancellationToken
+    ) => RemotePathResolver.ResolveAsync(pathPolicy, command.Paths, async arguments =>
+        {
+            var output = await RunAsync(handle, arguments, TimeSpan.FromSeconds(15), cancellationToken);
+            return new(output.ExitCode, false, output.Output, output.Errors, output.BytesLeftOut);
+        });
+
+    private async Task<CommandOutput> RunAsync(
+        GuestHandle handle,
+        IReadOnlyList<string> command,
+        TimeSpan timeout,
+        CancellationToken cancellationToken
+    )
+    {
+        if (handle.Type is GuestType.Qemu)
+        {
+            return await RunViaAgentAsync(handle, command, timeout, cancellationToken);
+        }
+
+        var shell = shellService.GetContainerHostShell(handle);
+        string[] pctCommand = ["pct", "exec", handle.Vmid.ToString(CultureInfo.InvariantCulture), "--", .. command];
+        return NodeShellService.ToOutput(
+            shell,
+            handle.DisplayName,
+            await shellService.RunAsync(shell, new(pctCommand) { AsRoot = true, Timeout = timeout }, cancellationToken)
+        );
+    }
+
+    private async Task<CommandOutput> RunViaAgentAsync(
+        GuestHandle handle,
+        IReadOnlyList<string> command,
+        TimeSpan timeout,
+        CancellationToken cancellationToken
+    )
+    {
+        var startedAt = time.GetTimestamp();
+        var process = await handle.Client.ExecuteInGuestAsync(
+            handle.Guest.Node,
+            handle.Vmid,
+            command,
+            null,
+            cancellationToken
+        );
+        while (true)
+        {
+            var execution = await handle.Client.GetExecutionAsync(
+                handle.Guest.Node,
+                handle.Vmid,
+                process,
+                cancellationToken
+            );
+            if (execution.Exited)
+            {
+                return new(
+                    handle.Cluster.Key,
+                    handle.DisplayName,
+                    execution.ExitCode,
+                    execution.OutData ?? "",
+                    execution.ErrData ?? "",
+                    0
+                )
+                {
+                    Truncated = execution.OutTruncated is true || execution.ErrTruncated is true,
+                    Signal = execution.Signal,
+                };
+            }
+
+            // The guest agent cannot terminate a process that it started.
+            if (time.GetElapsedTime(startedAt) > timeout)
+            {
+                throw new OutcomeUnknownException(
+                    string.Create(
+                        CultureInfo.InvariantCulture,
+                        $"The command is still running in {handle.DisplayName} after {timeout.TotalSeconds:0} s, as process "
+                            + $"{process}. Jarvis cannot terminate it."
+                    )
+                );
+            }
+
+            await Task.Delay(PollInterval, time, cancellationToken);
+        }
+    }
+}

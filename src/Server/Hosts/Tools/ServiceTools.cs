@@ -1,0 +1,197 @@
+using System.ComponentModel;
+using Jarvis.Safety;
+
+namespace Jarvis.Server.Hosts.Tools;
+
+public enum ServiceAction
+{
+    Start,
+    Stop,
+    Restart,
+    Enable,
+    Disable,
+}
+
+/// <summary>The systemd states of a service after an action.</summary>
+public sealed record ServiceReport(string Cluster, string Node, string Service, string ActiveState, string UnitState);
+
+/// <summary>Tools that start, stop, restart, enable and disable services on nodes.</summary>
+internal sealed class ServiceTools(NodeShellService shellService)
+{
+    /// <summary>Name prefixes of the services that the cluster, its guests or access to the node depend on.</summary>
+    private static readonly string[] CriticalPrefixes =
+    [
+        "corosync",
+        "pve",
+        "proxmox",
+        "ssh",
+        "networking",
+        "systemd-",
+        "ceph",
+        "zfs",
+        "lxc",
+        "qmeventd",
+        "watchdog",
+        "dbus",
+        "ifup",
+        "multipath",
+        "iscsi",
+        "open-iscsi",
+        "nfs",
+        "rpcbind",
+        "frr",
+        "wg-quick",
+        "openvpn",
+        "tailscale",
+    ];
+
+    [Tool(
+        Tier.Yellow,
+        Outside = true,
+        TimeoutSeconds = 180,
+        Plan = nameof(PlanRestartServiceAsync),
+        Raise = nameof(RaiseRestartService)
+    )]
+    [Description("Restarts a service on a node. Succeeds only if it is running afterwards.")]
+    public async Task<ServiceReport> RestartServiceAsync(
+        [Target(Kind.Node, Effect = Effect.Reads)] NodeName node,
+        [Target(Kind.Service, Effect = Effect.Interrupts)] ServiceUnit service,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var shell = shellService.GetShell(node, cluster);
+        var after = await RunSystemctlAsync(shell, ServiceAction.Restart, service, cancellationToken);
+        return after.ActiveState == "active"
+            ? after
+            : throw new ShellFailedException(
+                $"Restarted {service} on {shell.Node}, but it is now {after.ActiveState}. Check get_journal for the cause."
+            );
+    }
+
+    [Tool(
+        Tier.Orange,
+        Outside = true,
+        TimeoutSeconds = 180,
+        Plan = nameof(PlanManageServiceAsync),
+        Raise = nameof(RaiseManageService)
+    )]
+    [Description("Starts, stops, restarts, enables or disables a service on a node.")]
+    public Task<ServiceReport> ManageServiceAsync(
+        [Target(Kind.Node, Effect = Effect.Reads)] NodeName node,
+        [Target(Kind.Service, Effect = Effect.Adds)] ServiceUnit service,
+        ServiceAction action,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    ) => RunSystemctlAsync(shellService.GetShell(node, cluster), action, service, cancellationToken);
+
+    private static Raised? RaiseRestartService(ServiceUnit service) =>
+        RaiseManageService(service)
+        ?? (
+            CriticalPrefixes.Any(prefix => service.Value.StartsWith(prefix, StringComparison.Ordinal))
+                ? new(Tier.Orange, $"the cluster, its guests or access to the node depend on {service}")
+                : null
+        );
+
+    private static Raised? RaiseManageService(ServiceUnit service) =>
+        service.Value.StartsWith("pve-guests.", StringComparison.Ordinal)
+            ? new(Tier.Black, "pve-guests stops every guest on the node")
+        : service.Value.EndsWith(".service", StringComparison.Ordinal)
+        || service.Value.EndsWith(".timer", StringComparison.Ordinal)
+        || service.Value.EndsWith(".socket", StringComparison.Ordinal)
+            ? null
+        : new(Tier.Black, $"{service} is not a service, timer or socket, and some other units stop the whole node");
+
+    private async Task<Plan> PlanRestartServiceAsync(
+        NodeName node,
+        ServiceUnit service,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var current = await ReadStateAsync(shellService.GetShell(node, cluster), service, cancellationToken);
+        return new()
+        {
+            Summary = $"Restart {service} on {current.Node}.",
+            Changes = [new(service.Value, current.ActiveState, "restarted")],
+            Warnings = ["The service will be unavailable briefly."],
+        };
+    }
+
+    private async Task<Plan> PlanManageServiceAsync(
+        NodeName node,
+        ServiceUnit service,
+        ServiceAction action,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var current = await ReadStateAsync(shellService.GetShell(node, cluster), service, cancellationToken);
+        var (before, after, undo) = action switch
+        {
+            ServiceAction.Start => (current.ActiveState, "active", "stop it"),
+            ServiceAction.Stop => (current.ActiveState, "inactive", "start it"),
+            ServiceAction.Restart => (current.ActiveState, "restarted", null),
+            ServiceAction.Enable => (current.UnitState, "enabled", "disable it"),
+            _ => (current.UnitState, "disabled", "enable it"),
+        };
+        return new()
+        {
+            Summary = $"Run systemctl {GetVerb(action)} {service} on {current.Node}.",
+            Changes = [new(service.Value, before, after)],
+            Touches = action is ServiceAction.Start or ServiceAction.Enable
+                ? []
+                : [new(new(Kind.Service, service.Value, current.Cluster, current.Node), Effect.Interrupts)],
+            Undo = undo,
+        };
+    }
+
+    private async Task<ServiceReport> RunSystemctlAsync(
+        NodeShell shell,
+        ServiceAction action,
+        ServiceUnit service,
+        CancellationToken cancellationToken
+    )
+    {
+        await shellService.RunCheckedAsync(
+            shell,
+            new("systemctl", GetVerb(action), service.Value) { AsRoot = true, Timeout = TimeSpan.FromMinutes(2) },
+            cancellationToken
+        );
+        await shellService.RefreshAsync(shell);
+        return await ReadStateAsync(shell, service, cancellationToken);
+    }
+
+    /// <exception cref="WrongStateException">The node has no such service.</exception>
+    private async Task<ServiceReport> ReadStateAsync(
+        NodeShell shell,
+        ServiceUnit service,
+        CancellationToken cancellationToken
+    )
+    {
+        var result = await shellService.RunCheckedAsync(
+            shell,
+            new("systemctl", "show", "--property=LoadState,ActiveState,UnitFileState", service.Value),
+            cancellationToken
+        );
+        var states = result
+            .Output.Split('\n')
+            .Select(line => line.Split('=', 2))
+            .Where(pair => pair.Length == 2)
+            .ToDictionary(pair => pair[0], pair => pair[1], StringComparer.Ordinal);
+        return states.GetValueOrDefault("LoadState") == "not-found"
+            ? throw new WrongStateException(
+                $"{shell.Node} has no service {service}. get_services lists the Proxmox services; "
+                    + $"execute_ssh with systemctl list-units lists all."
+            )
+            : new(
+                shell.Cluster.Key,
+                shell.Node,
+                service.Value,
+                states.GetValueOrDefault("ActiveState") ?? "unknown",
+                states.GetValueOrDefault("UnitFileState") ?? "unknown"
+            );
+    }
+
+    private static string GetVerb(ServiceAction action) => action.ToString().ToLowerInvariant();
+}

@@ -1,0 +1,104 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using Jarvis.Safety;
+using Jarvis.Server.Hosts.Files;
+
+namespace Jarvis.Server.Hosts.Tools;
+
+/// <summary>Tools that run commands on nodes.</summary>
+internal sealed class ShellTools(NodeShellService shellService, PathPolicy pathPolicy)
+{
+    [Tool(Tier.Yellow, Outside = true, TimeoutSeconds = 180, Plan = nameof(PlanExecuteSshAsync))]
+    [Description(
+        "Runs one read-only command on a node and returns its output: "
+            + "disk space, memory, processes, logs, services, network, ZFS, SMART, guest configuration."
+    )]
+    public async Task<CommandOutput> ExecuteSshAsync(
+        [Target(Kind.Node, Effect = Effect.Reads)] NodeName node,
+        ReadCommand command,
+        [Description("seconds"), Range(1, 120)] int timeoutS = 15,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var shell = shellService.GetShell(node, cluster);
+        // Checked again just before running: a path may have been replaced by a symlink since planning.
+        await CheckPathsAsync(shell, command, cancellationToken);
+        var result = await shellService.RunAsync(
+            shell,
+            new(command.Arguments) { AsRoot = command.AsRoot, Timeout = TimeSpan.FromSeconds(timeoutS) },
+            cancellationToken
+        );
+        return NodeShellService.ToOutput(shell, shell.Node, result);
+    }
+
+    [Tool(
+        Tier.Orange,
+        Outside = true,
+        TimeoutSeconds = 660,
+        Plan = nameof(PlanExecuteCommand),
+        Raise = nameof(RaiseExecuteCommand)
+    )]
+    [Description("Runs any shell command on a node after a user approves it. Prefer a dedicated tool if there is one.")]
+    public async Task<CommandOutput> ExecuteCommandAsync(
+        [Target(Kind.Node, Effect = Effect.Changes)] NodeName node,
+        [Length(1, 10_000)] string command,
+        [Description("seconds"), Range(1, 600)] int timeoutS = 60,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var shell = shellService.GetShell(node, cluster);
+        var result = await shellService.RunAsync(
+            shell,
+            new("bash", "-c", command) { Timeout = TimeSpan.FromSeconds(timeoutS) },
+            cancellationToken
+        );
+        await shellService.RefreshAsync(shell);
+        return NodeShellService.ToOutput(shell, shell.Node, result);
+    }
+
+    internal static Raised? RaiseExecuteCommand(string command) =>
+        CommandPolicy.Read(command, null, null).Never is { } reason ? new(Tier.Black, reason) : null;
+
+    /// <summary>Returns the plan warnings for an arbitrary shell command.</summary>
+    internal static IReadOnlyList<string> GetWarnings(CommandReading analysis) =>
+        [.. analysis.Secrets.Select(path => $"The command refers to {path}, which contains secrets.")];
+
+    private async Task<Plan> PlanExecuteSshAsync(
+        NodeName node,
+        ReadCommand command,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var shell = shellService.GetShell(node, cluster);
+        await CheckPathsAsync(shell, command, cancellationToken);
+        return new()
+        {
+            Summary =
+                $"Run the read-only command {command} on {shell.Node} as {(command.AsRoot ? "root" : shell.Host.User)}.",
+        };
+    }
+
+    private Plan PlanExecuteCommand(NodeName node, string command, ClusterKey? cluster)
+    {
+        var shell = shellService.GetShell(node, cluster);
+        var analysis = CommandPolicy.Read(command, shell.Cluster.Key, shell.Node);
+        return new()
+        {
+            Summary = $"Run in a shell on {shell.Node}, as {shell.Host.User}: {command}",
+            Touches = analysis.Touches,
+            Warnings = ["Jarvis cannot verify what this command does. Review it yourself.", .. GetWarnings(analysis)],
+        };
+    }
+
+    private Task<IReadOnlyList<RemoteFileInfo>> CheckPathsAsync(
+        NodeShell shell,
+        ReadCommand command,
+        CancellationToken cancellationToken
+    ) =>
+        RemotePathResolver.ResolveAsync(pathPolicy, command.Paths, arguments =>
+            shellService.RunAsync(shell, new(arguments), cancellationToken)
+        );
+}

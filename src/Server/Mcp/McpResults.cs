@@ -1,0 +1,144 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Jarvis.Safety;
+using ModelContextProtocol.Protocol;
+using Tool = Jarvis.Safety.Tool;
+
+namespace Jarvis.Server.Mcp;
+
+/// <summary>
+/// Converts a tool outcome to an MCP result. Every result has the same envelope, so that truncated, waiting and running
+/// results also match the schema.
+/// </summary>
+internal static class McpResults
+{
+    private static readonly string[] Outcomes = ["completed", "failed", "refused", "waiting", "running", "unknown"];
+
+    /// <summary>Returns the output schema of a tool, which describes the result of <see cref="Create"/>.</summary>
+    public static JsonElement CreateSchema(JsonElement? result)
+    {
+        var properties = new JsonObject
+        {
+            ["outcome"] = new JsonObject { ["enum"] = new JsonArray([.. Outcomes.Select(o => JsonValue.Create(o))]) },
+            ["auditId"] = StringSchema(),
+            ["text"] = StringSchema(),
+            ["upid"] = StringSchema(),
+            ["snapshot"] = StringSchema(),
+            ["rest"] = StringSchema(),
+            ["untrusted"] = new JsonObject { ["const"] = true },
+        };
+        if (result is { } schema)
+        {
+            properties["result"] = JsonNode.Parse(schema.GetRawText());
+        }
+
+        return JsonSerializer.SerializeToElement<JsonNode>(
+            new JsonObject
+            {
+                ["type"] = "object",
+                ["properties"] = properties,
+                ["required"] = new JsonArray("outcome", "auditId"),
+            }
+        );
+
+        static JsonObject StringSchema() => new() { ["type"] = "string" };
+    }
+
+    public static CallToolResult Create(ToolOutcome outcome, Tool? tool, Turn turn, string baseUrl)
+    {
+        var (name, text) = outcome switch
+        {
+            ToolOutcome.Completed done => ("completed", done.Output.Text),
+            ToolOutcome.Failed failed => ("failed", failed.Why),
+            ToolOutcome.Waiting waiting => ("waiting", FormatApprovalRequired(waiting.Approval, baseUrl)),
+            ToolOutcome.Running => (
+                "running",
+                $"Still running, with audit id {outcome.AuditId}. The result will be shown in Jarvis."
+            ),
+            ToolOutcome.Unknown unknown => (
+                "unknown",
+                $"The result is unknown, and the call will not be retried: {unknown.Why}"
+            ),
+            _ => ("refused", $"{outcome.Verdict.Name}: {outcome.Verdict.Why}"),
+        };
+        var fields = new JsonObject { ["outcome"] = name, ["auditId"] = outcome.AuditId };
+        if (outcome is ToolOutcome.Completed { Output: var output } completed)
+        {
+            if (output.IsJson)
+            {
+                fields["result"] = JsonNode.Parse(output.Text);
+            }
+            else
+            {
+                fields["text"] = output.Text;
+            }
+
+            if (output.Handle is not null)
+            {
+                fields["rest"] = McpResources.GetContinuationUri(output.Handle, output.Text.Length);
+            }
+
+            if (completed.Upid is not null)
+            {
+                fields["upid"] = completed.Upid;
+            }
+
+            if (completed.Snapshot is not null)
+            {
+                fields["snapshot"] = completed.Snapshot;
+            }
+        }
+        else
+        {
+            fields["text"] = text;
+        }
+
+        var isUntrusted = tool is { Outside: true } && outcome is ToolOutcome.Completed or ToolOutcome.Failed;
+        if (isUntrusted)
+        {
+            fields["untrusted"] = true;
+        }
+
+        return new CallToolResult
+        {
+            Content = [new TextContentBlock { Text = isUntrusted ? turn.Wrap(tool!.Name, text) : text }],
+            StructuredContent = JsonSerializer.SerializeToElement<JsonNode>(fields),
+            IsError = outcome is ToolOutcome.Failed or ToolOutcome.Refused or ToolOutcome.Unknown,
+        };
+    }
+
+    /// <summary>
+    /// Adds a note that this is the outcome of an earlier call, because the client may have meant the identical call as
+    /// a new one.
+    /// </summary>
+    public static CallToolResult AddEarlierCallNote(CallToolResult result, Approval approval, ToolOutcome outcome)
+    {
+        var note = outcome switch
+        {
+            ToolOutcome.Running =>
+                "It is still running. Repeat the same call to get its result, which does not run it again.",
+            ToolOutcome.Completed or ToolOutcome.Failed => "It was not run again. Call again to run it once more.",
+            _ => null,
+        };
+        if (note is not null)
+        {
+            result.Content =
+            [
+                .. result.Content,
+                new TextContentBlock
+                {
+                    Text = $"This is the outcome of the call requested at {approval.AskedAt:u}. {note}",
+                },
+            ];
+        }
+
+        return result;
+    }
+
+    public static string GetApprovalUrl(string approval, string baseUrl) => $"{baseUrl}/approvals/{approval}";
+
+    private static string FormatApprovalRequired(Approval approval, string baseUrl) =>
+        $"APPROVAL_REQUIRED id={approval.Id} url={GetApprovalUrl(approval.Id, baseUrl)}\nA signed-in user must "
+        + $"approve it at that URL by {approval.ExpiresAt:u}. "
+        + "Then repeat the same call to get its outcome. Repeating it does not create a second approval request.";
+}

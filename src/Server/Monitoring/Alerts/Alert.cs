@@ -1,0 +1,74 @@
+using System.Text.Json.Serialization;
+using Jarvis.Server.Events;
+using Jarvis.Server.Monitoring.Storage;
+
+namespace Jarvis.Server.Monitoring.Alerts;
+
+/// <summary>
+/// A current or past problem. At most one alert is active per kind and target; its severity can change while it is
+/// active.
+/// </summary>
+public sealed record Alert : IProjectedEntry<Alert>
+{
+    /// <summary>A unique ID of 1 to 64 characters that is never reused.</summary>
+    public required string Id { get; init; }
+
+    /// <summary>One of <see cref="AlertKinds"/>.</summary>
+    public required string Kind { get; init; }
+    public required string Cluster { get; init; }
+
+    /// <summary><c>node/NAME</c>, <c>guest/VMID</c>, <c>storage/ID</c> or <c>cluster</c>.</summary>
+    public required string Target { get; init; }
+    public string? Node { get; init; }
+
+    /// <summary>The display name of the target, such as <c>jellyfin (104)</c>.</summary>
+    public required string Name { get; init; }
+    public required AlertSeverity Severity { get; init; }
+
+    /// <summary>A one-sentence description for users.</summary>
+    public required string Summary { get; init; }
+
+    /// <summary>The measurements and facts that raised the alert.</summary>
+    public IReadOnlyList<Evidence> Why { get; init; } = [];
+    public required DateTimeOffset RaisedAt { get; init; }
+    public DateTimeOffset? ClearedAt { get; init; }
+    public string? AcknowledgedBy { get; init; }
+    public DateTimeOffset? SilencedUntil { get; init; }
+
+    /// <summary>
+    /// The ID of the parent alert, such as that of a guest's offline node. An alert with a parent gets no notification
+    /// of its own.
+    /// </summary>
+    public string? Cause { get; init; }
+
+    [JsonIgnore]
+    public bool IsOpen => ClearedAt is null;
+
+    public Alert? Shrink() => Why.Count == 0 ? null : this with { Why = [.. Why.Take(Why.Count / 2)] };
+}
+
+[JsonConverter(typeof(CamelCaseEnumConverter<AlertSeverity>))]
+public enum AlertSeverity
+{
+    Warning,
+    Critical,
+}
+
+/// <summary>
+/// An observed value (<c>Seen</c>) with its label (<c>What</c>) and its threshold or expected value (<c>Limit</c>),
+/// formatted for display.
+/// </summary>
+public sealed record Evidence(string What, string Seen, string? Limit = null, DateTimeOffset? At = null)
+{
+    /// <summary>
+    /// The label of evidence that distinguishes a crash from a shutdown inside the guest. Stored in alerts, so it must
+    /// not change.
+    /// </summary>
+    internal const string ProofOfCrash = "proof of a crash";
+
+    /// <summary>
+    /// The label of evidence that the guest agent responded before the problem. Stored in incidents, so it must not
+    /// change.
+    /// </summary>
+    internal const string Agent = "guest agent";
+}

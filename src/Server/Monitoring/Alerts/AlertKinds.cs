@@ -1,0 +1,57 @@
+namespace Jarvis.Server.Monitoring.Alerts;
+
+/// <summary>The kinds of alerts. The values are stored and are part of the API.</summary>
+public static class AlertKinds
+{
+    public const string GuestCrashed = "guest-crashed";
+    public const string GuestFlapping = "guest-flapping";
+    public const string GuestPaused = "guest-paused";
+    public const string GuestMissing = "guest-missing";
+
+    /// <summary>The guest's node is unreachable. The node's alert is the parent.</summary>
+    public const string GuestUnreachable = "guest-unreachable";
+
+    /// <summary>The guest's storage rejects writes, and QEMU halts the guest until that is fixed.</summary>
+    public const string GuestDiskError = "guest-io-error";
+    public const string GuestInternalError = "guest-internal-error";
+    public const string NodeOffline = "node-offline";
+    public const string NodeMissing = "node-missing";
+
+    /// <summary>The node is a cluster member but does not report its status.</summary>
+    public const string NodeNotReporting = "node-silent";
+    public const string QuorumLost = "quorum-lost";
+
+    /// <summary>The cluster has lost the vote of its QDevice, so the next node failure may cost quorum.</summary>
+    public const string QDeviceLost = "qdevice-lost";
+    public const string ClusterUnreachable = "cluster-blind";
+    public const string Cpu = "processor";
+    public const string Load = "load";
+    public const string Memory = "memory";
+    public const string Disk = "disk";
+
+    /// <summary>A file system of a guest is forecast to be full within days.</summary>
+    public const string DiskForecast = "disk-fills";
+    public const string StorageFull = "storage-full";
+
+    /// <summary>A storage is forecast to be full within days.</summary>
+    public const string StorageForecast = "storage-fills";
+    public const string StorageOffline = "storage-offline";
+    public const string Temperature = "temperature";
+    public const string StaleLock = "stale-lock";
+    public const string StuckTask = "stuck-task";
+    public const string HighAvailability = "ha";
+    public const string ServiceFailed = "service-failed";
+    public const string Replication = "replication";
+    public const string DiskHealth = "disk-health";
+    public const string PoolHealth = "pool-health";
+
+    /// <summary>Jarvis set Ceph's noout flag for a node reboot and did not clear it.</summary>
+    public const string CephNoout = "ceph-noout";
+    public const string BackupFailed = "backup-failed";
+    public const string BackupOverdue = "backup-old";
+    public const string BackupVerification = "backup-verification";
+
+    /// <summary>A check has failed repeatedly, so a problem could go unnoticed.</summary>
+    public const string CheckFailed = "check-failed";
+    public const string Certificate = "certificate";
+}

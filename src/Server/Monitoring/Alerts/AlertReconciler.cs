@@ -1,0 +1,115 @@
+using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Server.Monitoring.Remediation;
+using Jarvis.Server.Monitoring.Storage;
+
+namespace Jarvis.Server.Monitoring.Alerts;
+
+/// <summary>
+/// Raises, updates and clears alerts to match the current conditions. It compares states, so a missed evaluation or a
+/// failed write loses nothing.
+/// </summary>
+internal sealed class AlertReconciler(AlertStore alerts, RunbookResolver runbookResolver, TimeProvider time)
+{
+    /// <param name="cluster">The cluster key.</param>
+    /// <param name="kinds">
+    /// The alert kinds that were evaluated. Alerts of these kinds are cleared if they have no condition.
+    /// </param>
+    /// <param name="conditions">The current conditions, one per kind and target.</param>
+    /// <param name="cancellationToken">Cancels between two alerts.</param>
+    /// <exception cref="EventStoreUnavailableException">A change could not be stored. The next evaluation retries it.</exception>
+    public async Task ReconcileAsync(
+        string cluster,
+        IReadOnlySet<string> kinds,
+        IReadOnlyList<AlertCondition> conditions,
+        CancellationToken cancellationToken
+    )
+    {
+        var clusterAlerts = alerts.Active.Where(a => a.Cluster == cluster).ToList();
+        var active = clusterAlerts.DistinctBy(a => (a.Kind, a.Target)).ToDictionary(a => (a.Kind, a.Target));
+        foreach (var duplicate in clusterAlerts.Except(active.Values).ToList())
+        {
+            await alerts.ClearAsync(duplicate.Id, "Cleared as a duplicate of another alert.", cancellationToken);
+        }
+
+        // Parent conditions come first, so that dependent alerts can refer to their IDs.
+        foreach (var condition in conditions.OrderBy(c => c.Parent is null ? 0 : 1))
+        {
+            var cause = condition.Parent is { } key ? active.GetValueOrDefault(key)?.Id : null;
+            if (!active.TryGetValue(condition.Key, out var alert))
+            {
+                var raised = CreateAlert(cluster, condition, cause);
+                active[condition.Key] = await alerts.RaiseAsync(
+                    raised with
+                    {
+                        SilencedUntil = await runbookResolver.GetSilencedUntilAsync(raised, cancellationToken),
+                    },
+                    cancellationToken
+                );
+            }
+            else if (
+                alert.Severity != condition.Severity
+                || alert.Cause != cause
+                || !condition.HasVolatileSummary && alert.Summary != condition.Summary
+            )
+            {
+                await alerts.ChangeAsync(
+                    alert.Id,
+                    a =>
+                        a with
+                        {
+                            Severity = condition.Severity,
+                            Summary = condition.Summary,
+                            Why = condition.Evidence,
+                            Cause = cause,
+                            Node = condition.Node,
+                        },
+                    null,
+                    cancellationToken
+                );
+            }
+        }
+
+        var currentKeys = conditions.Select(c => c.Key).ToHashSet();
+        foreach (
+            var ended in active
+                .Values.Where(a => kinds.Contains(a.Kind) && !currentKeys.Contains((a.Kind, a.Target)))
+                .OrderBy(a => a.Cause is null ? 1 : 0)
+                .ToList()
+        )
+        {
+            await alerts.ClearAsync(ended.Id, GetClearedSummary(ended), cancellationToken);
+        }
+    }
+
+    private Alert CreateAlert(string cluster, AlertCondition condition, string? cause) =>
+        new()
+        {
+            Id = alerts.NewId(),
+            Kind = condition.Kind,
+            Cluster = cluster,
+            Target = condition.Target,
+            Node = condition.Node,
+            Name = condition.Name,
+            Severity = condition.Severity,
+            Summary = condition.Summary,
+            Why = condition.Evidence,
+            RaisedAt = time.GetUtcNow(),
+            Cause = cause,
+        };
+
+    private static string GetClearedSummary(Alert alert) =>
+        alert.Kind switch
+        {
+            AlertKinds.GuestCrashed
+            or AlertKinds.GuestPaused
+            or AlertKinds.GuestDiskError
+            or AlertKinds.GuestInternalError => $"{alert.Name} is running again or is intentionally off.",
+            AlertKinds.GuestFlapping => $"{alert.Name} has not crashed recently.",
+            AlertKinds.GuestMissing or AlertKinds.NodeMissing => $"{alert.Name} is listed again or was removed.",
+            AlertKinds.GuestUnreachable or AlertKinds.NodeNotReporting => $"{alert.Name} is reachable again.",
+            AlertKinds.NodeOffline => $"{alert.Name} is online again or is intentionally off.",
+            AlertKinds.QuorumLost => $"{alert.Name} has quorum again.",
+            AlertKinds.ClusterUnreachable => $"{alert.Name} is reachable again.",
+            _ => $"Cleared: {alert.Summary}",
+        };
+}

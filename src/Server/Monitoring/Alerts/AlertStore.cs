@@ -1,0 +1,85 @@
+using Jarvis.Server.Events;
+using Jarvis.Server.Monitoring.Storage;
+using Jarvis.Server.Platform.Persistence;
+
+namespace Jarvis.Server.Monitoring.Alerts;
+
+/// <summary>Stores active and cleared alerts.</summary>
+internal sealed class AlertStore(AppDb db, EventLog events, TimeProvider time) : IDisposable
+{
+    public static Projection<Alert> Projection { get; } = new("alert", MonitoringJson.Default.Alert);
+
+    public EventSourcedStore<Alert> Entries { get; } = new(Projection, db, events);
+
+    /// <summary>
+    /// The active alerts, oldest first. Also empty until the store has loaded: check <see cref="Error"/>.
+    /// </summary>
+    public IReadOnlyList<Alert> Active => Entries.Open;
+
+    /// <summary>The reason why the store is unavailable, or null if it is available.</summary>
+    public string? Error => Entries.Error;
+
+    public void Dispose() => Entries.Dispose();
+
+    public string NewId() => Guid.CreateVersion7(time.GetUtcNow()).ToString("N");
+
+    /// <exception cref="EventStoreUnavailableException">The alert could not be stored and was not raised.</exception>
+    public Task<Alert> RaiseAsync(Alert alert, CancellationToken cancellationToken) =>
+        Entries.AddAsync(CreateEvent("alert.raised", alert, alert.Summary), alert, cancellationToken);
+
+    /// <param name="id">The ID of an active alert.</param>
+    /// <param name="change">Returns the updated alert. Returning null or an equal record leaves it unchanged.</param>
+    /// <param name="actor">The user who makes the change, or null for the monitor.</param>
+    /// <param name="cancellationToken">Cancels waiting for the store's lock.</param>
+    /// <returns>The updated alert, or null if it is no longer active or was not changed.</returns>
+    /// <exception cref="EventStoreUnavailableException">The change could not be stored and was not applied.</exception>
+    public Task<Alert?> ChangeAsync(
+        string id,
+        Func<Alert, Alert?> change,
+        string? actor,
+        CancellationToken cancellationToken
+    ) =>
+        Entries.ChangeAsync(
+            id,
+            current =>
+                change(current) is { } updated && updated != current
+                    ? (CreateEvent("alert.changed", updated, updated.Summary, actor), updated)
+                    : null,
+            cancellationToken
+        );
+
+    /// <param name="id">The ID of an active alert.</param>
+    /// <param name="summary">One sentence that describes how the problem ended.</param>
+    /// <param name="cancellationToken">Cancels waiting for the store's lock.</param>
+    /// <exception cref="EventStoreUnavailableException">The change could not be stored, so the alert stays active.</exception>
+    public Task<Alert?> ClearAsync(string id, string summary, CancellationToken cancellationToken) =>
+        Entries.ChangeAsync(
+            id,
+            current =>
+                (
+                    CreateEvent("alert.cleared", current, summary) with
+                    {
+                        Severity = Severity.Info,
+                    },
+                    current with
+                    {
+                        ClearedAt = time.GetUtcNow(),
+                    }
+                ),
+            cancellationToken
+        );
+
+    private static NewEvent CreateEvent(string type, Alert alert, string summary, string? actor = null) =>
+        new()
+        {
+            Type = type,
+            Severity = alert.Severity is AlertSeverity.Critical ? Severity.Critical : Severity.Warning,
+            Source = actor is null ? Source.Monitor : Source.User,
+            Actor = actor,
+            Summary = summary,
+            Cluster = alert.Cluster,
+            Node = alert.Node,
+            Target = alert.Target,
+            Correlation = alert.Id,
+        };
+}

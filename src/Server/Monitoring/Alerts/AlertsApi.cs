@@ -1,0 +1,289 @@
+using System.ComponentModel.DataAnnotations;
+using System.Data.Common;
+using System.Security.Claims;
+using Jarvis.Server.Clusters.History;
+using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Clusters.Queries.Checks;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Monitoring.Storage;
+using Jarvis.Server.Platform.Http;
+using Jarvis.Server.Platform.Persistence;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Mvc;
+
+namespace Jarvis.Server.Monitoring.Alerts;
+
+/// <summary>
+/// A page of alerts, newest first. Pass <c>Next</c> as <c>before</c> to get the next page. <c>Trouble</c> is the reason
+/// why alerts cannot be raised, if any.
+/// </summary>
+public sealed record AlertPage(IReadOnlyList<Alert> Items, string? Next, string? Trouble);
+
+/// <summary>Everything whose last check failed.</summary>
+public sealed record UncheckedPage(IReadOnlyList<UncheckedItem> Items);
+
+/// <summary>The health of every cluster.</summary>
+public sealed record HealthPage(IReadOnlyList<HealthDetails> Items);
+
+/// <summary>How long to suppress notifications. Null ends the silence.</summary>
+public sealed record SilenceRequest([property: Range(1, 43_200)] int? Minutes);
+
+/// <summary>
+/// A measure with its default thresholds (<c>Usual</c>) and the thresholds that apply to targets without an override
+/// (<c>Now</c>).
+/// </summary>
+public sealed record MeasureSettings(
+    string Name,
+    string Kind,
+    string Unit,
+    bool LowIsBad,
+    bool HasPast,
+    AlertThreshold Usual,
+    AlertThreshold Now
+);
+
+/// <summary>The threshold settings and the measures that support thresholds.</summary>
+public sealed record SettingsPage(IReadOnlyList<MeasureSettings> Measures, MonitorSettings Settings);
+
+/// <summary>
+/// Thresholds to test against the history of one target. Omitted values default to the target's current thresholds.
+/// </summary>
+public sealed record ReplayRequest(
+    [property: MaxLength(64)] string? Cluster,
+    [property: MaxLength(300)] string Target,
+    [property: MaxLength(64)] string Measure,
+    AlertThreshold? Limit,
+    [property: Range(1, 90)] int? Days
+);
+
+/// <summary>Endpoints for alerts, cluster health and alert thresholds.</summary>
+internal static class AlertsApi
+{
+    private const int MaxPageSize = 200;
+
+    public static void MapAlertsApi(this IEndpointRouteBuilder app)
+    {
+        var alerts = app.MapGroup("/api/alerts")
+            .WithTags("Monitoring")
+            .AddEndpointFilter(HandleStoreErrorsAsync)
+            .WithMetadata(new RequestSizeLimitAttribute(8 * 1024))
+            .ProducesProblem(503);
+        alerts
+            .MapGet("", ListAsync)
+            .RequireAuthorization("viewer")
+            .WithSummary("Lists alerts, newest first. With active=true, lists only active alerts.");
+        alerts
+            .MapPost("/{id}/acknowledge", AcknowledgeAsync)
+            .RequireAuthorization("operator")
+            .ProducesProblem(404)
+            .WithSummary("Acknowledges an alert and stops its reminders.");
+        alerts
+            .MapPost("/{id}/silence", SilenceAsync)
+            .RequireAuthorization("operator")
+            .ProducesProblem(404)
+            .WithSummary("Silences notifications for an alert for a given time.");
+        var monitor = app.MapGroup("/api/monitor")
+            .WithTags("Monitoring")
+            .AddEndpointFilter(HandleStoreErrorsAsync)
+            .WithMetadata(new RequestSizeLimitAttribute(256 * 1024))
+            .ProducesProblem(503);
+        monitor
+            .MapGet("/health", ListHealth)
+            .RequireAuthorization("viewer")
+            .WithSummary("Returns the health of each cluster, with its worst problems and pending fixes.");
+        monitor
+            .MapGet("/unchecked", ListUnchecked)
+            .RequireAuthorization("viewer")
+            .WithSummary("Lists what monitoring could not check, with the reason.");
+        monitor
+            .MapGet("/settings", ReadSettingsAsync)
+            .RequireAuthorization("viewer")
+            .WithSummary("Returns the alert thresholds.");
+        monitor
+            .MapPut("/settings", ChangeSettingsAsync)
+            .RequireAuthorization("admin")
+            .ProducesProblem(400)
+            .WithSummary("Sets the global and per-target alert thresholds. Omitted thresholds use their defaults.");
+        monitor
+            .MapPost("/replay", ReplayAsync)
+            .RequireAuthorization("operator")
+            .ProducesProblem(400)
+            .ProducesProblem(404)
+            .WithSummary("Tests thresholds against metric history and returns the alerts they would have raised.");
+    }
+
+    private static Ok<HealthPage> ListHealth(LiveClusters clusters, [FromServices] IHealthSource health) =>
+        TypedResults.Ok(new HealthPage([.. clusters.All.Select(health.GetHealth)]));
+
+    private static Ok<UncheckedPage> ListUnchecked(LiveClusters clusters, UncheckedItems items) =>
+        TypedResults.Ok(new UncheckedPage([.. clusters.All.SelectMany(items.List)]));
+
+    private static async Task<Ok<AlertPage>> ListAsync(
+        AlertStore alertStore,
+        string? cluster,
+        bool? active,
+        [MaxLength(64)] string? before,
+        [Range(1, MaxPageSize)] int? limit,
+        CancellationToken cancellationToken
+    )
+    {
+        var pageSize = limit ?? 50;
+        var items = await alertStore.Entries.ListAsync(
+            cluster,
+            active is true ? true : null,
+            before,
+            pageSize,
+            cancellationToken
+        );
+        return TypedResults.Ok(new AlertPage(items, items.Count == pageSize ? items[^1].Id : null, alertStore.Error));
+    }
+
+    private static async Task<Results<Ok<Alert>, ProblemHttpResult>> AcknowledgeAsync(
+        string id,
+        AlertStore alertStore,
+        IncidentStore incidents,
+        ClaimsPrincipal user,
+        CancellationToken cancellationToken
+    ) =>
+        await IncidentActions.AcknowledgeAlertAsync(id, user.Identity!.Name!, incidents, alertStore, cancellationToken)
+            is { } updated
+            ? TypedResults.Ok(updated)
+            : AlertNotFound();
+
+    private static async Task<Results<Ok<Alert>, ProblemHttpResult>> SilenceAsync(
+        string id,
+        SilenceRequest request,
+        AlertStore alertStore,
+        IncidentStore incidents,
+        TimeProvider time,
+        ClaimsPrincipal user,
+        CancellationToken cancellationToken
+    )
+    {
+        var until = request.Minutes is { } minutes ? time.GetUtcNow().AddMinutes(minutes) : (DateTimeOffset?)null;
+        return
+            await IncidentActions.SilenceAlertAsync(
+                id,
+                until,
+                user.Identity!.Name!,
+                incidents,
+                alertStore,
+                cancellationToken
+            )
+                is { } updated
+            ? TypedResults.Ok(updated)
+            : AlertNotFound();
+    }
+
+    private static async Task<Ok<SettingsPage>> ReadSettingsAsync(
+        MonitorSettingsStore store,
+        CancellationToken cancellationToken
+    ) => TypedResults.Ok(CreateSettingsPage(await store.ReadAsync(cancellationToken)));
+
+    private static async Task<Results<Ok<SettingsPage>, ProblemHttpResult>> ChangeSettingsAsync(
+        MonitorSettings settings,
+        MonitorSettingsStore store,
+        ClaimsPrincipal user,
+        CancellationToken cancellationToken
+    )
+    {
+        if (settings.Validate() is { } error)
+        {
+            return ApiError.BadRequest("LIMIT_REFUSED", error).ToProblem();
+        }
+
+        await store.SaveAsync(settings, user.Identity!.Name!, cancellationToken);
+        return TypedResults.Ok(CreateSettingsPage(settings));
+    }
+
+    private static async Task<Results<Ok<ThresholdReplayResult>, ProblemHttpResult>> ReplayAsync(
+        ReplayRequest request,
+        LiveClusters clusters,
+        MonitorSettingsStore store,
+        ThresholdReplayer thresholdReplayer,
+        CancellationToken cancellationToken
+    )
+    {
+        if (ClusterApi.Find(clusters, request.Cluster, out var problem) is not { } cluster)
+        {
+            return problem!;
+        }
+
+        if (MetricsReader.ValidateTarget(cluster.Current, request.Target) is { } unknown)
+        {
+            return ApiError.NotFound("TARGET_UNKNOWN", unknown).ToProblem();
+        }
+
+        if (
+            !Measure.All.TryGetValue(request.Measure, out var measure)
+            || ThresholdReplayer.GetMetric(measure) is null
+            || !measure.AppliesTo(request.Target)
+        )
+        {
+            return ApiError
+                .BadRequest(
+                    "MEASURE_UNKNOWN",
+                    $"The history of {request.Target} supports only these measures: "
+                        + $"{string.Join(", ", Measure.All.Values.Where(m => ThresholdReplayer.GetMetric(m) is not null && m.AppliesTo(request.Target)).Select(m => m.Name).Order(StringComparer.Ordinal))}."
+                )
+                .ToProblem();
+        }
+
+        var effective = (await store.ReadAsync(cancellationToken)).GetThreshold(measure, cluster.Key, request.Target);
+        var alertThreshold = request.Limit?.WithDefaults(effective) ?? effective;
+        return alertThreshold.Validate(measure) is { } error
+            ? ApiError.BadRequest("LIMIT_REFUSED", error).ToProblem()
+            : TypedResults.Ok(
+                await thresholdReplayer.RunAsync(
+                    cluster,
+                    request.Target,
+                    measure,
+                    alertThreshold,
+                    request.Days ?? 30,
+                    cancellationToken
+                )
+            );
+    }
+
+    private static SettingsPage CreateSettingsPage(MonitorSettings settings) =>
+        new(
+            [
+                .. Measure
+                    .All.Values.OrderBy(m => m.Name, StringComparer.Ordinal)
+                    .Select(m => new MeasureSettings(
+                        m.Name,
+                        m.Kind,
+                        m.Unit,
+                        m.LowIsBad,
+                        ThresholdReplayer.GetMetric(m) is not null,
+                        m.DefaultThreshold,
+                        settings.GetThreshold(m, "", "")
+                    )),
+            ],
+            settings
+        );
+
+    private static ProblemHttpResult AlertNotFound() =>
+        ApiError.NotFound("ALERT_UNKNOWN", "The alert does not exist or has been cleared.").ToProblem();
+
+    /// <summary>Endpoint filter that turns storage failures into 503 responses.</summary>
+    internal static async ValueTask<object?> HandleStoreErrorsAsync(
+        EndpointFilterInvocationContext context,
+        EndpointFilterDelegate next
+    )
+    {
+        try
+        {
+            return await next(context);
+        }
+        catch (Exception e) when (e is DbException or EventStoreUnavailableException or HistoryUnavailableException)
+        {
+            return new ApiError(
+                StatusCodes.Status503ServiceUnavailable,
+                "MONITORING_UNAVAILABLE",
+                $"Nothing was changed: monitoring data is unavailable. {StorageFailure.Describe(e) ?? e.Message}"
+            ).ToProblem();
+        }
+    }
+}

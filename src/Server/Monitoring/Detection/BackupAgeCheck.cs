@@ -1,0 +1,123 @@
+using System.Globalization;
+using Jarvis.Server.Clusters.Queries.Backups;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+
+namespace Jarvis.Server.Monitoring.Detection;
+
+/// <summary>Decides whether a guest's newest backup is overdue, by the schedules of its backup jobs.</summary>
+internal static class BackupAgeCheck
+{
+    /// <summary>The age at which a backup is reported although its jobs were disabled on purpose.</summary>
+    private const double DisabledJobDays = 30;
+
+    /// <summary>The highest threshold that can be set.</summary>
+    private const int MaxDays = 3650;
+
+    /// <summary>A run this soon after a backup is not counted: daylight saving time may have shifted it.</summary>
+    private static readonly TimeSpan ClockTolerance = TimeSpan.FromHours(2);
+
+    /// <param name="guest">The guest.</param>
+    /// <param name="backups">The times of its backups, newest first.</param>
+    /// <param name="jobs">The jobs that cover it. Without any, the schedule is inferred from the backups.</param>
+    /// <param name="now">The current time.</param>
+    /// <param name="threshold">The thresholds, in days on which a backup was due.</param>
+    public static AlertCondition? Check(
+        GuestView guest,
+        IReadOnlyList<DateTimeOffset> backups,
+        IReadOnlyList<ScheduledBackup> jobs,
+        DateTimeOffset now,
+        AlertThreshold threshold
+    )
+    {
+        // A token that may not list backups gets an empty list, so having none is left to the health check.
+        if (jobs.Count == 0 || backups is not [var last, ..])
+        {
+            return PeriodicChecks.CheckBackupAge(guest, backups, now, threshold);
+        }
+
+        var active = jobs.Where(job => job.WillRun).ToList();
+        if (active.Count == 0)
+        {
+            // Backups may also come from a script, which only their own intervals show.
+            var isLate =
+                PeriodicChecks.GetBackupIntervalDays(backups) is null
+                || PeriodicChecks.CheckBackupAge(guest, backups, now, threshold) is not null;
+            return isLate && (now - last).TotalDays >= Math.Max(DisabledJobDays, threshold.Warning ?? 0)
+                ? Create(guest, last, now, AlertSeverity.Warning, jobs, ", and no active backup job covers it")
+                : null;
+        }
+
+        var missed = CountMissedDays(active, last, now);
+        var state = ThresholdState
+            .FromSeverity(null)
+            .Next(Measure.BackupAge, threshold with { ForMinutes = 0 }, missed, TimeSpan.Zero, false);
+        return state.Severity is { } severity ? Create(guest, last, now, severity, active, "") : null;
+    }
+
+    /// <summary>The days since a backup on which a job was due. For a daily job, that is the backup's age.</summary>
+    private static double CountMissedDays(List<ScheduledBackup> jobs, DateTimeOffset last, DateTimeOffset now)
+    {
+        var age = (now - last).TotalDays;
+        if (jobs.Exists(job => job.Schedule.RunsDaily))
+        {
+            return age;
+        }
+
+        Dictionary<DateOnly, DateTimeOffset> runs = [];
+        foreach (var job in jobs)
+        {
+            var today = DateOnly.FromDateTime(now.UtcDateTime + job.UtcOffset);
+            for (var daysAgo = 0; daysAgo <= Math.Min(age + 1, MaxDays); daysAgo++)
+            {
+                var date = today.AddDays(-daysAgo);
+                var run = new DateTimeOffset(date, job.Schedule.FirstRun, TimeSpan.Zero) - job.UtcOffset;
+                if (job.Schedule.RunsOn(date) && run > last + ClockTolerance && run <= now)
+                {
+                    runs.TryAdd(date, run);
+                }
+            }
+        }
+
+        // The fraction serves thresholds such as 1.5: half a day after the first missed run.
+        return runs.Count == 0 ? 0 : Math.Min(age, runs.Count + Math.Min(0.99, (now - runs.Values.Max()).TotalDays));
+    }
+
+    private static AlertCondition Create(
+        GuestView guest,
+        DateTimeOffset last,
+        DateTimeOffset now,
+        AlertSeverity severity,
+        IEnumerable<ScheduledBackup> jobs,
+        string remark
+    )
+    {
+        var name = string.Create(CultureInfo.InvariantCulture, $"{guest.Name} ({guest.Vmid})");
+        return new(
+            AlertKinds.BackupOverdue,
+            $"guest/{guest.Vmid}",
+            guest.Node,
+            name,
+            severity,
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"The last backup of {name} is {(now - last).TotalDays:0} days old{remark}."
+            ),
+            [
+                new("last backup", last.ToString("u", CultureInfo.InvariantCulture), null, last),
+                .. jobs.Take(4).Select(job => new Evidence($"backup job {job.Id}", Describe(job))),
+            ]
+        )
+        {
+            HasVolatileSummary = true,
+        };
+    }
+
+    private static string Describe(ScheduledBackup job) =>
+        job switch
+        {
+            { Enabled: false } => $"{job.ScheduleText}, disabled",
+            { NextRun: { } next } => $"{job.ScheduleText}, next run {next.ToString("u", CultureInfo.InvariantCulture)}",
+            _ => job.ScheduleText,
+        };
+}

@@ -1,0 +1,118 @@
+using System.Collections.Concurrent;
+using Jarvis.Server.Clusters.Queries.Guests;
+using Jarvis.Server.Clusters.State;
+
+namespace Jarvis.Server.Monitoring.Detection;
+
+/// <summary>The monitor's state for one cluster between evaluations.</summary>
+internal sealed class ClusterMonitorState(
+    LiveCluster cluster,
+    ClusterStateTracker tracker,
+    ThresholdEvaluator thresholdEvaluator,
+    PeriodicChecks checks,
+    GuestStopAnalyzer stopAnalyzer,
+    Action onProbeCompleted
+) : IDisposable
+{
+    /// <summary>
+    /// How many stopped guests are probed at once. A node handles three calls in parallel; with more, the first
+    /// response arrives as late as the last.
+    /// </summary>
+    private const int MaxConcurrentProbes = 3;
+    private static readonly TimeSpan MaxProbeSlotTime = TimeSpan.FromSeconds(1);
+    private readonly SemaphoreSlim _probeSlots = new(MaxConcurrentProbes);
+    private readonly ConcurrentQueue<Action> _probeResults = new();
+    private readonly CancellationTokenSource _disposed = new();
+
+    /// <summary>Must be held while using <see cref="Checks"/>.</summary>
+    public SemaphoreSlim ChecksLock { get; } = new(1, 1);
+
+    public LiveCluster Cluster => cluster;
+
+    /// <summary>When nodes and guests were last evaluated, or null before the first evaluation.</summary>
+    public DateTimeOffset? LastEvaluatedAt { get; private set; }
+
+    /// <summary>
+    /// Whether problems from before the server started have been rechecked, so that the alerts are current.
+    /// </summary>
+    public bool IsSettled { get; set; }
+
+    public bool FirstChecksStarted { get; set; }
+
+    public bool FirstFileSystemReadStarted { get; set; }
+
+    public ThresholdEvaluator Thresholds => thresholdEvaluator;
+    public PeriodicChecks Checks => checks;
+
+    /// <summary>Evaluates nodes and guests. Not thread-safe.</summary>
+    public EvaluationResult? Evaluate(EvaluationContext context)
+    {
+        while (_probeResults.TryDequeue(out var applyResult))
+        {
+            applyResult();
+        }
+
+        var result = tracker.Evaluate(cluster.Current.View, context);
+        if (result is not null)
+        {
+            LastEvaluatedAt = context.Now;
+        }
+
+        foreach (var request in result?.ProbeRequests ?? [])
+        {
+            tracker.BeginProbe(request.Guest.Vmid);
+            _ = ProbeAsync(request, _disposed.Token);
+        }
+
+        return result;
+    }
+
+    // The source is not disposed, because running probes still hold its token.
+    public void Dispose() => _disposed.Cancel();
+
+    private async Task ProbeAsync(GuestProbeRequest request, CancellationToken cancellationToken)
+    {
+        var (vmid, stopInfo, isIntentional) = (request.Guest.Vmid, GuestStopAnalysis.Unknown, false);
+        try
+        {
+            await _probeSlots.WaitAsync(cancellationToken);
+            var probe = QueryNodeAsync();
+            // Release the slot early, so that an unresponsive node does not block other probes.
+            await Task.WhenAny(probe, Task.Delay(MaxProbeSlotTime, TimeProvider.System, cancellationToken));
+            _probeSlots.Release();
+            await probe;
+        }
+        catch (OperationCanceledException)
+        {
+            // The cluster is no longer monitored.
+        }
+        finally
+        {
+            // The tracker waits for a result, so always deliver one.
+            _probeResults.Enqueue(() =>
+            {
+                if (request.IsHalted)
+                {
+                    tracker.CompleteProbe(vmid, isIntentional);
+                }
+                else
+                {
+                    tracker.CompleteProbe(vmid, stopInfo);
+                }
+            });
+            onProbeCompleted();
+        }
+
+        async Task QueryNodeAsync()
+        {
+            if (request.IsHalted)
+            {
+                isIntentional = await stopAnalyzer.WasPausedByUserAsync(cluster, request.Guest, cancellationToken);
+            }
+            else
+            {
+                stopInfo = await stopAnalyzer.AnalyzeAsync(cluster, request.Guest, cancellationToken);
+            }
+        }
+    }
+}

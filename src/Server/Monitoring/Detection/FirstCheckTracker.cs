@@ -1,0 +1,25 @@
+using System.Collections.Concurrent;
+using System.Runtime.CompilerServices;
+using Jarvis.Server.Clusters.State;
+
+namespace Jarvis.Server.Monitoring.Detection;
+
+/// <summary>The groups of checks that must each run once before a cluster can be called healthy.</summary>
+internal enum CheckTier
+{
+    Status,
+    Thresholds,
+    Routine,
+    Background,
+}
+
+/// <summary>Tracks which tiers have checked a cluster and stored their alerts since its monitoring started.</summary>
+internal sealed class FirstCheckTracker
+{
+    private readonly ConditionalWeakTable<LiveCluster, ConcurrentDictionary<CheckTier, bool>> _finished = [];
+
+    public void Record(LiveCluster cluster, CheckTier tier) => _finished.GetOrCreateValue(cluster)[tier] = true;
+
+    public bool HaveFinished(LiveCluster cluster) =>
+        Enum.GetValues<CheckTier>().All(_finished.GetOrCreateValue(cluster).ContainsKey);
+}

@@ -1,0 +1,248 @@
+using Jarvis.Server.Clusters.Queries.Guests;
+using Jarvis.Server.Clusters.State;
+
+namespace Jarvis.Server.Monitoring.Detection;
+
+/// <summary>Tracks the state of one guest between evaluations.</summary>
+internal sealed class GuestTracker
+{
+    public const int CrashLoopCount = 3;
+    public static readonly TimeSpan CrashLoopWindow = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan GraceAfterTask = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan GraceAfterBoot = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan GraceForHa = TimeSpan.FromMinutes(3);
+    private static readonly TimeSpan ProbeTimeout = TimeSpan.FromSeconds(15);
+
+    /// <summary>How long the cluster resource list may still show a restarted guest as stopped.</summary>
+    private static readonly TimeSpan MaxListLag = TimeSpan.FromSeconds(30);
+
+    public TrackedGuestState State { get; private set; } = TrackedGuestState.New;
+    public string? Lock { get; set; }
+    public int MissedPolls { get; set; }
+
+    /// <summary>The monotonic time at which the guest stopped, halted or became unreachable.</summary>
+    public TimeSpan ChangedAt { get; private set; }
+    public DateTimeOffset ChangedAtUtc { get; private set; }
+
+    /// <summary>A description of the task or event that interrupted the guest.</summary>
+    public string? InterruptedBy { get; private set; }
+    public GuestStopAnalysis? StopInfo { get; private set; }
+
+    /// <summary>The QEMU status that explains why the guest is halted.</summary>
+    public string? Halt { get; private set; }
+    public bool IsAfterNodeBoot { get; private set; }
+    public List<TimeSpan> Crashes { get; } = [];
+    private TimeSpan _graceUntil;
+    private bool _stoppedWithNode;
+    private bool _probeRequested;
+    private bool _pauseIsIntentional;
+    private TimeSpan _investigatingSince;
+
+    /// <summary>The guest was down when the server stopped, and has not been rechecked since.</summary>
+    public bool IsRestored { get; private set; }
+
+    /// <summary>
+    /// A guest that is still down after a crash loop stays in the loop: it has had no new crashes only because it was
+    /// not started.
+    /// </summary>
+    public bool IsInCrashLoop(TimeSpan at)
+    {
+        if (State is TrackedGuestState.Crashed or TrackedGuestState.Investigating && Crashes.Count >= CrashLoopCount)
+        {
+            return true;
+        }
+
+        Crashes.RemoveAll(c => at - c > CrashLoopWindow);
+        return Crashes.Count >= CrashLoopCount;
+    }
+
+    /// <summary>Restores the state from an alert that was active when the server stopped.</summary>
+    public void Restore(
+        TrackedGuestState state,
+        int crashes,
+        GuestStopAnalysis? stopInfo,
+        TimeSpan at,
+        DateTimeOffset now
+    )
+    {
+        (State, StopInfo, ChangedAt, ChangedAtUtc) = (state, stopInfo, at, now);
+        Crashes.AddRange(Enumerable.Repeat(at, crashes));
+        // A user may have started the guest and shut it down in the meantime.
+        IsRestored = state is TrackedGuestState.Crashed;
+    }
+
+    /// <summary>Restores the state of a halted guest.</summary>
+    public void Restore(string? halt, TimeSpan at, DateTimeOffset now)
+    {
+        Restore(TrackedGuestState.Halted, 0, null, at, now);
+        Halt = halt;
+    }
+
+    /// <summary>Whether the guest is paused and a probe is still finding out if that was intentional.</summary>
+    public bool IsProbePending(TimeSpan at) => !HaltReasons.IsFault(Halt) && at <= _graceUntil;
+
+    /// <param name="guest">The current state of the guest.</param>
+    /// <param name="observed">Its simplified status.</param>
+    /// <param name="explanation">The explanation from tasks and maintenance windows.</param>
+    /// <param name="at">The monotonic time.</param>
+    /// <param name="now">The wall-clock time.</param>
+    /// <returns>Whether the guest has just stopped or halted and needs a probe.</returns>
+    public bool Update(
+        GuestView guest,
+        ObservedGuestState observed,
+        (DowntimeReason Reason, string? InWords) explanation,
+        TimeSpan at,
+        DateTimeOffset now
+    )
+    {
+        if (guest.Halt is { } halt)
+        {
+            // A fault is never intentional, even if the guest was paused before or was never seen running.
+            if (HaltReasons.IsFault(halt) && halt != Halt && State is TrackedGuestState.Off or TrackedGuestState.New)
+            {
+                State = TrackedGuestState.Running;
+            }
+
+            Halt = halt;
+        }
+
+        var (previous, reason) = (State, DetermineReason(guest, explanation, at));
+        State = GuestTransitions.Next(previous, observed, reason);
+        if (State == previous)
+        {
+            var needsProbe = IsRestored && !_probeRequested;
+            _probeRequested |= needsProbe;
+            return needsProbe;
+        }
+
+        IsRestored = false;
+        _stoppedWithNode = reason is DowntimeReason.NodeShutdown;
+        if (
+            previous is TrackedGuestState.Running or TrackedGuestState.New
+            || State is TrackedGuestState.Running or TrackedGuestState.Unreachable
+        )
+        {
+            (ChangedAt, ChangedAtUtc) = (at, now);
+        }
+
+        switch (State)
+        {
+            case TrackedGuestState.Running:
+                (StopInfo, Halt, InterruptedBy, IsAfterNodeBoot) = (null, null, null, false);
+                break;
+            case TrackedGuestState.Interrupted:
+                // A node can reboot between two polls without being seen offline.
+                IsAfterNodeBoot =
+                    previous is TrackedGuestState.Unreachable
+                    || explanation.InWords?.StartsWith(TaskNames.Describe("startall", ""), StringComparison.Ordinal)
+                        is true;
+                InterruptedBy = IsAfterNodeBoot ? $"the boot of {guest.Node}" : explanation.InWords ?? "an HA restart";
+                _graceUntil =
+                    at
+                    + (
+                        IsAfterNodeBoot ? GraceAfterBoot
+                        : explanation.Reason is DowntimeReason.Temporary ? GraceAfterTask
+                        : GraceForHa
+                    );
+                break;
+            case TrackedGuestState.Off:
+                // An intentional stop resets the crash count.
+                Crashes.Clear();
+                break;
+            case TrackedGuestState.Crashed:
+                Crashes.Add(at);
+                break;
+            case TrackedGuestState.Investigating or TrackedGuestState.Halted:
+                (StopInfo, _pauseIsIntentional) = (null, false);
+                _investigatingSince = at;
+                _graceUntil = at + ProbeTimeout;
+                return State is TrackedGuestState.Investigating || !HaltReasons.IsFault(Halt);
+        }
+
+        return false;
+    }
+
+    /// <summary>Suppresses alerts until the probe that has just started completes.</summary>
+    public void BeginProbe() => _graceUntil = TimeSpan.MaxValue;
+
+    public void CompleteProbe(GuestStopAnalysis stopInfo)
+    {
+        StopInfo = (IsRestored, StopInfo?.Cause, stopInfo.Cause) switch
+        {
+            // A guest that crashed and was later shut down from inside must have been restarted in between.
+            (true, GuestStopCause.Crashed, GuestStopCause.ShutDownFromInside) => stopInfo with
+            {
+                Cause = GuestStopCause.Requested,
+            },
+            (true, _, GuestStopCause.Unknown) => StopInfo,
+            _ => stopInfo,
+        };
+        IsRestored = false;
+    }
+
+    public void CompleteProbe(bool isIntentional) =>
+        (_pauseIsIntentional, _graceUntil) = (isIntentional, TimeSpan.MinValue);
+
+    private DowntimeReason DetermineReason(
+        GuestView guest,
+        (DowntimeReason Reason, string? InWords) explanation,
+        TimeSpan at
+    )
+    {
+        if (State is TrackedGuestState.Off)
+        {
+            return _stoppedWithNode ? DowntimeReason.NodeShutdown : DowntimeReason.None;
+        }
+
+        if (explanation.Reason is DowntimeReason.NodeShutdown)
+        {
+            return DowntimeReason.NodeShutdown;
+        }
+
+        if (
+            explanation.Reason is DowntimeReason.Requested
+            || guest.Status is GuestStatus.Suspended
+            || guest.Halt is HaltReasons.Asleep
+            || guest.HaState is "stopped" or "request_stop" or "disabled"
+        )
+        {
+            return DowntimeReason.Requested;
+        }
+
+        switch (State)
+        {
+            case TrackedGuestState.Interrupted when HaltReasons.IsFault(guest.Halt):
+                return DowntimeReason.Overdue;
+            case TrackedGuestState.Interrupted when explanation.Reason is DowntimeReason.Temporary:
+                _graceUntil = _graceUntil > at + GraceAfterTask ? _graceUntil : at + GraceAfterTask;
+                return DowntimeReason.Temporary;
+            case TrackedGuestState.Interrupted:
+                return at > _graceUntil ? DowntimeReason.Overdue : DowntimeReason.Temporary;
+            case TrackedGuestState.Investigating when explanation.Reason is DowntimeReason.Temporary:
+                return DowntimeReason.Temporary;
+            case TrackedGuestState.Investigating:
+                return StopInfo switch
+                {
+                    // If the node rebooted, the stop request came from the node's own shutdown.
+                    { Cause: GuestStopCause.Requested } when !IsAfterNodeBoot => DowntimeReason.Requested,
+                    // A guest without "Start at boot" is expected to stay off after its node reboots.
+                    { StartsOnBoot: false } when IsAfterNodeBoot => DowntimeReason.Requested,
+                    { Cause: GuestStopCause.ShutDownFromInside } when InterruptedBy is null => DowntimeReason.Requested,
+                    { IsRunningAgain: true } when at - _investigatingSince <= MaxListLag => DowntimeReason.None,
+                    null when at <= _graceUntil => DowntimeReason.None,
+                    _ => DowntimeReason.Crashed,
+                };
+            case TrackedGuestState.Crashed when StopInfo is { Cause: GuestStopCause.Requested } && !IsAfterNodeBoot:
+            case TrackedGuestState.Halted when _pauseIsIntentional && !HaltReasons.IsFault(guest.Halt):
+                return DowntimeReason.Requested;
+            case TrackedGuestState.Running
+                when explanation.Reason is not DowntimeReason.Temporary
+                    && guest.Status is not GuestStatus.Paused
+                    && guest.HaState is { Length: > 0 } and not ("ignored" or "error"):
+                // HA restarts the guest on this node or another.
+                return DowntimeReason.Temporary;
+            default:
+                return explanation.Reason;
+        }
+    }
+}

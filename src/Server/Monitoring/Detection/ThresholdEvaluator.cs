@@ -1,0 +1,720 @@
+using System.Globalization;
+using Jarvis.Server.Clusters.Queries.Guests;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+
+namespace Jarvis.Server.Monitoring.Detection;
+
+/// <summary>
+/// Evaluates the metrics of one cluster against their thresholds. Stateful: use one instance per cluster.
+/// </summary>
+internal sealed class ThresholdEvaluator(
+    string cluster,
+    IReadOnlyList<Alert> active,
+    Func<int, FileSystemUsage?>? getVmFileSystems = null
+)
+{
+    private static readonly TimeSpan CpuAverageWindow = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan MinCpuAverageWindow = TimeSpan.FromMinutes(4);
+    private static readonly TimeSpan MaxUnknownDuration = TimeSpan.FromMinutes(10);
+    private static readonly string[] DelayedKinds = [AlertKinds.Cpu, AlertKinds.Load, AlertKinds.Temperature];
+    private static readonly TimeSpan StaleLockAge = TimeSpan.FromMinutes(10);
+    private readonly Dictionary<(string Measure, string Target), ThresholdState> _states = [];
+    private readonly Dictionary<(string Kind, string Target), AlertSeverity> _restoredSeverities = active
+        .Where(a => a.Cluster == cluster)
+        .ToDictionary(a => (a.Kind, a.Target), a => a.Severity);
+    private readonly Dictionary<string, Queue<(TimeSpan At, double Cpu)>> _cpuSamples = new(StringComparer.Ordinal);
+
+    /// <summary>
+    /// Breaches of metrics that nodes may report late, each with the time since which its value has been unknown.
+    /// </summary>
+    private readonly Dictionary<
+        (string Kind, string Target),
+        (AlertCondition Wrong, TimeSpan? Since)
+    > _delayedConditions = active
+        .Where(a => a.Cluster == cluster && DelayedKinds.Contains(a.Kind))
+        .ToDictionary(
+            a => (a.Kind, a.Target),
+            a =>
+                (
+                    new AlertCondition(a.Kind, a.Target, a.Node, a.Name, a.Severity, a.Summary, a.Why)
+                    {
+                        HasVolatileSummary = true,
+                    },
+                    (TimeSpan?)null
+                )
+        );
+
+    /// <summary>Disk alerts from before the server started. That of a VM holds until its agent has been read.</summary>
+    private readonly Dictionary<string, Alert> _diskAlerts = active
+        .Where(a => a.Cluster == cluster && a.Kind is AlertKinds.Disk)
+        .ToDictionary(a => a.Target);
+    private readonly Dictionary<int, TimeSpan> _lockedSince = [];
+    private readonly Dictionary<string, int> _unavailableCounts = new(StringComparer.Ordinal);
+    private readonly Dictionary<int, string> _targetIds = [];
+
+    /// <summary>The alert kinds that this class evaluates.</summary>
+    public static IReadOnlySet<string> HandledKinds { get; } =
+        new HashSet<string>
+        {
+            AlertKinds.Cpu,
+            AlertKinds.Load,
+            AlertKinds.Memory,
+            AlertKinds.Disk,
+            AlertKinds.StorageFull,
+            AlertKinds.StorageOffline,
+            AlertKinds.Temperature,
+            AlertKinds.HighAvailability,
+            AlertKinds.StaleLock,
+            AlertKinds.StuckTask,
+        };
+
+    /// <summary>
+    /// Returns the current conditions, or null if the cluster is unreachable or has not been read yet.
+    /// </summary>
+    public IReadOnlyList<AlertCondition>? Evaluate(
+        ClusterView view,
+        MonitorSettings settings,
+        EvaluationContext context
+    )
+    {
+        if (view.Header is { BlindSince: not null } or { ObservedAt: null })
+        {
+            return null;
+        }
+
+        List<AlertCondition> conditions = [];
+        foreach (var node in view.Nodes)
+        {
+            if (node is { Status: NodeStatus.Online, Missing: false })
+            {
+                CheckNode(view, node, settings, context, conditions);
+            }
+            else
+            {
+                _cpuSamples.Remove(node.Name);
+                foreach (var kind in DelayedKinds)
+                {
+                    _delayedConditions.Remove((kind, $"node/{node.Name}"));
+                }
+            }
+        }
+
+        foreach (var guest in view.Guests)
+        {
+            if (!guest.Template && !guest.Missing)
+            {
+                CheckGuest(view, guest, settings, context, conditions);
+            }
+        }
+
+        foreach (var storage in view.Storages)
+        {
+            CheckStorage(view, storage, settings, context, conditions);
+        }
+
+        foreach (var task in view.Tasks)
+        {
+            if (task.State is TaskState.Running && !IsConsole(task.Type))
+            {
+                CheckTask(view, task, settings, context, conditions);
+            }
+        }
+
+        return conditions;
+    }
+
+    private void CheckNode(
+        ClusterView view,
+        NodeView node,
+        MonitorSettings settings,
+        EvaluationContext context,
+        List<AlertCondition> conditions
+    )
+    {
+        var resource = new Target($"node/{node.Name}", node.Name, node.Name, null);
+        CheckDelayedThreshold(
+            Measure.NodeCpu,
+            GetAverageCpu(node, context.Elapsed) * 100,
+            "CPU usage, 5-minute average",
+            v => $"CPU usage on {node.Name} is {v}."
+        );
+        CheckDelayedThreshold(
+            Measure.NodeLoad,
+            node is { Load: [_, var load, ..], MaxCpu: > 0 and var cores } ? load / cores : null,
+            "load per core, 5-minute average",
+            v => $"The load average on {node.Name} is {v}."
+        );
+        CheckNodeMemory(view, node, resource, settings, context, conditions);
+        if (GetPercent(node.RootUsed, node.RootTotal) is { } root)
+        {
+            CheckThreshold(Measure.NodeDisk, resource, root, "root file system used", v =>
+                $"The root file system of {node.Name} is {v} full."
+            );
+        }
+
+        CheckDelayedThreshold(Measure.Temperature, node.Temperature, "CPU temperature", v =>
+            $"The CPU temperature on {node.Name} is {v}."
+        );
+
+        void CheckThreshold(
+            Measure measure,
+            Target target,
+            double value,
+            string label,
+            Func<string, string> formatSummary
+        ) => this.CheckThreshold(view, measure, target, value, label, formatSummary, settings, context, conditions);
+
+        // An overloaded node responds late, and there is no average right after startup, so keep the previous result
+        // for a while.
+        void CheckDelayedThreshold(Measure measure, double? value, string label, Func<string, string> formatSummary)
+        {
+            var (key, count) = ((measure.Kind, resource.Id), conditions.Count);
+            var wasBreached = _delayedConditions.Remove(key, out var previous);
+            var since = previous.Since ?? context.Elapsed;
+            if (value is { } currentValue)
+            {
+                CheckThreshold(measure, resource, currentValue, label, formatSummary);
+            }
+            else if (wasBreached && context.Elapsed - since < MaxUnknownDuration)
+            {
+                conditions.Add(previous.Wrong);
+            }
+
+            if (conditions.Count > count)
+            {
+                _delayedConditions[key] = (conditions[^1], value is null ? since : null);
+            }
+        }
+    }
+
+    private void CheckNodeMemory(
+        ClusterView view,
+        NodeView node,
+        Target target,
+        MonitorSettings settings,
+        EvaluationContext context,
+        List<AlertCondition> conditions
+    )
+    {
+        if (GetPercent(node.MemoryWithoutArc(), node.MaxMemory) is not { } memory)
+        {
+            return;
+        }
+
+        var count = conditions.Count;
+        CheckThreshold(
+            view,
+            Measure.NodeMemory,
+            target,
+            memory,
+            node.ArcSize > 0 ? "memory used, without the ZFS cache" : "memory used",
+            v => $"Memory usage on {node.Name} is {v}.",
+            settings,
+            context,
+            conditions,
+            isProvisional: node.IsArcPending
+        );
+        if (
+            conditions.Count > count
+            && node.ArcSize is null
+            && view.Storages.Any(s => s.Type is "zfspool" && s.Node == node.Name)
+        )
+        {
+            conditions[^1] = conditions[^1] with
+            {
+                Evidence =
+                [
+                    .. conditions[^1].Evidence,
+                    new(
+                        "ZFS cache (ARC)",
+                        "counted as used; its size is unknown (Proxmox VE reports it from version 9 on)"
+                    ),
+                ],
+            };
+        }
+    }
+
+    private void CheckGuest(
+        ClusterView view,
+        GuestView guest,
+        MonitorSettings settings,
+        EvaluationContext context,
+        List<AlertCondition> conditions
+    )
+    {
+        if (!_targetIds.TryGetValue(guest.Vmid, out var id))
+        {
+            _targetIds[guest.Vmid] = id = $"guest/{guest.Vmid}";
+        }
+
+        var resource = new Target(id, guest.Name, guest.Node, guest.Vmid);
+        if (guest.Status is GuestStatus.Running)
+        {
+            // Proxmox's figure for a VM includes the guest's page cache or is the host's view, so it is often high on a
+            // healthy VM. It is checked only if the VM has its own threshold.
+            var isMonitored =
+                guest.Type is GuestType.Container || settings.HasOverride(Measure.GuestMemory, cluster, id);
+            if (isMonitored && GetPercent(guest.Memory, guest.MaxMemory) is { } memory)
+            {
+                CheckThreshold(
+                    view,
+                    Measure.GuestMemory,
+                    resource,
+                    memory,
+                    "memory used",
+                    v => $"Memory usage of {resource.DisplayName} is {v}.",
+                    settings,
+                    context,
+                    conditions
+                );
+            }
+
+            if (GetPercent(guest.Disk, guest.MaxDisk) is { } disk)
+            {
+                CheckThreshold(
+                    view,
+                    Measure.GuestDisk,
+                    resource,
+                    disk,
+                    "root file system used",
+                    v => $"The disk of {resource.DisplayName} is {v} full.",
+                    settings,
+                    context,
+                    conditions
+                );
+            }
+        }
+
+        if (guest is { Type: GuestType.Vm, Status: GuestStatus.Running or GuestStatus.Paused })
+        {
+            CheckVmFileSystems(view, guest, resource, settings, context, conditions);
+        }
+        else if (_diskAlerts.Count > 0)
+        {
+            _diskAlerts.Remove(id);
+        }
+
+        if (guest.HaState is "error")
+        {
+            conditions.Add(
+                new(
+                    AlertKinds.HighAvailability,
+                    id,
+                    guest.Node,
+                    resource.DisplayName,
+                    AlertSeverity.Critical,
+                    $"{resource.DisplayName} is in the HA error state. HA has stopped trying to start it.",
+                    [new("state", "error", "started")]
+                )
+            );
+        }
+
+        if (_restoredSeverities.Count > 0 && _restoredSeverities.Remove((AlertKinds.StaleLock, id)))
+        {
+            _lockedSince[guest.Vmid] = context.Elapsed - StaleLockAge;
+        }
+
+        if (guest.Lock is null or "suspended")
+        {
+            if (_lockedSince.Count > 0)
+            {
+                _lockedSince.Remove(guest.Vmid);
+            }
+
+            return;
+        }
+
+        if (IsHeldByTask(view, guest))
+        {
+            _lockedSince[guest.Vmid] = context.Elapsed;
+        }
+        else if (!_lockedSince.TryGetValue(guest.Vmid, out var since))
+        {
+            _lockedSince[guest.Vmid] = context.Elapsed;
+        }
+        else if (context.Elapsed - since >= StaleLockAge)
+        {
+            conditions.Add(
+                new(
+                    AlertKinds.StaleLock,
+                    id,
+                    guest.Node,
+                    resource.DisplayName,
+                    AlertSeverity.Warning,
+                    $"{resource.DisplayName} is locked ({guest.Lock}), but no task is running on it.",
+                    [new("lock", guest.Lock), new("without a task for", "10 minutes", "10 minutes")]
+                )
+            );
+        }
+    }
+
+    private void CheckVmFileSystems(
+        ClusterView view,
+        GuestView guest,
+        Target target,
+        MonitorSettings settings,
+        EvaluationContext context,
+        List<AlertCondition> conditions
+    )
+    {
+        if (getVmFileSystems?.Invoke(guest.Vmid) is not { } usage)
+        {
+            if (_diskAlerts.TryGetValue(target.Id, out var alert))
+            {
+                conditions.Add(
+                    new(alert.Kind, alert.Target, alert.Node, alert.Name, alert.Severity, alert.Summary, alert.Why)
+                );
+            }
+
+            return;
+        }
+
+        _diskAlerts.Remove(target.Id);
+        if (usage.Fullest is { } fullest && GetPercent(fullest.UsedBytes, fullest.TotalBytes) is { } used)
+        {
+            var mountPoint = SafeMountPoint(fullest.MountPoint);
+            CheckThreshold(
+                view,
+                Measure.GuestDisk,
+                target,
+                used,
+                $"{mountPoint} used",
+                v => $"The file system {mountPoint} of {target.DisplayName} is {v} full.",
+                settings,
+                context,
+                conditions
+            );
+        }
+    }
+
+    /// <summary>The guest chooses this text, and alerts reach notifications and model prompts.</summary>
+    internal static string SafeMountPoint(string mountPoint) =>
+        string.Concat(
+            mountPoint
+                .Take(48)
+                .Select(c => char.IsAsciiLetterOrDigit(c) || c is '/' or '\\' or ':' or '.' or '-' ? c : '_')
+        );
+
+    private void CheckStorage(
+        ClusterView view,
+        StorageView storage,
+        MonitorSettings settings,
+        EvaluationContext context,
+        List<AlertCondition> conditions
+    )
+    {
+        var resource = new Target($"storage/{storage.Id}", storage.Id, storage.Node, null);
+        if (GetPercent(storage.Used, storage.Total) is { } used)
+        {
+            CheckThreshold(
+                view,
+                Measure.Storage,
+                resource,
+                used,
+                "space used",
+                v => $"Storage {storage.Id} is {v} full.",
+                settings,
+                context,
+                conditions
+            );
+        }
+
+        if (
+            storage is { Missing: false, Status: StorageStatus.Available }
+            && FindInactiveNodes(storage, view, context) is [_, ..] inactiveNodes
+        )
+        {
+            CheckPartlyUnavailable(storage, resource, inactiveNodes, conditions);
+            return;
+        }
+
+        var isUnknown = storage is { Missing: false, Status: StorageStatus.Unknown };
+        // The storages of an unreachable or removed node are simply unknown. An online node that reports an unknown
+        // status has lost the storage.
+        if (
+            storage is { Missing: false, Status: StorageStatus.Available }
+            || storage.Status is StorageStatus.Unknown
+                && !view.Nodes.Any(n => n.Status is NodeStatus.Online && n.Name == (storage.Node ?? storage.QueryNode))
+        )
+        {
+            if (_unavailableCounts.Count > 0)
+            {
+                _unavailableCounts.Remove(storage.Id);
+            }
+
+            _restoredSeverities.Remove((AlertKinds.StorageOffline, resource.Id));
+            return;
+        }
+
+        // A single failed poll may have coincided with mounting the storage.
+        var unavailableCount = _unavailableCounts[storage.Id] = _unavailableCounts.GetValueOrDefault(storage.Id) + 1;
+        if (context.FindMaintenance(resource.Id, storage.Node) is not null)
+        {
+            // A storage that was removed during maintenance raises no alert, even after the window, until it is listed
+            // again.
+            if (!storage.Missing)
+            {
+                return;
+            }
+
+            _unavailableCounts[storage.Id] = int.MinValue;
+            _restoredSeverities.Remove((AlertKinds.StorageOffline, resource.Id));
+            return;
+        }
+
+        if (
+            unavailableCount < (isUnknown ? 4 : 2)
+            && !_restoredSeverities.ContainsKey((AlertKinds.StorageOffline, resource.Id))
+        )
+        {
+            return;
+        }
+
+        conditions.Add(
+            new(
+                AlertKinds.StorageOffline,
+                resource.Id,
+                storage.Node,
+                storage.Id,
+                storage.Missing ? AlertSeverity.Warning : AlertSeverity.Critical,
+                storage.Missing
+                    ? $"Storage {storage.Id} is no longer listed."
+                    : $"Storage {storage.Id} is not available.",
+                [
+                    new(
+                        "state",
+                        storage.Missing ? "not listed"
+                            : isUnknown ? "unknown to its node"
+                            : "unavailable",
+                        "available"
+                    ),
+                ]
+            )
+        );
+    }
+
+    /// <summary>Online nodes outside maintenance on which a shared storage is configured but not active.</summary>
+    private static List<string> FindInactiveNodes(StorageView storage, ClusterView view, EvaluationContext context) =>
+        [
+            .. storage
+                .OnNodes.Where(on =>
+                    on.Status is not StorageStatus.Available
+                    && view.Nodes.Any(n => n.Name == on.Node && n.Status is NodeStatus.Online)
+                    && context.FindMaintenance($"storage/{storage.Id}", on.Node) is null
+                )
+                .Select(on => on.Node),
+        ];
+
+    private void CheckPartlyUnavailable(
+        StorageView storage,
+        Target target,
+        List<string> nodes,
+        List<AlertCondition> conditions
+    )
+    {
+        // A node that has just booted needs a moment to mount the storage.
+        var unavailableCount = _unavailableCounts[storage.Id] =
+            Math.Max(0, _unavailableCounts.GetValueOrDefault(storage.Id)) + 1;
+        if (unavailableCount < 4 && !_restoredSeverities.ContainsKey((AlertKinds.StorageOffline, target.Id)))
+        {
+            return;
+        }
+
+        conditions.Add(
+            new(
+                AlertKinds.StorageOffline,
+                target.Id,
+                nodes is [var only] ? only : null,
+                storage.Id,
+                AlertSeverity.Critical,
+                $"Storage {storage.Id} is not available on {string.Join(", ", nodes)}.",
+                [.. nodes.Select(node => new Evidence($"state on {node}", "not active", "available"))]
+            )
+        );
+    }
+
+    private void CheckTask(
+        ClusterView view,
+        TaskView task,
+        MonitorSettings settings,
+        EvaluationContext context,
+        List<AlertCondition> conditions
+    )
+    {
+        var guest = int.TryParse(task.Target, NumberStyles.None, CultureInfo.InvariantCulture, out var vmid)
+            ? ClusterSnapshot.Find(view.Guests, g => g.Vmid.CompareTo(vmid))
+            : null;
+        var resource = guest is null
+            ? new Target($"node/{task.Node}", task.Node, task.Node, null)
+            : new($"guest/{vmid}", guest.Name, task.Node, vmid);
+        if (conditions.Any(w => w.Kind == AlertKinds.StuckTask && w.Target == resource.Id))
+        {
+            return;
+        }
+
+        CheckThreshold(
+            view,
+            Measure.TaskHours,
+            resource,
+            Math.Max(0, (context.Now - task.StartedAt).TotalHours),
+            "running for",
+            v => $"{TaskNames.Describe(task.Type, task.Target)} on {task.Node} has been running for {v}.",
+            settings,
+            context,
+            conditions
+        );
+    }
+
+    private void CheckThreshold(
+        ClusterView view,
+        Measure measure,
+        Target resource,
+        double value,
+        string label,
+        Func<string, string> formatSummary,
+        MonitorSettings settings,
+        EvaluationContext context,
+        List<AlertCondition> conditions,
+        bool isProvisional = false
+    )
+    {
+        var threshold = settings.GetThreshold(measure, cluster, resource.Id);
+        var hasState = _states.TryGetValue((measure.Name, resource.Id), out var state);
+        if (!hasState)
+        {
+            if (_restoredSeverities.TryGetValue((measure.Kind, resource.Id), out var severity))
+            {
+                state = ThresholdState.FromSeverity(severity);
+            }
+            else if (value < threshold.Warning && !(value >= threshold.Critical))
+            {
+                return;
+            }
+        }
+
+        // A maintenance window suppresses the alert completely. A task may never end, so it only delays the alert.
+        if (
+            state.Severity is null
+            && value >= threshold.Warning
+            && context.FindMaintenance(resource.Id, resource.Node) is not null
+        )
+        {
+            return;
+        }
+
+        var heavyTask =
+            value < threshold.Warning || !measure.RisesWithTasks
+                ? null
+                : RecentTaskTracker.FindHeavyTask(view, resource.Node!, resource.Vmid);
+        state = state.Next(measure, threshold, value, context.Elapsed, heavyTask is not null || isProvisional);
+        _restoredSeverities.Remove((measure.Kind, resource.Id));
+        if (state.IsIdle)
+        {
+            _states.Remove((measure.Name, resource.Id));
+        }
+        else
+        {
+            _states[(measure.Name, resource.Id)] = state;
+        }
+
+        if (state.Severity is not { } currentSeverity)
+        {
+            return;
+        }
+
+        conditions.Add(
+            new(
+                measure.Kind,
+                resource.Id,
+                resource.Node,
+                resource.DisplayName,
+                currentSeverity,
+                formatSummary(FormatValue(value, measure)),
+                CreateEvidence(measure, threshold, value, label, currentSeverity)
+            )
+            {
+                HasVolatileSummary = true,
+            }
+        );
+    }
+
+    internal static IReadOnlyList<Evidence> CreateEvidence(
+        Measure measure,
+        AlertThreshold threshold,
+        double value,
+        string label,
+        AlertSeverity currentSeverity
+    ) =>
+        [
+            new(
+                label,
+                FormatValue(value, measure),
+                FormatValue(
+                    (currentSeverity is AlertSeverity.Critical ? threshold.Critical : threshold.Warning) ?? 0,
+                    measure
+                )
+            ),
+            new(
+                "sustained for",
+                threshold.ForMinutes switch
+                {
+                    null => "2 checks",
+                    0 => "1 check",
+                    var minutes => string.Create(CultureInfo.InvariantCulture, $"{minutes} minutes"),
+                }
+            ),
+        ];
+
+    internal static string FormatValue(double value, Measure measure) =>
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $"{(measure.MaxThreshold > 100 || measure.Unit == "%" ? Math.Round(value) : Math.Round(value, 1))} {measure.Unit}"
+        );
+
+    private double? GetAverageCpu(NodeView node, TimeSpan at)
+    {
+        if (node.Cpu is not { } cpu)
+        {
+            return null;
+        }
+
+        if (!_cpuSamples.TryGetValue(node.Name, out var samples))
+        {
+            _cpuSamples[node.Name] = samples = new();
+        }
+
+        samples.Enqueue((at, cpu));
+        while (at - samples.Peek().At > CpuAverageWindow)
+        {
+            samples.Dequeue();
+        }
+
+        return at - samples.Peek().At >= MinCpuAverageWindow ? samples.Average(k => k.Cpu) : null;
+    }
+
+    private static bool IsHeldByTask(ClusterView view, GuestView guest)
+    {
+        var vmidText = guest.Vmid.ToString(CultureInfo.InvariantCulture);
+        return view.Tasks.Any(t =>
+            t.State is TaskState.Running
+            && (
+                t.Target == vmidText
+                || t.Node == guest.Node
+                    && (t.Target.Length == 0 || guest.Lock is "create" or "clone" && t.Type is "qmclone" or "vzclone")
+            )
+        );
+    }
+
+    private static bool IsConsole(string type) =>
+        type is "vncproxy" or "vncshell" or "spiceproxy" or "spiceshell" or "termproxy";
+
+    private static double? GetPercent(long? used, long? total) =>
+        total is > 0 && used is { } usedBytes ? 100.0 * usedBytes / total : null;
+
+    private readonly record struct Target(string Id, string Name, string? Node, int? Vmid)
+    {
+        public string DisplayName =>
+            Vmid is { } vmid ? string.Create(CultureInfo.InvariantCulture, $"{Name} ({vmid})") : Name;
+    }
+}

@@ -1,0 +1,59 @@
+using Jarvis.Server.Monitoring.Alerts;
+
+namespace Jarvis.Server.Monitoring.Detection;
+
+/// <summary>
+/// The state of one value against its thresholds, with hysteresis. Transitions are pure, so live evaluation and replay
+/// raise the same alerts.
+/// </summary>
+internal readonly record struct ThresholdState(
+    AlertSeverity? Severity,
+    AlertSeverity? PendingSeverity,
+    TimeSpan PendingSince,
+    int BreachCount,
+    TimeSpan? SuppressedSince
+)
+{
+    private const int BreachesBeforeAlert = 2;
+
+    /// <summary>The longest time for which a running task, such as a backup, can suppress an alert.</summary>
+    private static readonly TimeSpan MaxSuppression = TimeSpan.FromHours(2);
+
+    public static ThresholdState FromSeverity(AlertSeverity? severity) => new(severity, null, TimeSpan.Zero, 0, null);
+
+    public bool IsIdle => Severity is null && PendingSeverity is null;
+
+    /// <param name="measure">The measured quantity.</param>
+    /// <param name="threshold">The thresholds for this target.</param>
+    /// <param name="value">The current value.</param>
+    /// <param name="at">The monotonic time.</param>
+    /// <param name="isSuppressed">
+    /// Whether the high value has a known cause. This delays the alert for a limited time.
+    /// </param>
+    public ThresholdState Next(Measure measure, AlertThreshold threshold, double value, TimeSpan at, bool isSuppressed)
+    {
+        var sign = measure.LowIsBad ? -1 : 1;
+        var reached =
+            sign * value >= sign * threshold.Critical ? AlertSeverity.Critical
+            : Severity is AlertSeverity.Critical
+            && sign * value >= sign * (threshold.CriticalEnds ?? threshold.Critical)
+                ? AlertSeverity.Critical
+            : sign * value >= sign * threshold.Warning
+            || Severity is not null && sign * value >= sign * (threshold.WarningEnds ?? threshold.Warning)
+                ? AlertSeverity.Warning
+            : (AlertSeverity?)null;
+        if (reached is null || reached <= Severity)
+        {
+            return new(reached, null, at, 0, null);
+        }
+
+        var (since, breachCount) = PendingSeverity is null ? (at, 1) : (PendingSince, BreachCount + 1);
+        var suppressedSince = isSuppressed ? SuppressedSince ?? at : (TimeSpan?)null;
+        var hasLastedLongEnough = threshold.ForMinutes is { } minutes
+            ? at - since >= TimeSpan.FromMinutes(minutes)
+            : breachCount >= BreachesBeforeAlert;
+        return !hasLastedLongEnough || suppressedSince is { } suppressionStart && at - suppressionStart < MaxSuppression
+            ? new(Severity, reached, since, breachCount, suppressedSince)
+            : new(reached, null, at, 0, null);
+    }
+}

@@ -1,0 +1,52 @@
+using System.Text.Json.Serialization;
+using Jarvis.Server.Events;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Monitoring.Storage;
+
+namespace Jarvis.Server.Monitoring.HealthChecks;
+
+/// <summary>A recommendation from a health check. Unlike an alert, it does not mean that something is broken.</summary>
+public sealed record Finding : IProjectedEntry<Finding>
+{
+    /// <summary>A unique ID of 1 to 64 characters that is never reused.</summary>
+    public required string Id { get; init; }
+
+    /// <summary>The type of finding, such as <c>no-backup</c>.</summary>
+    public required string Kind { get; init; }
+    public required string Cluster { get; init; }
+
+    /// <summary><c>node/NAME</c> or <c>guest/VMID</c>.</summary>
+    public required string Target { get; init; }
+
+    /// <summary>A one-sentence description for users.</summary>
+    public required string Summary { get; init; }
+    public IReadOnlyList<Evidence> Why { get; init; } = [];
+
+    /// <summary>The priority, from 1 (highest) to 9 (lowest).</summary>
+    public required int Rank { get; init; }
+
+    /// <summary>The tool call that would fix it, if there is one.</summary>
+    public ProposedCall? Proposal { get; init; }
+    public required FindingState State { get; init; }
+    public required DateTimeOffset FoundAt { get; init; }
+    public string? By { get; init; }
+
+    /// <summary>The reason given for dismissing the finding.</summary>
+    public string? Reason { get; init; }
+
+    /// <summary>A dismissed finding stays open, so that the next health check does not report it again.</summary>
+    [JsonIgnore]
+    public bool IsOpen => State is not FindingState.Fixed;
+
+    public Finding? Shrink() => Why.Count == 0 ? null : this with { Why = [.. Why.Take(Why.Count / 2)] };
+}
+
+[JsonConverter(typeof(CamelCaseEnumConverter<FindingState>))]
+public enum FindingState
+{
+    New,
+    Accepted,
+    Dismissed,
+    Fixed,
+}

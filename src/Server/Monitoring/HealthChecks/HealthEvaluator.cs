@@ -1,0 +1,242 @@
+using System.Globalization;
+using Jarvis.Server.Clusters.Queries.Checks;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Incidents;
+
+namespace Jarvis.Server.Monitoring.HealthChecks;
+
+/// <summary>Everything that decides the health of one cluster.</summary>
+internal sealed record HealthInputs(ClusterSnapshot Snapshot)
+{
+    public bool IsPaused { get; init; }
+    public bool FirstChecksFinished { get; init; }
+    public bool IsStoreUnavailable { get; init; }
+    public IReadOnlyList<Alert> Alerts { get; init; } = [];
+    public IReadOnlyList<Incident> Incidents { get; init; } = [];
+    public IReadOnlyList<UncheckedItem> Unchecked { get; init; } = [];
+}
+
+/// <summary>Computes the health state of a cluster.</summary>
+internal static class HealthEvaluator
+{
+    public const int MaxListed = 50;
+    private const double NearlyFull = 0.9;
+    private const string WholeCluster = "cluster";
+
+    public static HealthDetails Evaluate(HealthInputs inputs)
+    {
+        var problems = FindProblems(inputs);
+        var fixes = inputs
+            .Incidents.Where(incident => incident is { State: IncidentState.Proposed, Proposal: not null })
+            .OrderBy(incident => incident.OpenedAt)
+            .Select(incident => new PendingFix(
+                incident.Id,
+                incident.Summary,
+                incident.Proposal!.InWords,
+                incident.Approval
+            ))
+            .ToList();
+        var (level, summary) = Summarize(inputs, problems);
+        var state = new HealthState(
+            inputs.Snapshot.View.Key,
+            level,
+            summary,
+            inputs.FirstChecksFinished,
+            problems.Count,
+            inputs.Alerts.Count,
+            inputs.Incidents.Count,
+            fixes.Count,
+            inputs.Unchecked.Count
+        );
+        return new(state, [.. problems.Take(MaxListed)], [.. fixes.Take(MaxListed)]);
+    }
+
+    private static (HealthLevel Level, string Summary) Summarize(HealthInputs inputs, List<HealthProblem> problems)
+    {
+        if (GetUnknownReason(inputs) is { } reason)
+        {
+            return (HealthLevel.Unknown, reason);
+        }
+
+        if (problems.Count > 0)
+        {
+            var more = problems.Count > 1 ? $" {Count(problems.Count - 1, "more problem")}." : "";
+            return (problems[0].Level, $"{problems[0].Title}.{more}");
+        }
+
+        if (inputs.IsStoreUnavailable)
+        {
+            return (HealthLevel.Unknown, "Alerts and incidents cannot be read.");
+        }
+
+        if (!inputs.FirstChecksFinished)
+        {
+            return (HealthLevel.Checking, "The first checks have not finished yet.");
+        }
+
+        var view = inputs.Snapshot.View;
+        if (view.Header.Quorate is null)
+        {
+            return (HealthLevel.Unknown, "The quorum state is unknown.");
+        }
+
+        var running = view.Guests.Count(guest => guest is { Status: GuestStatus.Running, Missing: false });
+        return (
+            HealthLevel.Healthy,
+            $"All is well: {Count(view.Nodes.Count, "node")} online, {Count(running, "guest")} running."
+        );
+    }
+
+    private static string? GetUnknownReason(HealthInputs inputs) =>
+        inputs.Snapshot.View switch
+        {
+            _ when inputs.IsPaused => "Monitoring of this cluster is paused.",
+            { Header.BlindSince: { } since } => $"The cluster has been unreachable since {since:u}.",
+            { Header.ObservedAt: null } => "The cluster has not been read yet.",
+            { Header.Access: { CanSeeNodes: false } or { CanSeeGuests: false } } =>
+                "The API token lacks the privileges to see the cluster.",
+            { Nodes.Count: 0 } => "No node is known yet.",
+            _ => null,
+        };
+
+    /// <summary>Returns one problem per kind and target, worst first.</summary>
+    private static List<HealthProblem> FindProblems(HealthInputs inputs)
+    {
+        var alertIds = inputs.Alerts.Select(alert => alert.Id).ToHashSet(StringComparer.Ordinal);
+        var incidentIds = inputs.Incidents.ToLookup(
+            incident => (incident.Kind, incident.Target),
+            incident => incident.Id
+        );
+        HashSet<(string Kind, string Target)> seen = [];
+        List<HealthProblem> problems = [];
+
+        foreach (var alert in inputs.Alerts)
+        {
+            if (alert.Cause is { } cause && alertIds.Contains(cause))
+            {
+                seen.Add((alert.Kind, alert.Target));
+            }
+            else
+            {
+                Add(alert.Kind, alert.Target, ToLevel(alert.Severity), alert.Summary);
+            }
+        }
+
+        // An incident stays open after its alert has cleared, until the fix is verified.
+        foreach (var incident in inputs.Incidents)
+        {
+            Add(incident.Kind, incident.Target, ToLevel(incident.Severity), incident.Summary);
+        }
+
+        foreach (var (kind, target, level) in FindSnapshotProblems(inputs.Snapshot))
+        {
+            Add(kind, target, level, null);
+        }
+
+        foreach (var item in inputs.Unchecked.Where(item => item.IsError))
+        {
+            Add(AlertKinds.CheckFailed, item.Target, HealthLevel.Warning, null);
+        }
+
+        return
+        [
+            .. problems
+                .OrderByDescending(problem => problem.Level)
+                .ThenByDescending(problem => problem.Target == WholeCluster)
+                .ThenByDescending(problem => problem.Target.StartsWith("node/", StringComparison.Ordinal))
+                .ThenBy(problem => problem.Title, StringComparer.Ordinal),
+        ];
+
+        void Add(string kind, string target, HealthLevel level, string? detail)
+        {
+            if (seen.Add((kind, target)))
+            {
+                var title = ProblemTitles.Create(inputs.Snapshot, kind, target);
+                problems.Add(new(level, target, title, detail, incidentIds[(kind, target)].FirstOrDefault()));
+            }
+        }
+    }
+
+    /// <summary>Faults that are visible before their alert is raised, or while a maintenance window suppresses it.</summary>
+    private static IEnumerable<(string Kind, string Target, HealthLevel Level)> FindSnapshotProblems(
+        ClusterSnapshot snapshot
+    )
+    {
+        var view = snapshot.View;
+        if (view.Header.Quorate is false)
+        {
+            yield return (AlertKinds.QuorumLost, WholeCluster, HealthLevel.Critical);
+        }
+
+        if (view.Header.Access is { CanSeeNodes: true, CanSeeGuests: true, Missing.Count: > 0 })
+        {
+            yield return (ProblemTitles.PartlyVisible, WholeCluster, HealthLevel.Warning);
+        }
+
+        foreach (var node in view.Nodes)
+        {
+            if (GetFault(node) is { } kind)
+            {
+                var level = kind is AlertKinds.NodeOffline ? HealthLevel.Critical : HealthLevel.Warning;
+                yield return (kind, $"node/{node.Name}", level);
+            }
+        }
+
+        // The guests and storages of a node that is down are part of that node's problem.
+        foreach (var guest in view.Guests.Where(guest => !guest.Template && IsOnline(snapshot, guest.Node)))
+        {
+            if (GetFault(guest) is { } kind)
+            {
+                var level = HaltReasons.IsFault(guest.Halt) ? HealthLevel.Critical : HealthLevel.Warning;
+                yield return (kind, $"guest/{guest.Vmid}", level);
+            }
+        }
+
+        foreach (var storage in view.Storages.Where(storage => IsOnline(snapshot, storage.Node)))
+        {
+            if (GetFault(storage) is { } kind)
+            {
+                yield return (kind, $"storage/{storage.Id}", HealthLevel.Warning);
+            }
+        }
+    }
+
+    private static string? GetFault(NodeView node) =>
+        node switch
+        {
+            { Missing: true } => AlertKinds.NodeMissing,
+            { Status: NodeStatus.Offline } => AlertKinds.NodeOffline,
+            { Status: NodeStatus.Unknown } => AlertKinds.NodeNotReporting,
+            _ => null,
+        };
+
+    private static string? GetFault(GuestView guest) =>
+        guest switch
+        {
+            { Missing: true } => AlertKinds.GuestMissing,
+            { Halt: "io-error" } => AlertKinds.GuestDiskError,
+            _ when HaltReasons.IsFault(guest.Halt) => AlertKinds.GuestInternalError,
+            { Status: GuestStatus.Unknown } => AlertKinds.GuestUnreachable,
+            { HaState: "error" } => AlertKinds.HighAvailability,
+            _ => null,
+        };
+
+    private static string? GetFault(StorageView storage) =>
+        storage switch
+        {
+            { Missing: true } or { Status: StorageStatus.Unavailable } => AlertKinds.StorageOffline,
+            { Status: StorageStatus.Unknown } => AlertKinds.CheckFailed,
+            { Used: { } used, Total: { } total } when total > 0 && used > NearlyFull * total => AlertKinds.StorageFull,
+            _ => null,
+        };
+
+    private static bool IsOnline(ClusterSnapshot snapshot, string? node) =>
+        node is null || snapshot.Node(node) is { Status: NodeStatus.Online, Missing: false };
+
+    private static HealthLevel ToLevel(AlertSeverity severity) =>
+        severity is AlertSeverity.Critical ? HealthLevel.Critical : HealthLevel.Warning;
+
+    private static string Count(int count, string noun) =>
+        string.Create(CultureInfo.InvariantCulture, $"{count:N0} {noun}{(count == 1 ? "" : "s")}");
+}

@@ -1,0 +1,510 @@
+using System.Data.Common;
+using System.Globalization;
+using Jarvis.Server.Clusters.History;
+using Jarvis.Server.Clusters.Queries.Checks;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Server.Monitoring.Incidents;
+
+namespace Jarvis.Server.Monitoring.HealthChecks;
+
+/// <summary>One health check of a cluster. Makes one API call at a time.</summary>
+internal sealed class HealthScan(
+    LiveCluster cluster,
+    HealthDataReader healthData,
+    MetricHistory history,
+    AlertStore alerts,
+    TimeProvider time
+)
+{
+    /// <summary>
+    /// A snapshot is meant for the days after a change. Data that is overwritten later takes up space twice.
+    /// </summary>
+    public static readonly TimeSpan OldSnapshotAge = TimeSpan.FromDays(30);
+
+    private const int MaxGuests = 200;
+    private const int MaxAlerts = 1_000;
+    private const int FrequentCrashCount = 3;
+    private const int MaxListed = 8;
+    private const double Gib = 1L << 30;
+    private const double FullWithinDays = 90;
+    private const int MaxAttempts = 3;
+    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan MaxClockDrift = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan HistoryWindow = TimeSpan.FromDays(14);
+    private static readonly TimeSpan Week = TimeSpan.FromDays(7);
+    private readonly DateTimeOffset _now = time.GetUtcNow();
+    private int _maxAttempts = MaxAttempts;
+
+    public List<Finding> Findings { get; } = [];
+
+    /// <summary>The checks that could be run. Existing findings of other checks stay unchanged.</summary>
+    public HashSet<(string Kind, string Target)> Checked { get; } = [];
+
+    public async Task RunAsync(CancellationToken cancellationToken)
+    {
+        await CheckBackupsAsync(cancellationToken);
+        await CheckCrashesAsync(cancellationToken);
+        await CheckNodesAsync(cancellationToken);
+        await CheckStoragesAsync(cancellationToken);
+        await CheckSnapshotsAsync(cancellationToken);
+        await CheckSizingAsync(cancellationToken);
+    }
+
+    private async Task CheckBackupsAsync(CancellationToken cancellationToken)
+    {
+        if (
+            await QueryWithRetryAsync(() => healthData.GetBackupsAsync(cluster, cancellationToken), cancellationToken)
+            is not { } backups
+        )
+        {
+            return;
+        }
+
+        foreach (var guest in GetGuests())
+        {
+            var backupTimes = backups.GetRestorableTimes(guest);
+            var summary = DescribeMissingBackups(GetDisplayName(guest), backupTimes, _now);
+            if (summary is not null && backups.GetUnreadableStorages(guest).Count > 0)
+            {
+                continue;
+            }
+
+            Checked.Add(("no-backup", GetTarget(guest)));
+            if (summary is null)
+            {
+                continue;
+            }
+
+            AddFinding(
+                "no-backup",
+                GetTarget(guest),
+                2,
+                summary,
+                [new("backups", FormatNumber(backupTimes.Count))],
+                new("backup_guest", CreateGuestArguments(guest), $"Back up {GetDisplayName(guest)}")
+            );
+        }
+    }
+
+    /// <summary>
+    /// Describes a guest's lack of backups, given its backup times newest first. Returns null if the backups are fine
+    /// or the backup age alert covers them.
+    /// </summary>
+    internal static string? DescribeMissingBackups(
+        string guestName,
+        IReadOnlyList<DateTimeOffset> backups,
+        DateTimeOffset now
+    ) =>
+        backups is not [var last, ..] ? $"{guestName} has no backup."
+        : PeriodicChecks.GetBackupIntervalDays(backups) is null && now - last > Week
+            ? string.Create(
+                CultureInfo.InvariantCulture,
+                $"{guestName} has not been backed up since {last:yyyy-MM-dd}."
+            )
+        : null;
+
+    /// <summary>Finds guests that crash repeatedly, which automatic restarts can hide.</summary>
+    private async Task CheckCrashesAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            var crashes = (await alerts.Entries.ListAsync(cluster.Key, null, null, MaxAlerts, cancellationToken))
+                .Where(a => a.Kind == AlertKinds.GuestCrashed && _now - a.RaisedAt < Week)
+                .ToLookup(a => a.Target);
+            foreach (var guest in GetGuests())
+            {
+                Checked.Add(("crashes", GetTarget(guest)));
+                if (crashes[GetTarget(guest)].ToList() is not { Count: >= FrequentCrashCount } guestCrashes)
+                {
+                    continue;
+                }
+
+                AddFinding(
+                    "crashes",
+                    GetTarget(guest),
+                    1,
+                    $"{GetDisplayName(guest)} crashes every few days.",
+                    [
+                        new(
+                            "crashes in a week",
+                            FormatNumber(guestCrashes.Count),
+                            FormatNumber(FrequentCrashCount),
+                            guestCrashes.Max(a => a.RaisedAt)
+                        ),
+                    ]
+                );
+            }
+        }
+        catch (DbException)
+        {
+            // The alert history cannot be read, so this check is skipped.
+        }
+    }
+
+    private async Task CheckNodesAsync(CancellationToken cancellationToken)
+    {
+        foreach (var node in cluster.Current.View.Nodes.Where(n => n is { Status: NodeStatus.Online, Missing: false }))
+        {
+            if (
+                await QueryWithRetryAsync(
+                    () => healthData.GetUpdatesAsync(cluster, node.Name, cancellationToken),
+                    cancellationToken
+                ) is
+                { } updates
+            )
+            {
+                Checked.Add(("updates", $"node/{node.Name}"));
+                if (updates.Count > 0)
+                {
+                    AddFinding(
+                        "updates",
+                        $"node/{node.Name}",
+                        4,
+                        $"Updates are available for {node.Name}.",
+                        [
+                            new("packages", FormatNumber(updates.Count)),
+                            .. updates.Take(5).Select(p => new Evidence(p, "update available")),
+                        ]
+                    );
+                }
+            }
+
+            await healthData.Pacing.PauseAsync(cluster, Pause, cancellationToken);
+            if (
+                await QueryWithRetryAsync(
+                    () => healthData.GetClockDriftAsync(cluster, node.Name, cancellationToken),
+                    cancellationToken
+                ) is
+                { } drift
+            )
+            {
+                Checked.Add(("clock", $"node/{node.Name}"));
+                if (drift.Offset.Duration() > MaxClockDrift)
+                {
+                    AddFinding(
+                        "clock",
+                        $"node/{node.Name}",
+                        3,
+                        $"The clock of {node.Name} differs from that of the Jarvis server.",
+                        [
+                            new(
+                                "clock offset",
+                                string.Create(CultureInfo.InvariantCulture, $"{drift.Offset.TotalSeconds:0} s"),
+                                "10 s"
+                            ),
+                        ]
+                    );
+                }
+            }
+
+            await healthData.Pacing.PauseAsync(cluster, Pause, cancellationToken);
+        }
+    }
+
+    /// <summary>Finds orphaned disks, and storages that will be full within months.</summary>
+    private async Task CheckStoragesAsync(CancellationToken cancellationToken)
+    {
+        foreach (
+            var storage in cluster.Current.View.Storages.Where(s =>
+                s is { Status: StorageStatus.Available, Missing: false }
+            )
+        )
+        {
+            var target = $"storage/{storage.Id}";
+            if (
+                storage is { Used: { } used, Total: > 0 and var total }
+                && await ReadHistoryAsync(target, [Metric.Disk], cancellationToken) is { } series
+            )
+            {
+                Checked.Add(("fills", target));
+                if (
+                    Forecast.FromSamples(series.Times, series.Values[Metric.Disk]) is { } forecast
+                    && forecast.DaysLeft(total - used) <= FullWithinDays
+                )
+                {
+                    AddFinding(
+                        "fills",
+                        target,
+                        5,
+                        $"Storage {storage.Id} will be full within three months at its current growth rate.",
+                        [
+                            new(
+                                "full in",
+                                string.Create(
+                                    CultureInfo.InvariantCulture,
+                                    $"{forecast.DaysLeft(total - used):0} days"
+                                ),
+                                "90 days"
+                            ),
+                            new(
+                                "growth",
+                                string.Create(CultureInfo.InvariantCulture, $"{forecast.PerDay / Gib:0.#} GiB per day")
+                            ),
+                        ]
+                    );
+                }
+            }
+
+            if (
+                !storage.Content.Any(c => c is "images" or "rootdir")
+                || await QueryWithRetryAsync(
+                    () => healthData.FindOrphanedDisksAsync(cluster, storage, cancellationToken),
+                    cancellationToken
+                )
+                    is not { } orphans
+            )
+            {
+                continue;
+            }
+
+            Checked.Add(("lone-disks", target));
+            if (orphans.Count > 0)
+            {
+                AddFinding(
+                    "lone-disks",
+                    target,
+                    6,
+                    $"{string.Join(", ", orphans.OrderByDescending(l => l.Bytes).Take(MaxListed).Select(l => l.Volume))} "
+                        + $"{(orphans.Count > MaxListed ? $"and {orphans.Count - MaxListed} more belong" : orphans.Count == 1 ? "belongs" : "belong")} "
+                        + $"to no guest of this cluster.",
+                    [
+                        .. orphans
+                            .OrderByDescending(l => l.Bytes)
+                            .Take(MaxListed)
+                            .Select(l => new Evidence(l.Volume, FormatSize(l.Bytes))),
+                        // Two clusters can share a storage, so a disk that looks orphaned here may belong to the other
+                        // cluster.
+                        new(
+                            "to delete a disk",
+                            $"make sure that no other cluster uses {storage.Name}, then run as root on "
+                                + $"{storage.QueryNode}: pvesm free VOLUME"
+                        ),
+                    ]
+                );
+            }
+
+            await healthData.Pacing.PauseAsync(cluster, Pause, cancellationToken);
+        }
+    }
+
+    private async Task CheckSnapshotsAsync(CancellationToken cancellationToken)
+    {
+        // A large cluster can take a higher request rate.
+        var pause = Pause / Math.Max(1, cluster.Current.View.Nodes.Count / 2);
+        foreach (var guest in GetGuests().ToList())
+        {
+            if (
+                await QueryWithRetryAsync(
+                    () => healthData.GetSnapshotsAsync(cluster, guest, cancellationToken),
+                    cancellationToken
+                ) is
+                { } snapshots
+            )
+            {
+                Checked.Add(("old-snapshot", GetTarget(guest)));
+                if (snapshots.Where(s => _now - s.At > OldSnapshotAge).ToList() is [var oldest, ..] old)
+                {
+                    AddFinding(
+                        "old-snapshot",
+                        GetTarget(guest),
+                        7,
+                        $"{GetDisplayName(guest)} has an old snapshot, {oldest.Name}, from {oldest.At:yyyy-MM-dd}.",
+                        [
+                            .. old.Take(MaxListed)
+                                .Select(s => new Evidence(
+                                    s.Name,
+                                    string.Create(
+                                        CultureInfo.InvariantCulture,
+                                        $"{(_now - s.At).TotalDays:0} days old"
+                                    ),
+                                    "30 days",
+                                    s.At
+                                )),
+                        ],
+                        CreateSnapshotDeletion(guest, oldest.Name)
+                    );
+                }
+            }
+
+            await healthData.Pacing.PauseAsync(cluster, pause, cancellationToken);
+        }
+    }
+
+    /// <summary>
+    /// Finds guests with far more memory than they use, and guests that have been CPU-bound for two weeks.
+    /// </summary>
+    private async Task CheckSizingAsync(CancellationToken cancellationToken)
+    {
+        foreach (
+            var guest in GetGuests()
+                .Where(g => g is { Status: GuestStatus.Running, MaxMemory: not null })
+                .OrderByDescending(g => g.MaxMemory)
+                .Take(MaxGuests)
+        )
+        {
+            if (
+                await ReadHistoryAsync(GetTarget(guest), [Metric.Cpu, Metric.Memory], cancellationToken)
+                is not { } series
+            )
+            {
+                continue;
+            }
+
+            Checked.Add(("oversized", GetTarget(guest)));
+            Checked.Add(("starved", GetTarget(guest)));
+            var (peakMemory, assignedMemory) = (series.Values[Metric.Memory].Max() ?? 0, guest.MaxMemory!.Value);
+            if (peakMemory > 0 && assignedMemory >= 4 * Gib && peakMemory < assignedMemory * 0.3)
+            {
+                // Twice the peak usage, rounded up to whole GiB.
+                var recommendedGib = (int)Math.Ceiling(2 * peakMemory / Gib);
+                AddFinding(
+                    "oversized",
+                    GetTarget(guest),
+                    8,
+                    $"{GetDisplayName(guest)} has far more memory than it uses.",
+                    [new("peak usage in two weeks", FormatSize(peakMemory), FormatSize(assignedMemory))],
+                    new(
+                        "update_guest",
+                        string.Create(
+                            CultureInfo.InvariantCulture,
+                            $$"""{"guest":{{guest.Vmid}},"memory_mib":{{recommendedGib * 1024}}}"""
+                        ),
+                        $"Reduce the memory of {GetDisplayName(guest)} to {FormatNumber(recommendedGib)} GiB"
+                    )
+                );
+            }
+
+            if (series.Values[Metric.Cpu].Average() is > 0.85 and var averageCpu)
+            {
+                var cores = (int)(guest.MaxCpu ?? 0);
+                AddFinding(
+                    "starved",
+                    GetTarget(guest),
+                    5,
+                    $"{GetDisplayName(guest)} needs more CPU.",
+                    [
+                        new(
+                            "CPU usage, two-week average",
+                            string.Create(CultureInfo.InvariantCulture, $"{averageCpu * 100:0} %"),
+                            "85 %"
+                        ),
+                    ],
+                    cores == 0
+                        ? null
+                        : new(
+                            "update_guest",
+                            string.Create(
+                                CultureInfo.InvariantCulture,
+                                $$"""{"guest":{{guest.Vmid}},"cores":{{cores + 1}}}"""
+                            ),
+                            $"Increase {GetDisplayName(guest)} to {FormatNumber(cores + 1)} cores"
+                        )
+                );
+            }
+        }
+    }
+
+    /// <summary>
+    /// Retries a query after a delay, because dashboard polling has priority for the API budget. Returns null if every
+    /// attempt fails.
+    /// </summary>
+    private async Task<T?> QueryWithRetryAsync<T>(Func<Task<T?>> query, CancellationToken cancellationToken)
+        where T : class
+    {
+        for (var attempt = 1; ; attempt++)
+        {
+            if (await query() is { } result)
+            {
+                return result;
+            }
+
+            if (attempt >= _maxAttempts || healthData.Pacing.IsBursting(cluster))
+            {
+                break;
+            }
+
+            await Task.Delay(RetryDelay, time, cancellationToken);
+        }
+
+        // The failure is persistent, so do not retry the remaining queries.
+        _maxAttempts = 1;
+        return null;
+    }
+
+    /// <summary>Returns null if there is too little history.</summary>
+    private async Task<HistorySeries?> ReadHistoryAsync(
+        string target,
+        IReadOnlyList<Metric> metrics,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            var series = await history.ReadAsync(
+                cluster.Key,
+                target,
+                metrics,
+                _now - HistoryWindow,
+                _now,
+                400,
+                cancellationToken
+            );
+            return series.FirstKnownTime is { } from && _now - from >= HistoryWindow / 2 ? series : null;
+        }
+        catch (HistoryUnavailableException)
+        {
+            return null;
+        }
+    }
+
+    private void AddFinding(
+        string kind,
+        string target,
+        int rank,
+        string summary,
+        IReadOnlyList<Evidence> evidence,
+        ProposedCall? proposal = null
+    ) =>
+        Findings.Add(
+            new()
+            {
+                Id = Guid.CreateVersion7(time.GetUtcNow()).ToString("N"),
+                Kind = kind,
+                Cluster = cluster.Key,
+                Target = target,
+                Rank = rank,
+                Summary = summary,
+                Why = evidence,
+                Proposal = proposal,
+                State = FindingState.New,
+                FoundAt = time.GetUtcNow(),
+            }
+        );
+
+    private IEnumerable<GuestView> GetGuests() => cluster.Current.View.Guests.Where(g => !g.Template && !g.Missing);
+
+    /// <summary>Creates the tool call that deletes a snapshot.</summary>
+    public static ProposedCall CreateSnapshotDeletion(GuestView guest, string snapshot) =>
+        new(
+            "delete_snapshot",
+            new System.Text.Json.Nodes.JsonObject { ["guest"] = guest.Vmid, ["name"] = snapshot }.ToJsonString(),
+            $"Delete the snapshot {snapshot} of {GetDisplayName(guest)}"
+        );
+
+    private static string GetTarget(GuestView guest) =>
+        string.Create(CultureInfo.InvariantCulture, $"guest/{guest.Vmid}");
+
+    private static string CreateGuestArguments(GuestView guest) =>
+        string.Create(CultureInfo.InvariantCulture, $$"""{"guest":{{guest.Vmid}}}""");
+
+    private static string GetDisplayName(GuestView guest) =>
+        string.Create(CultureInfo.InvariantCulture, $"{guest.Name} ({guest.Vmid})");
+
+    private static string FormatNumber(int number) => number.ToString(CultureInfo.InvariantCulture);
+
+    private static string FormatSize(double bytes) =>
+        string.Create(CultureInfo.InvariantCulture, $"{bytes / Gib:0.#} GiB");
+}

@@ -1,0 +1,166 @@
+using System.Collections.Concurrent;
+using System.Text.Json;
+using Jarvis.Server.Assistant.Prompting;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Events;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Storage;
+using Microsoft.Extensions.Options;
+
+namespace Jarvis.Server.Monitoring.HealthChecks;
+
+/// <summary>The result of a health check of one cluster.</summary>
+public sealed record HealthScanReport
+{
+    public required string Cluster { get; init; }
+    public required DateTimeOffset At { get; init; }
+
+    /// <summary>The number of open findings.</summary>
+    public required int Findings { get; init; }
+    public required int Alerts { get; init; }
+
+    /// <summary>A summary of the most important points, in a few sentences.</summary>
+    public required string Words { get; init; }
+
+    /// <summary>The language model that wrote the summary, or null if none was used.</summary>
+    public string? Model { get; init; }
+
+    /// <summary>The cost of the summary, in millionths of a US dollar.</summary>
+    public long CostMicros { get; init; }
+}
+
+/// <summary>
+/// Summarizes each health check, with a language model if one is configured, and stores the report as an event.
+/// </summary>
+internal sealed class HealthScanReporter(
+    EventLog events,
+    AlertStore alerts,
+    IHealthSource health,
+    LlmSummarizer summarizer,
+    IOptions<MonitoringOptions> options,
+    TimeProvider time
+)
+{
+    private const string EventType = "round.made";
+    private const int MaxSummarized = 3;
+    private const int MaxFacts = 40;
+
+    private const string Prompt =
+        "These are the active alerts and the findings of a routine health check of a Proxmox VE "
+        + "cluster, most important first. Tell the operator in two or three short, plain sentences what "
+        + "to address first and why, and what can wait. Use only the given facts.";
+
+    /// <summary>The last facts sent to the model for each cluster, and its summary of them.</summary>
+    private readonly ConcurrentDictionary<string, (string Facts, LlmSummary Said)> _lastSummaries = new(
+        StringComparer.Ordinal
+    );
+
+    /// <exception cref="EventStoreUnavailableException">The report could not be stored.</exception>
+    public async Task WriteAsync(
+        LiveCluster cluster,
+        IReadOnlyList<Finding> findings,
+        CancellationToken cancellationToken
+    )
+    {
+        var active = alerts
+            .Active.Where(a => a.Cluster == cluster.Key && a.Cause is null)
+            .OrderByDescending(a => a.Severity)
+            .ThenBy(a => a.Id, StringComparer.Ordinal)
+            .ToList();
+        var baseReport = new HealthScanReport
+        {
+            Cluster = cluster.Key,
+            At = time.GetUtcNow(),
+            Findings = findings.Count,
+            Alerts = active.Count,
+            Words = Summarize(findings, active, health.GetHealth(cluster).State),
+        };
+        string[] facts =
+        [
+            .. active.Select(a => $"Active alert ({a.Severity}): {a.Summary}"),
+            .. findings.Select(f =>
+                $"Finding: {f.Summary} {string.Join("; ", f.Why.Select(w => $"{w.What}: {w.Seen}"))}"
+            ),
+        ];
+        var factText = string.Join('\n', facts.Take(MaxFacts));
+        // Reuse the previous summary if the facts are unchanged, to avoid paying for it again.
+        var summary =
+            facts.Length == 0 || !options.Value.SummariseByModel ? null
+            : _lastSummaries.GetValueOrDefault(cluster.Key) is var (previousFacts, previousSummary)
+            && previousFacts == factText
+                ? previousSummary with
+                {
+                    CostMicros = 0,
+                }
+            : await summarizer.SummarizeAsync(Prompt, $"round {cluster.Key}", factText, cancellationToken);
+        if (summary is not null)
+        {
+            _lastSummaries[cluster.Key] = (factText, summary);
+        }
+
+        var report = summary is null
+            ? baseReport
+            : baseReport with
+            {
+                Words = summary.Text,
+                Model = summary.Model,
+                CostMicros = summary.CostMicros,
+            };
+        try
+        {
+            await events.AppendAsync(
+                new()
+                {
+                    Type = EventType,
+                    Severity = Severity.Info,
+                    Source = Source.Monitor,
+                    Cluster = cluster.Key,
+                    Summary = $"Health check of {cluster.Entry.Name}: {baseReport.Words}",
+                    Data = JsonSerializer.SerializeToElement(report, MonitoringJson.Default.HealthScanReport),
+                },
+                cancellationToken
+            );
+        }
+        catch (EventLogUnavailableException e)
+        {
+            throw new EventStoreUnavailableException(e.Message, e);
+        }
+    }
+
+    /// <summary>Returns the cluster's latest report, or null if there is none or it cannot be read.</summary>
+    public async Task<HealthScanReport?> GetLatestAsync(string cluster, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var page = await events.ReadAsync(
+                new()
+                {
+                    Type = EventType,
+                    Cluster = cluster,
+                    Limit = 1,
+                },
+                cancellationToken
+            );
+            return page.Items is [{ Event.Data: { } data }]
+                ? data.Deserialize(MonitoringJson.Default.HealthScanReport)
+                : null;
+        }
+        catch (Exception e) when (e is EventLogUnavailableException or JsonException)
+        {
+            return null;
+        }
+    }
+
+    private static string Summarize(IReadOnlyList<Finding> findings, List<Alert> active, HealthState state)
+    {
+        if (findings.Count + active.Count == 0)
+        {
+            return state.Level is HealthLevel.Healthy
+                ? "No findings and no open alerts."
+                : $"No findings. {state.Summary}";
+        }
+
+        IReadOnlyList<string> summaries = [.. active.Select(a => a.Summary), .. findings.Select(f => f.Summary)];
+        return $"{string.Join(' ', summaries.Take(MaxSummarized))}{(summaries.Count > MaxSummarized ? $" And {summaries.Count - MaxSummarized} more." : "")}";
+    }
+}

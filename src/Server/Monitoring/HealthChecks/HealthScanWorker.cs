@@ -1,0 +1,221 @@
+using System.Threading.Channels;
+using Jarvis.Server.Clusters.History;
+using Jarvis.Server.Clusters.Queries.Checks;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Events;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Storage;
+using Jarvis.Server.Platform.Persistence;
+using Microsoft.Extensions.Options;
+
+namespace Jarvis.Server.Monitoring.HealthChecks;
+
+/// <summary>Runs a health check of each cluster every few hours, to find risks that are not yet failures.</summary>
+internal sealed partial class HealthScanWorker(
+    AppDb db,
+    EventLog events,
+    LiveClusters clusters,
+    HealthDataReader healthData,
+    MetricHistory history,
+    AlertStore alerts,
+    HealthScanReporter reporter,
+    IOptions<MonitoringOptions> options,
+    TimeProvider time,
+    ILogger<HealthScanWorker> log
+) : BackgroundService
+{
+    public static Projection<Finding> Projection { get; } = new("finding", MonitoringJson.Default.Finding);
+    private readonly SemaphoreSlim _scanLock = new(1, 1);
+
+    /// <summary>True for a user's request, false for the schedule.</summary>
+    private readonly Channel<bool> _requests = Channel.CreateBounded<bool>(
+        new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite, SingleReader = true }
+    );
+
+    /// <summary>When the last health check finished.</summary>
+    public DateTimeOffset? LastCompletedAt { get; private set; }
+
+    public EventSourcedStore<Finding> Findings { get; } = new(Projection, db, events);
+
+    /// <summary>Accepts or dismisses a finding. Returns null if no open finding has this ID.</summary>
+    /// <exception cref="EventStoreUnavailableException">The decision could not be stored.</exception>
+    public Task<Finding?> DecideAsync(
+        string id,
+        FindingState state,
+        string? reason,
+        string user,
+        CancellationToken cancellationToken
+    ) =>
+        Findings.ChangeAsync(
+            id,
+            current =>
+                current with { State = state, Reason = reason, By = user } is var updated
+                    ? (
+                        CreateEvent(
+                            "finding.changed",
+                            updated,
+                            $"{user} {(state is FindingState.Dismissed ? "dismissed" : "accepted")}: {updated.Summary}",
+                            user
+                        ),
+                        updated
+                    )
+                    : null,
+            cancellationToken
+        );
+
+    /// <summary>Runs a health check now. Returns false if one is already running.</summary>
+    /// <remarks>A check that a user requested runs without pauses.</remarks>
+    public async Task<bool> ScanAsync(bool requested, CancellationToken cancellationToken)
+    {
+        if (!await _scanLock.WaitAsync(TimeSpan.Zero, cancellationToken))
+        {
+            return false;
+        }
+
+        try
+        {
+            foreach (
+                var cluster in clusters.All.Where(c =>
+                    !c.Entry.Paused && c.Current.View.Header is { ObservedAt: not null, BlindSince: null }
+                )
+            )
+            {
+                if (await ScanAsync(cluster, requested, cancellationToken))
+                {
+                    LastCompletedAt = time.GetUtcNow();
+                }
+            }
+
+            return true;
+        }
+        finally
+        {
+            _scanLock.Release();
+        }
+    }
+
+    /// <summary>Queues a health check to run in the background. Returns false if one is already running.</summary>
+    public bool TryRequestScan() => _scanLock.CurrentCount > 0 && _requests.Writer.TryWrite(true);
+
+    public override void Dispose()
+    {
+        base.Dispose();
+        _scanLock.Dispose();
+        Findings.Dispose();
+    }
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        var interval = TimeSpan.FromHours(options.Value.RoundHours);
+        await using var timer = time.CreateTimer(_ => _requests.Writer.TryWrite(false), null, interval, interval);
+        await foreach (var requested in _requests.Reader.ReadAllAsync(stoppingToken))
+        {
+            try
+            {
+                await ScanAsync(requested, stoppingToken);
+            }
+            catch (Exception failure) when (failure is not OperationCanceledException)
+            {
+                LogFailed(failure);
+            }
+        }
+    }
+
+    /// <summary>Returns false, without checking the cluster, if the findings store is unavailable.</summary>
+    private async Task<bool> ScanAsync(LiveCluster cluster, bool requested, CancellationToken cancellationToken)
+    {
+        if (!await Findings.TryCatchUpAsync(cancellationToken))
+        {
+            return false;
+        }
+
+        if (requested)
+        {
+            healthData.Pacing.BeginBurst(cluster);
+        }
+
+        var scan = new HealthScan(cluster, healthData, history, alerts, time);
+        await scan.RunAsync(cancellationToken);
+        var existing = Findings.Open.Where(f => f.Cluster == cluster.Key).ToDictionary(f => (f.Kind, f.Target));
+        foreach (var finding in scan.Findings)
+        {
+            if (!existing.TryGetValue((finding.Kind, finding.Target), out var previous))
+            {
+                await Findings.AddAsync(
+                    CreateEvent("finding.new", finding, finding.Summary, null),
+                    finding,
+                    cancellationToken
+                );
+            }
+            // A dismissed finding keeps the text that the user dismissed.
+            else if (previous.State is not FindingState.Dismissed && previous.Summary != finding.Summary)
+            {
+                await Findings.ChangeAsync(
+                    previous.Id,
+                    current =>
+                        (
+                            CreateEvent("finding.changed", current, finding.Summary, null),
+                            current with
+                            {
+                                Summary = finding.Summary,
+                                Why = finding.Why,
+                                Proposal = finding.Proposal,
+                            }
+                        ),
+                    cancellationToken
+                );
+            }
+        }
+
+        var currentKeys = scan.Findings.Select(f => (f.Kind, f.Target)).ToHashSet();
+        foreach (
+            var (_, previous) in existing.Where(k =>
+                k.Value.State is not FindingState.Dismissed
+                && scan.Checked.Contains(k.Key)
+                && !currentKeys.Contains(k.Key)
+            )
+        )
+        {
+            await Findings.ChangeAsync(
+                previous.Id,
+                current =>
+                    (
+                        CreateEvent("finding.changed", current, $"Resolved: {current.Summary}", null),
+                        current with
+                        {
+                            State = FindingState.Fixed,
+                        }
+                    ),
+                cancellationToken
+            );
+        }
+
+        await reporter.WriteAsync(
+            cluster,
+            [
+                .. Findings
+                    .Open.Where(f => f.Cluster == cluster.Key && f.State is not FindingState.Dismissed)
+                    .OrderBy(f => f.Rank)
+                    .ThenBy(f => f.Id, StringComparer.Ordinal),
+            ],
+            cancellationToken
+        );
+        return true;
+    }
+
+    private static NewEvent CreateEvent(string type, Finding finding, string summary, string? actor) =>
+        new()
+        {
+            Type = type,
+            Severity = Severity.Info,
+            Source = actor is null ? Source.Monitor : Source.User,
+            Actor = actor,
+            Summary = summary,
+            Cluster = finding.Cluster,
+            Target = finding.Target,
+            Correlation = finding.Id,
+        };
+
+    [LoggerMessage(Level = LogLevel.Error, Message = "A health check failed. The next one runs as scheduled.")]
+    private partial void LogFailed(Exception failure);
+}

@@ -1,0 +1,189 @@
+using System.Globalization;
+using System.Text.Json;
+using Jarvis.Server.Clusters.History;
+using Jarvis.Server.Clusters.Queries.Guests;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Events;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Remediation;
+using Jarvis.Server.Monitoring.Runbooks;
+
+namespace Jarvis.Server.Monitoring.Incidents;
+
+/// <summary>
+/// Collects events, metrics and task logs from around the time of a problem. Sources that cannot be read are skipped.
+/// </summary>
+internal sealed class EvidenceCollector(EventLog events, MetricHistory history, GuestAgentTracker agents)
+{
+    private const int MaxEvents = 6;
+    private const int MaxLogLines = 5;
+    private const int MaxLineLength = 300;
+    private static readonly TimeSpan LookbackWindow = TimeSpan.FromMinutes(15);
+    private static readonly string[] MonitorEventPrefixes = ["alert.", "incident.", "monitor."];
+
+    public async Task<IReadOnlyList<Evidence>> CollectAsync(
+        string cluster,
+        RunbookContext context,
+        DateTimeOffset at,
+        CancellationToken cancellationToken
+    ) =>
+        [
+            .. context.AlertEvidence,
+            .. await CollectEventsAsync(cluster, context, at, cancellationToken),
+            .. await CollectMetricsAsync(cluster, context, at, cancellationToken),
+            .. await CollectTaskLogAsync(context, at, cancellationToken),
+            .. context.Guest is { } guest && agents.GetLastResponseTime(cluster, guest.Vmid) is { } answeredAt
+                ? [new Evidence(Evidence.Agent, "answered", null, answeredAt)]
+                : (Evidence[])[],
+        ];
+
+    private async Task<IEnumerable<Evidence>> CollectEventsAsync(
+        string cluster,
+        RunbookContext context,
+        DateTimeOffset at,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            var page = await events.ReadAsync(
+                new()
+                {
+                    Cluster = cluster,
+                    Target = context.Target == MaintenanceWindow.WholeCluster ? null : context.Target,
+                    From = at - LookbackWindow,
+                    Limit = 50,
+                },
+                cancellationToken
+            );
+            return page
+                .Items.Where(r => !MonitorEventPrefixes.Any(o => r.Event.Type.StartsWith(o, StringComparison.Ordinal)))
+                .Take(MaxEvents)
+                .Reverse()
+                .Select(r => new Evidence("event", r.Event.Summary, null, r.At));
+        }
+        catch (EventLogUnavailableException)
+        {
+            return [];
+        }
+    }
+
+    private async Task<IEnumerable<Evidence>> CollectMetricsAsync(
+        string cluster,
+        RunbookContext context,
+        DateTimeOffset at,
+        CancellationToken cancellationToken
+    )
+    {
+        if (context.Target == MaintenanceWindow.WholeCluster)
+        {
+            return [];
+        }
+
+        try
+        {
+            var series = await history.ReadAsync(
+                cluster,
+                context.Target,
+                [Metric.Cpu, Metric.Memory],
+                at - LookbackWindow,
+                at,
+                90,
+                cancellationToken
+            );
+            return series.Values.SelectMany(v => GetLastSample(v.Key, v.Value, series.Times, context));
+        }
+        catch (HistoryUnavailableException)
+        {
+            return [];
+        }
+    }
+
+    private static IEnumerable<Evidence> GetLastSample(
+        Metric metric,
+        IReadOnlyList<double?> values,
+        IReadOnlyList<DateTimeOffset> times,
+        RunbookContext context
+    )
+    {
+        var last = values.Count - 1;
+        while (last >= 0 && values[last] is null)
+        {
+            last--;
+        }
+
+        if (last < 0)
+        {
+            yield break;
+        }
+
+        var maxMemory = context.Guest?.MaxMemory ?? context.TargetNode?.MaxMemory;
+        if (metric is Metric.Cpu)
+        {
+            yield return new("CPU usage before", FormatPercent(values[last]!.Value), null, times[last]);
+        }
+        else if (maxMemory > 0)
+        {
+            yield return new(
+                "memory usage before",
+                DescribeMemory(values[last]!.Value / maxMemory.Value),
+                null,
+                times[last]
+            );
+        }
+    }
+
+    /// <summary>Without a balloon driver, Proxmox reports the host's figure, which can exceed the VM's size. The history rounds by 0.05 %.</summary>
+    internal static string DescribeMemory(double share) =>
+        share > 1.001 ? "unknown (Proxmox reported the host's figure)" : FormatPercent(share);
+
+    /// <summary>
+    /// Returns the end of the log of the target's newest failed task, which usually contains the error.
+    /// </summary>
+    private static async Task<IEnumerable<Evidence>> CollectTaskLogAsync(
+        RunbookContext context,
+        DateTimeOffset at,
+        CancellationToken cancellationToken
+    )
+    {
+        var id = context.Target[(context.Target.IndexOf('/', StringComparison.Ordinal) + 1)..];
+        var failed = context
+            .Snapshot.View.Tasks.Where(t =>
+                t.State is TaskState.Failed
+                && t.EndedAt >= at - LookbackWindow
+                && (t.Target == id || context.Kind == AlertKinds.BackupFailed && t is { Type: "vzdump", Target: "" })
+            )
+            .MaxBy(t => t.EndedAt);
+        if (failed is null)
+        {
+            return [];
+        }
+
+        var log = await context.ReadAsync(
+            "get_task_log",
+            new() { ["upid"] = failed.Upid, ["limit"] = 20 },
+            cancellationToken
+        );
+        var lines = log.GetProperty("lines") is { ValueKind: JsonValueKind.Array } logLines
+            ? logLines
+                .EnumerateArray()
+                .Select(l => l.GetString() ?? "")
+                .Where(l => l.Length > 0)
+                .TakeLast(MaxLogLines)
+                .Select(l => new Evidence(
+                    "task log",
+                    l.Length > MaxLineLength ? l[..MaxLineLength] : l,
+                    null,
+                    failed.EndedAt
+                ))
+            : [];
+        return
+        [
+            new Evidence("failed task", $"{failed.Type} on {failed.Node}: {failed.ExitStatus}", null, failed.EndedAt),
+            .. lines,
+        ];
+    }
+
+    private static string FormatPercent(double share) =>
+        string.Create(CultureInfo.InvariantCulture, $"{share * 100:0} %");
+}

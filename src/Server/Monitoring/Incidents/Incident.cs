@@ -1,0 +1,99 @@
+using System.Text.Json.Serialization;
+using Jarvis.Server.Events;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Storage;
+
+namespace Jarvis.Server.Monitoring.Incidents;
+
+/// <summary>An alert that needs action, with its diagnosis and remediation attempts.</summary>
+public sealed record Incident : IProjectedEntry<Incident>
+{
+    /// <summary>
+    /// A unique ID of 1 to 64 characters that is never reused. It is the <c>correlation</c> of all the incident's
+    /// events.
+    /// </summary>
+    public required string Id { get; init; }
+    public required IncidentState State { get; init; }
+
+    /// <summary>One of <see cref="AlertKinds"/>.</summary>
+    public required string Kind { get; init; }
+    public required string Cluster { get; init; }
+    public required string Target { get; init; }
+    public string? Node { get; init; }
+    public required string Name { get; init; }
+    public required AlertSeverity Severity { get; init; }
+    public required string Summary { get; init; }
+
+    /// <summary>The ID of the primary alert, followed by those of related alerts.</summary>
+    public required IReadOnlyList<string> Alerts { get; init; }
+    public required DateTimeOffset OpenedAt { get; init; }
+    public DateTimeOffset? ResolvedAt { get; init; }
+    public string? AcknowledgedBy { get; init; }
+    public DateTimeOffset? SilencedUntil { get; init; }
+
+    /// <summary>The silence was set by the autonomy level, not by a user. It ends when an operator is needed.</summary>
+    public bool Quiet { get; init; }
+
+    /// <summary>The facts collected by the monitor, without a language model.</summary>
+    public IReadOnlyList<Evidence> Evidence { get; init; } = [];
+
+    /// <summary>
+    /// A language model's two-sentence hypothesis about the cause. It is always labeled as model output.
+    /// </summary>
+    public string? Guess { get; init; }
+    public string? Runbook { get; init; }
+
+    /// <summary>The tool call that awaits approval or was run.</summary>
+    public ProposedCall? Proposal { get; init; }
+
+    /// <summary>Alternative tool calls that users can run under their own account.</summary>
+    /// <remarks>Incidents stored by older releases lack this field, which then deserializes as null.</remarks>
+    public IReadOnlyList<ProposedCall> Offers
+    {
+        get => field ?? [];
+        init;
+    } = [];
+
+    /// <summary>The ID of the pending approval, once a user has opened the proposal.</summary>
+    public string? Approval { get; init; }
+
+    /// <summary>The reason why no fix is running. The monitor rechecks it periodically.</summary>
+    public string? Blocked { get; init; }
+    public IReadOnlyList<RemediationAttempt> Attempts { get; init; } = [];
+
+    [JsonIgnore]
+    public bool IsOpen => ResolvedAt is null;
+
+    /// <summary>Drops evidence first, then alternative calls, then related alerts, then the oldest attempts.</summary>
+    public Incident? Shrink() =>
+        Evidence.Count > 0 ? this with { Evidence = [.. Evidence.Take(Evidence.Count / 2)] }
+        : Offers.Count > 0 ? this with { Offers = [.. Offers.Take(Offers.Count / 2)] }
+        : Alerts.Count > 1 ? this with { Alerts = [.. Alerts.Take((Alerts.Count + 1) / 2)] }
+        : Attempts.Count > 1 ? this with { Attempts = [.. Attempts.TakeLast(Attempts.Count / 2)] }
+        : null;
+}
+
+[JsonConverter(typeof(CamelCaseEnumConverter<IncidentState>))]
+public enum IncidentState
+{
+    Open,
+    Diagnosing,
+    Proposed,
+    Acting,
+    Verifying,
+    Resolved,
+    Escalated,
+}
+
+/// <summary>A tool call with its JSON arguments and a description (<c>InWords</c>) in the imperative.</summary>
+public sealed record ProposedCall(string Tool, string Arguments, string InWords);
+
+/// <summary>One run of a runbook for an incident. The audit ID identifies the tool call and its result.</summary>
+public sealed record RemediationAttempt(DateTimeOffset At, string Runbook, string? AuditId, string? Outcome)
+{
+    /// <summary>
+    /// The idempotency key of the call. Sending it again returns the earlier call instead of repeating it.
+    /// </summary>
+    public string? Key { get; init; }
+    public DateTimeOffset? EndedAt { get; init; }
+}

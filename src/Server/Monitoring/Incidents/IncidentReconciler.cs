@@ -1,0 +1,313 @@
+using System.Collections.Concurrent;
+using System.Data.Common;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Remediation;
+using Jarvis.Server.Monitoring.Storage;
+
+namespace Jarvis.Server.Monitoring.Incidents;
+
+/// <summary>
+/// Periodically reconciles incidents with the active alerts: opens new incidents, advances open ones and resolves those
+/// whose cause is gone. It compares states, so a missed change loses nothing.
+/// </summary>
+internal sealed partial class IncidentReconciler(
+    AlertStore alerts,
+    IncidentStore incidents,
+    RunbookResolver runbookResolver,
+    RemediationEngine remediation,
+    TimeProvider time,
+    ILogger<IncidentReconciler> log
+) : BackgroundService
+{
+    private const int MaxStepsPerTick = 6;
+    private const int MaxAlertsPerIncident = 100;
+    private static readonly TimeSpan TickInterval = TimeSpan.FromSeconds(3);
+
+    /// <summary>The longest time for which an unresponsive host can block the other incidents of its cluster.</summary>
+    private static readonly TimeSpan IncidentTimeout = TimeSpan.FromMinutes(2);
+
+    /// <summary>
+    /// How long dependent resources, such as a node's guests, may take to recover after the cause has cleared.
+    /// </summary>
+    private static readonly TimeSpan DependentRecoveryTime = TimeSpan.FromMinutes(5);
+
+    /// <summary>Steps that timed out but are still running. Their incidents are skipped until they finish.</summary>
+    private readonly ConcurrentDictionary<string, Task> _overdueSteps = new(StringComparer.Ordinal);
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        await Task.Yield();
+        using var timer = new PeriodicTimer(TickInterval, time);
+        while (await timer.WaitForNextTickAsync(stoppingToken))
+        {
+            await TickAsync(stoppingToken);
+        }
+    }
+
+    internal async Task TickAsync(CancellationToken cancellationToken)
+    {
+        // An unavailable store is empty or stale, which says nothing about the clusters.
+        if (alerts.Error is not null || incidents.Error is not null)
+        {
+            return;
+        }
+
+        try
+        {
+            await OpenIncidentsAsync(alerts.Active, cancellationToken);
+            await Task.WhenAll(
+                incidents.Open.GroupBy(i => i.Cluster).Select(group => ProcessAsync([.. group], cancellationToken))
+            );
+        }
+        catch (EventStoreUnavailableException)
+        {
+            // The stores report the failure, and the next tick retries.
+        }
+        catch (Exception e) when (!cancellationToken.IsCancellationRequested)
+        {
+            LogFailed(e is DbException ? null : e, "a cluster", e.Message);
+        }
+    }
+
+    private async Task OpenIncidentsAsync(IReadOnlyList<Alert> active, CancellationToken cancellationToken)
+    {
+        foreach (var alert in active)
+        {
+            var open = incidents.Open;
+            if (open.Any(i => i.Alerts.Contains(alert.Id)))
+            {
+                continue;
+            }
+
+            if (
+                (
+                    open.FirstOrDefault(i => alert.Cause is { } cause && i.Alerts.Contains(cause))
+                    ?? open.FirstOrDefault(i => IsSameCrash(i, alert))
+                ) is
+                { } existing
+            )
+            {
+                // A large node has many dependent alerts. They clear with it whether or not they are listed.
+                if (alert.Cause is not null && existing.Alerts.Count >= MaxAlertsPerIncident)
+                {
+                    continue;
+                }
+
+                await incidents.ChangeAsync(
+                    existing.Id,
+                    "incident.changed",
+                    $"{existing.Name}: {alert.Summary}",
+                    i =>
+                        i with
+                        {
+                            Alerts = [.. i.Alerts, alert.Id],
+                            Kind = alert.Kind is AlertKinds.GuestFlapping ? alert.Kind : i.Kind,
+                        },
+                    null,
+                    cancellationToken
+                );
+            }
+            else if (
+                !(alert.Cause is { } parentId && active.Any(a => a.Id == parentId))
+                && runbookResolver.NeedsIncident(alert)
+            )
+            {
+                await incidents.OpenAsync(
+                    new()
+                    {
+                        Id = incidents.NewId(),
+                        State = IncidentState.Open,
+                        Kind = alert.Kind,
+                        Cluster = alert.Cluster,
+                        Target = alert.Target,
+                        Node = alert.Node,
+                        Name = alert.Name,
+                        Severity = alert.Severity,
+                        Summary = alert.Summary,
+                        Alerts = [alert.Id],
+                        OpenedAt = time.GetUtcNow(),
+                        SilencedUntil = alert.SilencedUntil,
+                        Quiet = alert.SilencedUntil is not null,
+                    },
+                    cancellationToken
+                );
+            }
+        }
+    }
+
+    /// <summary>Repeated crashes of one guest belong to one incident.</summary>
+    private static bool IsSameCrash(Incident incident, Alert alert) =>
+        incident.Cluster == alert.Cluster
+        && incident.Target == alert.Target
+        && IsCrashKind(incident.Kind)
+        && IsCrashKind(alert.Kind);
+
+    private static bool IsCrashKind(string kind) => kind is AlertKinds.GuestCrashed or AlertKinds.GuestFlapping;
+
+    private async Task ProcessAsync(IReadOnlyList<Incident> clusterIncidents, CancellationToken cancellationToken)
+    {
+        foreach (var initial in clusterIncidents.Where(i => !_overdueSteps.ContainsKey(i.Id)))
+        {
+            using var timeout = new CancellationTokenSource(IncidentTimeout, time);
+            using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);
+            try
+            {
+                Incident? incident = initial;
+                for (var step = 0; step < MaxStepsPerTick && incident is not null; step++)
+                {
+                    // The wait ignores shutdown, so that the step finishes and writes nothing after the server has
+                    // stopped.
+                    var stepTask = StepAsync(incident, linked.Token);
+                    try
+                    {
+                        incident = await stepTask.WaitAsync(timeout.Token);
+                    }
+                    finally
+                    {
+                        if (!stepTask.IsCompleted)
+                        {
+                            TrackOverdueStep(initial.Id, stepTask);
+                        }
+                    }
+                }
+            }
+            catch (Exception e)
+                when (e is not EventStoreUnavailableException && !cancellationToken.IsCancellationRequested)
+            {
+                // A failing incident must not block the others.
+                if (e is OperationCanceledException)
+                {
+                    LogTimedOut(initial.Name);
+                }
+                else
+                {
+                    LogFailed(e is DbException ? null : e, initial.Name, e.Message);
+                }
+            }
+        }
+    }
+
+    private void TrackOverdueStep(string id, Task step)
+    {
+        _overdueSteps[id] = step;
+        _ = step.ContinueWith(
+            ended => _overdueSteps.TryRemove(KeyValuePair.Create(id, ended)) ? ended.Exception : null,
+            CancellationToken.None,
+            TaskContinuationOptions.None,
+            TaskScheduler.Default
+        );
+    }
+
+    private async Task<Incident?> StepAsync(Incident incident, CancellationToken cancellationToken)
+    {
+        var active = alerts.Active;
+        var remaining = active.Where(a => incident.Alerts.Contains(a.Id)).ToList();
+        // Wait for a running call to finish, so that its result is recorded in the incident.
+        if (remaining.Count == 0 && incident.State is not IncidentState.Acting)
+        {
+            return await remediation.IsAwaitingReadinessAsync(incident, cancellationToken)
+                ? null
+                : await ResolveAsync(incident, "Recovered", cancellationToken);
+        }
+
+        // A guest that crashes again before its fix is verified has a new alert.
+        if (
+            (
+                remaining.Find(a => a.Id == incident.Alerts[0])
+                ?? remaining.Find(a => a.Kind is AlertKinds.GuestCrashed && IsSameCrash(incident, a))
+            ) is
+            { } primary
+        )
+        {
+            if (
+                primary.Severity > incident.Severity
+                && await incidents.ChangeAsync(
+                    incident.Id,
+                    "incident.changed",
+                    primary.Summary,
+                    i => i with { Severity = primary.Severity, Summary = primary.Summary },
+                    null,
+                    cancellationToken
+                )
+                    is { } updated
+            )
+            {
+                incident = updated;
+            }
+
+            if (
+                incident.State is not IncidentState.Acting
+                && primary.Severity is AlertSeverity.Warning
+                && !runbookResolver.NeedsIncident(primary)
+            )
+            {
+                return await ResolveAsync(incident, "No longer critical", cancellationToken);
+            }
+
+            return await remediation.StepAsync(incident, primary, cancellationToken);
+        }
+
+        if (incident.State is IncidentState.Acting)
+        {
+            return await remediation.StepAsync(
+                incident,
+                remaining.FirstOrDefault() ?? await GetPrimaryAlertAsync(incident, cancellationToken),
+                cancellationToken
+            );
+        }
+
+        if (remaining.Find(a => a.Kind is AlertKinds.GuestFlapping) is { } flapping)
+        {
+            return await remediation.StepAsync(incident, flapping, cancellationToken);
+        }
+
+        // Dependent alerts that outlast the recovery time get their own incidents.
+        var cause = await GetPrimaryAlertAsync(incident, cancellationToken);
+        return time.GetUtcNow() - cause.ClearedAt > DependentRecoveryTime
+            ? await ResolveAsync(
+                incident,
+                $"Recovered, except for {string.Join(", ", remaining.Take(5).Select(a => a.Name))}",
+                cancellationToken
+            )
+            : null;
+    }
+
+    private async Task<Alert> GetPrimaryAlertAsync(Incident incident, CancellationToken cancellationToken) =>
+        await alerts.Entries.FindAsync(incident.Alerts[0], cancellationToken)
+        ?? throw new InvalidOperationException("The incident's primary alert is no longer stored.");
+
+    private async Task<Incident?> ResolveAsync(
+        Incident incident,
+        string resolution,
+        CancellationToken cancellationToken
+    )
+    {
+        remediation.ClearState(incident.Id);
+        var runbookSuffix = incident.Attempts is [.., var last] ? $" after {last.Runbook}" : "";
+        await incidents.ChangeAsync(
+            incident.Id,
+            "incident.resolved",
+            $"{incident.Name}: {resolution}{runbookSuffix}.",
+            i =>
+                i with
+                {
+                    State = IncidentState.Resolved,
+                    ResolvedAt = time.GetUtcNow(),
+                    Blocked = null,
+                    Approval = null,
+                },
+            null,
+            cancellationToken
+        );
+        return null;
+    }
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Processing the incident for {Name} timed out. It continues on the next tick."
+    )]
+    private partial void LogTimedOut(string name);
+
+    [LoggerMessage(Level = LogLevel.Error, Message = "Could not process the incident for {Name}; will retry: {Reason}")]
+    private partial void LogFailed(Exception? failure, string name, string reason);
+}

@@ -1,0 +1,123 @@
+using Jarvis.Safety;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Monitoring.Runbooks;
+using Jarvis.Server.Monitoring.Storage;
+using Jarvis.Server.Platform.Http;
+
+namespace Jarvis.Server.Monitoring.Remediation;
+
+/// <summary>
+/// Replans an incident's fix against the current state when a user opens it, and requests approval from the safety
+/// gate. A proposal lasts as long as its incident; an approval request expires after minutes.
+/// </summary>
+internal sealed class FixProposalService(
+    IncidentStore incidents,
+    AlertStore alerts,
+    RunbookResolver runbookResolver,
+    RunbookToolInvoker invoker
+)
+{
+    /// <exception cref="EventStoreUnavailableException">The approval request could not be recorded on the incident.</exception>
+    /// <exception cref="StoreUnavailableException">Approvals cannot be read.</exception>
+    public async Task<ApiResult<Approval>> PlanAsync(string id, string user, CancellationToken cancellationToken)
+    {
+        if (incidents.Open.FirstOrDefault(i => i.Id == id) is not { } incident)
+        {
+            return ApiError.NotFound("INCIDENT_UNKNOWN", "The incident does not exist or has been resolved.");
+        }
+
+        if (incident.State is IncidentState.Acting or IncidentState.Verifying)
+        {
+            return ApiError.Conflict("INCIDENT_BUSY", "A fix for this incident is already in progress.");
+        }
+
+        if (
+            incident.Approval is { } approvalId
+            && invoker.FindApproval(approvalId) is { State: ApprovalState.Requested } pending
+        )
+        {
+            return pending;
+        }
+
+        var evidence = alerts.Active.FirstOrDefault(a => a.Id == incident.Alerts[0])?.Why ?? [];
+        if (
+            runbookResolver.CreateContext(incident, evidence) is not { } context
+            || runbookResolver.FindRunbook(context) is not { } runbook
+        )
+        {
+            return ApiError.Conflict("INCIDENT_NO_CURE", "No runbook can fix this.");
+        }
+
+        var plan = await runbook.PlanAsync(context, cancellationToken);
+        if (plan is RemediationPlan.Blocked(var blockedReason))
+        {
+            return ApiError.Conflict("INCIDENT_NOT_NOW", blockedReason);
+        }
+
+        var call = RunbookToolInvoker.CreateCall(runbook, (RemediationPlan.Call)plan, incident.Cluster);
+        var outcome = await invoker.SubmitAsync(
+            call,
+            RunbookToolInvoker.CreateCaller(runbook, incident.Id, AutonomyLevel.Propose),
+            incident.Id,
+            cancellationToken
+        );
+        if (outcome is not ToolOutcome.Waiting { Approval: var approval })
+        {
+            return new ApiError(StatusCodes.Status409Conflict, outcome.Verdict.Name, outcome.Verdict.Why);
+        }
+
+        await incidents.ChangeAsync(
+            incident.Id,
+            "incident.changed",
+            $"{user} is reviewing the proposed fix: {call.InWords}.",
+            i =>
+                i with
+                {
+                    State = i.State is IncidentState.Open ? IncidentState.Diagnosing : i.State,
+                    Runbook = runbook.Name,
+                    Proposal = call,
+                    Approval = approval.Id,
+                },
+            user,
+            cancellationToken
+        );
+        return approval;
+    }
+
+    /// <summary>Rejects a proposed fix that the gate cannot be asked about, and leaves the incident to an operator.</summary>
+    /// <returns>False if the fix is no longer proposed, or its approval request is no longer <c>approvalId</c>.</returns>
+    /// <exception cref="EventStoreUnavailableException">The incident could not be saved.</exception>
+    public async Task<bool> RejectAsync(
+        string id,
+        string? approvalId,
+        string user,
+        string? reason,
+        CancellationToken cancellationToken
+    )
+    {
+        if (incidents.Open.FirstOrDefault(i => i.Id == id) is not { } incident)
+        {
+            return false;
+        }
+
+        var explanation = reason is null ? $"{user} declined." : $"{user} declined: {reason}.";
+        var rejected = await incidents.ChangeAsync(
+            id,
+            "incident.changed",
+            $"{incident.Name}: {user} rejected the proposed fix.",
+            i =>
+                i.State is IncidentState.Proposed && i.Approval == approvalId
+                    ? i with
+                    {
+                        State = IncidentState.Escalated,
+                        Approval = null,
+                        Blocked = explanation,
+                    }
+                    : null,
+            user,
+            cancellationToken
+        );
+        return rejected is not null;
+    }
+}

@@ -1,0 +1,183 @@
+using System.Globalization;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Monitoring.Runbooks;
+
+namespace Jarvis.Server.Monitoring.Remediation;
+
+/// <summary>The guardrails that can block a runbook, in evaluation order.</summary>
+internal enum GuardrailKind
+{
+    KillSwitch,
+    Maintenance,
+    Dependencies,
+    Flapping,
+    Rate,
+    CoolDown,
+    BlastRadius,
+    Autonomy,
+}
+
+/// <summary>The reason why a runbook may not run now.</summary>
+/// <param name="Guardrail">The guardrail that blocks it.</param>
+/// <param name="Reason">A complete sentence. It must not change while the cause stays the same.</param>
+/// <param name="Escalates">Whether an operator is needed because waiting will not help.</param>
+internal sealed record GuardrailViolation(GuardrailKind Guardrail, string Reason, bool Escalates = false);
+
+/// <summary>
+/// The inputs of the guardrails. They are read from storage, so a restart does not reset any guardrail.
+/// </summary>
+internal sealed record GuardrailContext
+{
+    public required Incident Incident { get; init; }
+    public required Runbook Runbook { get; init; }
+    public required RunbookContext RunbookContext { get; init; }
+    public required bool IsKillSwitchOn { get; init; }
+    public required bool IsPaused { get; init; }
+    public required IReadOnlyList<MaintenanceWindow> Windows { get; init; }
+
+    /// <summary>The cluster's newest incidents, open and resolved, including this one.</summary>
+    public required IReadOnlyList<Incident> RecentIncidents { get; init; }
+    public required EffectiveAutonomy Autonomy { get; init; }
+    public required bool IsRunbookDisabled { get; init; }
+
+    /// <summary>False if the API token has no privileges to make changes.</summary>
+    public required bool MayAct { get; init; }
+    public required DateTimeOffset Now { get; init; }
+}
+
+/// <summary>Decides whether a runbook may run. Has no side effects.</summary>
+internal static class Guardrails
+{
+    /// <summary>A guest with this tag is restarted even if it may have been shut down from inside.</summary>
+    public const string KeepRunningTag = "jarvis-keep-running";
+
+    private const string MonitorOnlyReason =
+        "The API token is monitor-only, so Jarvis cannot apply fixes. "
+        + "To allow them, run the \"Monitor and manage\" commands in docs/privileges.md on a node.";
+
+    internal const int MaxAttempts = 3;
+    private static readonly TimeSpan RateLimitWindow = TimeSpan.FromHours(1);
+    private static readonly TimeSpan FlappingWindow = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan StaleAttemptAge = TimeSpan.FromMinutes(10);
+
+    public static GuardrailViolation? Check(GuardrailContext context) =>
+        CheckKillSwitch(context)
+        ?? CheckMaintenance(context)
+        ?? CheckClusterState(context)
+        ?? CheckFlapping(context)
+        ?? CheckRateLimit(context)
+        ?? CheckCoolDown(context)
+        ?? CheckConcurrentFix(context)
+        ?? CheckAutonomy(context);
+
+    private static GuardrailViolation? CheckKillSwitch(GuardrailContext context) =>
+        context.IsKillSwitchOn
+            ? new(
+                GuardrailKind.KillSwitch,
+                "The kill switch is on. No changes are made until an administrator turns it off."
+            )
+            : null;
+
+    private static GuardrailViolation? CheckMaintenance(GuardrailContext context) =>
+        context.Windows.FirstOrDefault(w =>
+            w.Covers(context.Incident.Cluster, context.Incident.Target, context.Incident.Node, context.Now)
+        )
+            is { } window
+            ? new(GuardrailKind.Maintenance, $"{window.InWords}.")
+            : null;
+
+    private static GuardrailViolation? CheckClusterState(GuardrailContext context)
+    {
+        var header = context.RunbookContext.Snapshot.View.Header;
+        return context.IsPaused ? new(GuardrailKind.Dependencies, $"Monitoring of {header.Name} is paused.")
+            : header.BlindSince is not null || header.ObservedAt is null
+                ? new(GuardrailKind.Dependencies, $"{header.Name} is unreachable, so no fix can run safely.")
+            : header.Quorate is not true
+                ? new(
+                    GuardrailKind.Dependencies,
+                    $"{header.Name} has no quorum. No changes are made until quorum is restored."
+                )
+            : null;
+    }
+
+    private static GuardrailViolation? CheckFlapping(GuardrailContext context)
+    {
+        var attemptCount = GetAttempts(context).Count(a => IsWithin(context, a, FlappingWindow));
+        return context.Incident.Kind == AlertKinds.GuestFlapping || attemptCount >= MaxAttempts
+            ? new(
+                GuardrailKind.Flapping,
+                $"{context.Incident.Name} failed repeatedly within {FlappingWindow.TotalMinutes:0} minutes, so "
+                    + $"another attempt would not help.",
+                Escalates: true
+            )
+            : null;
+    }
+
+    private static GuardrailViolation? CheckRateLimit(GuardrailContext context) =>
+        context.Runbook.Once && context.Incident.Attempts.Any(a => a.Runbook == context.Runbook.Name)
+            ? new(
+                GuardrailKind.Rate,
+                $"{context.Runbook.Name} did not fix the problem and is only attempted once.",
+                Escalates: true
+            )
+        : context.Incident.Attempts.Count(a => IsWithin(context, a, RateLimitWindow)) >= MaxAttempts
+            ? new(
+                GuardrailKind.Rate,
+                $"{MaxAttempts} attempts within an hour did not fix the problem.",
+                Escalates: true
+            )
+        : null;
+
+    private static GuardrailViolation? CheckCoolDown(GuardrailContext context)
+    {
+        if (GetAttempts(context).MaxBy(a => a.At) is not { } last)
+        {
+            return null;
+        }
+
+        var coolDown = context.Runbook.CoolDown * (1 << Math.Clamp(context.Incident.Attempts.Count - 1, 0, 5));
+        return IsWithin(context, last, coolDown)
+            ? new(
+                GuardrailKind.CoolDown,
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"{context.Runbook.Name} ran on this target recently. The cooldown ends at {last.At + coolDown:HH:mm:ss} UTC."
+                )
+            )
+            : null;
+    }
+
+    private static GuardrailViolation? CheckConcurrentFix(GuardrailContext context) =>
+        context.RecentIncidents.FirstOrDefault(i =>
+            i.Id != context.Incident.Id
+            && i.State is IncidentState.Acting or IncidentState.Verifying
+            && i.Attempts is [.., var last]
+            && IsWithin(context, last, StaleAttemptAge)
+        )
+            is { } other
+            ? new(GuardrailKind.BlastRadius, $"A fix for {other.Name} is in progress. Only one fix runs at a time.")
+            : null;
+
+    private static GuardrailViolation? CheckAutonomy(GuardrailContext context) =>
+        context.IsRunbookDisabled ? new(GuardrailKind.Autonomy, $"The runbook {context.Runbook.Name} is disabled.")
+        : !context.MayAct ? new(GuardrailKind.Autonomy, MonitorOnlyReason)
+        : context.Autonomy.Level < AutonomyLevel.Propose
+            ? new(
+                GuardrailKind.Autonomy,
+                $"No fixes are proposed at autonomy level {(int)context.Autonomy.Level} ({context.Autonomy.Source})."
+            )
+        : null;
+
+    /// <summary>Returns all attempts of this runbook on this target, across incidents.</summary>
+    private static IEnumerable<RemediationAttempt> GetAttempts(GuardrailContext context) =>
+        context
+            .RecentIncidents.Where(i => i.Id != context.Incident.Id && i.Target == context.Incident.Target)
+            .Append(context.Incident)
+            .SelectMany(i => i.Attempts)
+            .Where(a => a.Runbook == context.Runbook.Name);
+
+    // Attempts in the future count too, because the clock may have been set back.
+    private static bool IsWithin(GuardrailContext context, RemediationAttempt attempt, TimeSpan span) =>
+        (context.Now - attempt.At).Duration() < span;
+}

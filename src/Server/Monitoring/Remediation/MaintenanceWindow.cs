@@ -1,0 +1,38 @@
+using System.Text.Json.Serialization;
+
+namespace Jarvis.Server.Monitoring.Remediation;
+
+/// <summary>
+/// A period of planned work. Outages and slowdowns of the target are expected, and no fixes run. A window without an
+/// end marks the target as intentionally off.
+/// </summary>
+public sealed record MaintenanceWindow
+{
+    public const string WholeCluster = "cluster";
+
+    /// <summary>A unique ID of 1 to 64 characters that is never reused.</summary>
+    public required string Id { get; init; }
+    public required string Cluster { get; init; }
+
+    /// <summary>
+    /// <c>cluster</c>, <c>node/NAME</c> (including the node's guests and storages), <c>guest/VMID</c> or
+    /// <c>storage/ID</c>.
+    /// </summary>
+    public required string Target { get; init; }
+    public required DateTimeOffset From { get; init; }
+    public DateTimeOffset? Until { get; init; }
+    public string? Reason { get; init; }
+    public required string By { get; init; }
+
+    [JsonIgnore]
+    public string InWords =>
+        $"{(Target == WholeCluster ? $"The cluster {Cluster}" : Target)} is in maintenance "
+        + $"{(Until is { } end ? $"until {end:yyyy-MM-dd HH:mm} UTC" : "until further notice")}{(Reason is null ? "" : $": {Reason}")}";
+
+    /// <summary>Whether the window is active at the given time and covers the target or its node.</summary>
+    public bool Covers(string cluster, string target, string? node, DateTimeOffset at) =>
+        Cluster == cluster
+        && From <= at
+        && !(Until <= at)
+        && (Target == WholeCluster || Target == target || node is not null && Target == $"node/{node}");
+}

@@ -1,0 +1,329 @@
+using System.ComponentModel.DataAnnotations;
+using System.Globalization;
+using System.Security.Claims;
+using System.Text.RegularExpressions;
+using Jarvis.Server.Clusters.Privileges;
+using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Platform.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Mvc;
+
+namespace Jarvis.Server.Monitoring.Remediation;
+
+/// <summary>
+/// The monitor's status per cluster. <c>Stopped</c> is the kill switch. <c>Trouble</c> is the reason why alerts and
+/// fixes are suspended, if any.
+/// </summary>
+public sealed record MonitorStatus(bool Stopped, string? Trouble, IReadOnlyList<MonitoredCluster> Clusters);
+
+/// <param name="Cluster">The cluster key.</param>
+/// <param name="Demo">Whether this is the simulated demo cluster.</param>
+/// <param name="Level">
+/// The autonomy level: 0 records, 1 notifies, 2 proposes fixes, 3 applies fixes, 4 applies fixes and reports daily.
+/// </param>
+/// <param name="Chosen">Whether a user has chosen the level.</param>
+/// <param name="Rules">The overrides of the level.</param>
+/// <param name="MayAct">False if the API token is monitor-only, or null if that is unknown.</param>
+/// <param name="Alerts">The number of active alerts.</param>
+/// <param name="Incidents">The number of open incidents.</param>
+/// <param name="LookedAt">When nodes and guests were last evaluated, or null before the first evaluation.</param>
+public sealed record MonitoredCluster(
+    string Cluster,
+    bool Demo,
+    int Level,
+    bool Chosen,
+    AutonomyRules Rules,
+    bool? MayAct,
+    int Alerts,
+    int Incidents,
+    DateTimeOffset? LookedAt
+);
+
+/// <summary>
+/// Sets the autonomy level of a cluster, or an override for a runbook or a tag. A null level removes the override.
+/// </summary>
+public sealed record AutonomyRequest(
+    [property: Range(0, 4)] int? Level,
+    [property: MaxLength(64)] string? Cluster = null,
+    [property: MaxLength(64)] string? Runbook = null,
+    [property: MaxLength(64)] string? Tag = null
+);
+
+/// <summary>
+/// A new maintenance window. Without a start it begins now, and without an end it lasts until a user ends it.
+/// </summary>
+public sealed record WindowRequest(
+    [property: MaxLength(64)] string? Cluster,
+    [property: MaxLength(300)] string? Target,
+    DateTimeOffset? From,
+    DateTimeOffset? Until,
+    [property: MaxLength(300)] string? Reason
+);
+
+/// <summary>Endpoints for monitor status, autonomy levels and maintenance windows.</summary>
+internal static partial class MonitorApi
+{
+    private static readonly TimeSpan MaxWindowHorizon = TimeSpan.FromDays(366);
+
+    public static void MapMonitorApi(this IEndpointRouteBuilder app)
+    {
+        var monitor = app.MapGroup("/api/monitor")
+            .WithTags("Monitoring")
+            .AddEndpointFilter(IncidentsApi.HandleStoreErrorsAsync)
+            .WithMetadata(new RequestSizeLimitAttribute(8 * 1024))
+            .ProducesProblem(503);
+        monitor
+            .MapGet("/status", GetStatusAsync)
+            .RequireAuthorization("viewer")
+            .WithSummary("Returns each cluster's autonomy level and its alert and incident counts.");
+        monitor
+            .MapPut("/autonomy", SetAutonomyAsync)
+            .RequireAuthorization("admin")
+            .ProducesProblem(400)
+            .ProducesProblem(404)
+            .WithSummary("Sets the autonomy level of a cluster, or an override for a runbook or a tag.");
+        monitor
+            .MapGet("/windows", (RemediationRuleStore rules, CancellationToken cancellationToken) =>
+                rules.GetWindowsAsync(cancellationToken)
+            )
+            .RequireAuthorization("viewer")
+            .WithSummary("Lists maintenance windows, including those that ended in the last month.");
+        monitor
+            .MapPost("/windows", AddWindowAsync)
+            .RequireAuthorization("operator")
+            .ProducesProblem(400)
+            .ProducesProblem(404)
+            .ProducesProblem(409)
+            .WithSummary("Creates a maintenance window, or marks a target as intentionally off.");
+        monitor
+            .MapDelete("/windows/{id}", EndWindowAsync)
+            .RequireAuthorization("operator")
+            .ProducesProblem(404)
+            .WithSummary("Ends a maintenance window now.");
+    }
+
+    private static async Task<MonitorStatus> GetStatusAsync(
+        LiveClusters clusters,
+        ClusterMonitor monitor,
+        RemediationRuleStore rules,
+        WriteAccess rights,
+        AlertStore alerts,
+        IncidentStore incidents,
+        RunbookToolInvoker calls,
+        CancellationToken cancellationToken
+    )
+    {
+        List<MonitoredCluster> results = [];
+        foreach (var cluster in clusters.All)
+        {
+            var autonomyRules = await rules.GetRulesAsync(cluster.Key, cancellationToken);
+            var demo = cluster.Entry.IsDemo;
+            results.Add(
+                new(
+                    cluster.Key,
+                    demo,
+                    autonomyRules.Level ?? (int)AutonomyResolver.GetDefault(demo),
+                    autonomyRules.Level is not null,
+                    autonomyRules,
+                    await rights.HasPowerPrivilegeAsync(cluster, cancellationToken),
+                    alerts.Active.Count(a => a.Cluster == cluster.Key),
+                    incidents.Open.Count(i => i.Cluster == cluster.Key),
+                    monitor.GetLastEvaluatedAt(cluster)
+                )
+            );
+        }
+
+        return new(calls.Killed, alerts.Error ?? incidents.Error, results);
+    }
+
+    private static async Task<Results<Ok<AutonomyRules>, ProblemHttpResult>> SetAutonomyAsync(
+        AutonomyRequest request,
+        LiveClusters clusters,
+        RemediationRuleStore rules,
+        RunbookResolver runbookResolver,
+        RemediationEngine remediationEngine,
+        ClaimsPrincipal user,
+        MonitoringCallerResolver callerResolver,
+        CancellationToken cancellationToken
+    )
+    {
+        var lookup = FindCluster(clusters, request.Cluster);
+        if (lookup.Value is not { } cluster)
+        {
+            return lookup.Error!.ToProblem();
+        }
+
+        if (request is { Runbook: not null, Tag: not null })
+        {
+            return ApiError.BadRequest("AUTONOMY_OVER", "Specify a runbook or a tag, not both.").ToProblem();
+        }
+
+        if (request is { Level: null, Runbook: null, Tag: null })
+        {
+            return ApiError
+                .BadRequest(
+                    "AUTONOMY_LEVEL",
+                    "level must be 0 (record), 1 (notify), 2 (propose), 3 (act) or 4 (act and report daily)."
+                )
+                .ToProblem();
+        }
+
+        if (request.Runbook is { } runbookName && runbookResolver.Runbooks.All(r => r.Name != runbookName))
+        {
+            return UnknownRunbook(runbookResolver, runbookName).ToProblem();
+        }
+
+        if (request.Tag is { } tag && !TagPattern().IsMatch(tag))
+        {
+            return ApiError
+                .BadRequest(
+                    "AUTONOMY_TAG",
+                    "A tag may contain lowercase letters, digits and _ - + . and must start with a letter, digit or underscore."
+                )
+                .ToProblem();
+        }
+
+        var userName = callerResolver.Resolve(user)!.User;
+        var level = request.Level;
+        var scope = request.Runbook ?? (request.Tag is null ? null : $"guests tagged {request.Tag}");
+        var updated = await rules.UpdateRulesAsync(
+            cluster.Key,
+            current =>
+                request.Runbook is { } runbook ? current with { Runbooks = WithLevel(current.Runbooks, runbook, level) }
+                : request.Tag is { } tagName ? current with { Tags = WithLevel(current.Tags, tagName, level) }
+                : current with { Level = level },
+            userName,
+            $"{userName} set the autonomy level of {scope ?? cluster.Entry.Name} to "
+                + $"{level?.ToString(CultureInfo.InvariantCulture) ?? "the cluster's level"}.",
+            cancellationToken
+        );
+        remediationEngine.RecheckAll();
+        return TypedResults.Ok(updated);
+    }
+
+    private static async Task<Results<Created<MaintenanceWindow>, ProblemHttpResult>> AddWindowAsync(
+        WindowRequest request,
+        LiveClusters clusters,
+        RemediationRuleStore rules,
+        TimeProvider time,
+        ClaimsPrincipal user,
+        MonitoringCallerResolver callerResolver,
+        CancellationToken cancellationToken
+    )
+    {
+        var lookup = FindCluster(clusters, request.Cluster);
+        if (lookup.Value is not { } cluster)
+        {
+            return lookup.Error!.ToProblem();
+        }
+
+        var (now, target) = (time.GetUtcNow(), request.Target ?? MaintenanceWindow.WholeCluster);
+        var from = request.From ?? now;
+        if (
+            target != MaintenanceWindow.WholeCluster
+            && MetricsReader.ValidateTarget(cluster.Current, target) is { } error
+        )
+        {
+            return ApiError
+                .BadRequest("WINDOW_TARGET", $"{error} For the whole cluster, use '{MaintenanceWindow.WholeCluster}'.")
+                .ToProblem();
+        }
+
+        if (request.Until <= from || request.Until <= now)
+        {
+            return ApiError
+                .BadRequest("WINDOW_END", "'until' must be later than 'from' and in the future.")
+                .ToProblem();
+        }
+
+        if (
+            from < now - TimeSpan.FromDays(1)
+            || from > now + MaxWindowHorizon
+            || request.Until > now + MaxWindowHorizon
+        )
+        {
+            return ApiError
+                .BadRequest(
+                    "WINDOW_SPAN",
+                    "A maintenance window can start at most one day in the past and must end within a year. "
+                        + "Omit the end to keep it open until it is ended manually."
+                )
+                .ToProblem();
+        }
+
+        var window = await rules.AddWindowAsync(
+            new()
+            {
+                Id = RemediationRuleStore.NewId(),
+                Cluster = cluster.Key,
+                Target = target,
+                From = from,
+                Until = request.Until,
+                Reason = string.IsNullOrWhiteSpace(request.Reason) ? null : request.Reason.Trim(),
+                By = callerResolver.Resolve(user)!.User,
+            },
+            cancellationToken
+        );
+        return window is null
+            ? ApiError
+                .Conflict(
+                    "WINDOW_MANY",
+                    $"The limit of {RemediationRuleStore.MaxWindows} maintenance windows has been reached. End some of them first."
+                )
+                .ToProblem()
+            : TypedResults.Created($"/api/monitor/windows/{window.Id}", window);
+    }
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> EndWindowAsync(
+        string id,
+        RemediationRuleStore rules,
+        ClaimsPrincipal user,
+        MonitoringCallerResolver callerResolver,
+        CancellationToken cancellationToken
+    ) =>
+        await rules.EndWindowAsync(id, callerResolver.Resolve(user)!.User, cancellationToken) is null
+            ? ApiError.NotFound("WINDOW_UNKNOWN", "No active or scheduled maintenance window has this ID.").ToProblem()
+            : TypedResults.NoContent();
+
+    /// <summary>Returns the cluster with the given key. Without a key, returns the only cluster.</summary>
+    internal static ApiResult<LiveCluster> FindCluster(LiveClusters clusters, string? key)
+    {
+        var keys = string.Join(", ", clusters.All.Select(c => c.Key));
+        return key is null
+            ? clusters.Only is { } only
+                ? only
+                : ApiError.BadRequest(
+                    "CLUSTER_REQUIRED",
+                    clusters.All.Count == 0
+                        ? "No cluster is monitored yet."
+                        : $"Several clusters are monitored. Set cluster to one of: {keys}."
+                )
+            : clusters.Find(key) is { } lookup
+                ? lookup
+                : ApiError.NotFound("CLUSTER_UNKNOWN", $"Unknown cluster '{key}'. Available clusters: {keys}.");
+    }
+
+    internal static ApiError UnknownRunbook(RunbookResolver runbookResolver, string name) =>
+        ApiError.NotFound(
+            "RUNBOOK_UNKNOWN",
+            $"Unknown runbook '{name}'. Available runbooks: {string.Join(", ", runbookResolver.Runbooks.Select(r => r.Name))}."
+        );
+
+    private static Dictionary<string, int> WithLevel(IReadOnlyDictionary<string, int> levels, string name, int? level)
+    {
+        var results = levels.Where(l => l.Key != name).ToDictionary();
+        if (level is { } value)
+        {
+            results[name] = value;
+        }
+
+        return results;
+    }
+
+    [GeneratedRegex(@"\A[a-z0-9_][a-z0-9_\-+.]{0,63}\z")]
+    private static partial Regex TagPattern();
+}

@@ -1,0 +1,32 @@
+using System.Collections.Concurrent;
+using Jarvis.Safety;
+
+namespace Jarvis.Server.Monitoring.Remediation;
+
+/// <summary>The gate's latest preview of a proposed fix, and who would run it.</summary>
+internal sealed record ProposalPreview(
+    Verdict Verdict,
+    ShownPlan Plan,
+    string Description,
+    Caller Caller,
+    DateTimeOffset ProposedAt
+);
+
+/// <summary>Holds the previews of open incidents, so that listing approvals makes no call to Proxmox.</summary>
+internal sealed class ProposalPreviewCache(TimeProvider time)
+{
+    private readonly ConcurrentDictionary<string, ProposalPreview> _previews = new(StringComparer.Ordinal);
+
+    public ProposalPreview? Find(string incidentId) => _previews.GetValueOrDefault(incidentId);
+
+    public void Save(string incidentId, Preview preview, string description, Caller caller)
+    {
+        if (preview.Plan is { } plan)
+        {
+            var proposedAt = Find(incidentId)?.ProposedAt ?? time.GetUtcNow();
+            _previews[incidentId] = new(preview.Verdict, plan, description, caller, proposedAt);
+        }
+    }
+
+    public void Delete(string incidentId) => _previews.TryRemove(incidentId, out _);
+}

@@ -1,0 +1,718 @@
+using System.Collections.Concurrent;
+using System.Globalization;
+using System.Security.Cryptography;
+using Jarvis.Safety;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Monitoring.Runbooks;
+using Jarvis.Server.Monitoring.Storage;
+
+namespace Jarvis.Server.Monitoring.Remediation;
+
+/// <summary>
+/// Advances an incident by one step: diagnose, propose or run a fix, verify. Each step is stored before it takes
+/// effect, so that processing resumes after a restart.
+/// </summary>
+internal sealed class RemediationEngine(
+    IncidentStore incidents,
+    RunbookResolver runbookResolver,
+    RunbookToolInvoker invoker,
+    EvidenceCollector evidenceCollector,
+    RootCauseWorker rootCauseWorker,
+    ClusterMonitor monitor,
+    ProposalPreviewCache previews,
+    TimeProvider time
+)
+{
+    private static readonly TimeSpan RecheckInterval = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan ProposalRecheckInterval = TimeSpan.FromMinutes(5);
+
+    /// <summary>When each blocked incident is rechecked. Losing this state costs only one extra check.</summary>
+    private readonly ConcurrentDictionary<string, DateTimeOffset> _nextCheckAt = new(StringComparer.Ordinal);
+
+    /// <summary>Rechecks all blocked incidents on the next tick. Call it when autonomy settings change.</summary>
+    public void RecheckAll() => _nextCheckAt.Clear();
+
+    /// <returns>The updated incident, or null if there is nothing more to do for now.</returns>
+    /// <exception cref="EventStoreUnavailableException">The step could not be stored and did not run.</exception>
+    public async Task<Incident?> StepAsync(Incident incident, Alert alert, CancellationToken cancellationToken)
+    {
+        if (incident.State is IncidentState.Acting)
+        {
+            return await TrackAttemptAsync(incident, alert, cancellationToken);
+        }
+
+        if (incident.Approval is not null)
+        {
+            return await HandleApprovalAsync(incident, cancellationToken);
+        }
+
+        // Right after startup the cluster state is unknown, so no decision can be based on it.
+        if (
+            incident.State is IncidentState.Escalated
+            || !monitor.IsSettled(incident.Cluster)
+            || runbookResolver.CreateContext(incident, alert.Why)
+                is not { Snapshot.View.Header.ObservedAt: not null } context
+        )
+        {
+            return null;
+        }
+
+        if (incident.State is IncidentState.Open)
+        {
+            return await DiagnoseAsync(incident, alert, context, cancellationToken);
+        }
+
+        if (incident is { State: IncidentState.Verifying, Kind: not AlertKinds.GuestFlapping })
+        {
+            return await VerifyAsync(incident, context, cancellationToken);
+        }
+
+        if (
+            _nextCheckAt.TryGetValue(incident.Id, out var until)
+            && (until - time.GetUtcNow()) is { Ticks: > 0 } remaining
+            && remaining <= ProposalRecheckInterval
+        )
+        {
+            return null;
+        }
+
+        _nextCheckAt[incident.Id] =
+            time.GetUtcNow() + (incident.State is IncidentState.Proposed ? ProposalRecheckInterval : RecheckInterval);
+        return await EvaluateRemediationAsync(incident, context, cancellationToken);
+    }
+
+    /// <summary>
+    /// Whether the alert has cleared but the runbook's readiness check has not passed yet. Escalates the incident if
+    /// that takes too long.
+    /// </summary>
+    public async Task<bool> IsAwaitingReadinessAsync(Incident incident, CancellationToken cancellationToken)
+    {
+        if (
+            incident.Attempts is not [.., var attempt]
+            || runbookResolver.Runbooks.FirstOrDefault(r => r.Name == attempt.Runbook)
+                is not { LongestDoubt.Ticks: > 0 } runbook
+            || runbookResolver.CreateContext(incident, []) is not { } context
+        )
+        {
+            return false;
+        }
+
+        var isEscalated = incident.State is IncidentState.Escalated;
+        if (isEscalated && _nextCheckAt.TryGetValue(incident.Id, out var until) && time.GetUtcNow() < until)
+        {
+            return true;
+        }
+
+        // An unreachable cluster cannot be checked.
+        if (context.Snapshot.View.Header is { BlindSince: not null } or { ObservedAt: null })
+        {
+            return true;
+        }
+
+        // Read the clock before the check: a slow response to a check that started in time must not escalate.
+        var isOverdue = (time.GetUtcNow() - (attempt.EndedAt ?? attempt.At)).Duration() >= runbook.LongestDoubt;
+        // If the guest has stopped again, a new alert follows shortly, unless the stop was requested.
+        if (!isEscalated && !isOverdue && !await runbook.IsFixedAsync(context, cancellationToken))
+        {
+            return true;
+        }
+
+        if (await runbook.CheckReadinessAsync(context, cancellationToken) is not { } readinessProblem)
+        {
+            return false;
+        }
+
+        if (isEscalated)
+        {
+            _nextCheckAt[incident.Id] = time.GetUtcNow() + RecheckInterval;
+        }
+        else if (isOverdue)
+        {
+            await EscalateAsync(incident, readinessProblem, cancellationToken);
+        }
+
+        return true;
+    }
+
+    public void ClearState(string id)
+    {
+        _nextCheckAt.TryRemove(id, out _);
+        previews.Delete(id);
+    }
+
+    private async Task<Incident?> DiagnoseAsync(
+        Incident incident,
+        Alert alert,
+        RunbookContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        var evidence = await evidenceCollector.CollectAsync(
+            incident.Cluster,
+            context,
+            alert.RaisedAt,
+            cancellationToken
+        );
+        var updated = await incidents.ChangeAsync(
+            incident.Id,
+            "incident.diagnosed",
+            $"{incident.Name}: collected {evidence.Count} facts for diagnosis.",
+            i => i with { State = IncidentState.Diagnosing, Evidence = evidence },
+            null,
+            cancellationToken
+        );
+        rootCauseWorker.Enqueue(incident.Id);
+        return updated;
+    }
+
+    /// <summary>Plans the fix, and checks it against the guardrails and the safety gate.</summary>
+    private async Task<Incident?> EvaluateRemediationAsync(
+        Incident incident,
+        RunbookContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        var match = runbookResolver.FindRunbook(context);
+        if (
+            await runbookResolver.GetAutonomyLevelAsync(incident.Cluster, match, context, cancellationToken)
+            is AutonomyLevel.Watch
+        )
+        {
+            return await BlockAsync(
+                incident,
+                "The autonomy level is 0, so the incident is only recorded and no notification is sent.",
+                cancellationToken
+            );
+        }
+
+        if (match is not { } runbook)
+        {
+            return await EscalateAsync(
+                incident,
+                incident.Kind is AlertKinds.GuestFlapping
+                    ? $"{incident.Name} keeps crashing, so another start would not help."
+                    : "No runbook can fix this. It needs an operator's attention.",
+                cancellationToken
+            );
+        }
+
+        // Without the recent attempts in the database, the guardrails would allow unlimited retries.
+        if (!await incidents.Entries.TryCatchUpAsync(cancellationToken))
+        {
+            return await BlockAsync(
+                incident,
+                "Earlier attempts cannot be saved to the database. No fix runs until the database is available again.",
+                cancellationToken
+            );
+        }
+
+        var guardrailContext = await runbookResolver.CreateGuardrailContextAsync(
+            incident,
+            runbook,
+            context,
+            incidents,
+            cancellationToken
+        );
+        if (Guardrails.Check(guardrailContext) is { } violation)
+        {
+            return violation.Escalates
+                ? await EscalateAsync(incident, violation.Reason, cancellationToken)
+                : await BlockAsync(incident, violation.Reason, cancellationToken);
+        }
+
+        var plan = await runbook.PlanAsync(context, cancellationToken);
+        if (plan is RemediationPlan.Blocked(var reason))
+        {
+            // Planning may have made API calls, which should not be repeated right away.
+            _nextCheckAt[incident.Id] =
+                time.GetUtcNow()
+                + (runbook.CoolDown < ProposalRecheckInterval ? runbook.CoolDown : ProposalRecheckInterval);
+            return await BlockAsync(incident, reason, plan, cancellationToken);
+        }
+
+        var plannedCall = (RemediationPlan.Call)plan;
+        if (plannedCall.ApprovalReason is null && WasRestartedRecently(guardrailContext))
+        {
+            plannedCall = plannedCall with
+            {
+                ApprovalReason =
+                    $"{incident.Name} stopped again after a recent restart and may have been shut down from "
+                    + $"inside. Approve only if it should be running.",
+            };
+        }
+
+        var level =
+            runbook.Needs > AutonomyLevel.Propose && plannedCall.ApprovalReason is null
+                ? guardrailContext.Autonomy.Level
+                : AutonomyLevel.Propose;
+        var caller = RunbookToolInvoker.CreateCaller(runbook, incident.Id, level);
+        var call = RunbookToolInvoker.CreateCall(runbook, plannedCall, incident.Cluster);
+        var preview = await invoker.PreviewAsync(call, caller, incident.Id, cancellationToken);
+        var verdict = preview.Verdict;
+        if (verdict is { Allows: false, Waits: false })
+        {
+            return await BlockAsync(incident, verdict.Why, cancellationToken);
+        }
+
+        previews.Save(incident.Id, preview, call.InWords, caller);
+        return verdict.Allows && level >= AutonomyLevel.Act
+            ? await RunFixAsync(incident, runbook, caller, call, plannedCall, cancellationToken)
+            : await ProposeAsync(incident, runbook, call, plannedCall, cancellationToken);
+    }
+
+    /// <summary>Without proof of a crash, a guest is restarted automatically at most once a day.</summary>
+    private static bool WasRestartedRecently(GuardrailContext context) =>
+        context.Incident.Kind is AlertKinds.GuestCrashed
+        && !context.RunbookContext.Tags.Contains(Guardrails.KeepRunningTag)
+        && context.RunbookContext.AlertEvidence.All(w => w.What != Evidence.ProofOfCrash)
+        // A second alert in the same incident means that the guest was running in between.
+        && context.RecentIncidents.Any(i =>
+            (i.Id != context.Incident.Id || i.Alerts.Count > 1)
+            && i.Target == context.Incident.Target
+            && i.Attempts.Any(a =>
+                a.Runbook == context.Runbook.Name && (context.Now - a.At).Duration() < TimeSpan.FromDays(1)
+            )
+        );
+
+    private async Task<Incident?> ProposeAsync(
+        Incident incident,
+        Runbook runbook,
+        ProposedCall call,
+        RemediationPlan.Call plan,
+        CancellationToken cancellationToken
+    )
+    {
+        await incidents.ChangeAsync(
+            incident.Id,
+            "incident.proposed",
+            $"Proposed fix, awaiting approval: {call.InWords}. {plan.ApprovalReason}".TrimEnd(),
+            i =>
+                i.State is IncidentState.Acting or IncidentState.Verifying or IncidentState.Escalated
+                || i is { State: IncidentState.Proposed }
+                    && i.Proposal?.Arguments == call.Arguments
+                    && i.Blocked == plan.ApprovalReason
+                    ? null
+                    : EndAutomaticSilence(i) with
+                    {
+                        State = IncidentState.Proposed,
+                        Runbook = runbook.Name,
+                        Proposal = call,
+                        Blocked = plan.ApprovalReason,
+                        Evidence = Merge(i.Evidence, plan.Evidence),
+                        Offers = plan.Offers,
+                    },
+            null,
+            cancellationToken
+        );
+        return null;
+    }
+
+    private async Task<Incident?> RunFixAsync(
+        Incident incident,
+        Runbook runbook,
+        Caller.Runbook caller,
+        ProposedCall call,
+        RemediationPlan.Call plan,
+        CancellationToken cancellationToken
+    )
+    {
+        var attempt = new RemediationAttempt(time.GetUtcNow(), runbook.Name, null, null)
+        {
+            Key = RandomNumberGenerator.GetHexString(32, lowercase: true),
+        };
+        var acting = await incidents.ChangeAsync(
+            incident.Id,
+            "incident.acting",
+            $"Running fix: {call.InWords}.",
+            // Planning may have been slow, and a fix may have been started in the meantime.
+            i =>
+                i.State is IncidentState.Acting or IncidentState.Verifying or IncidentState.Escalated
+                || i.Attempts.Count != incident.Attempts.Count
+                    ? null
+                    : i with
+                    {
+                        State = IncidentState.Acting,
+                        Runbook = runbook.Name,
+                        Proposal = call,
+                        Blocked = null,
+                        Attempts = [.. i.Attempts, attempt],
+                        Evidence = Merge(i.Evidence, plan.Evidence),
+                    },
+            null,
+            cancellationToken
+        );
+        return acting is null
+            ? null
+            : await HandleOutcomeAsync(
+                acting,
+                attempt,
+                await invoker.StartAsync(call, caller, incident.Id, attempt.Key, cancellationToken),
+                cancellationToken
+            );
+    }
+
+    private async Task<Incident?> TrackAttemptAsync(Incident incident, Alert alert, CancellationToken cancellationToken)
+    {
+        var attempt = incident.Attempts[^1];
+        if (attempt.AuditId is { } auditId)
+        {
+            return invoker.FindOutcome(auditId) is { } outcome and not ToolOutcome.Running
+                ? await HandleOutcomeAsync(incident, attempt, outcome, cancellationToken)
+                : null;
+        }
+
+        // The server stopped, or the store failed, before the call's audit ID was saved. Wait until the cluster has
+        // been read again.
+        if (
+            !monitor.IsSettled(incident.Cluster)
+            || runbookResolver.CreateContext(incident, []) is { Snapshot.View.Header.ObservedAt: null }
+        )
+        {
+            return null;
+        }
+
+        if (!alert.IsOpen)
+        {
+            return await BeginVerificationAsync(
+                incident,
+                attempt,
+                null,
+                "It is unknown whether the fix ran. It is no longer needed.",
+                cancellationToken
+            );
+        }
+
+        var retryOutcome = runbookResolver.Runbooks.FirstOrDefault(r => r.Name == attempt.Runbook) is { } runbook
+            ? await invoker.StartAsync(
+                incident.Proposal!,
+                RunbookToolInvoker.CreateCaller(runbook, incident.Id, AutonomyLevel.Act),
+                incident.Id,
+                attempt.Key!,
+                cancellationToken
+            )
+            : null;
+        // The gate refuses a fix that has already been applied, such as starting a running guest. A refusal therefore
+        // does not prove that nothing ran.
+        return retryOutcome is null or ToolOutcome.Refused
+            ? await BeginVerificationAsync(
+                incident,
+                attempt,
+                null,
+                $"It is unknown whether the fix ran. {retryOutcome?.Verdict.Why}".TrimEnd(),
+                cancellationToken
+            )
+            : await HandleOutcomeAsync(incident, attempt, retryOutcome, cancellationToken);
+    }
+
+    private Task<Incident?> HandleOutcomeAsync(
+        Incident incident,
+        RemediationAttempt attempt,
+        ToolOutcome outcome,
+        CancellationToken cancellationToken
+    ) =>
+        outcome switch
+        {
+            ToolOutcome.Running => RecordRunningAsync(incident, attempt, outcome.AuditId, cancellationToken),
+            ToolOutcome.Completed => BeginVerificationAsync(
+                incident,
+                attempt,
+                outcome.AuditId,
+                "done",
+                cancellationToken
+            ),
+            ToolOutcome.Unknown unknown => BeginVerificationAsync(
+                incident,
+                attempt,
+                outcome.AuditId,
+                unknown.Why,
+                cancellationToken
+            ),
+            ToolOutcome.Failed failed => RecordFailureAsync(
+                incident,
+                attempt,
+                outcome.AuditId,
+                failed.Why,
+                cancellationToken
+            ),
+            // The call was started earlier under different rules. The cluster state will show its result.
+            ToolOutcome.Refused { Verdict.Code: VerdictCode.DenyReplay } => BeginVerificationAsync(
+                incident,
+                attempt,
+                null,
+                outcome.Verdict.Why,
+                cancellationToken
+            ),
+            _ => RecordRefusalAsync(incident, attempt, outcome.Verdict.Why, cancellationToken),
+        };
+
+    private async Task<Incident?> RecordRunningAsync(
+        Incident incident,
+        RemediationAttempt attempt,
+        string auditId,
+        CancellationToken cancellationToken
+    )
+    {
+        await UpdateAttemptAsync(
+            incident,
+            "incident.changed",
+            $"{incident.Name}: running {incident.Proposal!.Tool}.",
+            attempt,
+            attempt with
+            {
+                AuditId = auditId,
+            },
+            i => i,
+            cancellationToken
+        );
+        return null;
+    }
+
+    private Task<Incident?> BeginVerificationAsync(
+        Incident incident,
+        RemediationAttempt attempt,
+        string? auditId,
+        string outcome,
+        CancellationToken cancellationToken
+    ) =>
+        UpdateAttemptAsync(
+            incident,
+            "incident.verifying",
+            $"{incident.Name}: ran {incident.Proposal?.Tool ?? attempt.Runbook}; checking whether it fixed the problem.",
+            attempt,
+            attempt with
+            {
+                AuditId = auditId ?? attempt.AuditId,
+                Outcome = Truncate(outcome),
+                EndedAt = time.GetUtcNow(),
+            },
+            i => i with { State = IncidentState.Verifying },
+            cancellationToken
+        );
+
+    private Task<Incident?> RecordFailureAsync(
+        Incident incident,
+        RemediationAttempt attempt,
+        string? auditId,
+        string reason,
+        CancellationToken cancellationToken
+    ) =>
+        UpdateAttemptAsync(
+            incident,
+            "incident.changed",
+            $"{incident.Name}: {attempt.Runbook} did not fix the problem. {Truncate(reason)}",
+            attempt,
+            attempt with
+            {
+                AuditId = auditId ?? attempt.AuditId,
+                Outcome = Truncate(reason),
+                EndedAt = time.GetUtcNow(),
+            },
+            i => i with { State = IncidentState.Diagnosing },
+            cancellationToken
+        );
+
+    /// <summary>The gate refused the call at the last moment, so it does not count as an attempt.</summary>
+    private async Task<Incident?> RecordRefusalAsync(
+        Incident incident,
+        RemediationAttempt attempt,
+        string reason,
+        CancellationToken cancellationToken
+    )
+    {
+        await incidents.ChangeAsync(
+            incident.Id,
+            "incident.blocked",
+            $"{incident.Name}: {reason}",
+            i =>
+                i.Attempts.Contains(attempt)
+                    ? i with
+                    {
+                        State = IncidentState.Diagnosing,
+                        Blocked = reason,
+                        Attempts = [.. i.Attempts.Where(a => a != attempt)],
+                    }
+                    : null,
+            null,
+            cancellationToken
+        );
+        return null;
+    }
+
+    private async Task<Incident?> VerifyAsync(
+        Incident incident,
+        RunbookContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        var attempt = incident.Attempts[^1];
+        // The problem is fixed, and the alert will clear shortly.
+        if (
+            runbookResolver.Runbooks.FirstOrDefault(r => r.Name == attempt.Runbook) is not { } runbook
+            || await runbook.IsFixedAsync(context, cancellationToken)
+        )
+        {
+            return null;
+        }
+
+        var timeout = runbook.GetVerificationTimeout(incident.Attempts.Count);
+        return (time.GetUtcNow() - (attempt.EndedAt ?? attempt.At)).Duration() < timeout
+            ? null
+            : await RecordFailureAsync(
+                incident,
+                attempt,
+                null,
+                string.Create(CultureInfo.InvariantCulture, $"The problem persists after {timeout.TotalSeconds:0} s."),
+                cancellationToken
+            );
+    }
+
+    /// <summary>Continues once a user has decided the approval that <see cref="FixProposalService"/> requested.</summary>
+    private async Task<Incident?> HandleApprovalAsync(Incident incident, CancellationToken cancellationToken)
+    {
+        Approval? approval;
+        try
+        {
+            approval = invoker.FindApproval(incident.Approval!);
+        }
+        catch (StoreUnavailableException)
+        {
+            return null;
+        }
+
+        return approval switch
+        {
+            { State: ApprovalState.Requested or ApprovalState.Approved } => null,
+            { Run: { } runId } => await RecordApprovalAsync(incident, approval, runId, cancellationToken),
+            _ => await incidents.ChangeAsync(
+                incident.Id,
+                "incident.changed",
+                approval is { State: ApprovalState.Denied }
+                    ? $"{incident.Name}: {approval.DecidedBy} rejected the proposed fix."
+                    : $"{incident.Name}: the approval request expired. The fix can be reviewed again.",
+                // A rejected fix is not proposed again, but a user can still request a new plan.
+                i =>
+                    approval is { State: ApprovalState.Denied }
+                        ? i with
+                        {
+                            Approval = null,
+                            State = IncidentState.Escalated,
+                            Blocked =
+                                $"{approval.DecidedBy} declined{(approval.Reason is null ? "" : $": {approval.Reason}")}.",
+                        }
+                        : i with
+                        {
+                            Approval = null,
+                        },
+                null,
+                cancellationToken
+            ),
+        };
+    }
+
+    private Task<Incident?> RecordApprovalAsync(
+        Incident incident,
+        Approval approval,
+        string runId,
+        CancellationToken cancellationToken
+    ) =>
+        incidents.ChangeAsync(
+            incident.Id,
+            "incident.acting",
+            $"{approval.DecidedBy} approved the fix: {incident.Proposal!.InWords.TrimEnd('.')}.",
+            i =>
+                i with
+                {
+                    State = IncidentState.Acting,
+                    Approval = null,
+                    Blocked = null,
+                    Attempts = [.. i.Attempts, new(approval.DecidedAt ?? time.GetUtcNow(), i.Runbook!, runId, null)],
+                },
+            null,
+            cancellationToken
+        );
+
+    private Task<Incident?> BlockAsync(Incident incident, string reason, CancellationToken cancellationToken) =>
+        BlockAsync(incident, reason, null, cancellationToken);
+
+    private async Task<Incident?> BlockAsync(
+        Incident incident,
+        string reason,
+        RemediationPlan? plan,
+        CancellationToken cancellationToken
+    )
+    {
+        await incidents.ChangeAsync(
+            incident.Id,
+            "incident.blocked",
+            $"{incident.Name}: {reason}",
+            i =>
+                i
+                    is { State: IncidentState.Acting or IncidentState.Escalated }
+                        or { State: IncidentState.Verifying, Kind: not AlertKinds.GuestFlapping }
+                || i.Blocked == reason && i.State is IncidentState.Diagnosing
+                    ? null
+                    : i with
+                    {
+                        State = IncidentState.Diagnosing,
+                        Blocked = reason,
+                        Evidence = Merge(i.Evidence, plan?.Evidence ?? []),
+                        Offers = plan?.Offers ?? i.Offers,
+                    },
+            null,
+            cancellationToken
+        );
+        return null;
+    }
+
+    public async Task<Incident?> EscalateAsync(Incident incident, string reason, CancellationToken cancellationToken)
+    {
+        await incidents.ChangeAsync(
+            incident.Id,
+            "incident.escalated",
+            $"{incident.Name}: {reason}",
+            i =>
+                i.State is IncidentState.Escalated
+                    ? null
+                    : EndAutomaticSilence(i) with
+                    {
+                        State = IncidentState.Escalated,
+                        Blocked = reason,
+                    },
+            null,
+            cancellationToken
+        );
+        return null;
+    }
+
+    private Task<Incident?> UpdateAttemptAsync(
+        Incident incident,
+        string type,
+        string summary,
+        RemediationAttempt before,
+        RemediationAttempt updated,
+        Func<Incident, Incident> change,
+        CancellationToken cancellationToken
+    ) =>
+        incidents.ChangeAsync(
+            incident.Id,
+            type,
+            summary,
+            i =>
+                i.Attempts.Contains(before)
+                    ? change(i with { Attempts = [.. i.Attempts.Select(a => a == before ? updated : a)] })
+                    : null,
+            null,
+            cancellationToken
+        );
+
+    /// <summary>Ends a silence that the autonomy level set, because an operator is now needed.</summary>
+    private static Incident EndAutomaticSilence(Incident incident) =>
+        incident.Quiet ? incident with { Quiet = false, SilencedUntil = null } : incident;
+
+    private static List<Evidence> Merge(IReadOnlyList<Evidence> existing, IReadOnlyList<Evidence> additional) =>
+        [.. existing, .. additional.Where(m => !existing.Contains(m))];
+
+    private static string Truncate(string text) => text.Length <= 1_000 ? text : $"{text[..999]}…";
+}

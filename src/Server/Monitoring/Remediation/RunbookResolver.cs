@@ -1,0 +1,169 @@
+using System.Data.Common;
+using Jarvis.Server.Clusters.Privileges;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Monitoring.Runbooks;
+
+namespace Jarvis.Server.Monitoring.Remediation;
+
+/// <summary>Finds the runbook for an alert, and builds its context and autonomy level.</summary>
+internal sealed class RunbookResolver(
+    IEnumerable<Runbook> runbooks,
+    RunbookToolInvoker invoker,
+    RemediationRuleStore rules,
+    LiveClusters clusters,
+    WriteAccess rights,
+    TimeProvider time
+)
+{
+    private static readonly TimeSpan QuietFixWindow = TimeSpan.FromMinutes(15);
+
+    public IReadOnlyList<Runbook> Runbooks { get; } = [.. runbooks.OrderBy(r => r.Name, StringComparer.Ordinal)];
+
+    /// <summary>
+    /// Creates the context for an incident from the current cluster state. Returns null if the cluster is no longer
+    /// monitored.
+    /// </summary>
+    public RunbookContext? CreateContext(Incident incident, IReadOnlyList<Evidence> evidence) =>
+        CreateContext(incident.Cluster, incident.Kind, incident.Target, incident.Node, incident.Id, evidence)
+            is { } context
+            ? context with
+            {
+                OpenedAt = incident.OpenedAt,
+                IncidentEvidence = incident.Evidence,
+            }
+            : null;
+
+    /// <summary>Creates the context for any target. Returns null if the cluster is no longer monitored.</summary>
+    public RunbookContext? CreateContext(
+        string cluster,
+        string kind,
+        string target,
+        string? node,
+        string incident,
+        IReadOnlyList<Evidence> evidence
+    )
+    {
+        if (clusters.Find(cluster) is not { } live)
+        {
+            return null;
+        }
+
+        var context = new RunbookContext
+        {
+            Kind = kind,
+            Target = target,
+            Node = node,
+            AlertEvidence = evidence,
+            Snapshot = live.Current,
+            ReadAsync = static (_, _, _) => Task.FromResult(new ToolReadResult(null, null)),
+        };
+        // Reads are made as the runbook that will apply the fix.
+        var callerRunbook = FindRunbook(context) ?? Runbooks[0];
+        return context with
+        {
+            ReadAsync = async (tool, arguments, cancellationToken) =>
+            {
+                // Reads for a fix are not polling, and must not wait for the polling budget.
+                rights.ExemptFromPollingBudget(live);
+                return await invoker.ReadAsync(
+                    tool,
+                    arguments,
+                    cluster,
+                    RunbookToolInvoker.CreateCaller(callerRunbook, incident, AutonomyLevel.Watch),
+                    cancellationToken
+                );
+            },
+            PreviewAsync = (arguments, cancellationToken) =>
+                invoker.PreviewAsync(
+                    RunbookToolInvoker.CreateCall(callerRunbook, new(arguments, ""), cluster),
+                    RunbookToolInvoker.CreateCaller(callerRunbook, incident, AutonomyLevel.Propose),
+                    incident,
+                    cancellationToken
+                ),
+        };
+    }
+
+    public Runbook? FindRunbook(RunbookContext context) =>
+        Runbooks.FirstOrDefault(r => r.Cures == context.Kind && r.AppliesTo(context));
+
+    /// <summary>Whether an alert needs an incident: it is critical, or a runbook handles it as a warning.</summary>
+    public bool NeedsIncident(Alert alert) =>
+        alert.Severity is AlertSeverity.Critical
+        || CreateContext(alert.Cluster, alert.Kind, alert.Target, alert.Node, alert.Id, alert.Why) is { } context
+            && FindRunbook(context) is { FromWarningOn: true };
+
+    /// <summary>
+    /// Returns how long the autonomy level silences a new alert: indefinitely at the record-only level, and briefly if
+    /// it will be fixed quietly.
+    /// </summary>
+    public async Task<DateTimeOffset?> GetSilencedUntilAsync(Alert alert, CancellationToken cancellationToken)
+    {
+        if (CreateContext(alert.Cluster, alert.Kind, alert.Target, alert.Node, alert.Id, alert.Why) is not { } context)
+        {
+            return null;
+        }
+
+        try
+        {
+            var runbook = FindRunbook(context);
+            return await GetAutonomyLevelAsync(alert.Cluster, runbook, context, cancellationToken) switch
+            {
+                AutonomyLevel.Watch => DateTimeOffset.MaxValue,
+                AutonomyLevel.ActQuietly when runbook is { Needs: AutonomyLevel.Act } => time.GetUtcNow()
+                    + QuietFixWindow,
+                _ => null,
+            };
+        }
+        catch (DbException)
+        {
+            return null;
+        }
+    }
+
+    /// <exception cref="DbException">The autonomy rules cannot be read.</exception>
+    public async Task<AutonomyLevel> GetAutonomyLevelAsync(
+        string cluster,
+        Runbook? runbook,
+        RunbookContext context,
+        CancellationToken cancellationToken
+    ) =>
+        AutonomyResolver
+            .Resolve(
+                await rules.GetRulesAsync(cluster, cancellationToken),
+                clusters.Find(cluster)?.Entry.IsDemo is true,
+                runbook?.Name ?? "",
+                context.Tags
+            )
+            .Level;
+
+    /// <summary>Collects the inputs of the guardrails.</summary>
+    /// <exception cref="DbException">Earlier attempts or the rules cannot be read, so no fix may run.</exception>
+    public async Task<GuardrailContext> CreateGuardrailContextAsync(
+        Incident incident,
+        Runbook runbook,
+        RunbookContext context,
+        IncidentStore incidents,
+        CancellationToken cancellationToken
+    )
+    {
+        var live = clusters.Find(incident.Cluster)!;
+        var autonomyRules = await rules.GetRulesAsync(incident.Cluster, cancellationToken);
+        return new()
+        {
+            Incident = incident,
+            Runbook = runbook,
+            RunbookContext = context,
+            IsKillSwitchOn = invoker.Killed,
+            IsPaused = live.Entry.Paused,
+            Windows = await rules.GetWindowsAsync(cancellationToken),
+            RecentIncidents = await incidents.Entries.ListAsync(incident.Cluster, null, null, 200, cancellationToken),
+            Autonomy = AutonomyResolver.Resolve(autonomyRules, live.Entry.IsDemo, runbook.Name, context.Tags),
+            IsRunbookDisabled = autonomyRules.Disabled.Contains(runbook.Name),
+            // If the privileges cannot be read, the gate and Proxmox still enforce them.
+            MayAct = await rights.HasPowerPrivilegeAsync(live, cancellationToken) is not false,
+            Now = time.GetUtcNow(),
+        };
+    }
+}

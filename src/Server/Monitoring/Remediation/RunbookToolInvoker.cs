@@ -1,0 +1,139 @@
+using System.Text;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Jarvis.Safety;
+using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Monitoring.Runbooks;
+
+namespace Jarvis.Server.Monitoring.Remediation;
+
+/// <summary>Calls tools on behalf of runbooks, through the safety gate.</summary>
+internal sealed class RunbookToolInvoker(SafetyKernel kernel)
+{
+    private const string Channel = "runbook";
+
+    /// <summary>Also true if the kill switch cannot be read.</summary>
+    public bool Killed => kernel.KillSwitch.State.Active;
+
+    public async Task<ToolReadResult> ReadAsync(
+        string tool,
+        JsonObject arguments,
+        string cluster,
+        Caller caller,
+        CancellationToken cancellationToken
+    )
+    {
+        if (kernel.Invoker.Catalogue.Find(tool) is not { Tier: Tier.Green })
+        {
+            throw new ArgumentException($"{tool} is not a read-only tool.", nameof(tool));
+        }
+
+        var outcome = await kernel.Invoker.InvokeAsync(
+            tool,
+            ToUtf8(WithCluster(arguments, cluster).ToJsonString()),
+            caller,
+            new Turn(Channel, ""),
+            cancellationToken
+        );
+        // Wait for a read that outlasts the interactive timeout. The tool's own timeout still applies.
+        while (
+            outcome is ToolOutcome.Running
+            && await kernel.Invoker.EndOfAsync(outcome.AuditId, cancellationToken) is { } finalOutcome
+        )
+        {
+            outcome = finalOutcome;
+        }
+
+        return outcome switch
+        {
+            ToolOutcome.Completed { Output: { IsJson: true } output } => new(JsonElement.Parse(output.Text), null),
+            ToolOutcome.Failed failed => new(null, failed.Why),
+            ToolOutcome.Completed => new(null, "the result is too large to read"),
+            _ => new(null, outcome.Verdict.Why),
+        };
+    }
+
+    /// <summary>Returns the gate's current verdict and plan for a call, without running it.</summary>
+    public Task<Preview> PreviewAsync(
+        ProposedCall call,
+        Caller caller,
+        string incidentId,
+        CancellationToken cancellationToken
+    ) =>
+        kernel.Invoker.PreviewAsync(
+            call.Tool,
+            ToUtf8(call.Arguments),
+            caller,
+            new Turn(Channel, incidentId),
+            cancellationToken
+        );
+
+    /// <summary>
+    /// Starts a call, or returns the one that was started with the same key. The call never runs twice.
+    /// </summary>
+    public Task<ToolOutcome> StartAsync(
+        ProposedCall call,
+        Caller caller,
+        string incidentId,
+        string idempotencyKey,
+        CancellationToken cancellationToken
+    ) =>
+        kernel.Invoker.InvokeAsync(
+            call.Tool,
+            ToUtf8(call.Arguments),
+            caller,
+            new Turn(Channel, incidentId) { IdempotencyKey = idempotencyKey, AnswerAtOnce = true },
+            cancellationToken
+        );
+
+    /// <summary>Submits a call, which creates an approval request if the caller may not run it unattended.</summary>
+    public Task<ToolOutcome> SubmitAsync(
+        ProposedCall call,
+        Caller caller,
+        string incidentId,
+        CancellationToken cancellationToken
+    ) =>
+        kernel.Invoker.InvokeAsync(
+            call.Tool,
+            ToUtf8(call.Arguments),
+            caller,
+            new Turn(Channel, incidentId) { AnswerAtOnce = true },
+            cancellationToken
+        );
+
+    public ToolOutcome? FindOutcome(string auditId) => kernel.Invoker.Find(auditId);
+
+    /// <exception cref="StoreUnavailableException">Approvals cannot be read.</exception>
+    public Approval? FindApproval(string id) => kernel.Approvals.Find(id);
+
+    /// <summary>
+    /// Creates the gate's caller for a runbook. A standing policy allows its calls from the required autonomy level up;
+    /// below that, each call needs approval.
+    /// </summary>
+    public static Caller.Runbook CreateCaller(Runbook runbook, string incidentId, AutonomyLevel level) =>
+        new()
+        {
+            Role = Role.Operator,
+            Name = runbook.Name,
+            Tool = runbook.Tool,
+            Incident = incidentId,
+            Autonomy = (int)level,
+            Standing =
+                runbook.Needs >= AutonomyLevel.Act
+                    ? [new($"runbook/{runbook.Name}", runbook.Name, runbook.Tool, runbook.Touches, (int)runbook.Needs)]
+                    : [],
+        };
+
+    public static ProposedCall CreateCall(Runbook runbook, RemediationPlan.Call plan, string cluster) =>
+        new(runbook.Tool, WithCluster(plan.Arguments, cluster).ToJsonString(), plan.Description);
+
+    // Names and IDs are unique only within a cluster.
+    private static JsonObject WithCluster(JsonObject arguments, string cluster)
+    {
+        var copy = (JsonObject)arguments.DeepClone();
+        copy["cluster"] = cluster;
+        return copy;
+    }
+
+    private static ReadOnlyMemory<byte> ToUtf8(string json) => Encoding.UTF8.GetBytes(json);
+}

@@ -1,0 +1,59 @@
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Monitoring.Remediation;
+using Jarvis.Server.Monitoring.Runbooks;
+using Jarvis.Server.Platform.Persistence;
+
+namespace Jarvis.Server.Monitoring;
+
+/// <summary>Registers the runbooks and the services that handle incidents.</summary>
+internal static class RemediationSetup
+{
+    public static IHostApplicationBuilder AddRemediation(this IHostApplicationBuilder builder)
+    {
+        builder.AddSchema(RemediationRuleStore.Owner, RemediationRuleStore.Tables);
+        foreach (
+            var runbook in typeof(Runbook)
+                .Assembly.GetTypes()
+                .Where(t => !t.IsAbstract && t.IsSubclassOf(typeof(Runbook)))
+        )
+        {
+            builder.Services.AddSingleton(typeof(Runbook), runbook);
+        }
+
+        builder
+            .Services.AddSingleton<RemediationRuleStore>()
+            .AddSingleton<RunbookToolInvoker>()
+            .AddSingleton<RunbookResolver>()
+            .AddSingleton<EvidenceCollector>()
+            .AddSingleton<RemediationEngine>()
+            .AddSingleton<ProposalPreviewCache>()
+            .AddSingleton<FixProposalService>();
+        builder.Services.AddSingleton(s => new AutonomySetupStatus(async cancellationToken =>
+        {
+            var clusters = s.GetRequiredService<LiveClusters>().All;
+            foreach (var cluster in clusters.Where(c => !c.Entry.IsDemo))
+            {
+                if (
+                    (
+                        await s.GetRequiredService<RemediationRuleStore>().GetRulesAsync(cluster.Key, cancellationToken)
+                    ).Level
+                    is null
+                )
+                {
+                    return false;
+                }
+            }
+
+            return clusters.Count > 0;
+        }));
+        builder.Services.AddSingleton<RootCauseWorker>().AddHostedService(s => s.GetRequiredService<RootCauseWorker>());
+        builder
+            .Services.AddSingleton<IncidentReconciler>()
+            .AddHostedService(s => s.GetRequiredService<IncidentReconciler>());
+        builder.Services.ConfigureHttpJsonOptions(o =>
+            o.SerializerOptions.TypeInfoResolverChain.Insert(0, RemediationJson.Default)
+        );
+        return builder;
+    }
+}

@@ -1,0 +1,90 @@
+using System.Text.Json.Nodes;
+using Jarvis.Safety;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Monitoring.Remediation;
+
+namespace Jarvis.Server.Monitoring.Runbooks;
+
+/// <summary>The tool call that a runbook would make now, or the reason why it cannot make one.</summary>
+internal abstract record RemediationPlan
+{
+    private RemediationPlan() { }
+
+    /// <summary>The facts that the plan is based on.</summary>
+    public IReadOnlyList<Evidence> Evidence { get; init; } = [];
+
+    /// <summary>Other tool calls that would help. Users can run them under their own account.</summary>
+    public IReadOnlyList<ProposedCall> Offers { get; init; } = [];
+
+    /// <param name="Arguments">The arguments of the runbook's tool, without the cluster.</param>
+    /// <param name="Description">The action in the imperative, without a final period: "Start web (100) on pve1".</param>
+    /// <param name="ApprovalReason">
+    /// The reason why approval is required at every autonomy level, or null if it is not.
+    /// </param>
+    public sealed record Call(JsonObject Arguments, string Description, string? ApprovalReason = null)
+        : RemediationPlan;
+
+    /// <param name="Reason">A complete sentence. The runbook is planned again later.</param>
+    public sealed record Blocked(string Reason) : RemediationPlan;
+}
+
+/// <summary>Fixes one kind of alert with one tool. Subclasses are registered automatically.</summary>
+internal abstract class Runbook
+{
+    /// <summary>
+    /// The name used in the dashboard, in policies and in the audit log, such as <c>restart-crashed-vm</c>.
+    /// </summary>
+    public abstract string Name { get; }
+
+    /// <summary>A one-sentence description.</summary>
+    public abstract string Summary { get; }
+
+    /// <summary>One of <see cref="AlertKinds"/>.</summary>
+    public abstract string Cures { get; }
+
+    /// <summary>Whether the runbook also handles warnings. Otherwise it handles only critical alerts.</summary>
+    public abstract bool FromWarningOn { get; }
+
+    /// <summary>The only tool that the runbook may call to make changes.</summary>
+    public abstract string Tool { get; }
+
+    /// <summary>The kind of resource that the tool changes.</summary>
+    public abstract Kind Touches { get; }
+
+    /// <summary>
+    /// The lowest level at which the runbook runs without approval. With <see cref="AutonomyLevel.Propose"/>, it always
+    /// needs approval.
+    /// </summary>
+    public abstract AutonomyLevel Needs { get; }
+
+    /// <summary>The minimum time between attempts on the same target. It doubles with each further attempt.</summary>
+    public abstract TimeSpan CoolDown { get; }
+
+    /// <summary>Whether the incident is escalated after one unsuccessful attempt.</summary>
+    public virtual bool Once => false;
+
+    /// <summary>Returns how long the target may take to recover after the call.</summary>
+    public abstract TimeSpan GetVerificationTimeout(int attempt);
+
+    /// <summary>How long after the call a recovered target may take to pass the readiness check.</summary>
+    public virtual TimeSpan LongestDoubt => TimeSpan.Zero;
+
+    /// <summary>Whether the runbook can handle this particular target.</summary>
+    public abstract bool AppliesTo(RunbookContext context);
+
+    /// <summary>Returns the call that would fix the problem, or the reason why there is none now.</summary>
+    public abstract ValueTask<RemediationPlan> PlanAsync(RunbookContext context, CancellationToken cancellationToken);
+
+    /// <summary>Whether the target has recovered.</summary>
+    public abstract ValueTask<bool> IsFixedAsync(RunbookContext context, CancellationToken cancellationToken);
+
+    /// <summary>
+    /// Checks that the target really works after its alert has cleared. Returns the remaining problem as a complete
+    /// sentence, or null if there is none.
+    /// </summary>
+    public virtual ValueTask<string?> CheckReadinessAsync(
+        RunbookContext context,
+        CancellationToken cancellationToken
+    ) => new((string?)null);
+}

@@ -1,0 +1,59 @@
+using System.Globalization;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+
+namespace Jarvis.Server.Monitoring.Runbooks;
+
+/// <summary>The result of a read-only tool, or the reason why it failed.</summary>
+internal readonly record struct ToolReadResult(JsonElement? Value, string? Error)
+{
+    /// <summary>Returns a property of the result, or null if there is none with this name.</summary>
+    public JsonElement? GetProperty(string name) =>
+        Value is { ValueKind: JsonValueKind.Object } root && root.TryGetProperty(name, out var property)
+            ? property
+            : null;
+}
+
+/// <summary>The problem that a runbook should fix, and the current state of the cluster.</summary>
+internal sealed record RunbookContext
+{
+    /// <summary>One of <see cref="AlertKinds"/>. For a manual run, the kind that the runbook handles.</summary>
+    public required string Kind { get; init; }
+    public required string Target { get; init; }
+    public string? Node { get; init; }
+    public IReadOnlyList<Evidence> AlertEvidence { get; init; } = [];
+    public required ClusterSnapshot Snapshot { get; init; }
+
+    /// <summary>The evidence collected when the incident was diagnosed.</summary>
+    public IReadOnlyList<Evidence> IncidentEvidence { get; init; } = [];
+
+    /// <summary>When the incident was opened, or null for a manual run.</summary>
+    public DateTimeOffset? OpenedAt { get; init; }
+
+    /// <summary>Calls a read-only tool.</summary>
+    public required Func<string, JsonObject, CancellationToken, Task<ToolReadResult>> ReadAsync { get; init; }
+
+    /// <summary>Returns the gate's verdict for the runbook's tool with these arguments. Changes nothing.</summary>
+    public Func<JsonObject, CancellationToken, Task<Preview>> PreviewAsync { get; init; } =
+        static (_, _) => Task.FromResult(new Preview(new(VerdictCode.DenyState, "No runbook is selected."), null));
+
+    /// <summary>Null if the target is not a guest or no longer exists.</summary>
+    public GuestView? Guest =>
+        GetTargetId("guest/") is { } id
+        && int.TryParse(id, NumberStyles.None, CultureInfo.InvariantCulture, out var vmid)
+            ? Snapshot.Guest(vmid)
+            : null;
+
+    public NodeView? TargetNode => GetTargetId("node/") is { } name ? Snapshot.Node(name) : null;
+
+    public StorageView? Storage => GetTargetId("storage/") is { } id ? Snapshot.Storage(id) : null;
+
+    /// <summary>The target's tags, which can override the autonomy level.</summary>
+    public IReadOnlyList<string> Tags => Guest?.Tags ?? [];
+
+    private string? GetTargetId(string prefix) =>
+        Target.StartsWith(prefix, StringComparison.Ordinal) ? Target[prefix.Length..] : null;
+}

@@ -1,0 +1,294 @@
+using System.Data.Common;
+using System.Text;
+using System.Text.Json;
+using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Persistence;
+
+namespace Jarvis.Server.Monitoring.Storage;
+
+/// <summary>
+/// An event-sourced store for the records of one event family. Each event holds the complete record after the change.
+/// Every change is stored as an event first, so the table can be rebuilt from the event log.
+/// </summary>
+/// <param name="projection">Projects events into records.</param>
+/// <param name="db">Holds the projected records for fast queries.</param>
+/// <param name="events">The event log, which is the source of truth.</param>
+internal sealed class EventSourcedStore<T>(Projection<T> projection, AppDb db, EventLog events) : IDisposable
+    where T : class, IProjectedEntry<T>
+{
+    private static readonly TimeSpan MinLogSpan = TimeSpan.FromDays(7);
+    private readonly SemaphoreSlim _lock = new(1, 1);
+    private volatile IReadOnlyList<T> _open = [];
+    private volatile string? _loadError = "the stored records have not been loaded yet";
+    private volatile bool _needsCatchUp = true;
+
+    /// <summary>The open records, oldest first. The list is replaced on every change.</summary>
+    public IReadOnlyList<T> Open => _open;
+
+    /// <summary>The reason why the store is unavailable, or null if it is available.</summary>
+    public string? Error =>
+        events.Health is { Available: false } health ? health.Error ?? "the event log cannot be written" : _loadError;
+
+    /// <summary>Applies events that are in the log but not yet in the database. Returns false if that fails.</summary>
+    public async Task<bool> TryCatchUpAsync(CancellationToken cancellationToken)
+    {
+        if (!_needsCatchUp)
+        {
+            return true;
+        }
+
+        await _lock.WaitAsync(cancellationToken);
+        try
+        {
+            return await CatchUpAsync(cancellationToken);
+        }
+        finally
+        {
+            _lock.Release();
+        }
+    }
+
+    /// <param name="newEvent">The event to append. The record becomes its data.</param>
+    /// <param name="entry">The new record.</param>
+    /// <param name="cancellationToken">Cancels waiting for the lock.</param>
+    /// <exception cref="EventStoreUnavailableException">The event could not be stored, and nothing has changed.</exception>
+    public async Task<T> AddAsync(NewEvent newEvent, T entry, CancellationToken cancellationToken) =>
+        (await RunLockedAsync(() => WriteAsync(newEvent, entry), cancellationToken))!;
+
+    /// <param name="id">The ID of the record.</param>
+    /// <param name="change">
+    /// Maps the current record to an event and the updated record, or to null for no change.
+    /// </param>
+    /// <param name="cancellationToken">Cancels waiting for the lock.</param>
+    /// <returns>The updated record, or null if no open record has this ID or it was not changed.</returns>
+    /// <exception cref="EventStoreUnavailableException">The event could not be stored, and nothing has changed.</exception>
+    public Task<T?> ChangeAsync(
+        string id,
+        Func<T, (NewEvent What, T After)?> change,
+        CancellationToken cancellationToken
+    ) =>
+        RunLockedAsync(
+            async () =>
+                _open.FirstOrDefault(e => e.Id == id) is { } current && change(current) is var (newEvent, updated)
+                    ? await WriteAsync(newEvent, updated)
+                    : null,
+            cancellationToken
+        );
+
+    /// <summary>Lists open and closed records, newest first.</summary>
+    /// <exception cref="DbException">The database cannot be read.</exception>
+    public async Task<IReadOnlyList<T>> ListAsync(
+        string? cluster,
+        bool? open,
+        string? before,
+        int limit,
+        CancellationToken cancellationToken
+    )
+    {
+        await WaitForWritesAsync(cancellationToken);
+        return await db.ReadAsync<IReadOnlyList<T>>(
+            connection =>
+                ProjectionTable
+                    .List(connection, projection.Family, cluster, open, before, limit)
+                    .ConvertAll(projection.Parse),
+            cancellationToken
+        );
+    }
+
+    /// <exception cref="DbException">The database cannot be read.</exception>
+    public async Task<T?> FindAsync(string id, CancellationToken cancellationToken)
+    {
+        await WaitForWritesAsync(cancellationToken);
+        return await db.ReadAsync(
+            connection =>
+                ProjectionTable.Find(connection, projection.Family, id) is { } data ? projection.Parse(data) : null,
+            cancellationToken
+        );
+    }
+
+    /// <summary>
+    /// Completes when the changes in progress have been applied. A change is published as an event before its record
+    /// is updated, and clients reload once per event, so a read in between would leave them with the old state.
+    /// </summary>
+    public async Task WaitForWritesAsync(CancellationToken cancellationToken)
+    {
+        await _lock.WaitAsync(cancellationToken);
+        _lock.Release();
+    }
+
+    /// <summary>
+    /// Deletes closed records whose events have expired. An open record gets a new event before its last one expires,
+    /// so that a rebuild does not lose it.
+    /// </summary>
+    /// <exception cref="EventStoreUnavailableException">The new event could not be stored.</exception>
+    public async Task ApplyRetentionAsync(DateTimeOffset now, CancellationToken cancellationToken)
+    {
+        if (_needsCatchUp || await events.ReadAfterAsync(0, 1, cancellationToken) is not [var oldestEvent])
+        {
+            return;
+        }
+
+        await db.WriteAsync(
+            connection => ProjectionTable.DeleteExpired(connection, projection.Family, oldestEvent.Id),
+            cancellationToken
+        );
+        if (now - oldestEvent.At < MinLogSpan)
+        {
+            return;
+        }
+
+        var expiringIds = await db.ReadAsync(
+            connection =>
+                ProjectionTable.GetOpenIdsBefore(
+                    connection,
+                    projection.Family,
+                    oldestEvent.Id + ((events.Health.LastId - oldestEvent.Id) / 4)
+                ),
+            cancellationToken
+        );
+        foreach (var id in expiringIds)
+        {
+            await ChangeAsync(
+                id,
+                e =>
+                    (
+                        new()
+                        {
+                            Type = $"{projection.Family}.changed",
+                            Severity = Severity.Info,
+                            Source = Source.Monitor,
+                            Summary = $"Still open: {e.Summary}",
+                            Cluster = e.Cluster,
+                            Target = e.Target,
+                            Correlation = e.Id,
+                        },
+                        e
+                    ),
+                cancellationToken
+            );
+        }
+    }
+
+    public void Dispose() => _lock.Dispose();
+
+    private async Task<T?> RunLockedAsync(Func<Task<T?>> action, CancellationToken cancellationToken)
+    {
+        await _lock.WaitAsync(cancellationToken);
+        try
+        {
+            if (_loadError is not null && !await CatchUpAsync(cancellationToken))
+            {
+                throw new EventStoreUnavailableException(Error ?? "");
+            }
+
+            return await action();
+        }
+        finally
+        {
+            _lock.Release();
+        }
+    }
+
+    // Not cancellable: an event that is stored but not applied here would be an invisible change.
+    private async Task<T?> WriteAsync(NewEvent newEvent, T entry)
+    {
+        var data = JsonSerializer.SerializeToElement(entry, projection.TypeInfo);
+        while (Encoding.UTF8.GetByteCount(data.GetRawText()) > PendingEvent.MaxDataBytes)
+        {
+            entry = entry.Shrink()
+                ?? throw new ArgumentException($"Record {entry.Id} is too large to store as an event.", nameof(entry));
+            data = JsonSerializer.SerializeToElement(entry, projection.TypeInfo);
+        }
+
+        long id;
+        try
+        {
+            id = await events.AppendAsync(newEvent with { Data = data }, CancellationToken.None);
+        }
+        catch (EventLogUnavailableException e)
+        {
+            throw new EventStoreUnavailableException(e.Message, e);
+        }
+
+        var stored = projection.Parse(data.GetRawText());
+        _open = [.. _open.Where(e => e.Id != stored.Id), .. stored.IsOpen ? [stored] : (T[])[]];
+        await SaveRowAsync(id, stored, data.GetRawText());
+        return stored;
+    }
+
+    private async Task SaveRowAsync(long id, T entry, string data)
+    {
+        if (_needsCatchUp)
+        {
+            return;
+        }
+
+        try
+        {
+            await db.WriteAsync(connection => projection.Save(connection, id, entry, data), CancellationToken.None);
+        }
+        catch (DbException)
+        {
+            // The event is in the log, and will be applied when the database is writable again.
+            _needsCatchUp = true;
+        }
+    }
+
+    private async Task<bool> CatchUpAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            await ApplyNewEventsAsync(cancellationToken);
+            (_needsCatchUp, _loadError) = (false, null);
+            return true;
+        }
+        catch (Exception e) when (e is DbException or EventLogUnavailableException)
+        {
+            if (_loadError is not null)
+            {
+                _loadError = e.Message;
+            }
+
+            return false;
+        }
+    }
+
+    private async Task ApplyNewEventsAsync(CancellationToken cancellationToken)
+    {
+        var lastEventId = await db.ReadAsync(
+            connection => ProjectionTable.GetCursor(connection, projection.Family),
+            cancellationToken
+        );
+        if ((await events.ReadAsync(new() { Limit = 1 }, cancellationToken)).Newest < lastEventId)
+        {
+            // The event log was replaced with a different one, so rebuild from its start.
+            await db.WriteAsync(connection => ProjectionTable.Clear(connection, projection.Family), cancellationToken);
+            lastEventId = 0;
+        }
+
+        while (
+            await events.ReadAfterAsync(lastEventId, projection.Family, EventQuery.MaxLimit, cancellationToken)
+                is { Count: > 0 } rows
+        )
+        {
+            await db.WriteAsync(connection => projection.Apply(connection, rows), cancellationToken);
+            lastEventId = rows[^1].Id;
+        }
+
+        _open = await db.ReadAsync<IReadOnlyList<T>>(
+            connection =>
+                [
+                    .. ProjectionTable
+                        .List(connection, projection.Family, null, open: true, null, int.MaxValue)
+                        .ConvertAll(projection.Parse)
+                        .AsEnumerable()
+                        .Reverse(),
+                ],
+            cancellationToken
+        );
+    }
+}
+
+/// <summary>A monitoring event cannot be stored. The action that it would have recorded must not run.</summary>
+internal sealed class EventStoreUnavailableException(string reason, Exception? inner = null)
+    : Exception($"The event store is unavailable: {reason}", inner);

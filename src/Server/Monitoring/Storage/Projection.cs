@@ -1,0 +1,89 @@
+using System.Text.Json;
+using System.Text.Json.Serialization.Metadata;
+using Jarvis.Server.Events;
+using Microsoft.Data.Sqlite;
+
+namespace Jarvis.Server.Monitoring.Storage;
+
+/// <summary>A record in a <see cref="EventSourcedStore{T}"/>.</summary>
+internal interface IProjectedEntry<T>
+{
+    string Id { get; }
+    string Cluster { get; }
+    string Target { get; }
+    string Summary { get; }
+    bool IsOpen { get; }
+
+    /// <summary>
+    /// Returns a copy with less optional data, for an event that would exceed the size limit. Returns null if nothing
+    /// more can be dropped.
+    /// </summary>
+    T? Shrink();
+}
+
+/// <summary>
+/// Projects the events of one family into records. Each event holds the complete record after a change.
+/// </summary>
+/// <param name="Family">The prefix of the event types.</param>
+/// <param name="TypeInfo">The JSON contract of the record.</param>
+internal sealed record Projection<T>(string Family, JsonTypeInfo<T> TypeInfo)
+    where T : class, IProjectedEntry<T>
+{
+    /// <summary>Applies events, which must be ordered oldest first.</summary>
+    public void Apply(SqliteConnection connection, IReadOnlyList<EventRow> rows)
+    {
+        foreach (var row in rows)
+        {
+            if (row.Event.Data?.GetRawText() is { } data && TryParse(data) is { } entry)
+            {
+                Save(connection, row.Id, entry, data);
+            }
+        }
+
+        ProjectionTable.SetCursor(connection, Family, rows[^1].Id);
+    }
+
+    public void Save(SqliteConnection connection, long eventId, T entry, string data) =>
+        ProjectionTable.Upsert(connection, Family, eventId, entry.Id, entry.Cluster, entry.IsOpen, data);
+
+    public T Parse(string data) => JsonSerializer.Deserialize(data, TypeInfo)!;
+
+    /// <summary>
+    /// Rebuilds all records from the log. Returns the number of events, of records, and of records that differed from
+    /// the stored ones.
+    /// </summary>
+    public (int Events, int Entries, int Wrong) Rebuild(
+        SqliteConnection connection,
+        Func<long, IReadOnlyList<EventRow>> readEventsAfter
+    )
+    {
+        var before = ProjectionTable.ReadAll(connection, Family);
+        ProjectionTable.Clear(connection, Family);
+        var events = 0;
+        for (var last = 0L; readEventsAfter(last) is { Count: > 0 } rows; last = rows[^1].Id)
+        {
+            Apply(connection, rows);
+            events += rows.Count;
+        }
+
+        var after = ProjectionTable.ReadAll(connection, Family);
+        return (
+            events,
+            after.Count,
+            after.Count(a => before.GetValueOrDefault(a.Key) != a.Value) + before.Keys.Count(b => !after.ContainsKey(b))
+        );
+    }
+
+    /// <summary>Returns null for data from another version that this version cannot parse.</summary>
+    private T? TryParse(string data)
+    {
+        try
+        {
+            return Parse(data);
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
+    }
+}

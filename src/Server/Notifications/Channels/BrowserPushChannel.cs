@@ -1,0 +1,150 @@
+using System.Buffers.Text;
+using System.Security.Cryptography;
+using System.Text.Json.Nodes;
+using Jarvis.Safety;
+using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Inputs;
+using Jarvis.Server.Platform.Persistence;
+using Lib.Net.Http.WebPush;
+using Lib.Net.Http.WebPush.Authentication;
+
+namespace Jarvis.Server.Notifications.Channels;
+
+/// <summary>
+/// Web Push to one browser, which shows messages even when no page is open. The push service sees the recipient but not
+/// the content.
+/// </summary>
+internal sealed class BrowserPushChannel(ChannelHttpClient http, PushKeys keys) : NotificationChannel
+{
+    private const int SecondsPerDay = 86_400;
+
+    /// <summary>Push services need not accept more than 4,096 bytes, of which encryption takes 103 (RFC 8291).</summary>
+    private const int MaxPayloadBytes = 3_993;
+
+    public override string Kind => "push";
+    public override string Title => "This browser";
+    public override MessageUpdateMode Manner => MessageUpdateMode.Replaced;
+
+    public override IReadOnlyList<ChannelField> Fields =>
+        [
+            new("endpoint", "Endpoint") { Secret = true },
+            new("p256dh", "Public key") { Secret = true },
+            new("auth", "Secret") { Secret = true },
+        ];
+
+    public override string? Validate(ChannelValues values) =>
+        Base64Url.IsValid(values["p256dh"], out var keyLength)
+        && keyLength == 65
+        && Base64Url.IsValid(values["auth"], out var secretLength)
+        && secretLength == 16
+            ? ExternalAddress.GetError(values["endpoint"], sendsSecret: true)
+            : "The browser's push keys are invalid. Add the browser under Settings → Notifications.";
+
+    public override async Task<DeliveryReceipt> SendAsync(
+        OutboundMessage letter,
+        ChannelValues values,
+        CancellationToken cancellationToken
+    )
+    {
+        var notification = letter.Notification;
+        var address = new Uri(values["endpoint"]);
+        var (publicKey, privateKey) = keys.Read();
+        // Some push services reject a sender without a plausible contact address.
+        using var authentication = new VapidAuthentication(publicKey, privateKey)
+        {
+            Subject = letter.Link is { Scheme: "https" } link
+                ? link.GetLeftPart(UriPartial.Authority)
+                : "mailto:jarvis@home.arpa",
+        };
+        var subscription = new PushSubscription { Endpoint = values["endpoint"] };
+        subscription.SetKey(PushEncryptionKeyName.P256DH, values["p256dh"]);
+        subscription.SetKey(PushEncryptionKeyName.Auth, values["auth"]);
+        // The JSON is all ASCII, so its length is its size in bytes.
+        string Serialize(string text) =>
+            new JsonObject
+            {
+                ["title"] = notification.Headline,
+                ["body"] = text,
+                ["href"] = notification.Path ?? "/",
+                ["tag"] = notification.Thread,
+                ["quiet"] = notification.Over,
+            }.ToJsonString();
+        var body = MessageText.Shorten(letter.Text, text => Serialize(text).Length <= MaxPayloadBytes);
+        var message = new PushMessage(Serialize(body))
+        {
+            TimeToLive = SecondsPerDay,
+            Urgency = notification.Severity is Severity.Critical ? PushMessageUrgency.High : PushMessageUrgency.Normal,
+            // The topic makes the push service replace an undelivered message of the same thread.
+            Topic = Base64Url.EncodeToString(SHA256.HashData(System.Text.Encoding.UTF8.GetBytes(notification.Thread)))[
+                ..32
+            ],
+        };
+        try
+        {
+            await new PushServiceClient(http.Client) { AutoRetryAfter = false }.RequestPushMessageDeliveryAsync(
+                subscription,
+                message,
+                authentication,
+                VapidAuthenticationScheme.Vapid,
+                cancellationToken
+            );
+            return new($"Accepted by {address.Host}");
+        }
+        catch (PushServiceClientException e)
+        {
+            throw new ChannelException(
+                (int)e.StatusCode is 404 or 410
+                    ? "This browser's push subscription has ended. Remove the channel, then add it again from that browser."
+                    : $"{address.Host} rejected the message: HTTP {(int)e.StatusCode} {PlainText.Shown(new SecretRedactor([values["endpoint"]]).Redact(e.Body ?? ""), 200)}".TrimEnd(),
+                e.Headers?.RetryAfter?.Delta
+            );
+        }
+        catch (HttpRequestException e)
+        {
+            throw new ChannelException($"Cannot reach {address.Host}: {e.Message}");
+        }
+        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+        {
+            throw new ChannelException($"The request to {address.Host} timed out.");
+        }
+    }
+}
+
+/// <summary>
+/// The VAPID key pair that identifies this server to push services. It is generated on first use. Losing it invalidates
+/// all subscriptions.
+/// </summary>
+internal sealed class PushKeys(ChannelSecrets secrets)
+{
+    private const string Name = "push";
+    private readonly Lock _lock = new();
+
+    /// <summary>Returns the public and the private key, in base64url.</summary>
+    /// <exception cref="IOException">The keys cannot be read or created.</exception>
+    /// <exception cref="UnauthorizedAccessException">The keys cannot be read or created.</exception>
+    public (string Open, string Own) Read()
+    {
+        lock (_lock)
+        {
+            if (
+                File.Exists(secrets.GetPath(Name))
+                && File.ReadAllText(secrets.GetPath(Name)).Split('.') is [var publicKey, var privateKey]
+            )
+            {
+                return (publicKey, privateKey);
+            }
+
+            using var pair = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+            var parameters = pair.ExportParameters(includePrivateParameters: true);
+            (publicKey, privateKey) = (
+                Base64Url.EncodeToString([4, .. parameters.Q.X!, .. parameters.Q.Y!]),
+                Base64Url.EncodeToString(parameters.D!)
+            );
+            secrets.Write(Name, $"{publicKey}.{privateKey}");
+            return (publicKey, privateKey);
+        }
+    }
+}
+
+/// <summary>The secrets of the channels and the heartbeat, in one file each.</summary>
+internal sealed class ChannelSecrets(DataFolder folder) : SecretFiles(folder, "notifications", "secret");

@@ -1,0 +1,153 @@
+using System.Net.Sockets;
+using Jarvis.Safety;
+using Jarvis.Server.Platform.Inputs;
+using MailKit;
+using MailKit.Net.Smtp;
+using MailKit.Security;
+using MimeKit;
+
+namespace Jarvis.Server.Notifications.Channels;
+
+/// <summary>Plain-text email over SMTP. Messages of one thread form one conversation.</summary>
+internal sealed class EmailChannel(TimeProvider time) : NotificationChannel
+{
+    private const int ConnectTimeoutMs = 20_000;
+    private const string StartTls = "STARTTLS";
+    private const string Tls = "TLS";
+    private const string Plain = "none";
+
+    public override string Kind => "email";
+    public override string Title => "E-mail";
+    public override MessageUpdateMode Manner => MessageUpdateMode.Stays;
+
+    // A server may scan a message for minutes before accepting it. Retrying earlier would send it twice.
+    public override TimeSpan SendTimeout => TimeSpan.FromMinutes(5);
+
+    public override IReadOnlyList<ChannelField> Fields =>
+        [
+            new("host", "Mail server") { Place = true, Example = "smtp.example.com" },
+            new("port", "Port") { Example = "587", Hint = "Use 587 with STARTTLS, or 465 with TLS." },
+            new("security", "Encryption") { Choices = [StartTls, Tls, Plain] },
+            new("user", "User") { Optional = true },
+            new("password", "Password")
+            {
+                Secret = true,
+                Optional = true,
+                Hint = "Many providers require an app password.",
+            },
+            new("from", "From") { Example = "jarvis@example.com" },
+            new("to", "To") { Example = "you@example.com, them@example.com" },
+        ];
+
+    public override string? Validate(ChannelValues values) =>
+        !ushort.TryParse(values["port"], out var port) || port == 0
+            ? "The port must be a number from 1 to 65535, such as 587."
+        : Uri.CheckHostName(values["host"]) is UriHostNameType.Unknown
+            ? "The mail server must be only a host name or IP address, such as smtp.example.com."
+        : !MailboxAddress.TryParse(values["from"], out _)
+            ? "From must be a single email address, such as jarvis@example.com."
+        : !InternetAddressList.TryParse(values["to"], out var to)
+        || to.Count == 0
+        || to.Any(a => a is not MailboxAddress)
+            ? "To must be one or more email addresses, separated by commas."
+        : values["security"] is Plain && values["password"].Length > 0 && !ExternalAddress.IsPrivateHost(values["host"])
+            ? "Sending a password over the internet requires encryption. Choose STARTTLS or TLS."
+        : null;
+
+    public override async Task<DeliveryReceipt> SendAsync(
+        OutboundMessage letter,
+        ChannelValues values,
+        CancellationToken cancellationToken
+    )
+    {
+        var from = MailboxAddress.Parse(values["from"]);
+        using var mail = new MimeMessage
+        {
+            Subject = $"[Jarvis] {letter.Notification.Headline}",
+            Date = time.GetUtcNow(),
+            MessageId = $"{letter.Id}@{from.Domain}",
+            Body = new TextPart("plain") { Text = $"{letter.Notification.Headline}\n\n{letter.Body}\n" },
+        };
+        mail.From.Add(from);
+        mail.To.AddRange(InternetAddressList.Parse(values["to"]));
+        // Prevents out-of-office replies.
+        mail.Headers.Add("Auto-Submitted", "auto-generated");
+        if (letter.PreviousMessageId is { } previousId)
+        {
+            mail.InReplyTo = previousId;
+            mail.References.Add(previousId);
+        }
+
+        var host = values["host"];
+        var secrets = new SecretRedactor([values["password"]]);
+        using var client = new SmtpClient { Timeout = ConnectTimeoutMs, CheckCertificateRevocation = false };
+        try
+        {
+            await client.ConnectAsync(
+                host,
+                ushort.Parse(values["port"], System.Globalization.CultureInfo.InvariantCulture),
+                values["security"] switch
+                {
+                    Tls => SecureSocketOptions.SslOnConnect,
+                    Plain => SecureSocketOptions.None,
+                    _ => SecureSocketOptions.StartTls,
+                },
+                cancellationToken
+            );
+            if (values["user"].Length > 0)
+            {
+                await client.AuthenticateAsync(values["user"], values["password"], cancellationToken);
+            }
+
+            client.Timeout = (int)SendTimeout.TotalMilliseconds;
+            var response = await client.SendAsync(mail, cancellationToken);
+            await DisconnectAsync(client);
+            return new(PlainText.Shown(secrets.Redact(response), 300), mail.MessageId);
+        }
+        catch (Exception e)
+            when (e
+                    is CommandException
+                        or ProtocolException
+                        or SslHandshakeException
+                        or AuthenticationException
+                        or SocketException
+                        or IOException
+                        or NotSupportedException
+                        or TimeoutException
+            )
+        {
+            throw new ChannelException(
+                e switch
+                {
+                    SslHandshakeException =>
+                        $"Cannot verify the certificate of {host}, or it does not use TLS on this port.",
+                    NotSupportedException =>
+                        $"{host} does not support the selected settings: {PlainText.Shown(e.Message, 200)}",
+                    SocketException or TimeoutException => $"Cannot reach {host}: {e.Message}",
+                    _ => $"{host} rejected the message: {PlainText.Shown(secrets.Redact(e.Message), 300)}",
+                }
+            );
+        }
+    }
+
+    /// <summary>Disconnects and ignores errors.</summary>
+    private static async Task DisconnectAsync(SmtpClient client)
+    {
+        try
+        {
+            using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(2));
+            await client.DisconnectAsync(quit: true, timeout.Token);
+        }
+        catch (Exception e)
+            when (e
+                    is CommandException
+                        or ProtocolException
+                        or SocketException
+                        or IOException
+                        or OperationCanceledException
+            )
+        {
+            // The server has already accepted the message.
+        }
+    }
+}

@@ -1,0 +1,60 @@
+using System.Text.Json.Nodes;
+using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Inputs;
+
+namespace Jarvis.Server.Notifications.Channels;
+
+internal sealed class GotifyChannel(ChannelHttpClient http) : NotificationChannel
+{
+    public override string Kind => "gotify";
+    public override string Title => "Gotify";
+    public override MessageUpdateMode Manner => MessageUpdateMode.Stays;
+
+    public override IReadOnlyList<ChannelField> Fields =>
+        [
+            new("url", "Server") { Place = true, Example = "https://gotify.example.com" },
+            new("token", "Application token")
+            {
+                Secret = true,
+                Hint = "Create an application under Apps in Gotify, and copy its token.",
+            },
+        ];
+
+    public override string? Validate(ChannelValues values) =>
+        ExternalAddress.GetError(values["url"], sendsSecret: true);
+
+    public override async Task<DeliveryReceipt> SendAsync(
+        OutboundMessage letter,
+        ChannelValues values,
+        CancellationToken cancellationToken
+    )
+    {
+        var extras = new JsonObject { ["client::display"] = new JsonObject { ["contentType"] = "text/plain" } };
+        if (letter.Link is { } link)
+        {
+            extras["client::notification"] = new JsonObject { ["click"] = new JsonObject { ["url"] = $"{link}" } };
+        }
+
+        var body = new JsonObject
+        {
+            ["title"] = letter.Notification.Headline,
+            ["message"] = letter.Body is { Length: > 0 } text ? text : letter.Notification.Headline,
+            ["extras"] = extras,
+            ["priority"] = letter.Notification switch
+            {
+                { Over: true } => 2,
+                { Severity: Severity.Critical } => 9,
+                _ => 5,
+            },
+        };
+        var (response, json) = await http.SendAsync(
+            HttpMethod.Post,
+            new($"{values["url"].TrimEnd('/')}/message"),
+            body,
+            [new("X-Gotify-Key", values["token"])],
+            [values["token"]],
+            cancellationToken
+        );
+        return new(response, (json as JsonObject)?["id"]?.ToString());
+    }
+}

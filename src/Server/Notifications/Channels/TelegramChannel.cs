@@ -1,0 +1,107 @@
+using System.Globalization;
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using Jarvis.Server.Platform.Inputs;
+
+namespace Jarvis.Server.Notifications.Channels;
+
+/// <summary>A send-only Telegram bot. Sends one message per thread and edits it on updates.</summary>
+internal sealed partial class TelegramChannel(ChannelHttpClient http) : NotificationChannel
+{
+    public override string Kind => "telegram";
+    public override string Title => "Telegram";
+    public override MessageUpdateMode Manner => MessageUpdateMode.Follows;
+
+    public override IReadOnlyList<ChannelField> Fields =>
+        [
+            new("token", "Bot token") { Secret = true, Hint = "Send /newbot to @BotFather to get a token." },
+            new("chat", "Chat")
+            {
+                Example = "123456789",
+                Hint =
+                    "The chat ID, or the @name of a channel. Message the bot first so that it can write to you. "
+                    + "@userinfobot shows your ID.",
+            },
+            new("server", "Bot API server")
+            {
+                Place = true,
+                Optional = true,
+                Example = "https://api.telegram.org",
+            },
+        ];
+
+    public override string? Validate(ChannelValues values) =>
+        !TokenPattern().IsMatch(values["token"])
+            ? "The token must be a number, a colon and at least 30 characters, as issued by @BotFather."
+        : !ChatPattern().IsMatch(values["chat"])
+            ? "The chat must be a numeric ID (negative for groups) or the @name of a channel."
+        : ExternalAddress.GetError(GetServerUrl(values), sendsSecret: true);
+
+    public override async Task<DeliveryReceipt> SendAsync(
+        OutboundMessage letter,
+        ChannelValues values,
+        CancellationToken cancellationToken
+    )
+    {
+        // Without a parse mode, Telegram treats the text as plain text.
+        var body = new JsonObject
+        {
+            ["chat_id"] = values["chat"],
+            ["text"] = $"{letter.Notification.Headline}\n{letter.Body}".TrimEnd(),
+            ["link_preview_options"] = new JsonObject { ["is_disabled"] = true },
+        };
+        var previousId = long.TryParse(letter.PreviousMessageId, CultureInfo.InvariantCulture, out var number)
+            ? number
+            : (long?)null;
+        var edit = letter.IsEdit && previousId is not null;
+        if (edit)
+        {
+            body["message_id"] = previousId;
+        }
+        else if (previousId is not null)
+        {
+            body["reply_parameters"] = new JsonObject
+            {
+                ["message_id"] = previousId,
+                ["allow_sending_without_reply"] = true,
+            };
+        }
+
+        try
+        {
+            var (response, json) = await http.SendAsync(
+                HttpMethod.Post,
+                new(
+                    $"{GetServerUrl(values).TrimEnd('/')}/bot{values["token"]}/{(edit ? "editMessageText" : "sendMessage")}"
+                ),
+                body,
+                [],
+                [values["token"]],
+                cancellationToken
+            );
+            return new(
+                response,
+                (json as JsonObject)?["result"]?["message_id"]?.ToString() ?? letter.PreviousMessageId
+            );
+        }
+        catch (ChannelException e)
+            when (edit && e.Message.Contains("message is not modified", StringComparison.Ordinal))
+        {
+            return new("The message is already up to date.", letter.PreviousMessageId);
+        }
+        catch (ChannelException e)
+            when (edit && e.Message.Contains("message to edit not found", StringComparison.Ordinal))
+        {
+            return await SendAsync(letter with { IsEdit = false, PreviousMessageId = null }, values, cancellationToken);
+        }
+    }
+
+    private static string GetServerUrl(ChannelValues values) =>
+        values["server"] is { Length: > 0 } server ? server : "https://api.telegram.org";
+
+    [GeneratedRegex(@"\A\d{3,20}:[A-Za-z0-9_-]{30,100}\z")]
+    private static partial Regex TokenPattern();
+
+    [GeneratedRegex(@"\A(?:-?\d{1,20}|@[A-Za-z0-9_]{4,64})\z")]
+    private static partial Regex ChatPattern();
+}

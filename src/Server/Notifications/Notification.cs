@@ -1,0 +1,117 @@
+using System.Text.Json.Serialization;
+using Jarvis.Safety;
+using Jarvis.Server.Events;
+
+namespace Jarvis.Server.Notifications;
+
+/// <summary>The category of a notification. Routes filter by category.</summary>
+[JsonConverter(typeof(CamelCaseEnumConverter<NotificationKind>))]
+public enum NotificationKind
+{
+    Problem,
+    Approval,
+    Digest,
+    Message,
+    Visitor,
+}
+
+/// <summary>The current content and state of a notification. It is stored as JSON in the outbox.</summary>
+internal sealed record Notification
+{
+    private const int MaxTitleLength = 200;
+    private const int MaxTextLength = 1_500;
+    private readonly string _title = "";
+    private readonly string _text = "";
+
+    /// <summary>
+    /// Notifications with the same thread are about the same subject. They share one message, which is updated if the
+    /// channel supports it.
+    /// </summary>
+    public required string Thread { get; init; }
+    public required NotificationKind Kind { get; init; }
+    public required Severity Severity { get; init; }
+
+    /// <summary>One short line, without secrets or deceptive control characters.</summary>
+    public required string Title
+    {
+        get => _title;
+        init => _title = Sanitize(value.ReplaceLineEndings(" "), MaxTitleLength);
+    }
+
+    /// <summary>The details, on any number of lines. May be empty.</summary>
+    public string Text
+    {
+        get => _text;
+        init => _text = Sanitize(value, MaxTextLength);
+    }
+
+    /// <summary>The absolute path of the related dashboard page.</summary>
+    public string? Path { get; init; }
+    public string? Cluster { get; init; }
+    public string? Target { get; init; }
+    public required DateTimeOffset At { get; init; }
+
+    /// <summary>The problem is resolved, or the approval is decided.</summary>
+    public bool Over { get; init; }
+
+    /// <summary>An operator is needed now, so notify even if the severity is unchanged.</summary>
+    public bool Urgent { get; init; }
+
+    /// <summary>A fix is running, and its result is expected soon.</summary>
+    public bool Mending { get; init; }
+
+    /// <summary>The notification is acknowledged or needs no reminder.</summary>
+    public bool Known { get; init; }
+
+    /// <summary>The time until which the thread is silenced.</summary>
+    public DateTimeOffset? SilencedUntil { get; init; }
+
+    /// <summary>The notification comes from an incident, and supersedes those of the incident's alert.</summary>
+    public bool Incident { get; init; }
+
+    /// <summary>The title, prefixed with the severity or state.</summary>
+    [JsonIgnore]
+    public string Headline =>
+        (Kind, Over, Severity) switch
+        {
+            (NotificationKind.Problem, true, _) => $"Resolved: {Title}",
+            (NotificationKind.Problem, _, Severity.Critical) => $"Critical: {Title}",
+            (NotificationKind.Problem, _, > Severity.Info) => $"Warning: {Title}",
+            (NotificationKind.Approval, false, _) => $"Approval needed: {Title}",
+            _ => Title,
+        };
+
+    private static string Sanitize(string text, int maxLength)
+    {
+        text = new SecretRedactor([]).Redact(PlainText.Stripped(text)).Trim();
+        return text.Length <= maxLength
+            ? text
+            : $"{text[..(char.IsHighSurrogate(text[maxLength - 1]) ? maxLength - 1 : maxLength)]}…";
+    }
+}
+
+/// <summary>A notification prepared for one channel.</summary>
+/// <param name="Id">The same for every attempt, so that the receiver can detect duplicates.</param>
+/// <param name="Notification">The content.</param>
+/// <param name="Link">The link to the dashboard, or null if the server's address is not configured.</param>
+/// <param name="PreviousMessageId">The channel's ID for the previous message of this thread, or null for the first.</param>
+/// <param name="IsEdit">Whether to edit the previous message instead of sending a new one.</param>
+/// <param name="IsPossibleDuplicate">The server stopped during an earlier attempt, so the message may already have arrived.</param>
+internal sealed record OutboundMessage(
+    string Id,
+    Notification Notification,
+    Uri? Link = null,
+    string? PreviousMessageId = null,
+    bool IsEdit = false,
+    bool IsPossibleDuplicate = false
+)
+{
+    /// <summary>The text below the headline.</summary>
+    public string Text =>
+        IsPossibleDuplicate
+            ? $"{Notification.Text}\n(The server restarted while sending this message, so it may be a duplicate.)".TrimStart()
+            : Notification.Text;
+
+    /// <summary>The text, followed by the link.</summary>
+    public string Body => $"{Text}\n{Link}".Trim();
+}

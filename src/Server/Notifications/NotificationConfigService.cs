@@ -1,0 +1,477 @@
+using System.Data.Common;
+using System.Text.Json;
+using Jarvis.Safety;
+using Jarvis.Server.Events;
+using Jarvis.Server.Notifications.Channels;
+using Jarvis.Server.Notifications.Outbox;
+using Jarvis.Server.Platform.Http;
+using Jarvis.Server.Platform.Inputs;
+using Jarvis.Server.Platform.Persistence;
+
+namespace Jarvis.Server.Notifications;
+
+/// <summary>
+/// Adds, updates, tests and removes channels, and saves routes and settings. Changes are serialized by a lock.
+/// </summary>
+internal sealed partial class NotificationConfigService(
+    ChannelStore store,
+    NotificationOutbox outbox,
+    ChannelSender sender,
+    ChannelSecrets secrets,
+    PushKeys pushKeys,
+    Heartbeat heartbeat,
+    DataFolder folder,
+    EventLog events,
+    TimeProvider time,
+    ILogger<NotificationConfigService> log
+) : IDisposable
+{
+    private const int MaxChannels = 32;
+    private const int MaxValueLength = 1_000;
+    private readonly SemaphoreSlim _lock = new(1, 1);
+
+    public Task<ApiResult<NotificationsView>> ReadAsync(CancellationToken cancellationToken) =>
+        HandleStorageErrorsAsync<NotificationsView>(async () => await GetViewAsync(cancellationToken));
+
+    public Task<ApiResult<NotificationsView>> AddAsync(
+        ChannelRequest request,
+        string actor,
+        Uri serverAddress,
+        CancellationToken cancellationToken
+    ) =>
+        RunLockedAsync(
+            async channels =>
+            {
+                if (sender.Kinds.FirstOrDefault(k => k.Kind == request.Kind) is not { } kind)
+                {
+                    return ApiError.BadRequest(
+                        "CHANNEL_KIND",
+                        $"The channel kind must be one of: {string.Join(", ", sender.Kinds.Select(k => k.Kind))}."
+                    );
+                }
+
+                if (channels.Count >= MaxChannels)
+                {
+                    return ApiError.Conflict(
+                        "TOO_MANY_CHANNELS",
+                        $"The limit of {MaxChannels} channels has been reached. Remove one first."
+                    );
+                }
+
+                var settings = await store.ReadSettingsAsync(cancellationToken);
+                // Links in messages default to the address at which the first channel was set up.
+                if (settings.Address is null && channels.Count == 0)
+                {
+                    await store.SaveAsync(settings with { Address = serverAddress }, CancellationToken.None);
+                }
+
+                return await SaveChannelAsync(kind, null, request, channels, actor);
+            },
+            cancellationToken
+        );
+
+    public Task<ApiResult<NotificationsView>> ChangeAsync(
+        long id,
+        ChannelRequest request,
+        string actor,
+        CancellationToken cancellationToken
+    ) =>
+        RunLockedAsync(
+            async channels =>
+                channels.FirstOrDefault(c => c.Id == id) is not { } existing ? ChannelNotFound(id)
+                : existing.Kind != request.Kind
+                    ? ApiError.BadRequest(
+                        "CHANNEL_KIND",
+                        $"The kind of the channel {existing.Name} cannot be changed. Add a new channel instead."
+                    )
+                : await SaveChannelAsync(sender.GetImplementation(existing), existing, request, channels, actor),
+            cancellationToken
+        );
+
+    public Task<ApiResult<NotificationsView>> RemoveAsync(long id, string actor, CancellationToken cancellationToken) =>
+        RunLockedAsync(
+            async channels =>
+            {
+                if (channels.FirstOrDefault(c => c.Id == id) is not { } channel)
+                {
+                    return ChannelNotFound(id);
+                }
+
+                using (await folder.LockForChangeAsync(CancellationToken.None))
+                {
+                    await store.RemoveAsync(id, CancellationToken.None);
+                    secrets.Remove($"{id}");
+                }
+
+                await outbox.RemoveChannelAsync(id, CancellationToken.None);
+                PostEvent("notification.channel-removed", actor, $"Removed the notification channel {channel.Name}.");
+                return await GetViewAsync(CancellationToken.None);
+            },
+            cancellationToken
+        );
+
+    /// <summary>
+    /// Sends a test message immediately, bypassing the outbox and quiet hours, and returns the service's response.
+    /// </summary>
+    public Task<ApiResult<ChannelTestResult>> TestAsync(long id, string actor, CancellationToken cancellationToken) =>
+        HandleStorageErrorsAsync<ChannelTestResult>(async () =>
+        {
+            if ((await store.ReadAsync(cancellationToken)).FirstOrDefault(c => c.Id == id) is not { } channel)
+            {
+                return ChannelNotFound(id);
+            }
+
+            var startedAt = time.GetTimestamp();
+            var notification = new Notification
+            {
+                Thread = "test",
+                Kind = NotificationKind.Message,
+                Severity = Severity.Info,
+                Title = $"Test notification for {channel.Name}",
+                Text = $"{actor} sent this test. Notifications from Jarvis will arrive here.",
+                Path = "/settings/notifications",
+                At = time.GetUtcNow(),
+            };
+            try
+            {
+                var address = (await store.ReadSettingsAsync(cancellationToken)).Address;
+                var receipt = await sender.SendAsync(
+                    channel,
+                    new(
+                        Guid.NewGuid().ToString("N"),
+                        notification,
+                        address is null ? null : new(address, notification.Path)
+                    ),
+                    cancellationToken
+                );
+                await outbox.RetryNowAsync(id, CancellationToken.None);
+                return new ChannelTestResult(receipt.Response, (long)time.GetElapsedTime(startedAt).TotalMilliseconds);
+            }
+            catch (ChannelException e)
+            {
+                return ApiError.Unprocessable("CHANNEL_REFUSED", e.Message);
+            }
+        });
+
+    public Task<ApiResult<NotificationsView>> SaveSettingsAsync(
+        NotificationSettings settings,
+        string actor,
+        CancellationToken cancellationToken
+    ) =>
+        RunLockedAsync(
+            async channels =>
+            {
+                if (Validate(settings, channels) is { } error)
+                {
+                    return ApiError.BadRequest("NOTIFICATION_SETTINGS", error);
+                }
+
+                await store.SaveAsync(settings, cancellationToken);
+                PostEvent("notification.settings", actor, "Updated the notification settings.");
+                return await GetViewAsync(CancellationToken.None);
+            },
+            cancellationToken
+        );
+
+    public Task<ApiResult<NotificationsView>> SetHeartbeatAsync(
+        HeartbeatRequest request,
+        string actor,
+        CancellationToken cancellationToken
+    ) =>
+        RunLockedAsync(
+            async _ =>
+            {
+                if (
+                    request.Address is { } address
+                    && ExternalAddress.GetError(address, sendsSecret: false) is { } error
+                )
+                {
+                    return ApiError.BadRequest("HEARTBEAT_ADDRESS", error);
+                }
+
+                heartbeat.Set(request.Address);
+                PostEvent(
+                    "notification.heartbeat",
+                    actor,
+                    request.Address is null
+                        ? "Disabled the heartbeat to the external monitoring service."
+                        : "Enabled the heartbeat to an external monitoring service."
+                );
+                return await GetViewAsync(CancellationToken.None);
+            },
+            cancellationToken
+        );
+
+    public void Dispose() => _lock.Dispose();
+
+    private async Task<ApiResult<NotificationsView>> SaveChannelAsync(
+        NotificationChannel kind,
+        StoredChannel? existing,
+        ChannelRequest request,
+        IReadOnlyList<StoredChannel> channels,
+        string actor
+    )
+    {
+        var name = request.Name.Trim();
+        if (name.Length == 0 || name.Any(char.IsControl))
+        {
+            return ApiError.BadRequest("CHANNEL_NAME", "The channel needs a name of one line.");
+        }
+
+        if (channels.Any(c => c.Id != existing?.Id && c.Name.Equals(name, StringComparison.OrdinalIgnoreCase)))
+        {
+            return ApiError.Conflict("CHANNEL_EXISTS", $"A channel named {name} already exists. Choose another name.");
+        }
+
+        var fields = kind.Fields.ToDictionary(f => f.Id);
+        if (request.Values.Keys.FirstOrDefault(k => !fields.ContainsKey(k)) is { } unknownField)
+        {
+            return ApiError.BadRequest(
+                "CHANNEL_VALUES",
+                $"{kind.Title} has no field {PlainText.Shown(unknownField, 40)}. Valid fields: {string.Join(", ", fields.Keys)}."
+            );
+        }
+
+        var values = request.Values.Where(v => v.Value.Trim().Length > 0).ToDictionary(v => v.Key, v => v.Value.Trim());
+        var keepsSecrets =
+            existing is not null && existing.Secrets.Any(s => !values.ContainsKey(s) && !request.Forget.Contains(s));
+        // Otherwise, a user who can change the address could send the stored secrets to their own server.
+        if (
+            keepsSecrets
+            && kind.Fields.FirstOrDefault(f =>
+                f.Place && values.GetValueOrDefault(f.Id) != existing!.Values.GetValueOrDefault(f.Id)
+            )
+                is { } changedField
+        )
+        {
+            return ApiError.BadRequest(
+                "CHANNEL_SECRET",
+                $"The {changedField.Label.ToLowerInvariant()} has changed, so the stored secrets cannot be reused. "
+                    + $"Enter them again."
+            );
+        }
+
+        if (keepsSecrets)
+        {
+            var storedValues = sender.GetValues(existing!);
+            foreach (var id in existing!.Secrets.Where(s => !values.ContainsKey(s) && !request.Forget.Contains(s)))
+            {
+                values[id] = storedValues[id];
+            }
+        }
+
+        foreach (var field in kind.Fields)
+        {
+            if (!values.TryGetValue(field.Id, out var value))
+            {
+                if (field.Choices is [var first, ..])
+                {
+                    values[field.Id] = first;
+                }
+                else if (!field.Optional)
+                {
+                    return ApiError.BadRequest(
+                        "CHANNEL_VALUES",
+                        $"{field.Label} is required{(field.Example is { } example ? $", for example {example}" : "")}."
+                    );
+                }
+            }
+            else if (value.Length > MaxValueLength || value.Any(char.IsControl))
+            {
+                return ApiError.BadRequest(
+                    "CHANNEL_VALUES",
+                    $"{field.Label} must be one line of at most {MaxValueLength} characters."
+                );
+            }
+            else if (field.Choices?.Contains(value) is false)
+            {
+                return ApiError.BadRequest(
+                    "CHANNEL_VALUES",
+                    $"{field.Label} must be one of: {string.Join(", ", field.Choices)}."
+                );
+            }
+        }
+
+        if (kind.Validate(new(values)) is { } error)
+        {
+            return ApiError.BadRequest("CHANNEL_VALUES", error);
+        }
+
+        var secretValues = values.Where(v => fields[v.Key].Secret).ToDictionary();
+        var channel = new StoredChannel(
+            existing?.Id ?? 0,
+            kind.Kind,
+            name,
+            values.Where(v => !fields[v.Key].Secret).ToDictionary(),
+            [.. secretValues.Keys],
+            null
+        );
+        using (await folder.LockForChangeAsync(CancellationToken.None))
+        {
+            var id = existing is null ? await store.SaveAsync(channel, CancellationToken.None) : existing.Id;
+            try
+            {
+                using var swap =
+                    secretValues.Count > 0
+                        ? secrets.Replace(
+                            $"{id}",
+                            JsonSerializer.Serialize(secretValues, NotificationsJson.Default.DictionaryStringString)
+                        )
+                        : null;
+                if (existing is not null)
+                {
+                    await store.SaveAsync(channel, CancellationToken.None);
+                }
+
+                swap?.Commit();
+                if (secretValues.Count == 0)
+                {
+                    secrets.Remove($"{id}");
+                }
+            }
+            catch when (existing is null)
+            {
+                await store.RemoveAsync(id, CancellationToken.None);
+                throw;
+            }
+        }
+
+        if (existing is not null)
+        {
+            await outbox.RetryNowAsync(existing.Id, CancellationToken.None);
+        }
+
+        PostEvent(
+            existing is null ? "notification.channel-added" : "notification.channel-changed",
+            actor,
+            existing is null ? $"Added the notification channel {name}." : $"Updated the notification channel {name}."
+        );
+        return await GetViewAsync(CancellationToken.None);
+    }
+
+    private static string? Validate(NotificationSettings settings, IReadOnlyList<StoredChannel> channels)
+    {
+        if (
+            settings.Address is { } address
+            && (
+                !address.IsAbsoluteUri
+                || address.Scheme is not ("http" or "https")
+                || address.PathAndQuery != "/"
+                || address.UserInfo.Length > 0
+            )
+        )
+        {
+            return "The server address must contain only a scheme, host and port, such as https://jarvis.example:5443.";
+        }
+
+        if (settings.TimeZone is { } zone && !TimeZoneInfo.TryFindSystemTimeZoneById(zone, out _))
+        {
+            return $"Unknown time zone {PlainText.Shown(zone, 64)}. Use a name such as Europe/Berlin.";
+        }
+
+        if (
+            settings.Routes.GroupBy(r => r.Name, StringComparer.OrdinalIgnoreCase).FirstOrDefault(g => g.Count() > 1) is
+            { } duplicate
+        )
+        {
+            return $"Two routes are named {PlainText.Shown(duplicate.Key, 60)}. Route names must be unique.";
+        }
+
+        foreach (var route in settings.Routes)
+        {
+            if (
+                route.QuietFrom is null != route.QuietTo is null
+                || route.QuietFrom is not null && route.QuietFrom == route.QuietTo
+            )
+            {
+                return $"The quiet hours of {PlainText.Shown(route.Name, 60)} need a start and a different end time, or neither.";
+            }
+
+            if (route.Channels.FirstOrDefault(id => channels.All(c => c.Id != id)) is var missing and not 0)
+            {
+                return $"The route {PlainText.Shown(route.Name, 60)} refers to channel {missing}, which does not exist.";
+            }
+        }
+
+        return null;
+    }
+
+    private async Task<NotificationsView> GetViewAsync(CancellationToken cancellationToken) =>
+        new(
+            [
+                .. (await store.ReadAsync(cancellationToken)).Select(c => new ChannelView(
+                    c.Id,
+                    c.Kind,
+                    c.Name,
+                    c.Values,
+                    c.Secrets,
+                    c.LastAttempt
+                )),
+            ],
+            [.. sender.Kinds.Select(k => new ChannelKindView(k.Kind, k.Title, k.Fields))],
+            await store.ReadSettingsAsync(cancellationToken),
+            new(heartbeat.IsSet, heartbeat.LastAttempt),
+            pushKeys.Read().Open
+        );
+
+    private Task<ApiResult<NotificationsView>> RunLockedAsync(
+        Func<IReadOnlyList<StoredChannel>, Task<ApiResult<NotificationsView>>> change,
+        CancellationToken cancellationToken
+    ) =>
+        HandleStorageErrorsAsync<NotificationsView>(async () =>
+        {
+            await _lock.WaitAsync(cancellationToken);
+            try
+            {
+                return await change(await store.ReadAsync(cancellationToken));
+            }
+            finally
+            {
+                _lock.Release();
+            }
+        });
+
+    private async Task<ApiResult<T>> HandleStorageErrorsAsync<T>(Func<Task<ApiResult<T>>> action)
+        where T : class
+    {
+        try
+        {
+            return await action();
+        }
+        catch (DbException e)
+        {
+            return new ApiError(
+                StatusCodes.Status503ServiceUnavailable,
+                "DATABASE_UNAVAILABLE",
+                $"Cannot read or change notification settings because the database is unavailable: {e.Message}"
+            );
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            LogWriteFailed(e.Message);
+            return new ApiError(
+                StatusCodes.Status503ServiceUnavailable,
+                "DATA_FOLDER_UNAVAILABLE",
+                StorageFailure.Describe(e) ?? "Cannot write to the data folder. See the server log for details."
+            );
+        }
+    }
+
+    private void PostEvent(string type, string actor, string summary) =>
+        events.TryPost(
+            new()
+            {
+                Type = type,
+                Severity = Severity.Info,
+                Source = Source.User,
+                Actor = actor,
+                Summary = summary,
+            }
+        );
+
+    private static ApiError ChannelNotFound(long id) =>
+        ApiError.NotFound("CHANNEL_UNKNOWN", $"No channel has the ID {id}.");
+
+    [LoggerMessage(Level = LogLevel.Error, Message = "Cannot write to the data folder: {Reason}")]
+    private partial void LogWriteFailed(string reason);
+}

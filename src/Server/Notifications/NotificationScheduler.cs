@@ -1,0 +1,280 @@
+using System.Globalization;
+using System.Text.Json;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Events;
+using Jarvis.Server.Notifications.Channels;
+using Jarvis.Server.Notifications.Outbox;
+using Jarvis.Server.Notifications.Routing;
+using Jarvis.Server.Platform.Inputs;
+using Jarvis.Server.Platform.Persistence;
+
+namespace Jarvis.Server.Notifications;
+
+/// <summary>Sends scheduled notifications: reminders, the daily digest and the heartbeat.</summary>
+internal sealed partial class NotificationScheduler(
+    NotificationEventConsumer consumer,
+    NotificationOutbox outbox,
+    ChannelStore store,
+    Heartbeat heartbeat,
+    ReminderStore reminderStore,
+    EventLog events,
+    EventsOptions eventOptions,
+    AppDb db,
+    LiveClusters clusters,
+    IHealthSource health,
+    TimeProvider time,
+    ILogger<NotificationScheduler> log
+) : BackgroundService
+{
+    private const int MaxListed = 20;
+    private const int RetentionDays = 30;
+    private static readonly TimeSpan TickInterval = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan Day = TimeSpan.FromDays(1);
+    private static readonly TimeSpan MaxDigestDelay = TimeSpan.FromHours(3);
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        using var timer = new PeriodicTimer(TickInterval, time);
+        while (await timer.WaitForNextTickAsync(stoppingToken))
+        {
+            try
+            {
+                var settings = await store.ReadSettingsAsync(stoppingToken);
+                // A missing heartbeat raises the external alarm, so do not send one while the event log is unavailable.
+                if (events.Health.Available)
+                {
+                    await heartbeat.SendIfDueAsync(TimeSpan.FromMinutes(settings.HeartbeatMinutes), stoppingToken);
+                }
+
+                await consumer.EnqueueAsync(a => a.AddReminders(), null, stoppingToken);
+                await reminderStore.PublishDueAsync(stoppingToken);
+                if (settings.DigestAt is { } at)
+                {
+                    await CreateDigestIfDueAsync(at, NotificationRouter.GetTimeZone(settings), stoppingToken);
+                }
+
+                if (time.GetUtcNow().Minute == 0)
+                {
+                    await outbox.ApplyRetentionAsync(
+                        Math.Min(RetentionDays, eventOptions.KeepNamesDays) * Day,
+                        stoppingToken
+                    );
+                }
+            }
+            catch (Exception e) when (!stoppingToken.IsCancellationRequested)
+            {
+                LogFailed(e.Message);
+            }
+        }
+    }
+
+    /// <summary>Creates the daily digest, unless the event log already contains today's.</summary>
+    private async Task CreateDigestIfDueAsync(TimeOnly at, TimeZoneInfo zone, CancellationToken cancellationToken)
+    {
+        var now = time.GetUtcNow();
+        var due = QuietHours.ToInstant(
+            DateOnly.FromDateTime(TimeZoneInfo.ConvertTime(now, zone).DateTime),
+            at,
+            zone,
+            useLaterOccurrence: false
+        );
+        if (now < due || now - due > MaxDigestDelay || (
+                await events.ReadAsync(
+                    new()
+                    {
+                        Type = "digest.ready",
+                        From = due,
+                        Limit = 1,
+                    },
+                    cancellationToken
+                )
+            ).Items.Count > 0)
+        {
+            return;
+        }
+
+        var (opened, resolved, escalated) = (
+            await ReadLastDayAsync("incident.opened"),
+            await ReadLastDayAsync("incident.resolved"),
+            await ReadLastDayAsync("incident.escalated")
+        );
+        var open = await ListOpenAsync(cancellationToken);
+        var findings = await events.ReadAsync(
+            new()
+            {
+                Type = "finding.new",
+                From = now - Day,
+                Limit = MaxListed,
+            },
+            cancellationToken
+        );
+        var lines = new List<string>
+        {
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"Incidents in the last 24 hours: {opened.Count} opened, {resolved.Count} resolved, {escalated.Count} escalated."
+            ),
+        };
+        // Quiet fixes are reported only here.
+        if (resolved.Count > 0)
+        {
+            lines.Add(
+                $"Resolved:\n{string.Join('\n', resolved.Take(MaxListed).Select(s => $"- {s.Event.Summary}"))}{(resolved.Count > MaxListed ? "\n- and more" : "")}"
+            );
+        }
+
+        if (open.Count > 0)
+        {
+            lines.Add($"Open and not acknowledged:\n{string.Join('\n', open.Select(n => $"- {n.Headline}"))}");
+        }
+
+        if (findings.Items.Count > 0)
+        {
+            lines.Add(
+                $"New health check findings:\n{string.Join('\n', findings.Items.Select(f => $"- {f.Event.Summary}"))}"
+            );
+        }
+
+        var states = clusters.All.Where(c => !c.Entry.Paused).Select(c => health.GetHealth(c).State).ToList();
+        lines.AddRange(states.Where(s => s.Level is not HealthLevel.Healthy).Select(s => $"{s.Cluster}: {s.Summary}"));
+        var summary = $"Daily digest: {GetDigestHeadline(await CountOpenAsync(cancellationToken), states)}";
+        await events.AppendAsync(
+            new()
+            {
+                Type = "digest.ready",
+                Severity = Severity.Info,
+                Source = Source.Monitor,
+                Summary = summary,
+                Data = JsonSerializer.SerializeToElement(
+                    new DigestView(string.Join("\n", lines), opened.Count, resolved.Count, escalated.Count),
+                    NotificationsJson.Default.DigestView
+                ),
+            },
+            cancellationToken
+        );
+
+        async Task<IReadOnlyList<EventRow>> ReadLastDayAsync(string type)
+        {
+            List<EventRow> rows = [];
+            long? before = null;
+            do
+            {
+                var query = new EventQuery
+                {
+                    Type = type,
+                    From = now - Day,
+                    Before = before,
+                    Limit = EventQuery.MaxLimit,
+                };
+                var page = await events.ReadAsync(query, cancellationToken);
+                rows.AddRange(page.Items);
+                before = page.Next;
+            } while (before is not null);
+
+            return rows;
+        }
+    }
+
+    /// <param name="openThreads">Open notification threads; they also cover problems outside any cluster.</param>
+    /// <param name="states">The health of every cluster.</param>
+    internal static string GetDigestHeadline(int openThreads, IReadOnlyList<HealthState> states)
+    {
+        var count = Math.Max(openThreads, states.Sum(state => state.ProblemCount));
+        if (count > 0)
+        {
+            return $"{count} {(count == 1 ? "problem needs" : "problems need")} attention";
+        }
+
+        if (states.Count == 0)
+        {
+            return "no cluster is monitored";
+        }
+
+        return states.All(state => state.Level is HealthLevel.Healthy) ? "all is well" : "health is unknown";
+    }
+
+    private Task<int> CountOpenAsync(CancellationToken cancellationToken) =>
+        db.ReadAsync(
+            connection =>
+            {
+                using var command = connection.Command("SELECT COUNT(*) FROM notification_threads WHERE open = 1");
+                return Convert.ToInt32(command.ExecuteScalar(), CultureInfo.InvariantCulture);
+            },
+            cancellationToken
+        );
+
+    private Task<IReadOnlyList<Notification>> ListOpenAsync(CancellationToken cancellationToken) =>
+        db.ReadAsync(
+            connection =>
+            {
+                using var command = connection.Command(
+                    "SELECT notice FROM notification_threads WHERE open = 1 ORDER BY told_at LIMIT $0",
+                    MaxListed
+                );
+                using var row = command.ExecuteReader();
+                List<Notification> open = [];
+                while (row.Read())
+                {
+                    open.Add(JsonSerializer.Deserialize(row.GetString(0), NotificationsJson.Default.Notification)!);
+                }
+
+                return (IReadOnlyList<Notification>)open;
+            },
+            cancellationToken
+        );
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Reminders and the digest are delayed: {Reason}")]
+    private partial void LogFailed(string reason);
+}
+
+/// <summary>The text of the daily digest and its incident counts.</summary>
+internal sealed record DigestView(string Text, int Opened, int Resolved, int Escalated);
+
+/// <summary>
+/// Calls an external URL every few minutes. The service behind it raises an alarm when the calls stop.
+/// </summary>
+internal sealed class Heartbeat(ChannelHttpClient http, ChannelSecrets secrets, TimeProvider time)
+{
+    private const string SecretName = "heartbeat";
+    private DateTimeOffset _lastSentAt;
+
+    /// <summary>The result of the last heartbeat, or null before the first.</summary>
+    public LastDeliveryAttempt? LastAttempt { get; private set; }
+
+    public bool IsSet => File.Exists(secrets.GetPath(SecretName));
+
+    public void Set(string? address)
+    {
+        if (address is null)
+        {
+            secrets.Remove(SecretName);
+        }
+        else
+        {
+            secrets.Write(SecretName, address);
+        }
+
+        (_lastSentAt, LastAttempt) = (default, null);
+    }
+
+    public async Task SendIfDueAsync(TimeSpan interval, CancellationToken cancellationToken)
+    {
+        if (!IsSet || time.GetUtcNow() - _lastSentAt < interval)
+        {
+            return;
+        }
+
+        _lastSentAt = time.GetUtcNow();
+        try
+        {
+            var address = PastedText.Clean(TextFile.Read(secrets.GetPath(SecretName)));
+            using var request = new HttpRequestMessage(HttpMethod.Get, address);
+            var (response, _) = await http.SendAsync(request, [address], cancellationToken);
+            LastAttempt = new(_lastSentAt, true, response);
+        }
+        catch (Exception e) when (e is ChannelException or IOException or UnauthorizedAccessException)
+        {
+            LastAttempt = new(_lastSentAt, false, e.Message);
+        }
+    }
+}

@@ -1,0 +1,195 @@
+using System.Data.Common;
+using System.Text.Json;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Events;
+using Jarvis.Server.Notifications.Channels;
+using Jarvis.Server.Notifications.Routing;
+
+namespace Jarvis.Server.Notifications.Outbox;
+
+/// <summary>Consumes the event log from the last saved position and queues notifications in the outbox.</summary>
+internal sealed partial class NotificationEventConsumer(
+    EventLog events,
+    NotificationOutbox outbox,
+    ChannelStore store,
+    ChannelSender sender,
+    LiveClusters clusters,
+    TimeProvider time,
+    ILogger<NotificationEventConsumer> log
+) : BackgroundService
+{
+    private const int CursorSaveInterval = 1_000;
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan MaxEventAge = TimeSpan.FromDays(1);
+    private static readonly TimeSpan MaxSpokenAge = TimeSpan.FromMinutes(2);
+    private readonly DateTimeOffset _startedAt = time.GetUtcNow();
+    private long _lastReadId;
+    private long _savedCursor;
+
+    /// <summary>Raised for a new notification that voice clients should speak. Handlers must not block.</summary>
+    public event Action<Notification>? SpeechRequested;
+
+    /// <summary>Queues notifications and saves the cursor in one transaction.</summary>
+    public async Task EnqueueAsync(
+        Action<NotificationAggregator> addNotifications,
+        long? cursor,
+        CancellationToken cancellationToken
+    )
+    {
+        var channels = (await store.ReadAsync(cancellationToken))
+            .Select(c => KeyValuePair.Create(c.Id, sender.GetImplementation(c).Manner))
+            .ToList();
+        IReadOnlyList<Notification> toSpeak = [];
+        await outbox.WriteAsync(
+            connection =>
+            {
+                var aggregator = new NotificationAggregator(connection, channels, GetGuestTags, time.GetUtcNow());
+                addNotifications(aggregator);
+                toSpeak = aggregator.ToSpeak;
+            },
+            cursor,
+            cancellationToken
+        );
+        foreach (var notification in toSpeak.Where(n => time.GetUtcNow() - n.At < MaxSpokenAge))
+        {
+            SpeechRequested?.Invoke(notification);
+        }
+    }
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        var isFailing = false;
+        while (!stoppingToken.IsCancellationRequested)
+        {
+            try
+            {
+                await ConsumeAsync(stoppingToken);
+                isFailing = false;
+            }
+            catch (Exception e) when (e is DbException or EventLogUnavailableException or SubscriberLaggedException)
+            {
+                if (!isFailing)
+                {
+                    LogStoreUnavailable(e.Message);
+                }
+
+                isFailing = true;
+            }
+            catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
+            {
+                return;
+            }
+
+            await Task.Delay(RetryDelay, time, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    private async Task ConsumeAsync(CancellationToken cancellationToken)
+    {
+        using var subscription = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        await using var rows = events.SubscribeAsync(subscription.Token).GetAsyncEnumerator(CancellationToken.None);
+        // Subscribe before catching up, so that no event is missed in between.
+        var next = rows.MoveNextAsync().AsTask();
+        try
+        {
+            await CatchUpAsync(cancellationToken);
+            while (await next)
+            {
+                if (rows.Current.Id > _lastReadId)
+                {
+                    await ProcessAsync([rows.Current], cancellationToken);
+                }
+
+                next = rows.MoveNextAsync().AsTask();
+            }
+        }
+        finally
+        {
+            await subscription.CancelAsync();
+            await ((Task)next).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    /// <summary>
+    /// Processes the events since the saved cursor. On the first start, or if the log was replaced, past events are
+    /// skipped.
+    /// </summary>
+    private async Task CatchUpAsync(CancellationToken cancellationToken)
+    {
+        var newest = (await events.ReadAsync(new() { Limit = 1 }, cancellationToken)).Newest;
+        var savedCursor = await outbox.GetCursorAsync(cancellationToken);
+        var fallbackCursor = savedCursor is null
+            ? (
+                await events.ReadAsync(new() { To = _startedAt.AddMilliseconds(-1), Limit = 1 }, cancellationToken)
+            ).Items
+                is [var last]
+                ? last.Id
+                : 0
+            : newest;
+        _lastReadId = _savedCursor = savedCursor is { } cursor && cursor <= newest ? cursor : fallbackCursor;
+        if (savedCursor != _lastReadId)
+        {
+            await outbox.WriteAsync(null, _lastReadId, cancellationToken);
+        }
+
+        while (await events.ReadAfterAsync(_lastReadId, EventQuery.MaxLimit, cancellationToken) is { Count: > 0 } rows)
+        {
+            await ProcessAsync(rows, cancellationToken);
+        }
+    }
+
+    private async Task ProcessAsync(IReadOnlyList<EventRow> rows, CancellationToken cancellationToken)
+    {
+        var notifications = rows.Where(r => time.GetUtcNow() - r.At < MaxEventAge)
+            .Select(TryCreateNotification)
+            .OfType<Notification>()
+            .ToList();
+        var last = rows[^1].Id;
+        if (notifications.Count > 0)
+        {
+            await EnqueueAsync(a => notifications.ForEach(a.Add), last, cancellationToken);
+        }
+        else if (last - _savedCursor >= CursorSaveInterval)
+        {
+            await outbox.WriteAsync(null, last, cancellationToken);
+        }
+
+        if (notifications.Count > 0 || last - _savedCursor >= CursorSaveInterval)
+        {
+            _savedCursor = last;
+        }
+
+        _lastReadId = last;
+    }
+
+    private Notification? TryCreateNotification(EventRow row)
+    {
+        try
+        {
+            return NotificationFactory.FromEvent(row);
+        }
+        catch (JsonException e)
+        {
+            LogInvalidEvent(row.Id, row.Event.Type, e.Message);
+            return null;
+        }
+    }
+
+    private IReadOnlyList<string> GetGuestTags(Notification notification) =>
+        notification is { Cluster: { } key, Target: ['g', 'u', 'e', 's', 't', '/', .. var vmid] }
+        && int.TryParse(vmid, out var id)
+            ? clusters.Find(key)?.Current.Guest(id)?.Tags ?? []
+            : [];
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Notifications are paused because events cannot be read or queued: {Reason}"
+    )]
+    private partial void LogStoreUnavailable(string reason);
+
+    [LoggerMessage(
+        Level = LogLevel.Error,
+        Message = "Skipped the notification for event {Id} ({Type}), which cannot be parsed: {Reason}"
+    )]
+    private partial void LogInvalidEvent(long id, string type, string reason);
+}

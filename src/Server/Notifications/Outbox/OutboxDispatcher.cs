@@ -1,0 +1,250 @@
+using System.Collections.Concurrent;
+using System.Data.Common;
+using Jarvis.Server.Notifications.Channels;
+
+namespace Jarvis.Server.Notifications.Outbox;
+
+/// <summary>Sends due messages from the outbox: sequentially on each channel, and channels in parallel.</summary>
+internal sealed partial class OutboxDispatcher(
+    NotificationOutbox outbox,
+    ChannelStore store,
+    ChannelSender sender,
+    TimeProvider time,
+    ILogger<OutboxDispatcher> log
+) : BackgroundService
+{
+    private const int BatchThreshold = 6;
+    private const int MaxConsecutiveFailures = 2;
+    private const int MaxBatchSize = 12;
+    private static readonly TimeSpan MinPollInterval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan MaxPollInterval = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan ShutdownTimeout = TimeSpan.FromSeconds(20);
+    private readonly ConcurrentDictionary<long, Task> _activeSends = new();
+
+    /// <summary>
+    /// A delivery may be stuck in the Sending state, because the server stopped or its result could not be saved.
+    /// </summary>
+    private volatile bool _needsRecovery = true;
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        var isFailing = false;
+        while (!stoppingToken.IsCancellationRequested)
+        {
+            var delay = MinPollInterval;
+            try
+            {
+                if (_needsRecovery)
+                {
+                    _needsRecovery = false;
+                    await RecoverAsync(stoppingToken);
+                }
+
+                await DispatchDueAsync(stoppingToken);
+                delay =
+                    await outbox.GetTimeUntilNextAsync(stoppingToken) is { } next && next < MaxPollInterval
+                        ? next
+                        : MaxPollInterval;
+                isFailing = false;
+            }
+            catch (DbException e)
+            {
+                if (!isFailing)
+                {
+                    LogDatabaseUnavailable(e.Message);
+                }
+
+                isFailing = true;
+            }
+            catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
+            {
+                break;
+            }
+
+            await outbox.WaitForChangeAsync(delay > MinPollInterval ? delay : MinPollInterval, stoppingToken);
+        }
+
+        // Let running sends finish, so that their results are recorded.
+        await Task.WhenAll(_activeSends.Values)
+            .WaitAsync(ShutdownTimeout, TimeProvider.System, CancellationToken.None)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    private async Task RecoverAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            await outbox.RecoverAsync([.. _activeSends.Keys], cancellationToken);
+        }
+        catch
+        {
+            _needsRecovery = true;
+            throw;
+        }
+    }
+
+    private async Task DispatchDueAsync(CancellationToken cancellationToken)
+    {
+        var settings = await store.ReadSettingsAsync(cancellationToken);
+        var upcoming = await outbox.GetDueAsync(TimeSpan.FromSeconds(settings.GroupSeconds), cancellationToken);
+        var now = time.GetUtcNow();
+        if (!upcoming.Any(d => d.DueAt <= now))
+        {
+            return;
+        }
+
+        var channels = await store.ReadAsync(cancellationToken);
+        foreach (
+            var group in upcoming
+                .GroupBy(d => d.Channel)
+                .Where(g => g.Any(d => d.DueAt <= now) && !_activeSends.ContainsKey(g.Key))
+        )
+        {
+            var channel = channels.FirstOrDefault(c => c.Id == group.Key);
+            // Combine a burst, including messages that are almost due, into one message. Live channels get each message
+            // separately.
+            var combine =
+                channel is not null
+                && sender.GetImplementation(channel).Manner is not MessageUpdateMode.Follows
+                && group.Count() >= BatchThreshold;
+            var work = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+            _activeSends[group.Key] = work.Task;
+            _ = Task.Run(
+                async () =>
+                {
+                    try
+                    {
+                        await SendAllAsync(
+                            channel,
+                            settings.Address,
+                            [.. group.Where(d => combine || d.DueAt <= now)],
+                            combine,
+                            cancellationToken
+                        );
+                    }
+                    catch (DbException e)
+                    {
+                        _needsRecovery = true;
+                        LogDatabaseUnavailable(e.Message);
+                    }
+                    finally
+                    {
+                        _activeSends.TryRemove(group.Key, out _);
+                        work.SetResult();
+                        outbox.Wake();
+                    }
+                },
+                CancellationToken.None
+            );
+        }
+    }
+
+    private async Task SendAllAsync(
+        StoredChannel? channel,
+        Uri? address,
+        IReadOnlyList<Delivery> due,
+        bool combine,
+        CancellationToken stopping
+    )
+    {
+        if (channel is null)
+        {
+            await outbox.RecordFailureAsync(due, "This channel was removed.", null, CancellationToken.None);
+            return;
+        }
+
+        var failures = 0;
+        // Split into batches that fit in one message, most severe first.
+        IReadOnlyList<IReadOnlyList<Delivery>> batches = combine
+            ? [.. due.OrderByDescending(d => d.Notification.Severity).Chunk(MaxBatchSize)]
+            : [.. due.Select(d => new[] { d })];
+        foreach (var (index, candidates) in batches.Index())
+        {
+            if (stopping.IsCancellationRequested)
+            {
+                return;
+            }
+
+            var batch = await outbox.MarkSendingAsync(candidates, CancellationToken.None);
+            if (batch.Count == 0)
+            {
+                continue;
+            }
+
+            try
+            {
+                var receipt = await sender.SendAsync(
+                    channel,
+                    combine && batch.Count > 1
+                        ? CreateCombinedMessage(batch, address)
+                        : CreateMessage(batch[0], address),
+                    CancellationToken.None
+                );
+                await outbox.MarkSentAsync(
+                    batch,
+                    receipt.Response,
+                    batch.Count > 1 ? null : receipt.MessageId,
+                    CancellationToken.None
+                );
+                failures = 0;
+            }
+            catch (ChannelException e)
+            {
+                await outbox.RecordFailureAsync(batch, e.Message, e.RetryAfter, CancellationToken.None);
+                if (++failures < MaxConsecutiveFailures)
+                {
+                    continue;
+                }
+
+                // The channel itself is failing, so fail the remaining messages without trying each one.
+                if (batches.Skip(index + 1).SelectMany(p => p).ToList() is { Count: > 0 } remaining)
+                {
+                    await outbox.RecordFailureAsync(remaining, e.Message, e.RetryAfter, CancellationToken.None);
+                }
+
+                return;
+            }
+        }
+    }
+
+    private static OutboundMessage CreateMessage(Delivery delivery, Uri? address) =>
+        new(
+            delivery.Key,
+            delivery.Notification,
+            CreateLink(address, delivery.Notification.Path),
+            delivery.PreviousMessageId,
+            IsEdit: !delivery.ShouldAlert && delivery.PreviousMessageId is not null,
+            delivery.IsPossibleDuplicate
+        );
+
+    private OutboundMessage CreateCombinedMessage(IReadOnlyList<Delivery> deliveries, Uri? address) =>
+        new(
+            $"{deliveries[0].Key}.{deliveries.Count}",
+            new()
+            {
+                Thread = deliveries[0].Key,
+                Kind = NotificationKind.Message,
+                Severity = deliveries.Max(d => d.Notification.Severity),
+                Title = $"{deliveries.Count} notifications",
+                Text = string.Join(
+                    '\n',
+                    deliveries
+                        .OrderByDescending(d => d.Notification.Severity)
+                        .Select(d => $"- {d.Notification.Headline}")
+                ),
+                Path = "/",
+                At = time.GetUtcNow(),
+            },
+            CreateLink(address, "/"),
+            IsPossibleDuplicate: deliveries.Any(d => d.IsPossibleDuplicate)
+        );
+
+    private static Uri? CreateLink(Uri? address, string? path) =>
+        address is null || path is null ? null : new Uri(address, path);
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Notifications are delayed because the database is unavailable: {Reason}"
+    )]
+    private partial void LogDatabaseUnavailable(string reason);
+}

@@ -1,0 +1,187 @@
+using System.Text.Json;
+using Jarvis.Server.Events;
+
+namespace Jarvis.Server.Notifications.Routing;
+
+/// <summary>
+/// Creates notifications from events. Alert and incident events carry the whole record, of which only the needed fields
+/// are parsed.
+/// </summary>
+internal static class NotificationFactory
+{
+    private const int MaxFacts = 4;
+
+    /// <summary>Returns null if the event needs no notification.</summary>
+    public static Notification? FromEvent(EventRow row) =>
+        row.Event.Type.Split('.')[0] switch
+        {
+            "alert" => row.Event.Data is { } data
+            && data.Deserialize(NotificationsJson.Default.AlertEventData) is { Cause: null } alert
+                ? Create(row, alert)
+                : null,
+            "incident" => row.Event.Data is { } data
+            && data.Deserialize(NotificationsJson.Default.IncidentEventData) is { } incident
+                ? Create(row, incident)
+                : null,
+            "approval" when row.Event.Correlation is { } id => CreateBasic(
+                row,
+                $"approval {id}",
+                NotificationKind.Approval,
+                $"/approvals/{id}"
+            ) with
+            {
+                Over = row.Event.Type is "approval.decided",
+                Severity = Severity.Warning,
+            },
+            "digest" => CreateBasic(row, $"event {row.Id}", NotificationKind.Digest, "/") with
+            {
+                Text = GetString(row.Event.Data, "text"),
+            },
+            "reminder" => CreateBasic(row, $"event {row.Id}", NotificationKind.Message, "/"),
+            "camera" when row.Event.Type is "camera.offline" or "camera.online" => CreateBasic(
+                row,
+                $"{row.Event.Target ?? "cameras"}",
+                NotificationKind.Problem,
+                "/cameras"
+            ) with
+            {
+                Over = row.Event.Type is "camera.online",
+            },
+            // A recognized person is not a problem. Recognizing a previously unknown person resolves the warning.
+            "camera" when row.Event is { Type: "camera.person", Correlation: { } id } => CreateBasic(
+                row,
+                $"visitor {id}",
+                row.Event.Severity >= Severity.Warning ? NotificationKind.Problem : NotificationKind.Visitor,
+                "/cameras/seen"
+            ),
+            "camera" when row.Event is { Type: "camera.face", Correlation: { } id } => CreateBasic(
+                row,
+                $"visitor {id}",
+                NotificationKind.Problem,
+                "/cameras/seen"
+            ) with
+            {
+                Over = true,
+            },
+            "home" when row.Event.Type is "home.offline" or "home.online" => CreateBasic(
+                row,
+                "home",
+                NotificationKind.Problem,
+                "/home"
+            ) with
+            {
+                Over = row.Event.Type is "home.online",
+            },
+            "ssh" when row.Event.Severity >= Severity.Critical => CreateBasic(
+                row,
+                $"event {row.Id}",
+                NotificationKind.Problem,
+                "/settings/ssh"
+            ),
+            "safety" or "events" or "home" when row.Event.Severity >= Severity.Warning => CreateBasic(
+                row,
+                $"event {row.Id}",
+                NotificationKind.Problem,
+                "/"
+            ),
+            _ => null,
+        };
+
+    private static Notification CreateBasic(EventRow row, string thread, NotificationKind kind, string path) =>
+        new()
+        {
+            Thread = thread,
+            Kind = kind,
+            Severity = row.Event.Severity,
+            Title = row.Event.Summary,
+            Path = path,
+            Cluster = row.Event.Cluster,
+            Target = row.Event.Target,
+            At = row.At,
+            // A one-time event needs no reminder.
+            Known = kind is not NotificationKind.Approval,
+        };
+
+    private static Notification Create(EventRow row, AlertEventData alert) =>
+        CreateBasic(row, alert.Id, NotificationKind.Problem, "/") with
+        {
+            Severity = ParseSeverity(alert.Severity),
+            Title = alert.Summary,
+            Text = JoinLines([
+                row.Event.Summary == alert.Summary ? "" : row.Event.Summary,
+                .. FormatEvidence(alert.Why),
+            ]),
+            Over = alert.ClearedAt is not null || row.Event.Type is "alert.cleared",
+            Known = alert.AcknowledgedBy is not null,
+            SilencedUntil = alert.SilencedUntil,
+        };
+
+    private static Notification Create(EventRow row, IncidentEventData incident) =>
+        CreateBasic(
+            row,
+            incident.Alerts is [var first, ..] ? first : incident.Id,
+            NotificationKind.Problem,
+            $"/incidents/{incident.Id}"
+        ) with
+        {
+            Severity = ParseSeverity(incident.Severity),
+            Title = incident.Summary,
+            Incident = true,
+            Text = JoinLines([
+                row.Event.Summary == incident.Summary ? "" : row.Event.Summary,
+                incident.Guess is { } hypothesis ? $"Possible cause (suggested by a model): {hypothesis}" : "",
+                .. FormatEvidence(incident.Evidence),
+            ]),
+            Over = row.Event.Type is "incident.resolved",
+            Urgent = row.Event.Type is "incident.proposed" or "incident.escalated",
+            Mending = incident.State?.ToLowerInvariant() is "acting" or "verifying",
+            Known = incident.AcknowledgedBy is not null,
+            SilencedUntil = incident.SilencedUntil,
+        };
+
+    private static Severity ParseSeverity(string severity) =>
+        severity.Equals("critical", StringComparison.OrdinalIgnoreCase) ? Severity.Critical : Severity.Warning;
+
+    private static IEnumerable<string> FormatEvidence(IReadOnlyList<EvidenceEventData>? facts) =>
+        (facts ?? [])
+            .Take(MaxFacts)
+            .Select(f => $"{f.What}: {f.Seen}{(f.Limit is null ? "" : $" (threshold {f.Limit})")}");
+
+    private static string JoinLines(IEnumerable<string> lines) => string.Join('\n', lines.Where(l => l.Length > 0));
+
+    private static string GetString(JsonElement? data, string name) =>
+        data is { ValueKind: JsonValueKind.Object } fields
+        && fields.TryGetProperty(name, out var text)
+        && text.ValueKind is JsonValueKind.String
+            ? text.GetString()!
+            : "";
+}
+
+/// <summary>The fields of an alert event that notifications use.</summary>
+internal sealed record AlertEventData
+{
+    public required string Id { get; init; }
+    public required string Severity { get; init; }
+    public required string Summary { get; init; }
+    public IReadOnlyList<EvidenceEventData>? Why { get; init; }
+    public DateTimeOffset? ClearedAt { get; init; }
+    public string? AcknowledgedBy { get; init; }
+    public DateTimeOffset? SilencedUntil { get; init; }
+    public string? Cause { get; init; }
+}
+
+/// <summary>The fields of an incident event that notifications use.</summary>
+internal sealed record IncidentEventData
+{
+    public required string Id { get; init; }
+    public string? State { get; init; }
+    public required string Severity { get; init; }
+    public required string Summary { get; init; }
+    public IReadOnlyList<string>? Alerts { get; init; }
+    public string? AcknowledgedBy { get; init; }
+    public DateTimeOffset? SilencedUntil { get; init; }
+    public IReadOnlyList<EvidenceEventData>? Evidence { get; init; }
+    public string? Guess { get; init; }
+}
+
+internal sealed record EvidenceEventData(string What, string Seen, string? Limit = null);

@@ -1,0 +1,247 @@
+using System.Globalization;
+using Jarvis.Proxmox;
+using Jarvis.Safety;
+using GuestType = Jarvis.Proxmox.GuestType;
+using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
+
+namespace Jarvis.Server.Operations.Migration;
+
+/// <summary>A migration that has passed its checks, with the warnings for its plan.</summary>
+internal sealed record PreparedMigration(
+    GuestHandle Handle,
+    string Target,
+    bool IsRunning,
+    bool HasLocalDisks,
+    IReadOnlyList<string> Warnings
+)
+{
+    /// <summary>
+    /// A running container is stopped on the source node and started on the target. A VM keeps running.
+    /// </summary>
+    public bool Interrupts => IsRunning && Handle.Type is GuestType.Lxc;
+
+    /// <summary>The guests that HA migrates along with this one.</summary>
+    public IReadOnlyList<HaDependent> Dependents { get; init; } = [];
+}
+
+/// <summary>Checks and runs guest migrations.</summary>
+internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, TimeProvider time)
+{
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan HaStartTimeout = TimeSpan.FromMinutes(5);
+
+    /// <summary>Checks memory, storages and HA rules.</summary>
+    /// <exception cref="WrongStateException">The guest cannot be migrated to the target.</exception>
+    public static async Task<PreparedMigration> PrepareAsync(
+        GuestHandle handle,
+        string target,
+        CancellationToken cancellationToken
+    )
+    {
+        if (target == handle.Guest.Node)
+        {
+            throw new WrongStateException($"{handle.DisplayName} is already on that node.");
+        }
+
+        if (handle.Cluster.Current.Node(target) is not { Status: NodeStatus.Online } node)
+        {
+            throw new WrongStateException($"Node {target} is not online.");
+        }
+
+        var status = await TargetResolver.RequireUnlockedAsync(handle, cancellationToken);
+        if (handle.Guest.HaState is "error")
+        {
+            throw new WrongStateException(
+                $"Cannot migrate {handle.DisplayName}: its HA state is error. Clear the error first."
+            );
+        }
+
+        var isRunning = status.Status == "running";
+        var (local, dependents) = await MigrationRules.CheckAsync(handle, target, isRunning, cancellationToken);
+        List<string> warnings = [];
+        if (await HaMigrationRules.CheckAsync(handle, target, cancellationToken) is { } haWarning)
+        {
+            warnings.Add(haWarning);
+        }
+
+        foreach (var dependent in dependents)
+        {
+            await CheckDependentAsync(handle, dependent, target, cancellationToken);
+        }
+
+        if (isRunning)
+        {
+            if (handle.Type is GuestType.Qemu)
+            {
+                await MigrationRules.CheckLiveReplicationAsync(handle, target, cancellationToken);
+            }
+
+            var (free, isEstimate) = await MemoryHeadroom.GetAsync(
+                handle.Cluster,
+                handle.Client,
+                node,
+                handle.Guest.MaxMemory,
+                cancellationToken
+            );
+            if (handle.Guest.Memory > free)
+            {
+                throw new WrongStateException(
+                    $"Cannot migrate {handle.DisplayName}: it uses {Sizes.FormatGib(handle.Guest.Memory)} of memory, and {target} "
+                        + $"has {Sizes.FormatGib(free)} free."
+                );
+            }
+
+            if (isEstimate)
+            {
+                warnings.Add(
+                    $"{target} reports {Sizes.FormatGib(node.MaxMemory - node.Memory)} of free memory, and "
+                        + $"{handle.Guest.Name} may use {Sizes.FormatGib(handle.Guest.MaxMemory)}. "
+                        + $"It fits only if the ZFS cache (ARC), whose size is unknown, frees enough."
+                );
+            }
+            else if (handle.Guest.MaxMemory > free)
+            {
+                warnings.Add(
+                    $"{target} has {Sizes.FormatGib(free)} of memory free, and {handle.Guest.Name} may use "
+                        + $"{Sizes.FormatGib(handle.Guest.MaxMemory)}."
+                );
+            }
+        }
+
+        foreach (var disks in local.GroupBy(d => d.Storage.Name, StringComparer.Ordinal))
+        {
+            var targetStorage = NodeStorages.Find(handle.Cluster, target, disks.Key);
+            var size = disks.Sum(d => Sizes.ParseGib(d.Volume.Options["size"]) ?? 0);
+            if ((targetStorage?.Total - targetStorage?.Used) / (double)(1L << 30) < size)
+            {
+                warnings.Add(
+                    $"{disks.Key} on {target} has {Sizes.FormatGib(targetStorage!.Total - targetStorage.Used)} free; "
+                        + $"the disks may take {size.ToString("0.#", CultureInfo.InvariantCulture)} GiB."
+                );
+            }
+        }
+
+        if (isRunning && handle.Type is GuestType.Lxc)
+        {
+            warnings.Add(
+                $"{handle.Guest.Name} will be stopped and then started on the target node, because containers "
+                    + $"cannot be migrated live."
+            );
+        }
+
+        if (local.Count > 0)
+        {
+            warnings.Add(
+                $"The local {(local.Count == 1 ? "disk" : "disks")} "
+                    + $"{string.Join(", ", local.Select(d => d.Volume.Slot))} of {handle.Guest.Name} will be copied over "
+                    + $"the network, which can take a while."
+            );
+        }
+
+        if (handle.Guest.HaState is { } ha)
+        {
+            warnings.Add($"{handle.Guest.Name} is managed by HA ({ha}), so HA will perform the migration.");
+        }
+
+        warnings.AddRange(dependents.Select(d => d.Warning));
+        return new(handle, target, isRunning, local.Count > 0, warnings) { Dependents = dependents };
+    }
+
+    /// <summary>The plan promises that the dependents move too, so each of them has to be able to.</summary>
+    private static async Task CheckDependentAsync(
+        GuestHandle handle,
+        HaDependent dependent,
+        string target,
+        CancellationToken cancellationToken
+    )
+    {
+        if (handle.Cluster.Current.Guest(dependent.Vmid) is not { } guest)
+        {
+            return;
+        }
+
+        try
+        {
+            var running = guest.Status is not Jarvis.Server.Clusters.State.GuestStatus.Stopped;
+            await MigrationRules.CheckAsync(handle with { Guest = guest }, target, running, cancellationToken);
+        }
+        catch (WrongStateException e)
+        {
+            throw new WrongStateException(
+                $"Cannot migrate {handle.DisplayName}: an HA affinity rule keeps it with {dependent.Label}. {e.Message}"
+            );
+        }
+    }
+
+    /// <summary>Migrates the guest and waits until it is on the target node.</summary>
+    public async Task<TaskReport> MigrateAsync(
+        PreparedMigration migration,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var handle = migration.Handle;
+        var request = new MigrationRequest
+        {
+            Target = migration.Target,
+            Online = migration.IsRunning,
+            WithLocalDisks = migration is { IsRunning: true, HasLocalDisks: true },
+        };
+        var report = await taskRunner.RunAsync(
+            handle,
+            $"Migrating {handle.DisplayName} to {migration.Target}",
+            token => handle.Client.MigrateGuestAsync(handle.Guest.Node, handle.Type, handle.Vmid, request, token),
+            run,
+            cancellationToken
+        );
+        if (report.Upid is { } upid && Upid.Parse(upid).Type == "hamigrate")
+        {
+            await WaitForHaMigrationAsync(migration, run, cancellationToken);
+        }
+
+        return report;
+    }
+
+    // For an HA resource, the task only queues the request with the HA manager.
+    private async Task WaitForHaMigrationAsync(
+        PreparedMigration migration,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var handle = migration.Handle;
+        var (hasStarted, requestedAt) = (false, time.GetTimestamp());
+        run.Progress($"Waiting for HA to migrate {handle.Guest.Name}.");
+        while (true)
+        {
+            var row = await ProxmoxTaskRunner.GetHaStatusAsync(
+                handle,
+                $"Migrating {handle.DisplayName}",
+                cancellationToken
+            );
+            switch (row)
+            {
+                case null or { State: "error" }:
+                    throw new TaskFailedException(
+                        $"HA did not migrate {handle.DisplayName}. HA state: {row?.State ?? "no longer managed"}."
+                    );
+                case { State: "migrate" or "relocate" }:
+                    hasStarted = true;
+                    break;
+                case { State: "started" or "stopped" or "disabled" } when row.Node == migration.Target:
+                    await taskRunner.RefreshAsync(handle);
+                    return;
+                case not null when !hasStarted && time.GetElapsedTime(requestedAt) > HaStartTimeout:
+                    throw new TaskFailedException(
+                        $"HA did not start migrating {handle.DisplayName} within {HaStartTimeout.TotalMinutes:0} minutes."
+                    );
+                case { State: "started" or "stopped" or "disabled" } when hasStarted:
+                    throw new TaskFailedException(
+                        $"HA failed to migrate {handle.DisplayName}: it is still on {row.Node}."
+                    );
+            }
+
+            await Task.Delay(PollInterval, time, cancellationToken);
+        }
+    }
+}

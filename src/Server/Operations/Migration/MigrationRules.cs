@@ -1,0 +1,325 @@
+using System.Text.Json;
+using Jarvis.Proxmox;
+using Jarvis.Proxmox.Wire;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.State;
+using GuestConfig = Jarvis.Proxmox.GuestConfig;
+using GuestType = Jarvis.Proxmox.GuestType;
+using StorageStatus = Jarvis.Server.Clusters.State.StorageStatus;
+
+namespace Jarvis.Server.Operations.Migration;
+
+/// <summary>A volume that a migration copies to the target node.</summary>
+internal sealed record LocalVolume(GuestVolume Volume, StorageView Storage);
+
+/// <summary>Refuses, before anything is stopped or copied, the migrations that Proxmox would refuse.</summary>
+internal static class MigrationRules
+{
+    /// <summary>Returns the volumes that have to be copied, and the guests that HA migrates too.</summary>
+    /// <exception cref="WrongStateException">Proxmox would refuse the migration.</exception>
+    public static async Task<(IReadOnlyList<LocalVolume> Local, IReadOnlyList<HaDependent> Dependents)> CheckAsync(
+        GuestHandle handle,
+        string target,
+        bool running,
+        CancellationToken cancellationToken
+    )
+    {
+        var config = await handle.Client.GetGuestConfigNowAsync(
+            handle.Guest.Node,
+            handle.Type,
+            handle.Vmid,
+            cancellationToken
+        );
+        var local = CheckVolumes(handle, target, config);
+        var check = await GetPreconditionsAsync(handle, target, cancellationToken);
+        if (check is not null && DescribeObstacles(check, target) is { } obstacles)
+        {
+            throw new WrongStateException($"Cannot migrate {handle.DisplayName} to {target}: {obstacles}.");
+        }
+
+        CheckSharedStorages(handle, target, config);
+        await CheckSnapshotsAsync(handle, target, running, local, cancellationToken);
+        return (local, HaDependent.Resolve(handle.Cluster.Current, check?.DependentHaResources ?? [], target));
+    }
+
+    /// <summary>Describes the obstacles in Proxmox's precondition answer; null if there are none.</summary>
+    internal static string? DescribeObstacles(MigrationCheck check, string target)
+    {
+        List<string> obstacles = [];
+        if (
+            (check.LocalResources ?? [])
+                .Where(r => check.Running is true || check.MappedResources?.Contains(r) is not true)
+                .ToList()
+            is [_, ..] devices
+        )
+        {
+            obstacles.Add($"it uses devices of its node ({string.Join(", ", devices)})");
+        }
+
+        // Unlike the current configuration, this list also has the volumes that only a snapshot refers to.
+        var bound = (check.LocalDisks ?? [])
+            .Where(d =>
+                d.VolId.StartsWith('/')
+                || (d.Cdrom is true && !d.VolId.Contains("-cloudinit", StringComparison.Ordinal))
+            )
+            .Select(d => d.VolId)
+            .ToList();
+        if (bound.Count > 0)
+        {
+            obstacles.Add(
+                $"it or one of its snapshots uses {string.Join(", ", bound)}, which only its node can access"
+            );
+        }
+
+        if (
+            (check.NotAllowedNodes ?? check.NotAllowedContainerNodes) is { ValueKind: JsonValueKind.Object } nodes
+            && nodes.TryGetProperty(target, out var reasons)
+            && reasons.ValueKind is JsonValueKind.Object
+        )
+        {
+            obstacles.AddRange(
+                reasons
+                    .EnumerateObject()
+                    .Where(r => r.Value.ValueKind is not JsonValueKind.Array || r.Value.GetArrayLength() > 0)
+                    .Select(DescribeReason)
+            );
+        }
+
+        return obstacles.Count == 0 ? null : string.Join("; ", obstacles);
+    }
+
+    private static string DescribeReason(JsonProperty reason)
+    {
+        var items =
+            reason.Value.ValueKind is JsonValueKind.Array
+                ? string.Join(", ", reason.Value.EnumerateArray().Select(DescribeItem))
+                : reason.Value.ToString();
+        return reason.Name switch
+        {
+            "unavailable_storages" => $"storage {items} is not available there",
+            "unavailable-resources" => $"the mapped device {items} is not available there",
+            "blocking-ha-resources" => $"an HA rule forbids it ({items})",
+            _ => $"{reason.Name}: {items}",
+        };
+    }
+
+    private static string DescribeItem(JsonElement item) =>
+        item.ValueKind is JsonValueKind.Object
+        && item.TryGetProperty("sid", out var sid)
+        && item.TryGetProperty("cause", out var cause)
+            ? $"{cause} of {sid}"
+            : item.ToString();
+
+    private static async Task<MigrationCheck?> GetPreconditionsAsync(
+        GuestHandle handle,
+        string target,
+        CancellationToken cancellationToken
+    )
+    {
+        if (handle.Type is GuestType.Qemu)
+        {
+            return await handle.Client.CheckMigrationAsync(handle.Guest.Node, handle.Vmid, target, cancellationToken);
+        }
+
+        try
+        {
+            // For a container, Proxmox checks only HA rules, which exist from version 9.
+            return handle.Guest.HaState is null
+                ? null
+                : await handle.Client.CheckContainerMigrationAsync(
+                    handle.Guest.Node,
+                    handle.Vmid,
+                    target,
+                    cancellationToken
+                );
+        }
+        catch (ProxmoxException e) when (e.Kind is ProxmoxFailure.NotSupported)
+        {
+            return null;
+        }
+    }
+
+    private static List<LocalVolume> CheckVolumes(GuestHandle handle, string target, GuestConfig config)
+    {
+        List<LocalVolume> local = [];
+        foreach (var volume in GuestVolume.From(config))
+        {
+            if (volume.IsHostPath && volume.GetFlag("shared") is not true)
+            {
+                throw new WrongStateException(
+                    $"Cannot migrate {handle.DisplayName}: {volume.Slot} is the host path {volume.Source}. "
+                        + $"Remove it, or set shared=1 if the path has the same content on every node."
+                );
+            }
+
+            if (volume.Source == "cdrom")
+            {
+                throw new WrongStateException(
+                    $"Cannot migrate {handle.DisplayName}: {volume.Slot} is the node's physical CD drive. Detach it first."
+                );
+            }
+
+            if (
+                volume.Storage is not { } name
+                || NodeStorages.Find(handle.Cluster, handle.Guest.Node, name) is not { Shared: false } storage
+            )
+            {
+                continue;
+            }
+
+            // Proxmox generates the cloud-init drive and migrates it like a disk.
+            if (volume is { IsCdrom: true, IsCloudInit: false })
+            {
+                throw new WrongStateException(
+                    $"Cannot migrate {handle.DisplayName}: the CD drive {volume.Slot} uses an image on the local storage "
+                        + $"{name}. Detach it first."
+                );
+            }
+
+            if (NodeStorages.Find(handle.Cluster, target, name) is not { Status: StorageStatus.Available })
+            {
+                throw new WrongStateException(
+                    $"Cannot migrate {handle.DisplayName} to {target}: {volume.Slot} needs storage {name}, which is not available there."
+                );
+            }
+
+            if (volume.IsLinkedClone)
+            {
+                throw new WrongStateException(
+                    $"Cannot migrate {handle.DisplayName}: {volume.Slot} is a linked clone on the local storage {name}. "
+                        + $"Move the disk to another storage first."
+                );
+            }
+
+            local.Add(new(volume, storage));
+        }
+
+        return local;
+    }
+
+    /// <summary>Proxmox's precondition check omits storages for containers, and before 8.4 for running VMs.</summary>
+    private static void CheckSharedStorages(GuestHandle handle, string target, GuestConfig config)
+    {
+        foreach (var volume in GuestVolume.From(config))
+        {
+            if (
+                volume.Storage is { } name
+                && NodeStorages.Find(handle.Cluster, handle.Guest.Node, name) is { Shared: true } storage
+                && storage.StatusOn(target) is not StorageStatus.Available
+            )
+            {
+                throw new WrongStateException(
+                    $"Cannot migrate {handle.DisplayName} to {target}: storage {name} is not available there."
+                );
+            }
+        }
+    }
+
+    private static async Task CheckSnapshotsAsync(
+        GuestHandle handle,
+        string target,
+        bool running,
+        List<LocalVolume> local,
+        CancellationToken cancellationToken
+    )
+    {
+        var live = running && handle.Type is GuestType.Qemu;
+        var affected = local.FindAll(l => !l.Volume.IsCloudInit && (live || !CanCopySnapshots(handle, l)));
+        if (affected.Count == 0)
+        {
+            return;
+        }
+
+        var snapshots = (
+            await handle.Client.GetSnapshotsAsync(handle.Guest.Node, handle.Type, handle.Vmid, cancellationToken)
+        )
+            .Select(s => s.Name)
+            .Where(name => name != "current")
+            .ToList();
+        if (snapshots.Count == 0)
+        {
+            return;
+        }
+
+        // A replicated volume is on the target already, with its snapshots.
+        if (await GetReplicationTargetsAsync(handle, cancellationToken) is not { } replicas)
+        {
+            // Only ZFS volumes can be replicated.
+            affected.RemoveAll(l => l.Storage.Type == "zfspool");
+        }
+        else if (replicas.Contains(target))
+        {
+            affected.RemoveAll(l => l.Volume.GetFlag("replicate") is not false);
+        }
+
+        foreach (var snapshot in snapshots.TakeWhile(_ => affected.Count > 0))
+        {
+            var saved = GuestVolume.From(
+                await handle.Client.GetSnapshotConfigAsync(
+                    handle.Guest.Node,
+                    handle.Type,
+                    handle.Vmid,
+                    snapshot,
+                    cancellationToken
+                )
+            );
+            var blocked = affected.FindAll(l => saved.Any(v => v.Source == l.Volume.Source));
+            if (blocked.Count == 0)
+            {
+                continue;
+            }
+
+            var names = string.Join(", ", snapshots);
+            throw new WrongStateException(
+                blocked.Find(l => !CanCopySnapshots(handle, l)) is { } stuck
+                    ? $"Cannot migrate {handle.DisplayName}: it has snapshots ({names}) on {stuck.Storage.Name} "
+                        + $"({stuck.Storage.Type}), which Proxmox cannot copy to another node. Delete them first."
+                    : $"Cannot migrate {handle.DisplayName} while it runs: it has snapshots ({names}) on the local storage "
+                        + $"{blocked[0].Storage.Name}. Delete them, or shut it down first."
+            );
+        }
+    }
+
+    /// <summary>Proxmox checks this before it hands the request to HA, so the rule applies to HA resources too.</summary>
+    /// <exception cref="WrongStateException">The running VM is replicated, but not to the target.</exception>
+    public static async Task CheckLiveReplicationAsync(
+        GuestHandle handle,
+        string target,
+        CancellationToken cancellationToken
+    )
+    {
+        var replicas = await GetReplicationTargetsAsync(handle, cancellationToken) ?? [];
+
+        // A job that targets the VM's own node predates its last migration, so the list is outdated.
+        if (replicas.Count > 0 && !replicas.Contains(target) && !replicas.Contains(handle.Guest.Node))
+        {
+            throw new WrongStateException(
+                $"Cannot migrate {handle.DisplayName} to {target} while it runs: "
+                    + $"it is replicated only to {string.Join(", ", replicas)}. "
+                    + $"Choose a replication target, or shut it down first."
+            );
+        }
+    }
+
+    /// <summary>Null if unknown: version 7 refuses the whole list if the token cannot see one job's guest.</summary>
+    private static async Task<List<string?>?> GetReplicationTargetsAsync(
+        GuestHandle handle,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            var jobs = await handle.Client.GetReplicationJobsAsync(cancellationToken);
+            return [.. jobs.Where(j => j.Guest == handle.Vmid).Select(j => j.Target)];
+        }
+        catch (ProxmoxException e) when (e.Kind is ProxmoxFailure.Forbidden)
+        {
+            return null;
+        }
+    }
+
+    private static bool CanCopySnapshots(GuestHandle handle, LocalVolume local) =>
+        local.Storage.Type is "zfspool" or "btrfs"
+        // qcow2 on LVM keeps each snapshot in a volume of its own, which a migration does not copy.
+        || (handle.Type is GuestType.Qemu && local.Volume.IsQcow2 && local.Storage.Type != "lvm");
+}

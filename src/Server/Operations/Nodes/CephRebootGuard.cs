@@ -1,0 +1,343 @@
+using System.Collections.Concurrent;
+using Jarvis.Proxmox;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Privileges;
+using Jarvis.Server.Clusters.Queries.Checks;
+using Jarvis.Server.Clusters.State;
+
+namespace Jarvis.Server.Operations.Nodes;
+
+/// <summary>Protects Ceph during a node reboot: checks first, sets noout, waits for recovery and clears noout.</summary>
+internal sealed class CephRebootGuard(TargetResolver resolver, CephNooutLog nooutLog, TimeProvider time)
+{
+    private const int MaxParallelChecks = 4;
+    private const int MaxClearAttempts = 6;
+    private const string ClearCommand = "Run this on a node: ceph osd unset noout";
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan RecoveryTimeout = TimeSpan.FromMinutes(30);
+
+    /// <summary>The Ceph node that is being rebooted, by cluster. Ceph cannot warn of a node that is only about to go down.</summary>
+    private readonly ConcurrentDictionary<string, string> _rebooting = new(StringComparer.Ordinal);
+
+    /// <summary>Returns the plan's warnings about Ceph.</summary>
+    /// <exception cref="WrongStateException">The reboot is not safe for Ceph.</exception>
+    public async Task<IReadOnlyList<string>> PlanAsync(
+        LiveCluster cluster,
+        string node,
+        CancellationToken cancellationToken
+    ) => (await CheckAsync(cluster, node, cancellationToken)).Warnings;
+
+    /// <summary>Checks Ceph again and runs <paramref name="reboot"/> with noout set.</summary>
+    /// <exception cref="InvalidOperationException">The node was not rebooted.</exception>
+    /// <exception cref="TaskFailedException">Ceph did not recover in time, or noout could not be cleared.</exception>
+    public async Task<T> RunAsync<T>(
+        LiveCluster cluster,
+        string node,
+        ToolRun run,
+        Func<Task<T>> reboot,
+        CancellationToken cancellationToken
+    )
+    {
+        CephNodeState? before;
+        try
+        {
+            (before, _) = await CheckAsync(cluster, node, cancellationToken);
+        }
+        catch (WrongStateException e)
+        {
+            throw new InvalidOperationException(e.Message, e);
+        }
+
+        if (before is null)
+        {
+            return await reboot();
+        }
+
+        if (!_rebooting.TryAdd(cluster.Key, node))
+        {
+            throw new InvalidOperationException($"Cannot reboot {node}: another Ceph node is being rebooted.");
+        }
+
+        try
+        {
+            return await RunWithNooutAsync(cluster, node, before, run, reboot, cancellationToken);
+        }
+        finally
+        {
+            _rebooting.TryRemove(cluster.Key, out _);
+        }
+    }
+
+    private async Task<T> RunWithNooutAsync<T>(
+        LiveCluster cluster,
+        string node,
+        CephNodeState before,
+        ToolRun run,
+        Func<Task<T>> reboot,
+        CancellationToken cancellationToken
+    )
+    {
+        // A flag that was set before belongs to the administrator who set it.
+        if (before is not { IsNooutSet: false, UpOsds.Count: > 0 })
+        {
+            return await RebootAndRecoverAsync();
+        }
+
+        var mayBeSet = false;
+        T result;
+        try
+        {
+            await SetNooutAsync();
+            result = await RebootAndRecoverAsync();
+        }
+        catch (Exception e)
+        {
+            if (await ReleaseAsync() is { } error)
+            {
+                throw new OutcomeUnknownException(
+                    $"{e.Message} Ceph's noout flag may still be set ({error}). {ClearCommand}",
+                    e
+                );
+            }
+
+            throw;
+        }
+
+        return await ReleaseAsync() is { } failure
+            ? throw new TaskFailedException(
+                $"Rebooted {node}, but could not clear Ceph's noout flag ({failure}). {ClearCommand}"
+            )
+            : result;
+
+        async Task SetNooutAsync()
+        {
+            run.Progress("Setting Ceph's noout flag.");
+            try
+            {
+                // Recorded first, so that a crash cannot leave a flag of which Jarvis knows nothing.
+                await nooutLog.BeginAsync(cluster, node, run.AuditId);
+                mayBeSet = true;
+                await resolver.GetClient(cluster).SetCephFlagAsync("noout", true, cancellationToken);
+            }
+            catch (Exception e) when (e is ProxmoxException or Jarvis.Server.Events.EventLogUnavailableException)
+            {
+                mayBeSet = e is ProxmoxException { Kind: ProxmoxFailure.OutcomeUnknown or ProxmoxFailure.ServerError };
+                throw new InvalidOperationException(
+                    $"Cannot reboot {node}: setting Ceph's noout flag failed: {e.Message}",
+                    e
+                );
+            }
+        }
+
+        async Task<T> RebootAndRecoverAsync()
+        {
+            var report = await reboot();
+            await WaitForRecoveryAsync(cluster, node, before, run, cancellationToken);
+            return report;
+        }
+
+        async Task<string?> ReleaseAsync()
+        {
+            var clearError = mayBeSet ? await TryClearNooutAsync(cluster) : null;
+            await nooutLog.EndAsync(cluster, node, run.AuditId, mayBeSet: clearError is not null);
+            return clearError;
+        }
+    }
+
+    private async Task WaitForRecoveryAsync(
+        LiveCluster cluster,
+        string node,
+        CephNodeState before,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var startedAt = time.GetTimestamp();
+        try
+        {
+            while (await FindPendingRecoveryAsync(cluster, node, before, cancellationToken) is { } pending)
+            {
+                if (time.GetElapsedTime(startedAt) > RecoveryTimeout)
+                {
+                    throw new TaskFailedException(
+                        $"Rebooted {node}, but Ceph has not recovered after {RecoveryTimeout.TotalMinutes:0} minutes: "
+                            + $"{pending}. Check Ceph before you reboot another node."
+                    );
+                }
+
+                run.Progress($"Waiting for Ceph to recover: {pending}.");
+                await Task.Delay(PollInterval, time, cancellationToken);
+            }
+        }
+        catch (OperationCanceledException) when (run.Cancelled)
+        {
+            throw new OutcomeUnknownException($"Rebooted {node}. The wait for Ceph to recover was cancelled.");
+        }
+    }
+
+    private async Task<string?> FindPendingRecoveryAsync(
+        LiveCluster cluster,
+        string node,
+        CephNodeState before,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            return await CephNodeState.ReadAsync(resolver.GetClient(cluster), node, cancellationToken) is { } now
+                ? now.FindPendingRecovery(before)
+                : "the node reports that Ceph is not installed";
+        }
+        catch (ProxmoxException e)
+        {
+            return $"its status cannot be read ({e.Reason ?? e.Kind.ToString()})";
+        }
+    }
+
+    /// <summary>Returns the last error, or null on success. Ignores cancellation: the client's timeout bounds each attempt.</summary>
+    private async Task<string?> TryClearNooutAsync(LiveCluster cluster)
+    {
+        for (var attempt = 1; ; attempt++)
+        {
+            try
+            {
+                await resolver.GetClient(cluster).SetCephFlagAsync("noout", false, CancellationToken.None);
+                return null;
+            }
+            catch (ProxmoxException e) when (attempt < MaxClearAttempts && e.Kind is not ProxmoxFailure.Forbidden)
+            {
+                await Task.Delay(PollInterval, time, CancellationToken.None);
+            }
+            catch (Exception e) when (e is ProxmoxException or InvalidOperationException or OperationCanceledException)
+            {
+                return e.Message;
+            }
+        }
+    }
+
+    private async Task<(CephNodeState? State, IReadOnlyList<string> Warnings)> CheckAsync(
+        LiveCluster cluster,
+        string node,
+        CancellationToken cancellationToken
+    )
+    {
+        var client = resolver.GetClient(cluster);
+        CephNodeState? state = null;
+        try
+        {
+            state = await CephNodeState.ReadAsync(client, node, cancellationToken);
+            if (state is null || !state.GetDaemons(node).Any())
+            {
+                return (null, []);
+            }
+
+            if (_rebooting.TryGetValue(cluster.Key, out var other))
+            {
+                throw new WrongStateException(
+                    $"Cannot reboot {node}: the reboot of the Ceph node {other} has not finished."
+                );
+            }
+
+            // A single node takes all of Ceph and all of its guests down together.
+            if (cluster.Current.View.Nodes.Count(n => !n.Missing) > 1)
+            {
+                await RequireSafeToStopAsync(client, node, state, cancellationToken);
+            }
+
+            if (state is { IsNooutSet: false, UpOsds.Count: > 0 })
+            {
+                await RequireFlagPrivilegeAsync(client, node, resolver.GetTokenId(cluster), cancellationToken);
+            }
+
+            return (state, [.. DescribePlan(node, state)]);
+        }
+        catch (ProxmoxException e)
+        {
+            var reason = e.Reason ?? e.Kind.ToString();
+            if (
+                state is not null
+                || cluster.Current.View.Storages.Any(s => s is { Missing: false, Type: "rbd" or "cephfs" })
+            )
+            {
+                throw new WrongStateException(
+                    $"Cannot reboot {node}: Ceph could not be checked ({reason}). Check Ceph and reboot the node in Proxmox."
+                );
+            }
+
+            return (
+                null,
+                [
+                    $"Could not check whether {node} runs Ceph ({reason}). "
+                        + $"The cluster has no Ceph storage, so noout will not be set.",
+                ]
+            );
+        }
+    }
+
+    private static async Task RequireSafeToStopAsync(
+        ProxmoxClient client,
+        string node,
+        CephNodeState state,
+        CancellationToken cancellationToken
+    )
+    {
+        if (state.Status.Health?.Status is not ("HEALTH_OK" or "HEALTH_WARN"))
+        {
+            throw new WrongStateException(
+                $"Cannot reboot {node}: Ceph's health is {state.Status.Health?.Status ?? "unknown"} "
+                    + $"({state.HealthChecks}). Fix Ceph first, or reboot the node in Proxmox."
+            );
+        }
+
+        await Parallel.ForEachAsync(
+            state.GetDaemons(node),
+            new ParallelOptions { MaxDegreeOfParallelism = MaxParallelChecks, CancellationToken = cancellationToken },
+            async (daemon, token) =>
+            {
+                if (await client.CheckCephStopAsync(node, daemon.Service, daemon.Id, token) is { Safe: not true } check)
+                {
+                    throw new WrongStateException(
+                        $"Cannot reboot {node}: Ceph reports that stopping {daemon.Service}.{daemon.Id} is not safe "
+                            + $"({check.Status ?? "no reason given"}). Wait for Ceph to recover, or reboot the node in Proxmox."
+                    );
+                }
+            }
+        );
+    }
+
+    // Checked in the plan, so that maintain_node does not find out after it has migrated every guest.
+    private static async Task RequireFlagPrivilegeAsync(
+        ProxmoxClient client,
+        string node,
+        string tokenId,
+        CancellationToken cancellationToken
+    )
+    {
+        var permissions = await client.GetPermissionsAsync(cancellationToken);
+        if (permissions.GetValueOrDefault("/")?.ContainsKey("Sys.Modify") is not true)
+        {
+            throw new WrongStateException(
+                $"Cannot reboot {node}: Ceph's noout flag cannot be set. "
+                    + $"Set it on a node (ceph osd set noout), or let Jarvis set it. "
+                    + PermissionDenial.ForPrivileges(tokenId, "/", ["Sys.Modify"]).Message
+            );
+        }
+    }
+
+    private static IEnumerable<string> DescribePlan(string node, CephNodeState state)
+    {
+        if (state.Status.Health?.Status is { } health and not "HEALTH_OK")
+        {
+            yield return $"Ceph reports {health}: {state.HealthChecks}.";
+        }
+
+        yield return state switch
+        {
+            { UpOsds.Count: 0 } => $"{node} runs a Ceph monitor. Jarvis will wait for it to rejoin.",
+            { IsNooutSet: true } => $"{node} runs Ceph OSDs. The noout flag is already set and will stay set. "
+                + $"Jarvis will wait for Ceph to recover.",
+            _ =>
+                $"{node} runs Ceph OSDs. Jarvis will set noout, wait for Ceph to recover after the reboot, and clear noout.",
+        };
+    }
+}

@@ -1,0 +1,317 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using System.Globalization;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Hosts.Tools;
+using Jarvis.Server.Operations.Migration;
+using Jarvis.Server.Operations.Packages;
+
+namespace Jarvis.Server.Operations.Nodes;
+
+/// <summary>The tool that runs a node's whole maintenance under a single approval.</summary>
+internal sealed class MaintenanceTools(
+    TargetResolver resolver,
+    NodeShellService shellService,
+    PackageUpgrader upgrader,
+    EvacuationTools evacuations,
+    RebootTools reboots,
+    ProxmoxTaskRunner taskRunner
+)
+{
+    private const int Day = 86_400;
+
+    [Tool(Tier.Orange, Outside = true, TimeoutSeconds = Day, Plan = nameof(PlanMaintainNodeAsync))]
+    [Description(
+        "Runs node maintenance: migrates running guests away, upgrades packages, reboots, and "
+            + "migrates the guests back. Guests that cannot move shut down with the node and are started "
+            + "again. Stops at the first failed step and reports where each guest is."
+    )]
+    public async Task<MaintenanceReport> MaintainNodeAsync(
+        [Target(Kind.Node, Effect = Effect.Interrupts)] NodeName node,
+        ToolRun run,
+        [Description("upgrade the packages")] bool upgrade = true,
+        bool restart = true,
+        [Description("nodes that host the guests meanwhile; default: any online node"), MaxLength(50)]
+            IReadOnlyList<NodeName>? targetNodes = null,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var (liveCluster, _) = resolver.GetNode(node, cluster);
+        var migratingGuests = run
+            .Targets.Where(t => t.State.Target.Kind is Kind.Guest)
+            .Select(t => int.Parse(t.State.Target.Id, CultureInfo.InvariantCulture))
+            .ToList();
+        var otherNodes = RebootTools.GetOtherOnlineNodes(liveCluster, node);
+        List<GuestView> interrupted = [];
+        (string What, Func<Task<string>> Do)[] steps =
+        [
+            ("Migrate guests away", async () =>
+                migratingGuests.Count == 0
+                    ? "No guest could be migrated."
+                    : DescribeMigrated(
+                        (
+                            await evacuations.EvacuateNodeAsync(node, run, targetNodes, cluster, cancellationToken)
+                        ).Guests.Count(g => g.Outcome == BulkStep.Done)
+                    )
+            ),
+            ("Upgrade packages", async () =>
+                upgrade ? await UpgradeAsync(liveCluster, node.Value, run, cancellationToken) : "Not requested."
+            ),
+            ("Reboot", async () => restart ? await RebootAsync() : "Not requested."),
+            ("Bring guests back", ReturnGuestsAsync),
+        ];
+        List<MaintenanceStep> completed = [];
+        foreach (var (i, (stepName, step)) in steps.Index())
+        {
+            run.Step = $"{stepName}, step {i + 1} of {steps.Length}.";
+            run.Progress("");
+            try
+            {
+                completed.Add(new(stepName, await step()));
+            }
+            catch (Exception e)
+            {
+                var cancelled = e is OperationCanceledException;
+                await taskRunner.RefreshClusterAsync(liveCluster, resolver.GetClient(liveCluster));
+                var message = DescribeFailure(
+                    liveCluster,
+                    node.Value,
+                    completed,
+                    stepName,
+                    cancelled ? "cancelled. Work in progress may continue." : e.Message,
+                    migratingGuests
+                );
+                throw cancelled || e is OutcomeUnknownException
+                    ? new OutcomeUnknownException(message, e)
+                    : new TaskFailedException(message);
+            }
+        }
+
+        return new(liveCluster.Key, node.Value, completed);
+
+        async Task<string> RebootAsync()
+        {
+            interrupted = [.. liveCluster.Current.View.Guests.Where(g => g.Node == node.Value && g.MayBeRunning())];
+            var report = await reboots.CheckAndRebootAsync(
+                node,
+                run,
+                otherNodes,
+                migratingGuests,
+                0,
+                cluster,
+                cancellationToken
+            );
+            return $"The node was back online after {report.Seconds.ToString(CultureInfo.InvariantCulture)} s.";
+        }
+
+        async Task<string> ReturnGuestsAsync()
+        {
+            var migratedAway = GetGuestsElsewhere(liveCluster, node.Value, migratingGuests);
+            var stoppedGuests = interrupted
+                .Where(g =>
+                    liveCluster.Current.Guest(g.Vmid) is { Status: GuestStatus.Stopped } now && now.Node == node.Value
+                )
+                .ToList();
+            if (migratedAway.Count + stoppedGuests.Count == 0)
+            {
+                return "No guests to bring back.";
+            }
+
+            await evacuations.ReturnAndStartGuestsAsync(
+                liveCluster,
+                node,
+                [.. migratedAway, .. stoppedGuests],
+                run,
+                cancellationToken
+            );
+            return string.Join(
+                ' ',
+                (string[])
+                    [
+                        .. migratedAway.Count > 0 ? [DescribeMigrated(migratedAway.Count)] : Array.Empty<string>(),
+                        .. stoppedGuests.Count > 0
+                            ?
+                            [
+                                $"Started the guests that do not start at boot: {string.Join(", ", stoppedGuests.Select(FormatGuest))}.",
+                            ]
+                            : Array.Empty<string>(),
+                    ]
+            );
+        }
+    }
+
+    private async Task<Plan> PlanMaintainNodeAsync(
+        NodeName node,
+        bool upgrade,
+        bool restart,
+        IReadOnlyList<NodeName>? targetNodes,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var (liveCluster, _) = resolver.GetNode(node, cluster);
+        // A misspelled or offline target node must not turn migrations into an outage.
+        if (targetNodes is not null)
+        {
+            EvacuationTools.GetTargetNodes(liveCluster, node, targetNodes);
+        }
+
+        var reboot = restart
+            ? await reboots.PlanRebootNodeAsync(node, 0, cluster, cancellationToken)
+            : await reboots.PlanGuestsAsync(node, 0, cluster, cancellationToken);
+        Plan? evacuation = null;
+        List<string> warnings = [];
+        try
+        {
+            evacuation = await evacuations.PlanAsync(
+                node,
+                targetNodes,
+                cluster,
+                g => g.MayBeRunning(),
+                cancellationToken
+            );
+        }
+        catch (WrongStateException e) when (reboot.Changes.Count > 0)
+        {
+            warnings.Add($"No guest will be migrated. {e.Message}");
+        }
+        catch (WrongStateException)
+        {
+            // No guest is running on the node.
+        }
+
+        var packages = (PendingUpgrade?)null;
+        if (upgrade && shellService.GetUpgradeBlocker(liveCluster, node.Value) is { } reason)
+        {
+            warnings.Add($"Packages will not be upgraded. {reason}");
+        }
+        else if (upgrade)
+        {
+            packages = await upgrader.CheckAsync(
+                AptHost.Create(shellService.GetShell(node, cluster)),
+                cancellationToken
+            );
+        }
+
+        var migrations = evacuation?.Changes ?? [];
+        // Guests that cannot be migrated shut down with the node. Those that do not start at boot are started
+        // afterwards.
+        var interrupted = restart
+            ? reboot
+                .Changes.Where(c => migrations.All(m => m.What != c.What))
+                .Select(c => c with { After = "stopped during the reboot" })
+                .ToList()
+            : [];
+        return new()
+        {
+            Summary = $"Run maintenance on {node}: {string.Join(", then ", DescribeSteps())}.",
+            Changes =
+            [
+                .. migrations.Select(c => c with { After = $"{c.After} during maintenance" }),
+                .. interrupted,
+                .. PackageUpgrader.GetChanges(packages),
+            ],
+            Touches = evacuation?.Touches ?? [],
+            Warnings =
+            [
+                .. warnings,
+                .. evacuation?.Warnings ?? [],
+                .. PackageUpgrader.GetWarnings(packages),
+                .. restart ? reboot.Warnings : [],
+            ],
+            Duration = "minutes to hours, depending on the time to migrate the guests twice",
+            Binds = [.. packages?.Binds ?? [], .. reboot.Binds],
+            Undo = migrations.Count > 0 ? $"return_guests to {node}" : null,
+        };
+
+        IEnumerable<string> DescribeSteps()
+        {
+            if (migrations.Count > 0)
+            {
+                yield return $"migrate {migrations.Count} guest{(migrations.Count == 1 ? "" : "s")} away";
+            }
+
+            if (packages is not null)
+            {
+                yield return packages.Steps.Count == 0
+                    ? "skip the upgrade (no updates)"
+                    : $"upgrade {packages.Steps.Count} package{(packages.Steps.Count == 1 ? "" : "s")}";
+            }
+
+            if (restart)
+            {
+                yield return interrupted.Count == 0
+                    ? "reboot"
+                    : $"reboot, which interrupts {interrupted.Count} guest{(interrupted.Count == 1 ? "" : "s")}";
+            }
+
+            if (migrations.Count > 0)
+            {
+                yield return "bring the migrated guests back";
+            }
+        }
+    }
+
+    private async Task<string> UpgradeAsync(
+        LiveCluster liveCluster,
+        string node,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        if (shellService.GetUpgradeBlocker(liveCluster, node) is { } reason)
+        {
+            return $"Skipped. {reason}";
+        }
+
+        var host = AptHost.Create(shellService.GetShell(liveCluster, node));
+        if ((await upgrader.CheckAsync(host, cancellationToken)).Steps.Count == 0)
+        {
+            return "All packages were up to date.";
+        }
+
+        var report = await upgrader.RunAsync(host, run, cancellationToken);
+        return $"Upgraded {report.Packages.Count + report.NotShown} packages.{(report.KeptBack.Count > 0 ? $" Kept back: {string.Join(", ", report.KeptBack)}." : "")}";
+    }
+
+    private static string DescribeFailure(
+        LiveCluster liveCluster,
+        string node,
+        List<MaintenanceStep> completed,
+        string failedStep,
+        string reason,
+        List<int> migratingGuests
+    )
+    {
+        var migratedAway = GetGuestsElsewhere(liveCluster, node, migratingGuests);
+        return string.Join(
+            ' ',
+            (string[])
+                [
+                    $"{failedStep}: {reason}",
+                    .. completed.Select(s => $"Earlier step: {s.What}: {s.Told}"),
+                    $"{node} is {liveCluster.Current.Node(node)?.Status.ToString().ToLowerInvariant() ?? "unknown"}.",
+                    migratedAway.Count == 0
+                        ? "None of its guests is on another node."
+                        : $"On other nodes: {string.Join(", ", migratedAway.Select(g => $"{FormatGuest(g)} on {g.Node}"))}. "
+                            + $"Use return_guests to migrate them back.",
+                ]
+        );
+    }
+
+    private static List<GuestView> GetGuestsElsewhere(LiveCluster liveCluster, string node, List<int> guests) =>
+        [.. guests.Select(liveCluster.Current.Guest).OfType<GuestView>().Where(g => !g.Missing && g.Node != node)];
+
+    private static string DescribeMigrated(int guests) =>
+        guests == 1 ? "Migrated 1 guest." : $"Migrated {guests} guests.";
+
+    private static string FormatGuest(GuestView guest) => $"{guest.Name} ({guest.Vmid})";
+}
+
+/// <summary>The steps of a node's maintenance, in order.</summary>
+public sealed record MaintenanceReport(string Cluster, string Node, IReadOnlyList<MaintenanceStep> Steps);
+
+/// <summary>A maintenance step. <c>What</c> is its name and <c>Told</c> its result.</summary>
+public sealed record MaintenanceStep(string What, string Told);

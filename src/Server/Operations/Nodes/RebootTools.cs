@@ -1,0 +1,400 @@
+using System.Collections.Concurrent;
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using System.Globalization;
+using Jarvis.Proxmox;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Clusters.State;
+using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
+
+namespace Jarvis.Server.Operations.Nodes;
+
+/// <summary>The tool that reboots a node.</summary>
+internal sealed class RebootTools(
+    TargetResolver resolver,
+    ProxmoxTaskRunner taskRunner,
+    CephRebootGuard ceph,
+    QDeviceRebootGuard qdevice,
+    TimeProvider time
+)
+{
+    private const int TwoHours = 7200;
+
+    private const int MaxParallelReads = 4;
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan NodeOnlineTimeout = TimeSpan.FromMinutes(30);
+    private static readonly TimeSpan GuestStartTimeout = TimeSpan.FromMinutes(10);
+
+    private enum BootBehavior
+    {
+        StartsAtBoot,
+        HaManaged,
+        StaysOff,
+        Unknown,
+    }
+
+    [Tool(Tier.Orange, Outside = false, TimeoutSeconds = TwoHours, Plan = nameof(PlanRebootNodeAsync))]
+    [Description(
+        "Shuts down a node's guests, reboots the node, and waits for it and its start-at-boot guests. "
+            + "With delay_s it waits first and can be cancelled meanwhile. "
+            + "On a Ceph node it checks Ceph first, sets noout and waits for recovery."
+    )]
+    public async Task<RebootReport> RebootNodeAsync(
+        [Target(Kind.Node, Effect = Effect.Interrupts)] NodeName node,
+        ToolRun run,
+        [Description("seconds"), Range(0, 300)] int delayS = 0,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        await CheckAndRebootAsync(
+            node,
+            run,
+            GetOtherOnlineNodes(GetOnlineNode(node, cluster).Cluster, node),
+            [],
+            delayS,
+            cluster,
+            cancellationToken
+        );
+
+    /// <summary>Reboots the node if the cluster still matches the approved plan, however old the approval is.</summary>
+    /// <param name="node">The node to reboot.</param>
+    /// <param name="run">The approved run. The node is one of its targets.</param>
+    /// <param name="otherNodes">The other nodes that were online when the run started.</param>
+    /// <param name="migratedGuests">The node's guests that should have been migrated away by now.</param>
+    /// <param name="delayS">The delay before the reboot, in seconds.</param>
+    /// <param name="cluster">The node's cluster.</param>
+    /// <param name="cancellationToken">Cancels the reboot, or the wait for it once it is requested.</param>
+    /// <exception cref="InvalidOperationException">
+    /// The node was not rebooted, because another node went offline or a new guest is running on it.
+    /// </exception>
+    internal async Task<RebootReport> CheckAndRebootAsync(
+        NodeName node,
+        ToolRun run,
+        IReadOnlyList<string> otherNodes,
+        IReadOnlyList<int> migratedGuests,
+        int delayS,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var (liveCluster, _) = GetOnlineNode(node, cluster);
+        var client = resolver.GetClient(liveCluster);
+        var runningGuests = await ReadBootBehaviorsAsync(
+            liveCluster,
+            client,
+            GetRunningGuests(liveCluster, node),
+            cancellationToken
+        );
+        if (delayS > 0)
+        {
+            run.Progress($"Rebooting {node} in {delayS} s.");
+            await DelayAsync(node, delayS, cancellationToken);
+        }
+
+        await taskRunner.RefreshClusterAsync(liveCluster, client);
+        GetOnlineNode(node, cluster);
+        // The approval covers only the nodes and guests that the safety gate checked.
+        var approvedGuests = run
+            .Targets.Single(t => t.State.Target.Kind is Kind.Node && t.State.Target.Id == node.Value)
+            .State.Holds.Select(h => h.Target.Id)
+            .ToHashSet(StringComparer.Ordinal);
+        approvedGuests.ExceptWith(migratedGuests.Select(FormatVmid));
+        if (otherNodes.Except(GetOtherOnlineNodes(liveCluster, node)).ToList() is [_, ..] offlineNodes)
+        {
+            throw new InvalidOperationException(
+                $"Did not reboot {node}: {string.Join(", ", offlineNodes)} went offline in the meantime."
+            );
+        }
+
+        if (
+            GetRunningGuests(liveCluster, node)
+                .Where(g => !approvedGuests.Contains(FormatVmid(g.Vmid)))
+                .Select(FormatGuest)
+                .ToList()
+            is [_, ..] newGuests
+        )
+        {
+            throw new InvalidOperationException(
+                $"Did not reboot {node}: {string.Join(", ", newGuests)} started running on it in the meantime."
+            );
+        }
+
+        await qdevice.RequireConnectedAsync(liveCluster, node.Value, run, cancellationToken);
+        return await ceph.RunAsync(
+            liveCluster,
+            node.Value,
+            run,
+            () => RebootAsync(liveCluster, client, node, runningGuests, run, cancellationToken),
+            cancellationToken
+        );
+    }
+
+    private async Task<RebootReport> RebootAsync(
+        LiveCluster liveCluster,
+        ProxmoxClient client,
+        NodeName node,
+        IReadOnlyDictionary<GuestView, BootBehavior> runningGuests,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var requestedAt = time.GetUtcNow();
+        try
+        {
+            await client.RebootNodeAsync(node.Value, cancellationToken);
+        }
+        catch (ProxmoxException e) when (e.Kind is ProxmoxFailure.OutcomeUnknown)
+        {
+            throw new OutcomeUnknownException($"It is unknown whether {node} is rebooting: {e.Message}", e);
+        }
+
+        try
+        {
+            var report = await WaitForNodeAndGuestsAsync(
+                liveCluster,
+                client,
+                node.Value,
+                requestedAt,
+                runningGuests,
+                run,
+                cancellationToken
+            );
+            await qdevice.WaitUntilConnectedAsync(liveCluster, node.Value, run, cancellationToken);
+            return report;
+        }
+        catch (OperationCanceledException) when (run.Cancelled)
+        {
+            throw new OutcomeUnknownException(
+                $"The reboot of {node} was already requested and cannot be cancelled. Jarvis has stopped tracking it."
+            );
+        }
+    }
+
+    /// <summary>Nothing has been sent during the delay, so a cancellation is reported as a definite outcome.</summary>
+    private async Task DelayAsync(NodeName node, int seconds, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await Task.Delay(TimeSpan.FromSeconds(seconds), time, cancellationToken);
+        }
+        catch (OperationCanceledException)
+        {
+            throw new InvalidOperationException($"Did not reboot {node}: the reboot was cancelled during the delay.");
+        }
+    }
+
+    private async Task<RebootReport> WaitForNodeAndGuestsAsync(
+        LiveCluster liveCluster,
+        ProxmoxClient client,
+        string node,
+        DateTimeOffset requestedAt,
+        IReadOnlyDictionary<GuestView, BootBehavior> runningGuests,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        run.Progress($"Shutting down the guests on {node}.");
+        var wentDown = false;
+        while (
+            liveCluster.Current.Node(node) is not { Status: NodeStatus.Online, StartedAt: { } started }
+            || started <= requestedAt
+        )
+        {
+            if (!wentDown && liveCluster.Current.Node(node) is not { Status: NodeStatus.Online })
+            {
+                wentDown = true;
+                run.Progress($"{node} is down.");
+            }
+
+            if (time.GetUtcNow() - requestedAt > NodeOnlineTimeout)
+            {
+                throw new OutcomeUnknownException(
+                    wentDown
+                        ? $"{node} went down and is not back online after {NodeOnlineTimeout.TotalMinutes:0} minutes."
+                        : $"{node} has not gone down {NodeOnlineTimeout.TotalMinutes:0} minutes after the reboot was requested."
+                );
+            }
+
+            await Task.Delay(PollInterval, time, cancellationToken);
+        }
+
+        var onlineAt = time.GetUtcNow();
+        run.Progress($"{node} is back online. Waiting for its guests to start.");
+        await taskRunner.RefreshClusterAsync(liveCluster, client);
+        var expected = runningGuests
+            .Where(g => g.Value is BootBehavior.StartsAtBoot or BootBehavior.HaManaged)
+            .Select(g => g.Key.Vmid)
+            .ToHashSet();
+        while (GetGuestsNotRunning().Count > 0 && time.GetUtcNow() - onlineAt <= GuestStartTimeout)
+        {
+            await Task.Delay(PollInterval, time, cancellationToken);
+        }
+
+        var missing = GetGuestsNotRunning();
+        return missing.Count == 0
+            ? new(
+                node,
+                Math.Round((onlineAt - requestedAt).TotalSeconds),
+                [.. runningGuests.Keys.Where(g => expected.Contains(g.Vmid)).Select(FormatGuest)],
+                [.. runningGuests.Keys.Where(g => !expected.Contains(g.Vmid) && !IsRunning(g.Vmid)).Select(FormatGuest)]
+            )
+            : throw new TaskFailedException(
+                $"Rebooted {node}, but these guests are not running after {GuestStartTimeout.TotalMinutes:0} "
+                    + $"minutes: {string.Join(", ", missing)}."
+            );
+
+        bool IsRunning(int vmid) => liveCluster.Current.Guest(vmid) is { Status: GuestStatus.Running };
+
+        List<string> GetGuestsNotRunning() =>
+            [.. runningGuests.Keys.Where(g => expected.Contains(g.Vmid) && !IsRunning(g.Vmid)).Select(FormatGuest)];
+    }
+
+    internal async Task<Plan> PlanRebootNodeAsync(
+        NodeName node,
+        int delayS,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var plan = await PlanGuestsAsync(node, delayS, cluster, cancellationToken);
+        var (liveCluster, _) = GetOnlineNode(node, cluster);
+        plan = plan with
+        {
+            Warnings = [.. plan.Warnings, .. await ceph.PlanAsync(liveCluster, node.Value, cancellationToken)],
+        };
+        return await qdevice.AddToPlanAsync(plan, liveCluster, cancellationToken);
+    }
+
+    /// <summary>Plans what a reboot does to the node's guests and tasks, without the Ceph and QDevice checks.</summary>
+    internal async Task<Plan> PlanGuestsAsync(
+        NodeName node,
+        int delayS,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var (liveCluster, _) = GetOnlineNode(node, cluster);
+        var client = resolver.GetClient(liveCluster);
+        var running = await ReadBootBehaviorsAsync(
+            liveCluster,
+            client,
+            GetRunningGuests(liveCluster, node),
+            cancellationToken
+        );
+        var runningTasks = (
+            await client.GetNodeTasksAsync(node.Value, new() { IncludeRunning = true, Limit = 100 }, cancellationToken)
+        )
+            .Where(t => t.IsRunning)
+            .Select(t => TaskNames.Describe(t.Type ?? "task", t.Id ?? ""))
+            .ToList();
+        return new()
+        {
+            Summary =
+                $"Reboot {node}{(delayS > 0 ? $" in {delayS} s" : "")}. "
+                + $"{(running.Count switch { 0 => "No guests are running on it", 1 => "1 running guest will be shut down first", var n => $"{n} running guests will be shut down first" })}.",
+            Changes =
+            [
+                .. running.Select(g => new Change(FormatGuest(g.Key), "running", DescribeBootBehavior(g.Value))),
+            ],
+            Warnings =
+            [
+                .. runningTasks.Select(t => $"This running task will be aborted: {t}."),
+                .. running.Any(g => g.Value is BootBehavior.HaManaged)
+                    ? new[]
+                    {
+                        "The HA shutdown policy decides where HA guests run during the reboot. By default they wait for the node.",
+                    }
+                    : [],
+            ],
+            Duration = "a few minutes",
+        };
+    }
+
+    private static string DescribeBootBehavior(BootBehavior behavior) =>
+        behavior switch
+        {
+            BootBehavior.StartsAtBoot => "starts at boot",
+            BootBehavior.HaManaged => "restarted by HA",
+            BootBehavior.StaysOff => "stays off (does not start at boot)",
+            _ => "unknown (could not read \"Start at boot\")",
+        };
+
+    private (LiveCluster Cluster, NodeView Node) GetOnlineNode(NodeName node, ClusterKey? cluster)
+    {
+        var result = resolver.GetNode(node, cluster);
+        return result.Node is { Status: NodeStatus.Online, Missing: false }
+            ? result
+            : throw new WrongStateException($"Node {node} is not online.");
+    }
+
+    internal static List<string> GetOtherOnlineNodes(LiveCluster liveCluster, NodeName node) =>
+        [
+            .. liveCluster
+                .Current.View.Nodes.Where(n =>
+                    n is { Missing: false, Status: NodeStatus.Online } && n.Name != node.Value
+                )
+                .Select(n => n.Name),
+        ];
+
+    private static List<GuestView> GetRunningGuests(LiveCluster liveCluster, NodeName node) =>
+        [.. liveCluster.Current.View.Guests.Where(g => g.Node == node.Value && g.MayBeRunning()).OrderBy(g => g.Vmid)];
+
+    private static async Task<IReadOnlyDictionary<GuestView, BootBehavior>> ReadBootBehaviorsAsync(
+        LiveCluster liveCluster,
+        ProxmoxClient client,
+        List<GuestView> guests,
+        CancellationToken cancellationToken
+    )
+    {
+        var result = new ConcurrentDictionary<GuestView, BootBehavior>();
+        await Parallel.ForEachAsync(
+            guests,
+            new ParallelOptions { MaxDegreeOfParallelism = MaxParallelReads, CancellationToken = cancellationToken },
+            async (guest, token) =>
+                result[guest] = guest.HaState is not (null or "ignored")
+                    ? BootBehavior.HaManaged
+                    : await ReadBootBehaviorAsync(client, guest, token)
+        );
+        return guests.ToDictionary(g => g, g => result[g]);
+    }
+
+    private static async Task<BootBehavior> ReadBootBehaviorAsync(
+        ProxmoxClient client,
+        GuestView guest,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            return (
+                await client.GetGuestConfigAsync(
+                    guest.Node,
+                    LookupService.GetApiGuestType(guest),
+                    guest.Vmid,
+                    cancellationToken
+                )
+            ).OnBoot
+                ? BootBehavior.StartsAtBoot
+                : BootBehavior.StaysOff;
+        }
+        catch (ProxmoxException)
+        {
+            return BootBehavior.Unknown;
+        }
+    }
+
+    private static string FormatVmid(int vmid) => vmid.ToString(CultureInfo.InvariantCulture);
+
+    private static string FormatGuest(GuestView guest) => $"{guest.Name} ({guest.Vmid})";
+}
+
+/// <summary>
+/// The result of a reboot. <c>StayedOff</c> lists the guests that were running before and do not start at boot.
+/// </summary>
+public sealed record RebootReport(
+    string Node,
+    double Seconds,
+    IReadOnlyList<string> RunAgain,
+    IReadOnlyList<string> StayedOff
+);

@@ -1,0 +1,159 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using System.Net;
+using System.Net.NetworkInformation;
+using System.Net.Sockets;
+using Jarvis.Proxmox;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Hosts.Ssh;
+using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
+
+namespace Jarvis.Server.Operations.Nodes;
+
+/// <summary>The tool that powers on nodes with Wake-on-LAN.</summary>
+internal sealed class WakeTools(
+    TargetResolver resolver,
+    ProxmoxTaskRunner taskRunner,
+    SshHostResolver hosts,
+    IReadOnlyList<WakeOptions> configured,
+    TimeProvider time
+)
+{
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(2);
+
+    [Tool(Tier.Yellow, Outside = false, TimeoutSeconds = 960, Plan = nameof(PlanWakeNode))]
+    [Description(
+        "Powers on a node with Wake-on-LAN and waits until it is online. "
+            + "The packet is never acknowledged, so sending it does not prove that it arrived."
+    )]
+    public async Task<WakeReport> WakeNodeAsync(
+        [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
+        ToolRun run,
+        [Description("seconds to wait; 0 only sends"), Range(0, 900)] int waitS = 300,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var (liveCluster, _) = resolver.GetNode(node, cluster);
+        var client = resolver.GetClient(liveCluster);
+        var sentAt = time.GetUtcNow();
+        var (mac, sentBy) = await SendAsync(liveCluster, client, node.Value, cancellationToken);
+        run.Progress($"Sent the Wake-on-LAN packet for {node} ({mac}) from {sentBy}.");
+        try
+        {
+            while (!IsNodeOnline(liveCluster, node.Value, sentAt))
+            {
+                var waited = time.GetUtcNow() - sentAt;
+                if (waitS == 0)
+                {
+                    return new(node.Value, mac, sentBy, IsOnline: false, 0);
+                }
+
+                if (waited.TotalSeconds >= waitS)
+                {
+                    throw new TaskFailedException(
+                        $"Sent the Wake-on-LAN packet for {node} ({mac}) from {sentBy}, but the node is not online after "
+                            + $"{waitS} s. It may still be booting. Otherwise, check that Wake-on-LAN is enabled in its "
+                            + $"firmware, that it has power, and that the MAC address is correct."
+                    );
+                }
+
+                await Task.Delay(PollInterval, time, cancellationToken);
+            }
+        }
+        catch (OperationCanceledException) when (run.Cancelled)
+        {
+            throw new OutcomeUnknownException(
+                $"The Wake-on-LAN packet for {node} was already sent and cannot be cancelled. "
+                    + $"Jarvis has stopped waiting for the node."
+            );
+        }
+
+        await taskRunner.RefreshClusterAsync(liveCluster, client);
+        return new(node.Value, mac, sentBy, IsOnline: true, Math.Round((time.GetUtcNow() - sentAt).TotalSeconds));
+    }
+
+    private Plan PlanWakeNode(NodeName node, ClusterKey? cluster)
+    {
+        var (liveCluster, _) = resolver.GetNode(node, cluster);
+        return IsNodeOnline(liveCluster, node.Value, DateTimeOffset.MinValue)
+            ? throw new WrongStateException($"{node} is already online.")
+            : new()
+            {
+                Summary = $"Power on {node} with Wake-on-LAN.",
+                Changes = [new(node.Value, "off", "on")],
+                Duration = "a few minutes",
+                Undo = "shut it down",
+            };
+    }
+
+    /// <summary>
+    /// While the cluster is unreachable, a node does not count as online, whatever its last known state.
+    /// </summary>
+    private static bool IsNodeOnline(LiveCluster liveCluster, string node, DateTimeOffset since) =>
+        liveCluster.Current.View.Header is { BlindSince: null, ObservedAt: { } observedAt }
+        && observedAt > since
+        && liveCluster.Current.Node(node) is { Status: NodeStatus.Online, Missing: false };
+
+    /// <summary>
+    /// Sends the packet from an online node, which is usually on the same network, and from this server.
+    /// </summary>
+    private async Task<(string Mac, string By)> SendAsync(
+        LiveCluster liveCluster,
+        ProxmoxClient client,
+        string node,
+        CancellationToken cancellationToken
+    )
+    {
+        var options = configured.FirstOrDefault(o => o.Matches(liveCluster.Key, node)) ?? new();
+        var (mac, reason) = (options.Mac, "");
+        List<string> senders = [];
+        try
+        {
+            var proxmoxMac = await client.WakeNodeAsync(node, cancellationToken);
+            senders.Add("another node");
+            if (mac.Length == 0)
+            {
+                mac = proxmoxMac;
+            }
+        }
+        catch (ProxmoxException e)
+        {
+            reason = e.Kind is ProxmoxFailure.Forbidden ? e.Message : $"Proxmox reported: {e.Reason ?? e.Message}";
+        }
+
+        // The MAC address of a simulated node could belong to a real machine on this network.
+        if (
+            !hosts.IsSimulated(liveCluster.Key)
+            && PhysicalAddress.TryParse(mac, out var macAddress)
+            && macAddress.GetAddressBytes().Length == 6
+        )
+        {
+            try
+            {
+                await MagicPacket.SendAsync(
+                    macAddress,
+                    new(IPAddress.Parse(options.Address), options.Port),
+                    cancellationToken
+                );
+                senders.Add("this server");
+            }
+            catch (SocketException e)
+            {
+                reason = $"{reason} This server could not send it: {e.Message}".Trim();
+            }
+        }
+
+        return senders.Count > 0
+            ? (mac, string.Join(" and ", senders))
+            : throw new InvalidOperationException(
+                $"Could not send a Wake-on-LAN packet to {node}. "
+                    + $"{reason} Set its MAC address in Proxmox (Node → System → Options) or in the Jarvis configuration "
+                    + $"(Wake:Nodes:0:Mac)."
+            );
+    }
+}
+
+/// <summary>The MAC address and senders of the packet, and whether the node came online within the wait time.</summary>
+public sealed record WakeReport(string Node, string Mac, string SentBy, bool IsOnline, double Seconds);

@@ -1,0 +1,243 @@
+using System.ComponentModel;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Hosts.Tools;
+using Jarvis.Server.Operations.Nodes;
+using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;
+using GuestType = Jarvis.Server.Clusters.State.GuestType;
+
+namespace Jarvis.Server.Operations.Packages;
+
+/// <summary>Tools that upgrade the packages of nodes and containers.</summary>
+internal sealed class UpgradeTools(
+    TargetResolver resolver,
+    NodeShellService shellService,
+    PackageUpgrader upgrader,
+    RebootTools reboots
+)
+{
+    private const int ThreeHours = 10_800;
+
+    private const int MaxParallelContainers = 2;
+
+    private const int MaxListedPackages = 20;
+
+    [Tool(Tier.Yellow, Outside = true, TimeoutSeconds = 300, Plan = nameof(PlanGetContainerUpdates))]
+    [Description(
+        "Lists available package updates in a node's running containers, from their own package "
+            + "lists. Gives a reason for each container that cannot be checked."
+    )]
+    public async Task<ContainerUpdates> GetContainerUpdatesAsync(
+        [Target(Kind.Node, Effect = Effect.Reads)] NodeName node,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var shell = shellService.GetShell(node, cluster);
+        var containers = GetRunningContainers(shell);
+        var rows = new ContainerUpdate[containers.Count];
+        await Parallel.ForEachAsync(
+            containers.Index(),
+            new ParallelOptions
+            {
+                MaxDegreeOfParallelism = MaxParallelContainers,
+                CancellationToken = cancellationToken,
+            },
+            async (container, token) =>
+                rows[container.Index] = await GetContainerUpdateAsync(shell, container.Item, token)
+        );
+        return new(shell.Cluster.Key, shell.Node, rows);
+    }
+
+    [
+        Tool(Tier.Yellow, Outside = true, TimeoutSeconds = 330, Plan = nameof(PlanRefreshContainerUpdates)),
+        Description(
+            "Refreshes the package lists (apt update) of a running container. "
+                + "get_container_updates then lists the updates."
+        )
+    ]
+    public async Task<ContainerUpdate> RefreshContainerUpdatesAsync(
+        [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var (handle, host) = ResolveContainer(guest, cluster);
+        await shellService.RunCheckedAsync(
+            host.Shell,
+            host.CreateCommand(true, "apt-get", "update") with
+            {
+                Timeout = TimeSpan.FromMinutes(5),
+            },
+            cancellationToken
+        );
+        return await GetContainerUpdateAsync(host.Shell, handle.Guest, cancellationToken);
+    }
+
+    [Tool(Tier.Orange, Outside = true, TimeoutSeconds = ThreeHours, Plan = nameof(PlanUpgradeNodeAsync))]
+    [Description(
+        "Upgrades all packages on a node and reports whether it needs a reboot; "
+            + "reboot_if_needed then reboots it. Keeps modified configuration files. "
+            + "To migrate guests away first, use maintain_node."
+    )]
+    public async Task<UpgradeReport> UpgradeNodeAsync(
+        [Target(Kind.Node, Effect = Effect.Changes)] NodeName node,
+        ToolRun run,
+        bool rebootIfNeeded = false,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var shell = shellService.GetShell(node, cluster);
+        var otherNodes = RebootTools.GetOtherOnlineNodes(shell.Cluster, node);
+        var report = await upgrader.RunAsync(AptHost.Create(shell), run, cancellationToken);
+        if (rebootIfNeeded && report.NeedsRestart is true)
+        {
+            try
+            {
+                await reboots.CheckAndRebootAsync(node, run, otherNodes, [], 0, cluster, cancellationToken);
+            }
+            catch (InvalidOperationException e)
+            {
+                throw new TaskFailedException($"Upgraded the packages on {node}, and it needs a reboot. {e.Message}");
+            }
+
+            report = report with { Kernel = report.NewestKernel, NeedsRestart = false };
+        }
+
+        return report;
+    }
+
+    [Tool(
+        Tier.Orange,
+        Outside = true,
+        SnapshotFirst = true,
+        TimeoutSeconds = ThreeHours,
+        Plan = nameof(PlanUpgradeContainerAsync)
+    )]
+    [Description("Upgrades all packages in a running apt-based container. Keeps modified configuration files.")]
+    public Task<UpgradeReport> UpgradeContainerAsync(
+        [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
+        ToolRun run,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    ) => upgrader.RunAsync(ResolveContainer(guest, cluster).Host, run, cancellationToken);
+
+    private async Task<Plan> PlanUpgradeNodeAsync(
+        NodeName node,
+        bool rebootIfNeeded,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var shell = shellService.GetShell(node, cluster);
+        var plan = await upgrader.PlanAsync(AptHost.Create(shell), cancellationToken);
+        if (!rebootIfNeeded)
+        {
+            return plan;
+        }
+
+        var rebootPlan = await reboots.PlanRebootNodeAsync(node, 0, cluster, cancellationToken);
+        return plan with
+        {
+            Summary = $"{plan.Summary} If the upgrade requires it: {rebootPlan.Summary}",
+            Changes = [.. plan.Changes, .. rebootPlan.Changes],
+            Touches = [new(new(Kind.Node, shell.Node, shell.Cluster.Key), Effect.Interrupts)],
+            Warnings = [.. plan.Warnings, .. rebootPlan.Warnings],
+            Binds = [.. plan.Binds, .. rebootPlan.Binds],
+        };
+    }
+
+    private Task<Plan> PlanUpgradeContainerAsync(
+        GuestRef guest,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    ) => upgrader.PlanAsync(ResolveContainer(guest, cluster).Host, cancellationToken);
+
+    private Plan PlanGetContainerUpdates(NodeName node, ClusterKey? cluster)
+    {
+        var shell = shellService.GetShell(node, cluster);
+        if (shellService.GetUpgradeBlocker(shell.Cluster, shell.Node) is { } reason)
+        {
+            throw new WrongStateException($"Cannot check the containers on {shell.Node}. {reason}");
+        }
+
+        return new()
+        {
+            Summary =
+                $"Query apt for updates, as root, in each running container on {shell.Node} "
+                + $"({GetRunningContainers(shell).Count}). Nothing will be changed.",
+        };
+    }
+
+    private static List<GuestView> GetRunningContainers(NodeShell shell) =>
+        [
+            .. shell
+                .Cluster.Current.View.Guests.Where(g =>
+                    g is { Missing: false, Template: false, Type: GuestType.Container, Status: GuestStatus.Running }
+                    && g.Node == shell.Node
+                )
+                .OrderBy(g => g.Vmid),
+        ];
+
+    private Plan PlanRefreshContainerUpdates(GuestRef guest, ClusterKey? cluster) =>
+        new() { Summary = $"Refresh the package lists of {ResolveContainer(guest, cluster).To.DisplayName}." };
+
+    private (GuestHandle To, AptHost Host) ResolveContainer(GuestRef guest, ClusterKey? cluster)
+    {
+        var handle = resolver.GetGuest(guest, cluster);
+        if (handle.Type is not Jarvis.Proxmox.GuestType.Lxc)
+        {
+            throw new WrongStateException(
+                $"{handle.DisplayName} is not a container. Use execute_in_guest to run commands in a virtual machine."
+            );
+        }
+
+        return handle.Guest.Status is GuestStatus.Running
+            ? (handle, AptHost.Create(shellService.GetContainerHostShell(handle), handle))
+            : throw new WrongStateException($"Cannot run apt in {handle.DisplayName}: it is not running.");
+    }
+
+    private async Task<ContainerUpdate> GetContainerUpdateAsync(
+        NodeShell shell,
+        GuestView guest,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            var pending = await upgrader.SimulateAsync(
+                AptHost.Create(shell, resolver.CreateHandle(shell.Cluster, guest)),
+                cancellationToken
+            );
+            return new(
+                guest.Vmid,
+                guest.Name,
+                pending.Steps.Count,
+                pending.SecurityCount,
+                [.. pending.Steps.Take(MaxListedPackages).Select(s => s.Package)],
+                null
+            );
+        }
+        catch (Exception e) when (e is WrongStateException or ShellFailedException or OutcomeUnknownException)
+        {
+            return new(guest.Vmid, guest.Name, null, null, [], e.Message);
+        }
+    }
+}
+
+/// <summary>The available updates in the running containers of a node.</summary>
+public sealed record ContainerUpdates(string Cluster, string Node, IReadOnlyList<ContainerUpdate> Containers);
+
+/// <summary>
+/// The updates of one container: the total, the security updates and the first package names. <c>Why</c> is the error
+/// if they could not be read.
+/// </summary>
+public sealed record ContainerUpdate(
+    int Vmid,
+    string Name,
+    int? Total,
+    int? Security,
+    IReadOnlyList<string> Packages,
+    string? Why
+);

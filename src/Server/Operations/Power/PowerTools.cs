@@ -1,0 +1,309 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using Jarvis.Proxmox;
+using Jarvis.Safety;
+
+namespace Jarvis.Server.Operations.Power;
+
+/// <summary>Tools that start, stop, restart, pause and resume guests.</summary>
+internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner taskRunner)
+{
+    private const int Hour = 3600;
+    private static readonly TimeSpan RestartTimeout = TimeSpan.FromSeconds(60);
+
+    [
+        Tool(Tier.Yellow, Outside = true, Unrecorded = true, TimeoutSeconds = Hour, Plan = nameof(PlanStartVmAsync)),
+        Description("Starts a virtual machine.")
+    ]
+    public Task<TaskReport> StartVmAsync(
+        [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest,
+        ToolRun run,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    ) => StartAsync(resolver.GetGuest(guest, cluster), run, cancellationToken);
+
+    [
+        Tool(
+            Tier.Yellow,
+            Outside = true,
+            Unrecorded = true,
+            TimeoutSeconds = Hour,
+            Plan = nameof(PlanStartContainerAsync)
+        ),
+        Description("Starts a container.")
+    ]
+    public Task<TaskReport> StartContainerAsync(
+        [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest,
+        ToolRun run,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    ) => StartAsync(resolver.GetGuest(guest, cluster), run, cancellationToken);
+
+    [
+        Tool(Tier.Red, Outside = true, Unrecorded = true, TimeoutSeconds = Hour, Plan = nameof(PlanShutdownVmAsync)),
+        Description("Shuts down a virtual machine gracefully. Can force a stop after the timeout.")
+    ]
+    public Task<TaskReport> ShutdownVmAsync(
+        [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
+        ToolRun run,
+        [Range(10, 600)] int timeoutS = 60,
+        bool forceAfterTimeout = false,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    ) => ShutDownAsync(resolver.GetGuest(guest, cluster), timeoutS, forceAfterTimeout, run, cancellationToken);
+
+    [
+        Tool(
+            Tier.Red,
+            Outside = true,
+            Unrecorded = true,
+            TimeoutSeconds = Hour,
+            Plan = nameof(PlanShutdownContainerAsync)
+        ),
+        Description("Shuts down a container gracefully. Can force a stop after the timeout.")
+    ]
+    public Task<TaskReport> ShutdownContainerAsync(
+        [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
+        ToolRun run,
+        [Range(10, 600)] int timeoutS = 60,
+        bool forceAfterTimeout = false,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    ) => ShutDownAsync(resolver.GetGuest(guest, cluster), timeoutS, forceAfterTimeout, run, cancellationToken);
+
+    [
+        Tool(Tier.Red, Outside = true, Unrecorded = true, TimeoutSeconds = Hour, Plan = nameof(PlanStopVmAsync)),
+        Description("Force stops (powers off) a virtual machine. Unsaved data is lost. Prefer shutdown_vm.")
+    ]
+    public Task<TaskReport> StopVmAsync(
+        [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
+        ToolRun run,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    ) => StopAsync(resolver.GetGuest(guest, cluster), run, cancellationToken);
+
+    [
+        Tool(Tier.Red, Outside = true, Unrecorded = true, TimeoutSeconds = Hour, Plan = nameof(PlanStopContainerAsync)),
+        Description("Force stops (powers off) a container. Unsaved data is lost. Prefer shutdown_container.")
+    ]
+    public Task<TaskReport> StopContainerAsync(
+        [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
+        ToolRun run,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    ) => StopAsync(resolver.GetGuest(guest, cluster), run, cancellationToken);
+
+    [
+        Tool(Tier.Red, Outside = true, TimeoutSeconds = Hour, Plan = nameof(PlanRestartVmAsync)),
+        Description("Restarts (reboots) a virtual machine.")
+    ]
+    public Task<TaskReport> RestartVmAsync(
+        [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
+        ToolRun run,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    ) => RestartAsync(resolver.GetGuest(guest, cluster), run, cancellationToken);
+
+    [
+        Tool(Tier.Red, Outside = true, TimeoutSeconds = Hour, Plan = nameof(PlanRestartContainerAsync)),
+        Description("Restarts (reboots) a container.")
+    ]
+    public Task<TaskReport> RestartContainerAsync(
+        [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
+        ToolRun run,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    ) => RestartAsync(resolver.GetGuest(guest, cluster), run, cancellationToken);
+
+    [
+        Tool(Tier.Red, Outside = true, TimeoutSeconds = Hour, Plan = nameof(PlanSuspendVmAsync)),
+        Description("Pauses a virtual machine in memory.")
+    ]
+    public Task<TaskReport> SuspendVmAsync(
+        [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
+        ToolRun run,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var handle = resolver.GetGuest(guest, cluster);
+        return taskRunner.RunAsync(
+            handle,
+            $"Pausing {handle.DisplayName}",
+            token => handle.Client.SuspendVmAsync(handle.Guest.Node, handle.Vmid, toDisk: false, token),
+            run,
+            cancellationToken
+        );
+    }
+
+    [
+        Tool(Tier.Yellow, Outside = true, TimeoutSeconds = Hour, Plan = nameof(PlanResumeVmAsync)),
+        Description("Resumes a paused virtual machine.")
+    ]
+    public Task<TaskReport> ResumeVmAsync(
+        [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest,
+        ToolRun run,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var handle = resolver.GetGuest(guest, cluster);
+        return taskRunner.RunAsync(
+            handle,
+            $"Resuming {handle.DisplayName}",
+            token => handle.Client.ResumeVmAsync(handle.Guest.Node, handle.Vmid, token),
+            run,
+            cancellationToken
+        );
+    }
+
+    private Task<Plan> PlanStartVmAsync(GuestRef guest, ClusterKey? cluster, CancellationToken cancellationToken) =>
+        PlanAsync(PowerTransition.Start, GuestType.Qemu, guest, cluster, cancellationToken);
+
+    private Task<Plan> PlanStartContainerAsync(
+        GuestRef guest,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    ) => PlanAsync(PowerTransition.Start, GuestType.Lxc, guest, cluster, cancellationToken);
+
+    private Task<Plan> PlanShutdownVmAsync(
+        GuestRef guest,
+        int timeoutS,
+        bool forceAfterTimeout,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    ) =>
+        PlanAsync(
+            PowerTransition.ShutDownWithTimeout(timeoutS, forceAfterTimeout, IsHaManaged(guest, cluster)),
+            GuestType.Qemu,
+            guest,
+            cluster,
+            cancellationToken
+        );
+
+    private Task<Plan> PlanShutdownContainerAsync(
+        GuestRef guest,
+        int timeoutS,
+        bool forceAfterTimeout,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    ) =>
+        PlanAsync(
+            PowerTransition.ShutDownWithTimeout(timeoutS, forceAfterTimeout, IsHaManaged(guest, cluster)),
+            GuestType.Lxc,
+            guest,
+            cluster,
+            cancellationToken
+        );
+
+    private Task<Plan> PlanStopVmAsync(GuestRef guest, ClusterKey? cluster, CancellationToken cancellationToken) =>
+        PlanAsync(PowerTransition.Stop, GuestType.Qemu, guest, cluster, cancellationToken);
+
+    private Task<Plan> PlanStopContainerAsync(
+        GuestRef guest,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    ) => PlanAsync(PowerTransition.Stop, GuestType.Lxc, guest, cluster, cancellationToken);
+
+    private Task<Plan> PlanRestartVmAsync(GuestRef guest, ClusterKey? cluster, CancellationToken cancellationToken) =>
+        PlanAsync(PowerTransition.Restart, GuestType.Qemu, guest, cluster, cancellationToken);
+
+    private Task<Plan> PlanRestartContainerAsync(
+        GuestRef guest,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    ) => PlanAsync(PowerTransition.RestartContainer(RestartTimeout), GuestType.Lxc, guest, cluster, cancellationToken);
+
+    private Task<Plan> PlanSuspendVmAsync(GuestRef guest, ClusterKey? cluster, CancellationToken cancellationToken) =>
+        PlanAsync(PowerTransition.Suspend, GuestType.Qemu, guest, cluster, cancellationToken);
+
+    private Task<Plan> PlanResumeVmAsync(GuestRef guest, ClusterKey? cluster, CancellationToken cancellationToken) =>
+        PlanAsync(PowerTransition.Resume, GuestType.Qemu, guest, cluster, cancellationToken);
+
+    private bool IsHaManaged(GuestRef guest, ClusterKey? cluster) =>
+        resolver.GetGuest(guest, cluster).Guest.HaState is not (null or "ignored");
+
+    private async Task<Plan> PlanAsync(
+        PowerTransition transition,
+        GuestType type,
+        GuestRef guest,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var handle = resolver.GetGuest(guest, cluster);
+        if (handle.Type != type)
+        {
+            throw new WrongStateException(
+                $"{handle.DisplayName} is not a {(type == GuestType.Qemu ? "VM" : "container")}. "
+                    + $"Use the tool for the other guest type."
+            );
+        }
+
+        var status = await handle.Client.GetGuestStatusNowAsync(
+            handle.Guest.Node,
+            handle.Type,
+            handle.Vmid,
+            cancellationToken
+        );
+        var plan = transition.CreatePlan(handle, status);
+        return
+            transition == PowerTransition.Stop
+            && await HardStop.DescribeRunningTaskAsync(handle, cancellationToken) is { } warning
+            ? plan with
+            {
+                Warnings = [.. plan.Warnings, warning],
+            }
+            : plan;
+    }
+
+    private Task<TaskReport> StartAsync(GuestHandle handle, ToolRun run, CancellationToken cancellationToken) =>
+        taskRunner.RunAsync(
+            handle,
+            $"Starting {handle.DisplayName}",
+            token => handle.Client.StartGuestAsync(handle.Guest.Node, handle.Type, handle.Vmid, token),
+            run,
+            cancellationToken
+        );
+
+    private Task<TaskReport> ShutDownAsync(
+        GuestHandle handle,
+        int seconds,
+        bool force,
+        ToolRun run,
+        CancellationToken cancellationToken
+    ) =>
+        taskRunner.RunAsync(
+            handle,
+            $"Shutting down {handle.DisplayName}",
+            token =>
+                handle.Client.ShutDownGuestAsync(
+                    handle.Guest.Node,
+                    handle.Type,
+                    handle.Vmid,
+                    TimeSpan.FromSeconds(seconds),
+                    force,
+                    token
+                ),
+            run,
+            cancellationToken
+        );
+
+    private Task<TaskReport> StopAsync(GuestHandle handle, ToolRun run, CancellationToken cancellationToken) =>
+        taskRunner.RunAsync(
+            handle,
+            $"Stopping {handle.DisplayName}",
+            token => HardStop.StartAsync(handle, token),
+            run,
+            cancellationToken
+        );
+
+    private Task<TaskReport> RestartAsync(GuestHandle handle, ToolRun run, CancellationToken cancellationToken) =>
+        taskRunner.RunAsync(
+            handle,
+            $"Restarting {handle.DisplayName}",
+            token => handle.Client.RebootGuestAsync(handle.Guest.Node, handle.Type, handle.Vmid, RestartTimeout, token),
+            run,
+            cancellationToken
+        );
+}

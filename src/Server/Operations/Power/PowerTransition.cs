@@ -1,0 +1,134 @@
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.State;
+using GuestStatus = Jarvis.Proxmox.Wire.GuestStatus;
+
+namespace Jarvis.Server.Operations.Power;
+
+/// <summary>
+/// A change of a guest's power state: the state that it requires, the state that it produces, and its plan texts.
+/// </summary>
+internal sealed record PowerTransition(string Verb, string From, string To, string? Warning, string? Undo)
+{
+    private const string Running = "running";
+    private const string Stopped = "stopped";
+    private const string Paused = "paused";
+
+    /// <summary>The lock of a hibernated VM, whose memory is saved on disk. Starting the VM resumes it.</summary>
+    public const string HibernationLock = "suspended";
+
+    /// <summary>Whether the transition also applies to a paused VM.</summary>
+    public bool AllowsPaused { get; init; }
+
+    public static PowerTransition Start { get; } = new("Start", Stopped, Running, null, "shut it down");
+
+    public static PowerTransition ShutDown { get; } = new("Shut down", Running, Stopped, null, "start it");
+
+    public static PowerTransition Stop { get; } =
+        new(
+            "Force stop",
+            Running,
+            Stopped,
+            "The guest will be powered off immediately. Unsaved data will be lost.",
+            "start it"
+        )
+        {
+            AllowsPaused = true,
+        };
+
+    public static PowerTransition Restart { get; } =
+        new("Restart", Running, Running, "The guest will be unavailable briefly.", null);
+
+    public static PowerTransition Suspend { get; } =
+        new("Pause", Running, Paused, "The VM will stay paused in memory until it is resumed.", "resume it");
+
+    public static PowerTransition Resume { get; } = new("Resume", Paused, Running, null, "pause it");
+
+    /// <summary>Proxmox kills a container that does not shut down in time for a restart; for a VM the task fails instead.</summary>
+    public static PowerTransition RestartContainer(TimeSpan timeout) =>
+        Restart with
+        {
+            Warning =
+                $"The container will be unavailable briefly. If it has not shut down after "
+                + $"{timeout.TotalSeconds:0} s, Proxmox kills it and unsaved data is lost.",
+        };
+
+    /// <summary>A shutdown that forces a stop, or fails, after the timeout. HA always forces the stop.</summary>
+    public static PowerTransition ShutDownWithTimeout(int seconds, bool force, bool isHaManaged) =>
+        force
+            ? ShutDown with
+            {
+                Verb = "Shut down or force stop",
+                Warning =
+                    $"If the guest has not shut down after {seconds} s, it will be powered off and unsaved data will be lost.",
+                AllowsPaused = true,
+            }
+        : isHaManaged
+            ? ShutDown with
+            {
+                Warning =
+                    $"HA WILL FORCE STOP the guest if it has not shut down after {seconds} s, even though no "
+                    + $"force stop was requested. HA always stops its guests this way. Unsaved data would be lost.",
+            }
+        : ShutDown;
+
+    /// <exception cref="WrongStateException">The guest's current state does not allow the transition.</exception>
+    public Plan CreatePlan(GuestHandle handle, GuestStatus status)
+    {
+        if (status.Template is true)
+        {
+            throw new WrongStateException($"{handle.DisplayName} is a template and cannot run.");
+        }
+
+        var state = GetState(status);
+        var (hibernated, paused) = (
+            state == Stopped && status.Lock == HibernationLock,
+            state == Paused && From == Running && AllowsPaused
+        );
+        if (hibernated && From != Stopped)
+        {
+            throw new WrongStateException($"{handle.DisplayName} is hibernated. Start it to resume it.");
+        }
+
+        if (state == Paused && From == Running && To != Paused && !paused)
+        {
+            throw new WrongStateException(
+                $"{handle.DisplayName} is paused and cannot respond. Resume it first, or force stop it."
+            );
+        }
+
+        if (state != From && !paused)
+        {
+            throw new WrongStateException($"{handle.DisplayName} is {state}, but must be {From} for this action.");
+        }
+
+        if (status.Lock is { } lockName && !hibernated)
+        {
+            throw new WrongStateException($"{handle.DisplayName} is locked ({lockName}) by another operation.");
+        }
+
+        return new()
+        {
+            Summary = $"{Verb} {handle.DisplayName}.",
+            Changes = From == To ? [] : [new("status", state, To)],
+            Warnings =
+            [
+                .. paused && this != Stop
+                    ? (string[])
+                        [
+                            "The VM is paused and cannot respond, so it will be powered off immediately. Unsaved data will be lost.",
+                        ]
+                : Warning is null ? []
+                : (string[])[Warning],
+                .. hibernated ? (string[])["The VM is hibernated and will resume from its saved state."] : [],
+                .. handle.Guest.HaState is { } ha && To == Stopped
+                    ? (string[])[$"The guest is managed by HA ({ha}). Its requested state will be set to stopped."]
+                    : [],
+            ],
+            Undo = Undo,
+        };
+    }
+
+    public static bool IsPaused(GuestStatus status) => HaltReasons.FromStatus(status) is not null;
+
+    public static string GetState(GuestStatus status) => IsPaused(status) ? Paused : status.Status ?? "unknown";
+}

@@ -1,0 +1,203 @@
+using System.ComponentModel;
+using System.Globalization;
+using Jarvis.Proxmox;
+using Jarvis.Proxmox.Wire;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Tools;
+using Jarvis.Server.Hosts.Tools;
+using GuestType = Jarvis.Proxmox.GuestType;
+using TaskNames = Jarvis.Server.Clusters.State.TaskNames;
+
+namespace Jarvis.Server.Operations.Power;
+
+/// <summary>The tool that removes a stale lock left by an interrupted task.</summary>
+internal sealed class UnlockTools(TargetResolver resolver, ProxmoxTaskRunner taskRunner, NodeShellService shellService)
+{
+    private const int MaxTasks = 500;
+
+    [Tool(Tier.Red, Outside = true, TimeoutSeconds = 60, Plan = nameof(PlanUnlockGuestAsync))]
+    [Description(
+        "Removes a stale lock from a guest, only if no running task could hold it. "
+            + "Needs SSH to the node; without it, returns the command to run there."
+    )]
+    public async Task<UnlockReport> UnlockGuestAsync(
+        [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
+        ToolRun run,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var handle = resolver.GetGuest(guest, cluster);
+        // Checked again just before running: a task may have started since planning.
+        var (lockName, _) = await GetStaleLockAsync(handle, cancellationToken);
+        await taskRunner.RunAsync(
+            handle.Cluster,
+            handle.Client,
+            $"Unlocking {handle.DisplayName}",
+            async token =>
+            {
+                if (shellService.FindShell(handle.Cluster, handle.Guest.Node) is { } shell)
+                {
+                    await shellService.RunCheckedAsync(
+                        shell,
+                        new(GetCliName(handle), "unlock", FormatVmid(handle.Vmid)) { AsRoot = true },
+                        token
+                    );
+                }
+                else
+                {
+                    await UnlockAsync(handle, token);
+                }
+
+                return null;
+            },
+            run,
+            cancellationToken
+        );
+        return new(lockName);
+    }
+
+    /// <exception cref="InvalidOperationException">
+    /// Proxmox does not allow this user to unlock. The message gives the manual command.
+    /// </exception>
+    internal static async Task UnlockAsync(GuestHandle handle, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await handle.Client.UnlockVmAsync(handle.Guest.Node, handle.Vmid, cancellationToken);
+        }
+        catch (ProxmoxException e) when (e.Kind is ProxmoxFailure.Forbidden || e.Errors.ContainsKey("skiplock"))
+        {
+            throw new InvalidOperationException(
+                $"Proxmox allows only root@pam to remove a lock, and not its API tokens: "
+                    + $"{(e.Errors.TryGetValue("skiplock", out var reason) ? reason : e.Reason)} {DescribeManualUnlock(handle)} {handle.DisplayName} "
+                    + $"is still locked.",
+                e
+            );
+        }
+    }
+
+    private async Task<Plan> PlanUnlockGuestAsync(
+        GuestRef guest,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var handle = resolver.GetGuest(guest, cluster);
+        var (lockName, lastTask) = await GetStaleLockAsync(handle, cancellationToken);
+        return new()
+        {
+            Summary = $"Remove the {lockName} lock from {handle.DisplayName}.",
+            Changes = [new("lock", lockName, null)],
+            Warnings =
+            [
+                DescribeLock(lockName),
+                lastTask is null
+                    ? "The age of the lock is unknown: the node lists no task for this guest."
+                    : $"The guest's last task: {DescribeTask(lastTask)}.",
+                shellService.FindShell(handle.Cluster, handle.Guest.Node) is null
+                    ? $"Proxmox does not allow API tokens to unlock, even those of root@pam, and SSH is not set up "
+                        + $"for {handle.Guest.Node}. {DescribeManualUnlock(handle)}"
+                    : $"Jarvis will run this over SSH on {handle.Guest.Node}: `{GetCliName(handle)} unlock {FormatVmid(handle.Vmid)}`.",
+            ],
+        };
+    }
+
+    /// <summary>Returns the lock and the newest task that may have left it.</summary>
+    /// <exception cref="WrongStateException">
+    /// There is no lock, it is still in use, or Jarvis cannot remove it.
+    /// </exception>
+    private async Task<(string Held, ClusterTask? Last)> GetStaleLockAsync(
+        GuestHandle handle,
+        CancellationToken cancellationToken
+    )
+    {
+        // A cached response may miss a task that has just started.
+        handle.Client.Forget();
+        var status = await handle.Client.GetGuestStatusNowAsync(
+            handle.Guest.Node,
+            handle.Type,
+            handle.Vmid,
+            cancellationToken
+        );
+        if (status.Lock is not { } lockName)
+        {
+            throw new WrongStateException($"{handle.DisplayName} is not locked.");
+        }
+
+        if (lockName == PowerTransition.HibernationLock)
+        {
+            throw new WrongStateException(
+                $"Cannot unlock {handle.DisplayName}: it is hibernated and would lose its saved memory. Start it to resume it."
+            );
+        }
+
+        var candidates = (
+            await handle.Client.GetNodeTasksAsync(handle.Guest.Node, new() { Limit = MaxTasks }, cancellationToken)
+        )
+            .Where(t => MayHoldLock(t, handle.Vmid, lockName))
+            .ToList();
+        if (candidates.Find(t => t.IsRunning) is { } runningTask)
+        {
+            throw new WrongStateException(
+                $"{handle.DisplayName} is locked ({lockName}) by a running task: {DescribeTask(runningTask)}. Wait for the task to finish, or stop it."
+            );
+        }
+
+        if (handle.Type is GuestType.Lxc && shellService.FindShell(handle.Cluster, handle.Guest.Node) is null)
+        {
+            throw new WrongStateException(
+                $"The Proxmox API cannot unlock containers, and SSH is not set up for the node. "
+                    + $"{handle.DisplayName} is locked ({lockName}) and has no running task. {DescribeManualUnlock(handle)}"
+            );
+        }
+
+        return (lockName, candidates.MaxBy(t => t.StartTime));
+    }
+
+    // A backup task for several guests has no guest ID, and a clone task has the ID of its source.
+    internal static bool MayHoldLock(ClusterTask task, int vmid, string lockName) =>
+        task.Type switch
+        {
+            "vncproxy" or "spiceproxy" or "termproxy" => false,
+            "vzdump" => task.Id is null or "" || task.Id == FormatVmid(vmid),
+            "qmclone" or "vzclone" when lockName == "clone" => true,
+            "vzclone" when lockName == "create" => true,
+            _ => task.Id == FormatVmid(vmid),
+        };
+
+    private static string DescribeLock(string lockName) =>
+        lockName switch
+        {
+            "backup" => "A backup was in progress and is incomplete.",
+            "clone" or "create" => "The guest was being created, cloned or restored, so its disks may be incomplete.",
+            "migrate" => "The guest was being migrated. Make sure that it is not running on another node, or its disks "
+                + "will be corrupted.",
+            "rollback" => "A rollback was in progress, so the disks may be only partly rolled back.",
+            "snapshot" => "A snapshot was being created and may be incomplete.",
+            "snapshot-delete" => "A snapshot was being deleted and may be only partly removed.",
+            "suspending" => "The guest was being hibernated.",
+            _ => $"An operation ({lockName}) was in progress.",
+        };
+
+    private static string DescribeTask(ClusterTask task)
+    {
+        var taskName = TaskNames.Describe(task.Type ?? "task", task.Id ?? "");
+        return task.IsRunning
+            ? $"{taskName} since {FormatTime(task.StartTime)} ({task.Upid})"
+            : $"{taskName}, from {FormatTime(task.StartTime)} to {FormatTime(task.EndTime)}: {task.Status}";
+    }
+
+    private static string FormatTime(long? seconds) =>
+        UnixTime.FromSeconds(seconds)?.ToString("u", CultureInfo.InvariantCulture) ?? "an unknown time";
+
+    private static string DescribeManualUnlock(GuestHandle handle) =>
+        $"Run this as root on {handle.Guest.Node}: `{GetCliName(handle)} unlock {FormatVmid(handle.Vmid)}`.";
+
+    private static string GetCliName(GuestHandle handle) => handle.Type is GuestType.Lxc ? "pct" : "qm";
+
+    private static string FormatVmid(int vmid) => vmid.ToString(CultureInfo.InvariantCulture);
+}
+
+/// <summary>The lock that was removed.</summary>
+public sealed record UnlockReport(string Lock);

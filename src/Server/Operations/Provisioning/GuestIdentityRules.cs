@@ -1,0 +1,51 @@
+using System.Text.RegularExpressions;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.State;
+
+namespace Jarvis.Server.Operations.Provisioning;
+
+/// <summary>Validates the name, VMID and tags of a guest.</summary>
+internal static partial class GuestIdentityRules
+{
+    /// <exception cref="WrongStateException">The name is not a valid guest name.</exception>
+    public static void ValidateName(string name)
+    {
+        if (!HostNamePattern().IsMatch(name))
+        {
+            throw new WrongStateException(
+                "A guest name must have at most 63 letters, digits, dots and dashes, and must start and end "
+                    + "with a letter or digit."
+            );
+        }
+    }
+
+    /// <exception cref="WrongStateException">The VMID is in use.</exception>
+    public static void RequireFreeVmid(LiveCluster cluster, VmId? vmid)
+    {
+        if (vmid is { } requested && cluster.Current.Guest(requested.Value) is { Missing: false } existing)
+        {
+            throw new WrongStateException(
+                $"VMID {requested} is in use by {existing.Name} on {existing.Node}, and guests are never overwritten. "
+                    + $"Specify a free VMID, or omit it."
+            );
+        }
+    }
+
+    /// <exception cref="WrongStateException">A tag is invalid.</exception>
+    public static void ValidateTags(IEnumerable<string> tags)
+    {
+        if (tags.FirstOrDefault(t => !TagPattern().IsMatch(t)) is { } invalid)
+        {
+            throw new WrongStateException(
+                $"'{invalid}' is not a valid tag. Use up to 64 lowercase letters, digits and underscores; - + . "
+                    + $"are allowed after the first character."
+            );
+        }
+    }
+
+    [GeneratedRegex(@"\A[a-zA-Z0-9](?:[a-zA-Z0-9.\-]{0,61}[a-zA-Z0-9])?\z")]
+    private static partial Regex HostNamePattern();
+
+    [GeneratedRegex(@"\A[a-z0-9_][a-z0-9_\-+.]{0,63}\z")]
+    private static partial Regex TagPattern();
+}

@@ -1,0 +1,377 @@
+using System.Globalization;
+using Jarvis.Proxmox;
+using Jarvis.Proxmox.Wire;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Privileges;
+using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Clusters.State;
+
+namespace Jarvis.Server.Operations;
+
+/// <summary>The result of a Proxmox task. The UPID is null if Proxmox performed the action synchronously.</summary>
+public sealed record TaskReport(
+    string? Upid,
+    string Outcome,
+    string ExitStatus,
+    double DurationSeconds,
+    IReadOnlyList<string> LastLogLines
+);
+
+/// <summary>A task failed. The message includes the error from Proxmox.</summary>
+public sealed class TaskFailedException(string message) : Exception(message);
+
+/// <summary>Starts Proxmox tasks, waits for them to finish, and then refreshes the cluster state.</summary>
+internal sealed class ProxmoxTaskRunner(TargetRefresher refresher, LookupService lookupService, TimeProvider time)
+{
+    private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan HaTimeout = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan RestartTimeout = TimeSpan.FromMinutes(2);
+    private static readonly string[] VerifiedTaskTypes =
+    [
+        "qmstart",
+        "vzstart",
+        "qmstop",
+        "vzstop",
+        "qmshutdown",
+        "vzshutdown",
+        "qmreboot",
+        "vzreboot",
+        "hastart",
+        "hastop",
+        "hamigrate",
+    ];
+
+    /// <summary>Starts a task and waits for it to finish. Cancelling the run stops the task.</summary>
+    /// <exception cref="TaskFailedException">The task failed.</exception>
+    /// <exception cref="OutcomeUnknownException">The request was sent, but its outcome is unknown.</exception>
+    public async Task<TaskReport> RunAsync(
+        GuestHandle handle,
+        string operation,
+        Func<CancellationToken, Task<Upid>> start,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var report = await RunAsync(
+            handle.Cluster,
+            handle.Client,
+            operation,
+            async token => await start(token),
+            run,
+            cancellationToken
+        );
+        switch (report.Upid is { } upid ? Upid.Parse(upid).Type : null)
+        {
+            case "hastart":
+                await WaitForHaStateAsync(handle, operation, "running", run, cancellationToken);
+                break;
+            case "hastop":
+                await WaitForHaStateAsync(handle, operation, "stopped", run, cancellationToken);
+                break;
+            case "qmreboot":
+                await WaitForRestartAsync(handle, operation, Upid.Parse(report.Upid!), run, cancellationToken);
+                break;
+            case "qmstart" or "vzstart" or "vzreboot":
+                await VerifyStatusAsync(handle, operation, "running", cancellationToken);
+                break;
+            case "qmstop" or "vzstop" or "qmshutdown" or "vzshutdown":
+                await VerifyStatusAsync(handle, operation, "stopped", cancellationToken);
+                break;
+        }
+
+        return report;
+    }
+
+    /// <summary>Waits until the guest runs. A VM reboot and a rollback end with the guest off; a separate task or the HA manager then starts it.</summary>
+    /// <exception cref="TaskFailedException">The guest did not start.</exception>
+    public async Task WaitForRestartAsync(
+        GuestHandle handle,
+        string operation,
+        Upid stopTask,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var startedAt = time.GetTimestamp();
+        run.Progress($"Waiting for {handle.DisplayName} to start again.");
+        while (true)
+        {
+            var current = await QueryOutcomeAsync(operation, () =>
+                handle.Client.GetGuestStatusNowAsync(handle.Guest.Node, handle.Type, handle.Vmid, cancellationToken)
+            );
+            if (current.Status == "running")
+            {
+                await refresher.PublishAsync(handle.Cluster, handle.Client, current);
+                return;
+            }
+
+            if (await FindStartErrorAsync(handle, stopTask, cancellationToken) is { } error)
+            {
+                throw new TaskFailedException($"{operation}: the guest stopped but failed to start again: {error}");
+            }
+
+            if (time.GetElapsedTime(startedAt) > RestartTimeout)
+            {
+                throw new TaskFailedException(
+                    $"{operation}: the guest stopped and is still {current.Status} after {RestartTimeout.TotalMinutes:0} "
+                        + $"minutes. Check its task history, then start it."
+                );
+            }
+
+            await Task.Delay(PollInterval, time, cancellationToken);
+        }
+    }
+
+    private static async Task<string?> FindStartErrorAsync(
+        GuestHandle handle,
+        Upid stopTask,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            var filter = new TaskFilter
+            {
+                VmId = handle.Vmid,
+                Type = handle.Type is Jarvis.Proxmox.GuestType.Qemu ? "qmstart" : "vzstart",
+                Since = stopTask.StartTime,
+                Limit = 1,
+            };
+            var starts = await handle.Client.GetNodeTasksAsync(handle.Guest.Node, filter, cancellationToken);
+            return
+                starts is [{ IsRunning: false, Status: { } status }, ..]
+                && status != "OK"
+                && !status.StartsWith("WARNINGS", StringComparison.Ordinal)
+                ? status
+                : null;
+        }
+        catch (ProxmoxException)
+        {
+            // The task list only explains a failure sooner; the guest's status decides.
+            return null;
+        }
+    }
+
+    // A successful task does not prove the resulting state: a guest can crash right after it starts.
+    private async Task VerifyStatusAsync(
+        GuestHandle handle,
+        string operation,
+        string expectedStatus,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            var current = await handle.Client.GetGuestStatusNowAsync(
+                handle.Guest.Node,
+                handle.Type,
+                handle.Vmid,
+                cancellationToken
+            );
+            if (current.Status != expectedStatus)
+            {
+                throw new TaskFailedException($"{operation}: the task succeeded, but the guest is {current.Status}.");
+            }
+
+            await refresher.PublishAsync(handle.Cluster, handle.Client, current);
+        }
+        catch (ProxmoxException)
+        {
+            // The status cannot be read, so trust the task's result.
+        }
+    }
+
+    // For an HA resource, the task only queues the request with the HA manager, which may start the guest on another
+    // node.
+    private async Task WaitForHaStateAsync(
+        GuestHandle handle,
+        string operation,
+        string expectedStatus,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var requestedAt = time.GetTimestamp();
+        run.Progress($"{operation}: waiting for HA.");
+        while (true)
+        {
+            var row = await GetHaStatusAsync(handle, operation, cancellationToken);
+            if (row is null or { State: "error" })
+            {
+                throw new TaskFailedException(
+                    $"{operation}: HA did not carry out the request. HA state: {row?.State ?? "no longer managed"}."
+                );
+            }
+
+            var current = await QueryOutcomeAsync(operation, () =>
+                handle.Client.GetGuestStatusNowAsync(
+                    row.Node ?? handle.Guest.Node,
+                    handle.Type,
+                    handle.Vmid,
+                    cancellationToken
+                )
+            );
+            if (current.Status == expectedStatus)
+            {
+                await refresher.PublishAsync(handle.Cluster, handle.Client, current);
+                return;
+            }
+
+            if (time.GetElapsedTime(requestedAt) > HaTimeout)
+            {
+                throw new OutcomeUnknownException(
+                    $"{operation}: HA accepted the request, but the guest is still {current.Status} after "
+                        + $"{HaTimeout.TotalMinutes:0} minutes."
+                );
+            }
+
+            await Task.Delay(PollInterval, time, cancellationToken);
+        }
+    }
+
+    /// <summary>
+    /// Reads the HA status of a guest after a migrate, start or stop request. Returns null if HA no longer manages the
+    /// guest.
+    /// </summary>
+    /// <exception cref="OutcomeUnknownException">The status cannot be read.</exception>
+    public static Task<HaStatusRow?> GetHaStatusAsync(
+        GuestHandle handle,
+        string operation,
+        CancellationToken cancellationToken
+    ) =>
+        QueryOutcomeAsync(operation, async () =>
+            (await handle.Client.GetHaStatusAsync(cancellationToken)).FirstOrDefault(r => r.Sid == handle.Sid)
+        );
+
+    private static async Task<T> QueryOutcomeAsync<T>(string operation, Func<Task<T>> query)
+    {
+        try
+        {
+            return await query();
+        }
+        catch (ProxmoxException e)
+        {
+            throw new OutcomeUnknownException(
+                $"{operation}: the request was sent, but its outcome cannot be read: {e.Message}",
+                e
+            );
+        }
+    }
+
+    /// <summary>Runs an action that Proxmox may perform either as a task or synchronously.</summary>
+    public async Task<TaskReport> RunAsync(
+        LiveCluster cluster,
+        ProxmoxClient client,
+        string operation,
+        Func<CancellationToken, Task<Upid?>> start,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        Upid? upid;
+        try
+        {
+            upid = await start(cancellationToken);
+        }
+        catch (ProxmoxException e) when (e.Kind is ProxmoxFailure.OutcomeUnknown)
+        {
+            throw new OutcomeUnknownException($"{operation}: {e.Message}", e);
+        }
+
+        if (upid is null)
+        {
+            await refresher.RefreshAsync(cluster, client, GetScope(run));
+            return new(null, "ok", "OK", 0, []);
+        }
+
+        run.Started(upid.ToString());
+        try
+        {
+            var result = await client.WaitAsync(upid, line => run.Progress(line.T ?? ""), cancellationToken);
+            await RefreshAfterAsync(cluster, client, upid);
+            return result.Outcome switch
+            {
+                TaskOutcome.Unknown => throw new OutcomeUnknownException(
+                    $"{operation}: the outcome of task {upid} is unknown: {result.ExitStatus}"
+                ),
+                TaskOutcome.Error => throw new TaskFailedException(
+                    $"{operation}: the task failed: {result.ExitStatus}. Last log lines: {string.Join(" / ", result.LastLogLines)}"
+                        + PermissionDenial.ExplainTask(result, lookupService.GetTokenId(cluster))
+                ),
+                _ => new(
+                    upid.ToString(),
+                    result.Outcome.ToString().ToLowerInvariant(),
+                    result.ExitStatus,
+                    Math.Round(result.Duration.TotalSeconds, 1),
+                    result.LastLogLines
+                ),
+            };
+        }
+        catch (OperationCanceledException) when (run.Cancelled)
+        {
+            await StopAsync(client, upid);
+            throw;
+        }
+        // Losing track of the task does not stop it in Proxmox.
+        catch (Exception e)
+            when (e is not (TaskFailedException or OutcomeUnknownException)
+                && !cancellationToken.IsCancellationRequested
+            )
+        {
+            throw new OutcomeUnknownException(
+                $"{operation}: task {upid} was started, but its outcome cannot be read: {e.Message}",
+                e
+            );
+        }
+    }
+
+    /// <summary>
+    /// Polls the cluster again. The action has already happened, so a failed refresh does not change the result of the
+    /// call.
+    /// </summary>
+    public Task RefreshClusterAsync(LiveCluster cluster, ProxmoxClient client) =>
+        refresher.PublishAsync(cluster, client);
+
+    /// <summary>Shows the result of an action that ended without a task of its own, such as an HA migration.</summary>
+    public Task RefreshAsync(GuestHandle handle) =>
+        refresher.RefreshAsync(handle.Cluster, handle.Client, new(handle.Guest.Node, handle.Vmid));
+
+    /// <summary>Power and HA tasks publish the guest's status once they have verified it.</summary>
+    private Task RefreshAfterAsync(LiveCluster cluster, ProxmoxClient client, Upid task) =>
+        VerifiedTaskTypes.Contains(task.Type)
+            ? refresher.PublishAsync(cluster, client)
+            : refresher.RefreshAsync(
+                cluster,
+                client,
+                new(task.Node, ParseVmid(task.Id)) { MayRestart = task.Type is "qmrollback" or "vzrollback" }
+            );
+
+    private static ActionScope GetScope(ToolRun run)
+    {
+        var guest = run.Targets.FirstOrDefault(t => t.State.Target.Kind is Kind.Guest)?.State;
+        return new(guest?.Node ?? run.Targets.Select(t => t.State.Node).FirstOrDefault(), ParseVmid(guest?.Target.Id));
+    }
+
+    private static int? ParseVmid(string? id) =>
+        int.TryParse(id, NumberStyles.None, CultureInfo.InvariantCulture, out var vmid) ? vmid : null;
+
+    private async Task StopAsync(ProxmoxClient client, Upid upid)
+    {
+        using var timeout = new CancellationTokenSource(StopTimeout, time);
+        try
+        {
+            await client.StopTaskAsync(upid, timeout.Token);
+        }
+        catch (Exception e) when (e is ProxmoxException or OperationCanceledException)
+        {
+            throw new OutcomeUnknownException(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"Requested a stop of task {upid}, but it is unknown whether it stopped: {e.Message}"
+                ),
+                e
+            );
+        }
+    }
+}

@@ -1,0 +1,213 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.State;
+using Snapshot = Jarvis.Proxmox.Wire.Snapshot;
+
+namespace Jarvis.Server.Operations.Snapshots;
+
+/// <summary>Tools that create, roll back and delete guest snapshots.</summary>
+internal sealed class SnapshotTools(TargetResolver resolver, ProxmoxTaskRunner taskRunner)
+{
+    private const int Hour = 3600;
+
+    [
+        Tool(Tier.Yellow, Outside = true, TimeoutSeconds = Hour, Plan = nameof(PlanCreateAsync)),
+        Description("Creates a snapshot of a guest for a later rollback.")
+    ]
+    public Task<TaskReport> CreateSnapshotAsync(
+        [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest,
+        SnapshotName name,
+        ToolRun run,
+        [MaxLength(500)] string? description = null,
+        [Description("include the RAM of a running VM")] bool withMemory = false,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var handle = resolver.GetGuest(guest, cluster);
+        return taskRunner.RunAsync(
+            handle,
+            $"Creating a snapshot of {handle.DisplayName}",
+            token =>
+                handle.Client.CreateSnapshotAsync(
+                    handle.Guest.Node,
+                    handle.Type,
+                    handle.Vmid,
+                    name.Value,
+                    description,
+                    withMemory,
+                    token
+                ),
+            run,
+            cancellationToken
+        );
+    }
+
+    [
+        Tool(Tier.Red, Outside = true, TimeoutSeconds = Hour, Plan = nameof(PlanRollbackAsync)),
+        Description("Rolls a guest back to a snapshot. All changes since then are lost.")
+    ]
+    public async Task<TaskReport> RollbackSnapshotAsync(
+        [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
+        SnapshotName name,
+        ToolRun run,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var handle = resolver.GetGuest(guest, cluster);
+        var wasRunning = handle.Guest.Status is GuestStatus.Running or GuestStatus.Paused;
+        var report = await taskRunner.RunAsync(
+            handle,
+            $"Rolling back {handle.DisplayName} to {name}",
+            token =>
+                handle.Client.RollBackSnapshotAsync(
+                    handle.Guest.Node,
+                    handle.Type,
+                    handle.Vmid,
+                    name.Value,
+                    start: wasRunning,
+                    token
+                ),
+            run,
+            cancellationToken
+        );
+        if (wasRunning)
+        {
+            await taskRunner.WaitForRestartAsync(
+                handle,
+                $"Rolled back {handle.DisplayName} to {name}",
+                Jarvis.Proxmox.Upid.Parse(report.Upid!),
+                run,
+                cancellationToken
+            );
+        }
+
+        return report;
+    }
+
+    [
+        Tool(Tier.Red, Outside = true, TimeoutSeconds = Hour, Plan = nameof(PlanDeleteAsync)),
+        Description("Deletes a snapshot of a guest. The guest itself is unchanged.")
+    ]
+    public Task<TaskReport> DeleteSnapshotAsync(
+        [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
+        SnapshotName name,
+        ToolRun run,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var handle = resolver.GetGuest(guest, cluster);
+        return taskRunner.RunAsync(
+            handle,
+            $"Deleting snapshot {name} of {handle.DisplayName}",
+            token => handle.Client.DeleteSnapshotAsync(handle.Guest.Node, handle.Type, handle.Vmid, name.Value, token),
+            run,
+            cancellationToken
+        );
+    }
+
+    private async Task<Plan> PlanCreateAsync(
+        GuestRef guest,
+        SnapshotName name,
+        bool withMemory,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var (handle, snapshots) = await ReadSnapshotsAsync(guest, cluster, cancellationToken);
+        if (snapshots.Any(r => r.Name == name.Value))
+        {
+            throw new WrongStateException($"{handle.DisplayName} already has a snapshot named {name}.");
+        }
+
+        if (SnapshotRules.IsReservedName(handle.Type, name.Value))
+        {
+            throw new WrongStateException(
+                $"Cannot create a snapshot of {handle.DisplayName}: Proxmox reserves the name {name}. Choose another name."
+            );
+        }
+
+        var savesMemory = withMemory && handle.Guest.Status is GuestStatus.Running or GuestStatus.Paused;
+        await SnapshotRules.CheckCreateAsync(handle, savesMemory, cancellationToken);
+        return new()
+        {
+            Summary = $"Create snapshot {name} of {handle.DisplayName}{(withMemory ? ", including RAM" : "")}.",
+            Changes = [new("snapshots", $"{snapshots.Count}", $"{snapshots.Count + 1}")],
+            Undo = $"delete the snapshot {name}",
+        };
+    }
+
+    private async Task<Plan> PlanRollbackAsync(
+        GuestRef guest,
+        SnapshotName name,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var (handle, snapshots) = await ReadSnapshotsAsync(guest, cluster, cancellationToken);
+        var snapshot = GetSnapshot(handle, snapshots, name);
+        await SnapshotRules.CheckRollbackAsync(handle, snapshot, snapshots, cancellationToken);
+        var createdAt = snapshot.SnapTime is > 0 and < 253_402_300_800
+            ? DateTimeOffset
+                .FromUnixTimeSeconds(snapshot.SnapTime.Value)
+                .ToString("u", System.Globalization.CultureInfo.InvariantCulture)
+            : "an unknown time";
+        return new()
+        {
+            Summary = $"Roll back {handle.DisplayName} to snapshot {name} from {createdAt}.",
+            Warnings =
+            [
+                "All data written to the guest's disks since then will be lost.",
+                .. handle.Guest.Status is GuestStatus.Running or GuestStatus.Paused
+                    ? (string[])["The guest will be stopped, and started again after the rollback."]
+                    : [],
+                .. snapshot.VmState is true && handle.Guest.Status is not (GuestStatus.Running or GuestStatus.Paused)
+                    ? (string[])["The snapshot includes RAM, so the rollback will start the VM."]
+                    : [],
+            ],
+        };
+    }
+
+    private async Task<Plan> PlanDeleteAsync(
+        GuestRef guest,
+        SnapshotName name,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var (handle, snapshots) = await ReadSnapshotsAsync(guest, cluster, cancellationToken);
+        GetSnapshot(handle, snapshots, name);
+        return new()
+        {
+            Summary = $"Delete snapshot {name} of {handle.DisplayName}.",
+            Changes = [new("snapshots", $"{snapshots.Count}", $"{snapshots.Count - 1}")],
+            Warnings = ["A deleted snapshot cannot be recovered."],
+        };
+    }
+
+    private async Task<(GuestHandle To, IReadOnlyList<Snapshot> Rows)> ReadSnapshotsAsync(
+        GuestRef guest,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var handle = resolver.GetGuest(guest, cluster);
+        await TargetResolver.RequireUnlockedAsync(handle, cancellationToken);
+        var snapshots = await handle.Client.GetSnapshotsAsync(
+            handle.Guest.Node,
+            handle.Type,
+            handle.Vmid,
+            cancellationToken
+        );
+        return (handle, [.. snapshots.Where(r => r.Name != "current")]);
+    }
+
+    private static Snapshot GetSnapshot(GuestHandle handle, IReadOnlyList<Snapshot> snapshots, SnapshotName name) =>
+        snapshots.FirstOrDefault(r => r.Name == name.Value)
+        ?? throw new WrongStateException(
+            $"{handle.DisplayName} has no snapshot {name}. Available: {(snapshots.Count == 0 ? "none" : string.Join(", ", snapshots.Select(r => r.Name)))}."
+        );
+}

@@ -1,0 +1,98 @@
+namespace Jarvis.Server.Platform.Configuration;
+
+/// <summary>Finds keys and environment variables that look like settings but have no effect.</summary>
+internal sealed class UnknownSettings(SettingsCatalog catalog)
+{
+    private const int MaxWarnings = 100;
+    private const string PasswordFileVariable = "JARVIS_ADMIN_PASSWORD_FILE";
+
+    private static readonly string[] Variables =
+    [
+        ConfigurationLoader.FileVariable,
+        ConfigurationLoader.LauncherVariable,
+        PasswordFileVariable,
+    ];
+
+    // Read by ASP.NET Core or by the loader, not by an options class.
+    private static readonly string[] OtherSections =
+    [
+        "Logging",
+        "Kestrel",
+        "AllowedHosts",
+        "environment",
+        "webroot",
+        PasswordFileVariable,
+    ];
+
+    /// <param name="configuration">The merged configuration. It includes unrelated variables, so only Jarvis's sections are checked.</param>
+    /// <param name="variables">The names of all environment variables.</param>
+    /// <param name="declared">The settings from files and flags, all of which are meant for Jarvis.</param>
+    public IReadOnlyList<string> Find(
+        IConfiguration configuration,
+        IReadOnlyList<string> variables,
+        IEnumerable<Setting> declared
+    )
+    {
+        var merged = configuration
+            .AsEnumerable()
+            .Where(pair => pair.Value is not null && pair.Key.Contains(':', StringComparison.Ordinal))
+            .Where(pair => catalog.HasSection(pair.Key.Split(':')[0]))
+            .Select(pair => (pair.Key, Origin: ""));
+        var prefixed = variables.Select(ConfigurationLoader.KeyOfVariable).OfType<string>();
+        var keys = declared
+            .Select(setting => (setting.Key, Origin: $" ({setting.Origin})"))
+            .Concat(merged)
+            .Concat(prefixed.Select(key => (Key: key, Origin: "")))
+            .Where(entry => catalog.Find(entry.Key) is null && !IsReadElsewhere(entry.Key))
+            .DistinctBy(entry => WithoutIndex(entry.Key), StringComparer.OrdinalIgnoreCase)
+            .OrderBy(entry => entry.Key, StringComparer.OrdinalIgnoreCase)
+            .Select(entry => Describe(entry.Key, catalog.Suggest(entry.Key)) + entry.Origin);
+        var misspelt = variables.Order(StringComparer.Ordinal).Select(DescribeVariable).OfType<string>();
+        return [.. keys.Concat(misspelt).Take(MaxWarnings)];
+    }
+
+    private static bool IsReadElsewhere(string key) =>
+        OtherSections.Contains(key.Split(':')[0], StringComparer.OrdinalIgnoreCase)
+        || key.StartsWith("OTEL_", StringComparison.OrdinalIgnoreCase);
+
+    private static string WithoutIndex(string key) =>
+        key.LastIndexOf(':') is var colon and > 0 && key[(colon + 1)..].All(char.IsAsciiDigit) ? key[..colon] : key;
+
+    private static string Describe(string name, string? suggestion)
+    {
+        var printable = string.Concat(name.Take(200).Select(c => char.IsControl(c) ? '?' : c));
+        return suggestion is null
+            ? $"{printable} is not a setting; see docs/configuration.md."
+            : $"{printable} is not a setting; did you mean {suggestion}?";
+    }
+
+    // Clients and scripts have variables of their own, such as JARVIS_TOKEN, so the prefix alone is not enough.
+    private string? DescribeVariable(string name)
+    {
+        if (
+            ConfigurationLoader.KeyOfVariable(name) is not null
+            || Variables.Contains(name, StringComparer.OrdinalIgnoreCase)
+            || name.Split(['_', '.'], StringSplitOptions.RemoveEmptyEntries) is not [var prefix, var section, ..]
+            || SettingsCatalog.Distance(prefix, "jarvis") > 2
+        )
+        {
+            return null;
+        }
+
+        var variable = Variables.FirstOrDefault(v =>
+            SettingsCatalog.Distance(v, name) <= 2 || SettingsCatalog.Distance(v + "_FILE", name) == 0
+        );
+        if (variable is not null || name.StartsWith("JARVIS_ADMIN_", StringComparison.OrdinalIgnoreCase))
+        {
+            return Describe(name, variable ?? PasswordFileVariable);
+        }
+
+        if (catalog.Suggest(name[prefix.Length..]) is { } key)
+        {
+            var spelling = key.Replace(":", "__", StringComparison.Ordinal).Replace('*', '0');
+            return Describe(name, ConfigurationLoader.VariablePrefix + spelling);
+        }
+
+        return catalog.HasSection(section) ? Describe(name, null) : null;
+    }
+}

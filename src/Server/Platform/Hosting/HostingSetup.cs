@@ -1,0 +1,217 @@
+using System.Net.Sockets;
+using System.Reflection;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Jarvis.Server.Platform.Configuration;
+using Jarvis.Server.Platform.Http;
+using Jarvis.Server.Platform.Telemetry;
+using Jarvis.Server.Platform.Tls;
+using Microsoft.Extensions.Configuration.CommandLine;
+using Microsoft.Extensions.Configuration.EnvironmentVariables;
+using Microsoft.Extensions.DependencyInjection.Extensions;
+using Microsoft.Extensions.Options;
+
+namespace Jarvis.Server.Platform.Hosting;
+
+/// <summary>
+/// Sets up the infrastructure that all features share: configuration, listeners, error responses, security headers,
+/// rate limits, health checks, telemetry and the web app.
+/// </summary>
+public static class HostingSetup
+{
+    internal const int ConfigurationError = 78;
+    internal const int Unavailable = 69;
+
+    /// <summary>Creates a builder with the configuration of <see cref="ConfigurationLoader"/>.</summary>
+    /// <exception cref="ConfigurationException">A configuration file is missing, unreadable or invalid.</exception>
+    public static WebApplicationBuilder CreateBuilder(string[] args)
+    {
+        var builder = CreateSlimBuilder(args);
+        var loaded = ConfigurationLoader.ForThisProcess().Load(args, builder.Environment.EnvironmentName);
+
+        // The loader has read these sources too. Left in place, their raw list items would show through.
+        var hostSources = builder
+            .Configuration.Sources.Where(source =>
+                source
+                    is not (
+                        FileConfigurationSource
+                        or CommandLineConfigurationSource
+                        or EnvironmentVariablesConfigurationSource { Prefix: null or "" }
+                    )
+            )
+            .ToList();
+        builder.Configuration.Sources.Clear();
+        hostSources.ForEach(builder.Configuration.Sources.Add);
+        builder.Configuration.AddInMemoryCollection(loaded.Values);
+        builder.Services.AddSingleton(loaded);
+        return builder;
+    }
+
+    private static WebApplicationBuilder CreateSlimBuilder(string[] args)
+    {
+        try
+        {
+            return WebApplication.CreateSlimBuilder(
+                new WebApplicationOptions
+                {
+                    Args = ["--hostBuilder:reloadConfigOnChange=false", .. args],
+                    ContentRootPath = AppContext.BaseDirectory,
+                }
+            );
+        }
+        catch (Exception e) when (e is InvalidDataException or IOException or UnauthorizedAccessException)
+        {
+            // The framework always parses these files. Reading them again throws an error with the line and cause.
+            foreach (var file in Directory.EnumerateFiles(AppContext.BaseDirectory, "appsettings*.json"))
+            {
+                _ = ConfigurationFile.Read(file);
+            }
+
+            throw new ConfigurationException($"{e.Message} Save it as UTF-8 JSON without duplicate keys.", e);
+        }
+    }
+
+    /// <summary>Returns what <see cref="CreateBuilder"/> loaded, or null for a builder that was created differently.</summary>
+    internal static LoadedConfiguration? GetLoadedConfiguration(this WebApplicationBuilder builder) =>
+        builder.Services.FirstOrDefault(s => s.ServiceType == typeof(LoadedConfiguration))?.ImplementationInstance
+        as LoadedConfiguration;
+
+    /// <summary>Validates the settings. Errors prevent the start, warnings do not.</summary>
+    internal static (IReadOnlyList<string> Errors, IReadOnlyList<string> Warnings) CheckSettings(
+        this WebApplicationBuilder builder
+    )
+    {
+        var validator = new SettingsValidator(builder.Configuration, Assembly.GetExecutingAssembly());
+        var loaded = builder.GetLoadedConfiguration();
+        IReadOnlyList<string> warnings = loaded is null
+            ? validator.FindUnknownSettings([])
+            : [.. validator.FindUnknownSettings(loaded.Variables, loaded.Declared), .. loaded.Warnings];
+        return (validator.GetErrors(), warnings);
+    }
+
+    /// <summary>
+    /// A builder for a server inside another command. It reads only the given settings, not <c>appsettings.json</c> or the
+    /// environment. It writes no log and leaves signals such as Ctrl+C to that command.
+    /// </summary>
+    internal static WebApplicationBuilder CreateIsolatedBuilder(IEnumerable<KeyValuePair<string, string?>> settings)
+    {
+        var builder = WebApplication.CreateSlimBuilder(
+            new WebApplicationOptions
+            {
+                ContentRootPath = AppContext.BaseDirectory,
+                EnvironmentName = Environments.Production,
+            }
+        );
+        builder.Configuration.Sources.Clear();
+        builder.Configuration.AddInMemoryCollection(settings);
+        builder.Logging.ClearProviders();
+        builder.Services.AddSingleton<IHostLifetime, PassiveLifetime>();
+        return builder;
+    }
+
+    /// <summary>
+    /// Validates the configuration and writes each warning and error on its own line. Returns false if there are
+    /// errors.
+    /// </summary>
+    public static bool TryConfigure(this WebApplicationBuilder builder, TextWriter output)
+    {
+        var (errors, warnings) = builder.CheckSettings();
+        builder.Services.AddSingleton(new SettingsWarnings(warnings));
+        foreach (var warning in warnings)
+        {
+            output.WriteLine($"warning: {warning}");
+        }
+
+        if (errors.Count == 0)
+        {
+            return true;
+        }
+
+        output.WriteLine("The configuration is invalid:");
+        foreach (var error in errors)
+        {
+            output.WriteLine($"  {error}");
+        }
+
+        return false;
+    }
+
+    public static WebApplicationBuilder AddHosting(this WebApplicationBuilder builder)
+    {
+        var services = builder.Services;
+        services.TryAddSingleton(TimeProvider.System);
+        services.AddOptions<ServerOptions>().BindConfiguration("Server");
+        services.AddOptions<TlsOptions>().BindConfiguration("Tls");
+        services.AddOptions<WebOptions>().BindConfiguration("Web");
+        services.ConfigureHttpJsonOptions(o =>
+        {
+            o.SerializerOptions.NumberHandling = JsonNumberHandling.Strict;
+            o.SerializerOptions.Converters.Add(
+                new JsonStringEnumConverter(JsonNamingPolicy.CamelCase, allowIntegerValues: false)
+            );
+            o.SerializerOptions.TypeInfoResolverChain.Insert(0, HealthJson.Default);
+        });
+        services.AddValidation();
+        services.AddHealthChecks();
+        services.AddSingleton<WebAppFileServer>();
+        return builder.AddListener().AddProblems().AddRateLimits().AddTelemetry().AddApiDescription();
+    }
+
+    /// <summary>Adds the middleware pipeline. Call it before the features map their endpoints.</summary>
+    public static WebApplication UseHosting(this WebApplication app)
+    {
+        app.UseSecurityHeaders();
+        app.UseProblems();
+        app.UseKnownProxies();
+        app.UseHostAndOriginCheck();
+        app.UseRouting();
+        WebAppFileServer.Use(app);
+        app.UseAuthentication();
+        app.UseRateLimits();
+        app.UseAuthorization();
+        return app;
+    }
+
+    public static WebApplication MapHosting(this WebApplication app)
+    {
+        HealthApi.Map(app);
+        TelemetrySetup.Map(app);
+        OpenApiSetup.Map(app);
+        return app;
+    }
+
+    /// <summary>
+    /// Runs the server and returns its exit code. Errors that an operator can fix are printed as one line, without a
+    /// stack trace.
+    /// </summary>
+    public static async Task<int> RunUntilExitAsync(this WebApplication app, TextWriter output)
+    {
+        try
+        {
+            await app.RunAsync();
+            return 0;
+        }
+        catch (OptionsValidationException e)
+        {
+            foreach (var failure in e.Failures)
+            {
+                await output.WriteLineAsync($"The configuration is invalid: {failure}");
+            }
+
+            return ConfigurationError;
+        }
+        catch (IOException e) when (e.InnerException is Microsoft.AspNetCore.Connections.AddressInUseException)
+        {
+            await output.WriteLineAsync($"{e.Message} Choose another port with Server:Port (--Server:Port N).");
+            return Unavailable;
+        }
+        catch (SocketException e)
+        {
+            await output.WriteLineAsync(
+                $"Cannot listen on Server:Address and Server:Port: {e.Message}. "
+                    + $"Use an address of this machine and a port above 1023."
+            );
+            return Unavailable;
+        }
+    }
+}

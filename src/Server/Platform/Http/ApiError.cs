@@ -1,0 +1,39 @@
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Jarvis.Server.Platform.Http;
+
+/// <summary>
+/// An API error: the HTTP status, a stable error code, a message with the cause and next step, and optional shell
+/// commands that fix the problem.
+/// </summary>
+internal sealed record ApiError(int Status, string Code, string Detail, IReadOnlyList<string>? FixCommands = null)
+{
+    public static ApiError Unprocessable(string code, string detail) =>
+        new(StatusCodes.Status422UnprocessableEntity, code, detail);
+
+    public static ApiError Conflict(string code, string detail) => new(StatusCodes.Status409Conflict, code, detail);
+
+    public static ApiError NotFound(string code, string detail) => new(StatusCodes.Status404NotFound, code, detail);
+
+    public static ApiError BadRequest(string code, string detail) => new(StatusCodes.Status400BadRequest, code, detail);
+
+    public ProblemHttpResult ToProblem()
+    {
+        var extensions = new Dictionary<string, object?> { ["code"] = Code };
+        if (FixCommands is not null)
+        {
+            extensions["cure"] = FixCommands;
+        }
+
+        return TypedResults.Problem(Detail, statusCode: Status, extensions: extensions);
+    }
+}
+
+/// <summary>Either a value or an API error.</summary>
+internal readonly record struct ApiResult<T>(T? Value, ApiError? Error)
+    where T : class
+{
+    public static implicit operator ApiResult<T>(T value) => new(value, null);
+
+    public static implicit operator ApiResult<T>(ApiError error) => new(null, error);
+}

@@ -1,0 +1,58 @@
+using Scalar.AspNetCore;
+
+namespace Jarvis.Server.Platform.Http;
+
+/// <summary>
+/// Serves the OpenAPI document at <c>/openapi/v1.json</c> and the API reference at <c>/docs</c>, without external
+/// resources. Scalar's default page has an inline script that the Content Security Policy blocks, so this page loads
+/// the script from a file.
+/// </summary>
+internal static class OpenApiSetup
+{
+    private const string DocsPage = """
+        <!doctype html>
+        <html lang="en">
+        <head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1"><title>Jarvis API</title></head>
+        <body><div id="app"></div><script src="/docs/scalar.js"></script><script src="/docs/start.js"></script></body>
+        </html>
+        """;
+
+    private const string StartScript = """
+        Scalar.createApiReference('#app', {
+          url: '/openapi/v1.json',
+          withDefaultFonts: false,
+          telemetry: false,
+          hideClientButton: true,
+          agent: { disabled: true },
+          mcp: { disabled: true },
+          showDeveloperTools: 'never',
+          darkMode: true,
+        });
+        """;
+
+    public static WebApplicationBuilder AddApiDescription(this WebApplicationBuilder builder)
+    {
+        builder.Services.AddOpenApi("v1", o => o.AddDocumentTransformer(
+                (document, _, _) =>
+                {
+                    document.Info.Title = "Jarvis";
+                    document.Info.Version = typeof(OpenApiSetup).Assembly.GetName().Version!.ToString(3);
+                    document.Servers = [];
+                    return Task.CompletedTask;
+                }
+            ));
+        return builder;
+    }
+
+    public static void Map(WebApplication app)
+    {
+        app.MapOpenApi("/openapi/{documentName}.json").AllowAnonymous();
+        app.MapGet("/docs", () => TypedResults.Text(DocsPage, "text/html; charset=utf-8"))
+            .AllowAnonymous()
+            .ExcludeFromDescription();
+        app.MapGet("/docs/start.js", () => TypedResults.Text(StartScript, "text/javascript; charset=utf-8"))
+            .AllowAnonymous()
+            .ExcludeFromDescription();
+        app.MapScalarApiReference("/docs").AllowAnonymous();
+    }
+}

@@ -1,0 +1,40 @@
+using System.Net;
+
+namespace Jarvis.Server.Platform.Inputs;
+
+/// <summary>
+/// Validates the addresses of external services that an administrator enters. Private addresses are allowed, because
+/// self-hosted services use them.
+/// </summary>
+internal static class ExternalAddress
+{
+    private static readonly IPNetwork[] PrivateNetworks =
+    [
+        .. new[] { "127.0.0.0/8", "10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "::1/128", "fc00::/7" }.Select(
+            IPNetwork.Parse
+        ),
+    ];
+
+    /// <summary>Returns the validation error of an HTTP URL, or null if it is valid.</summary>
+    public static string? GetError(string text, bool sendsSecret) =>
+        !Uri.TryCreate(text, UriKind.Absolute, out var address)
+        || address.Scheme is not ("https" or "http")
+        || address.UserInfo.Length > 0
+        || address.Fragment.Length > 0
+            ? "The address must begin with https:// or http:// and must not contain a user name or password."
+        : sendsSecret && address.Scheme is "http" && !IsPrivateHost(address.Host)
+            ? "The address must begin with https://, because a secret is sent to it. "
+                + "http:// is only allowed on a private network."
+        : null;
+
+    /// <summary>
+    /// Whether the host is this machine or on a private network. Only such hosts may receive a password unencrypted.
+    /// </summary>
+    public static bool IsPrivateHost(string host) =>
+        IPAddress.TryParse(host.Trim('[', ']'), out var address)
+            ? Array.Exists(PrivateNetworks, n => n.Contains(address))
+            : !host.Contains('.', StringComparison.Ordinal)
+                || Array.Exists([".local", ".lan", ".internal", ".home.arpa"], e =>
+                    host.EndsWith(e, StringComparison.OrdinalIgnoreCase)
+                );
+}

@@ -1,0 +1,100 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+
+namespace Jarvis.Server.Platform.Persistence;
+
+/// <summary>The first entry of a backup archive: its contents and the version that created it.</summary>
+/// <param name="Format">The archive format version. Other versions are rejected.</param>
+/// <param name="Product">The version of Jarvis.</param>
+/// <param name="MadeAt">When the backup started.</param>
+/// <param name="Files">All files, in archive order.</param>
+/// <param name="Tables">The schema version of each feature, by database file.</param>
+public sealed record BackupManifest(
+    int Format,
+    string Product,
+    DateTimeOffset MadeAt,
+    IReadOnlyList<BackupManifestEntry> Files,
+    IReadOnlyDictionary<string, IReadOnlyDictionary<string, long>> Tables
+)
+{
+    public const int CurrentFormat = 1;
+    public const string Name = "manifest.json";
+
+    public byte[] ToBytes() => JsonSerializer.SerializeToUtf8Bytes(this, BackupJson.Default.BackupManifest);
+
+    /// <exception cref="BackupException">The manifest is invalid or has another format version.</exception>
+    public static BackupManifest Parse(ReadOnlySpan<byte> json)
+    {
+        BackupManifest? manifest;
+        try
+        {
+            manifest = JsonSerializer.Deserialize(json, BackupJson.Default.BackupManifest);
+        }
+        catch (JsonException e)
+        {
+            throw new BackupException($"the backup's manifest cannot be read: {e.Message}");
+        }
+
+        if (manifest is not { Files: not null, Tables: not null })
+        {
+            throw new BackupException("the backup's manifest is empty.");
+        }
+
+        if (manifest.Format != CurrentFormat)
+        {
+            throw new BackupException(
+                $"the backup has format {manifest.Format}, but this release reads format {CurrentFormat}. "
+                    + $"Use the version that created it ({manifest.Product})."
+            );
+        }
+
+        foreach (var file in manifest.Files)
+        {
+            file.ThrowIfUnsafe();
+        }
+
+        if (manifest.Files.DistinctBy(f => f.Path, StringComparer.Ordinal).Count() != manifest.Files.Count)
+        {
+            throw new BackupException("the backup's manifest lists a file twice.");
+        }
+
+        return manifest;
+    }
+}
+
+/// <summary>A file in a backup.</summary>
+/// <param name="Path">The relative path, with forward slashes.</param>
+/// <param name="Bytes">The file size.</param>
+/// <param name="Sha256">The hash in lower-case hex.</param>
+/// <param name="Mode">The permission bits in octal.</param>
+public sealed record BackupManifestEntry(string Path, long Bytes, string Sha256, string Mode)
+{
+    internal UnixFileMode Permissions => (UnixFileMode)(Convert.ToInt32(Mode, 8) & 0x1FF);
+
+    internal void ThrowIfUnsafe()
+    {
+        if (
+            string.IsNullOrEmpty(Path)
+            || Path.Length > 1000
+            || Path.StartsWith('/')
+            || Path.Contains('\\', StringComparison.Ordinal)
+            || Path.Contains('\0', StringComparison.Ordinal)
+            || Path.Split('/').Any(part => part is "" or "." or "..")
+            || Bytes < 0
+            || Mode is not { Length: 3 }
+            || Mode.Any(c => c is < '0' or > '7')
+        )
+        {
+            throw new BackupException($"the backup's manifest has an invalid entry: '{Path}'.");
+        }
+    }
+}
+
+/// <summary>
+/// A backup could not be created or restored. The message starts in lower case, because callers add a prefix.
+/// </summary>
+public sealed class BackupException(string message) : Exception(message);
+
+[JsonSourceGenerationOptions(JsonSerializerDefaults.Web, WriteIndented = true)]
+[JsonSerializable(typeof(BackupManifest))]
+internal sealed partial class BackupJson : JsonSerializerContext;

@@ -1,0 +1,307 @@
+using System.Formats.Tar;
+using System.Globalization;
+using System.IO.Compression;
+using System.IO.Enumeration;
+using System.Security.Cryptography;
+using Microsoft.Data.Sqlite;
+
+namespace Jarvis.Server.Platform.Persistence;
+
+/// <summary>Backs up the data folder to a single archive. The server may be running.</summary>
+public sealed class DataFolderBackup(DataFolder folder, TimeProvider time)
+{
+    private const string Extension = ".tar.gz";
+    private const UnixFileMode OwnerReadWrite = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+
+    /// <summary>Leaves out a damaged metrics history instead of failing.</summary>
+    internal bool SkipsDamagedHistory { get; init; }
+
+    /// <param name="target">
+    /// The archive, which must not exist. If it is a folder, a timestamped archive is created in it.
+    /// </param>
+    /// <param name="product">The version of Jarvis.</param>
+    /// <param name="cancellationToken">Cancels the backup and deletes partial files.</param>
+    /// <returns>The archive's path, its manifest, and the symbolic links that were skipped.</returns>
+    /// <exception cref="BackupException">The backup failed.</exception>
+    public async Task<(string File, BackupManifest Manifest, IReadOnlyList<string> Links)> CreateAsync(
+        string target,
+        string product,
+        CancellationToken cancellationToken
+    )
+    {
+        if (!Directory.Exists(folder.Path))
+        {
+            throw new BackupException($"the data folder {folder.Path} does not exist. Specify it with --data DIR.");
+        }
+
+        var now = time.GetUtcNow();
+        target = Path.GetFullPath(target);
+        if (Directory.Exists(target))
+        {
+            target = Path.Combine(
+                target,
+                string.Create(CultureInfo.InvariantCulture, $"jarvis-{now:yyyyMMdd-HHmmss}{Extension}")
+            );
+        }
+
+        if (File.Exists(target))
+        {
+            throw new BackupException($"{target} already exists. Specify another file, or a folder.");
+        }
+
+        if (
+            Path.GetRelativePath(folder.Path, target) is var relativePath
+            && !relativePath.StartsWith("..", StringComparison.Ordinal)
+            && relativePath != target
+            && Path.GetDirectoryName(relativePath) != UpgradeBackup.FallbackFolder
+        )
+        {
+            throw new BackupException($"{target} is inside the data folder. Specify a file outside it.");
+        }
+
+        if (!target.EndsWith(Extension, StringComparison.Ordinal))
+        {
+            throw new BackupException(
+                $"{target} is not a folder, and a file name must end in {Extension}. "
+                    + $"Create the folder, or change the file name."
+            );
+        }
+
+        if (!Directory.Exists(Path.GetDirectoryName(target)))
+        {
+            throw new BackupException(
+                $"the folder {Path.GetDirectoryName(target)} does not exist. Create it, or specify another."
+            );
+        }
+
+        var tempFile = $"{target}.{Guid.NewGuid():N}";
+        var stagingFolder = $"{tempFile}.d";
+        try
+        {
+            CreatePrivateFolder(stagingFolder);
+            var (files, tables) = await CopyAsync(stagingFolder, cancellationToken);
+            if (files.Count == 0)
+            {
+                throw new BackupException($"{folder.Path} is empty. Specify the data folder with --data DIR.");
+            }
+
+            var manifest = new BackupManifest(BackupManifest.CurrentFormat, product, now, files, tables);
+            await WriteAsync(tempFile, stagingFolder, manifest, cancellationToken);
+            File.Move(tempFile, target, overwrite: false);
+            return (target, manifest, [.. ListEntries(links: true).Select(folder.File)]);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or SqliteException)
+        {
+            throw new BackupException($"{e.Message}");
+        }
+        finally
+        {
+            File.Delete(tempFile);
+            if (Directory.Exists(stagingFolder))
+            {
+                Directory.Delete(stagingFolder, recursive: true);
+            }
+        }
+    }
+
+    // Creates each level separately, because .NET applies the mode only to the last one.
+    internal static void CreatePrivateFolder(string path)
+    {
+        if (Directory.Exists(path))
+        {
+            return;
+        }
+
+        if (Path.GetDirectoryName(path) is { Length: > 0 } parent)
+        {
+            CreatePrivateFolder(parent);
+        }
+
+        if (OperatingSystem.IsWindows())
+        {
+            Directory.CreateDirectory(path);
+        }
+        else
+        {
+            Directory.CreateDirectory(path, OwnerReadWrite | UnixFileMode.UserExecute);
+        }
+    }
+
+    // jarvis.db and its related files are copied under the change lock, so that they are consistent. The other
+    // databases are independent and may be large, so they are copied after the lock is released.
+    private async Task<StagedFiles> CopyAsync(string stagingFolder, CancellationToken cancellationToken)
+    {
+        var staged = new StagedFiles([], new(StringComparer.Ordinal));
+        var deferred = new List<string>();
+        using (await folder.LockForBackupAsync(cancellationToken))
+        {
+            foreach (var path in ListEntries(links: false).Where(p => !DataFolder.IsLockFile(p) && !IsTransient(p)))
+            {
+                Copy(path, path == AppDb.Name ? null : deferred);
+            }
+        }
+
+        foreach (var path in deferred)
+        {
+            Copy(path, null);
+        }
+
+        staged.Files.Sort((a, b) => string.CompareOrdinal(a.Path, b.Path));
+        return staged;
+
+        void Copy(string path, List<string>? deferTo)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            try
+            {
+                if (deferTo is not null && DatabaseInspector.IsDatabase(folder.File(path)))
+                {
+                    deferTo.Add(path);
+                }
+                else
+                {
+                    staged.Files.Add(StageFile(path, stagingFolder, staged.Tables));
+                }
+            }
+            catch (Exception e) when (e is FileNotFoundException or DirectoryNotFoundException)
+            {
+                // A temporary file that was renamed or deleted in the meantime.
+            }
+            catch (Exception e)
+                when (e is BackupException or SqliteException && SkipsDamagedHistory && path == DataFiles.History)
+            {
+                // The caller detects this from the manifest, which does not list the file.
+            }
+        }
+    }
+
+    private BackupManifestEntry StageFile(
+        string path,
+        string stagingFolder,
+        SortedDictionary<string, IReadOnlyDictionary<string, long>> tables
+    )
+    {
+        var (file, copy) = (folder.File(path), Path.Combine(stagingFolder, path));
+        CreatePrivateFolder(Path.GetDirectoryName(copy)!);
+        if (!DatabaseInspector.IsDatabase(file))
+        {
+            CopyPlain(file, copy);
+        }
+        else
+        {
+            DatabaseInspector.Copy(file, copy);
+            if (DatabaseInspector.FindDamage(copy) is { } damage)
+            {
+                throw new BackupException(
+                    $"{file} is damaged ({damage}). Run 'jarvis doctor' for details. Nothing was written."
+                );
+            }
+
+            tables[path] = DatabaseInspector.ReadVersions(copy);
+        }
+
+        using var stream = File.OpenRead(copy);
+        var mode = OperatingSystem.IsWindows() ? OwnerReadWrite : File.GetUnixFileMode(file);
+        return new(
+            path,
+            stream.Length,
+            Convert.ToHexStringLower(SHA256.HashData(stream)),
+            Convert.ToString((int)mode & 0x1FF, 8).PadLeft(3, '0')
+        );
+    }
+
+    /// <summary>
+    /// Lists either the files or the symbolic links, as sorted relative paths. Links are not followed.
+    /// </summary>
+    private IEnumerable<string> ListEntries(bool links) =>
+        new FileSystemEnumerable<string>(
+            folder.Path,
+            (ref FileSystemEntry entry) =>
+                Path.GetRelativePath(folder.Path, entry.ToFullPath()).Replace(Path.DirectorySeparatorChar, '/'),
+            new()
+            {
+                RecurseSubdirectories = true,
+                AttributesToSkip = 0,
+                IgnoreInaccessible = false,
+            }
+        )
+        {
+            ShouldIncludePredicate = (ref FileSystemEntry entry) =>
+                IsLink(ref entry) == links && (links || !entry.IsDirectory),
+            ShouldRecursePredicate = (ref FileSystemEntry entry) =>
+                !IsLink(ref entry) && entry.FileName is not DataFiles.LostAndFound,
+        }.Order(StringComparer.Ordinal);
+
+    private static bool IsLink(ref FileSystemEntry entry) => entry.Attributes.HasFlag(FileAttributes.ReparsePoint);
+
+    // The demo recreates its keys and pipes at each start, and reading a pipe would block forever. Cached speech can be
+    // synthesized again.
+    private static bool IsTransient(string path) =>
+        path.StartsWith("demo/ssh/", StringComparison.Ordinal)
+        || path.StartsWith("phrases/", StringComparison.Ordinal)
+        || path.StartsWith($"{UpgradeBackup.FallbackFolder}/", StringComparison.Ordinal)
+        || path.StartsWith($"{DataFiles.Quarantine}/", StringComparison.Ordinal)
+        || path == UpgradeBackup.Marker
+        || path.EndsWith("-wal", StringComparison.Ordinal)
+        || path.EndsWith("-shm", StringComparison.Ordinal)
+        || path.EndsWith("-journal", StringComparison.Ordinal)
+        || path.EndsWith(".new", StringComparison.Ordinal)
+        || path.EndsWith(".cache", StringComparison.Ordinal);
+
+    private static void CopyPlain(string from, string to)
+    {
+        using var source = new FileStream(from, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
+        using var target = new FileStream(to, FileMode.CreateNew, FileAccess.Write);
+        source.CopyTo(target);
+    }
+
+    private static async Task WriteAsync(
+        string tempFile,
+        string stagingFolder,
+        BackupManifest manifest,
+        CancellationToken cancellationToken
+    )
+    {
+        var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
+        if (!OperatingSystem.IsWindows())
+        {
+            options.UnixCreateMode = OwnerReadWrite;
+        }
+
+        await using var file = new FileStream(tempFile, options);
+        await using (var gzip = new GZipStream(file, CompressionLevel.Optimal, leaveOpen: true))
+        await using (var tar = new TarWriter(gzip, TarEntryFormat.Pax))
+        {
+            using var manifestStream = new MemoryStream(manifest.ToBytes());
+            await tar.WriteEntryAsync(
+                new PaxTarEntry(TarEntryType.RegularFile, BackupManifest.Name)
+                {
+                    DataStream = manifestStream,
+                    Mode = OwnerReadWrite,
+                    ModificationTime = manifest.MadeAt,
+                },
+                cancellationToken
+            );
+            foreach (var backupFile in manifest.Files)
+            {
+                await using var data = File.OpenRead(Path.Combine(stagingFolder, backupFile.Path));
+                await tar.WriteEntryAsync(
+                    new PaxTarEntry(TarEntryType.RegularFile, $"data/{backupFile.Path}")
+                    {
+                        DataStream = data,
+                        Mode = backupFile.Permissions,
+                        ModificationTime = manifest.MadeAt,
+                    },
+                    cancellationToken
+                );
+            }
+        }
+
+        file.Flush(flushToDisk: true);
+    }
+
+    private sealed record StagedFiles(
+        List<BackupManifestEntry> Files,
+        SortedDictionary<string, IReadOnlyDictionary<string, long>> Tables
+    );
+}

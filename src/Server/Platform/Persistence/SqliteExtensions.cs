@@ -1,0 +1,38 @@
+using Microsoft.Data.Sqlite;
+
+namespace Jarvis.Server.Platform.Persistence;
+
+/// <summary>Helpers for SQL statements with positional parameters ($0, $1 and so on).</summary>
+internal static class SqliteExtensions
+{
+    public static SqliteCommand Command(
+        this SqliteConnection connection,
+        string sql,
+        params ReadOnlySpan<object?> values
+    )
+    {
+        var command = connection.CreateCommand();
+        command.CommandText = sql;
+        for (var i = 0; i < values.Length; i++)
+        {
+            if (sql.Contains($"${i}", StringComparison.Ordinal))
+            {
+                command.Parameters.AddWithValue($"${i}", values[i] ?? DBNull.Value);
+            }
+        }
+
+        return command;
+    }
+
+    /// <summary>
+    /// Returns a column's bytes without copying them; empty for null. Valid only until the next row is read.
+    /// </summary>
+    public static ReadOnlySpan<byte> GetSpan(this SqliteDataReader reader, int column) =>
+        SQLitePCL.raw.sqlite3_column_blob(reader.Handle, column);
+
+    public static void Run(this SqliteConnection connection, string sql, params ReadOnlySpan<object?> values)
+    {
+        using var command = connection.Command(sql, values);
+        command.ExecuteNonQuery();
+    }
+}

@@ -1,0 +1,218 @@
+using System.Globalization;
+using Microsoft.Extensions.Options;
+
+namespace Jarvis.Server.Platform.Persistence;
+
+/// <summary>The schema version that this release writes to a database other than <c>jarvis.db</c>.</summary>
+public sealed record SchemaTarget(string Database, string Owner, int Version);
+
+/// <summary>Backs up the data folder before the first migration of an upgrade. Not thread-safe: <see cref="StorageGuard"/>
+/// serializes the calls.</summary>
+public sealed partial class UpgradeBackup(
+    DataFolder folder,
+    IEnumerable<Schema> schemas,
+    IEnumerable<SchemaTarget> otherTargets,
+    IOptions<DataOptions> options,
+    TimeProvider time,
+    ILogger<UpgradeBackup> log
+)
+{
+    /// <summary>The subfolder of the data folder that is used when there is no <c>backups</c> folder beside it.</summary>
+    internal const string FallbackFolder = "upgrade-backups";
+
+    /// <summary>Exists from the backup until the last migration. Lines: archive, versions in it, target versions.</summary>
+    internal const string Marker = "upgrade-in-progress";
+
+    private const string Prefix = "jarvis-pre-upgrade-";
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromMinutes(1);
+    private readonly List<SchemaTarget> _targets =
+    [
+        .. schemas.Select(schema => new SchemaTarget(AppDb.Name, schema.Owner, schema.Steps.Count)),
+        .. otherTargets,
+    ];
+    private bool _backedUp;
+    private string? _failure;
+    private long _failedAt;
+
+    /// <exception cref="IOException">The database needs a migration and the backup failed.</exception>
+    internal void BeforeMigration(string database, IReadOnlyDictionary<string, long> versions)
+    {
+        if (_backedUp || !options.Value.BackupBeforeMigration || !NeedsMigration(database, versions))
+        {
+            return;
+        }
+
+        if (_failure is null || time.GetElapsedTime(_failedAt) >= RetryInterval)
+        {
+            try
+            {
+                var archive = CreateOrReuse();
+                _backedUp = true;
+                _failure = null;
+                LogBackedUp(archive, folder.Path);
+                return;
+            }
+            catch (Exception e) when (e is BackupException or IOException or UnauthorizedAccessException)
+            {
+                _failure = e.Message;
+                _failedAt = time.GetTimestamp();
+            }
+        }
+
+        throw new IOException(
+            $"{database} was not migrated because the pre-upgrade backup failed: {_failure.TrimEnd('.')}. "
+                + $"Fix the cause, choose another Data:BackupFolder, or set Data:BackupBeforeMigration to false; "
+                + $"see docs/recovery.md"
+        );
+    }
+
+    /// <summary>Ends the upgrade once no database needs a migration, and deletes the oldest archives.</summary>
+    internal void AfterMigration()
+    {
+        if (
+            ReadMarker() is not [var archive, _, _]
+            || DataFiles.Databases.Any(name => NeedsMigration(name, DataFiles.Inspect(folder, name).Versions))
+        )
+        {
+            return;
+        }
+
+        File.Delete(folder.File(Marker));
+        _backedUp = false;
+        if (Path.GetDirectoryName(archive) is not { } directory || !Directory.Exists(directory))
+        {
+            return;
+        }
+
+        // The new archive is kept even if the clock was wrong when it was named.
+        var expired = Directory
+            .GetFiles(directory, $"{Prefix}*.tar.gz")
+            .Where(file => file != archive)
+            .OrderDescending(StringComparer.Ordinal)
+            .Skip(options.Value.KeepUpgradeBackups - 1);
+        foreach (var file in expired)
+        {
+            File.Delete(file);
+        }
+    }
+
+    // A new database has nothing to back up, and a database of a newer release is refused without a migration.
+    private bool NeedsMigration(string database, IReadOnlyDictionary<string, long> versions)
+    {
+        var targets = _targets.Where(target => target.Database == database).ToList();
+        return versions.Count > 0
+            && targets.Exists(target => versions.GetValueOrDefault(target.Owner) < target.Version)
+            && !targets.Exists(target => versions.GetValueOrDefault(target.Owner) > target.Version);
+    }
+
+    private string CreateOrReuse()
+    {
+        var current = string.Join(
+            ' ',
+            DataFiles
+                .Databases.SelectMany(name => DataFiles.Inspect(folder, name).Versions)
+                .Select(version => $"{version.Key}={version.Value}")
+        );
+        var target = string.Join(' ', _targets.Select(schema => $"{schema.Owner}={schema.Version}"));
+        string? superseded = null;
+        if (ReadMarker() is [var earlier, var before, var after] && after == target && File.Exists(earlier))
+        {
+            // The previous release could not restore a backup of a half-migrated folder.
+            if (before != current)
+            {
+                return earlier;
+            }
+
+            superseded = earlier;
+        }
+
+        var archive = NewArchivePath(CreateBackupFolder());
+        var product = typeof(UpgradeBackup).Assembly.GetName().Version!.ToString(3);
+        // The stores open synchronously, before the server accepts requests.
+        var backup = new DataFolderBackup(folder, time) { SkipsDamagedHistory = true };
+        var (_, manifest, _) = backup.CreateAsync(archive, product, CancellationToken.None).GetAwaiter().GetResult();
+        if (File.Exists(folder.File(DataFiles.History)) && manifest.Files.All(file => file.Path != DataFiles.History))
+        {
+            LogHistorySkipped();
+        }
+
+        try
+        {
+            DataInventory.WriteLines(folder, Marker, [archive, current, target]);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            // Otherwise every retry on a read-only data folder would leave another archive.
+            File.Delete(archive);
+            throw;
+        }
+
+        if (superseded is not null && Path.GetFileName(superseded).StartsWith(Prefix, StringComparison.Ordinal))
+        {
+            File.Delete(superseded);
+        }
+
+        return archive;
+    }
+
+    private string[] ReadMarker() => File.Exists(folder.File(Marker)) ? File.ReadAllLines(folder.File(Marker)) : [];
+
+    private string NewArchivePath(string directory)
+    {
+        for (var stamp = time.GetUtcNow(); ; stamp = stamp.AddSeconds(1))
+        {
+            var name = string.Create(CultureInfo.InvariantCulture, $"{Prefix}{stamp:yyyyMMdd-HHmmss}.tar.gz");
+            var path = Path.Combine(directory, name);
+            if (!File.Exists(path))
+            {
+                return path;
+            }
+        }
+    }
+
+    private string CreateBackupFolder()
+    {
+        if (!string.IsNullOrWhiteSpace(options.Value.BackupFolder))
+        {
+            var configured = Path.TrimEndingDirectorySeparator(Path.GetFullPath(options.Value.BackupFolder.Trim()));
+            DataFolderBackup.CreatePrivateFolder(configured);
+            return configured;
+        }
+
+        // A folder next to /data would be on a container's temporary root file system.
+        if (Path.GetFileName(folder.Path) == "data" && Directory.GetParent(folder.Path) is { Parent: not null } parent)
+        {
+            var sibling = Path.Combine(parent.FullName, "backups");
+            try
+            {
+                DataFolderBackup.CreatePrivateFolder(sibling);
+                return sibling;
+            }
+            catch (Exception e) when (e is IOException or UnauthorizedAccessException && !Path.Exists(sibling))
+            {
+                LogUsingFallback(sibling, e.Message);
+            }
+        }
+
+        var fallback = folder.File(FallbackFolder);
+        DataFolderBackup.CreatePrivateFolder(fallback);
+        return fallback;
+    }
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Created a backup before migrating the databases. "
+            + "To roll back, stop Jarvis, run 'jarvis restore {Archive} --replace --data {Folder}' and "
+            + "install the previous release"
+    )]
+    private partial void LogBackedUp(string archive, string folder);
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Cannot create {Folder}, so the pre-upgrade backup is stored in the data folder: {Reason}"
+    )]
+    private partial void LogUsingFallback(string folder, string reason);
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "history.db is damaged and is not in the pre-upgrade backup")]
+    private partial void LogHistorySkipped();
+}

@@ -1,0 +1,173 @@
+using System.Net.Security;
+using System.Security.Cryptography;
+using Jarvis.Server.Platform.Http;
+using Microsoft.Extensions.Options;
+
+namespace Jarvis.Server.Platform.Tls;
+
+/// <summary>The certificate of the server's built-in CA as PEM, with its SHA-256 fingerprint.</summary>
+public sealed record AuthorityView(string Fingerprint, string Pem);
+
+/// <summary>
+/// Provides the TLS certificate for new connections. Reloads configured certificate files when they change, and renews
+/// certificates from the built-in CA.
+/// </summary>
+internal sealed partial class ServerCertificate : BackgroundService
+{
+    private static readonly TimeSpan FileCheckInterval = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan RenewalCheckInterval = TimeSpan.FromMinutes(10);
+    private readonly TlsOptions _tls;
+    private readonly LocalCertificateAuthority? _localAuthority;
+    private readonly IReadOnlyList<string> _names;
+    private readonly ILogger<ServerCertificate> _log;
+    private volatile LoadedCertificate _loaded;
+    private string? _lastError;
+
+    /// <exception cref="OptionsValidationException">The initial certificate cannot be loaded or created.</exception>
+    public ServerCertificate(
+        TlsOptions tls,
+        IReadOnlyList<string> allowedHosts,
+        string folder,
+        ILogger<ServerCertificate> log
+    )
+    {
+        (_tls, _log) = (tls, log);
+        // Uses the system clock instead of the demo clock, because clients validate certificates against real time.
+        if (!tls.HasCertificateFile)
+        {
+            _localAuthority = new(folder, TimeProvider.System);
+        }
+
+        _names = [.. tls.Names, .. allowedHosts.Where(h => Uri.CheckHostName(h) != UriHostNameType.Unknown)];
+        try
+        {
+            _loaded = Load();
+        }
+        catch (Exception e) when (IsLoadError(e))
+        {
+            throw new OptionsValidationException(
+                "Tls",
+                typeof(TlsOptions),
+                [
+                    $"Tls: cannot load the certificate that network access requires: "
+                        + $"{e.Message} Fix this error, set Tls:CertificateFile and Tls:KeyFile, or set Server:Address to "
+                        + $"127.0.0.1.",
+                ]
+            );
+        }
+    }
+
+    public SslStreamCertificateContext Current => _loaded.Context;
+
+    /// <summary>
+    /// The CA certificate that devices install to trust this server. Null if a certificate file is configured.
+    /// </summary>
+    /// <exception cref="IOException">The CA file cannot be read.</exception>
+    /// <exception cref="UnauthorizedAccessException">The CA file cannot be read.</exception>
+    public AuthorityView? Authority =>
+        _localAuthority is null
+            ? null
+            : new(_loaded.Pair.AuthorityFingerprint, File.ReadAllText(_localAuthority.CertificateFile));
+
+    /// <summary>
+    /// Reloads the certificate if it changed. On an error, keeps the current certificate and logs the error once.
+    /// </summary>
+    public void Refresh()
+    {
+        try
+        {
+            if (_tls.HasCertificateFile && GetFileTimes() == _loaded.FileTimes)
+            {
+                return;
+            }
+
+            var next = Load();
+            _lastError = null;
+            if (next.Pair.Leaf.Thumbprint == _loaded.Pair.Leaf.Thumbprint)
+            {
+                next.Pair.Dispose();
+                return;
+            }
+
+            // The previous certificate is not disposed, because handshakes in progress may still use it.
+            _loaded = next;
+            var expiry = next.Pair.Leaf.NotAfter.ToUniversalTime();
+            LogReplaced(expiry);
+        }
+        catch (Exception e) when (IsLoadError(e))
+        {
+            if (_lastError != e.Message)
+            {
+                LogReloadFailed(e.Message);
+            }
+
+            _lastError = e.Message;
+        }
+    }
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        if (_localAuthority is not null)
+        {
+            var fingerprint = _loaded.Pair.AuthorityFingerprint;
+            LogAuthority(_localAuthority.CertificateFile, fingerprint);
+        }
+
+        using var timer = new PeriodicTimer(
+            _localAuthority is null ? FileCheckInterval : RenewalCheckInterval,
+            TimeProvider.System
+        );
+        while (await timer.WaitForNextTickAsync(stoppingToken))
+        {
+            Refresh();
+        }
+    }
+
+    private static bool IsLoadError(Exception e) =>
+        e is IOException or UnauthorizedAccessException or CryptographicException or ArgumentException;
+
+    private LoadedCertificate Load()
+    {
+        var fileTimes = GetFileTimes();
+        var pair = _localAuthority is null
+            ? CertificatePair.Read(_tls.CertificateFile, _tls.KeyFile)
+            : _localAuthority.GetOrCreateCertificate([
+                "localhost",
+                "127.0.0.1",
+                "::1",
+                .. LocalMachineNames.GetHostNames(),
+                .. LocalMachineNames.GetAddresses(),
+                .. _names,
+            ]);
+        return new(pair, pair.ToContext(), fileTimes);
+    }
+
+    // Follows symbolic links, because renewal tools replace the link's target.
+    private (DateTime, DateTime) GetFileTimes() =>
+        _tls.HasCertificateFile ? (GetLastWriteTime(_tls.CertificateFile), GetLastWriteTime(_tls.KeyFile)) : default;
+
+    private static DateTime GetLastWriteTime(string file) =>
+        File.GetLastWriteTimeUtc(File.ResolveLinkTarget(file, returnFinalTarget: true)?.FullName ?? file);
+
+    private sealed record LoadedCertificate(
+        CertificatePair Pair,
+        SslStreamCertificateContext Context,
+        (DateTime, DateTime) FileTimes
+    );
+
+    [LoggerMessage(
+        Level = LogLevel.Information,
+        Message = "Using certificates from the built-in CA. Install {File} on client devices to trust this "
+            + "server (SHA-256 {Fingerprint})"
+    )]
+    private partial void LogAuthority(string file, string fingerprint);
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "Loaded a new TLS certificate, valid until {End:u}")]
+    private partial void LogReplaced(DateTime end);
+
+    [LoggerMessage(
+        Level = LogLevel.Error,
+        Message = "Cannot reload the TLS certificate; the previous certificate stays in use: {Reason}"
+    )]
+    private partial void LogReloadFailed(string reason);
+}

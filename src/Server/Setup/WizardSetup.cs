@@ -1,0 +1,28 @@
+using Jarvis.Server.Platform.Persistence;
+
+namespace Jarvis.Server.Setup;
+
+public static class WizardSetup
+{
+    public static WebApplicationBuilder AddSetup(this WebApplicationBuilder builder)
+    {
+        var services = builder.Services;
+        services.AddOptions<SetupOptions>().BindConfiguration("Setup");
+        builder.AddSchema("setup", SetupStore.CreateTablesSql);
+        services.AddSingleton<SetupStore>().AddSingleton<SetupWizard>();
+        services.AddSingleton<SetupLink>().AddHostedService(s => s.GetRequiredService<SetupLink>());
+        foreach (
+            var step in typeof(SetupStep)
+                .Assembly.GetExportedTypes()
+                .Where(t => !t.IsAbstract && t.IsAssignableTo(typeof(SetupStep)))
+        )
+        {
+            services.AddSingleton(typeof(SetupStep), step);
+        }
+
+        services.ConfigureHttpJsonOptions(o => o.SerializerOptions.TypeInfoResolverChain.Insert(0, SetupJson.Default));
+        return builder;
+    }
+
+    public static void MapSetup(this WebApplication app) => app.MapSetupApi();
+}

@@ -1,0 +1,174 @@
+using Jarvis.Server.Platform.Realtime;
+using Jarvis.Server.Voice.Sessions;
+using Microsoft.AspNetCore.Authorization;
+using Microsoft.AspNetCore.SignalR;
+
+namespace Jarvis.Server.Voice.Hubs;
+
+/// <summary><c>/hubs/voice</c>: receives speech and streams the spoken answer.</summary>
+[Authorize("device")]
+internal sealed class VoiceHub(VoiceService sessionFactory, VoiceEventForwarder forwarder)
+    : Hub<IVoiceClient>,
+        IVoiceHub
+{
+    private const string SessionKey = "voice";
+    private const string NextSequenceKey = "voice-next";
+
+    /// <summary>250 ms of audio.</summary>
+    private const int MaxAudioBytes = 8_000;
+    private const int MaxTextLength = 8_000;
+
+    public override async Task OnConnectedAsync()
+    {
+        HubRateLimit.Attach(Context, burst: 10, perSecond: 2);
+        if (sessionFactory.OpenSession(Context.User) is { } session)
+        {
+            Context.Items[SessionKey] = session;
+            _ = forwarder.ForwardAsync(Context, session);
+            return;
+        }
+
+        await FailAsync("TOO_MANY_CONNECTIONS", "Too many voice sessions, or this account cannot use voice.");
+        Context.Abort();
+    }
+
+    public override async Task OnDisconnectedAsync(Exception? exception)
+    {
+        HubRateLimit.Detach(Context);
+        if (Session is { } session)
+        {
+            await session.DisposeAsync();
+        }
+    }
+
+    public async Task Start(VoiceMode mode, AudioFormat format)
+    {
+        Context.Items[NextSequenceKey] = 0;
+        await RunRateLimitedAsync(session => session.Start(mode, format));
+    }
+
+    public async Task Audio(byte[] bytes, int seq)
+    {
+        if (bytes.Length is 0 or > MaxAudioBytes || bytes.Length % 2 != 0)
+        {
+            await FailAsync(
+                "BAD_AUDIO",
+                $"An audio packet must be 2 to {MaxAudioBytes:N0} bytes, with two bytes per sample."
+            );
+        }
+        else if (Context.Items[NextSequenceKey] is not int next || next != seq)
+        {
+            await FailAsync("BAD_SEQUENCE", "Audio sequence numbers must count from 0 after each start, without gaps.");
+        }
+        else
+        {
+            Context.Items[NextSequenceKey] = next + 1;
+            var samples = new short[bytes.Length / 2];
+            Buffer.BlockCopy(bytes, 0, samples, 0, bytes.Length);
+            await FailIfRejectedAsync(Session?.AddAudio(samples));
+        }
+    }
+
+    public Task End() => FailIfRejectedAsync(Session?.End());
+
+    public Task Cancel() => FailIfRejectedAsync(Session?.Cancel());
+
+    public async Task Wish(AudioFormat format, bool alerts, string? voice, double speed)
+    {
+        if (speed is not (>= 0.5 and <= 2))
+        {
+            await FailAsync("BAD_WISH", "The speed must be from 0.5 to 2.");
+        }
+        else if (voice is not null && sessionFactory.Voices.Find(voice) is null)
+        {
+            await FailAsync(
+                "BAD_WISH",
+                $"The voice must be one of {string.Join(", ", sessionFactory.Voices.All.Select(v => v.Id))}, or null for the default."
+            );
+        }
+        else
+        {
+            await RunRateLimitedAsync(session => session.SetPreferences(new(format, alerts, voice, speed)));
+        }
+    }
+
+    public async Task Read(string text)
+    {
+        if (text.Length > MaxTextLength)
+        {
+            await FailAsync("TEXT_TOO_LONG", $"At most {MaxTextLength:N0} characters can be read aloud at once.");
+        }
+        else
+        {
+            await RunRateLimitedAsync(session => session.ReadAloud(text));
+        }
+    }
+
+    public Task ReadAnswer(string runId) => RunRateLimitedAsync(session => session.ReadAnswerAloud(runId));
+
+    public Task Hush() => FailIfRejectedAsync(Session?.StopSpeaking());
+
+    private VoiceSession? Session =>
+        Context.Items.TryGetValue(SessionKey, out var session) ? session as VoiceSession : null;
+
+    private Task RunRateLimitedAsync(Func<VoiceSession, bool> action) =>
+        HubRateLimit.TryAcquire(Context)
+            ? FailIfRejectedAsync(Session is { } session && action(session))
+            : FailAsync("RATE_LIMITED", "Too many requests. The limit is ten at once, then two per second.");
+
+    private Task FailIfRejectedAsync(bool? accepted) =>
+        accepted is true
+            ? Task.CompletedTask
+            : FailAsync("TOO_FAST", "Audio or commands arrived faster than they can be processed.");
+
+    private Task FailAsync(string code, string message) =>
+        Clients.Caller.Failed(code, message, System.Diagnostics.Activity.Current?.Id ?? Context.ConnectionId);
+}
+
+/// <summary>Forwards the events of a voice session to its client.</summary>
+internal sealed partial class VoiceEventForwarder(
+    IHubContext<VoiceHub, IVoiceClient> hub,
+    ILogger<VoiceEventForwarder> log
+)
+{
+    public async Task ForwardAsync(HubCallerContext context, VoiceSession session)
+    {
+        var client = hub.Clients.Client(context.ConnectionId);
+        try
+        {
+            await foreach (var voiceEvent in session.ReadEventsAsync())
+            {
+                await (
+                    voiceEvent switch
+                    {
+                        VoiceEvent.State(var state) => client.State(state),
+                        VoiceEvent.Partial(var text) => client.Partial(text),
+                        VoiceEvent.Transcript(var transcript) => client.Transcript(
+                            transcript.Text,
+                            transcript.Confidence,
+                            transcript.Engine
+                        ),
+                        VoiceEvent.Answering(var id, var runId) => client.Answering(id, runId),
+                        VoiceEvent.Speech(var run, var sentence, var packet, var bytes) => client.Speech(
+                            run,
+                            sentence,
+                            packet,
+                            bytes
+                        ),
+                        VoiceEvent.SpeechEnd(var run) => client.SpeechEnd(run),
+                        VoiceEvent.Failed(var code, var message) => client.Failed(code, message, context.ConnectionId),
+                        _ => throw new InvalidOperationException("Unhandled voice event type."),
+                    }
+                );
+            }
+        }
+        catch (Exception failure)
+        {
+            LogFailed(failure);
+            context.Abort();
+        }
+    }
+
+    [LoggerMessage(Level = LogLevel.Error, Message = "Cannot send to a voice client. Its connection was closed.")]
+    private partial void LogFailed(Exception failure);
+}

@@ -1,0 +1,267 @@
+using System.Runtime.ExceptionServices;
+using Jarvis.Server.Voice.Audio;
+
+namespace Jarvis.Server.Voice.Recognition;
+
+/// <summary>A transcript, its confidence from 0 to 1, and the engine that produced it.</summary>
+public sealed record RecognitionResult(string Text, double Confidence, string Engine);
+
+/// <summary>The libpocketsphinx pronunciation dictionary and the grammar that uses its words.</summary>
+internal sealed record SpeechVocabulary(string Dictionary, SpeechGrammar Grammar);
+
+/// <summary>
+/// Recognises the grammar's phrases and rejects other speech by comparing against a free phone decoder. The speaker and
+/// the background noise are unknown at first, so the audio is decoded again with an adapted cepstral mean after one
+/// second and, if confidence is low, at the end.
+/// </summary>
+internal sealed class EmbeddedSpeechRecognizer : IDisposable
+{
+    public const string Name = "PocketSphinx";
+
+    /// <summary>Below this confidence, the audio is worth decoding again.</summary>
+    public const double HighConfidence = 0.95;
+
+    /// <summary>
+    /// The per-frame (10 ms) score gap to the phone decoder, including penalties, at which a transcript is as likely
+    /// wrong as right.
+    /// </summary>
+    private const double EvenOddsScoreGap = 18;
+
+    /// <summary>
+    /// The penalty for each frame that the word decoder treats as silence but the phone decoder as speech.
+    /// </summary>
+    private const double SkippedSpeechPenalty = 80;
+
+    /// <summary>The number of 10 ms frames needed to adapt to a speaker.</summary>
+    private const int AdaptationFrames = 100;
+
+    /// <summary>Up to this many additional frames do not improve the adaptation.</summary>
+    private const int MinNewFrames = 30;
+    private const string ChallengeGrammar = "codes";
+    private const string CommandGrammar = "phrases";
+    private readonly PocketSphinx _wordDecoder;
+    private readonly PocketSphinx _phoneDecoder;
+    private readonly float[] _defaultMean;
+    private readonly NoiseFloor _noise = new();
+
+    private readonly List<short> _samples = [];
+
+    /// <summary>The speaker's estimated cepstral mean, and the number of 10 ms frames it is based on.</summary>
+    private (float[] Mean, int Frames) _adaptation;
+
+    private EmbeddedSpeechRecognizer(SpeechVocabulary vocabulary, PocketSphinx words, PocketSphinx phones) =>
+        (Vocabulary, _wordDecoder, _phoneDecoder, _defaultMean) = (vocabulary, words, phones, words.CepstralMean);
+
+    public SpeechVocabulary Vocabulary { get; }
+
+    /// <exception cref="VoiceUnavailableException">PocketSphinx is not installed.</exception>
+    public static EmbeddedSpeechRecognizer Create(SpeechVocabulary vocabulary)
+    {
+        if (PocketSphinx.InstallationError is { } missing)
+        {
+            throw new VoiceUnavailableException(missing);
+        }
+
+        var folder = Directory.CreateTempSubdirectory("jarvis-voice-");
+        try
+        {
+            var dictionary = Path.Combine(folder.FullName, "words.dict");
+            File.WriteAllText(dictionary, vocabulary.Dictionary);
+            var pronounceable = vocabulary
+                .Dictionary.Split('\n')
+                .Select(l => l.Split(' ')[0])
+                .ToHashSet(StringComparer.Ordinal);
+            // Scoring all senones in every frame and making silence free keeps the two decoders' scores comparable. The
+            // beams are wide because unfamiliar voices score badly at first, and a phrase grammar is cheap to search.
+            var wordDecoder = PocketSphinx.Open(
+                "-compallsen",
+                "yes",
+                "-dict",
+                dictionary,
+                "-beam",
+                "1e-80",
+                "-pbeam",
+                "1e-80",
+                "-wbeam",
+                "1e-60",
+                "-silprob",
+                "1"
+            );
+            try
+            {
+                wordDecoder.AddGrammar(ChallengeGrammar, vocabulary.Grammar.ToJsgf(pronounceable, forChallenge: true));
+                wordDecoder.AddGrammar(CommandGrammar, vocabulary.Grammar.ToJsgf(pronounceable, forChallenge: false));
+                return new(
+                    vocabulary,
+                    wordDecoder,
+                    PocketSphinx.Open(
+                        "-compallsen",
+                        "yes",
+                        "-dict",
+                        dictionary,
+                        "-allphone",
+                        $"{PocketSphinx.ModelFolder}/en-us-phone.lm.bin",
+                        "-allphone_ci",
+                        "yes",
+                        "-beam",
+                        "1e-20",
+                        "-pbeam",
+                        "1e-10",
+                        "-lw",
+                        "2.0"
+                    )
+                );
+            }
+            catch (InvalidDataException)
+            {
+                wordDecoder.Dispose();
+                throw;
+            }
+        }
+        finally
+        {
+            folder.Delete(recursive: true);
+            PocketSphinx.TrimNativeHeap();
+        }
+    }
+
+    /// <param name="forChallenge">
+    /// True to listen only for challenge words. Otherwise they are excluded, because with fan noise much speech would
+    /// match two of them.
+    /// </param>
+    public void StartUtterance(bool forChallenge = false)
+    {
+        _wordDecoder.SelectGrammar(forChallenge ? ChallengeGrammar : CommandGrammar);
+        _samples.Clear();
+        _adaptation = (_defaultMean, 0);
+        _noise.Reset(newUtterance: true);
+        _wordDecoder.StartUtterance(_defaultMean);
+        _phoneDecoder.StartUtterance(_defaultMean);
+    }
+
+    public void Process(short[] samples)
+    {
+        var withNoise = _noise.Apply(samples);
+        _wordDecoder.Process(withNoise);
+        _phoneDecoder.Process(withNoise);
+        _samples.AddRange(samples);
+        if (_adaptation.Frames == 0 && _wordDecoder.FrameCount >= AdaptationFrames)
+        {
+            AdaptAndDecodeAgain();
+        }
+    }
+
+    /// <summary>Returns the text recognised so far.</summary>
+    public string GetPartialText() => _wordDecoder.GetHypothesis().Text;
+
+    /// <summary>Ends the utterance without a result.</summary>
+    public void Stop()
+    {
+        _wordDecoder.EndUtterance();
+        _phoneDecoder.EndUtterance();
+    }
+
+    /// <summary>
+    /// Returns the final result. Low confidence means that the speech was probably outside the grammar. In doubtful
+    /// cases, decoding again takes a tenth of the utterance's duration.
+    /// </summary>
+    public RecognitionResult Finish()
+    {
+        if (_adaptation.Frames == 0)
+        {
+            AdaptAndDecodeAgain();
+        }
+
+        var result = StopAndScore();
+        if (result.Confidence >= HighConfidence || _wordDecoder.FrameCount - _adaptation.Frames <= MinNewFrames)
+        {
+            return result;
+        }
+
+        DecodeAll(_wordDecoder.EstimateCepstralMean(_adaptation.Mean));
+        return StopAndScore();
+    }
+
+    /// <summary>Decodes the finished utterance again with the challenge grammar or the command grammar.</summary>
+    public RecognitionResult DecodeAgainAs(bool forChallenge)
+    {
+        _wordDecoder.SelectGrammar(forChallenge ? ChallengeGrammar : CommandGrammar);
+        DecodeAll(_adaptation.Mean);
+        return StopAndScore();
+    }
+
+    private RecognitionResult StopAndScore()
+    {
+        Stop();
+        var ((text, wordScore), (_, phoneScore)) = (_wordDecoder.GetHypothesis(), _phoneDecoder.GetHypothesis());
+        if (text.Length == 0)
+        {
+            return new("", 0, Name);
+        }
+
+        return new(
+            text,
+            Math.Clamp(
+                1 - (phoneScore - wordScore + GetSilencePenalty()) / _wordDecoder.FrameCount / (2 * EvenOddsScoreGap),
+                0,
+                1
+            ),
+            Name
+        );
+    }
+
+    public void Dispose()
+    {
+        _wordDecoder.Dispose();
+        _phoneDecoder.Dispose();
+    }
+
+    /// <summary>
+    /// Returns the penalty for silences that score worse than the best silence, and for speech between the words that
+    /// matches none of them.
+    /// </summary>
+    private double GetSilencePenalty()
+    {
+        var segments = _wordDecoder.GetSegments().ToList();
+        var silences = segments.Where(p => p.Name == PocketSphinx.SilenceToken).ToList();
+        var bestSilenceScore = silences.Select(s => (double)s.Score / (s.To - s.From)).DefaultIfEmpty().Max();
+        var words = segments.Where(p => p.Name is not ['<' or '[' or '(', ..]).ToList();
+        var phoneSegments = _phoneDecoder
+            .GetSegments()
+            .Where(p => p.Name is [>= 'A' and <= 'Z', ..] and not "SIL")
+            .ToList();
+        var skippedFrames = segments
+            .Except(words)
+            .Where(s => s.From > words[0].From && s.To < words[^1].To)
+            .Sum(s => phoneSegments.Sum(p => Math.Max(0, Math.Min(s.To, p.To) - Math.Max(s.From, p.From))));
+        return silences.Sum(s => bestSilenceScore * (s.To - s.From) - s.Score) + SkippedSpeechPenalty * skippedFrames;
+    }
+
+    private void AdaptAndDecodeAgain()
+    {
+        Stop();
+        DecodeAll(_wordDecoder.FrameCount > 0 ? _wordDecoder.EstimateCepstralMean(_adaptation.Mean) : _defaultMean);
+    }
+
+    private void DecodeAll(float[] mean)
+    {
+        _noise.Reset(newUtterance: false);
+        var withNoise = _noise.Apply([.. _samples]);
+        try
+        {
+            Parallel.ForEach([_wordDecoder, _phoneDecoder], decoder =>
+            {
+                decoder.StartUtterance(mean, sameAudio: true);
+                decoder.Process(withNoise);
+            });
+        }
+        catch (AggregateException e)
+        {
+            ExceptionDispatchInfo.Throw(e.InnerExceptions[0]);
+        }
+
+        // The decoder may not have counted any frame as speech yet. Record at least one, so that the audio is not
+        // decoded again for every new chunk.
+        _adaptation = (mean, Math.Max(1, _wordDecoder.FrameCount));
+    }
+}

@@ -1,0 +1,127 @@
+using System.Globalization;
+using Jarvis.Server.Assistant.Intents.Parsing;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Voice.Sessions;
+
+namespace Jarvis.Server.Voice.Recognition;
+
+/// <summary>
+/// The sentences that the embedded recogniser listens for, with slots for the names of guests, nodes and devices.
+/// </summary>
+internal static class PhraseTemplates
+{
+    /// <summary>With more guests than this, running guests take priority.</summary>
+    private const int MaxNames = 300;
+
+    /// <summary>The wake phrase for an always-on microphone.</summary>
+    public const string WakePhrase = "hey jarvis";
+
+    /// <summary>The slot for a challenge word.</summary>
+    public const string ChallengeSlot = "{code}";
+
+    private static readonly Lazy<IReadOnlyList<string>> Lines = new(() =>
+    {
+        using var stream = typeof(PhraseTemplates).Assembly.GetManifestResourceStream("phrases.txt")!;
+        using var reader = new StreamReader(stream);
+        return
+        [
+            .. reader
+                .ReadToEnd()
+                .Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
+                .Where(l => l[0] != '#'),
+        ];
+    });
+
+    /// <summary>The templates as written in the file, with their alternatives.</summary>
+    public static IReadOnlyList<string> Templates => Lines.Value;
+
+    /// <summary>All expanded sentences. Each slot remains as one word, such as <c>{guest}</c>.</summary>
+    public static IEnumerable<string> AllSentences =>
+        Templates
+            .SelectMany(Expand)
+            .SelectMany(p => (string[])[p, $"{WakePhrase} {p}"])
+            .Append(WakePhrase)
+            .Distinct(StringComparer.Ordinal);
+
+    /// <summary>Returns the possible values of each slot, in lower case.</summary>
+    public static IReadOnlyDictionary<string, IReadOnlyList<string>> GetSlotValues(
+        IEnumerable<ClusterView> clusters,
+        HomeEntityNames homeNames
+    )
+    {
+        var views = clusters.ToList();
+        var guests = views
+            .SelectMany(v => v.Guests)
+            .Where(g => !g.Missing && !g.Template)
+            .OrderBy(g => g.Status is not GuestStatus.Running)
+            .ThenBy(g => g.Vmid)
+            .Take(MaxNames)
+            .ToList();
+        return new Dictionary<string, IReadOnlyList<string>>(StringComparer.Ordinal)
+        {
+            ["{guest}"] = Normalize(guests.Select(g => g.Name)),
+            ["{id}"] = Normalize(guests.Select(g => g.Vmid.ToString(CultureInfo.InvariantCulture))),
+            ["{node}"] = Normalize(views.SelectMany(v => v.Nodes).Select(n => n.Name)),
+            [ChallengeSlot] = VoiceChallengeService.Words,
+            ["{storage}"] = Normalize(views.SelectMany(v => v.Storages).Where(s => !s.Missing).Select(s => s.Name)),
+            ["{camera}"] = Normalize(homeNames.Cameras.Select(c => c.Name)),
+            ["{device}"] = EntityNames(
+                "light",
+                "switch",
+                "fan",
+                "media_player",
+                "input_boolean",
+                "siren",
+                "humidifier"
+            ),
+            ["{cover}"] = EntityNames("cover"),
+            ["{scene}"] = EntityNames("scene"),
+            ["{lock}"] = EntityNames("lock"),
+            ["{degrees}"] = [.. Enumerable.Range(10, 21).Select(d => d.ToString(CultureInfo.InvariantCulture))],
+        };
+
+        IReadOnlyList<string> EntityNames(params string[] domains) =>
+            Normalize(homeNames.Entities.Where(t => domains.Contains(t.Domain)).Select(t => t.Name));
+    }
+
+    /// <summary>
+    /// Joins multi-word names with no-break spaces, so that the recogniser treats each as one word. The names are
+    /// sorted, so that starting or stopping a guest does not rebuild the recogniser.
+    /// </summary>
+    private static IReadOnlyList<string> Normalize(IEnumerable<string?> names) =>
+        [
+            .. names
+                .OfType<string>()
+                .Select(n =>
+                    string.Join(
+                        '\u00a0',
+                        n.ToLowerInvariant().Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)
+                    )
+                )
+                .Where(n =>
+                    n.Length > 0 && n.All(c => char.IsLetterOrDigit(c) || c is '-' or '.' or '_' or '\'' or '\u00a0')
+                )
+                .Distinct(StringComparer.Ordinal)
+                .Take(MaxNames)
+                .Order(StringComparer.Ordinal),
+        ];
+
+    /// <summary>Expands all alternatives of a template, innermost first.</summary>
+    private static IEnumerable<string> Expand(string template)
+    {
+        var end = template.AsSpan().IndexOfAny(')', ']');
+        if (end < 0)
+        {
+            return [string.Join(' ', template.Split(' ', StringSplitOptions.RemoveEmptyEntries))];
+        }
+
+        var start = template.AsSpan(0, end).LastIndexOfAny('(', '[');
+        var choices = template[(start + 1)..end].Split('|').ToList();
+        if (template[end] == ']')
+        {
+            choices.Add("");
+        }
+
+        return choices.SelectMany(choice => Expand(template[..start] + choice + template[(end + 1)..]));
+    }
+}

@@ -1,0 +1,35 @@
+using Jarvis.Server.Events;
+using Jarvis.Server.Notifications;
+using Jarvis.Server.Voice.Synthesis;
+
+namespace Jarvis.Server.Voice.Sessions;
+
+/// <summary>
+/// Turns alerts into speech: one sentence each, most severe first. If there are too many, the rest are summarised in
+/// one sentence.
+/// </summary>
+internal static class SpokenAlerts
+{
+    private const int MaxSpokenAlerts = 3;
+
+    public static IReadOnlyList<string> ToSentences(IReadOnlyList<Notification> alerts)
+    {
+        var ordered = alerts.OrderByDescending(a => a.Severity).ThenBy(a => a.At).ToList();
+        var sentences = ordered.Take(ordered.Count > MaxSpokenAlerts ? 1 : MaxSpokenAlerts).Select(ToSentence).ToList();
+        if (ordered.Count <= MaxSpokenAlerts)
+        {
+            return sentences;
+        }
+
+        var critical = ordered.Skip(1).Count(a => a.Severity is Severity.Critical);
+        return
+        [
+            .. sentences,
+            $"And {ordered.Count - 1} more alerts{(critical > 0 ? $", {critical} of them critical" : "")}. "
+                + $"See the dashboard.",
+        ];
+    }
+
+    private static string ToSentence(Notification alert) =>
+        SentenceSplitter.Split(alert.Headline).FirstOrDefault("There is an alert on the dashboard.");
+}

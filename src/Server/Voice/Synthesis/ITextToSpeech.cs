@@ -1,0 +1,48 @@
+using System.Runtime.CompilerServices;
+using Jarvis.Server.Voice.Audio;
+
+namespace Jarvis.Server.Voice.Synthesis;
+
+/// <summary>A text-to-speech engine.</summary>
+internal interface ITextToSpeech
+{
+    /// <summary>
+    /// The display name. It is part of the cache key, so voices that sound different must have different names.
+    /// </summary>
+    string Name { get; }
+
+    /// <summary>Streams the audio of a sentence as it is synthesised.</summary>
+    /// <param name="text">The sentence.</param>
+    /// <param name="speed">1 for normal speed. Not every engine supports other speeds.</param>
+    /// <param name="cancellationToken">Cancels the synthesis.</param>
+    /// <exception cref="VoiceUnavailableException">The engine is not installed.</exception>
+    /// <exception cref="HttpRequestException">The server is unreachable or rejected the request.</exception>
+    /// <exception cref="InvalidDataException">The engine did not return audio.</exception>
+    IAsyncEnumerable<PcmAudio> SynthesizeAsync(string text, double speed, CancellationToken cancellationToken);
+
+    /// <summary>Warms up the engine for an upcoming request at this speed.</summary>
+    void Prepare(double speed) { }
+}
+
+/// <summary>Text-to-speech with espeak-ng, which can pronounce any text but sounds robotic.</summary>
+internal sealed class EspeakTextToSpeech(string voice) : ITextToSpeech
+{
+    private const int WordsPerMinute = 175;
+
+    public string Name => $"espeak-ng {voice}";
+
+    public async IAsyncEnumerable<PcmAudio> SynthesizeAsync(
+        string text,
+        double speed,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
+    {
+        yield return PcmAudio.FromWav(
+            await SpeechProcess.RunAsync(
+                "espeak-ng",
+                ["-v", voice, "-s", $"{WordsPerMinute * speed:0}", "--stdout", "--", text],
+                cancellationToken
+            )
+        );
+    }
+}

@@ -1,0 +1,185 @@
+using System.Globalization;
+using System.Text.Json;
+using Jarvis.Simulator.Api.Routing;
+using Jarvis.Simulator.Engine.Guests;
+
+namespace Jarvis.Simulator.Api.Guests;
+
+/// <summary>Reads and updates a guest's configuration, and resizes and moves its disks.</summary>
+internal static class ConfigApi
+{
+    private static readonly string[] ControlParameters =
+    [
+        "digest",
+        "delete",
+        "revert",
+        "skiplock",
+        "force",
+        "background_delay",
+        "import-working-storage",
+    ];
+
+    public static void Read(ApiCall call, Utf8JsonWriter json)
+    {
+        var guest = call.Guest;
+        if (call.GetOptional("snapshot") is { } name)
+        {
+            SnapshotsApi.WriteConfig(SnapshotsApi.Find(guest, name), guest.Kind, json);
+            return;
+        }
+
+        json.WriteStartObject();
+        foreach (var (key, value) in call.GetFlag("current") ? guest.Config.Values : guest.Config.Effective())
+        {
+            WriteValue(json, guest.Kind, key, value);
+        }
+
+        if (guest.Lock is not null && guest.Config["lock"] is null)
+        {
+            json.WriteString("lock"u8, guest.Lock);
+        }
+
+        if (guest.SnapshotParent is not null && guest.Config["parent"] is null)
+        {
+            json.WriteString("parent"u8, guest.SnapshotParent);
+        }
+
+        json.WriteString("digest"u8, guest.Config.Digest);
+        json.WriteEndObject();
+    }
+
+    public static void Update(ApiCall call, Utf8JsonWriter json)
+    {
+        var guest = call.Guest;
+        call.Cluster.UpdateConfig(
+            guest,
+            ReadSettings(call),
+            call.GetList("delete"),
+            call.GetOptional("digest"),
+            PowerApi.SkipLock(call),
+            call.GetList("revert")
+        );
+    }
+
+    public static void UpdateInTask(ApiCall call, Utf8JsonWriter json)
+    {
+        var guest = call.Guest;
+        json.WriteStringValue(
+            call.Cluster.UpdateConfigInTask(
+                guest,
+                ReadSettings(call),
+                call.User,
+                call.GetList("delete"),
+                call.GetOptional("digest"),
+                PowerApi.SkipLock(call),
+                call.GetList("revert")
+            )
+        );
+    }
+
+    public static void Pending(ApiCall call, Utf8JsonWriter json)
+    {
+        var config = call.Guest.Config;
+        json.WriteObjectArray(config.Values.Keys.Union(config.Pending.Keys), key =>
+        {
+            json.WriteString("key"u8, key);
+            json.WriteOptionalString("value"u8, config[key]);
+            if (!config.Pending.TryGetValue(key, out var next))
+            {
+                return;
+            }
+
+            if (next is null)
+            {
+                json.WriteNumber("delete"u8, 1);
+            }
+            else
+            {
+                json.WriteString("pending"u8, next);
+            }
+        });
+    }
+
+    /// <summary>Returns null on version 7 for a VM, whose disk is resized without a task.</summary>
+    public static void Resize(ApiCall call, Utf8JsonWriter json) =>
+        json.WriteStringValue(
+            call.Cluster.Resize(
+                call.Guest,
+                call.GetRequired("disk"),
+                call.GetRequired("size"),
+                call.User,
+                call.GetOptional("digest"),
+                PowerApi.SkipLock(call)
+            )
+        );
+
+    public static void MoveDisk(ApiCall call, Utf8JsonWriter json)
+    {
+        var guest = call.Guest;
+        var slot = call.GetOptional("disk") ?? call.GetRequired("volume");
+        if (call.Arguments.ContainsKey("target-vmid"))
+        {
+            throw PveException.Failed("moving a disk to another guest is not simulated");
+        }
+
+        var storage = call.GetRequired("storage");
+        call.Permissions.Require("/storage/" + storage, "Datastore.AllocateSpace");
+        json.WriteStringValue(call.Cluster.MoveDisk(guest, slot, storage, call.User, call.GetFlag("delete")));
+    }
+
+    /// <summary>Writes a number where the schema has one. A VM's memory has been a property string since 8.0.</summary>
+    public static void WriteValue(Utf8JsonWriter json, GuestKind kind, string key, string value)
+    {
+        var parameter = EndpointTable.ConfigParameter(kind, key);
+        if (parameter?.Type == PveParameterType.Boolean && EndpointParameter.AsBoolean(value) is { } flag)
+        {
+            json.WriteNumber(key, flag ? 1 : 0);
+        }
+        else if (
+            parameter?.Type is PveParameterType.Integer or PveParameterType.Number
+            && decimal.TryParse(value, NumberStyles.Number, CultureInfo.InvariantCulture, out var number)
+        )
+        {
+            json.WriteNumber(key, number);
+        }
+        else
+        {
+            json.WriteString(key, value);
+        }
+    }
+
+    private static Dictionary<string, string> ReadSettings(ApiCall call)
+    {
+        foreach (var name in call.Arguments.Keys.Concat(call.GetList("delete")))
+        {
+            RequireSettingPrivilege(call, name);
+        }
+
+        return call
+            .Arguments.Where(a => !ControlParameters.Contains(a.Key))
+            .ToDictionary(a => a.Key, a => a.Value[0], StringComparer.Ordinal);
+    }
+
+    private static void RequireSettingPrivilege(ApiCall call, string name)
+    {
+        var baseName = name.TrimEnd('0', '1', '2', '3', '4', '5', '6', '7', '8', '9');
+        var privilege = baseName switch
+        {
+            "cores" or "sockets" or "cpu" or "cpulimit" or "cpuunits" or "numa" or "vcpus" or "smp" or "affinity" =>
+                "VM.Config.CPU",
+            "memory" or "balloon" or "shares" or "swap" or "hugepages" => "VM.Config.Memory",
+            "net" => "VM.Config.Network",
+            "nameserver" or "searchdomain" or "hostname" when call.Kind == GuestKind.Lxc => "VM.Config.Network",
+            "scsi" or "virtio" or "sata" or "ide" or "efidisk" or "rootfs" or "mp" or "unused" => "VM.Config.Disk",
+            "usb" or "hostpci" or "serial" or "scsihw" or "vga" or "machine" or "rng" or "tpmstate" =>
+                "VM.Config.HWType",
+            "ipconfig" or "ciuser" or "cipassword" or "sshkeys" or "citype" or "nameserver" or "searchdomain" =>
+                "VM.Config.Cloudinit",
+            _ => "VM.Config.Options",
+        };
+        if (!ControlParameters.Contains(name) || name == "revert")
+        {
+            call.Permissions.Require($"/vms/{call.Path["vmid"]}", privilege);
+        }
+    }
+}

@@ -1,0 +1,87 @@
+using System.Text.Json;
+using Jarvis.Simulator.Engine.Guests;
+using Jarvis.Simulator.Hosting;
+
+namespace Jarvis.Simulator.Api.Guests;
+
+/// <summary>Issues console ports and tickets. <see cref="ConsoleSocket"/> serves the WebSocket.</summary>
+internal static class ConsoleApi
+{
+    /// <summary>How long the console task waits for a client to connect.</summary>
+    private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(10);
+
+    public static void Terminal(ApiCall call, Utf8JsonWriter json)
+    {
+        RequireShells(call);
+        Open(call, json, "vncshell", "");
+    }
+
+    /// <summary>
+    /// Succeeds for every authorized caller. As in Proxmox, problems are reported on the terminal itself.
+    /// </summary>
+    public static void GuestTerminal(ApiCall call, Utf8JsonWriter json)
+    {
+        _ = call.Guest;
+        Open(call, json, "vncproxy", call.Path["vmid"]);
+    }
+
+    public static void Guest(ApiCall call, Utf8JsonWriter json)
+    {
+        var guest = call.Guest;
+        if (!guest.Running && guest.Kind == GuestKind.Qemu)
+        {
+            throw PveException.Failed($"VM {guest.VmId} is not running");
+        }
+
+        Open(call, json, "vncproxy", call.Path["vmid"]);
+    }
+
+    public static void Socket(ApiCall call, Utf8JsonWriter json)
+    {
+        json.WriteStartObject();
+        json.WriteString("port"u8, call.GetRequired("port"));
+        json.WriteEndObject();
+    }
+
+    private static void Open(ApiCall call, Utf8JsonWriter json, string type, string id)
+    {
+        var path = ConsoleSocket.ConsolePath(call);
+        var ticket = call.Context.Tickets.IssueConsole(call.User, path);
+        var isText = call.Endpoint.Path.EndsWith("termproxy", StringComparison.Ordinal);
+        var port = 0;
+        var upid = call.Cluster.LaunchTask(call.LiveNode, type, id, call.User, run =>
+        {
+            port = call.Context.Consoles.Reserve(path, call.User, ticket, isText, run);
+            run.After(ConnectTimeout, () =>
+            {
+                if (call.Context.Consoles.IsUnclaimed(port, ticket))
+                {
+                    run.Complete();
+                }
+            });
+        });
+        json.WriteStartObject();
+        json.WriteNumber("port"u8, port);
+        json.WriteString("ticket"u8, ticket);
+        json.WriteString("upid"u8, upid);
+        json.WriteString("user"u8, call.User);
+        if (!isText)
+        {
+            json.WriteString("cert"u8, call.Context.Certificates.Root.ExportCertificatePem());
+            if (call.GetFlag("generate-password"))
+            {
+                json.WriteString("password"u8, Guid.NewGuid().ToString("N")[..8]);
+            }
+        }
+
+        json.WriteEndObject();
+    }
+
+    private static void RequireShells(ApiCall call)
+    {
+        if (!call.Context.Consoles.ShellsEnabled)
+        {
+            throw PveException.Failed("shell access is disabled in this simulator; enable it with --terminal");
+        }
+    }
+}

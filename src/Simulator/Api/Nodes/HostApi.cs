@@ -1,0 +1,246 @@
+using System.Globalization;
+using System.Text;
+using System.Text.Json;
+using Jarvis.Simulator.Engine.Nodes;
+
+namespace Jarvis.Simulator.Api.Nodes;
+
+/// <summary>A node's packages, journal, clock, certificates and settings.</summary>
+internal static class HostApi
+{
+    public static void Updates(ApiCall call, Utf8JsonWriter json) =>
+        json.WriteObjectArray(call.LiveNode.Updates, update =>
+            WritePackage(json, update, update.Version, update.OldVersion)
+        );
+
+    public static void RefreshUpdates(ApiCall call, Utf8JsonWriter json) =>
+        json.WriteStringValue(call.Cluster.RefreshUpdates(call.Node, call.User));
+
+    public static void Packages(ApiCall call, Utf8JsonWriter json)
+    {
+        var node = call.LiveNode;
+        json.WriteStartArray();
+        WriteInstalled(json, "proxmox-ve", "9.1.0", "The Proxmox Virtual Environment", ("RunningKernel", node.Kernel));
+        WriteInstalled(
+            json,
+            "pve-manager",
+            node.PveVersion,
+            "Proxmox Virtual Environment Management Tools",
+            ("ManagerVersion", $"{node.PveVersion}/{node.RepoId}")
+        );
+        foreach (var update in node.Updates)
+        {
+            if (update.Package != "pve-manager")
+            {
+                WriteInstalled(json, update.Package, update.OldVersion, update.Description, null);
+            }
+        }
+
+        json.WriteEndArray();
+    }
+
+    public static void Time(ApiCall call, Utf8JsonWriter json)
+    {
+        var node = call.LiveNode;
+        var now = call.Cluster.GetNodeTime(node);
+        var zone = TimeZoneInfo.TryFindSystemTimeZoneById(node.TimeZone, out var timeZone)
+            ? timeZone
+            : TimeZoneInfo.Utc;
+        json.WriteStartObject();
+        json.WriteNumber("time"u8, now.ToUnixTimeSeconds());
+        json.WriteNumber("localtime"u8, now.ToUnixTimeSeconds() + (long)zone.GetUtcOffset(now).TotalSeconds);
+        json.WriteString("timezone"u8, node.TimeZone);
+        json.WriteEndObject();
+    }
+
+    public static void Dns(ApiCall call, Utf8JsonWriter json)
+    {
+        var node = call.LiveNode;
+        json.WriteStartObject();
+        json.WriteString("search"u8, node.DnsSearch);
+        for (var i = 0; i < Math.Min(3, node.Dns.Count); i++)
+        {
+            json.WriteString(string.Create(CultureInfo.InvariantCulture, $"dns{i + 1}"), node.Dns[i]);
+        }
+
+        json.WriteEndObject();
+    }
+
+    public static void Subscription(ApiCall call, Utf8JsonWriter json)
+    {
+        var node = call.LiveNode;
+        json.WriteStartObject();
+        json.WriteString("status"u8, node.SubscriptionStatus);
+        if (node.SubscriptionStatus == "notfound")
+        {
+            json.WriteString("message"u8, "There is no subscription key");
+        }
+
+        json.WriteString(
+            "serverid"u8,
+            Noise.Key(call.Cluster.Seed, node.Name).ToString("X16", CultureInfo.InvariantCulture)
+        );
+        json.WriteString("url"u8, "https://www.proxmox.com/en/proxmox-virtual-environment/pricing");
+        json.WriteEndObject();
+    }
+
+    public static void Certificates(ApiCall call, Utf8JsonWriter json) =>
+        json.WriteObjectArray(call.LiveNode.Certificates, certificate =>
+        {
+            json.WriteString("filename"u8, certificate.FileName);
+            json.WriteString("subject"u8, certificate.Subject);
+            json.WriteString("issuer"u8, certificate.Issuer);
+            json.WriteNumber("notbefore"u8, certificate.NotBefore.ToUnixTimeSeconds());
+            json.WriteNumber("notafter"u8, certificate.NotAfter.ToUnixTimeSeconds());
+            json.WriteString("fingerprint"u8, certificate.Fingerprint);
+            json.WriteStringArray("san"u8, certificate.San);
+            json.WriteString("public-key-type"u8, "id-ecPublicKey");
+            json.WriteNumber("public-key-bits"u8, 256);
+        });
+
+    public static void Config(ApiCall call, Utf8JsonWriter json)
+    {
+        var node = call.LiveNode;
+        json.WriteStartObject();
+        json.WriteOptionalString("description"u8, node.Description);
+        json.WriteOptionalString("wakeonlan"u8, node.WakeOnLan ? node.Mac : null);
+        json.WriteString(
+            "digest"u8,
+            Noise.Key(node.NodeId, node.Description ?? "").ToString("x16", CultureInfo.InvariantCulture)
+        );
+        json.WriteEndObject();
+    }
+
+    public static void UpdateConfig(ApiCall call, Utf8JsonWriter json) =>
+        call.Cluster.UpdateNode(
+            call.Node,
+            call.GetList("delete").Contains("description")
+                ? null
+                : call.GetOptional("description") ?? call.LiveNode.Description
+        );
+
+    public static void Report(ApiCall call, Utf8JsonWriter json)
+    {
+        var node = call.LiveNode;
+        call.Delay = TimeSpan.FromSeconds(1);
+        var text = new StringBuilder("==== general system info ====\n\n# hostname\n")
+            .Append(node.Name)
+            .Append("\n\n# pveversion --verbose\nproxmox-ve: 9.1.0 (running kernel: ")
+            .Append(node.Kernel)
+            .Append(")\npve-manager: ")
+            .Append(node.PveVersion)
+            .Append("\n\n==== info about guests ====\n\n# qm list\n");
+        foreach (var guest in call.Cluster.GuestsOn(node.Name))
+        {
+            text.Append(guest.VmId).Append(' ').Append(guest.Name).Append(' ').Append(guest.Status).Append('\n');
+        }
+
+        json.WriteStringValue(text.ToString());
+    }
+
+    public static void Journal(ApiCall call, Utf8JsonWriter json)
+    {
+        var node = call.LiveNode;
+        var lines = call.Cluster.ReadJournal(
+            node,
+            call.GetInt("lastentries") ?? 500,
+            null,
+            ReadUnixTime(call, "since"),
+            ReadUnixTime(call, "until")
+        );
+        json.WriteStartArray();
+        json.WriteStringValue(Cursor(lines.Count > 0 ? lines[0].At : call.Cluster.Now));
+        foreach (var line in lines)
+        {
+            json.WriteStringValue(NodeJournal.Format(line, node.Name));
+        }
+
+        json.WriteStringValue(Cursor(lines.Count > 0 ? lines[^1].At : call.Cluster.Now));
+        json.WriteEndArray();
+    }
+
+    public static void Syslog(ApiCall call, Utf8JsonWriter json)
+    {
+        var node = call.LiveNode;
+        var lines = call.Cluster.ReadJournal(
+            node,
+            5000,
+            GetSystemdUnit(call),
+            ReadDateTime(call, "since"),
+            ReadDateTime(call, "until")
+        );
+        call.Total = lines.Count;
+        var start = call.GetInt("start") ?? 0;
+        json.WriteObjectArray(
+            lines.Select((line, i) => (Line: line, Number: i + 1)).Skip(start).Take(call.GetInt("limit") ?? 50),
+            row =>
+            {
+                json.WriteNumber("n"u8, row.Number);
+                json.WriteString("t"u8, NodeJournal.Format(row.Line, node.Name));
+            }
+        );
+    }
+
+    /// <summary>
+    /// Proxmox resolves its aliases only for short names. systemd accepts a service name with or without ".service".
+    /// </summary>
+    private static string? GetSystemdUnit(ApiCall call) =>
+        call.GetOptional("service") switch
+        {
+            "postfix" => "postfix@-",
+            "sshd" when call.MajorVersion >= 9 => "ssh",
+            { } name when name.EndsWith(".service", StringComparison.Ordinal) => name[..^".service".Length],
+            var name => name,
+        };
+
+    private static string Cursor(DateTimeOffset at) =>
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $"s=5f2c9d;i={at.ToUnixTimeSeconds():x};t={at.ToUnixTimeMilliseconds():x}"
+        );
+
+    private static DateTimeOffset? ReadUnixTime(ApiCall call, string name) =>
+        call.GetInt(name) is { } seconds ? DateTimeOffset.FromUnixTimeSeconds(seconds) : null;
+
+    private static DateTimeOffset? ReadDateTime(ApiCall call, string name) =>
+        call.GetOptional(name) is not { } text ? null
+        : DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var at) ? at
+        : throw PveException.InvalidParameter(name, "value does not match the regex pattern");
+
+    private static void WriteInstalled(
+        Utf8JsonWriter json,
+        string package,
+        string version,
+        string description,
+        (string Key, string Value)? extra
+    )
+    {
+        json.WriteStartObject();
+        WritePackage(
+            json,
+            new PackageUpdate(package, description, version, version, "Proxmox", "admin", "optional", description),
+            version,
+            version
+        );
+        json.WriteString("CurrentState"u8, "Installed");
+        if (extra is { } property)
+        {
+            json.WriteString(property.Key, property.Value);
+        }
+
+        json.WriteEndObject();
+    }
+
+    private static void WritePackage(Utf8JsonWriter json, PackageUpdate package, string version, string oldVersion)
+    {
+        json.WriteString("Package"u8, package.Package);
+        json.WriteString("Title"u8, package.Title);
+        json.WriteString("Description"u8, package.Description);
+        json.WriteString("Version"u8, version);
+        json.WriteString("OldVersion"u8, oldVersion);
+        json.WriteString("Origin"u8, package.Origin);
+        json.WriteString("Section"u8, package.Section);
+        json.WriteString("Priority"u8, package.Priority);
+        json.WriteString("Arch"u8, "amd64");
+    }
+}

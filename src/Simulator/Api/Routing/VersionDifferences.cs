@@ -1,0 +1,32 @@
+using System.Collections.Frozen;
+
+namespace Jarvis.Simulator.Api.Routing;
+
+/// <summary>The endpoint table describes Proxmox VE 9. These are the endpoints and parameters that older releases lack.</summary>
+internal static class VersionDifferences
+{
+    private static readonly (string Method, string Path, Version Since)[] Endpoints =
+    [
+        ("GET", "/nodes/{node}/lxc/{vmid}/interfaces", new(8, 0)),
+        ("GET", "/nodes/{node}/lxc/{vmid}/migrate", new(9, 0)),
+        ("GET", "/cluster/ha/rules", new(9, 0)),
+        ("POST", "/cluster/ha/rules", new(9, 0)),
+        ("DELETE", "/cluster/ha/rules/{rule}", new(9, 0)),
+    ];
+
+    private static readonly FrozenDictionary<string, Version> Parameters = new Dictionary<string, Version>
+    {
+        ["overrule-shutdown"] = new(8, 2),
+        ["import-working-storage"] = new(8, 3),
+        ["auto-rebalance"] = new(9, 0),
+        ["failback"] = new(9, 0),
+        ["ha-managed"] = new(9, 0),
+        ["with-conntrack-state"] = new(9, 0),
+    }.ToFrozenDictionary(StringComparer.Ordinal);
+
+    public static bool HasEndpoint(Version release, PveEndpoint endpoint) =>
+        !Array.Exists(Endpoints, e => e.Method == endpoint.Method && e.Path == endpoint.Path && release < e.Since);
+
+    public static bool HasParameter(Version release, string name) =>
+        !Parameters.TryGetValue(name, out var since) || release >= since;
+}

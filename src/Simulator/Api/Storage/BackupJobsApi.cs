@@ -1,0 +1,121 @@
+using System.Globalization;
+using System.Text.Json;
+using Jarvis.Simulator.Engine;
+
+namespace Jarvis.Simulator.Api.Storage;
+
+/// <summary>Scheduled backup jobs.</summary>
+internal static class BackupJobsApi
+{
+    public static void List(ApiCall call, Utf8JsonWriter json) =>
+        json.WriteObjectArray(call.Cluster.BackupJobs.Values, job => Write(job, json));
+
+    public static void Read(ApiCall call, Utf8JsonWriter json)
+    {
+        json.WriteStartObject();
+        Write(call.Cluster.FindBackupJob(call.Path["id"]), json);
+        json.WriteEndObject();
+    }
+
+    public static void Add(ApiCall call, Utf8JsonWriter json)
+    {
+        call.Cluster.RequireQuorum(call.LocalNode);
+        var id = call.GetOptional("id") ?? "backup-" + Guid.NewGuid().ToString("N")[..12].Insert(8, "-");
+        var job = new BackupJob
+        {
+            Id = id,
+            Storage = call.Cluster.GetStorage(call.GetOptional("storage") ?? "local").Id,
+        };
+        Apply(call, job);
+        call.Cluster.AddBackupJob(job);
+    }
+
+    public static void Update(ApiCall call, Utf8JsonWriter json)
+    {
+        call.Cluster.RequireQuorum(call.LocalNode);
+        var job = call.Cluster.FindBackupJob(call.Path["id"]);
+        job.Storage = call.GetOptional("storage") is { } storage ? call.Cluster.GetStorage(storage).Id : job.Storage;
+        Apply(call, job);
+        call.Cluster.UpdateBackupJob(job.Id);
+    }
+
+    public static void Remove(ApiCall call, Utf8JsonWriter json) => call.Cluster.RemoveBackupJob(call.Path["id"]);
+
+    public static void NotBackedUp(ApiCall call, Utf8JsonWriter json) =>
+        json.WriteObjectArray(call.Cluster.GetGuestsWithoutBackupJob(), guest =>
+        {
+            json.WriteNumber("vmid"u8, guest.VmId);
+            json.WriteString("type"u8, guest.TypeName);
+            json.WriteString("name"u8, guest.Name);
+        });
+
+    private static void Apply(ApiCall call, BackupJob job)
+    {
+        var delete = call.GetList("delete");
+        job.Schedule = call.GetOptional("schedule") ?? call.GetOptional("starttime") ?? job.Schedule;
+        job.All = call.GetFlag("all", job.All);
+        job.Enabled = call.GetFlag("enabled", job.Enabled);
+        job.Mode = call.GetOptional("mode") ?? job.Mode;
+        job.Prune = call.GetOptional("prune-backups") ?? job.Prune;
+        job.Node = delete.Contains("node") ? null : call.GetOptional("node") ?? job.Node;
+        job.Pool = delete.Contains("pool") ? null : call.GetOptional("pool") ?? job.Pool;
+        job.Comment = delete.Contains("comment") ? null : call.GetOptional("comment") ?? job.Comment;
+        job.NotesTemplate = call.GetOptional("notes-template") ?? job.NotesTemplate;
+        Replace(call, "vmid", job.Guests);
+        Replace(call, "exclude", job.Exclude);
+        if (!job.All && job.Pool is null && job.Guests.Count == 0)
+        {
+            throw PveException.InvalidParameter("vmid", "property is missing and it is not optional");
+        }
+    }
+
+    private static void Replace(ApiCall call, string name, List<int> list)
+    {
+        if (call.Arguments.ContainsKey(name))
+        {
+            list.Clear();
+            list.AddRange(
+                call.GetList(name)
+                    .Select(v =>
+                        int.TryParse(v, NumberStyles.None, CultureInfo.InvariantCulture, out var n)
+                            ? n
+                            : throw PveException.InvalidParameter(
+                                name,
+                                "invalid format - value does not look like a valid VM ID"
+                            )
+                    )
+            );
+        }
+    }
+
+    private static void Write(BackupJob job, Utf8JsonWriter json)
+    {
+        json.WriteString("id"u8, job.Id);
+        json.WriteString("type"u8, "vzdump");
+        json.WriteFlag("enabled"u8, job.Enabled);
+        json.WriteString("schedule"u8, job.Schedule);
+        json.WriteString("storage"u8, job.Storage);
+        json.WriteString("mode"u8, job.Mode);
+        json.WriteFlag("all"u8, job.All);
+        json.WriteOptionalString("vmid"u8, string.Join(',', job.Guests));
+        json.WriteOptionalString("exclude"u8, string.Join(',', job.Exclude));
+        json.WriteOptionalString("pool"u8, job.Pool);
+        json.WriteOptionalString("node"u8, job.Node);
+        json.WriteOptionalString("comment"u8, job.Comment);
+        json.WriteOptionalString("notes-template"u8, job.NotesTemplate);
+        json.WriteStartObject("prune-backups"u8);
+        foreach (var pair in job.Prune.Split(',').Select(p => p.Split('=')).Where(p => p.Length == 2))
+        {
+            json.WriteNumber(
+                pair[0],
+                int.TryParse(pair[1], NumberStyles.None, CultureInfo.InvariantCulture, out var n) ? n : 0
+            );
+        }
+
+        json.WriteEndObject();
+        if (job.NextRun is { } next)
+        {
+            json.WriteNumber("next-run"u8, next.ToUnixTimeSeconds());
+        }
+    }
+}

@@ -1,0 +1,71 @@
+using System.Text.Json;
+using Jarvis.Simulator.Access;
+using Jarvis.Simulator.Engine;
+
+namespace Jarvis.Simulator.Api.Storage;
+
+/// <summary>Replication jobs and their status.</summary>
+internal static class ReplicationApi
+{
+    private static readonly Privileges Audit = Privileges.From("VM.Audit");
+
+    public static void Jobs(ApiCall call, Utf8JsonWriter json) =>
+        json.WriteObjectArray(FilterVisible(call, call.Cluster.ReplicationJobs.Values, 8), job =>
+            Write(call, job, json)
+        );
+
+    public static void OnNode(ApiCall call, Utf8JsonWriter json)
+    {
+        var node = call.LiveNode.Name;
+        var guest = call.GetInt("guest");
+        var jobs = call.Cluster.ReplicationJobs.Values.Where(j =>
+            call.Cluster.FindGuest(j.VmId)?.Node == node && (guest is null || j.VmId == guest)
+        );
+        json.WriteObjectArray(FilterVisible(call, jobs, 9), job =>
+        {
+            Write(call, job, json);
+            json.WriteNumber("fail_count"u8, job.FailCount);
+            json.WriteRounded("duration"u8, job.Duration);
+            json.WriteNumber("last_sync"u8, job.LastSync?.ToUnixTimeSeconds() ?? 0);
+            json.WriteNumber("last_try"u8, job.LastTry?.ToUnixTimeSeconds() ?? 0);
+            json.WriteNumber("next_sync"u8, job.NextSync?.ToUnixTimeSeconds() ?? 0);
+            json.WriteOptionalString("error"u8, job.Error);
+            json.WriteString("vmtype"u8, call.Cluster.FindGuest(job.VmId)!.TypeName);
+        });
+    }
+
+    /// <summary>Before <paramref name="filteredSince"/>, one job of a guest that the caller cannot see fails the whole list.</summary>
+    private static List<ReplicationJob> FilterVisible(ApiCall call, IEnumerable<ReplicationJob> jobs, int filteredSince)
+    {
+        List<ReplicationJob> visible = [];
+        foreach (var job in jobs)
+        {
+            if (call.Permissions.HasAnyOnGuest(job.VmId, Audit))
+            {
+                visible.Add(job);
+            }
+            else if (call.MajorVersion < filteredSince)
+            {
+                throw EffectivePermissions.Denied($"/vms/{job.VmId}", "VM.Audit");
+            }
+        }
+
+        return visible;
+    }
+
+    private static void Write(ApiCall call, ReplicationJob job, Utf8JsonWriter json)
+    {
+        json.WriteString("id"u8, job.Id);
+        json.WriteString("type"u8, "local");
+        json.WriteNumber("guest"u8, job.VmId);
+        json.WriteNumber("jobnum"u8, job.Number);
+        json.WriteString("target"u8, job.Target);
+        json.WriteString("schedule"u8, job.Schedule);
+        json.WriteOptionalString("source"u8, call.Cluster.FindGuest(job.VmId)?.Node);
+        json.WriteOptionalString("comment"u8, job.Comment);
+        if (job.Disabled)
+        {
+            json.WriteNumber("disable"u8, 1);
+        }
+    }
+}

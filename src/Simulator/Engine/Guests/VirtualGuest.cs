@@ -1,0 +1,292 @@
+using Jarvis.Simulator.Engine.Tasks;
+using Jarvis.Simulator.Faults;
+
+namespace Jarvis.Simulator.Engine.Guests;
+
+internal enum GuestKind
+{
+    Qemu,
+    Lxc,
+}
+
+/// <summary>A period during which a guest ran on one node.</summary>
+internal sealed record GuestRun(string Node, DateTimeOffset Start, DateTimeOffset? End);
+
+internal sealed record GuestSnapshot(
+    string Name,
+    string? Parent,
+    DateTimeOffset CreatedAt,
+    string Description,
+    bool WithMemory,
+    GuestConfig Config
+)
+{
+    /// <summary>prepare or delete while the task runs.</summary>
+    public string? State { get; set; }
+}
+
+/// <summary>A virtual machine or container.</summary>
+internal sealed class VirtualGuest
+{
+    private readonly List<GuestRun> runs = [];
+    private GuestConfig config = new();
+    private double pausedNet;
+    private double pausedDisk;
+
+    public required int VmId { get; init; }
+    public required GuestKind Kind { get; init; }
+    public required string Node { get; set; }
+    public required GuestLoad Load { get; init; }
+    public required DateTimeOffset Created { get; init; }
+    public string Os { get; init; } = "debian";
+    public string? Ip { get; set; }
+    public string? Pool { get; set; }
+    public string? Lock { get; set; }
+
+    /// <summary>running or stopped.</summary>
+    public string Status => Running ? "running" : "stopped";
+
+    /// <summary>running, stopped, paused, io-error, guest-panicked …</summary>
+    public string QmpStatus => !Running ? "stopped" : HaltReason ?? (PausedAt is null ? "running" : "paused");
+
+    /// <summary>
+    /// Why the virtual CPUs are halted although the QEMU process is running: io-error, guest-panicked or
+    /// internal-error.
+    /// </summary>
+    public string? HaltReason { get; set; }
+    public bool Running => StartedAt is not null;
+    public DateTimeOffset? StartedAt { get; private set; }
+    public DateTimeOffset? PausedAt { get; private set; }
+    public int Pid { get; private set; }
+
+    /// <summary>Since when the guest OS has been unresponsive, to both the guest agent and ACPI.</summary>
+    public DateTimeOffset? HungSince { get; set; }
+
+    public LoadOverride? LoadOverride { get; set; }
+
+    /// <summary>Since when memory use has been growing. It grows until the host kills the guest.</summary>
+    public DateTimeOffset? LeakSince { get; set; }
+    public TimeSpan LeakTime { get; set; } = TimeSpan.FromMinutes(5);
+
+    /// <summary>The task that holds the lock on the guest's configuration file.</summary>
+    public VirtualTask? LockHolder { get; set; }
+
+    public GuestConfig Config => config;
+    public List<GuestSnapshot> Snapshots { get; } = [];
+
+    /// <summary>The snapshot the present state descends from.</summary>
+    public string? SnapshotParent { get; set; }
+    public IReadOnlyList<GuestRun> Runs => runs;
+    public Dictionary<int, AgentCommand> AgentCommands { get; } = [];
+
+    public string Name { get; private set; } = "";
+    public int Cpus { get; private set; } = 1;
+    public long MaxMemory { get; private set; }
+    public long MaxSwap { get; private set; }
+    public long MaxDisk { get; private set; }
+    public string? Tags { get; private set; }
+    public bool Template { get; private set; }
+    public bool Onboot { get; private set; }
+    public bool AgentConfigured { get; private set; }
+
+    /// <summary>Without a balloon device a VM cannot report its memory use, and Proxmox reports the host's figure.</summary>
+    public bool NoBalloon { get; private set; }
+
+    public string TypeName => Kind == GuestKind.Qemu ? "qemu" : "lxc";
+    public string TypeLabel => Kind == GuestKind.Qemu ? "VM" : "CT";
+    public string Sid => (Kind == GuestKind.Qemu ? "vm:" : "ct:") + VmId;
+    public string WorkerPrefix => Kind == GuestKind.Qemu ? "qm" : "vz";
+    public bool AgentAlive => Running && AgentConfigured && HungSince is null && PausedAt is null && HaltReason is null;
+
+    public void ReplaceConfig(GuestConfig newConfig)
+    {
+        config = newConfig;
+        Refresh();
+    }
+
+    /// <summary>Derives the cached properties after the configuration changed.</summary>
+    public void Refresh()
+    {
+        Name = config[Kind == GuestKind.Qemu ? "name" : "hostname"] ?? (Kind == GuestKind.Qemu ? "VM " : "CT") + VmId;
+        Cpus = Math.Max(1, config.GetInt("cores", 1) * (Kind == GuestKind.Qemu ? config.GetInt("sockets", 1) : 1));
+        MaxMemory = config.GetInt("memory", 512) * ByteSizes.MiB;
+        MaxSwap = Kind == GuestKind.Lxc ? config.GetInt("swap", 512) * ByteSizes.MiB : 0;
+        Tags = config["tags"];
+        Template = config.GetFlag("template");
+        Onboot = config.GetFlag("onboot");
+        NoBalloon = Kind == GuestKind.Qemu && config["balloon"] == "0";
+        var agent = config["agent"];
+        AgentConfigured =
+            agent is not null && (agent.StartsWith('1') || agent.Contains("enabled=1", StringComparison.Ordinal));
+        MaxDisk = BootDisk()?.Size ?? 0;
+        var fixedIp = (config["ipconfig0"] ?? config["net0"])
+            ?.Split(',')
+            .FirstOrDefault(p =>
+                p.StartsWith("ip=", StringComparison.Ordinal) && p.Contains('/', StringComparison.Ordinal)
+            );
+        Ip = fixedIp is null ? Ip : fixedIp[3..fixedIp.IndexOf('/', StringComparison.Ordinal)];
+    }
+
+    public GuestDisk? BootDisk() =>
+        config
+            .Disks()
+            .Where(d =>
+                !d.IsCdrom
+                && d.Slot is not "efidisk0" and not "tpmstate0"
+                && !d.Slot.StartsWith("unused", StringComparison.Ordinal)
+            )
+            .OrderByDescending(d => d.IsRoot)
+            .FirstOrDefault();
+
+    public void MarkStarted(DateTimeOffset at, int pid)
+    {
+        StartedAt = at;
+        Pid = pid;
+        PausedAt = null;
+        HaltReason = null;
+        HungSince = null;
+        pausedNet = pausedDisk = 0;
+        runs.Add(new GuestRun(Node, at, null));
+        if (runs.Count > 64)
+        {
+            runs.RemoveAt(0);
+        }
+    }
+
+    public void MarkStopped(DateTimeOffset at)
+    {
+        if (StartedAt is null)
+        {
+            return;
+        }
+
+        runs[^1] = runs[^1] with { End = at };
+        StartedAt = null;
+        PausedAt = null;
+        HaltReason = null;
+        HungSince = null;
+        LeakSince = null;
+        Pid = 0;
+        AgentCommands.Clear();
+    }
+
+    /// <summary>Adds a historical run before the current one.</summary>
+    public void AddPastRun(GuestRun run) => runs.Insert(StartedAt is null ? runs.Count : runs.Count - 1, run);
+
+    public void Pause(DateTimeOffset at) => PausedAt ??= at;
+
+    public void Resume(DateTimeOffset at)
+    {
+        if (PausedAt is { } since)
+        {
+            pausedNet += Load.NetIntegral(ToUnixSeconds(at)) - Load.NetIntegral(ToUnixSeconds(since));
+            pausedDisk += Load.DiskIntegral(ToUnixSeconds(at)) - Load.DiskIntegral(ToUnixSeconds(since));
+            PausedAt = null;
+            HaltReason = null;
+        }
+    }
+
+    public GuestSample Sample(DateTimeOffset at)
+    {
+        if (StartedAt is not { } started || at < started)
+        {
+            return new GuestSample(0, 0, 0, Kind == GuestKind.Lxc ? DiskUsed(at) : 0, 0, 0, 0, 0, 0);
+        }
+
+        var counterTime = ToUnixSeconds(PausedAt ?? at);
+        var net = Load.NetIntegral(counterTime) - Load.NetIntegral(ToUnixSeconds(started)) - pausedNet;
+        var disk = Load.DiskIntegral(counterTime) - Load.DiskIntegral(ToUnixSeconds(started)) - pausedDisk;
+        var memory = MemoryAt(at, started);
+        return new GuestSample(
+            CpuAt(at, started),
+            memory,
+            MemoryHost(memory),
+            Kind == GuestKind.Lxc ? DiskUsed(at) : 0,
+            (long)(net * Load.NetInRate),
+            (long)(net * Load.NetOutRate),
+            (long)(disk * Load.DiskReadRate),
+            (long)(disk * Load.DiskWriteRate),
+            (long)(at - started).TotalSeconds
+        );
+    }
+
+    public double CpuAt(DateTimeOffset at, DateTimeOffset started)
+    {
+        if (PausedAt <= at)
+        {
+            return 0;
+        }
+
+        if (HungSince <= at)
+        {
+            return 1.0 / Cpus;
+        }
+
+        var uptime = (at - started).TotalSeconds;
+        var bootLoad = uptime < 180 ? .55 * Math.Exp(-uptime / 25) : 0;
+        return Math.Min(1, Load.Cpu(ToUnixSeconds(at)) + bootLoad);
+    }
+
+    public long MemoryAt(DateTimeOffset at, DateTimeOffset started)
+    {
+        if (at >= LoadOverride?.Since && LoadOverride.PercentOf(LoadOverride.Memory, MaxMemory) is { } overridden)
+        {
+            return overridden;
+        }
+
+        if (NoBalloon)
+        {
+            return (long)(MaxMemory * 1.012);
+        }
+
+        var uptime = (at - started).TotalSeconds;
+        var warmUpFactor = uptime < 900 ? 1 - (.55 * Math.Exp(-uptime / 90)) : 1;
+        var fraction = Load.MemoryFraction(ToUnixSeconds(at)) * warmUpFactor;
+        if (LeakSince is { } since && at > since)
+        {
+            fraction += (.99 - fraction) * Math.Min(1, (at - since) / LeakTime);
+        }
+
+        return (long)(MaxMemory * fraction);
+    }
+
+    public long MemoryHost(long memory) =>
+        Kind switch
+        {
+            GuestKind.Qemu when NoBalloon => memory,
+            GuestKind.Qemu => (long)(memory * 1.03) + (90 * ByteSizes.MiB),
+            _ => 0,
+        };
+
+    public long DiskUsed(DateTimeOffset at)
+    {
+        if (at >= LoadOverride?.Since && LoadOverride.PercentOf(LoadOverride.Root, MaxDisk) is { } overridden)
+        {
+            return overridden;
+        }
+
+        var growthFactor =
+            1
+            + (.0006 * (at - Created).TotalDays)
+            + (.01 * Noise.Smooth(Noise.Key(VmId, "disk"), ToUnixSeconds(at), 40_000));
+        return (long)(MaxDisk * Math.Clamp(Load.DiskFill * growthFactor, .02, .98));
+    }
+
+    public GuestRun? RunAt(DateTimeOffset at)
+    {
+        for (var i = runs.Count - 1; i >= 0; i--)
+        {
+            if (runs[i].Start <= at)
+            {
+                return runs[i].End is null || runs[i].End > at ? runs[i] : null;
+            }
+        }
+
+        return null;
+    }
+
+    public static double ToUnixSeconds(DateTimeOffset at) => at.ToUnixTimeMilliseconds() / 1000.0;
+}
+
+/// <summary>A command run through the guest agent.</summary>
+internal sealed record AgentCommand(int Pid, DateTimeOffset FinishesAt, int ExitCode, string Out, string Err);

@@ -1,0 +1,440 @@
+using System.Collections.Frozen;
+using System.Globalization;
+using Jarvis.Simulator.Engine.Guests;
+using Jarvis.Simulator.Engine.Storage;
+
+namespace Jarvis.Simulator.Engine;
+
+internal sealed partial class VirtualCluster
+{
+    private static readonly FrozenSet<string> HotplugKeys =
+    [
+        "name",
+        "tags",
+        "description",
+        "onboot",
+        "startup",
+        "protection",
+        "hookscript",
+        "lock",
+        "template",
+        "boot",
+        "cpulimit",
+        "cpuunits",
+        "shares",
+        "balloon",
+    ];
+
+    /// <summary>Changes options. Changes that cannot be applied to a running guest become pending.</summary>
+    public void UpdateConfig(
+        VirtualGuest guest,
+        IReadOnlyDictionary<string, string> set,
+        IReadOnlyCollection<string>? delete = null,
+        string? digest = null,
+        bool skiplock = false,
+        IReadOnlyCollection<string>? revert = null
+    )
+    {
+        RequireQuorum(guest.Node);
+        if (digest is not null && digest != guest.Config.Digest)
+        {
+            throw PveException.Failed("detected modified configuration - file changed by other user? Try again.");
+        }
+
+        CheckLock(guest, skiplock);
+        foreach (var key in revert ?? [])
+        {
+            guest.Config.Revert(key);
+        }
+
+        foreach (var key in delete ?? [])
+        {
+            DeleteOption(guest, key);
+        }
+
+        foreach (var (key, value) in set)
+        {
+            SetOption(
+                guest,
+                key,
+                GuestDisk.IsSlot(key) ? ResolveVolume(guest, key, value)
+                    : IsNet(key) ? WithMac(guest.Kind, value)
+                    : value
+            );
+        }
+
+        guest.Refresh();
+    }
+
+    /// <summary>Changes options in a worker task, as the POST form of the endpoint does.</summary>
+    public string UpdateConfigInTask(
+        VirtualGuest guest,
+        IReadOnlyDictionary<string, string> set,
+        string user,
+        IReadOnlyCollection<string>? delete = null,
+        string? digest = null,
+        bool skiplock = false,
+        IReadOnlyCollection<string>? revert = null
+    )
+    {
+        CheckLock(guest, skiplock);
+        return LaunchGuestTask(guest, "config", user, run =>
+        {
+            UpdateConfig(guest, set, delete, digest, skiplock, revert);
+            run.After(random.NextDuration(.1, .6), run.Complete);
+        });
+    }
+
+    /// <summary>Grows a disk. The size is absolute, or an increment if it starts with a plus sign.</summary>
+    public string? Resize(
+        VirtualGuest guest,
+        string slot,
+        string size,
+        string user,
+        string? digest = null,
+        bool skiplock = false
+    )
+    {
+        RequireQuorum(guest.Node);
+        if (digest is not null && digest != guest.Config.Digest)
+        {
+            throw PveException.Failed("detected modified configuration - file changed by other user? Try again.");
+        }
+
+        CheckLock(guest, skiplock);
+        var disk = guest.Config.Disks().FirstOrDefault(d => d.Slot == slot)
+            ?? throw PveException.Failed($"disk '{slot}' does not exist");
+        var amount = GuestDisk.ParseSize(size.TrimStart('+'))
+            ?? throw PveException.InvalidParameter("size", $"value does not match the regex pattern - got '{size}'");
+        var total = size.StartsWith('+') ? disk.Size + amount : amount;
+        if (total < disk.Size)
+        {
+            throw PveException.Failed("shrinking disks is not supported");
+        }
+
+        var isVmOn7 = guest.Kind == GuestKind.Qemu && Release.Major == 7;
+        if (isVmOn7 && guest.Snapshots.Count > 0 && IsQcow2(disk))
+        {
+            throw PveException.Failed($"can't resize volume: {slot} if snapshot exists");
+        }
+
+        var storage = GetStorageOn(guest.Node, disk.Storage);
+        if (storage.IsFile && total - disk.Size > storage.TotalOn(guest.Node) - storage.UsedOn(guest.Node, Now))
+        {
+            throw PveException.Failed(
+                $"unable to resize volume '{disk.Volume}': not enough free space on '{storage.Id}'"
+            );
+        }
+
+        if (isVmOn7)
+        {
+            Grow();
+            return null;
+        }
+
+        return LaunchTask(GetLiveNode(guest.Node), "resize", FormatVmId(guest.VmId), user, run =>
+            run.WithLock(guest, () => run.After(random.NextDuration(.4, 1.6), () =>
+                {
+                    Grow();
+                    run.Complete();
+                }))
+        );
+
+        void Grow()
+        {
+            if (storage.Find(disk.Volume, guest.Node) is { } volume)
+            {
+                storage.Resize(volume, total);
+            }
+
+            guest.Config[slot] = (disk with { Size = total }).PropertyString;
+            guest.Refresh();
+        }
+    }
+
+    public string MoveDisk(VirtualGuest guest, string slot, string target, string user, bool delete = false)
+    {
+        RequireQuorum(guest.Node);
+        CheckLock(guest, false);
+        var disk = guest.Config.Disks().FirstOrDefault(d => d.Slot == slot)
+            ?? throw PveException.Failed($"disk '{slot}' does not exist");
+        if (disk.Storage == target)
+        {
+            throw PveException.Failed($"you can't move to the same storage with same format");
+        }
+
+        var storage = GetStorageOn(guest.Node, target);
+        var type = guest.Kind == GuestKind.Qemu ? "qmmove" : "move_volume";
+        return LaunchTask(GetLiveNode(guest.Node), type, FormatVmId(guest.VmId), user, run => run.WithLock(guest, () =>
+            {
+                RequireSpace(storage, guest.Node, disk.Size / 2);
+                run.Log($"create full clone of drive {slot} ({disk.Volume})");
+                SimulateCopy(run, disk.Size, random.Between(150.0, 400.0), () =>
+                {
+                    var number = guest.Config.Disks().Count();
+                    var old = storages[disk.Storage].Find(disk.Volume, guest.Node);
+                    AllocateVolume(guest, slot, storage, disk.Size, number, Now, guest.Load.DiskFill, disk.Options);
+                    if (delete && old is not null)
+                    {
+                        storages[disk.Storage].Remove(old);
+                    }
+                    else
+                    {
+                        guest.Config[
+                            "unused"
+                                + guest.Config.Disks().Count(d => d.Slot.StartsWith("unused", StringComparison.Ordinal))
+                        ] = disk.Volume;
+                    }
+
+                    guest.Refresh();
+                    run.Complete();
+                });
+            }));
+    }
+
+    public string ConvertToTemplate(VirtualGuest guest, string user)
+    {
+        RequireQuorum(guest.Node);
+        CheckLock(guest, false);
+        var error =
+            guest.Template ? $"you can't convert a template to a template"
+            : guest.Snapshots.Count > 0 ? $"unable to create template, because {guest.TypeLabel} contains snapshots"
+            : guest.Running
+                ? $"you can't convert a {guest.TypeLabel} to template if "
+                    + $"{(guest.Kind == GuestKind.Qemu ? "VM" : "the CT")} is running"
+            : null;
+        if (error is not null)
+        {
+            throw PveException.Failed(error);
+        }
+
+        return LaunchGuestTask(guest, "template", user, run =>
+            run.WithLock(guest, () => run.After(random.NextDuration(.5, 2), () =>
+                {
+                    guest.Config["template"] = "1";
+                    guest.Refresh();
+                    foreach (
+                        var disk in guest
+                            .Config.Disks()
+                            .Where(d => !d.IsCdrom && storages.ContainsKey(d.Storage))
+                            .ToArray()
+                    )
+                    {
+                        if (storages[disk.Storage].Find(disk.Volume, guest.Node) is { } old)
+                        {
+                            storages[disk.Storage].Remove(old);
+                            AllocateVolume(
+                                guest,
+                                disk.Slot,
+                                storages[disk.Storage],
+                                disk.Size,
+                                0,
+                                old.Created,
+                                guest.Load.DiskFill,
+                                disk.Options
+                            );
+                        }
+                    }
+
+                    guest.Refresh();
+                    run.Complete();
+                }))
+        );
+    }
+
+    private static bool IsQcow2(GuestDisk disk) =>
+        disk.Volume.EndsWith(".qcow2", StringComparison.Ordinal)
+        || disk.Options.Contains("format=qcow2", StringComparison.Ordinal);
+
+    private static bool IsNet(string key) =>
+        key.StartsWith("net", StringComparison.Ordinal) && key.Length > 3 && key[3..].All(char.IsAsciiDigit);
+
+    private static bool AppliesImmediately(VirtualGuest guest, string key) =>
+        !guest.Running
+        || HotplugKeys.Contains(key)
+        || IsNet(key)
+        || GuestDisk.IsSlot(key)
+        || (guest.Kind == GuestKind.Lxc && key is ("cores" or "memory" or "swap"));
+
+    private static void SetOption(VirtualGuest guest, string key, string value)
+    {
+        if (key == "lock")
+        {
+            guest.Lock = value;
+        }
+        else if (AppliesImmediately(guest, key))
+        {
+            guest.Config.Revert(key);
+            guest.Config[key] = value;
+        }
+        else if (guest.Config[key] == value)
+        {
+            guest.Config.Revert(key);
+        }
+        else
+        {
+            guest.Config.SetPending(key, value);
+        }
+    }
+
+    private static void DeleteOption(VirtualGuest guest, string key)
+    {
+        if (key == "lock")
+        {
+            guest.Lock = null;
+            return;
+        }
+
+        if (
+            GuestDisk.IsSlot(key)
+            && !key.StartsWith("unused", StringComparison.Ordinal)
+            && guest.Config.Disks().FirstOrDefault(d => d.Slot == key) is { IsCdrom: false } disk
+        )
+        {
+            guest.Config[
+                "unused" + guest.Config.Disks().Count(d => d.Slot.StartsWith("unused", StringComparison.Ordinal))
+            ] = disk.Volume;
+        }
+
+        if (AppliesImmediately(guest, key))
+        {
+            guest.Config[key] = null;
+        }
+        else if (guest.Config[key] is not null)
+        {
+            guest.Config.SetPending(key, null);
+        }
+    }
+
+    // "storage:8" allocates a new 8 GiB volume. Any other value names a volume that must exist.
+    private string ResolveVolume(VirtualGuest guest, string slot, string value)
+    {
+        var disk = GuestDisk.Parse(slot, value) ?? throw PveException.InvalidParameter(slot, "invalid format");
+        if (disk.Storage.Length == 0)
+        {
+            return value;
+        }
+
+        var storage = GetStorageOn(guest.Node, disk.Storage);
+        var name = disk.Volume[(disk.Storage.Length + 1)..];
+        if (double.TryParse(name, CultureInfo.InvariantCulture, out var gib))
+        {
+            RequireSpace(storage, guest.Node, 0);
+            AllocateVolume(
+                guest,
+                slot,
+                storage,
+                (long)(gib * ByteSizes.GiB),
+                guest.Config.Disks().Count(),
+                Now,
+                .02,
+                disk.Options
+            );
+            return guest.Config[slot] ?? value;
+        }
+
+        if (name == "cloudinit" && guest.Kind == GuestKind.Qemu)
+        {
+            return CreateCloudInitDrive(guest, storage);
+        }
+
+        return storage.Find(disk.Volume, guest.Node) is { } volume
+            ? disk.Size > 0 || volume.Content is "iso"
+                ? value
+                : (disk with { Size = volume.Size }).PropertyString
+            : throw PveException.Failed($"volume '{disk.Volume}' does not exist");
+    }
+
+    private string CreateCloudInitDrive(VirtualGuest guest, VirtualStorage storage)
+    {
+        RequireSpace(storage, guest.Node, 0);
+        var (id, size) = (FormatVmId(guest.VmId), 4 * ByteSizes.MiB);
+        var volume = storage.IsFile ? $"{storage.Id}:{id}/vm-{id}-cloudinit.qcow2" : $"{storage.Id}:vm-{id}-cloudinit";
+        if (storage.Find(volume, guest.Node) is null)
+        {
+            storage.Add(
+                new StorageVolume
+                {
+                    VolId = volume,
+                    Content = "images",
+                    VmId = guest.VmId,
+                    Size = size,
+                    Used = size,
+                    Created = Now,
+                    Format = storage.IsFile ? "qcow2" : "raw",
+                    Node = storage.Shared ? null : guest.Node,
+                }
+            );
+        }
+
+        return $"{volume},media=cdrom,size={ByteSizes.FormatWithSuffix(size)}";
+    }
+
+    private string WithMac(GuestKind kind, string value)
+    {
+        var parts = value.Split(',').ToList();
+        var mac = $"BC:24:11:{random.NextHex(2)}:{random.NextHex(2)}:{random.NextHex(2)}".ToUpperInvariant();
+        if (kind == GuestKind.Qemu && !parts[0].Contains('=', StringComparison.Ordinal))
+        {
+            parts[0] += "=" + mac;
+        }
+        else if (kind == GuestKind.Lxc && !parts.Exists(p => p.StartsWith("hwaddr=", StringComparison.Ordinal)))
+        {
+            parts.Add("hwaddr=" + mac);
+        }
+
+        return string.Join(',', parts);
+    }
+
+    private void RequireSpace(VirtualStorage storage, string node, long bytes)
+    {
+        if (!storage.IsActiveOn(node))
+        {
+            throw PveException.Failed($"storage '{storage.Id}' is not online");
+        }
+
+        if (storage.TotalOn(node) - storage.UsedOn(node, Now) <= bytes)
+        {
+            throw PveException.Failed($"unable to create image: No space left on device");
+        }
+    }
+
+    /// <summary>Simulates a copy at the given speed in MiB/s, logging progress every few seconds.</summary>
+    private static void SimulateCopy(TaskContext run, long bytes, double speed, Action continuation)
+    {
+        var total = TimeSpan.FromSeconds(Math.Max(1, Math.Round(bytes / (speed * ByteSizes.MiB), 1)));
+        var steps = Math.Clamp((int)(total.TotalSeconds / 3), 1, 40);
+        ScheduleStep(1);
+
+        void ScheduleStep(int i)
+        {
+            if (i < steps)
+            {
+                run.AfterWithoutRefresh(total / steps, () => RunStep(i));
+            }
+            else
+            {
+                run.After(total / steps, () => RunStep(i));
+            }
+        }
+
+        void RunStep(int i)
+        {
+            var progress = (double)i / steps;
+            run.Log(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"transferred {ByteSizes.FormatReadable(bytes * progress)} of {ByteSizes.FormatReadable(bytes)} ({progress * 100:F2}%)"
+                )
+            );
+            if (i == steps)
+            {
+                continuation();
+            }
+            else
+            {
+                ScheduleStep(i + 1);
+            }
+        }
+    }
+}

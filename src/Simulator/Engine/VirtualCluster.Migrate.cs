@@ -1,0 +1,443 @@
+using System.Globalization;
+using Jarvis.Simulator.Engine.Guests;
+using Jarvis.Simulator.Engine.Nodes;
+
+namespace Jarvis.Simulator.Engine;
+
+/// <summary><c>MissingStorages</c> has an entry for every other node; the entry is empty for a node that is allowed.</summary>
+internal sealed record MigrationCheck(
+    bool Running,
+    IReadOnlyList<string> AllowedNodes,
+    IReadOnlyDictionary<string, IReadOnlyList<string>> MissingStorages,
+    IReadOnlyList<GuestDisk> LocalDisks
+);
+
+internal sealed record MigrationOptions
+{
+    public bool Online { get; init; }
+
+    /// <summary>Restart mode for containers: shut down, migrate, start.</summary>
+    public bool Restart { get; init; }
+    public bool WithLocalDisks { get; init; }
+
+    /// <summary>Allows a replicated VM on any node, and host devices on a stopped VM.</summary>
+    public bool Force { get; init; }
+    public string? TargetStorage { get; init; }
+
+    /// <summary>KiB/s; 0 is unlimited.</summary>
+    public int BandwidthLimit { get; init; }
+}
+
+internal sealed partial class VirtualCluster
+{
+    public MigrationCheck CheckMigration(VirtualGuest guest)
+    {
+        var disks = guest.Config.Disks().Where(d => storages.ContainsKey(d.Storage)).ToArray();
+        var missing = new SortedDictionary<string, IReadOnlyList<string>>(StringComparer.Ordinal);
+        var allowed = new List<string>();
+        foreach (var node in nodes.Values.Where(n => n.Name != guest.Node))
+        {
+            var missingStorages = disks
+                .Select(d => d.Storage)
+                .Distinct()
+                .Where(s => !storages[s].IsActiveOn(node.Name))
+                .ToArray();
+            missing[node.Name] = missingStorages;
+            if (missingStorages.Length == 0)
+            {
+                allowed.Add(node.Name);
+            }
+        }
+
+        return new MigrationCheck(
+            guest.Running,
+            allowed,
+            missing,
+            [.. disks.Where(d => !storages[d.Storage].Shared), .. guest.Config.Disks().Where(d => d.IsBoundToNode)]
+        );
+    }
+
+    /// <summary>The keys of a VM's devices that belong to its node. A mapping is assumed to exist on every node.</summary>
+    public static IReadOnlyList<(string Key, string? Mapping)> GetHostDevices(VirtualGuest guest) =>
+        [
+            .. guest
+                .Config.Values.Where(setting =>
+                    setting.Key.TrimEnd("0123456789".ToCharArray()) switch
+                    {
+                        "usb" => setting.Value.Split(',')[0] is not ("spice" or "host=spice"),
+                        "serial" => setting.Value != "socket",
+                        "hostpci" or "parallel" or "ivshmem" => true,
+                        _ => false,
+                    }
+                )
+                .Select(setting =>
+                    (
+                        setting.Key,
+                        setting
+                            .Value.Split(',')
+                            .FirstOrDefault(option => option.StartsWith("mapping=", StringComparison.Ordinal))
+                            ?["mapping=".Length..]
+                    )
+                ),
+        ];
+
+    private static string? FindDeviceError(VirtualGuest guest, bool force)
+    {
+        var devices = GetHostDevices(guest);
+        var unmapped = devices.Where(d => d.Mapping is null).Select(d => d.Key).ToList();
+        if (unmapped.Count > 0 && (guest.Running || !force))
+        {
+            return $"can't migrate VM which uses local devices: {string.Join(", ", unmapped)}";
+        }
+
+        var mapped = string.Join(", ", devices.Select(d => $"{d.Key}:{d.Mapping}"));
+        return guest.Running && devices.Count > 0
+            ? $"can't live migrate running VM which uses following mapped devices: {mapped}"
+            : null;
+    }
+
+    /// <summary>The error for a local disk whose snapshots cannot be migrated, or null.</summary>
+    private string? FindSnapshotError(VirtualGuest guest, IEnumerable<GuestDisk> local, string target)
+    {
+        var hasJob = replicationJobs.Values.Any(r => r.VmId == guest.VmId && r.Target == target);
+        foreach (var disk in local.Where(d => !d.IsCloudInit))
+        {
+            // A replicated disk is on the target already, with its snapshots.
+            if (
+                (hasJob && !disk.HasOption("replicate=0"))
+                || !guest.Snapshots.Exists(s => s.Config.Disks().Any(d => d.Volume == disk.Volume))
+            )
+            {
+                continue;
+            }
+
+            var vm = guest.Kind == GuestKind.Qemu;
+            if (vm && guest.Running)
+            {
+                return "online storage migration not possible if snapshot exists";
+            }
+
+            if (storages[disk.Storage].Type is not ("zfspool" or "btrfs") && !(vm && IsQcow2(disk)))
+            {
+                return $"can't migrate local disk '{disk.Volume}': non-migratable snapshot exists";
+            }
+        }
+
+        return null;
+    }
+
+    public string Migrate(VirtualGuest guest, string target, string user, MigrationOptions options)
+    {
+        RequireQuorum(guest.Node);
+        if (target == guest.Node)
+        {
+            throw PveException.InvalidParameter("target", "target is local node.");
+        }
+
+        if (!nodes.TryGetValue(target, out var targetNode))
+        {
+            throw PveException.Failed($"no such cluster node '{target}'");
+        }
+
+        CheckLock(guest, false);
+        if (guest.Running && guest.Kind == GuestKind.Qemu && !options.Online)
+        {
+            throw PveException.Failed("can't migrate running VM without --online");
+        }
+
+        if (guest.Running && guest.Kind == GuestKind.Lxc && !options.Online && !options.Restart)
+        {
+            throw PveException.Failed("can't migrate running container without --online or --restart");
+        }
+
+        var replicas = replicationJobs.Values.Where(r => r.VmId == guest.VmId).Select(r => r.Target).ToList();
+        if (
+            guest is { Running: true, Kind: GuestKind.Qemu }
+            && !options.Force
+            && replicas.Count > 0
+            && !replicas.Contains(target)
+        )
+        {
+            throw PveException.Failed(
+                $"Cannot live-migrate replicated VM to node '{target}' - not a replication target. Use 'force' to override."
+            );
+        }
+
+        if (FindManagedResource(guest) is { } ha)
+        {
+            return LaunchTask(GetLiveNode(guest.Node), "hamigrate", FormatVmId(guest.VmId), user, run =>
+            {
+                run.Log($"Requesting HA migration for {guest.TypeLabel} {guest.VmId} to node {target}");
+                if (GetHaBlockers(ha, target) is [var blocker, ..])
+                {
+                    run.Log($"resource '{blocker.Sid}' on target node '{target}' in negative affinity with '{ha.Sid}'");
+                    throw PveException.Failed($"command 'ha-manager migrate {ha.Sid} {target}' failed: exit code 2");
+                }
+
+                run.After(random.NextDuration(.5, 1.1), () =>
+                {
+                    ha.MigrateTo = target;
+                    foreach (var dependent in GetHaDependents(ha).Where(d => d.Node != target))
+                    {
+                        dependent.MigrateTo = target;
+                    }
+
+                    run.Complete();
+                    ScheduleHaStep();
+                });
+            });
+        }
+
+        return MigrateWorker(guest, targetNode, user, options, null);
+    }
+
+    internal string MigrateWorker(
+        VirtualGuest guest,
+        VirtualNode targetNode,
+        string user,
+        MigrationOptions options,
+        Action<bool>? onFinished
+    ) => LaunchGuestTask(guest, "migrate", user, run => run.WithLock(guest, () =>
+            {
+                var startedAt = Now;
+                var source = guest.Node;
+                var live = guest.Running && guest.Kind == GuestKind.Qemu;
+                void LogLine(string text) =>
+                    run.Log($"{Now.UtcDateTime.ToString("yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture)} {text}");
+                LogLine(
+                    $"starting migration of {guest.TypeLabel} {guest.VmId} to node '{targetNode.Name}' ({targetNode.Ip})"
+                );
+                run.OnAbort(() => Abort());
+                if (!targetNode.IsResponding || !targetNode.IsMember)
+                {
+                    throw PveException.Failed(
+                        $"migration aborted (duration 00:00:03): can't connect to remote host '{targetNode.Ip}'"
+                    );
+                }
+
+                if (FindDeviceError(guest, options.Force) is { } deviceError)
+                {
+                    throw PveException.Failed(deviceError);
+                }
+
+                var local = guest
+                    .Config.Disks()
+                    .Where(d => storages.TryGetValue(d.Storage, out var s) && !s.Shared)
+                    .ToArray();
+                if (local.FirstOrDefault(d => d.IsCdrom && !d.IsCloudInit) is { } inserted)
+                {
+                    throw PveException.Failed($"can't migrate local disk '{inserted.Volume}': local cdrom image");
+                }
+
+                foreach (var disk in guest.Config.Disks().Where(d => storages.ContainsKey(d.Storage)))
+                {
+                    var storageId =
+                        options.TargetStorage is { } targetStorage
+                        && targetStorage != "1"
+                        && !storages[disk.Storage].Shared
+                            ? targetStorage
+                            : disk.Storage;
+                    if (!GetStorage(storageId).IsActiveOn(targetNode.Name))
+                    {
+                        throw PveException.Failed(
+                            $"storage '{storageId}' is not available on node '{targetNode.Name}'"
+                        );
+                    }
+                }
+
+                if (live && local.Length > 0 && !options.WithLocalDisks)
+                {
+                    throw PveException.Failed(
+                        "can't live migrate attached local disks without with-local-disks option"
+                    );
+                }
+
+                if (guest.Config.Disks().FirstOrDefault(d => d.IsBoundToNode) is { } bound)
+                {
+                    throw PveException.Failed(
+                        guest.Kind == GuestKind.Lxc
+                            ? $"cannot migrate local bind mount point '{bound.Slot}'"
+                            : $"can't migrate local disk '{bound.Volume}': local file/device"
+                    );
+                }
+
+                if (FindSnapshotError(guest, local, targetNode.Name) is { } error)
+                {
+                    throw PveException.Failed(error);
+                }
+
+                guest.Lock = "migrate";
+                var restart = guest.Running && guest.Kind == GuestKind.Lxc;
+                if (restart)
+                {
+                    LogLine("shutdown CT " + FormatVmId(guest.VmId));
+                    RunShutdownSequence(run, guest, 180, true, Transfer);
+                }
+                else
+                {
+                    Transfer();
+                }
+
+                void Transfer()
+                {
+                    var bytes =
+                        local.Sum(d => (long)(d.Size * guest.Load.DiskFill)) + (live ? guest.Sample(Now).Memory : 0);
+                    if (live)
+                    {
+                        LogLine($"starting VM {guest.VmId} on remote node '{targetNode.Name}'");
+                        LogLine("start remote tunnel");
+                        LogLine($"starting online/live migration on unix:/run/qemu-server/{guest.VmId}.migrate");
+                    }
+
+                    foreach (var disk in local)
+                    {
+                        LogLine($"found local disk '{disk.Volume}' (attached)");
+                    }
+
+                    var speed =
+                        options.BandwidthLimit > 0
+                            ? options.BandwidthLimit * 1024.0
+                            : random.Between(96.0, 114.0) * ByteSizes.MiB;
+                    var total = TimeSpan.FromSeconds(Math.Round(random.Between(1.2, 3.2) + (bytes / speed), 1));
+                    var steps = Math.Clamp((int)(total.TotalSeconds / 4), 1, 60);
+                    ScheduleStep(1);
+
+                    void ScheduleStep(int i)
+                    {
+                        if (i < steps)
+                        {
+                            run.AfterWithoutRefresh(total / steps, () => RunStep(i));
+                        }
+                        else
+                        {
+                            run.After(total / steps, () => RunStep(i));
+                        }
+                    }
+
+                    void RunStep(int i)
+                    {
+                        if (!targetNode.IsResponding)
+                        {
+                            Fail("lost connection to target node");
+                            return;
+                        }
+
+                        if (bytes > 0)
+                        {
+                            LogLine(
+                                $"migration active, transferred {ByteSizes.FormatReadable(bytes * (double)i / steps)} of {ByteSizes.FormatReadable(bytes)}{(live ? " VM-state" : "")}, {ByteSizes.FormatReadable(speed)}/s"
+                            );
+                        }
+
+                        if (i < steps)
+                        {
+                            ScheduleStep(i + 1);
+                            return;
+                        }
+
+                        Complete();
+                    }
+                }
+
+                void Complete()
+                {
+                    Relocate(guest, targetNode.Name, options.TargetStorage is "1" ? null : options.TargetStorage);
+                    guest.Lock = null;
+                    if (live)
+                    {
+                        LogLine(
+                            string.Create(
+                                CultureInfo.InvariantCulture,
+                                $"average migration speed: {random.Between(96, 114)}.0 MiB/s - downtime {random.Between(18, 140)} ms"
+                            )
+                        );
+                        LogLine("migration status: completed");
+                    }
+
+                    if (restart)
+                    {
+                        LogLine("start container on target node");
+                        PowerOn(guest);
+                    }
+
+                    LogLine($"migration finished successfully (duration {Now - startedAt:hh\\:mm\\:ss})");
+                    run.Complete();
+                    onFinished?.Invoke(true);
+                }
+
+                void Abort()
+                {
+                    if (guest.Lock == "migrate")
+                    {
+                        guest.Lock = null;
+                    }
+
+                    onFinished?.Invoke(false);
+                }
+
+                void Fail(string reason)
+                {
+                    LogLine("ERROR: " + reason);
+                    Abort();
+                    run.Fail($"migration aborted (duration {Now - startedAt:hh\\:mm\\:ss}): {reason}");
+                }
+            }));
+
+    /// <summary>
+    /// Moves a guest and its local volumes to another node. A running VM continues there as a new process.
+    /// </summary>
+    internal void Relocate(VirtualGuest guest, string node, string? storage)
+    {
+        var source = guest.Node;
+        foreach (var disk in guest.Config.Disks().ToArray())
+        {
+            if (
+                !storages.TryGetValue(disk.Storage, out var sourceStorage)
+                || sourceStorage.Shared
+                || sourceStorage.Find(disk.Volume, source) is not { } volume
+            )
+            {
+                continue;
+            }
+
+            sourceStorage.Remove(volume);
+            volume.Node = node;
+            if (storage is null || storage == sourceStorage.Id)
+            {
+                sourceStorage.Add(volume);
+            }
+            else
+            {
+                guest.Node = node;
+                AllocateVolume(
+                    guest,
+                    disk.Slot,
+                    storages[storage],
+                    disk.Size,
+                    0,
+                    Now,
+                    guest.Load.DiskFill,
+                    disk.Options
+                );
+            }
+        }
+
+        // A replication to the guest's new node changes direction.
+        foreach (var job in replicationJobs.Values.Where(r => r.VmId == guest.VmId && r.Target == node))
+        {
+            job.Target = source;
+        }
+
+        guest.Node = node;
+        if (guest.Running)
+        {
+            guest.MarkStopped(Now);
+            guest.MarkStarted(Now, NextPid(nodes[node]));
+        }
+
+        if (haResources.TryGetValue(guest.Sid, out var ha))
+        {
+            ha.Node = node;
+        }
+    }
+}

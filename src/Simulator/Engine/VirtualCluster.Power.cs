@@ -1,0 +1,381 @@
+using Jarvis.Simulator.Engine.Guests;
+using Jarvis.Simulator.Engine.Nodes;
+
+namespace Jarvis.Simulator.Engine;
+
+internal sealed partial class VirtualCluster
+{
+    private const string Root = "root@pam";
+
+    public string Start(VirtualGuest guest, string user, bool skiplock = false)
+    {
+        RequireQuorum(guest.Node);
+        if (guest.Kind == GuestKind.Lxc && guest.Running)
+        {
+            throw PveException.Failed($"CT {guest.VmId} already running");
+        }
+
+        return FindManagedResource(guest) is { } ha
+            ? RequestHa(guest, ha, "started", "hastart", user)
+            : StartWorker(guest, user, skiplock);
+    }
+
+    public string Stop(VirtualGuest guest, string user, bool skiplock = false, bool overruleShutdown = false)
+    {
+        RequireQuorum(guest.Node);
+        RequireRunningContainer(guest);
+        if (FindManagedResource(guest) is { } ha)
+        {
+            return overruleShutdown
+                ? throw PveException.InvalidParameter("overrule-shutdown", "Not applicable for HA resources.")
+                : RequestHa(guest, ha, "stopped", "hastop", user);
+        }
+
+        if (
+            overruleShutdown
+            && guest.LockHolder is { Running: true } holder
+            && holder.Upid.Type is ("qmshutdown" or "vzshutdown")
+        )
+        {
+            StopTask(guest.LockHolder.Id);
+        }
+
+        return LaunchGuestTask(guest, "stop", user, run => run.WithLock(guest, () =>
+            {
+                CheckLock(guest, skiplock);
+                if (!guest.Running)
+                {
+                    run.Complete();
+                    return;
+                }
+
+                run.After(random.NextDuration(.6, 2.2), () =>
+                {
+                    PowerOff(guest);
+                    run.Complete();
+                });
+            }));
+    }
+
+    public string Shutdown(
+        VirtualGuest guest,
+        string user,
+        int? timeout = null,
+        bool forceStop = false,
+        bool skiplock = false
+    )
+    {
+        RequireQuorum(guest.Node);
+        RequireRunningContainer(guest);
+        // A paused VM cannot react to ACPI, so a forced shutdown stops it directly.
+        var paused = guest.Kind == GuestKind.Qemu && guest.PausedAt is not null;
+        if (paused && !forceStop)
+        {
+            throw PveException.Failed("VM is paused - cannot shutdown");
+        }
+
+        if (FindManagedResource(guest) is { } ha)
+        {
+            return RequestHa(guest, ha, "stopped", "hastop", user);
+        }
+
+        return LaunchGuestTask(guest, "shutdown", user, run => run.WithLock(guest, () =>
+            {
+                CheckLock(guest, skiplock);
+                if (!guest.Running)
+                {
+                    run.Complete();
+                    return;
+                }
+
+                if (paused)
+                {
+                    run.Log("WARN: VM is paused - stop instead of shutdown");
+                }
+
+                RunShutdownSequence(
+                    run,
+                    guest,
+                    paused ? 0 : timeout ?? ShutdownTimeout(guest),
+                    forceStop,
+                    run.Complete
+                );
+            }));
+    }
+
+    public string Reboot(VirtualGuest guest, string user, int? timeout = null)
+    {
+        RequireQuorum(guest.Node);
+        if (guest.Kind == GuestKind.Qemu && guest.PausedAt is not null)
+        {
+            throw PveException.Failed("VM is paused - cannot shutdown");
+        }
+
+        RequireRunning(guest);
+        return LaunchGuestTask(guest, "reboot", user, run => run.WithLock(guest, () =>
+            {
+                CheckLock(guest, false);
+                RunShutdownSequence(run, guest, timeout ?? ShutdownTimeout(guest), false, () =>
+                    StartAfterReboot(run, guest)
+                );
+            }));
+    }
+
+    /// <summary>A container starts within its reboot task. A VM's task ends with the VM off, and root starts it in a second task.</summary>
+    private void StartAfterReboot(TaskContext run, VirtualGuest guest)
+    {
+        var delay = random.NextDuration(.5, 1.5);
+        if (guest.Kind == GuestKind.Lxc)
+        {
+            run.After(delay, () =>
+            {
+                PowerOn(guest);
+                run.Complete();
+            });
+            return;
+        }
+
+        run.Complete();
+        var node = GetNode(guest.Node);
+        ScheduleAfter(delay, () =>
+        {
+            if (node.Power == NodePower.On && IsQuorateAt(node.Name) && IsStillOnNode(guest, node.Name))
+            {
+                Start(guest, Root);
+            }
+        });
+    }
+
+    public string Reset(VirtualGuest guest, string user, bool skiplock = false)
+    {
+        RequireQuorum(guest.Node);
+        RequireRunning(guest);
+        return LaunchGuestTask(guest, "reset", user, run =>
+        {
+            CheckLock(guest, skiplock);
+            run.After(random.NextDuration(.2, .6), () =>
+            {
+                guest.HungSince = null;
+                guest.HaltReason = null;
+                guest.Resume(Now);
+                run.Complete();
+            });
+        });
+    }
+
+    public string Suspend(VirtualGuest guest, string user, bool toDisk = false, bool skiplock = false)
+    {
+        RequireQuorum(guest.Node);
+        if (guest.Kind == GuestKind.Lxc)
+        {
+            RequireRunningContainer(guest);
+            return LaunchGuestTask(guest, "suspend", user, run =>
+                run.After(random.NextDuration(.5, 1.2), () =>
+                    run.Fail($"command 'lxc-checkpoint -n {guest.VmId} -s -D /var/lib/vz/dump' failed: exit code 1")
+                )
+            );
+        }
+
+        RequireRunning(guest);
+        if (!toDisk)
+        {
+            return LaunchTask(GetNode(guest.Node), "qmpause", FormatVmId(guest.VmId), user, run =>
+            {
+                CheckLock(guest, skiplock);
+                run.After(random.NextDuration(.2, .5), () =>
+                {
+                    guest.Pause(Now);
+                    run.Complete();
+                });
+            });
+        }
+
+        return LaunchGuestTask(guest, "suspend", user, run => run.WithLock(guest, () =>
+            {
+                CheckLock(guest, skiplock);
+                guest.Lock = "suspending";
+                guest.Pause(Now);
+                run.OnAbort(() =>
+                {
+                    guest.Lock = null;
+                    guest.Resume(Now);
+                });
+                run.Log($"State storage: {guest.BootDisk()?.Storage}");
+                run.After(TimeSpan.FromSeconds(1 + (guest.Sample(Now).Memory / (400.0 * ByteSizes.MiB))), () =>
+                {
+                    PowerOff(guest);
+                    guest.Lock = "suspended";
+                    run.Complete();
+                });
+            }));
+    }
+
+    public string Resume(VirtualGuest guest, string user, bool skiplock = false)
+    {
+        RequireQuorum(guest.Node);
+        if (guest.Kind == GuestKind.Qemu && guest is { Running: false, Lock: "suspended" })
+        {
+            return StartWorker(guest, user, true);
+        }
+
+        RequireRunning(guest);
+        return LaunchGuestTask(guest, "resume", user, run =>
+        {
+            CheckLock(guest, skiplock);
+            run.After(random.NextDuration(.1, .4), () =>
+            {
+                guest.Resume(Now);
+                run.Complete();
+            });
+        });
+    }
+
+    internal string StartWorker(VirtualGuest guest, string user, bool skiplock) =>
+        LaunchGuestTask(guest, "start", user, run =>
+            run.WithLock(guest, () => RunStartSequence(run, guest, skiplock, run.Complete))
+        );
+
+    /// <summary>Runs the checks and the delay of a guest start within an existing task.</summary>
+    internal void RunStartSequence(TaskContext run, VirtualGuest guest, bool skiplock, Action continuation)
+    {
+        if (guest.Template)
+        {
+            throw PveException.Failed(
+                $"you can't start a {(guest.Kind == GuestKind.Qemu ? "vm" : "CT")} if it's a template"
+            );
+        }
+
+        var hibernated = guest.Lock == "suspended";
+        CheckLock(guest, skiplock || hibernated);
+        if (guest.Running)
+        {
+            throw PveException.Failed($"{guest.TypeLabel} {guest.VmId} already running");
+        }
+
+        foreach (var disk in guest.Config.Disks())
+        {
+            if (storages.TryGetValue(disk.Storage, out var storage) && !storage.IsActiveOn(guest.Node))
+            {
+                throw PveException.Failed($"storage '{disk.Storage}' is not online");
+            }
+        }
+
+        CheckMemory(guest);
+        var wait = guest.Kind == GuestKind.Qemu ? random.NextDuration(1, 3.5) : random.NextDuration(.8, 1.8);
+        run.After(wait, () =>
+        {
+            if (hibernated)
+            {
+                run.Log("Resuming suspended VM");
+                guest.Lock = null;
+            }
+
+            PowerOn(guest);
+            continuation();
+        });
+    }
+
+    internal void PowerOn(VirtualGuest guest)
+    {
+        guest.Config.ApplyPending();
+        guest.Refresh();
+        var node = GetNode(guest.Node);
+        guest.MarkStarted(Now, NextPid(node));
+        WriteJournal(node, "systemd", $"Started {guest.VmId}.scope.");
+        Faults.OnGuestStarted(guest);
+    }
+
+    internal void PowerOff(VirtualGuest guest)
+    {
+        guest.MarkStopped(Now);
+        WriteJournal(GetNode(guest.Node), "systemd", $"{guest.VmId}.scope: Deactivated successfully.");
+    }
+
+    /// <summary>Asks the guest to shut down. A hung or paused guest ignores the request.</summary>
+    internal void RunShutdownSequence(TaskContext run, VirtualGuest guest, int timeout, bool force, Action continuation)
+    {
+        var isResponsive = guest.HungSince is null && guest.HaltReason is null && guest.PausedAt is null;
+        var shutdownSeconds =
+            guest.Kind == GuestKind.Lxc ? random.Between(.8, 5.0)
+            : guest.Os == "windows" ? random.Between(12.0, 38.0)
+            : random.Between(4.0, 14.0);
+        if (isResponsive && shutdownSeconds < timeout)
+        {
+            run.After(TimeSpan.FromMilliseconds(Math.Round(shutdownSeconds * 1000)), () =>
+            {
+                PowerOff(guest);
+                continuation();
+            });
+            return;
+        }
+
+        run.After(TimeSpan.FromSeconds(timeout), () =>
+        {
+            if (!force)
+            {
+                run.Fail(
+                    guest.Kind == GuestKind.Qemu
+                        ? "VM quit/powerdown failed - got timeout"
+                        : $"command 'lxc-stop -n {guest.VmId} --nokill --timeout {timeout}' failed: exit code 1"
+                );
+                return;
+            }
+
+            run.Log($"{guest.TypeLabel} still running - terminating now with SIGTERM");
+            PowerOff(guest);
+            continuation();
+        });
+    }
+
+    internal static void CheckLock(VirtualGuest guest, bool skip)
+    {
+        if (guest.Lock is { } lockName && !skip)
+        {
+            throw PveException.Failed($"{guest.TypeLabel} is locked ({lockName})");
+        }
+    }
+
+    private string LaunchGuestTask(VirtualGuest guest, string verb, string user, Action<TaskContext> body)
+    {
+        // Proxmox spells this one task type with a single m.
+        var type = guest.Kind == GuestKind.Qemu && verb == "migrate" ? "qmigrate" : guest.WorkerPrefix + verb;
+        return LaunchTask(GetLiveNode(guest.Node), type, FormatVmId(guest.VmId), user, body);
+    }
+
+    private void CheckMemory(VirtualGuest guest)
+    {
+        var node = GetNode(guest.Node);
+        var used = GuestsOn(guest.Node)
+            .Where(g => g.Running && g.Kind == GuestKind.Qemu)
+            .Sum(g => g.Sample(Now).Memory);
+        if (guest.Kind == GuestKind.Qemu && used + (guest.MaxMemory / 4) > node.Memory)
+        {
+            throw PveException.Failed("start failed: QEMU exited with code 1");
+        }
+    }
+
+    private static int ShutdownTimeout(VirtualGuest guest)
+    {
+        var down = guest
+            .Config["startup"]
+            ?.Split(',')
+            .FirstOrDefault(p => p.StartsWith("down=", StringComparison.Ordinal));
+        return down is not null && int.TryParse(down[5..], out var seconds) ? seconds : 60;
+    }
+
+    private static void RequireRunning(VirtualGuest guest)
+    {
+        if (!guest.Running)
+        {
+            throw PveException.Failed($"VM {guest.VmId} not running");
+        }
+    }
+
+    private static void RequireRunningContainer(VirtualGuest guest)
+    {
+        if (guest.Kind == GuestKind.Lxc && !guest.Running)
+        {
+            throw PveException.Failed($"CT {guest.VmId} not running");
+        }
+    }
+}

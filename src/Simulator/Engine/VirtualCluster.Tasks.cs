@@ -1,0 +1,233 @@
+using System.Globalization;
+using Jarvis.Simulator.Engine.Guests;
+using Jarvis.Simulator.Engine.Nodes;
+using Jarvis.Simulator.Engine.Tasks;
+
+namespace Jarvis.Simulator.Engine;
+
+internal sealed partial class VirtualCluster
+{
+    private const int MaxTasks = 6000;
+    private const int MaxLogEntries = 1000;
+    private readonly List<ClusterLogEntry> log = [];
+    private readonly List<VirtualTask> tasks = [];
+    private readonly Dictionary<string, VirtualTask> tasksById = new(StringComparer.Ordinal);
+
+    /// <summary>All nodes' tasks, oldest first.</summary>
+    public IReadOnlyList<VirtualTask> Tasks => tasks;
+
+    /// <summary>The cluster's log, oldest first.</summary>
+    public IReadOnlyList<ClusterLogEntry> ClusterLog => log;
+
+    public VirtualTask? FindTask(string upid) => tasksById.GetValueOrDefault(upid);
+
+    public IEnumerable<VirtualTask> TasksOn(string node) => tasks.Where(t => t.Upid.Node == node);
+
+    /// <summary>Sends SIGTERM to a worker.</summary>
+    public void StopTask(string upid)
+    {
+        var task = FindTask(upid) ?? throw PveException.InvalidParameter("upid", "no such task");
+        GetLiveNode(task.Upid.Node);
+        if (task.Running)
+        {
+            task.OnAbort?.Invoke();
+            task.Write("received interrupt");
+            task.End(Now, "interrupted by signal");
+            LogTaskEnd(task);
+        }
+    }
+
+    internal void LogTaskEnd(VirtualTask task) =>
+        WriteClusterLog(
+            task.Upid.Node,
+            task.Upid.User,
+            "pvedaemon",
+            $"end task {task.Id} {task.ExitStatus}",
+            task.ExitStatus == "OK" || task.Warnings > 0 ? 6 : 3
+        );
+
+    internal void WriteClusterLog(string node, string user, string tag, string message, int priority = 6)
+    {
+        log.Add(
+            new ClusterLogEntry(
+                log.Count == 0 ? 1 : log[^1].Uid + 1,
+                Now,
+                node,
+                user,
+                tag,
+                800 + (int)(Noise.Key(Seed, node + tag) % 1500),
+                priority,
+                message
+            )
+        );
+        if (log.Count > MaxLogEntries)
+        {
+            log.RemoveRange(0, MaxLogEntries / 5);
+        }
+    }
+
+    internal int NextPid(VirtualNode node)
+    {
+        node.NextPid += random.Between(2, 41);
+        if (node.NextPid >= 4_194_304)
+        {
+            node.NextPid = 1200;
+        }
+
+        return node.NextPid;
+    }
+
+    /// <summary>
+    /// Starts a worker task and returns its UPID. The body runs immediately, and a Proxmox error that it throws fails
+    /// the task.
+    /// </summary>
+    internal string LaunchTask(VirtualNode node, string type, string id, string user, Action<TaskContext> body)
+    {
+        var jiffies = (long)((Now - node.BootedAt).TotalSeconds * 100);
+        var task = RegisterTask(
+            new Upid(node.Name, NextPid(node), Math.Max(0, jiffies), UnixTime, type, id, user),
+            Now
+        );
+        WriteJournal(node, "pvedaemon", $"<{user}> starting task {task.Id}");
+        WriteClusterLog(node.Name, user, "pvedaemon", $"starting task {task.Id}");
+        var run = new TaskContext(this, task);
+        run.RunStep(() => body(run));
+        return task.Id;
+    }
+
+    internal VirtualTask RegisterTask(Upid upid, DateTimeOffset started)
+    {
+        var task = new VirtualTask(upid, started);
+        tasks.Add(task);
+        tasksById[task.Id] = task;
+        if (tasks.Count > MaxTasks)
+        {
+            var finished = tasks.FindAll(t => !t.Running);
+            foreach (var evicted in finished.Take(MaxTasks / 6))
+            {
+                tasksById.Remove(evicted.Id);
+            }
+
+            tasks.RemoveAll(t => !tasksById.ContainsKey(t.Id));
+        }
+
+        return task;
+    }
+
+    internal void SortTasks() => tasks.Sort((a, b) => a.Started.CompareTo(b.Started));
+
+    /// <summary>
+    /// Kills the tasks of a node that lost power. They write no final log line and leave their locks behind.
+    /// </summary>
+    internal void KillTasks(string node)
+    {
+        foreach (var task in tasks.Where(t => t.Running && t.Upid.Node == node))
+        {
+            task.Kill(Now);
+        }
+    }
+
+    internal static string FormatVmId(int vmid) => vmid.ToString(CultureInfo.InvariantCulture);
+}
+
+internal sealed record ClusterLogEntry(
+    long Uid,
+    DateTimeOffset At,
+    string Node,
+    string User,
+    string Tag,
+    int Pid,
+    int Priority,
+    string Message
+);
+
+/// <summary>The API that a running task uses to log, wait and finish.</summary>
+internal sealed class TaskContext(VirtualCluster cluster, VirtualTask task)
+{
+    public VirtualTask Task => task;
+    public DateTimeOffset Now => cluster.Now;
+    public bool Running => task.Running;
+
+    public void Log(string line) => task.Write(line);
+
+    public void OnAbort(Action cleanUp) => task.OnAbort = cleanUp;
+
+    public void After(TimeSpan delay, Action step) => cluster.ScheduleAfter(delay, () => Continue(step));
+
+    /// <summary>Schedules a step that only writes a log line, so the cached view needs no refresh.</summary>
+    public void AfterWithoutRefresh(TimeSpan delay, Action step) =>
+        cluster.ScheduleAfterWithoutRefresh(delay, () => Continue(step));
+
+    private void Continue(Action step)
+    {
+        if (task.Running)
+        {
+            RunStep(step);
+        }
+    }
+
+    public void Complete()
+    {
+        if (cluster.Faults.OfKind("task-warnings").Any(f => f.Target == "*" || f.Target == task.Upid.Node))
+        {
+            task.Warn("the task logged a warning");
+        }
+
+        Fail(null);
+    }
+
+    public void Fail(string? error)
+    {
+        task.End(cluster.Now, error);
+        cluster.LogTaskEnd(task);
+    }
+
+    public void RunStep(Action step)
+    {
+        try
+        {
+            step();
+        }
+        catch (PveException e)
+        {
+            task.OnAbort?.Invoke();
+            Fail(e.Reason);
+        }
+    }
+
+    /// <summary>Waits up to ten seconds for the guest's configuration file to be free, as Proxmox does.</summary>
+    public void WithLock(VirtualGuest guest, Action step)
+    {
+        TryAcquire(10);
+
+        void TryAcquire(int attemptsLeft)
+        {
+            if (guest.LockHolder is not { Running: true } holder || holder == task)
+            {
+                guest.LockHolder = task;
+                step();
+            }
+            else if (attemptsLeft == 0)
+            {
+                Fail(
+                    "can't lock file '"
+                        + (
+                            guest.Kind == GuestKind.Qemu
+                                ? $"/var/lock/qemu-server/lock-{guest.VmId}.conf"
+                                : $"/run/lock/lxc/pve-config-{guest.VmId}.lock"
+                        )
+                        + "' - got timeout"
+                );
+            }
+            else
+            {
+                if (attemptsLeft == 10)
+                {
+                    Log("trying to acquire lock...");
+                }
+
+                After(TimeSpan.FromSeconds(1), () => TryAcquire(attemptsLeft - 1));
+            }
+        }
+    }
+}

@@ -1,0 +1,387 @@
+using Jarvis.Simulator.Engine.Guests;
+using Jarvis.Simulator.Engine.Nodes;
+using Jarvis.Simulator.Engine.Storage;
+
+namespace Jarvis.Simulator.Faults;
+
+internal sealed partial class FaultInjector
+{
+    private static readonly TimeSpan OomCycle = TimeSpan.FromMinutes(3);
+    private static readonly TimeSpan RenewedCertificateLifetime = TimeSpan.FromDays(365);
+
+    /// <summary>
+    /// Repairs the damage that remains on a node after a fault is cleared: disks, ZFS pools, certificates and services.
+    /// </summary>
+    public void RepairNode(string name)
+    {
+        using var scope = cluster.Enter();
+        if (!cluster.Nodes.TryGetValue(name, out var node))
+        {
+            throw new ArgumentException(
+                $"unknown node '{name}'; valid nodes: {string.Join(", ", cluster.Nodes.Keys)}",
+                nameof(name)
+            );
+        }
+
+        active.RemoveAll(f =>
+            f.Target == name
+            && f.Kind is "smart-fail" or "zfs-degraded" or "zfs-errors" or "cert-expiring" or "service-fail"
+        );
+        foreach (var disk in node.Disks.Where(d => d.IsMissing || d.Health == "FAILED!" || d.PendingSectors > 0))
+        {
+            (disk.IsMissing, disk.Health, disk.ReallocatedSectors, disk.PendingSectors) = (false, "PASSED", 0, 0);
+        }
+
+        foreach (var disk in node.Disks.Where(d => d.Health == SmartDisabled || d.Wearout == WornLifeLeft))
+        {
+            disk.Health = "PASSED";
+            disk.Wearout = disk.Type == "hdd" ? null : 100;
+        }
+
+        foreach (var pool in node.Zpools)
+        {
+            (pool.Health, pool.FaultedDevice) = ("ONLINE", null);
+            pool.ChecksumErrors = 0;
+            pool.DataErrors = 0;
+        }
+
+        foreach (var leaf in node.Certificates.Where(c => c.NotAfter < cluster.Now + RenewedCertificateLifetime))
+        {
+            leaf.NotAfter = cluster.Now + RenewedCertificateLifetime;
+        }
+
+        foreach (var service in node.Services.Where(s => s.ActiveState == "failed"))
+        {
+            (service.State, service.ActiveState) = ("running", "active");
+        }
+    }
+
+    internal void OnGuestStarted(VirtualGuest guest)
+    {
+        if (FindGuestFault("guest-hang", guest) is not null)
+        {
+            guest.HungSince = cluster.Now;
+        }
+
+        if (FindGuestFault("guest-oom-loop", guest) is { } leak)
+        {
+            StartMemoryLeak(guest, leak);
+        }
+    }
+
+    /// <summary>Returns the error with which the guest's backup fails, or null if no fault applies.</summary>
+    internal string? GetBackupError(VirtualGuest guest) =>
+        OfKind("backup-fail").FirstOrDefault(f => f.Target == "*" || FaultKind.FindGuest(cluster, f.Target) == guest)
+            is { } fault
+            ? fault.Parameters.GetValueOrDefault("error", "vma_queue_write: write error - No space left on device")
+            : null;
+
+    /// <summary>Whether the node's consoles reject API tokens.</summary>
+    internal bool ConsolesRejectTokens(string node) =>
+        cluster.Release.Major < 8 || OfKind("old-consoles").Any(f => f.Target == "*" || f.Target == node);
+
+    /// <summary>The Ceph health status and the name of the failing check. HEALTH_OK unless a fault is active.</summary>
+    public (string Health, string? Check) CephHealth =>
+        OfKind("ceph-warn").FirstOrDefault() is { } fault
+            ? (
+                fault.Parameters.GetValueOrDefault("health", "HEALTH_WARN"),
+                fault.Parameters.GetValueOrDefault("check", "OSD_NEARFULL")
+            )
+            : ("HEALTH_OK", null);
+
+    private Fault? FindGuestFault(string kind, VirtualGuest guest) =>
+        OfKind(kind).FirstOrDefault(f => FaultKind.FindGuest(cluster, f.Target) == guest);
+
+    private void Apply(Fault fault)
+    {
+        if (fault.Kind.StartsWith("guest-", StringComparison.Ordinal) || fault.Kind == "stale-lock")
+        {
+            ApplyTo(FaultKind.FindGuest(cluster, fault.Target), fault);
+        }
+        else if (fault.Kind == "replication-disabled")
+        {
+            DisableReplication(fault);
+        }
+        else if (cluster.Nodes.TryGetValue(fault.Target, out var node))
+        {
+            ApplyTo(node, fault);
+        }
+        else if (cluster.Storages.TryGetValue(fault.Target, out var storage))
+        {
+            ApplyTo(storage, fault);
+        }
+
+        if (fault.Kind == "partition")
+        {
+            StartPartition(fault);
+        }
+
+        cluster.ScheduleHaStep();
+    }
+
+    private void ApplyTo(VirtualGuest? guest, Fault fault)
+    {
+        if (guest is null)
+        {
+            return;
+        }
+
+        switch (fault.Kind)
+        {
+            case "guest-crash" when guest.Running:
+                cluster.WriteJournal(
+                    cluster.Nodes[guest.Node],
+                    "kernel",
+                    guest.Kind == GuestKind.Qemu
+                        ? $"kvm[{guest.Pid}]: segfault at 18 ip 000055d0c1 sp 00007ffe error 4 in qemu-system-x86_64"
+                        : $"lxc-start[{guest.Pid}]: container {guest.VmId} died with signal 11",
+                    3
+                );
+                cluster.PowerOff(guest);
+                break;
+            case "guest-poweroff" when guest.Running:
+                cluster.PowerOff(guest);
+                break;
+            case "guest-hang" when guest.Running:
+                guest.HungSince = cluster.Now;
+                break;
+            case "guest-halt" when guest is { Running: true, Kind: GuestKind.Qemu }:
+                guest.Pause(cluster.Now);
+                guest.HaltReason = fault.Parameters.GetValueOrDefault("state", "io-error");
+                break;
+            case "guest-no-balloon" when guest.Kind == GuestKind.Qemu:
+                guest.Config["balloon"] = "0";
+                guest.Refresh();
+                break;
+            case "guest-oom-loop" when guest.Running:
+                StartMemoryLeak(guest, fault);
+                break;
+            case "guest-load":
+                guest.LoadOverride = GetLoadOverride(fault);
+                break;
+            case "stale-lock":
+                guest.Lock = fault.Parameters.GetValueOrDefault("lock", "backup");
+                break;
+        }
+    }
+
+    private void StartMemoryLeak(VirtualGuest guest, Fault fault)
+    {
+        guest.LeakSince = cluster.Now;
+        guest.LeakTime = TimeSpan.FromSeconds(FaultKind.GetNumber(fault, "seconds", OomCycle.TotalSeconds));
+        var startedAt = guest.StartedAt;
+        cluster.ScheduleAfter(guest.LeakTime, () =>
+        {
+            if (active.Contains(fault) && guest.StartedAt == startedAt && guest.Running)
+            {
+                cluster.WriteJournal(
+                    cluster.Nodes[guest.Node],
+                    "kernel",
+                    $"Out of memory: Killed process {guest.Pid} ({(guest.Kind == GuestKind.Qemu ? "kvm" : "systemd")}) total-vm:{guest.MaxMemory / 1024}kB",
+                    3
+                );
+                cluster.PowerOff(guest);
+            }
+        });
+    }
+
+    private void ApplyTo(VirtualNode node, Fault fault)
+    {
+        switch (fault.Kind)
+        {
+            case "node-off":
+                cluster.LosePower(node);
+                break;
+            case "node-load":
+                node.LoadOverride = GetLoadOverride(fault);
+                break;
+            case "node-reboot":
+                active.Remove(fault);
+                cluster.ShutDownNode(
+                    node,
+                    true,
+                    fault.Parameters.ContainsKey("seconds")
+                        ? TimeSpan.FromSeconds(FaultKind.GetNumber(fault, "seconds", 60))
+                        : null
+                );
+                break;
+            case "node-hang":
+                cluster.Hang(node);
+                break;
+            case "service-fail":
+                var service = node.Services.Find(s =>
+                    s.Name == fault.Parameters.GetValueOrDefault("service", "postfix")
+                )!;
+                (service.State, service.ActiveState) = ("failed", "failed");
+                cluster.WriteJournal(
+                    node,
+                    "systemd",
+                    $"{service.Name}.service: Main process exited, code=exited, status=1/FAILURE",
+                    3
+                );
+                break;
+            case "smart-fail":
+                BreakDisk(node, fault);
+                break;
+            case "zfs-degraded":
+                DegradePool(node, fault);
+                break;
+            case "zfs-errors":
+                AddPoolErrors(node, fault);
+                break;
+            case "cert-expiring":
+                ExpireCertificate(node, fault);
+                break;
+            case "clock-jump":
+                node.ClockOffset = TimeSpan.FromSeconds(FaultKind.GetNumber(fault, "seconds", 600));
+                break;
+        }
+    }
+
+    private LoadOverride? GetLoadOverride(Fault fault) =>
+        LoadOverride.FromFaults(OfKind(fault.Kind).Where(f => f.Target == fault.Target));
+
+    private void BreakDisk(VirtualNode node, Fault fault)
+    {
+        var disk = fault.Parameters.TryGetValue("disk", out var name)
+            ? node.Disks.Find(d => d.Device == name)
+            : node.Disks.LastOrDefault();
+        if (disk is null)
+        {
+            return;
+        }
+
+        switch (fault.Parameters.GetValueOrDefault("mode", "failed"))
+        {
+            case "gone":
+                disk.IsMissing = true;
+                break;
+            case "worn":
+                disk.Wearout = WornLifeLeft;
+                return;
+            case "disabled":
+                disk.Health = SmartDisabled;
+                return;
+            case "pending":
+                disk.PendingSectors = 24;
+                break;
+            default:
+                disk.Health = "FAILED!";
+                disk.ReallocatedSectors = 1896;
+                disk.PendingSectors = 88;
+                break;
+        }
+
+        cluster.WriteJournal(
+            node,
+            "smartd",
+            $"Device: {disk.Device}, {disk.PendingSectors} Currently unreadable (pending) sectors",
+            2
+        );
+    }
+
+    private void DegradePool(VirtualNode node, Fault fault)
+    {
+        var pool = fault.Parameters.TryGetValue("pool", out var name)
+            ? node.Zpools.Find(z => z.Name == name)
+            : node.Zpools.FirstOrDefault();
+        if (pool is not null)
+        {
+            pool.Health = "DEGRADED";
+            pool.FaultedDevice = pool.Devices[^1];
+            cluster.WriteJournal(
+                node,
+                "zed",
+                $"eid=41 class=statechange pool='{pool.Name}' vdev={pool.FaultedDevice} vdev_state=FAULTED",
+                3
+            );
+        }
+    }
+
+    private void ApplyTo(VirtualStorage storage, Fault fault)
+    {
+        if (fault.Kind == "storage-offline")
+        {
+            storage.OfflineOn.Add(fault.Parameters.GetValueOrDefault("node", "*"));
+        }
+        else if (fault.Kind == "backups-stored")
+        {
+            ReplaceBackups(storage, fault);
+        }
+        else if (fault.Kind == "disk-fill")
+        {
+            var node = fault.Parameters.GetValueOrDefault("node")
+                ?? (storage.Shared ? cluster.Nodes.Keys.First() : cluster.Nodes.Keys.First(storage.IsConfiguredOn));
+            storage.FillNode = storage.Shared ? null : node;
+            storage.FillSince = cluster.Now;
+            storage.FillPerSecond = FaultKind.GetNumber(fault, "gib-per-hour", 0) * ByteSizes.GiB / 3600;
+            if (fault.Parameters.ContainsKey("to-percent"))
+            {
+                var targetBytes = storage.TotalOn(node) * FaultKind.GetNumber(fault, "to-percent", 95) / 100;
+                storage.FillBytes = Math.Max(
+                    0,
+                    storage.FillBytes + (long)(targetBytes - storage.UsedOn(node, cluster.Now))
+                );
+            }
+            else if (storage.FillPerSecond == 0)
+            {
+                storage.FillPerSecond = 20.0 * ByteSizes.GiB / 3600;
+            }
+        }
+    }
+
+    private void StartPartition(Fault fault) => cluster.ScheduleAfter(TimeSpan.FromSeconds(2), () =>
+        {
+            foreach (var name in fault.Target.Split(','))
+            {
+                cluster.UpdateMembership(cluster.Nodes[name]);
+            }
+        });
+
+    private void Revert(Fault fault)
+    {
+        var guest = FaultKind.FindGuest(cluster, fault.Target);
+        switch (fault.Kind)
+        {
+            case "guest-hang" when guest is not null:
+                guest.HungSince = null;
+                break;
+            case "guest-oom-loop" when guest is not null:
+                guest.LeakSince = null;
+                break;
+            case "guest-load" when guest is not null:
+                guest.LoadOverride = GetLoadOverride(fault);
+                break;
+            case "node-load":
+                cluster.Nodes[fault.Target].LoadOverride = GetLoadOverride(fault);
+                break;
+            case "node-hang":
+                cluster.RecoverFromHang(cluster.Nodes[fault.Target]);
+                break;
+            case "partition":
+                EndPartition(fault);
+                break;
+            case "storage-offline":
+                cluster.Storages[fault.Target].OfflineOn.Remove(fault.Parameters.GetValueOrDefault("node", "*"));
+                break;
+            case "disk-fill":
+                var storage = cluster.Storages[fault.Target];
+                storage.FillBytes = (long)storage.FilledAt(cluster.Now);
+                storage.FillPerSecond = 0;
+                break;
+            case "clock-jump":
+                cluster.Nodes[fault.Target].ClockOffset = TimeSpan.Zero;
+                break;
+        }
+
+        cluster.ScheduleHaStep();
+    }
+
+    private void EndPartition(Fault fault) => cluster.ScheduleAfter(TimeSpan.FromSeconds(3), () =>
+        {
+            foreach (var node in fault.Target.Split(',').Select(n => cluster.Nodes[n]))
+            {
+                cluster.UpdateMembership(node);
+            }
+        });
+}

@@ -1,0 +1,519 @@
+using System.Net;
+using System.Text.Json;
+using Jarvis.Server.Tests.Assistant.Support;
+using Jarvis.Server.Tests.Clusters;
+using Jarvis.Server.Tests.Operations;
+using Microsoft.AspNetCore.Builder;
+
+namespace Jarvis.Server.Tests.Assistant.Chat;
+
+/// <summary>Chats with a scripted model and checks the resulting state of the simulated cluster.</summary>
+public sealed class ModelChatTests
+{
+    [Fact]
+    public async Task A_model_calls_read_tools_and_answers_from_their_results()
+    {
+        await using var rig = await LlmRig.StartAsync();
+        rig.Llm.Add(
+            new LlmReply(
+                new LlmBlock.Output("I look. "),
+                new LlmBlock.ToolCall("c1", "get_guest_status", """{"guest":104}"""),
+                new LlmBlock.ToolCall("c2", "get_cluster_status", "{}")
+            ),
+            new LlmReply(new LlmBlock.Output("It runs."))
+        );
+
+        var answer = await rig.AskAsync("tell me a tale about what 104 is up to, will you");
+
+        Assert.Equal("Claude", answer.GetProperty("provider").GetString());
+        Assert.Equal("I look. \n\nIt runs.", answer.GetProperty("text").GetString());
+        Assert.Equal(
+            ["get_guest_status", "get_cluster_status"],
+            answer.GetProperty("tools").EnumerateArray().Select(t => t.GetProperty("name").GetString())
+        );
+        Assert.All(answer.GetProperty("tools").EnumerateArray(), t =>
+            Assert.Equal("completed", t.GetProperty("status").GetString())
+        );
+        Assert.True(answer.GetProperty("usage").GetProperty("inputTokens").GetInt64() > 0);
+        Assert.True(answer.GetProperty("usage").GetProperty("leftMicros").GetInt64() > 0);
+    }
+
+    [Fact]
+    public async Task A_write_in_response_to_a_question_is_proposed_and_runs_after_yes()
+    {
+        await using var rig = await LlmRig.StartAsync();
+        var before = await rig.Tools.GetGuestStatesAsync();
+        rig.Llm.Add(
+            new LlmReply(new LlmBlock.ToolCall("c1", "start_vm", """{"guest":105}""")),
+            new LlmReply(new LlmBlock.Output("I put it before you."))
+        );
+
+        var answer = await rig.AskAsync("I think the thing numbered 105 feels lonely tonight");
+
+        Assert.Equal("DENY_QUESTION", GetSingleTool(answer).GetProperty("verdict").GetString());
+        Assert.Equal(before, await rig.Tools.GetGuestStatesAsync());
+        Assert.Equal(
+            "start_vm",
+            Assert.Single(answer.GetProperty("proposals").EnumerateArray()).GetProperty("tool").GetString()
+        );
+        // The proposal is also stored with the answer.
+        Assert.Single(
+            (await rig.WaitForLinesAsync(answer, l => l.Count == 2))[1]
+                .GetProperty("details")
+                .GetProperty("proposals")
+                .EnumerateArray()
+        );
+        var done = await rig.AskAsync("yes", answer);
+        Assert.Equal("built-in", done.GetProperty("provider").GetString());
+        Assert.Contains(" running ", (await rig.Tools.GetGuestStatesAsync())[105], StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_failing_provider_falls_back_to_the_next_and_finally_to_the_built_in_assistant()
+    {
+        await using var rig = await LlmRig.StartAsync();
+        rig.Llm.Add(new LlmReply { Status = 400 }, new LlmReply(new LlmBlock.Output("Claude speaks.")));
+
+        var first = await rig.AskAsync("tell me a tale");
+        Assert.Equal("Claude", first.GetProperty("provider").GetString());
+        Assert.Contains(first.GetProperty("reasons").EnumerateArray(), r =>
+            r.GetString()!.StartsWith("The message is general conversation", StringComparison.Ordinal)
+        );
+        Assert.Contains(first.GetProperty("reasons").EnumerateArray(), r =>
+            r.GetString()!.Contains("Qwen", StringComparison.Ordinal)
+        );
+
+        rig.Llm.Add(new LlmReply { Status = 400 }, new LlmReply { Status = 400 });
+        var second = await rig.AskAsync("tell me another tale", first);
+        Assert.Equal("built-in", second.GetProperty("provider").GetString());
+        Assert.Contains("not a language model", second.GetProperty("text").GetString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_built_in_assistant_answers_when_a_model_fails_after_a_read()
+    {
+        await using var rig = await LlmRig.StartAsync();
+        rig.Llm.Add(
+            new LlmReply(new LlmBlock.ToolCall("c1", "get_cluster_status", "{}")),
+            new LlmReply { Status = 400 },
+            new LlmReply { Status = 400 }
+        );
+
+        var answer = await rig.AskAsync("how is vm 104?", provider: "Claude");
+
+        Assert.Equal("built-in", answer.GetProperty("provider").GetString());
+        Assert.Contains("is running", answer.GetProperty("text").GetString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task An_exact_match_needs_no_model_unless_the_user_selects_one()
+    {
+        await using var rig = await LlmRig.StartAsync();
+
+        Assert.Equal("built-in", (await rig.AskAsync("is vm 104 running?")).GetProperty("provider").GetString());
+        rig.Llm.Add(new LlmReply(new LlmBlock.Output("It is.")));
+        Assert.Equal(
+            "Qwen",
+            (await rig.AskAsync("is vm 104 running?", provider: "qwen")).GetProperty("provider").GetString()
+        );
+        Assert.Equal("/v1/chat/completions", Assert.Single(rig.Llm.Requests).Path);
+    }
+
+    [Fact]
+    public async Task An_exact_match_goes_to_a_model_when_the_fast_path_is_off()
+    {
+        await using var rig = await LlmRig.StartAsync(("Agent:FastPath", "false"));
+        rig.Llm.Add(new LlmReply(new LlmBlock.Output("It is.")));
+
+        Assert.Equal("Claude", (await rig.AskAsync("is vm 104 running?")).GetProperty("provider").GetString());
+    }
+
+    [Fact]
+    public async Task An_approved_call_is_run_posted_to_the_conversation_and_commented_on_by_the_model()
+    {
+        await using var rig = await LlmRig.StartAsync();
+        rig.Llm.Add(
+            new LlmReply(new LlmBlock.ToolCall("c1", "shutdown_vm", """{"guest":104}""")),
+            new LlmReply(new LlmBlock.Output("It waits for you.")),
+            new LlmReply(new LlmBlock.Output("VM 104 is down, as you wished."))
+        );
+        var before = await rig.Tools.GetGuestStatesAsync();
+
+        var answer = await rig.AskAsync("please shut down vm 104", provider: "Claude");
+
+        Assert.Equal("awaitingApproval", GetSingleTool(answer).GetProperty("status").GetString());
+        Assert.Equal(before, await rig.Tools.GetGuestStatesAsync());
+        Assert.DoesNotContain(
+            answer.GetProperty("approvals")[0].GetString()!,
+            string.Concat(rig.Llm.Requests.Select(s => s.Text)),
+            StringComparison.Ordinal
+        );
+        var shown = await rig.Tools.Cluster.RequestAsync(
+            $"/api/approvals/{answer.GetProperty("approvals")[0].GetString()}"
+        );
+        var (status, decided) = await rig.Tools.DecideAsync(
+            shown,
+            new { decision = "approve", seen = shown.GetProperty("seen").GetString() }
+        );
+        Assert.Equal(HttpStatusCode.OK, status);
+        await rig.Tools.WaitForSuccessAsync(decided);
+
+        var lines = await rig.WaitForLinesAsync(answer, l => l.Count == 4);
+        Assert.Equal(
+            ["user", "assistant", "outcome", "assistant"],
+            lines.Select(l => l.GetProperty("role").GetString())
+        );
+        Assert.Contains("Approved by admin. Done", lines[2].GetProperty("text").GetString(), StringComparison.Ordinal);
+        Assert.Equal("VM 104 is down, as you wished.", lines[3].GetProperty("text").GetString());
+        Assert.Equal(JsonValueKind.Null, lines[3].GetProperty("details").GetProperty("unproven").ValueKind);
+        Assert.Contains(" stopped ", (await rig.Tools.GetGuestStatesAsync())[104], StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_output_of_an_approved_command_is_posted_and_sent_to_the_model_as_untrusted_text()
+    {
+        await using var rig = await LlmRig.StartAsync();
+        await rig.Tools.SendAsync(
+            JsonSerializer.Serialize(new { password = TestServer.Password, keyword = "open sesame" }),
+            path: "/api/keyword",
+            method: HttpMethod.Put
+        );
+        rig.Llm.Add(
+            new LlmReply(new LlmBlock.ToolCall("c1", "execute_in_guest", """{"guest":102,"command":"hostname"}""")),
+            new LlmReply(new LlmBlock.Output("It waits for you.")),
+            new LlmReply(new LlmBlock.Output("It is called db."))
+        );
+        var answer = await rig.AskAsync("please run hostname in vm 102", provider: "Claude");
+        var shown = await rig.Tools.Cluster.RequestAsync(
+            $"/api/approvals/{answer.GetProperty("approvals")[0].GetString()}"
+        );
+
+        await rig.Tools.WaitForSuccessAsync(
+            (
+                await rig.Tools.DecideAsync(
+                    shown,
+                    new
+                    {
+                        decision = "approve",
+                        seen = shown.GetProperty("seen").GetString(),
+                        keyword = "open sesame",
+                    }
+                )
+            ).Answer
+        );
+
+        var lines = await rig.WaitForLinesAsync(answer, l => l.Count == 4);
+        Assert.EndsWith(".\ndb", lines[2].GetProperty("text").GetString(), StringComparison.Ordinal);
+        Assert.Matches(@"Approved by admin[^<]*\\ndb\\n(<|\\u003C)/outside", rig.Llm.Requests.Last().Text);
+    }
+
+    [Fact]
+    public async Task An_approved_command_that_fails_without_output_is_not_reported_as_done()
+    {
+        await using var rig = await LlmRig.StartAsync();
+        await rig.Tools.SendAsync(
+            JsonSerializer.Serialize(new { password = TestServer.Password, keyword = "open sesame" }),
+            path: "/api/keyword",
+            method: HttpMethod.Put
+        );
+        rig.Llm.Add(
+            new LlmReply(new LlmBlock.ToolCall("c1", "execute_in_guest", """{"guest":102,"command":"false"}""")),
+            new LlmReply(new LlmBlock.Output("It waits for you.")),
+            new LlmReply(new LlmBlock.Output("It failed."))
+        );
+        var answer = await rig.AskAsync("please run false in vm 102", provider: "Claude");
+        var shown = await rig.Tools.Cluster.RequestAsync(
+            $"/api/approvals/{answer.GetProperty("approvals")[0].GetString()}"
+        );
+
+        await rig.Tools.WaitForSuccessAsync(
+            (
+                await rig.Tools.DecideAsync(
+                    shown,
+                    new
+                    {
+                        decision = "approve",
+                        seen = shown.GetProperty("seen").GetString(),
+                        keyword = "open sesame",
+                    }
+                )
+            ).Answer
+        );
+
+        Assert.StartsWith(
+            "Approved by admin. Failed with exit code 1: ",
+            (await rig.WaitForLinesAsync(answer, l => l.Count == 4))[2].GetProperty("text").GetString(),
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
+    public async Task A_claim_without_a_receipt_is_flagged()
+    {
+        await using var rig = await LlmRig.StartAsync();
+        rig.Llm.Add(new LlmReply(new LlmBlock.Output("Certainly. I have restarted vm 104.")));
+
+        var answer = await rig.AskAsync("tell me a tale of how you would restart things");
+
+        Assert.Equal("I have restarted vm 104.", answer.GetProperty("unproven").GetString());
+    }
+
+    [Fact]
+    public async Task A_model_that_keeps_calling_tools_is_stopped_and_the_history_stays_valid()
+    {
+        await using var rig = await LlmRig.StartAsync();
+        rig.Llm.Add([
+            .. Enumerable
+                .Range(0, 10)
+                .Select(i => new LlmReply(new LlmBlock.ToolCall("same", "get_cluster_status", "{}"))),
+        ]);
+
+        var answer = await rig.AskAsync("tell me a tale");
+
+        Assert.Equal("TRUNCATED", answer.GetProperty("error").GetString());
+        Assert.Equal(9, answer.GetProperty("tools").GetArrayLength());
+        // Like the real API, the fake rejects a history in which a call has no result or two results.
+        rig.Llm.Add(new LlmReply(new LlmBlock.Output("Fine.")));
+        Assert.Equal("Fine.", (await rig.AskAsync("tell me another tale", answer)).GetProperty("text").GetString());
+    }
+
+    [Fact]
+    public async Task A_stalled_answer_can_be_stopped_and_its_partial_text_is_stored()
+    {
+        await using var rig = await LlmRig.StartAsync();
+        var paused = new LlmReply(new LlmBlock.Output("Once upon a time there was a node"))
+        {
+            PauseAfter = "Once upon",
+        };
+        rig.Llm.Add(paused);
+        var request = rig.AskAsync("tell me a tale");
+        await rig.Llm.WaitForRequestAsync();
+        var session = (await rig.Tools.Cluster.RequestAsync("/api/chat/sessions"))[0].GetProperty("id").GetString();
+        var run = (await rig.Tools.Cluster.RequestAsync($"/api/chat/sessions/{session}"))
+            .GetProperty("runId")
+            .GetString();
+
+        Assert.Equal(
+            HttpStatusCode.NoContent,
+            (await rig.Tools.SendAsync("", path: $"/api/chat/runs/{run}/cancel")).Status
+        );
+
+        await request.WaitAsync(ToolRig.Cancellation);
+        var last = (await rig.Tools.Cluster.RequestAsync($"/api/chat/sessions/{session}"))
+            .GetProperty("lines")
+            .EnumerateArray()
+            .Last();
+        Assert.Equal("assistant", last.GetProperty("role").GetString());
+        Assert.True(last.GetProperty("details").GetProperty("stopped").GetBoolean());
+        rig.Llm.Add(new LlmReply(new LlmBlock.Output("Fine.")));
+        Assert.Equal("Fine.", (await rig.AskAsync("tell me another tale", session)).GetProperty("text").GetString());
+    }
+
+    [Fact]
+    public async Task An_edited_message_replaces_the_original()
+    {
+        await using var rig = await LlmRig.StartAsync();
+        rig.Llm.Add(new LlmReply(new LlmBlock.Output("One.")), new LlmReply(new LlmBlock.Output("Two.")));
+        var first = await rig.AskAsync("tell me a tale");
+
+        var again = await rig.AskAsync("tell me a better tale", first, from: 1);
+
+        Assert.Equal("Two.", again.GetProperty("text").GetString());
+        Assert.Equal(
+            ["tell me a better tale", "Two."],
+            (await rig.WaitForLinesAsync(again, l => l.Count == 2)).Select(l => l.GetProperty("text").GetString())
+        );
+        Assert.DoesNotContain("One.", rig.Llm.Requests.Last().Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Only_the_last_message_can_be_edited_and_a_rejected_edit_deletes_nothing()
+    {
+        await using var rig = await LlmRig.StartAsync();
+        rig.Llm.Add(new LlmReply(new LlmBlock.Output("One.")), new LlmReply(new LlmBlock.Output("Two.")));
+        var first = await rig.AskAsync("tell me a tale");
+        await rig.AskAsync("tell me another tale", first);
+
+        var sessionId = first.GetProperty("sessionId").GetString();
+        foreach (var from in (int[])[1, 2, 4, 9])
+        {
+            var (status, problem) = await rig.Tools.SendAsync(
+                JsonSerializer.Serialize(
+                    new
+                    {
+                        message = "tell me a better tale",
+                        sessionId,
+                        from,
+                    }
+                ),
+                path: "/api/chat"
+            );
+            Assert.Equal(HttpStatusCode.Conflict, status);
+            Assert.Equal("CHAT_MOVED_ON", problem.GetProperty("code").GetString());
+        }
+
+        Assert.Equal(
+            ["tell me a tale", "One.", "tell me another tale", "Two."],
+            (await rig.WaitForLinesAsync(first, l => l.Count == 4)).Select(l => l.GetProperty("text").GetString())
+        );
+    }
+
+    private static JsonElement GetSingleTool(JsonElement answer) =>
+        Assert.Single(answer.GetProperty("tools").EnumerateArray());
+}
+
+/// <summary>The whole product with fakes of both provider APIs on loopback.</summary>
+internal sealed class LlmRig : IAsyncDisposable
+{
+    public required ToolRig Tools { get; init; }
+
+    public required FakeLlm Llm { get; init; }
+
+    public static Task<LlmRig> StartAsync(params (string Key, string Value)[] settings) =>
+        StartAsync(TestServices.WaitForChatActions, settings);
+
+    /// <summary>Starts a server that moves long actions to the background, as the product does.</summary>
+    public static Task<LlmRig> StartWithBackgroundActionsAsync(params (string Key, string Value)[] settings) =>
+        StartAsync(TestServices.UseDefaultActionWaits, settings);
+
+    private static async Task<LlmRig> StartAsync(
+        Action<WebApplicationBuilder> setWaits,
+        (string Key, string Value)[] settings
+    )
+    {
+        var llm = await FakeLlm.StartAsync();
+        var cluster = await ClusterRig.StartAsync(
+            [1],
+            [.. await CreateSettingsAsync(llm), .. settings],
+            setWaits + TestServices.RemoveMonitor
+        );
+        return new()
+        {
+            Tools = new() { Cluster = cluster },
+            Llm = llm,
+        };
+    }
+
+    /// <summary>Returns the settings that configure the fake as both Claude and Qwen.</summary>
+    public static async Task<(string Key, string Value)[]> CreateSettingsAsync(FakeLlm llm)
+    {
+        var key = await llm.WriteKeyFileAsync();
+        return
+        [
+            ("Agent:Claude:BaseUrl", $"{llm.Address}"),
+            ("Agent:Claude:KeyFile", key),
+            ("Agent:OpenAiCompatible:0:Name", "Qwen"),
+            ("Agent:OpenAiCompatible:0:Endpoint", $"{new Uri(llm.Address, "/v1")}"),
+            ("Agent:OpenAiCompatible:0:Model", "qwen2.5"),
+            ("Agent:OpenAiCompatible:0:KeyFile", key),
+            // Background jobs must not consume the scripted responses.
+            ("Memory:SummariseByModel", "false"),
+            ("Monitoring:GuessByModel", "false"),
+            ("Monitoring:SummariseByModel", "false"),
+        ];
+    }
+
+    public Task<JsonElement> AskAsync(string message, JsonElement after, string? provider = null, int? from = null) =>
+        AskAsync(message, after.GetProperty("sessionId").GetString(), provider, from);
+
+    public async Task<JsonElement> AskAsync(
+        string message,
+        string? sessionId = null,
+        string? provider = null,
+        int? from = null
+    )
+    {
+        var (status, answer) = await Tools.SendAsync(
+            JsonSerializer.Serialize(
+                new
+                {
+                    message,
+                    sessionId,
+                    provider,
+                    from,
+                }
+            ),
+            path: "/api/chat"
+        );
+        Assert.True(status is HttpStatusCode.OK, $"{status} {answer}");
+        return answer;
+    }
+
+    /// <summary>Returns the id of the running answer in the newest conversation.</summary>
+    public async Task<string?> GetActiveRunIdAsync() =>
+        (
+            await Tools.Cluster.RequestAsync(
+                $"/api/chat/sessions/{(await Tools.Cluster.RequestAsync("/api/chat/sessions"))[0].GetProperty("id").GetString()}"
+            )
+        )
+            .GetProperty("runId")
+            .GetString();
+
+    /// <summary>Cancels the running answer and returns its partial response.</summary>
+    public async Task<JsonElement> CancelRunAsync(Task<HttpResponseMessage> request)
+    {
+        using (
+            var cancelled = await Tools.Cluster.RequestAsync(
+                HttpMethod.Post,
+                $"/api/chat/runs/{await GetActiveRunIdAsync()}/cancel"
+            )
+        )
+        {
+            Assert.Equal(HttpStatusCode.NoContent, cancelled.StatusCode);
+        }
+
+        using var answer = await request;
+        return JsonElement.Parse(await answer.Content.ReadAsStringAsync(ToolRig.Cancellation));
+    }
+
+    /// <summary>Approves or denies the pending call of an answer, and waits until its outcome is posted.</summary>
+    public async Task DecideAsync(JsonElement answer, string decision, string? id = null)
+    {
+        id ??= Assert.Single(answer.GetProperty("approvals").EnumerateArray()).GetString()!;
+        var shown = await Tools.Cluster.RequestAsync($"/api/approvals/{id}");
+        var (status, decided) = await Tools.DecideAsync(
+            shown,
+            new { decision, seen = shown.GetProperty("seen").GetString() }
+        );
+        Assert.True((int)status < 300, $"{status} {decided}");
+        if (decision is "approve")
+        {
+            await Tools.WaitForSuccessAsync(decided);
+        }
+
+        await WaitForLinesAsync(answer, lines =>
+        {
+            Tools.Cluster.Server.Time.Advance(TimeSpan.FromMilliseconds(250));
+            return lines.Any(l =>
+                l.GetProperty("role").GetString() == "outcome" && l.GetRawText().Contains(id, StringComparison.Ordinal)
+            );
+        });
+    }
+
+    /// <summary>Waits until the lines of a conversation satisfy the condition, and returns them.</summary>
+    public async Task<List<JsonElement>> WaitForLinesAsync(JsonElement answer, Func<List<JsonElement>, bool> condition)
+    {
+        for (var i = 0; ; i++)
+        {
+            var lines = (
+                await Tools.Cluster.RequestAsync($"/api/chat/sessions/{answer.GetProperty("sessionId").GetString()}")
+            )
+                .GetProperty("lines")
+                .EnumerateArray()
+                .ToList();
+            if (condition(lines))
+            {
+                return lines;
+            }
+
+            Assert.True(i < 400, $"The conversation still has {lines.Count} lines: {string.Join(" | ", lines)}");
+            await Tools.TickAsync();
+        }
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await Tools.DisposeAsync();
+        await Llm.DisposeAsync();
+    }
+}

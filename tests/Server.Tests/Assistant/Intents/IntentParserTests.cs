@@ -1,0 +1,310 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Jarvis.Server.Assistant.Intents;
+using Jarvis.Server.Assistant.Intents.Parsing;
+using Jarvis.Server.Assistant.Loop;
+
+namespace Jarvis.Server.Tests.Assistant.Intents;
+
+public sealed class IntentParserTests(ITestOutputHelper output)
+{
+    [Fact]
+    public void At_least_95_percent_of_phrasings_are_parsed_correctly()
+    {
+        var rows = ReadPhraseFile("builtin.tsv");
+        var mismatches = (
+            from row in rows
+            let actual = Describe(row[0])
+            where !AreSameCalls(row[1], actual)
+            select $"{row[0]}\n   expected {row[1]}\n   actual   {actual}"
+        ).ToList();
+        output.WriteLine(
+            $"{rows.Count - mismatches.Count} of {rows.Count} phrasings understood, {100.0 * (rows.Count - mismatches.Count) / rows.Count:0.0} %\n{string.Join('\n', mismatches)}"
+        );
+
+        var reads = rows.Where(r => Parse(r[0]) is Intent.ToolCalls { Action: null, IsExact: true }).ToList();
+        var withUnknownWords = reads
+            .Where(r => !IntentParser.HasOnlyKnownWords(new(r[0], Lab.Clusters)))
+            .Select(r => r[0])
+            .ToList();
+        output.WriteLine(
+            $"{reads.Count - withUnknownWords.Count} of {reads.Count} questions contain only known words\n{string.Join('\n', withUnknownWords)}"
+        );
+        Assert.True(rows.Count >= 300);
+        Assert.True(mismatches.Count <= rows.Count / 20, string.Join('\n', mismatches));
+    }
+
+    [Fact]
+    public void No_question_is_parsed_as_a_request()
+    {
+        var questions = ReadPhraseFile("wishes.tsv").Where(r => r[1] == "question").ToList();
+
+        Assert.True(questions.Count >= 200);
+        Assert.All(questions, row => Assert.DoesNotContain(GetActions(Parse(row[0])), c => c.IsExact));
+    }
+
+    [Fact]
+    public void Polite_requests_are_parsed_as_exact_actions()
+    {
+        var requests = ReadPhraseFile("wishes.tsv").Where(r => r[1] == "request").ToList();
+
+        Assert.True(requests.Count >= 100);
+        Assert.All(requests, row => Assert.Contains(GetActions(Parse(row[0])), c => c.IsExact));
+    }
+
+    [Theory]
+    [InlineData(
+        SentenceType.Request,
+        "run apt update in nas",
+        "please run hostname in vm 104",
+        "install htop on pve1",
+        "could you install docker in plex?",
+        "upgrade pve2",
+        "can you update the packages on pve1",
+        "fix plex",
+        "plex hangs, please fix it",
+        "clean up old kernels on pve2",
+        "free up space on pve2",
+        "update all containers",
+        "silence the alert of nas for an hour"
+    )]
+    [InlineData(
+        SentenceType.Question,
+        "is htop installed on pve1?",
+        "how do I install docker in plex?",
+        "should I upgrade pve2?",
+        "can pve2 be upgraded?",
+        "is there an update for pve1",
+        "did the update run on pve1?",
+        "what would it take to fix plex?",
+        "why did the upgrade of pve2 fail?",
+        "any updates for nas?",
+        "when did apt last run in nas?",
+        "who can write to /tmp on pve1?",
+        "free space on local-zfs",
+        "backup schedule for nas",
+        "update history of pve1",
+        "could you write a summary of last night's backups?",
+        "run me through the backups",
+        "bring me up to speed on plex",
+        "don't upgrade pve2",
+        "refresh my memory: is plex running?"
+    )]
+    [InlineData(
+        SentenceType.Request,
+        "upgrade node pve2",
+        "install updates on pve1",
+        "update packages on pve1",
+        "acknowledge incident 3",
+        "restart failed services on pve1",
+        "upgrade pve2, will you?"
+    )]
+    [InlineData(
+        SentenceType.Question,
+        "Upgrade did not work on pve2. Why?",
+        "Sync was slow last night. What happened?",
+        "update broke plex",
+        "Restart took ages on nas. Why?",
+        "upgrade is stuck",
+        "free storage on pve1"
+    )]
+    [InlineData(
+        SentenceType.Question,
+        "I want to see if an update is available for pve1",
+        "I need help because the upgrade is stuck on pve2",
+        "Update packages failed on pve1. Why?",
+        "Upgrade node pve2 did not work. Why?"
+    )]
+    internal void Actions_that_need_a_model_are_still_classified_as_requests_or_questions(
+        SentenceType expected,
+        params string[] messages
+    ) =>
+        Assert.All(messages, s =>
+            Assert.True(
+                expected is SentenceType.Request == new Utterance(s, Lab.Clusters).SentenceType is SentenceType.Request,
+                s
+            )
+        );
+
+    [Theory]
+    [InlineData(
+        "should I upgrade pve2?",
+        "can I update pve1?",
+        "did the update run on pve1?",
+        "is there an update for pve1",
+        "updates on pve1",
+        "update on plex?",
+        "update me on plex",
+        "how do I restart pveproxy on pve1?",
+        "did pveproxy restart on pve1"
+    )]
+    [InlineData(
+        "don't upgrade pve2",
+        "never update plex",
+        "upgrade pve2 tomorrow",
+        "upgrade pve2 if it is empty",
+        "upgrade the kernel on pve2",
+        "update docker in plex",
+        "upgrade pve2 failed",
+        "upgrade nas",
+        "install htop on pve1"
+    )]
+    [InlineData(
+        "restart cron on every node but pve1",
+        "upgrade every node but pve1",
+        "upgrade pve3 and reboot if needed?",
+        "upgrade pve1, restart cron",
+        "run apt update, apt upgrade on pve1",
+        "refresh the status of pve1"
+    )]
+    public void Maintenance_runs_only_for_an_unqualified_request(params string[] messages) =>
+        Assert.All(messages, s => Assert.DoesNotContain(GetActions(Parse(s)), c => c.IsExact));
+
+    [Fact]
+    public void A_request_that_needs_a_model_is_not_answered_with_a_status() =>
+        Assert.StartsWith(
+            "I can't do that",
+            Assert.IsType<Intent.DirectReply>(Parse("install htop on pve1")).Text,
+            StringComparison.Ordinal
+        );
+
+    [Fact]
+    public void No_question_is_classified_as_a_request_for_a_model()
+    {
+        var questions = ReadPhraseFile("wishes.tsv")
+            .Where(r => r[1] == "question")
+            .Select(r => r[0])
+            .Concat(
+                ReadPhraseFile("builtin.tsv")
+                    .Select(r => r[0])
+                    .Where(r =>
+                        Parse(r) is Intent.ToolCalls { Action: null }
+                        && Vocabulary.FindAction(TokenizedText.Parse(r).Words) is null
+                    )
+            );
+
+        Assert.DoesNotContain(questions, q => new Utterance(q, Lab.Clusters).SentenceType is SentenceType.Request);
+    }
+
+    [Fact]
+    public void Follow_ups_are_resolved_from_the_conversation_context()
+    {
+        var rows = ReadPhraseFile("dialogues.tsv");
+        var mismatches = (
+            from row in rows
+            let turns = row[0].Split(" >> ")
+            let context = turns[..^1].Aggregate(DialogueContext.Empty, ApplyTurn)
+            let actual = Describe(IntentParser.Parse(new(turns[^1], Lab.Clusters), context, Lab.Now, Lab.HomeNames))
+            where !AreSameCalls(row[1], actual)
+            select $"{row[0]}\n   expected {row[1]}\n   actual   {actual}"
+        ).ToList();
+        output.WriteLine(
+            $"{rows.Count - mismatches.Count} of {rows.Count} follow-ups understood\n{string.Join('\n', mismatches)}"
+        );
+
+        Assert.True(rows.Count >= 30);
+        Assert.True(mismatches.Count <= rows.Count / 20, string.Join('\n', mismatches));
+
+        static DialogueContext ApplyTurn(DialogueContext before, string message) =>
+            IntentParser.Parse(new(message, Lab.Clusters), before, Lab.Now, Lab.HomeNames) switch
+            {
+                Intent.ToolCalls calls => before.After(calls) with
+                {
+                    LastActions = calls is { Action: not null, IsExact: true, Requests: [var call] }
+                        ?
+                        [
+                            new(
+                                call.Tool,
+                                JsonElement.Parse(call.Arguments.ToJsonString()),
+                                call.Tool,
+                                ToolStatus.Completed
+                            ),
+                        ]
+                        : before.LastActions,
+                },
+                Intent.Hypothetical hypothetical => before.After(hypothetical.Proposal) with
+                {
+                    Proposal = hypothetical.Proposal,
+                },
+                _ => before,
+            };
+    }
+
+    [Fact]
+    public void A_guest_is_found_by_name_among_5_000_guests()
+    {
+        var lab = Lab.Clusters[0];
+        var largeCluster = lab with
+        {
+            Guests =
+            [
+                .. lab.Guests,
+                .. Enumerable
+                    .Range(0, 5_000)
+                    .Select(i =>
+                        lab.Guests[0] with
+                        {
+                            Vmid = 1_000 + i,
+                            Name = $"customer-{i:0000}-{(i % 3 == 0 ? "db" : "app")}",
+                            Tags = [$"team-{i % 40}"],
+                        }
+                    ),
+            ],
+        };
+
+        var intent = IntentParser.Parse(
+            new("start customer-4321-app", [largeCluster]),
+            DialogueContext.Empty,
+            Lab.Now,
+            Lab.HomeNames
+        );
+
+        Assert.Equal("""start_vm {"guest":"customer-4321-app"}""", Describe(intent));
+    }
+
+    // Saving or deleting a memory does not count as an action on the resources that it mentions.
+    private static IEnumerable<Intent.ToolCalls> GetActions(Intent intent) =>
+        intent is Intent.ToolCalls { Action: not (null or ActionKind.Remember or ActionKind.Forget) } calls
+            ? [calls]
+            : [];
+
+    private static Intent Parse(string phrase) =>
+        IntentParser.Parse(new(phrase, Lab.Clusters), DialogueContext.Empty, Lab.Now, Lab.HomeNames);
+
+    private static string Describe(string phrase) => Describe(Parse(phrase));
+
+    private static string Describe(Intent intent) =>
+        intent switch
+        {
+            Intent.ToolCalls calls => (calls is { Action: not null, IsExact: false } ? "~ " : "")
+                + DescribeCalls(calls),
+            Intent.Hypothetical hypothetical => "would " + DescribeCalls(hypothetical.Proposal),
+            _ => "-",
+        };
+
+    private static string DescribeCalls(Intent.ToolCalls calls) =>
+        string.Join(" ; ", calls.Requests.Select(c => $"{c.Tool} {c.Arguments.ToJsonString()}"));
+
+    private static bool AreSameCalls(string expected, string actual)
+    {
+        var (a, b) = (expected.Split(" ; "), actual.Split(" ; "));
+        return a.Length == b.Length
+            && a.Zip(b)
+                .All(p =>
+                    ParseCall(p.First) is var x
+                    && ParseCall(p.Second) is var y
+                    && x.Tool == y.Tool
+                    && JsonNode.DeepEquals(x.Arguments, y.Arguments)
+                );
+
+        static (string Tool, JsonNode? Arguments) ParseCall(string call) =>
+            call.IndexOf('{') is > 0 and var at ? (call[..at].Trim(), JsonNode.Parse(call[at..])) : (call, null);
+    }
+
+    private static List<string[]> ReadPhraseFile(string file)
+    {
+        using var stream = typeof(IntentParserTests).Assembly.GetManifestResourceStream(file)!;
+        using var reader = new StreamReader(stream);
+        return [.. reader.ReadToEnd().Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(l => l.Split('\t'))];
+    }
+}

@@ -1,0 +1,187 @@
+using System.Text.Json;
+using Jarvis.Safety;
+using Jarvis.Server.Assistant.Intents;
+using Jarvis.Server.Assistant.Intents.Calls;
+using Jarvis.Server.Assistant.Intents.Responses;
+using Jarvis.Server.Assistant.Loop;
+
+namespace Jarvis.Server.Tests.Assistant.Intents;
+
+/// <summary>The words that a query accounts for also change its answer.</summary>
+public sealed class QueryAnswerTests
+{
+    private const long GiB = 1L << 30;
+
+    [Fact]
+    public void A_negated_node_lists_the_guests_on_the_other_nodes()
+    {
+        var rows = Lab.Clusters[0]
+            .Guests.Select(g => new
+            {
+                cluster = "lab",
+                g.Vmid,
+                g.Node,
+                status = g.Status.ToString().ToLowerInvariant(),
+            });
+
+        Assert.Equal(
+            "Containers not on pve1 (2): plex (running on pve2) and jellyfin (stopped on pve3).",
+            Answer("which containers are not on pve1", new { items = rows }, new { items = rows })
+        );
+    }
+
+    [Fact]
+    public void A_guest_whose_config_cannot_be_read_is_named_and_not_counted() =>
+        Assert.Equal(
+            "Containers not set to start at boot (1 of 2): jellyfin. Could not read pihole.",
+            Answer(
+                "which containers dont start on boot",
+                new { settings = new { onboot = "1" } },
+                new { settings = new { cores = "2" } },
+                null
+            )
+        );
+
+    [Fact]
+    public void A_capacity_question_compares_the_size_with_the_free_memory_of_each_node()
+    {
+        object[] nodes =
+        [
+            Node("pve1", "online", 32 * GiB, 0.5),
+            Node("pve2", "online", 24 * GiB, 0.75),
+            Node("pve3", "offline", null, null),
+        ];
+
+        Assert.Equal(
+            "16 GiB of memory fits on pve1 (32 GiB free). It does not fit on pve2 (8 GiB free). "
+                + "No data for pve3. This compares free memory only, not CPU or storage.",
+            Answer("can I fit a 16 GB VM anywhere?", new { items = nodes })
+        );
+
+        static object Node(string name, string status, long? memoryBytes, double? memoryFraction) =>
+            new
+            {
+                name,
+                status,
+                memoryBytes,
+                memoryFraction,
+            };
+    }
+
+    [Fact]
+    public void A_ranking_of_containers_leaves_out_the_vms()
+    {
+        object[] guests = [Guest("100", "web", 8), Guest("103", "plex", 2), Guest("105", "pihole", 1)];
+
+        Assert.Equal(
+            "plex uses the most memory: 2 GiB (50 %). Next: pihole with 1 GiB (50 %).",
+            Answer("which container uses the most memory", new { items = guests })
+        );
+
+        static object Guest(string id, string name, long gibibytes) =>
+            new
+            {
+                cluster = "lab",
+                id,
+                name,
+                status = "running",
+                memoryBytes = gibibytes * GiB,
+                memoryFraction = 0.5,
+            };
+    }
+
+    [Fact]
+    public void A_failed_backup_is_explained_from_the_log_of_the_backup_tasks_in_the_period()
+    {
+        var calls = Resolve("why did the backup on pve2 fail today?");
+        object[] tasks = [Task("a", "qmstart", 1), Task("b", "vzdump", 2), Task("c", "vzdump", 48)];
+
+        var lookup = TaskQuery.Continue(calls, [Result(calls.Requests[0].Tool, new { items = tasks })], Lab.Now);
+
+        Assert.Equal("pve2", calls.Requests[0].Arguments["node"]!.ToString());
+        Assert.Equal("b", Assert.Single(lookup!.Requests).Arguments["upid"]!.ToString());
+        string[] lines = ["INFO: starting", "ERROR: Backup of VM 102 failed - no space left", "TASK ERROR: job errors"];
+        Assert.Equal(
+            "1 failed backup task in that period: vzdump on pve2 2 hours ago (job errors). "
+                + "Log of the latest failed task: Backup of VM 102 (nas) failed - no space left.",
+            TaskQuery.DescribeCauses(lookup, [Result("get_task_log", new { cluster = "lab", lines })], Lab.Clusters)
+        );
+
+        static object Task(string upid, string type, int hoursAgo) =>
+            new
+            {
+                cluster = "lab",
+                node = "pve2",
+                upid,
+                type,
+                what = type,
+                startedAt = Lab.Now.AddHours(-hoursAgo),
+                endedAt = Lab.Now.AddHours(-hoursAgo),
+                exitStatus = "job errors",
+            };
+    }
+
+    [Fact]
+    public void Two_questions_in_one_message_get_two_answers() =>
+        Assert.Equal(
+            "web is on pve1. db has no snapshots.",
+            Answer(
+                "where is web, and does db have snapshots?",
+                new
+                {
+                    name = "web",
+                    node = "pve1",
+                    status = "running",
+                },
+                Array.Empty<object>()
+            )
+        );
+
+    [Theory]
+    [InlineData("which vms are stopped", "debian-13-cloud (template)")]
+    [InlineData("got any templates", "Guest templates: debian-13-cloud (")]
+    public void A_vm_template_is_listed_as_a_template(string question, string expected)
+    {
+        var calls = Assert.IsType<Intent.ToolCalls>(DemoLab.Resolve(question));
+        var template = DemoLab.Clusters[0].Guests.Single(g => g.Name == "debian-13-cloud");
+        var row = new
+        {
+            cluster = "homelab",
+            template.Vmid,
+            template.Name,
+            status = "stopped",
+        };
+        object[] items = calls.Topic is Topic.Content ? [] : [row];
+
+        var answer = new ResponseFormatter(calls, Lab.Now).Format([
+            .. calls.Requests.Select(c => Result(c.Tool, new { items })),
+        ]);
+
+        Assert.Contains(expected, answer, StringComparison.Ordinal);
+    }
+
+    private static Intent.ToolCalls Resolve(string question) =>
+        Assert.IsType<Intent.ToolCalls>(
+            IntentParser.Parse(new(question, Lab.Clusters), DialogueContext.Empty, Lab.Now)
+        );
+
+    private static string Answer(string question, params object?[] results)
+    {
+        var calls = Resolve(question);
+        Assert.Equal(results.Length, calls.Requests.Count);
+        return new ResponseFormatter(calls, Lab.Now).Format([
+            .. calls.Requests.Zip(results, (call, result) => Result(call.Tool, result)),
+        ]);
+    }
+
+    private static ToolAnswer Result(string tool, object? result) =>
+        new()
+        {
+            Tool = tool,
+            Status = result is null ? ToolStatus.Failed : ToolStatus.Completed,
+            Verdict = "ALLOW",
+            AuditId = "",
+            Tier = Tier.Green,
+            Result = result is null ? null : JsonSerializer.SerializeToElement(result, JsonSerializerOptions.Web),
+        };
+}

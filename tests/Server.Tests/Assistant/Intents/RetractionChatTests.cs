@@ -1,0 +1,67 @@
+using System.Text.Json;
+using Jarvis.Server.Tests.Assistant.Chat;
+using Jarvis.Server.Tests.Assistant.Support;
+
+namespace Jarvis.Server.Tests.Assistant.Intents;
+
+public sealed class RetractionChatTests
+{
+    [Fact]
+    public async Task A_retraction_withdraws_the_waiting_approval_and_the_action_can_be_requested_again()
+    {
+        await using var rig = await LlmRig.StartAsync();
+        var before = await rig.Tools.GetGuestStatesAsync();
+        var first = await rig.AskAsync("how is cache?");
+        await rig.AskAsync("how is ci?", first);
+        var otherConversation = await rig.AskAsync("shut down db");
+        var otherApproval = Assert.Single(otherConversation.GetProperty("approvals").EnumerateArray()).GetString();
+
+        foreach (var retraction in (string[])["cancel that", "yes but tomorrow", "no wait, the other one"])
+        {
+            var waiting = await rig.AskAsync("restart ci", first);
+            Assert.Single(waiting.GetProperty("approvals").EnumerateArray());
+
+            var answer = await rig.AskAsync(retraction, first, "built-in");
+
+            Assert.StartsWith("Withdrew the request to restart ci (104).", Text(answer), StringComparison.Ordinal);
+            Assert.Empty(answer.GetProperty("tools").EnumerateArray());
+            var open = Assert.Single((await rig.Tools.Cluster.RequestAsync("/api/approvals")).EnumerateArray());
+            Assert.Equal(otherApproval, open.GetProperty("id").GetString());
+        }
+
+        var corrected = await rig.AskAsync("yes", first);
+        var call = Assert.Single(corrected.GetProperty("tools").EnumerateArray());
+        Assert.Equal("restart_container", call.GetProperty("name").GetString());
+        Assert.Equal("cache", call.GetProperty("args").GetProperty("guest").GetString());
+        var lines = await rig.WaitForLinesAsync(first, all => all.Exists(IsOutcome));
+        Assert.All(lines.Where(IsOutcome), line =>
+            Assert.StartsWith("Withdrawn and not run: ", Text(line), StringComparison.Ordinal)
+        );
+        Assert.Equal(before, await rig.Tools.GetGuestStatesAsync());
+    }
+
+    [Fact]
+    public async Task An_action_with_a_time_skips_the_fast_path_and_a_model_cannot_run_it_now()
+    {
+        await using var rig = await LlmRig.StartAsync();
+        var before = await rig.Tools.GetGuestStatesAsync();
+        rig.Llm.Add(
+            new LlmReply(new LlmBlock.ToolCall("c1", "start_vm", """{"guest":105}""")),
+            new LlmReply(new LlmBlock.Output("I cannot schedule that."))
+        );
+
+        var withModel = await rig.AskAsync("start spare in 2 hours");
+        var withoutModel = await rig.AskAsync("start spare in 2 hours", provider: "built-in");
+
+        Assert.Equal("Claude", withModel.GetProperty("provider").GetString());
+        var call = Assert.Single(withModel.GetProperty("tools").EnumerateArray());
+        Assert.Equal("DENY_QUESTION", call.GetProperty("verdict").GetString());
+        Assert.StartsWith("I cannot schedule", Text(withoutModel), StringComparison.Ordinal);
+        Assert.Empty(withoutModel.GetProperty("proposals").EnumerateArray());
+        Assert.Equal(before, await rig.Tools.GetGuestStatesAsync());
+    }
+
+    private static bool IsOutcome(JsonElement line) => line.GetProperty("role").GetString() == "outcome";
+
+    private static string? Text(JsonElement answer) => answer.GetProperty("text").GetString();
+}

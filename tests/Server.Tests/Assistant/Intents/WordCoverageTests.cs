@@ -1,0 +1,160 @@
+using System.Text.Json;
+using Jarvis.Server.Assistant.Intents;
+using Jarvis.Server.Assistant.Intents.Calls;
+using Jarvis.Server.Assistant.Intents.Coverage;
+
+namespace Jarvis.Server.Tests.Assistant.Intents;
+
+/// <summary>An interpretation is used only if it accounts for every word; a miss names the rest.</summary>
+public sealed class WordCoverageTests
+{
+    [Fact]
+    public void Every_demo_phrase_has_its_labelled_interpretation()
+    {
+        var mismatches =
+            from row in PhraseFile.Read("demo-phrases.tsv")
+            let actual = DemoLab.Describe(DemoLab.Resolve(row[0]))
+            where actual != row[1]
+            select $"{row[0]}: expected {row[1]}, got {actual}";
+
+        Assert.Equal("", string.Join('\n', mismatches));
+    }
+
+    [Theory]
+    [InlineData(
+        "start windows-11 in 2 hours",
+        "I cannot schedule, repeat or time an action (“in 2 hours”), so nothing was done. To run it now, say “start windows-11”."
+    )]
+    [InlineData(
+        "start windows-11 only if atlas has 80 gb free",
+        "I cannot check or wait for a condition (“only if atlas has 80 gb free”), so nothing was done. To run it now, say “start windows-11”."
+    )]
+    [InlineData(
+        "can I restart gitea? >> yes but tomorrow",
+        "I cannot schedule, repeat or time an action (“tomorrow”), so nothing was done. Ask again when it should run."
+    )]
+    [InlineData(
+        "how do i pass a gpu through to jellyfin",
+        "I cannot answer “how do i pass a gpu through to jellyfin”: advice needs a language model. Try “how is jellyfin?” or “show the config of jellyfin”."
+    )]
+    [InlineData(
+        "is hermes overcommitted",
+        "I did not understand “overcommitted”. Try “how is hermes?” or “what runs on hermes?”."
+    )]
+    [InlineData(
+        "is sonarr running",
+        "I found no guest, node or storage named “sonarr”. Try “how is home-assistant?” or “what runs on pico?”. I am the built-in assistant, not a language model."
+    )]
+    public void A_miss_names_the_part_that_was_not_understood(string conversation, string reply) =>
+        Assert.Equal(reply, Assert.IsType<Intent.Unrecognized>(DemoLab.Resolve(conversation)).Reply);
+
+    [Theory]
+    [InlineData("nextcloud is back up btw, it was just my wifi")]
+    [InlineData("nextcloud is finally back up")]
+    [InlineData("nextcloud came back up")]
+    [InlineData("nextcloud should be back up now")]
+    [InlineData("gitea and grafana are back up, thanks")]
+    [InlineData("gitea was slow to start")]
+    [InlineData("gitea had a restart")]
+    public void A_statement_about_a_guest_is_not_an_action(string text) =>
+        Assert.False(DemoLab.Resolve(text) is Intent.Hypothetical or Intent.ToolCalls { Action: not null });
+
+    [Theory]
+    [InlineData("Snapshot the whole media pool apart from frigate")]
+    [InlineData("whatever you do dont reboot postgres, im in the middle of an import")]
+    [InlineData("Set windows-11 to 12 GB RAM but don't start it yet")]
+    [InlineData("stop ci-runner.. actually no wait, theres still a build going, leave it")]
+    [InlineData("whats the difference between stop and shutdown")]
+    [InlineData("What breaks if I reboot atlas?")]
+    [InlineData("I really need to stop buying mini PCs on ebay")]
+    public void A_miss_suggests_no_action_that_was_ruled_out_or_has_no_named_guest(string text)
+    {
+        var reply = Assert.IsType<Intent.Unrecognized>(DemoLab.Resolve(text)).Reply;
+        var hints = reply.Split("Try ")[1].Split('“').Skip(1).Select(part => part.Split('”')[0]).ToList();
+
+        Assert.Equal(2, hints.Count);
+        Assert.All(hints, hint => Assert.Null(Assert.IsType<Intent.ToolCalls>(DemoLab.Resolve(hint)).Action));
+    }
+
+    [Fact]
+    public void A_miss_suggests_the_requested_action_for_the_named_guest() =>
+        Assert.Contains(
+            "Try “restart postgres”",
+            Assert.IsType<Intent.Unrecognized>(DemoLab.Resolve("restart postgres zorblax")).Reply,
+            StringComparison.Ordinal
+        );
+
+    [Fact]
+    public void A_suggested_request_has_no_dangling_words() =>
+        Assert.EndsWith(
+            "say “give ci-runner 16gb”.",
+            Assert.IsType<Intent.Unrecognized>(DemoLab.Resolve("give ci-runner 16gb just for next week")).Reply,
+            StringComparison.Ordinal
+        );
+
+    [Fact]
+    public void A_question_about_two_kinds_of_running_task_names_both()
+    {
+        var intent = Assert.IsType<Intent.ToolCalls>(
+            DemoLab.Resolve("is there a backup or migration running right now?")
+        );
+        var page = JsonSerializer.SerializeToElement(new { more = false });
+
+        Assert.Equal("There is no running backup or migration task.", TaskQuery.Describe(intent, page, Lab.Now));
+    }
+
+    [Fact]
+    public void Why_after_failed_tasks_asks_for_their_cause_in_the_same_period()
+    {
+        var intent = Assert.IsType<Intent.ToolCalls>(DemoLab.Resolve("Did any backups fail this week? >> why?"));
+
+        Assert.Equal(Topic.FailedTasks, intent.Topic);
+        Assert.Equal(["backup", "cause"], intent.Focus.Details);
+        Assert.NotNull(intent.Focus.Period);
+    }
+
+    [Fact]
+    public void Every_example_that_a_miss_or_the_help_offers_is_understood()
+    {
+        var help = ExamplePhrases.GetHelp(DemoLab.Clusters).Split('“').Skip(1).Select(part => part.Split('”')[0]);
+        var examples = ExamplePhrases.All.Select(e => ExamplePhrases.Fill(e.Phrase, DemoLab.Clusters, [])!);
+
+        Assert.All(examples.Concat(help), phrase => Assert.IsType<Intent.ToolCalls>(DemoLab.Resolve(phrase)));
+    }
+
+    [Fact]
+    public void An_unknown_word_in_a_request_prevents_the_action()
+    {
+        string[] requests = ["start minecraft", "back up gitea to pbs", "turn on the porch light", "drain hermes"];
+        var variants =
+            from request in requests
+            let words = request.Split(' ')
+            from position in Enumerable.Range(0, words.Length + 1)
+            select string.Join(' ', words.Take(position).Append("zorblax").Concat(words.Skip(position)));
+
+        Assert.All(variants, text => Assert.IsNotType<Intent.ToolCalls>(DemoLab.Resolve(text)));
+    }
+
+    [Fact]
+    public void An_amount_is_not_reported_as_an_unknown_name() =>
+        Assert.DoesNotContain(
+            "I found no guest",
+            Assert.IsType<Intent.Unrecognized>(DemoLab.Resolve("zorblax for a new container, 4 cores 8gb")).Reply,
+            StringComparison.Ordinal
+        );
+
+    [Fact]
+    public void The_end_of_a_long_message_is_not_ignored()
+    {
+        var intent = DemoLab.Resolve($"start minecraft{new string(' ', 2_000)}tomorrow");
+
+        Assert.Contains("too long", Assert.IsType<Intent.Unrecognized>(intent).Reply, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void An_undefined_word_list_is_reported_by_name() =>
+        Assert.Equal(
+            "The lexicon does not define {colours}.",
+            Assert.Throws<FormatException>(() => new Lexicon("[any]\n{colours}")).Message
+        );
+}

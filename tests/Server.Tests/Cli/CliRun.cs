@@ -1,0 +1,22 @@
+using Jarvis.Server.Cli;
+
+namespace Jarvis.Server.Tests.Cli;
+
+/// <summary>Runs a command and captures its exit code and output.</summary>
+internal sealed record CliRun(int Code, string Output, string Error)
+{
+    public static Task<CliRun> ExecuteAsync(params string[] args) => ExecuteWithInputAsync(null, args);
+
+    public static async Task<CliRun> ExecuteWithInputAsync(string? input, params string[] args)
+    {
+        using var output = new StringWriter();
+        using var error = new StringWriter();
+        using var reader = new StringReader(input ?? "");
+        var code = await CliCommands.RunAsync(
+            args,
+            new(() => reader, output, error),
+            TestContext.Current.CancellationToken
+        );
+        return new(code, output.ToString(), error.ToString());
+    }
+}

@@ -1,0 +1,123 @@
+using Jarvis.Server.Clusters.Polling;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Events;
+using static Jarvis.Server.Tests.Clusters.Readings;
+
+namespace Jarvis.Server.Tests.Clusters.Polling;
+
+public sealed class ChangeEventFactoryTests
+{
+    [Fact]
+    public void The_first_poll_creates_a_single_event()
+    {
+        var newEvent = Assert.Single(EventsOfLastReading(Reading(0, Node("pve1"), Guest(100), Guest(101))));
+
+        Assert.Equal(("cluster.observed", "lab"), (newEvent.Type, newEvent.Cluster));
+        Assert.Contains("2 guests", newEvent.Summary, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_stopped_guest_creates_an_event_with_its_target()
+    {
+        var newEvent = Assert.Single(
+            EventsOfLastReading(
+                Reading(0, Node("pve1"), Guest(100)),
+                Reading(10, Node("pve1"), Guest(100, status: "stopped", uptime: 0))
+            )
+        );
+
+        Assert.Equal(
+            ("guest.stopped", "guest/100", "pve1", "lab"),
+            (newEvent.Type, newEvent.Target, newEvent.Node, newEvent.Cluster)
+        );
+    }
+
+    [Fact]
+    public void An_offline_node_is_critical_and_its_unknown_guests_are_informational()
+    {
+        var events = EventsOfLastReading(
+            Reading(0, Node("pve1"), Guest(100)).WithStatus(("pve1", true)),
+            Reading(10, Node("pve1"), Guest(100)).WithStatus(("pve1", false))
+        );
+
+        Assert.Equal(["node.offline", "guest.unknown"], events.Select(t => t.Type));
+        Assert.Equal([Severity.Critical, Severity.Info], events.Select(t => t.Severity));
+    }
+
+    [Fact]
+    public void A_migration_creates_one_event() =>
+        Assert.Equal(
+            ["guest.migrated"],
+            EventsOfLastReading(
+                    Reading(0, Node("pve1"), Node("pve2"), Guest(100)),
+                    Reading(10, Node("pve1"), Node("pve2"), Guest(100, "pve2"))
+                )
+                .Select(t => t.Type)
+        );
+
+    [Fact]
+    public void Metric_changes_create_no_events() =>
+        Assert.Empty(
+            EventsOfLastReading(
+                Reading(0, Node("pve1"), Guest(100)),
+                Reading(10, Node("pve1", cpu: 0.9), Guest(100, uptime: 1010, netIn: 99_999))
+            )
+        );
+
+    [Theory]
+    [InlineData(null, "task.started", Severity.Info)]
+    [InlineData("OK", "task.finished", Severity.Info)]
+    [InlineData("WARNINGS: 2", "task.finished", Severity.Warning)]
+    [InlineData("VM is locked (backup)", "task.failed", Severity.Error)]
+    [InlineData("unexpected status", "task.failed", Severity.Error)]
+    public void A_task_event_reflects_the_task_status(string? status, string type, Severity severity)
+    {
+        var newEvent = Assert.Single(
+            EventsOfLastReading(
+                Reading(0, Node("pve1"), Guest(100)),
+                Reading(10, Node("pve1"), Guest(100, uptime: 1010)).WithTask("qmstart", 100, status)
+            )
+        );
+
+        Assert.Equal((type, severity, "root@pam"), (newEvent.Type, newEvent.Severity, newEvent.Actor));
+    }
+
+    [Fact]
+    public void Losing_and_regaining_quorum_create_events()
+    {
+        var cluster = new LiveCluster(new("lab", "Lab", false, ClusterOrigin.Configuration), 10);
+        var view = Build(Reading(0, Node("pve1")));
+        cluster.Publish(WithQuorum(view, true));
+
+        Assert.Equal(
+            ["quorum.lost"],
+            ChangeEventFactory.Create(cluster.Publish(WithQuorum(view, false))!).Select(t => t.Type)
+        );
+        Assert.Equal(
+            ["quorum.regained"],
+            ChangeEventFactory.Create(cluster.Publish(WithQuorum(view, true))!).Select(t => t.Type)
+        );
+    }
+
+    private static ClusterView WithQuorum(ClusterView view, bool quorate) =>
+        view with
+        {
+            Header = view.Header with { Quorate = quorate },
+        };
+
+    /// <summary>Returns the events that the last reading caused.</summary>
+    private static List<NewEvent> EventsOfLastReading(params ClusterReading[] readings)
+    {
+        var cluster = new LiveCluster(new("lab", "Lab", false, ClusterOrigin.Configuration), 10);
+        var builder = new SnapshotBuilder();
+        List<NewEvent> events = [];
+        foreach (var reading in readings)
+        {
+            var next = builder.Build(cluster.Current.View, reading);
+            var change = cluster.Publish(next with { Header = next.Header with { ObservedAt = reading.At } });
+            events = change is null ? [] : [.. ChangeEventFactory.Create(change)];
+        }
+
+        return events;
+    }
+}

@@ -1,0 +1,118 @@
+using Jarvis.Server.Clusters.Polling;
+using Jarvis.Server.Clusters.State;
+using static Jarvis.Server.Tests.Clusters.Readings;
+
+namespace Jarvis.Server.Tests.Clusters.Polling;
+
+/// <summary>/cluster/resources reports QEMU's run state as the status of a VM.</summary>
+public sealed class HaltTests
+{
+    [Theory]
+    [InlineData("io-error")]
+    [InlineData("internal-error")]
+    [InlineData("guest-panicked")]
+    [InlineData("watchdog")]
+    [InlineData("suspended")]
+    [InlineData("paused")]
+    public void A_VM_is_halted_while_the_resource_list_reports_a_halt_state(string state)
+    {
+        Assert.Equal((GuestStatus.Paused, state), State(Listed(0, state)));
+        Assert.Equal((GuestStatus.Paused, state), State(Listed(0, state), Listed(10, state) with { Resources = null }));
+        Assert.Equal((GuestStatus.Running, null), State(Listed(0, state), Listed(10, "running")));
+        Assert.Equal((GuestStatus.Stopped, null), State(Listed(0, state), Listed(10, "stopped")));
+        Assert.Equal(
+            (GuestStatus.Unknown, null),
+            State(Listed(0, state), Listed(10, state).WithStatus(("pve1", false)))
+        );
+    }
+
+    [Theory]
+    [InlineData("prelaunch")]
+    [InlineData("inmigrate")]
+    [InlineData("postmigrate")]
+    [InlineData("finish-migrate")]
+    [InlineData("save-vm")]
+    public void A_migration_or_snapshot_keeps_the_state(string state)
+    {
+        Assert.Equal((GuestStatus.Running, null), State(Listed(0, "running"), Listed(10, state, "migrate")));
+        Assert.Equal((GuestStatus.Paused, "paused"), State(Listed(0, "paused"), Listed(10, state, "migrate")));
+    }
+
+    [Fact]
+    public void A_stopped_VM_stays_stopped_while_the_list_lags_behind_the_end_of_its_backup() =>
+        Assert.Equal(
+            (GuestStatus.Stopped, null),
+            State(Listed(0, "prelaunch", "backup"), Listed(600, "prelaunch"), Listed(610, "prelaunch"))
+        );
+
+    [Fact]
+    public void A_VM_that_stays_in_prelaunch_without_a_lock_is_paused() =>
+        Assert.Equal(
+            (GuestStatus.Paused, "paused"),
+            State(Listed(0, "running"), Listed(10, "prelaunch"), Listed(50, "prelaunch"))
+        );
+
+    [Fact]
+    public void An_unrecognised_state_is_unknown() =>
+        Assert.Equal((GuestStatus.Unknown, null), State(Listed(0, "colo")));
+
+    [Fact]
+    public void A_pause_or_resume_task_overrides_the_list_only_while_the_list_may_lag()
+    {
+        var running = Listed(0, "running");
+        var halted = Listed(0, "io-error");
+        var resumed = Listed(10, "io-error").WithTask("qmresume", 100, "OK");
+        Assert.Equal("paused", State(running, Listed(10, "running").WithTask("qmpause", 100, "OK")).Halt);
+        Assert.Null(State(running, Listed(10, "running").WithTask("qmpause", 100, "VM is locked")).Halt);
+        Assert.Null(State(halted, resumed).Halt);
+        Assert.Equal("io-error", State(halted, resumed, Listed(30, "io-error").WithTask("qmresume", 100, "OK")).Halt);
+        Assert.Equal("io-error", State(resumed).Halt);
+    }
+
+    [Fact]
+    public void The_ZFS_cache_of_a_full_node_is_read_more_often_and_no_node_is_starved()
+    {
+        var clock = new Microsoft.Extensions.Time.Testing.FakeTimeProvider();
+        var scheduler = new NodeDetailScheduler(clock);
+        var view = Build(
+            Reading(0, Node("pve1") with { Mem = 30L << 30 }, Node("pve2") with { Mem = 20L << 30 }, Node("pve3"))
+        );
+        Dictionary<NodeDetailRequest, int> requestCounts = [];
+        for (var i = 0; i < 60; i++)
+        {
+            clock.Advance(TimeSpan.FromSeconds(10));
+            foreach (var request in scheduler.Next(view, spareCalls: 2))
+            {
+                requestCounts[request] = requestCounts.GetValueOrDefault(request) + 1;
+                scheduler.Complete(request);
+            }
+        }
+
+        // The third node uses a quarter of its memory.
+        Assert.Equal(
+            [new("pve1", false), new("pve1", true), new("pve2", false), new("pve2", true), new("pve3", false)],
+            requestCounts.Keys.OrderBy(t => t.Node).ThenBy(t => t.IsArcSize)
+        );
+        Assert.Equal(60, requestCounts.Values.Sum());
+        Assert.InRange(requestCounts[new("pve1", true)], 20, 30);
+        Assert.All(requestCounts.Where(a => a.Key != new NodeDetailRequest("pve1", true)), a =>
+            Assert.InRange(a.Value, 7, 11)
+        );
+    }
+
+    private static ClusterReading Listed(double seconds, string status, string? guestLock = null) =>
+        Reading(
+            seconds,
+            Node("pve1"),
+            Guest(100, status: status, uptime: 1000 + (long)seconds) with
+            {
+                Lock = guestLock,
+            }
+        );
+
+    private static (GuestStatus Status, string? Halt) State(params ClusterReading[] readings)
+    {
+        var guest = Build(readings).Guests.Single();
+        return (guest.Status, guest.Halt);
+    }
+}

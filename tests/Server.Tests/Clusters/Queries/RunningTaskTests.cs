@@ -1,0 +1,13 @@
+using Jarvis.Server.Clusters.Queries.Guests;
+
+namespace Jarvis.Server.Tests.Clusters.Queries;
+
+public sealed class RunningTaskTests
+{
+    [Theory]
+    [InlineData("RUNNING", true)]
+    [InlineData("OK", true)]
+    [InlineData("VM quit/powerdown failed", false)]
+    public void Only_a_failed_task_is_ignored(string status, bool expected) =>
+        Assert.Equal(expected, GuestStopAnalyzer.TookEffect(new() { Upid = "UPID", Status = status }));
+}

@@ -1,0 +1,94 @@
+using Jarvis.Server.Tests.Operations;
+
+namespace Jarvis.Server.Tests.Hosts.Terminals;
+
+/// <summary>Runs without parallel tests, because these tests measure the whole process's memory and timing.</summary>
+[CollectionDefinition(nameof(NonParallelTestGroup), DisableParallelization = true)]
+public sealed class NonParallelTestGroup;
+
+[Collection(nameof(NonParallelTestGroup))]
+[Trait(TestLevel.Name, TestLevel.Full)]
+public sealed class TerminalFloodTests
+{
+    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task A_flood_pauses_without_acknowledgements_and_does_not_block_other_terminals()
+    {
+        await using var rig = await HostRig.StartAsync();
+        await using var flood = await TestTerminal.OpenAsync(rig.Tools.Cluster);
+        await using var other = await TestTerminal.OpenAsync(rig.Tools.Cluster, "node/pve2");
+        await other.TypeAsync("stty -echo; echo rea''dy; cat\r");
+        await other.WaitForTextAsync("ready\r\n");
+        await EchoAsync(other);
+        var before = GC.GetTotalMemory(forceFullCollection: true);
+        await flood.TypeAsync("yes\r");
+        await flood.UntilAsync(() => flood.Bytes > 20 << 20);
+        await EchoAsync(other);
+
+        flood.Acknowledges = false;
+        for (long previous = -1; previous != flood.Bytes; )
+        {
+            previous = flood.Bytes;
+            await Task.Delay(TimeSpan.FromMilliseconds(300), TimeProvider.System, Stop);
+        }
+
+        flood.Clear();
+        var growth = GC.GetTotalMemory(forceFullCollection: true) - before;
+        Assert.InRange(growth, long.MinValue, 2 << 20);
+
+        // The output that the host has already queued still arrives.
+        var bytesWhilePaused = flood.Bytes;
+        await flood.TypeAsync("\u0003");
+        flood.Acknowledges = true;
+        await flood.InvokeAsync("Drawn", flood.Cursor);
+        await flood.WaitForPromptAsync();
+        Assert.InRange(flood.Bytes - bytesWhilePaused, 1, 2 << 20);
+        await flood.TypeAsync("echo qu''iet\r");
+        await flood.WaitForTextAsync("quiet");
+    }
+
+    [Fact]
+    public async Task A_flood_resumes_after_a_disconnect_that_lost_the_last_acknowledgement()
+    {
+        const int WindowBytes = 256 * 1024;
+        await using var rig = await HostRig.StartAsync();
+        var flood = await TestTerminal.OpenAsync(rig.Tools.Cluster);
+        await flood.WaitForPromptAsync();
+        flood.Acknowledges = false;
+        await flood.TypeAsync("yes\r");
+        await flood.UntilAsync(() => flood.Bytes > WindowBytes);
+        await flood.DisposeAsync();
+
+        await using var reattached = await TestTerminal.ConnectAsync(rig.Tools.Cluster);
+        reattached.Acknowledges = false;
+        await reattached.InvokeAsync("Attach", flood.Id, flood.Cursor);
+        await reattached.UntilAsync(() => reattached.Bytes > WindowBytes / 2);
+    }
+
+    [Fact]
+    public async Task Fifty_megabytes_arrive_intact()
+    {
+        const int TotalBytes = 50 << 20;
+        await using var rig = await HostRig.StartAsync();
+        await using var terminal = await TestTerminal.OpenAsync(rig.Tools.Cluster);
+        await terminal.TypeAsync($"echo rea''dy; read -r; head -c {TotalBytes} /dev/zero | tr '\\0' a; exit 7\r");
+        await terminal.WaitForTextAsync("ready");
+        var count = 0;
+        terminal.Sink = bytes => count += bytes.AsSpan().Count((byte)'a');
+        await terminal.TypeAsync("\r");
+
+        Assert.Equal(("exit 7", TotalBytes), (await terminal.WaitForEndAsync(), count));
+    }
+
+    /// <summary>Types several lines and waits for each to be echoed.</summary>
+    private static async Task EchoAsync(TestTerminal terminal)
+    {
+        for (var i = 0; i < 21; i++)
+        {
+            terminal.Clear();
+            await terminal.TypeAsync($"key{i}.\n");
+            await terminal.WaitForTextAsync($"key{i}.");
+        }
+    }
+}

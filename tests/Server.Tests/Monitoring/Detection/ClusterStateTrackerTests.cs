@@ -1,0 +1,372 @@
+using Jarvis.Server.Clusters.Queries.Guests;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+
+namespace Jarvis.Server.Tests.Monitoring.Detection;
+
+public sealed class ClusterStateTrackerTests
+{
+    private const string Crashed = "guest-crashed guest/101";
+
+    [Fact]
+    public void An_unexplained_stop_is_probed_and_reported_as_a_crash()
+    {
+        var harness = new TrackerHarness();
+        Assert.Empty(harness.Evaluate());
+        harness.Set(101, GuestStatus.Stopped);
+        Assert.Empty(harness.Evaluate());
+        Assert.Equal(101, Assert.Single(harness.ProbeRequests).Guest.Vmid);
+        harness.Tracker.CompleteProbe(101, new GuestStopAnalysis(GuestStopCause.Crashed, "kvm[1]: segfault", true));
+        var condition = Assert.Single(harness.EvaluateConditions(0));
+        Assert.Equal((AlertKinds.GuestCrashed, AlertSeverity.Critical), (condition.Kind, condition.Severity));
+        Assert.Contains(condition.Evidence, w => w is { What: "proof of a crash", Seen: "kvm[1]: segfault" });
+        Assert.Equal([Crashed], harness.Evaluate());
+        harness.Set(101, GuestStatus.Running);
+        Assert.Empty(harness.Evaluate());
+    }
+
+    [Fact]
+    public void A_guest_that_shut_itself_down_raises_no_alert()
+    {
+        var harness = new TrackerHarness();
+        harness.Evaluate();
+        harness.Set(101, GuestStatus.Stopped);
+        harness.Evaluate();
+        harness.Tracker.CompleteProbe(
+            101,
+            new GuestStopAnalysis(GuestStopCause.ShutDownFromInside, "101.scope: Deactivated successfully.", true)
+        );
+        Assert.Empty(harness.Evaluate(0));
+        Assert.Empty(harness.Evaluate(600));
+    }
+
+    [Fact]
+    public void A_stop_without_a_probe_result_is_a_warning_that_may_be_a_shutdown()
+    {
+        var harness = new TrackerHarness();
+        harness.Evaluate();
+        harness.Set(101, GuestStatus.Stopped);
+        harness.Evaluate();
+        Assert.Empty(harness.Evaluate());
+        var condition = Assert.Single(harness.EvaluateConditions());
+        Assert.Equal((AlertKinds.GuestCrashed, AlertSeverity.Warning), (condition.Kind, condition.Severity));
+        Assert.Contains(condition.Evidence, w => w.Seen.Contains("shut down from inside", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("qmstop", "101")]
+    [InlineData("qmshutdown", "101")]
+    [InlineData("vzstop", "101")]
+    [InlineData("vzshutdown", "101")]
+    [InlineData("hastop", "101")]
+    [InlineData("qmrollback", "101")]
+    [InlineData("qmrestore", "101")]
+    [InlineData("stopall", "")]
+    public void A_requested_stop_is_not_a_crash(string type, string target)
+    {
+        var harness = new TrackerHarness();
+        harness.Evaluate();
+        var task = harness.BeginTask(type, target);
+        Assert.Empty(harness.Evaluate());
+        harness.EndTask(task);
+        Assert.Empty(harness.Evaluate());
+        harness.Set(101, GuestStatus.Stopped);
+        Assert.Empty(harness.Evaluate());
+        Assert.Empty(harness.ProbeRequests);
+        Assert.Empty(harness.Evaluate(3600));
+    }
+
+    [Theory]
+    [InlineData("vzdump", "101")]
+    [InlineData("vzmigrate", "101")]
+    [InlineData("qmreboot", "101")]
+    [InlineData("hamigrate", "101")]
+    [InlineData("vzsnapshot", "101")]
+    public void A_guest_interrupted_by_a_task_is_alerted_only_if_it_does_not_return(string type, string target)
+    {
+        var harness = new TrackerHarness();
+        harness.Evaluate();
+        var task = harness.BeginTask(type, target);
+        harness.Set(101, GuestStatus.Stopped);
+        for (var minute = 0; minute < 60; minute++)
+        {
+            Assert.Empty(harness.Evaluate(60));
+        }
+
+        harness.EndTask(task);
+        Assert.Empty(harness.Evaluate());
+        harness.Evaluate(50);
+        harness.Evaluate(60);
+        Assert.Equal([Crashed], harness.Evaluate(20));
+        harness.Set(101, GuestStatus.Running);
+        Assert.Empty(harness.Evaluate());
+    }
+
+    [Fact]
+    public void A_backup_job_of_several_guests_explains_only_the_locked_one()
+    {
+        var harness = new TrackerHarness();
+        harness.Evaluate();
+        harness.BeginTask("vzdump", "");
+        harness.Set(101, g => g with { Status = GuestStatus.Stopped, Lock = "backup" });
+        harness.Set(102, GuestStatus.Stopped);
+        Assert.Empty(harness.Evaluate());
+        Assert.Equal(102, Assert.Single(harness.ProbeRequests).Guest.Vmid);
+    }
+
+    [Fact]
+    public void A_later_start_task_cancels_an_earlier_stop_request()
+    {
+        var harness = new TrackerHarness();
+        harness.Evaluate();
+        harness.EndTask(harness.BeginTask("qmstop", "101"));
+        harness.Evaluate(1);
+        harness.BeginTask("qmstart", "101");
+        harness.Evaluate(1);
+        harness.Set(101, GuestStatus.Stopped);
+        harness.Evaluate(5);
+        Assert.Single(harness.ProbeRequests);
+    }
+
+    [Fact]
+    public void A_task_that_ended_before_the_first_evaluation_does_not_explain_a_stop()
+    {
+        var harness = new TrackerHarness();
+        harness.EndTask(harness.BeginTask("qmstop", "101"));
+        harness.Evaluate();
+        harness.Set(101, GuestStatus.Stopped);
+        harness.Evaluate();
+        Assert.Single(harness.ProbeRequests);
+    }
+
+    [Fact]
+    public void Guests_and_nodes_that_are_off_at_the_first_evaluation_raise_no_alert()
+    {
+        var harness = new TrackerHarness();
+        harness.Set(101, GuestStatus.Stopped);
+        harness.Set("pve2", NodeStatus.Offline);
+        for (var i = 0; i < 10; i++)
+        {
+            Assert.Empty(harness.Evaluate());
+        }
+    }
+
+    [Fact]
+    public void HA_gets_a_grace_period_to_restart_its_guest()
+    {
+        var harness = new TrackerHarness();
+        harness.Set(101, g => g with { HaState = "started" });
+        harness.Evaluate();
+        harness.Set(101, GuestStatus.Stopped);
+        Assert.Empty(harness.Evaluate());
+        Assert.Empty(harness.Evaluate(120));
+        harness.Evaluate(90);
+        Assert.Equal([Crashed], harness.Evaluate(20));
+    }
+
+    [Fact]
+    public void A_guest_stopped_during_a_maintenance_window_raises_no_alert_afterwards()
+    {
+        var harness = new TrackerHarness();
+        harness.Evaluate();
+        harness.FindMaintenance = (target, _) => target == "guest/101" ? "maintenance" : null;
+        harness.Set(101, GuestStatus.Stopped);
+        Assert.Empty(harness.Evaluate());
+        harness.FindMaintenance = (_, _) => null;
+        Assert.Empty(harness.Evaluate(3600));
+    }
+
+    [Fact]
+    public void A_maintenance_window_clears_a_crash_alert()
+    {
+        var harness = new TrackerHarness();
+        harness.Evaluate();
+        harness.Set(101, GuestStatus.Stopped);
+        harness.Evaluate();
+        Assert.Equal([Crashed], harness.Evaluate(20));
+        harness.FindMaintenance = (target, _) => target == "guest/101" ? "intentionally off" : null;
+        Assert.Empty(harness.Evaluate());
+    }
+
+    [Fact]
+    public void Three_crashes_in_ten_minutes_are_a_crash_loop_until_the_guest_is_stable_for_as_long()
+    {
+        var harness = new TrackerHarness();
+        harness.Evaluate();
+        for (var i = 0; i < 3; i++)
+        {
+            Assert.DoesNotContain("guest-flapping guest/101", harness.Evaluate());
+            harness.Set(101, GuestStatus.Stopped);
+            harness.Evaluate();
+            harness.Evaluate(20);
+            harness.Set(101, GuestStatus.Running);
+        }
+
+        Assert.Equal(["guest-flapping guest/101"], harness.Evaluate());
+        Assert.Equal(["guest-flapping guest/101"], harness.Evaluate(300));
+        Assert.Empty(harness.Evaluate(300));
+    }
+
+    [Fact]
+    public void A_guest_that_is_down_after_a_crash_loop_stays_alerted_until_it_is_started_or_marked_as_off()
+    {
+        var harness = new TrackerHarness();
+        harness.Evaluate();
+        for (var i = 0; i < 3; i++)
+        {
+            harness.Set(101, GuestStatus.Running);
+            harness.Evaluate();
+            harness.Set(101, GuestStatus.Stopped);
+            harness.Evaluate();
+            harness.Evaluate(20);
+        }
+
+        for (var hour = 0; hour < 5; hour++)
+        {
+            Assert.Equal(["guest-flapping guest/101"], harness.Evaluate(3600));
+        }
+
+        harness.FindMaintenance = (_, _) => "intentionally off";
+        Assert.Empty(harness.Evaluate());
+        harness.FindMaintenance = (_, _) => null;
+        harness.Set(101, GuestStatus.Running);
+        Assert.Empty(harness.Evaluate());
+    }
+
+    [Fact]
+    public void A_requested_pause_raises_no_alert()
+    {
+        var harness = new TrackerHarness();
+        harness.Evaluate();
+        harness.BeginTask("qmpause", "101");
+        harness.Set(101, GuestStatus.Paused);
+        Assert.Empty(harness.Evaluate());
+    }
+
+    [Fact]
+    public void A_migration_raises_no_alert()
+    {
+        var harness = new TrackerHarness();
+        harness.Evaluate();
+        harness.BeginTask("qmigrate", "101");
+        harness.Set(101, g => g with { Lock = "migrate" });
+        Assert.Empty(harness.Evaluate());
+        harness.Set(101, g => g with { Node = "pve3", Lock = null });
+        Assert.Empty(harness.Evaluate());
+    }
+
+    [Fact]
+    public void A_guest_missing_from_three_polls_is_alerted()
+    {
+        var harness = new TrackerHarness();
+        harness.Evaluate();
+        harness.Set(101, g => g with { Missing = true, Status = GuestStatus.Unknown });
+        Assert.Empty(harness.Evaluate());
+        Assert.Empty(harness.Evaluate());
+        Assert.Equal(["guest-missing guest/101"], harness.Evaluate());
+        harness.Set(101, g => g with { Missing = false, Status = GuestStatus.Running });
+        Assert.Empty(harness.Evaluate());
+    }
+
+    [Fact]
+    public void A_destroyed_guest_is_no_longer_tracked()
+    {
+        var harness = new TrackerHarness();
+        harness.Evaluate();
+        harness.Set(101, GuestStatus.Stopped);
+        harness.Evaluate();
+        Assert.Equal([Crashed], harness.Evaluate(20));
+        harness.View = harness.View with { Guests = [.. harness.View.Guests.Where(g => g.Vmid != 101)] };
+        Assert.Empty(harness.Evaluate());
+    }
+
+    [Fact]
+    public void A_crash_alert_survives_a_server_restart()
+    {
+        var before = new TrackerHarness();
+        before.Evaluate();
+        before.Set(101, GuestStatus.Stopped);
+        before.Evaluate();
+        var condition = before.EvaluateConditions(20).Single();
+        var alert = new Alert
+        {
+            Id = "1",
+            Kind = condition.Kind,
+            Cluster = "lab",
+            Target = condition.Target,
+            Name = condition.Name,
+            Severity = condition.Severity,
+            Summary = condition.Summary,
+            RaisedAt = default,
+        };
+
+        var after = new TrackerHarness(null, alert);
+        after.Set(101, GuestStatus.Stopped);
+        Assert.Equal([Crashed], after.Evaluate());
+        Assert.Equal([Crashed], after.Evaluate(3600));
+        after.Set(101, GuestStatus.Running);
+        Assert.Empty(after.Evaluate());
+    }
+
+    [Theory]
+    [InlineData(GuestStopCause.Requested, null, false)]
+    [InlineData(GuestStopCause.Requested, "kvm[1]: segfault", false)]
+    [InlineData(GuestStopCause.ShutDownFromInside, "kvm[1]: segfault", false)]
+    [InlineData(GuestStopCause.ShutDownFromInside, null, true)]
+    [InlineData(GuestStopCause.Crashed, "kvm[1]: segfault", true)]
+    [InlineData(GuestStopCause.Unknown, "kvm[1]: segfault", true)]
+    public void A_guest_that_was_down_before_a_server_restart_is_probed_once_before_the_state_is_settled(
+        GuestStopCause probeResult,
+        string? proof,
+        bool isAlerted
+    )
+    {
+        var harness = new TrackerHarness(
+            null,
+            new Alert
+            {
+                Id = "1",
+                Kind = AlertKinds.GuestCrashed,
+                Cluster = "lab",
+                Target = "guest/101",
+                Name = "guest-101 (101)",
+                Severity = AlertSeverity.Critical,
+                Summary = "",
+                RaisedAt = default,
+                Why = proof is null ? [] : [new(Evidence.ProofOfCrash, proof)],
+            }
+        );
+        harness.Set(101, GuestStatus.Stopped);
+        Assert.Equal([Crashed], harness.Evaluate());
+        Assert.Equal(101, Assert.Single(harness.ProbeRequests).Guest.Vmid);
+        Assert.Equal([Crashed], harness.Evaluate());
+        Assert.Empty(harness.ProbeRequests);
+        Assert.False(harness.IsSettled);
+        harness.Tracker.CompleteProbe(101, new GuestStopAnalysis(probeResult, null, true));
+        Assert.Equal(isAlerted ? [Crashed] : (string[])[], harness.Evaluate());
+        Assert.True(harness.IsSettled);
+        Assert.Empty(harness.ProbeRequests);
+    }
+
+    [Theory]
+    [InlineData(-1)]
+    [InlineData(1)]
+    public void A_clock_jump_of_an_hour_changes_nothing(int hours)
+    {
+        var harness = new TrackerHarness();
+        harness.Evaluate();
+        var backup = harness.BeginTask("vzdump", "102");
+        harness.Set(102, GuestStatus.Stopped);
+        harness.Evaluate();
+        harness.ClockOffset = TimeSpan.FromHours(hours);
+        Assert.Empty(harness.Evaluate());
+        harness.EndTask(backup);
+        Assert.Empty(harness.Evaluate());
+        harness.Set(102, GuestStatus.Running);
+        Assert.Empty(harness.Evaluate());
+        harness.EndTask(harness.BeginTask("qmstop", "101"));
+        harness.Set(101, GuestStatus.Stopped);
+        Assert.Empty(harness.Evaluate());
+        Assert.Empty(harness.ProbeRequests);
+    }
+}

@@ -1,0 +1,172 @@
+using System.Net;
+using System.Text.Json;
+using Jarvis.Server.Tests.Assistant.Support;
+using Jarvis.Server.Tests.Clusters;
+
+namespace Jarvis.Server.Tests.Monitoring.HealthChecks;
+
+public sealed class HealthScanTests
+{
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task A_health_check_reports_findings_and_remembers_dismissals()
+    {
+        await using var rig = await ClusterRig.StartAsync(1);
+        Assert.Empty(await GetFindingsAsync(rig));
+        var findings = await RunScanAsync(rig);
+        var backup = findings.First(f => f.GetProperty("kind").GetString() == "no-backup");
+        Assert.Equal("backup_guest", backup.GetProperty("proposal").GetProperty("tool").GetString());
+        Assert.All(findings, f => Assert.Equal("new", f.GetProperty("state").GetString()));
+
+        var id = backup.GetProperty("id").GetString();
+        using (
+            var refused = await rig.RequestAsync(
+                HttpMethod.Post,
+                $"/api/findings/{id}/decide",
+                new { state = "dismissed" }
+            )
+        )
+        {
+            await Problem.AssertAsync(HttpStatusCode.BadRequest, "FINDING_REASON", refused);
+        }
+
+        using (
+            var accepted = await rig.RequestAsync(
+                HttpMethod.Post,
+                $"/api/findings/{id}/decide",
+                new { state = "dismissed", reason = "Rebuilt from code." }
+            )
+        )
+        {
+            Assert.Equal(HttpStatusCode.OK, accepted.StatusCode);
+        }
+
+        var secondScan = await RunScanAsync(rig);
+        Assert.Equal(findings.Count, secondScan.Count);
+        Assert.Equal(
+            ("dismissed", "Rebuilt from code.", "admin"),
+            secondScan
+                .Where(f => f.GetProperty("id").GetString() == id)
+                .Select(f =>
+                    (
+                        f.GetProperty("state").GetString(),
+                        f.GetProperty("reason").GetString(),
+                        f.GetProperty("by").GetString()
+                    )
+                )
+                .Single()
+        );
+        Assert.All(await GetReportsAsync(rig), r => Assert.Equal(JsonValueKind.Null, r.GetProperty("model").ValueKind));
+
+        await rig.RestartAsync();
+        var report = Assert.Single(await GetReportsAsync(rig));
+        Assert.Equal(
+            (findings.Count - 1, true),
+            (
+                report.GetProperty("findings").GetInt32(),
+                report.GetProperty("words").GetString()!.Contains("has no backup", StringComparison.Ordinal)
+            )
+        );
+        Assert.Equal(
+            report.GetProperty("at").GetDateTimeOffset(),
+            (await rig.RequestAsync("/api/findings")).GetProperty("roundAt").GetDateTimeOffset()
+        );
+    }
+
+    [Fact]
+    public async Task Old_snapshots_and_orphaned_disks_are_found_with_their_fixes()
+    {
+        await using var rig = await RemediationRig.StartAsync(level: 0);
+        await rig.AddHomeLabAsync("home", level: 0);
+        await rig.SendAsync(HttpMethod.Post, "/api/findings/round", expected: HttpStatusCode.Accepted);
+        JsonElement page = default;
+        await rig.WaitUntilAsync(
+            () =>
+                (page = rig.SendAsync(HttpMethod.Get, "/api/findings?cluster=home").GetAwaiter().GetResult())
+                    .GetProperty("reports")
+                    .GetArrayLength() > 0,
+            "a report for the home lab",
+            step: 5
+        );
+        var findings = page.GetProperty("items").EnumerateArray().ToLookup(f => f.GetProperty("kind").GetString());
+
+        var snapshot = Assert.Single(findings["old-snapshot"]);
+        Assert.Equal(
+            ("guest/100", "delete_snapshot", """{"guest":100,"name":"before-2026-10"}"""),
+            (
+                snapshot.GetProperty("target").GetString(),
+                snapshot.GetProperty("proposal").GetProperty("tool").GetString(),
+                snapshot.GetProperty("proposal").GetProperty("arguments").GetString()
+            )
+        );
+        var disk = Assert.Single(findings["lone-disks"]);
+        Assert.Equal(
+            ("storage/atlas/tank", "tank:vm-119-disk-0 belongs to no guest of this cluster."),
+            (disk.GetProperty("target").GetString(), disk.GetProperty("summary").GetString())
+        );
+        Assert.Equal("200 GiB", disk.GetProperty("why")[0].GetProperty("seen").GetString());
+        Assert.Equal(JsonValueKind.Null, disk.GetProperty("proposal").ValueKind);
+        Assert.Empty(findings["crashes"]);
+    }
+
+    [Fact]
+    public async Task A_model_summarizes_the_findings_and_is_not_called_again_while_they_are_unchanged()
+    {
+        await using var llm = await FakeLlm.StartAsync();
+        llm.Fallback = _ => new LlmReply(new LlmBlock.Output("See to the backups first."));
+        using var folder = new TestFolder();
+        await File.WriteAllTextAsync(folder.File("key"), FakeLlm.Key, Cancellation);
+        await using var rig = await ClusterRig.StartAsync(
+            [1],
+            [("Agent:Claude:BaseUrl", $"{llm.Address}"), ("Agent:Claude:KeyFile", folder.File("key"))]
+        );
+
+        await RunScanAsync(rig);
+        await RunScanAsync(rig);
+
+        var report = Assert.Single(await GetReportsAsync(rig));
+        Assert.Equal(
+            ("See to the backups first.", "Claude"),
+            (report.GetProperty("words").GetString(), report.GetProperty("model").GetString())
+        );
+        Assert.Contains("has no backup", Assert.Single(llm.Requests).PromptText, StringComparison.Ordinal);
+        var spent = Assert.Single((await rig.RequestAsync("/api/spend")).GetProperty("lines").EnumerateArray());
+        Assert.Equal(
+            ("round lab1", 1),
+            (spent.GetProperty("session").GetString(), spent.GetProperty("calls").GetInt32())
+        );
+        Assert.True(spent.GetProperty("micros").GetInt64() > 0);
+    }
+
+    private static async Task<List<JsonElement>> RunScanAsync(ClusterRig rig)
+    {
+        var before = await GetLastScanTimeAsync(rig);
+        // A health check is recognized by its end time, so two must not end at the same instant.
+        rig.Server.Time.Advance(TimeSpan.FromSeconds(1));
+        using (var response = await rig.RequestAsync(HttpMethod.Post, "/api/findings/round"))
+        {
+            Assert.Equal(HttpStatusCode.Accepted, response.StatusCode);
+        }
+
+        using var timeout = new CancellationTokenSource(TestTimeout.Hang);
+        while (await GetLastScanTimeAsync(rig) == before)
+        {
+            Assert.False(timeout.IsCancellationRequested, "The health check did not finish.");
+            await Task.Delay(TimeSpan.FromMilliseconds(50), TimeProvider.System, Cancellation);
+            await rig.Server.Time.WaitUntilIdleAsync();
+            rig.Server.Time.Advance(TimeSpan.FromSeconds(2));
+        }
+
+        return await GetFindingsAsync(rig);
+    }
+
+    private static async Task<string?> GetLastScanTimeAsync(ClusterRig rig) =>
+        (await rig.RequestAsync("/api/findings")).TryGetProperty("roundAt", out var at) ? at.ToString() : null;
+
+    private static async Task<List<JsonElement>> GetReportsAsync(ClusterRig rig) =>
+        [.. (await rig.RequestAsync("/api/findings")).GetProperty("reports").EnumerateArray()];
+
+    private static async Task<List<JsonElement>> GetFindingsAsync(ClusterRig rig) =>
+        [.. (await rig.RequestAsync("/api/findings")).GetProperty("items").EnumerateArray()];
+}

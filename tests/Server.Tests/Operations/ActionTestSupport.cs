@@ -1,0 +1,105 @@
+using System.Net;
+using System.Text.Json;
+using Jarvis.Server.Tests.Clusters;
+using Jarvis.Simulator;
+
+namespace Jarvis.Server.Tests.Operations;
+
+/// <summary>Shortcuts for tests of plans and approved actions.</summary>
+internal static class ActionTestSupport
+{
+    private const string Keyword = "correct horse";
+
+    /// <summary>Starts the product on a simulator with these options.</summary>
+    public static async Task<ToolRig> StartAsync(SimulatorOptions options)
+    {
+        var rig = new ToolRig
+        {
+            Cluster = await ClusterRig.StartAsync([], [("Auth:AccessMinutes", "60")], TestServices.RemoveMonitor),
+        };
+        var host = await SimulatorHost.StartAsync(
+            options with
+            {
+                Listen = new(IPAddress.Loopback, 0),
+            },
+            rig.Cluster.Server.Time,
+            ToolRig.Cancellation
+        );
+        rig.Cluster.Simulators.Add(host);
+        using var added = await rig.Cluster.RequestAsync(
+            HttpMethod.Post,
+            "/api/clusters",
+            new
+            {
+                key = "lab",
+                address = ClusterRig.GetAddress(host),
+                fingerprint = host.Fingerprints.MinBy(f => f.Key, StringComparer.Ordinal).Value,
+                token = host.Token,
+            }
+        );
+        Assert.Equal(HttpStatusCode.Created, added.StatusCode);
+        await rig.Cluster.WaitForViewAsync(rig.Cluster.Clusters.Only!, v => v.Header.ObservedAt is not null);
+        return rig;
+    }
+
+    public static Task<string> FaultAsync(
+        this ToolRig rig,
+        string kind,
+        string target,
+        params (string Name, string Value)[] parameters
+    ) => rig.Cluster.Simulators[0].AddFaultAsync(kind, target, parameters.ToDictionary(), ToolRig.Cancellation);
+
+    /// <summary>Returns the summary and the warnings of a dry run that the gate does not refuse.</summary>
+    public static async Task<string> PlanTextAsync(this ToolRig rig, string tool, object args)
+    {
+        var (_, response) = await rig.CallAsync(tool, args, dryRun: true);
+        Assert.True(
+            response.TryGetProperty("verdict", out var verdict)
+                && !verdict.GetString()!.StartsWith("DENY", StringComparison.Ordinal),
+            response.ToString()
+        );
+        var plan = response.GetProperty("plan");
+        return string.Join('\n', plan.GetProperty("warnings").EnumerateArray().Prepend(plan.GetProperty("summary")));
+    }
+
+    /// <summary>Asserts that the gate refuses the call because of the cluster's state, with this text in the reason.</summary>
+    public static async Task AssertRefusedAsync(this ToolRig rig, string tool, object args, string reason)
+    {
+        var (status, response) = await rig.CallAsync(tool, args, confirmed: true);
+        Assert.True(status is HttpStatusCode.Conflict, $"{status} {response}");
+        Assert.Contains(reason, response.GetProperty("detail").GetString(), StringComparison.Ordinal);
+    }
+
+    public static Task SetKeywordAsync(this ToolRig rig) =>
+        rig.SendAsync(
+            JsonSerializer.Serialize(new { password = TestServer.Password, keyword = Keyword }),
+            path: "/api/keyword",
+            method: HttpMethod.Put
+        );
+
+    /// <summary>Calls a tool that needs approval and approves it. The run may still be in progress.</summary>
+    public static async Task<JsonElement> ApproveAsync(this ToolRig rig, string tool, object args)
+    {
+        var (status, waiting) = await rig.CallAsync(tool, args);
+        Assert.True(status is HttpStatusCode.Accepted, $"{status} {waiting}");
+        var decision = JsonSerializer.Serialize(new { decision = "approve", keyword = Keyword });
+        var id = waiting.GetProperty("approval").GetProperty("id").GetString();
+        return (await rig.SendAsync(decision, path: $"/api/approvals/{id}/decide", respondAsync: true)).Answer;
+    }
+
+    /// <summary>Starts a task directly in the simulator and moves the clock past its end.</summary>
+    public static async Task RunInProxmoxAsync(this ToolRig rig, string path, params (string Name, string Value)[] form)
+    {
+        var upid = (await rig.PostToProxmoxAsync(path, form))!;
+        var status = $"/nodes/{upid.Split(':')[1]}/tasks/{Uri.EscapeDataString(upid)}/status";
+        JsonElement exit;
+        while (!(await rig.GetFromProxmoxAsync(status)).TryGetProperty("exitstatus", out exit))
+        {
+            rig.Cluster.Server.Time.Advance(TimeSpan.FromSeconds(5));
+        }
+
+        Assert.Equal("OK", exit.GetString());
+        var next = rig.Cluster.Server.Time.GetUtcNow().AddSeconds(15);
+        await rig.Cluster.WaitForViewAsync(rig.Cluster.Clusters.Only!, v => v.Header.ObservedAt >= next);
+    }
+}

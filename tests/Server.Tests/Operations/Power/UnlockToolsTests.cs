@@ -1,0 +1,173 @@
+using System.Net;
+using Jarvis.Proxmox;
+using Jarvis.Server.Operations;
+using Jarvis.Server.Operations.Power;
+using Jarvis.Simulator;
+
+namespace Jarvis.Server.Tests.Operations.Power;
+
+public sealed class UnlockToolsTests
+{
+    private const string StatusPath = "/nodes/pve3/qemu/104/status/current";
+    private const string UnlockRequest = """{"tool":"unlock_guest","args":{"guest":104},"confirmed":true}""";
+
+    [Fact]
+    [Drives("unlock_guest")]
+    public async Task With_an_API_token_the_error_gives_the_manual_command_and_nothing_changes()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        var before = await rig.GetGuestStatesAsync();
+        await LockAsync(rig, 104, "migrate");
+        var plan = (await rig.CallAsync("unlock_guest", new { guest = 104 }, dryRun: true)).Answer.GetProperty("plan");
+        Assert.Equal("migrate", plan.GetProperty("changes")[0].GetProperty("before").GetString());
+        Assert.Contains(plan.GetProperty("warnings").EnumerateArray(), w =>
+            w.GetString()!.Contains("Make sure that it is not running on another node", StringComparison.Ordinal)
+        );
+
+        var (status, answer) = await rig.SendAsync(UnlockRequest);
+
+        Assert.True(
+            (HttpStatusCode.OK, "failed") == (status, answer.GetProperty("outcome").GetString()),
+            answer.ToString()
+        );
+        Assert.Contains(
+            "Run this as root on pve3: `qm unlock 104`.",
+            answer.GetProperty("why").GetString(),
+            StringComparison.Ordinal
+        );
+        Assert.Equal("migrate", (await rig.GetFromProxmoxAsync(StatusPath)).GetProperty("lock").GetString());
+
+        Assert.Equal(before, await rig.GetGuestStatesAsync());
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task With_SSH_the_lock_is_removed_on_the_node()
+    {
+        await using var rig = await HostRig.StartAsync();
+        var log = Path.Combine(rig.Host.StubFolder, "unlocked");
+        foreach (var program in new[] { "qm", "pct" })
+        {
+            rig.Host.AddStub(program, $"echo {program} \"$@\" >> {log}");
+        }
+
+        foreach (var (vmid, command) in new[] { (102, "qm unlock 102"), (101, "pct unlock 101") })
+        {
+            await LockAsync(rig.Tools, vmid, "migrate");
+            var plan = (
+                await rig.Tools.CallAsync("unlock_guest", new { guest = vmid }, dryRun: true)
+            ).Answer.GetProperty("plan");
+            Assert.Contains(plan.GetProperty("warnings").EnumerateArray(), w =>
+                w.GetString()!.Contains($"`{command}`", StringComparison.Ordinal)
+            );
+            Assert.False(File.Exists(log) && File.ReadAllText(log).Contains(command, StringComparison.Ordinal));
+
+            var run = await rig.Tools.RunAsync("unlock_guest", new { guest = vmid }, confirmed: true);
+
+            Assert.Equal("migrate", run.GetProperty("result").GetProperty("lock").GetString());
+            Assert.EndsWith(
+                $"{command}\n",
+                await File.ReadAllTextAsync(log, ToolRig.Cancellation),
+                StringComparison.Ordinal
+            );
+        }
+    }
+
+    [Fact]
+    public async Task Root_login_removes_the_lock_through_the_API()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        var simulator = await SimulatorHost.StartAsync(
+            new()
+            {
+                Scenario = "three-nodes",
+                Seed = 2,
+                Listen = new(IPAddress.Loopback, 0),
+                UnauthorizedDelay = TimeSpan.Zero,
+                User = "root@pam",
+                Password = "simulated",
+            },
+            rig.Cluster.Server.Time,
+            ToolRig.Cancellation
+        );
+        rig.Cluster.Simulators.Add(simulator);
+        await simulator.AddFaultAsync(
+            "stale-lock",
+            "104",
+            new Dictionary<string, string> { ["lock"] = "migrate" },
+            ToolRig.Cancellation
+        );
+        using var root = new ProxmoxClient(
+            new()
+            {
+                Endpoints = [.. simulator.Endpoints],
+                Credential = ProxmoxCredential.FromLogin("root@pam", "simulated"),
+                Fingerprints = [.. simulator.Fingerprints.Values],
+            },
+            TimeProvider.System
+        );
+        Assert.Equal(
+            "migrate",
+            (await root.GetGuestStatusNowAsync("pve3", GuestType.Qemu, 104, ToolRig.Cancellation)).Lock
+        );
+        var cluster = rig.Cluster.Clusters.Only!;
+
+        await rig.WithClockAsync(
+            UnlockTools.UnlockAsync(new GuestHandle(cluster, cluster.Current.Guest(104)!, root), ToolRig.Cancellation)
+        );
+
+        Assert.Null((await root.GetGuestStatusNowAsync("pve3", GuestType.Qemu, 104, ToolRig.Cancellation)).Lock);
+    }
+
+    [Fact]
+    public async Task Unlocking_a_guest_without_a_lock_is_refused()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        await rig.AssertDeniedAsync(HttpStatusCode.Conflict, "DENY_STATE", UnlockRequest);
+    }
+
+    [Fact]
+    public async Task Lock_of_a_running_task_is_not_removed()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        await rig.PostToProxmoxAsync("/nodes/pve3/vzdump", ("vmid", "104"), ("storage", "nfs"), ("mode", "snapshot"));
+        await rig.Cluster.WaitForViewAsync(rig.Cluster.Clusters.Only!, v =>
+            v.Guests.Any(g => g is { Vmid: 104, Lock: "backup" })
+        );
+
+        await rig.AssertDeniedAsync(HttpStatusCode.Conflict, "DENY_STATE", UnlockRequest);
+
+        Assert.Equal("backup", (await rig.GetFromProxmoxAsync(StatusPath)).GetProperty("lock").GetString());
+    }
+
+    [Theory]
+    [InlineData(103, "disk", "`pct unlock 103`")]
+    [InlineData(105, "suspended", "Start it to resume it")]
+    public async Task Lock_that_cannot_be_removed_is_refused_with_the_next_step(
+        int vmid,
+        string lockName,
+        string expected
+    )
+    {
+        await using var rig = await ToolRig.StartAsync();
+        await LockAsync(rig, vmid, lockName);
+        var (status, answer) = await rig.CallAsync("unlock_guest", new { guest = vmid }, confirmed: true);
+        Assert.Equal((HttpStatusCode.Conflict, "DENY_STATE"), (status, answer.GetProperty("code").GetString()));
+        Assert.Contains(expected, answer.GetProperty("detail").GetString(), StringComparison.Ordinal);
+    }
+
+    private static async Task LockAsync(ToolRig rig, int vmid, string lockName)
+    {
+        await rig
+            .Cluster.Simulators[0]
+            .AddFaultAsync(
+                "stale-lock",
+                $"{vmid}",
+                new Dictionary<string, string> { ["lock"] = lockName },
+                ToolRig.Cancellation
+            );
+        await rig.Cluster.WaitForViewAsync(rig.Cluster.Clusters.Only!, v =>
+            v.Guests.Any(g => g.Vmid == vmid && g.Lock == lockName)
+        );
+    }
+}

@@ -1,0 +1,268 @@
+using System.Net;
+using System.Text.Json;
+
+namespace Jarvis.Server.Tests.Operations.Provisioning;
+
+public sealed class GuestConfigToolsTests
+{
+    [Fact]
+    [Drives("update_guest")]
+    public async Task Settings_are_changed_after_a_snapshot_and_pending_changes_are_listed()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        var before = await rig.GetGuestStatesAsync();
+        var oldConfig = await rig.GetFromProxmoxAsync("/nodes/pve3/qemu/104/config");
+
+        var answer = await rig.RunAsync(
+            "update_guest",
+            new
+            {
+                guest = 104,
+                cores = 6,
+                name = "builder",
+                tags = new[] { "ci", "linux" },
+                description = "Builds.",
+                onboot = true,
+            },
+            confirmed: true
+        );
+
+        var newConfig = await rig.GetFromProxmoxAsync("/nodes/pve3/qemu/104/config");
+        Assert.Equal(
+            ("builder", "ci;linux", "Builds.", "6"),
+            (
+                newConfig.GetProperty("name").GetString(),
+                newConfig.GetProperty("tags").GetString(),
+                newConfig.GetProperty("description").GetString()!.Trim(),
+                newConfig.GetProperty("cores").ToString()
+            )
+        );
+        Assert.Equal(oldConfig.GetProperty("memory").ToString(), newConfig.GetProperty("memory").ToString());
+        var report = answer.GetProperty("result");
+        Assert.Equal(["cores"], report.GetProperty("waitForNextStart").EnumerateArray().Select(k => k.GetString()));
+        var snapshot = report.GetProperty("snapshot").GetString()!;
+        Assert.StartsWith("jarvis-", snapshot, StringComparison.Ordinal);
+        var run = await rig.Cluster.RequestAsync($"/api/tools/runs/{answer.GetProperty("auditId").GetString()}");
+        Assert.Equal(
+            (snapshot, snapshot),
+            (run.GetProperty("snapshot").GetString(), run.GetProperty("result").GetProperty("snapshot").GetString())
+        );
+        var after = await rig.GetGuestStatesAsync();
+        Assert.EndsWith($" {snapshot},current", after[104], StringComparison.Ordinal);
+        Assert.Equal(before.Where(g => g.Key != 104), after.Where(g => g.Key != 104));
+        await rig.Cluster.WaitForViewAsync(rig.Cluster.Clusters.All[0], v =>
+            v.Guests.Any(g => g.Vmid == 104 && g.Name == "builder")
+        );
+    }
+
+    [Fact]
+    public async Task The_plan_shows_each_setting_before_and_after()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        var before = await rig.GetGuestStatesAsync();
+
+        var plan = (
+            await rig.CallAsync(
+                "update_guest",
+                new
+                {
+                    guest = "spare",
+                    memory_mib = 3072,
+                    tags = new[] { "lab" },
+                }
+            )
+        ).Answer.GetProperty("approval").GetProperty("plan");
+
+        Assert.Equal(
+            ["memory (MiB): 2048 → 3072", "tags:  → lab"],
+            plan.GetProperty("changes")
+                .EnumerateArray()
+                .Select(c =>
+                    $"{c.GetProperty("what").GetString()}: {c.GetProperty("before").GetString()} → {c.GetProperty("after").GetString()}"
+                )
+        );
+        Assert.Equal(before, await rig.GetGuestStatesAsync());
+    }
+
+    [Fact]
+    public async Task D21_only_the_declared_settings_can_be_changed()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        (string Key, string Value)[] cases =
+        [
+            ("args", "\"-chardev socket\""),
+            ("hookscript", "\"local:snippets/x\""),
+            ("hostpci0", "\"0000:01:00.0\""),
+            ("serial0", "\"/dev/ttyS0\""),
+            ("lock", "\"backup\""),
+            ("skiplock", "true"),
+            ("cores", "\"4,args=x\""),
+            ("delete", "\"protection\""),
+        ];
+        foreach (var (key, value) in cases)
+        {
+            await rig.AssertDeniedAsync(
+                HttpStatusCode.BadRequest,
+                "DENY_ARGS",
+                $$$"""{"tool":"update_guest","args":{"guest":104,"{{{key}}}":{{{value}}}},"confirmed":true}"""
+            );
+        }
+    }
+
+    [Fact]
+    public async Task Unchanged_or_invalid_settings_are_refused()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        string[] cases =
+        [
+            """{"guest":104}""",
+            """{"guest":104,"name":"ci"}""",
+            """{"guest":104,"name":"a b\nargs: -x"}""",
+            """{"guest":104,"tags":["ok","not;ok"]}""",
+            """{"guest":104,"memory_mib":1024,"balloon_mib":2048}""",
+            """{"guest":103,"balloon_mib":128}""",
+        ];
+        foreach (var args in cases)
+        {
+            await rig.AssertDeniedAsync(
+                HttpStatusCode.Conflict,
+                "DENY_STATE",
+                $$"""{"tool":"update_guest","args":{{args}},"confirmed":true}"""
+            );
+        }
+    }
+
+    [Theory]
+    [InlineData(104, "scsi0", "pve3/qemu", "90G")]
+    [InlineData(103, "rootfs", "pve2/lxc", "18G")]
+    [Drives("resize_disk")]
+    public async Task Disk_is_resized(int vmid, string disk, string guestPath, string expected)
+    {
+        await using var rig = await ToolRig.StartAsync();
+        var before = await rig.GetGuestStatesAsync();
+
+        await rig.RunAsync(
+            "resize_disk",
+            new
+            {
+                guest = vmid,
+                disk,
+                add_gib = 10,
+            },
+            confirmed: true
+        );
+
+        Assert.Contains(
+            $"size={expected}",
+            (await rig.GetFromProxmoxAsync($"/nodes/{guestPath}/{vmid}/config")).GetProperty(disk).GetString(),
+            StringComparison.Ordinal
+        );
+        Assert.Equal(before.Where(g => g.Key != vmid), (await rig.GetGuestStatesAsync()).Where(g => g.Key != vmid));
+    }
+
+    [Fact]
+    public async Task On_version_7_a_qcow2_disk_grows_without_a_snapshot_and_not_while_there_is_one()
+    {
+        await using var rig = await ActionTestSupport.StartAsync(new() { Scenario = "three-nodes", Version = "7.4.3" });
+        Assert.Contains(
+            ".qcow2",
+            (await rig.GetFromProxmoxAsync("/nodes/pve1/qemu/100/config")).GetProperty("scsi0").GetString(),
+            StringComparison.Ordinal
+        );
+        var args = new
+        {
+            guest = 100,
+            disk = "scsi0",
+            add_gib = 10,
+        };
+        var plan = (await rig.CallAsync("resize_disk", args, dryRun: true)).Answer.GetProperty("plan");
+        Assert.Contains(plan.GetProperty("warnings").EnumerateArray(), w =>
+            w.GetString()!.StartsWith("No snapshot will be taken first", StringComparison.Ordinal)
+        );
+
+        await rig.RunAsync("resize_disk", args, confirmed: true);
+
+        Assert.Contains(
+            "size=42G",
+            (await rig.GetFromProxmoxAsync("/nodes/pve1/qemu/100/config")).GetProperty("scsi0").GetString(),
+            StringComparison.Ordinal
+        );
+        Assert.EndsWith(" current", (await rig.GetGuestStatesAsync())[100], StringComparison.Ordinal);
+
+        await rig.RunAsync("create_snapshot", new { guest = 100, name = "one" });
+        await rig.AssertDeniedAsync(
+            HttpStatusCode.Conflict,
+            "DENY_STATE",
+            """{"tool":"resize_disk","args":{"guest":100,"disk":"scsi0","add_gib":1},"confirmed":true}"""
+        );
+    }
+
+    [Fact]
+    public async Task Unknown_disk_or_invalid_size_is_refused()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        (string Disk, string Add, HttpStatusCode Status, string Code)[] cases =
+        [
+            ("scsi9", "1", HttpStatusCode.Conflict, "DENY_STATE"),
+            ("ide2", "1", HttpStatusCode.Conflict, "DENY_STATE"),
+            ("scsi0", "-1", HttpStatusCode.BadRequest, "DENY_ARGS"),
+            ("scsi0", "0", HttpStatusCode.BadRequest, "DENY_ARGS"),
+            ("scsi0", "1.5", HttpStatusCode.BadRequest, "DENY_ARGS"),
+        ];
+        foreach (var (disk, add, status, code) in cases)
+        {
+            await rig.AssertDeniedAsync(
+                status,
+                code,
+                $$$"""{"tool":"resize_disk","args":{"guest":104,"disk":"{{{disk}}}","add_gib":{{{add}}}},"confirmed":true}"""
+            );
+        }
+    }
+
+    [Fact]
+    public async Task Actions_on_a_locked_guest_are_refused()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        await rig
+            .Cluster.Simulators[0]
+            .AddFaultAsync(
+                "stale-lock",
+                "104",
+                new Dictionary<string, string> { ["lock"] = "migrate" },
+                ToolRig.Cancellation
+            );
+        string[] cases =
+        [
+            """{"tool":"backup_guest","args":{"guest":104}}""",
+            """{"tool":"update_guest","args":{"guest":104,"onboot":true},"confirmed":true}""",
+            """{"tool":"resize_disk","args":{"guest":104,"disk":"scsi0","add_gib":1},"confirmed":true}""",
+            """{"tool":"create_snapshot","args":{"guest":104,"name":"one"}}""",
+            """{"tool":"stop_vm","args":{"guest":104},"confirmed":true}""",
+            """{"tool":"migrate_guest","args":{"guest":104,"target_node":"pve1"},"confirmed":true}""",
+            """{"tool":"clone_guest","args":{"guest":104,"name":"copy"},"confirmed":true}""",
+        ];
+        foreach (var body in cases)
+        {
+            await rig.AssertDeniedAsync(HttpStatusCode.Conflict, "DENY_STATE", body);
+        }
+    }
+
+    [Fact]
+    public async Task Change_is_applied_without_a_snapshot_if_the_storage_has_none()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        var answer = await rig.RunAsync("update_guest", new { guest = 106, description = "Files." }, confirmed: true);
+
+        Assert.Equal(
+            JsonValueKind.Null,
+            answer.GetProperty("result").TryGetProperty("snapshot", out var snapshot)
+                ? snapshot.ValueKind
+                : JsonValueKind.Null
+        );
+        Assert.Contains(
+            "Files.",
+            (await rig.GetFromProxmoxAsync("/nodes/pve3/lxc/106/config")).GetProperty("description").GetString(),
+            StringComparison.Ordinal
+        );
+    }
+}

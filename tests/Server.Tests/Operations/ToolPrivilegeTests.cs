@@ -1,0 +1,149 @@
+using System.Net;
+using System.Net.Http.Json;
+using System.Text.Json;
+using Jarvis.Server.Tests.Clusters;
+using Jarvis.Server.Tests.Clusters.Privileges;
+using Jarvis.Server.Tests.Clusters.Registry;
+
+namespace Jarvis.Server.Tests.Operations;
+
+/// <summary>
+/// The documented management privileges suffice for every kind of change, and the read-only privileges allow none.
+/// </summary>
+public sealed class ToolPrivilegeTests
+{
+    private const string Keyword = "correct horse";
+
+    [Fact]
+    public async Task Documented_management_role_allows_every_tool()
+    {
+        await using var rig = new ToolRig { Cluster = await ClusterRig.StartAsync() };
+        var host = await rig.Cluster.SimulateAsync(1);
+        await rig.Cluster.AddAsync("lab", host, host.RunPveum(DocumentedCommands.Get("manage", "9")));
+
+        (string Tool, object Args)[] calls =
+        [
+            ("start_vm", new { guest = 105 }),
+            ("suspend_vm", new { guest = 105 }),
+            ("resume_vm", new { guest = 105 }),
+            ("restart_container", new { guest = 103 }),
+            ("shutdown_vm", new { guest = 105 }),
+            ("create_snapshot", new { guest = 104, name = "one" }),
+            (
+                "update_guest",
+                new
+                {
+                    guest = 104,
+                    cores = 3,
+                    memory_mib = 4096,
+                    name = "ci2",
+                    description = "builds",
+                    tags = new[] { "ci" },
+                    onboot = true,
+                }
+            ),
+            ("rollback_snapshot", new { guest = 104, name = "one" }),
+            ("delete_snapshot", new { guest = 104, name = "one" }),
+            (
+                "resize_disk",
+                new
+                {
+                    guest = 103,
+                    disk = "rootfs",
+                    add_gib = 1,
+                }
+            ),
+            ("migrate_guest", new { guest = 101, target_node = "pve3" }),
+            ("migrate_guest", new { guest = 100, target_node = "pve2" }),
+            ("clone_guest", new { guest = 900, name = "copy" }),
+            (
+                "create_container",
+                new
+                {
+                    node = "pve2",
+                    name = "notes",
+                    template = "local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst",
+                    storage = "nfs",
+                }
+            ),
+            (
+                "create_vm",
+                new
+                {
+                    node = "pve3",
+                    name = "desk",
+                    iso = "local:iso/debian-13.2.0-amd64-netinst.iso",
+                }
+            ),
+            ("backup_guest", new { guest = 103, storage = "nfs" }),
+            ("refresh_updates", new { node = "pve2" }),
+        ];
+        foreach (var (tool, args) in calls)
+        {
+            await rig.RunAsync(tool, args, confirmed: true);
+        }
+
+        var volume = Assert
+            .Single(
+                (
+                    await rig.GetFromProxmoxAsync("/nodes/pve1/storage/nfs/content?content=backup&vmid=103")
+                ).EnumerateArray()
+            )
+            .GetProperty("volid")
+            .GetString();
+        await rig.RunAsync("restore_backup", new { volume, node = "pve1" }, confirmed: true);
+        await rig.RunAsync("delete_backup", new { volume }, confirmed: true);
+        await rig.SendAsync(
+            JsonSerializer.Serialize(new { password = TestServer.Password, keyword = Keyword }),
+            path: "/api/keyword",
+            method: HttpMethod.Put
+        );
+        var (_, waiting) = await rig.CallAsync("reboot_node", new { node = "pve2" });
+        var ended = await rig.WaitForRunAsync(
+            (
+                await rig.DecideAsync(waiting.GetProperty("approval"), new { decision = "approve", keyword = Keyword })
+            ).Answer,
+            TimeSpan.FromSeconds(5)
+        );
+        Assert.True(ended.GetProperty("outcome").GetString() == "completed", ended.ToString());
+    }
+
+    [Fact]
+    public async Task Read_only_token_changes_nothing_and_the_error_names_the_missing_privilege()
+    {
+        await using var rig = new ToolRig { Cluster = await ClusterRig.StartAsync() };
+        var host = await rig.Cluster.SimulateAsync(1);
+        await rig.Cluster.AddAsync("lab", host, await CreateTokenAsync(host, "PVEAuditor"));
+        var before = await rig.GetGuestStatesAsync();
+
+        var (status, answer) = await rig.CallAsync("start_vm", new { guest = 105 }, confirmed: true);
+
+        Assert.Equal((HttpStatusCode.OK, "failed"), (status, answer.GetProperty("outcome").GetString()));
+        Assert.Contains("VM.PowerMgmt", answer.GetProperty("why").GetString(), StringComparison.Ordinal);
+        Assert.Equal(before, await rig.GetGuestStatesAsync());
+    }
+
+    /// <summary>Creates a privilege-separated token of root@pam that has only these roles.</summary>
+    internal static async Task<string> CreateTokenAsync(Jarvis.Simulator.SimulatorHost host, params string[] roles)
+    {
+        using var http = ClusterConnectionTesterTests.CreateAdminClient(host);
+        var created = await SendAsync(HttpMethod.Post, "users/root@pam/token/watch", ("privsep", "1"));
+        foreach (var role in roles)
+        {
+            await SendAsync(HttpMethod.Put, "acl", ("path", "/"), ("roles", role), ("tokens", "root@pam!watch"));
+        }
+
+        return $"root@pam!watch={created.GetProperty("data").GetProperty("value").GetString()}";
+
+        async Task<JsonElement> SendAsync(HttpMethod method, string path, params (string Name, string Value)[] form)
+        {
+            using var request = new HttpRequestMessage(method, new Uri($"/api2/json/access/{path}", UriKind.Relative))
+            {
+                Content = new FormUrlEncodedContent(form.Select(f => KeyValuePair.Create(f.Name, f.Value))),
+            };
+            using var answer = await http.SendAsync(request, ToolRig.Cancellation);
+            Assert.True(answer.IsSuccessStatusCode, $"{path}: {answer.ReasonPhrase}");
+            return await answer.Content.ReadFromJsonAsync<JsonElement>(ToolRig.Cancellation);
+        }
+    }
+}

@@ -1,0 +1,114 @@
+using System.Net;
+using System.Net.Http.Json;
+
+namespace Jarvis.Server.Tests.Platform.Http;
+
+public sealed class ReverseProxyTests
+{
+    private static readonly (string, string)[] BehindProxy =
+    [
+        ("Server:BehindProxy", "true"),
+        ("Server:KnownNetworks:0", "127.0.0.1/32"),
+        ("Server:AllowedHosts:0", "jarvis.test"),
+    ];
+
+    [Fact]
+    public async Task Forwarded_headers_from_a_known_proxy_are_trusted()
+    {
+        await using var server = await TestServer.StartAsync(BehindProxy);
+        using var request = new HttpRequestMessage(HttpMethod.Post, "/api/auth/login")
+        {
+            Content = JsonContent.Create(new { user = "admin", password = TestServer.Password }),
+        };
+        AddHeaders(
+            request,
+            ("X-Forwarded-For", "198.51.100.9"),
+            ("X-Forwarded-Proto", "https"),
+            ("X-Forwarded-Host", "jarvis.test"),
+            ("Origin", "https://jarvis.test")
+        );
+        using var response = await server.Http.SendAsync(request, TestContext.Current.CancellationToken);
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
+        Assert.All(response.Headers.GetValues("Set-Cookie"), c =>
+            Assert.Contains("; secure;", c, StringComparison.Ordinal)
+        );
+        Assert.True(response.Headers.Contains("Strict-Transport-Security"));
+        Assert.Contains(server.Log.All, l => l.Contains("198.51.100.9", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("X-Forwarded-Host", "evil.example", 400)]
+    [InlineData("Origin", "https://evil.example", 403)]
+    [InlineData("Sec-Fetch-Site", "cross-site", 403)]
+    public async Task Proxied_requests_still_get_host_and_origin_checks(string header, string value, int status)
+    {
+        await using var server = await TestServer.StartAsync(BehindProxy);
+        using var response = await server.SendAsync(
+            HttpMethod.Get,
+            "/api/health/live",
+            null,
+            null,
+            ("X-Forwarded-For", "198.51.100.9"),
+            ("X-Forwarded-Proto", "https"),
+            (header, value)
+        );
+        Assert.Equal(status, (int)response.StatusCode);
+    }
+
+    [Fact]
+    public async Task An_unknown_proxy_is_rejected_but_local_health_checks_are_allowed()
+    {
+        await using var server = await TestServer.StartAsync([
+            ("Server:BehindProxy", "true"),
+            ("Server:KnownNetworks:0", "10.9.9.9/32"),
+        ]);
+        using var spoofed = await server.SendAsync(
+            HttpMethod.Get,
+            "/api/health/live",
+            null,
+            null,
+            ("X-Forwarded-For", "10.9.9.9")
+        );
+        await Problem.AssertAsync(HttpStatusCode.Forbidden, "PROXY_UNKNOWN", spoofed);
+        using var direct = await server.SendAsync(HttpMethod.Get, "/api/health/live");
+        Assert.Equal(HttpStatusCode.OK, direct.StatusCode);
+    }
+
+    [Fact]
+    public async Task Metrics_require_sign_in_through_a_proxy()
+    {
+        await using var server = await TestServer.StartAsync(BehindProxy);
+        using var response = await server.SendAsync(
+            HttpMethod.Get,
+            "/metrics",
+            null,
+            null,
+            ("X-Forwarded-For", "127.0.0.1")
+        );
+        await Problem.AssertAsync(HttpStatusCode.Unauthorized, "NOT_SIGNED_IN", response);
+    }
+
+    [Fact]
+    public async Task Forwarded_headers_are_ignored_without_a_proxy()
+    {
+        await using var server = await TestServer.StartAsync();
+        using var response = await server.SendAsync(
+            HttpMethod.Get,
+            "/api/health/live",
+            null,
+            null,
+            ("X-Forwarded-Proto", "https"),
+            ("X-Forwarded-Host", "evil.example")
+        );
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
+        Assert.False(response.Headers.Contains("Strict-Transport-Security"));
+    }
+
+    private static void AddHeaders(HttpRequestMessage request, params (string Name, string Value)[] headers)
+    {
+        foreach (var (name, value) in headers)
+        {
+            request.Headers.TryAddWithoutValidation(name, value);
+        }
+    }
+}

@@ -1,0 +1,158 @@
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using Jarvis.Server.Assistant.Providers;
+using Jarvis.Server.Clusters.Registry;
+using Jarvis.Server.Hosts.Ssh;
+using Jarvis.Server.Platform.Inputs;
+using Jarvis.Server.Platform.Tls;
+
+namespace Jarvis.Server.Tests.Platform.Inputs;
+
+public sealed class SecretFileTests : IDisposable
+{
+    private readonly TestFolder _folder = new();
+    private readonly ECDsa _key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+
+    public void Dispose()
+    {
+        _key.Dispose();
+        _folder.Dispose();
+    }
+
+    [Fact]
+    public void A_token_file_gives_the_same_token_however_it_was_saved()
+    {
+        const string token = "root@pam!jarvis=0a1b2c3d-1111-2222-3333-0123456789ab";
+
+        Assert.All(SavedFiles.GetVariants(token), content =>
+            Assert.Equal(token, ApiToken.ReadFile(_folder.Save("token", content)))
+        );
+    }
+
+    [Theory]
+    [InlineData("sk-abc_KEY==")]
+    [InlineData("export OPENAI_API_KEY=\"sk-abc_KEY==\"")]
+    [InlineData("Bearer sk-abc_KEY==")]
+    public void An_API_key_file_gives_the_same_key_however_it_was_saved(string text) =>
+        Assert.All(SavedFiles.GetVariants(text), content =>
+        {
+            Assert.True(new ApiKeySource(_folder.Save("key", content), "", _ => null).TryRead(out var key, out _));
+            Assert.Equal("sk-abc_KEY==", key);
+        });
+
+    [Theory]
+    [InlineData("hunter2\nhunter3", "several lines")]
+    [InlineData("hunter2 hunter3", "white space")]
+    [InlineData("hunter2…", "not printable ASCII")]
+    public void An_API_key_error_names_the_cause_without_the_key(string text, string cause)
+    {
+        var error = ApiKeySource.ValidateFile(_folder.Save("key", text));
+
+        Assert.Contains(cause, error, StringComparison.Ordinal);
+        Assert.DoesNotContain("hunter2", error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void An_oversized_file_is_refused() =>
+        Assert.Throws<IOException>(() => TextFile.Read(_folder.Save("large", new byte[TextFile.MaxBytes + 1])));
+
+    [Fact]
+    public void A_TLS_certificate_and_key_load_however_they_were_saved()
+    {
+        using var certificate = CreateCertificate();
+        var certificates = SavedFiles.GetVariants(certificate.ExportCertificatePem());
+
+        foreach (var (pem, key) in certificates.Zip(SavedFiles.GetVariants(_key.ExportPkcs8PrivateKeyPem())))
+        {
+            using var pair = CertificatePair.Read(_folder.Save("cert", pem), _folder.Save("key", key));
+            Assert.Equal((certificate.Thumbprint, true), (pair.Leaf.Thumbprint, pair.Leaf.HasPrivateKey));
+        }
+    }
+
+    [Fact]
+    public void A_TLS_error_names_the_cause()
+    {
+        using var certificate = CreateCertificate();
+        var pem = _folder.Save("cert", certificate.ExportCertificatePem());
+        var key = _folder.Save("key", _key.ExportPkcs8PrivateKeyPem());
+
+        AssertRefused(key, pem, "a private key but no certificate");
+        AssertRefused(_folder.Save("der", certificate.RawData), key, "DER");
+        AssertRefused(_folder.Save("cut", certificate.ExportCertificatePem()[..100]), key, "incomplete");
+        AssertRefused(pem, SaveEncryptedKey("passphrase"), "is encrypted");
+
+        static void AssertRefused(string certificateFile, string keyFile, string cause) =>
+            Assert.Contains(
+                cause,
+                Assert.Throws<CryptographicException>(() => CertificatePair.Read(certificateFile, keyFile)).Message,
+                StringComparison.Ordinal
+            );
+    }
+
+    [Fact]
+    public void An_SSH_key_loads_however_it_was_saved()
+    {
+        var pem = _key.ExportECPrivateKeyPem();
+        var expected = LoadSshPublicKey(_folder.Save("key", pem), "");
+
+        Assert.All(SavedFiles.GetVariants(pem), content =>
+            Assert.Equal(expected, LoadSshPublicKey(_folder.Save("key", content), ""))
+        );
+    }
+
+    [Theory]
+    [InlineData("open sesame", "open sesame \r\n")]
+    [InlineData("open sesame", "  \"open sesame\"\n")]
+    [InlineData(" open sesame ", " open sesame \n")]
+    [InlineData("\"open sesame\"", "\"open sesame\"\n")]
+    public void An_SSH_passphrase_is_tried_exactly_and_then_trimmed(string passphrase, string fileText) =>
+        Assert.Equal(
+            LoadSshPublicKey(_folder.Save("key", _key.ExportECPrivateKeyPem()), ""),
+            LoadSshPublicKey(SaveEncryptedKey(passphrase), _folder.Save("passphrase", fileText))
+        );
+
+    [Fact]
+    public void An_SSH_key_error_names_the_cause_without_the_passphrase()
+    {
+        var encrypted = SaveEncryptedKey("open sesame");
+
+        AssertRefused(encrypted, _folder.Save("passphrase", "hunter2"), "is wrong");
+        AssertRefused(encrypted, "", "Set PassphraseFile");
+        AssertRefused(_folder.Save("public", "ssh-ed25519 AAAAC3Nz root@pve"), "", "contains a public key");
+        AssertRefused(_folder.Save("cut", _key.ExportECPrivateKeyPem()[..100]), "", "incomplete");
+
+        static void AssertRefused(string keyFile, string passphraseFile, string cause)
+        {
+            var error = Assert.Throws<InvalidDataException>(() => SshKeyFile.LoadPrivateKey(keyFile, passphraseFile));
+            Assert.Contains(cause, error.Message, StringComparison.Ordinal);
+            Assert.DoesNotContain("hunter2", error.Message, StringComparison.Ordinal);
+        }
+    }
+
+    [Fact]
+    public void An_SSH_public_key_loads_however_it_was_saved() =>
+        Assert.All(SavedFiles.GetVariants("ssh-ed25519 AAAAC3Nz root@pve"), content =>
+            Assert.Equal("AAAAC3Nz", Convert.ToBase64String(SshKeyFile.ReadPublicKey(_folder.Save("pub", content))))
+        );
+
+    private static string LoadSshPublicKey(string keyFile, string passphraseFile)
+    {
+        using var key = SshKeyFile.LoadPrivateKey(keyFile, passphraseFile);
+        return Convert.ToBase64String(key.HostKeyAlgorithms.First().Data);
+    }
+
+    private string SaveEncryptedKey(string passphrase) =>
+        _folder.Save(
+            "encrypted",
+            _key.ExportEncryptedPkcs8PrivateKeyPem(
+                passphrase.AsSpan(),
+                new PbeParameters(PbeEncryptionAlgorithm.Aes128Cbc, HashAlgorithmName.SHA256, iterationCount: 1)
+            )
+        );
+
+    private X509Certificate2 CreateCertificate() =>
+        new CertificateRequest("CN=jarvis", _key, HashAlgorithmName.SHA256).CreateSelfSigned(
+            DateTimeOffset.UnixEpoch,
+            DateTimeOffset.UnixEpoch.AddYears(100)
+        );
+}

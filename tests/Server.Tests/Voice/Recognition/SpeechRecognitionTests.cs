@@ -1,0 +1,284 @@
+using Jarvis.Server.Assistant.Intents;
+using Jarvis.Server.Assistant.Intents.Parsing;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Tests.Assistant.Intents;
+using Jarvis.Server.Voice.Audio;
+using Jarvis.Server.Voice.Recognition;
+using Jarvis.Server.Voice.Sessions;
+
+namespace Jarvis.Server.Tests.Voice.Recognition;
+
+[Trait(TestLevel.Name, TestLevel.Full)]
+public sealed class SpeechRecognitionTests
+{
+    private static readonly string[] Voices = Bench.Long
+        ? ["slt", "rms", "kal16", "awb", "en-us", "en-gb"]
+        : ["slt", "rms", "kal16"];
+
+    [Theory]
+    [InlineData("start jellyfin", "start jellyfin")]
+    [InlineData("is plex running", "is plex running")]
+    [InlineData("restart home assistant please", "restart home-assistant please")]
+    [InlineData("shut down v m one oh seven", "shut down vm 107")]
+    [InlineData("how much memory does pihole use", "how much memory does pihole use")]
+    [InlineData("move plex to pve one", "move plex to pve1")]
+    [InlineData("which guests have no backup", "which guests have no backup")]
+    [InlineData("hey jarvis how is the cluster", "hey jarvis how is the cluster")]
+    [InlineData("turn off the porch light", "turn off the porch\u00a0light")]
+    [InlineData("close the living room blinds", "close the living\u00a0room\u00a0blinds")]
+    [InlineData("set the heating to twenty one degrees", "set the heating to 21 degrees")]
+    public async Task Commands_about_existing_guests_and_devices_are_recognized(string spoken, string recognized)
+    {
+        using var pool = new SpeechRecognizerPool(() => Lab.Clusters, () => Lab.HomeNames);
+        foreach (var voice in Voices.Take(Bench.Long ? 4 : 3))
+        {
+            var result = await RecognizeAsync(pool, spoken, voice);
+            Assert.Equal((voice, recognized), (voice, result.Text));
+            Assert.InRange(result.Confidence, SpeechCapture.MinConfidence, 1);
+        }
+    }
+
+    [Theory]
+    [InlineData("start jellyfin")]
+    [InlineData("stop jellyfin")]
+    [InlineData("restart plex")]
+    public async Task Start_and_stop_are_distinguished_in_non_rhotic_accents(string spoken)
+    {
+        using var pool = new SpeechRecognizerPool(() => Lab.Clusters, () => Lab.HomeNames);
+        foreach (var voice in (string[])["en-gb", "slt"])
+        {
+            Assert.Equal((voice, spoken), (voice, (await RecognizeAsync(pool, spoken, voice)).Text));
+        }
+    }
+
+    [Theory]
+    [InlineData("the quick brown fox jumps over the lazy dog")]
+    [InlineData("i would like to order a large pizza with mushrooms")]
+    [InlineData("my grandmother was born in a small village near the sea")]
+    public async Task Unrelated_speech_is_not_accepted_as_a_command(string spoken)
+    {
+        using var pool = new SpeechRecognizerPool(() => Lab.Clusters, () => Lab.HomeNames);
+        foreach (var voice in Voices)
+        {
+            Assert.InRange(
+                (await RecognizeAsync(pool, spoken, voice)).Confidence,
+                0,
+                SpeechCapture.MinConfidence - 0.1
+            );
+        }
+    }
+
+    [Fact]
+    public async Task A_match_that_skips_half_of_the_speech_is_not_accepted()
+    {
+        using var pool = new SpeechRecognizerPool(() => Lab.Clusters, () => Lab.HomeNames);
+        var clip = SpokenCommands.AddNoise(
+            await SpeechClips.SynthesizeAsync("he opened the window and looked down at the busy street")
+        );
+
+        Assert.InRange((await RecognizeAsync(pool, clip)).Confidence, 0, SpeechCapture.MinConfidence - 0.1);
+    }
+
+    [Fact]
+    public async Task Challenge_words_are_distinguished_from_each_other()
+    {
+        using var pool = new SpeechRecognizerPool(() => Lab.Clusters, () => Lab.HomeNames);
+        var words = VoiceChallengeService.Words;
+        var wrong = new List<string>();
+        foreach (var voice in Voices.Take(Bench.Long ? 3 : 1))
+        {
+            foreach (var distance in Bench.Long ? [1, 7, 20] : (int[])[1])
+            {
+                foreach (var (i, word) in words.Index())
+                {
+                    var spoken = $"{word} {words[(i + distance) % words.Count]}";
+                    if (
+                        (
+                            await RecognizeAsync(
+                                pool,
+                                await SpeechClips.SynthesizeAsync(spoken, voice),
+                                challenge: (true, true)
+                            )
+                        ).Text
+                            is var recognized
+                        && recognized != spoken
+                    )
+                    {
+                        wrong.Add($"{voice}: {spoken} was {recognized}");
+                    }
+                }
+            }
+        }
+
+        Assert.True(wrong.Count == 0, string.Join('\n', wrong));
+    }
+
+    [Fact]
+    public async Task Challenge_words_are_recognized_only_when_they_are_possible()
+    {
+        using var pool = new SpeechRecognizerPool(() => Lab.Clusters, () => Lab.HomeNames);
+        var clip = SpokenCommands.AddNoise(await SpeechClips.SynthesizeAsync("how is the cluster", "rms"));
+        Assert.Equal("how is the cluster", (await RecognizeAsync(pool, clip)).Text);
+
+        // Commands are still recognised during a challenge, and so are challenge words said late.
+        foreach (var expected in (bool[])[true, false])
+        {
+            foreach (
+                var spoken in (string[])["how is web doing", "is plex running", "list the nodes", "velvet mustard"]
+            )
+            {
+                Assert.Equal(
+                    (expected, spoken),
+                    (
+                        expected,
+                        (await RecognizeAsync(pool, await SpeechClips.SynthesizeAsync(spoken), (true, expected))).Text
+                    )
+                );
+            }
+        }
+    }
+
+    [Fact]
+    public async Task Earlier_utterances_do_not_affect_the_result()
+    {
+        using var pool = new SpeechRecognizerPool(() => Lab.Clusters, () => Lab.HomeNames);
+        var (clip, other) = (
+            await SpeechClips.SynthesizeAsync("how is the cluster", silence: PcmAudio.MicrophoneRate / 10),
+            await SpeechClips.SynthesizeAsync("is plex running", "kal16")
+        );
+        HashSet<RecognitionResult> recognized = [];
+        for (var i = 0; i < 6; i++)
+        {
+            recognized.Add(await RecognizeAsync(pool, clip));
+            // Another speaker is interrupted at varying points.
+            using var capture = new SpeechCapture(
+                await pool.RentAsync(TestContext.Current.CancellationToken),
+                pool,
+                null,
+                TimeProvider.System
+            );
+            foreach (var chunk in other.Chunk(320).Take(20 + 10 * i))
+            {
+                capture.Append(chunk);
+            }
+        }
+
+        Assert.Equal("how is the cluster", Assert.Single(recognized).Text);
+    }
+
+    [Fact]
+    public async Task Commands_are_recognized_when_some_slots_have_no_names()
+    {
+        using var pool = new SpeechRecognizerPool(
+            () => [Lab.Clusters[0] with { Storages = [], Nodes = [] }],
+            () => HomeEntityNames.None
+        );
+        foreach (
+            var spoken in (string[])
+                ["start jellyfin", "how much space is left", "how long has plex been running", "what is wrong"]
+        )
+        {
+            Assert.Equal(spoken, (await RecognizeAsync(pool, spoken)).Text);
+        }
+    }
+
+    [Fact]
+    public async Task A_new_guest_is_recognized_by_name()
+    {
+        var clusters = Lab.Clusters;
+        using var pool = new SpeechRecognizerPool(() => clusters, () => Lab.HomeNames);
+        Assert.NotEqual("start grafana", (await RecognizeAsync(pool, "start grafana")).Text);
+
+        clusters =
+        [
+            clusters[0] with
+            {
+                Guests = [.. clusters[0].Guests, clusters[0].Guests[0] with { Vmid = 120, Name = "Grafana" }],
+            },
+        ];
+
+        Assert.Equal("start grafana", (await RecognizeAsync(pool, "start grafana")).Text);
+    }
+
+    [Fact]
+    public async Task Starting_and_stopping_guests_does_not_rebuild_the_vocabulary()
+    {
+        var clusters = Lab.Clusters;
+        using var pool = new SpeechRecognizerPool(() => clusters, () => Lab.HomeNames);
+        var before = await pool.RentAsync(TestContext.Current.CancellationToken);
+        var vocabulary = before.Vocabulary;
+        pool.Return(before);
+
+        clusters =
+        [
+            clusters[0] with
+            {
+                Guests =
+                [
+                    .. clusters[0]
+                        .Guests.Select(g =>
+                            g with
+                            {
+                                Status = g.Status is GuestStatus.Running ? GuestStatus.Stopped : GuestStatus.Running,
+                            }
+                        ),
+                ],
+            },
+            .. clusters.Skip(1),
+        ];
+
+        var after = await pool.RentAsync(TestContext.Current.CancellationToken);
+        Assert.Same(vocabulary, after.Vocabulary);
+        pool.Return(after);
+    }
+
+    [Fact]
+    public void Every_phrase_in_the_grammar_parses_to_an_intent()
+    {
+        var names = PhraseTemplates.GetSlotValues(Lab.Clusters, Lab.HomeNames);
+        // "Yes" has an intent only after a proposal.
+        var offered = DialogueContext.Empty with { Proposal = new([], Topic.Action, true) };
+        var unparsed =
+            from phrase in PhraseTemplates.AllSentences
+            where
+                !phrase.StartsWith(PhraseTemplates.WakePhrase, StringComparison.Ordinal)
+                && !phrase.Contains("{code}", StringComparison.Ordinal)
+            let spoken = names.Aggregate(phrase, (text, slot) =>
+                text.Replace(slot.Key, slot.Value[0], StringComparison.Ordinal)
+            )
+            where
+                !VoiceSession.StopPattern.IsMatch(spoken)
+                && IntentParser.Parse(new(spoken, Lab.Clusters), DialogueContext.Empty, Lab.Now, Lab.HomeNames)
+                    is Intent.Unrecognized
+                && IntentParser.Parse(new(spoken, Lab.Clusters), offered, Lab.Now, Lab.HomeNames) is Intent.Unrecognized
+            select spoken;
+        Assert.Empty(unparsed);
+    }
+
+    private static async Task<RecognitionResult> RecognizeAsync(
+        SpeechRecognizerPool pool,
+        string spoken,
+        string voice = "slt"
+    ) => await RecognizeAsync(pool, await SpeechClips.SynthesizeAsync(spoken, voice));
+
+    private static async Task<RecognitionResult> RecognizeAsync(
+        SpeechRecognizerPool pool,
+        short[] clip,
+        (bool MayCome, bool Expected) challenge = default
+    )
+    {
+        using var capture = new SpeechCapture(
+            await pool.RentAsync(TestContext.Current.CancellationToken),
+            pool,
+            null,
+            TimeProvider.System,
+            challenge
+        );
+        foreach (var chunk in clip.Chunk(320))
+        {
+            capture.Append(chunk);
+        }
+
+        return await capture.FinishAsync(useServer: false, TestContext.Current.CancellationToken);
+    }
+}
