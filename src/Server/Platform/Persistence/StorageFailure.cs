@@ -26,7 +26,7 @@ internal static class StorageFailure
         };
 
     /// <summary>SQLITE_CORRUPT or SQLITE_NOTADB.</summary>
-    public static bool IsDamage(SqliteException exception) => exception.SqliteErrorCode is 11 or 26;
+    public static bool IsDamage(Exception exception) => exception is SqliteException { SqliteErrorCode: 11 or 26 };
 
     /// <summary>ENOSPC or EDQUOT. On Linux, .NET reports errno as the HResult.</summary>
     public static bool IsDiskFull(Exception exception) => exception is IOException { HResult: 28 or 122 };
