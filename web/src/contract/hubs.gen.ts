@@ -1,7 +1,7 @@
-// Generated from src/Server/Hubs by `make gen`. Do not edit.
+// Generated from the hub interfaces by `make gen`. Do not edit.
 
 export interface ChatHub {
-  Send(request: ChatRequest): Promise<ChatBegun>;
+  Send(request: ChatRequest): Promise<ChatSendResult>;
   Attach(runId: string, cursor: number): Promise<boolean>;
   Cancel(runId: string): Promise<boolean>;
 }
@@ -82,6 +82,13 @@ export interface AccessView {
   readonly cure: readonly string[];
 }
 
+export interface ApiUsageView {
+  readonly callsPerMinute: number;
+  readonly bytesPerMinute: number;
+  readonly answerMilliseconds: number | null;
+  readonly endpoint: string | null;
+}
+
 export interface ApprovalNeeded {
   readonly $type: 'approvalNeeded';
   readonly callId: string;
@@ -100,12 +107,6 @@ export interface Begun {
   readonly sessionId: string;
 }
 
-export interface ChatBegun {
-  readonly sessionId: string | null;
-  readonly runId: string | null;
-  readonly refusal: string | null;
-}
-
 export interface ChatChange {
   readonly kind: ChatChangeKind;
   readonly sessionId: string;
@@ -119,6 +120,12 @@ export interface ChatRequest {
   readonly sessionId: string | null;
   readonly provider: string | null;
   readonly from: number | null;
+}
+
+export interface ChatSendResult {
+  readonly sessionId: string | null;
+  readonly runId: string | null;
+  readonly refusal: string | null;
 }
 
 export interface ClusterDelta {
@@ -151,7 +158,7 @@ export interface ClusterHeader {
   readonly quorate: boolean | null;
   readonly version: string | null;
   readonly access: AccessView | null;
-  readonly observer: ObserverView | null;
+  readonly observer: ApiUsageView | null;
   readonly cadenceSeconds: number;
 }
 
@@ -263,13 +270,6 @@ export interface NodeView {
   readonly cpuModel: string | null;
   readonly missing: boolean;
   readonly observedAt: string;
-}
-
-export interface ObserverView {
-  readonly callsPerMinute: number;
-  readonly bytesPerMinute: number;
-  readonly answerMilliseconds: number | null;
-  readonly endpoint: string | null;
 }
 
 export interface Proposed {

@@ -28,6 +28,14 @@ export interface AlertPage {
 
 export type AlertSeverity = 'warning' | 'critical';
 
+export interface AlertThreshold {
+  readonly warning: number | null;
+  readonly critical: number | null;
+  readonly warningEnds: number | null;
+  readonly criticalEnds: number | null;
+  readonly forMinutes: number | null;
+}
+
 export interface ApiKeyRequest {
   readonly name: string;
   readonly role: string;
@@ -46,6 +54,26 @@ export interface ApiKeyView {
   readonly createdAt: string;
   readonly usedAt: string | null;
   readonly expiresAt: string | null;
+}
+
+export interface ApiPathUsage {
+  readonly method: string;
+  readonly path: string;
+  readonly calls: number;
+  readonly failures: number;
+  readonly bytes: number;
+  readonly meanMilliseconds: number;
+  readonly maxMilliseconds: number;
+}
+
+export interface ApiUsageResponse {
+  readonly cluster: string;
+  readonly calls: number;
+  readonly failures: number;
+  readonly bytes: number;
+  readonly answerMilliseconds: number;
+  readonly budgetPerMinute: number;
+  readonly paths: readonly ApiPathUsage[];
 }
 
 export type ApprovalState = 'requested' | 'approved' | 'denied' | 'consumed' | 'expired' | 'unknown';
@@ -70,15 +98,6 @@ export interface ApprovalView {
   readonly reason: string | null;
   readonly auditId: string;
   readonly run: string | null;
-}
-
-export interface Attempt {
-  readonly at: string;
-  readonly runbook: string;
-  readonly auditId: string | null;
-  readonly outcome: string | null;
-  readonly key: string | null;
-  readonly endedAt: string | null;
 }
 
 export interface AuditPage {
@@ -144,7 +163,7 @@ export interface AvailableModels {
 
 export interface BackupList {
   readonly items: readonly BackupView[];
-  readonly unread: readonly UnreadStorage[];
+  readonly unread: readonly UnreadableStorage[];
 }
 
 export interface BackupView {
@@ -174,21 +193,6 @@ export interface BrokerView {
   readonly hasPassword: boolean;
   readonly fingerprint: string | null;
   readonly topic: string;
-}
-
-export interface CallAnswer {
-  readonly outcome: CallOutcome;
-  readonly verdict: string;
-  readonly auditId: string | null;
-  readonly result: unknown;
-  readonly handle: string | null;
-  readonly upid: string | null;
-  readonly snapshot: string | null;
-  readonly why: string | null;
-  readonly approval: ApprovalView | null;
-  readonly progress: RunProgress | null;
-  readonly plan: ShownPlan | null;
-  readonly seen: string | null;
 }
 
 export type CallOutcome = 'completed' | 'failed' | 'running' | 'unknown' | 'waiting' | 'planned';
@@ -267,7 +271,7 @@ export interface ChannelKindView {
   readonly fields: readonly ChannelField[];
 }
 
-export interface ChannelTried {
+export interface ChannelTestResult {
   readonly said: string;
   readonly milliseconds: number;
 }
@@ -278,7 +282,7 @@ export interface ChannelView {
   readonly name: string;
   readonly values: Readonly<Record<string, string>>;
   readonly secrets: readonly string[];
-  readonly last: LastTry | null;
+  readonly last: LastDeliveryAttempt | null;
 }
 
 export interface ChatAnswer {
@@ -293,7 +297,7 @@ export interface ChatAnswer {
   readonly usage: Usage | null;
   readonly unproven: string | null;
   readonly error: string | null;
-  readonly cut: ChatCut | null;
+  readonly cut: ChatTruncationReason | null;
 }
 
 export interface ChatConversation {
@@ -301,8 +305,6 @@ export interface ChatConversation {
   readonly lines: readonly ChatLine[];
   readonly runId: string | null;
 }
-
-export type ChatCut = 'serverStopped' | 'length' | 'withheld';
 
 export interface ChatDetails {
   readonly model: string | null;
@@ -312,7 +314,7 @@ export interface ChatDetails {
   readonly proposals: readonly ChatProposal[];
   readonly error: string | null;
   readonly stopped: boolean;
-  readonly cut: ChatCut | null;
+  readonly cut: ChatTruncationReason | null;
   readonly timing: Timing | null;
 }
 
@@ -358,21 +360,7 @@ export interface ChatToolLine {
   readonly milliseconds: number | null;
 }
 
-export interface ClusterAnswer {
-  readonly key: string;
-  readonly name: string;
-  readonly sequence: number;
-  readonly observedAt: string | null;
-  readonly blind: boolean;
-  readonly blindSince: string | null;
-  readonly trouble: string | null;
-  readonly quorate: boolean | null;
-  readonly version: string | null;
-  readonly access: AccessView | null;
-  readonly nodes: readonly NodeAnswer[];
-  readonly guests: readonly GuestAnswer[];
-  readonly storages: readonly StorageAnswer[];
-}
+export type ChatTruncationReason = 'serverStopped' | 'length' | 'withheld';
 
 export interface ClusterListing {
   readonly key: string;
@@ -386,6 +374,22 @@ export interface ClusterListing {
   readonly origin: ClusterOrigin;
 }
 
+export interface ClusterResponse {
+  readonly key: string;
+  readonly name: string;
+  readonly sequence: number;
+  readonly observedAt: string | null;
+  readonly blind: boolean;
+  readonly blindSince: string | null;
+  readonly trouble: string | null;
+  readonly quorate: boolean | null;
+  readonly version: string | null;
+  readonly access: AccessView | null;
+  readonly nodes: readonly NodeResponse[];
+  readonly guests: readonly GuestResponse[];
+  readonly storages: readonly StorageResponse[];
+}
+
 export interface ClusterSettings {
   readonly key: string;
   readonly name: string;
@@ -397,20 +401,6 @@ export interface ClusterSettings {
   readonly cadenceSeconds: number;
 }
 
-export interface ClusterThen {
-  readonly cluster: string;
-  readonly at: string;
-  readonly observedFrom: string;
-  readonly blindSince: string | null;
-  readonly quorate: boolean | null;
-  readonly nodes: Readonly<Record<string, string>>;
-  readonly storages: Readonly<Record<string, string>>;
-  readonly guestsByStatus: Readonly<Record<string, number>>;
-  readonly guests: readonly GuestThen[];
-  readonly guestsNotShown: number;
-  readonly gaps: readonly string[];
-}
-
 export interface ConfigEntry {
   readonly key: string;
   readonly value: string;
@@ -418,6 +408,38 @@ export interface ConfigEntry {
 
 export interface ConfigurationWarningsView {
   readonly warnings: readonly string[];
+}
+
+export interface ConnectionTestNode {
+  readonly name: string;
+  readonly address: string | null;
+  readonly fingerprint: string | null;
+  readonly online: boolean;
+}
+
+export interface ConnectionTestResponse {
+  readonly name: string;
+  readonly version: string;
+  readonly tokenId: string;
+  readonly quorate: boolean | null;
+  readonly nodes: readonly ConnectionTestNode[];
+  readonly guests: number | null;
+  readonly storages: number | null;
+  readonly canSeeNodes: boolean;
+  readonly canSeeGuests: boolean;
+  readonly canSeeStorage: boolean;
+  readonly missing: readonly string[];
+  readonly cure: readonly string[];
+  readonly access: TokenAccess;
+}
+
+export interface CurrentUserResponse {
+  readonly user: string;
+  readonly role: Role;
+  readonly session: string;
+  readonly expiresAt: string;
+  readonly emergency: boolean;
+  readonly wall: boolean;
 }
 
 export interface DecisionRequest {
@@ -464,7 +486,7 @@ export interface DetectionView {
 export type Effect = 'reads' | 'adds' | 'changes' | 'interrupts' | 'removes';
 
 export interface EntityPage {
-  readonly items: readonly ThingView[];
+  readonly items: readonly HomeEntityView[];
   readonly total: number;
 }
 
@@ -522,7 +544,7 @@ export interface FindingDecision {
 export interface FindingPage {
   readonly items: readonly Finding[];
   readonly roundAt: string | null;
-  readonly reports: readonly RoundReport[];
+  readonly reports: readonly HealthScanReport[];
 }
 
 export type FindingState = 'new' | 'accepted' | 'dismissed' | 'fixed';
@@ -532,7 +554,17 @@ export interface Grant {
   readonly targets: readonly Target[];
 }
 
-export interface GuestAnswer {
+export interface GuestConfig {
+  readonly entries: readonly ConfigEntry[];
+}
+
+export interface GuestDetail {
+  readonly cluster: string;
+  readonly guest: GuestResponse;
+  readonly tasks: readonly TaskView[];
+}
+
+export interface GuestResponse {
   readonly vmid: number;
   readonly name: string;
   readonly node: string;
@@ -557,24 +589,6 @@ export interface GuestAnswer {
   readonly haState: string | null;
   readonly template: boolean;
   readonly missing: boolean;
-}
-
-export interface GuestConfig {
-  readonly entries: readonly ConfigEntry[];
-}
-
-export interface GuestDetail {
-  readonly cluster: string;
-  readonly guest: GuestAnswer;
-  readonly tasks: readonly TaskView[];
-}
-
-export interface GuestThen {
-  readonly vmid: number;
-  readonly name: string | null;
-  readonly node: string | null;
-  readonly status: string;
-  readonly since: string | null;
 }
 
 export interface HealthCheckView {
@@ -604,6 +618,16 @@ export interface HealthProblem {
   readonly incidentId: string | null;
 }
 
+export interface HealthScanReport {
+  readonly cluster: string;
+  readonly at: string;
+  readonly findings: number;
+  readonly alerts: number;
+  readonly words: string;
+  readonly model: string | null;
+  readonly costMicros: number;
+}
+
 export interface HealthState {
   readonly cluster: string;
   readonly level: HealthLevel;
@@ -626,7 +650,37 @@ export interface HealthView {
 
 export interface HeartbeatView {
   readonly isSet: boolean;
-  readonly last: LastTry | null;
+  readonly last: LastDeliveryAttempt | null;
+}
+
+export interface HistoricalClusterState {
+  readonly cluster: string;
+  readonly at: string;
+  readonly observedFrom: string;
+  readonly blindSince: string | null;
+  readonly quorate: boolean | null;
+  readonly nodes: Readonly<Record<string, string>>;
+  readonly storages: Readonly<Record<string, string>>;
+  readonly guestsByStatus: Readonly<Record<string, number>>;
+  readonly guests: readonly HistoricalGuestState[];
+  readonly guestsNotShown: number;
+  readonly gaps: readonly string[];
+}
+
+export interface HistoricalGuestState {
+  readonly vmid: number;
+  readonly name: string | null;
+  readonly node: string | null;
+  readonly status: string;
+  readonly since: string | null;
+}
+
+export interface HomeEntityView {
+  readonly id: string;
+  readonly name: string;
+  readonly state: string;
+  readonly unit: string | null;
+  readonly since: string;
 }
 
 export type HomeLink = 'none' | 'connecting' | 'online' | 'offline';
@@ -660,7 +714,7 @@ export interface HomeView {
   readonly unit: string;
   readonly thermostats: readonly ThermostatView[];
   readonly locks: readonly LockView[];
-  readonly things: readonly ThingView[];
+  readonly things: readonly HomeEntityView[];
   readonly people: readonly PersonView[];
   readonly presence: boolean;
 }
@@ -693,8 +747,13 @@ export interface Incident {
   readonly offers: readonly ProposedCall[];
   readonly approval: string | null;
   readonly blocked: string | null;
-  readonly attempts: readonly Attempt[];
+  readonly attempts: readonly RemediationAttempt[];
   readonly isOpen: boolean;
+}
+
+export interface IncidentDetails {
+  readonly incident: Incident;
+  readonly events: readonly EventView[];
 }
 
 export interface IncidentPage {
@@ -703,11 +762,6 @@ export interface IncidentPage {
 }
 
 export type IncidentState = 'open' | 'diagnosing' | 'proposed' | 'acting' | 'verifying' | 'resolved' | 'escalated';
-
-export interface IncidentStory {
-  readonly incident: Incident;
-  readonly events: readonly EventView[];
-}
 
 export interface KeywordRequest {
   readonly password: string;
@@ -733,18 +787,10 @@ export interface KnownModel {
   readonly outputPerMillion: number;
 }
 
-export interface LastTry {
+export interface LastDeliveryAttempt {
   readonly at: string;
   readonly taken: boolean;
   readonly said: string;
-}
-
-export interface Limit {
-  readonly warning: number | null;
-  readonly critical: number | null;
-  readonly warningEnds: number | null;
-  readonly criticalEnds: number | null;
-  readonly forMinutes: number | null;
 }
 
 export type LockState = 'locked' | 'unlocked' | 'locking' | 'unlocking' | 'jammed' | 'open' | 'unknown';
@@ -773,19 +819,31 @@ export interface MeasureSettings {
   readonly unit: string;
   readonly lowIsBad: boolean;
   readonly hasPast: boolean;
-  readonly usual: Limit;
-  readonly now: Limit;
+  readonly usual: AlertThreshold;
+  readonly now: AlertThreshold;
+}
+
+export interface MemoryEntry {
+  readonly id: number;
+  readonly tier: MemoryTier;
+  readonly text: string;
+  readonly source: string;
+  readonly confidence: number;
+  readonly tainted: boolean;
+  readonly proposed: boolean;
+  readonly at: string;
+  readonly expiresAt: string | null;
 }
 
 export interface MemoryPage {
-  readonly items: readonly Remembered[];
+  readonly items: readonly MemoryEntry[];
   readonly counts: Readonly<Record<string, number>>;
   readonly byMeaning: boolean;
 }
 
 export type MemoryTier = 'conversation' | 'episodic' | 'semantic';
 
-export interface MetricsAnswer {
+export interface MetricsResponse {
   readonly cluster: string;
   readonly target: string;
   readonly range: string;
@@ -814,7 +872,7 @@ export interface ModelRequest {
   readonly untried: boolean;
 }
 
-export interface ModelTried {
+export interface ModelTestResult {
   readonly name: string;
   readonly model: string;
   readonly milliseconds: number;
@@ -847,8 +905,8 @@ export interface ModelsView {
 }
 
 export interface MonitorSettings {
-  readonly limits: Readonly<Record<string, Limit>>;
-  readonly targets: Readonly<Record<string, Readonly<Record<string, Limit>>>>;
+  readonly limits: Readonly<Record<string, AlertThreshold>>;
+  readonly targets: Readonly<Record<string, Readonly<Record<string, AlertThreshold>>>>;
 }
 
 export interface MonitorStatus {
@@ -880,7 +938,15 @@ export interface NewWallToken {
   readonly token: string;
 }
 
-export interface NodeAnswer {
+export interface NodeDetail {
+  readonly cluster: string;
+  readonly node: NodeResponse;
+  readonly guests: readonly GuestResponse[];
+  readonly storages: readonly StorageResponse[];
+  readonly tasks: readonly TaskView[];
+}
+
+export interface NodeResponse {
   readonly name: string;
   readonly online: boolean;
   readonly status: NodeStatus;
@@ -899,12 +965,19 @@ export interface NodeAnswer {
   readonly observedAt: string;
 }
 
-export interface NodeDetail {
-  readonly cluster: string;
-  readonly node: NodeAnswer;
-  readonly guests: readonly GuestAnswer[];
-  readonly storages: readonly StorageAnswer[];
-  readonly tasks: readonly TaskView[];
+export interface NotificationRoute {
+  readonly name: string;
+  readonly atLeast: Severity;
+  readonly approvals: boolean;
+  readonly digest: boolean;
+  readonly visitors: boolean;
+  readonly clusters: readonly string[];
+  readonly tags: readonly string[];
+  readonly channels: readonly number[];
+  readonly firstOnly: boolean;
+  readonly quietFrom: string | null;
+  readonly quietTo: string | null;
+  readonly criticalPasses: boolean;
 }
 
 export interface NotificationSettings {
@@ -914,7 +987,7 @@ export interface NotificationSettings {
   readonly reminderHours: number;
   readonly digestAt: string | null;
   readonly heartbeatMinutes: number;
-  readonly routes: readonly Route[];
+  readonly routes: readonly NotificationRoute[];
 }
 
 export interface NotificationsView {
@@ -933,33 +1006,6 @@ export interface NvrView {
   readonly broker: BrokerView | null;
 }
 
-export interface ObserverAnswer {
-  readonly cluster: string;
-  readonly calls: number;
-  readonly failures: number;
-  readonly bytes: number;
-  readonly answerMilliseconds: number;
-  readonly budgetPerMinute: number;
-  readonly paths: readonly ObserverPath[];
-}
-
-export interface ObserverPath {
-  readonly method: string;
-  readonly path: string;
-  readonly calls: number;
-  readonly failures: number;
-  readonly bytes: number;
-  readonly meanMilliseconds: number;
-  readonly maxMilliseconds: number;
-}
-
-export interface Passing {
-  readonly from: string;
-  readonly to: string | null;
-  readonly severity: AlertSeverity;
-  readonly worst: number;
-}
-
 export interface PendingFix {
   readonly incidentId: string;
   readonly problem: string;
@@ -974,7 +1020,7 @@ export interface PersonView {
   readonly why: string | null;
 }
 
-export interface PlannedCure {
+export interface PlannedFix {
   readonly approvalId: string;
   readonly expiresAt: string;
   readonly inWords: string;
@@ -1015,7 +1061,7 @@ export interface PresenceSettings {
 
 export type PresenceState = 'home' | 'justLeft' | 'away' | 'justArrived' | 'extendedAway';
 
-export interface ProbeAnswer {
+export interface ProbeResponse {
   readonly address: string;
   readonly fingerprint: string;
   readonly subject: string;
@@ -1034,33 +1080,21 @@ export interface ProposedCall {
   readonly inWords: string;
 }
 
-export interface Remembered {
-  readonly id: number;
-  readonly tier: MemoryTier;
-  readonly text: string;
-  readonly source: string;
-  readonly confidence: number;
-  readonly tainted: boolean;
-  readonly proposed: boolean;
+export interface RemediationAttempt {
   readonly at: string;
-  readonly expiresAt: string | null;
+  readonly runbook: string;
+  readonly auditId: string | null;
+  readonly outcome: string | null;
+  readonly key: string | null;
+  readonly endedAt: string | null;
 }
 
 export interface ReplayRequest {
   readonly cluster: string | null;
   readonly target: string;
   readonly measure: string;
-  readonly limit: Limit | null;
+  readonly limit: AlertThreshold | null;
   readonly days: number | null;
-}
-
-export interface Replayed {
-  readonly measure: string;
-  readonly cluster: string;
-  readonly target: string;
-  readonly limit: Limit;
-  readonly knownFrom: string | null;
-  readonly alerts: readonly Passing[];
 }
 
 export interface Resident {
@@ -1071,31 +1105,6 @@ export interface Resident {
 }
 
 export type Role = 'device' | 'viewer' | 'operator' | 'admin';
-
-export interface RoundReport {
-  readonly cluster: string;
-  readonly at: string;
-  readonly findings: number;
-  readonly alerts: number;
-  readonly words: string;
-  readonly model: string | null;
-  readonly costMicros: number;
-}
-
-export interface Route {
-  readonly name: string;
-  readonly atLeast: Severity;
-  readonly approvals: boolean;
-  readonly digest: boolean;
-  readonly visitors: boolean;
-  readonly clusters: readonly string[];
-  readonly tags: readonly string[];
-  readonly channels: readonly number[];
-  readonly firstOnly: boolean;
-  readonly quietFrom: string | null;
-  readonly quietTo: string | null;
-  readonly criticalPasses: boolean;
-}
 
 export interface RunProgress {
   readonly text: string;
@@ -1207,7 +1216,7 @@ export interface ShownTarget {
   readonly holds: readonly string[];
 }
 
-export interface SignedIn {
+export interface SignInResponse {
   readonly accessToken: string;
   readonly expiresIn: number;
   readonly role: Role;
@@ -1269,7 +1278,7 @@ export interface SshHostView {
 
 export type SshState = 'notSetUp' | 'keyUnknown' | 'keyChanged' | 'ready' | 'failed' | 'untried';
 
-export interface StorageAnswer {
+export interface StorageResponse {
   readonly id: string;
   readonly name: string;
   readonly node: string | null;
@@ -1307,29 +1316,6 @@ export interface TaskLog {
   readonly next: number | null;
 }
 
-export interface TestAnswer {
-  readonly name: string;
-  readonly version: string;
-  readonly tokenId: string;
-  readonly quorate: boolean | null;
-  readonly nodes: readonly TestNode[];
-  readonly guests: number | null;
-  readonly storages: number | null;
-  readonly canSeeNodes: boolean;
-  readonly canSeeGuests: boolean;
-  readonly canSeeStorage: boolean;
-  readonly missing: readonly string[];
-  readonly cure: readonly string[];
-  readonly access: TokenAccess;
-}
-
-export interface TestNode {
-  readonly name: string;
-  readonly address: string | null;
-  readonly fingerprint: string | null;
-  readonly online: boolean;
-}
-
 export interface ThermostatView {
   readonly id: string;
   readonly name: string;
@@ -1342,15 +1328,23 @@ export interface ThermostatView {
   readonly modes: readonly string[];
 }
 
-export interface ThingView {
-  readonly id: string;
-  readonly name: string;
-  readonly state: string;
-  readonly unit: string | null;
-  readonly since: string;
+export type ThinkingMode = 'auto' | 'off';
+
+export interface ThresholdBreach {
+  readonly from: string;
+  readonly to: string | null;
+  readonly severity: AlertSeverity;
+  readonly worst: number;
 }
 
-export type ThinkingMode = 'auto' | 'off';
+export interface ThresholdReplayResult {
+  readonly measure: string;
+  readonly cluster: string;
+  readonly target: string;
+  readonly limit: AlertThreshold;
+  readonly knownFrom: string | null;
+  readonly alerts: readonly ThresholdBreach[];
+}
 
 export interface TokenAccess {
   readonly level: string;
@@ -1380,6 +1374,21 @@ export interface TokenSetup {
   readonly profiles: readonly TokenProfile[];
 }
 
+export interface ToolCallResponse {
+  readonly outcome: CallOutcome;
+  readonly verdict: string;
+  readonly auditId: string | null;
+  readonly result: unknown;
+  readonly handle: string | null;
+  readonly upid: string | null;
+  readonly snapshot: string | null;
+  readonly why: string | null;
+  readonly approval: ApprovalView | null;
+  readonly progress: RunProgress | null;
+  readonly plan: ShownPlan | null;
+  readonly seen: string | null;
+}
+
 export interface ToolView {
   readonly name: string;
   readonly description: string;
@@ -1406,7 +1415,7 @@ export interface UncheckedPage {
   readonly items: readonly UncheckedItem[];
 }
 
-export interface UnreadStorage {
+export interface UnreadableStorage {
   readonly storage: string;
   readonly why: string;
 }
@@ -1460,15 +1469,6 @@ export interface WallTokenView {
   readonly createdAt: string;
   readonly usedAt: string | null;
   readonly expiresAt: string | null;
-}
-
-export interface WhoAmI {
-  readonly user: string;
-  readonly role: Role;
-  readonly session: string;
-  readonly expiresAt: string;
-  readonly emergency: boolean;
-  readonly wall: boolean;
 }
 
 export interface WindowRequest {
