@@ -1,32 +1,32 @@
-import type { SignedIn } from '../contract/rest.gen.ts'
+import type { SignInResponse } from '../contract/rest.gen.ts'
 import { Problem, send } from './http.ts'
 
 const NOTHING = 204
 
 let access: { token: string; expiresAt: number; holder: string } | null = null
-let refreshing: Promise<SignedIn | null> | null = null
+let refreshing: Promise<SignInResponse | null> | null = null
 
 let ended: string | null = null
 
 /** Why the last session was refused, in the server's words; null when none was. */
 export const whyEnded = (): string | null => ended
 
-let renewed: (signedIn: SignedIn) => void = () => {}
+let renewed: (signedIn: SignInResponse) => void = () => {}
 
 /** The cookie is all tabs': whose it is now is told to `listener` at each renewal. */
-export function onRenewed(listener: (signedIn: SignedIn) => void): void {
+export function onRenewed(listener: (signedIn: SignInResponse) => void): void {
   renewed = listener
 }
 
-export async function accept(answer: Response): Promise<SignedIn> {
-  const signedIn = (await answer.json()) as SignedIn
+export async function accept(answer: Response): Promise<SignInResponse> {
+  const signedIn = (await answer.json()) as SignInResponse
   const { accessToken: token, expiresIn, user, wall } = signedIn
   ended = null
   access = { token, expiresAt: Date.now() + expiresIn * 1_000, holder: `${user} ${wall}` }
   return signedIn
 }
 
-export const login = async (user: string, password: string): Promise<SignedIn> =>
+export const login = async (user: string, password: string): Promise<SignInResponse> =>
   accept(
     await send('/api/auth/login', {
       method: 'POST',
@@ -47,7 +47,7 @@ function inTurn<T>(work: () => Promise<T>): Promise<T> {
 }
 
 /** Null when there is no session; tabs take turns because the cookie is replaced at each use. */
-export function refresh(): Promise<SignedIn | null> {
+export function refresh(): Promise<SignInResponse | null> {
   refreshing ??= (async () => {
     try {
       const signedIn = await inTurn(async () => {

@@ -1,4 +1,9 @@
-import type { ClusterListing, ClusterSettings, ProbeAnswer, TestAnswer } from '../contract/rest.gen.ts'
+import type {
+  ClusterListing,
+  ClusterSettings,
+  ConnectionTestResponse,
+  ProbeResponse,
+} from '../contract/rest.gen.ts'
 import { path } from '../lib/match.ts'
 import { Problem } from './http.ts'
 import { order, request } from './request.ts'
@@ -32,10 +37,10 @@ export const clusterListings = (): Promise<readonly ClusterListing[]> => request
 export const clusterSettings = (key: string): Promise<ClusterSettings> =>
   request(path('api', 'clusters', key, 'settings'))
 
-export const probeCluster = (address: string): Promise<ProbeAnswer> =>
+export const probeCluster = (address: string): Promise<ProbeResponse> =>
   request('/api/clusters/probe', { method: 'POST', body: { address }, patience: PATIENCE })
 
-export const testCluster = (access: Access): Promise<TestAnswer> =>
+export const testCluster = (access: Access): Promise<ConnectionTestResponse> =>
   request('/api/clusters/test', { method: 'POST', body: access, patience: PATIENCE })
 
 export const addCluster = (cluster: NewCluster): Promise<ClusterListing> =>

@@ -2,10 +2,10 @@ import type {
   ApprovalView,
   AuditPage,
   AuditVerification,
-  CallAnswer,
   DecisionRequest,
   KillSwitchView,
   RunView,
+  ToolCallResponse,
   ToolView,
 } from '../contract/rest.gen.ts'
 import { path } from '../lib/match.ts'
@@ -22,7 +22,7 @@ export interface Call {
 export const tools = (): Promise<readonly ToolView[]> => request('/api/tools')
 
 /** What the call would do and whether it may; nothing is done. */
-export const plan = ({ tool, args }: Call): Promise<CallAnswer> =>
+export const plan = ({ tool, args }: Call): Promise<ToolCallResponse> =>
   request('/api/tools/execute', { method: 'POST', body: { tool, args, dryRun: true }, patience: PATIENCE })
 
 interface Sending {
@@ -33,7 +33,10 @@ interface Sending {
   readonly once: string
 }
 
-export const execute = ({ tool, args }: Call, { confirmed, seen, once }: Sending): Promise<CallAnswer> =>
+export const execute = (
+  { tool, args }: Call,
+  { confirmed, seen, once }: Sending,
+): Promise<ToolCallResponse> =>
   request('/api/tools/execute', {
     method: 'POST',
     body: { tool, args, confirmed, ...(seen === null ? {} : { seen }) },
@@ -42,7 +45,8 @@ export const execute = ({ tool, args }: Call, { confirmed, seen, once }: Sending
     follows: true,
   })
 
-export const run = (auditId: string): Promise<CallAnswer> => request(path('api', 'tools', 'runs', auditId))
+export const run = (auditId: string): Promise<ToolCallResponse> =>
+  request(path('api', 'tools', 'runs', auditId))
 
 /** What runs now: one's own calls, and for operators those of all. */
 export const runs = (): Promise<readonly RunView[]> => request('/api/tools/runs')
@@ -59,7 +63,7 @@ export async function approvals(all = false): Promise<readonly ApprovalView[]> {
 export const approval = (id: string): Promise<ApprovalView> => request(path('api', 'approvals', id))
 
 /** Null when it was denied, as was asked. */
-export const decide = (id: string, decision: Partial<DecisionRequest>): Promise<CallAnswer | null> =>
+export const decide = (id: string, decision: Partial<DecisionRequest>): Promise<ToolCallResponse | null> =>
   request(path('api', 'approvals', id, 'decide'), {
     method: 'POST',
     body: decision,

@@ -1,4 +1,4 @@
-import type { MemoryPage, MemoryTier, Remembered } from '../contract/rest.gen.ts'
+import type { MemoryEntry, MemoryPage, MemoryTier } from '../contract/rest.gen.ts'
 import { path } from '../lib/match.ts'
 import { order, request, text } from './request.ts'
 
@@ -9,7 +9,7 @@ export const memories = (tier: MemoryTier | null, search: string): Promise<Memor
 
 export const accept = (id: number): Promise<void> => order(at(id, 'accept'), { method: 'POST' })
 
-export const edit = (id: number, words: string): Promise<Remembered> =>
+export const edit = (id: number, words: string): Promise<MemoryEntry> =>
   request(at(id), { method: 'PATCH', body: { text: words } })
 
 export const forget = (id: number): Promise<void> => order(at(id), { method: 'DELETE' })

@@ -2,7 +2,7 @@ import type {
   AvailableModels,
   ModelRequest,
   ModelsView,
-  ModelTried,
+  ModelTestResult,
   SpendView,
 } from '../contract/rest.gen.ts'
 import { path } from '../lib/match.ts'
@@ -32,7 +32,7 @@ export const changeModel = (name: string, model: ModelDraft): Promise<ModelsView
 export const removeModel = (name: string): Promise<ModelsView> =>
   request(path('api', 'models', name), { method: 'DELETE' })
 
-export const tryModel = (name: string): Promise<ModelTried> =>
+export const tryModel = (name: string): Promise<ModelTestResult> =>
   request(path('api', 'models', name, 'test'), { method: 'POST', patience: PATIENCE })
 
 export const setCaps = (caps: { readonly dailyUsd?: number; readonly monthlyUsd?: number }) =>

@@ -1,26 +1,26 @@
 import type {
   Alert,
   AlertPage,
+  AlertThreshold,
   AutonomyRequest,
   AutonomyRules,
-  ClusterThen,
   EventPageView,
   Finding,
   FindingPage,
   HealthPage,
+  HistoricalClusterState,
   Incident,
+  IncidentDetails,
   IncidentPage,
-  IncidentStory,
-  Limit,
   MaintenanceWindow,
   MonitorSettings,
   MonitorStatus,
-  PlannedCure,
-  Replayed,
+  PlannedFix,
   RunbookPlan,
   RunbookStarted,
   RunbookView,
   SettingsPage,
+  ThresholdReplayResult,
   UncheckedPage,
   WindowRequest,
 } from '../contract/rest.gen.ts'
@@ -49,7 +49,7 @@ export const incidents = (
 ): Promise<IncidentPage> =>
   request('/api/incidents', { query: { cluster, state, before, limit: state === 'open' ? 200 : 30 } })
 
-export const incident = (id: string): Promise<IncidentStory> => request(path('api', 'incidents', id))
+export const incident = (id: string): Promise<IncidentDetails> => request(path('api', 'incidents', id))
 
 type Matter = 'alerts' | 'incidents'
 
@@ -62,7 +62,7 @@ export const silence = (what: Matter, id: string, minutes: number | null): Promi
   request(path('api', what, id, 'silence'), { method: 'POST', body: { minutes } })
 
 /** Plans the cure on the state of the moment and asks for its approval. */
-export const planCure = (id: string): Promise<PlannedCure> =>
+export const planCure = (id: string): Promise<PlannedFix> =>
   request(path('api', 'incidents', id, 'plan'), { method: 'POST' })
 
 export const runbooks = (cluster: string): Promise<readonly RunbookView[]> =>
@@ -96,12 +96,12 @@ export const replay = (
   cluster: string,
   target: string,
   measure: string,
-  limit: Limit | null,
-): Promise<Replayed> =>
+  limit: AlertThreshold | null,
+): Promise<ThresholdReplayResult> =>
   request('/api/monitor/replay', { method: 'POST', body: { cluster, target, measure, limit, days: 30 } })
 
 /** How the cluster was at a time in the past. */
-export const clusterAt = (cluster: string, time: string): Promise<ClusterThen> =>
+export const clusterAt = (cluster: string, time: string): Promise<HistoricalClusterState> =>
   request(path('api', 'clusters', cluster, 'at'), { query: { time } })
 
 /** What the last rounds found that is not broken, but should not stay so. */

@@ -1,5 +1,5 @@
 import type {
-  ChannelTried,
+  ChannelTestResult,
   DeliveryView,
   NotificationSettings,
   NotificationsView,
@@ -30,7 +30,7 @@ export const saveChannel = (id: number | null, channel: ChannelDraft): Promise<N
 export const removeChannel = (id: number): Promise<NotificationsView> =>
   request(path('api', 'notifications', 'channels', String(id)), { method: 'DELETE' })
 
-export const tryChannel = (id: number): Promise<ChannelTried> =>
+export const tryChannel = (id: number): Promise<ChannelTestResult> =>
   request(path('api', 'notifications', 'channels', String(id), 'test'), {
     method: 'POST',
     patience: PATIENCE,

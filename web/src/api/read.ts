@@ -1,4 +1,4 @@
-import type { CallAnswer } from '../contract/rest.gen.ts'
+import type { ToolCallResponse } from '../contract/rest.gen.ts'
 import { run } from './gate.ts'
 import { Problem } from './http.ts'
 import { request } from './request.ts'
@@ -8,7 +8,7 @@ const PATIENCE = 30_000
 
 /** What a tool gives that only reads. */
 export async function read<T>(tool: string, args: Readonly<Record<string, unknown>>): Promise<T> {
-  let answer = await request<CallAnswer>('/api/tools/execute', {
+  let answer = await request<ToolCallResponse>('/api/tools/execute', {
     method: 'POST',
     body: { tool, args },
     patience: PATIENCE,

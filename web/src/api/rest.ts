@@ -1,5 +1,5 @@
 import type { Severity } from '../contract/hubs.gen.ts'
-import type { EventPageView, HealthView, MetricsAnswer } from '../contract/rest.gen.ts'
+import type { EventPageView, HealthView, MetricsResponse } from '../contract/rest.gen.ts'
 import { path } from '../lib/match.ts'
 import { request } from './request.ts'
 
@@ -14,7 +14,7 @@ export const events = (
     query: { limit: 100, cluster, general: cluster === null ? null : true, severity, before, ...more },
   })
 
-export const metrics = (cluster: string, target: string, range: string): Promise<MetricsAnswer> =>
+export const metrics = (cluster: string, target: string, range: string): Promise<MetricsResponse> =>
   request(path('api', 'clusters', cluster, 'metrics', ...target.split('/')), { query: { range } })
 
 export const health = (): Promise<HealthView> => request('/api/health')

@@ -1,4 +1,4 @@
-import type { SetupState, SignedIn } from '../contract/rest.gen.ts'
+import type { SetupState, SignInResponse } from '../contract/rest.gen.ts'
 import { accept } from './auth.ts'
 import { send } from './http.ts'
 import { order, request } from './request.ts'
@@ -6,7 +6,7 @@ import { order, request } from './request.ts'
 export const setupState = (): Promise<SetupState> => request('/api/setup')
 
 /** Makes the first account by the one-time token, and signs it in. */
-export const createAdmin = async (token: string, user: string, password: string): Promise<SignedIn> =>
+export const createAdmin = async (token: string, user: string, password: string): Promise<SignInResponse> =>
   accept(
     await send('/api/setup/admin', {
       method: 'POST',

@@ -1,9 +1,9 @@
-import type { SignedIn } from '../contract/rest.gen.ts'
+import type { SignInResponse } from '../contract/rest.gen.ts'
 import { accept } from './auth.ts'
 import { send } from './http.ts'
 
 /** Exchanges the token of a wall display's link for a session that can only look. */
-export const enterWall = async (token: string): Promise<SignedIn> =>
+export const enterWall = async (token: string): Promise<SignInResponse> =>
   accept(
     await send('/api/auth/wall', {
       method: 'POST',

@@ -1,7 +1,7 @@
 import { cancel, decide, execute, plan, run, runs, setKillSwitch } from '../api/gate.ts'
 import { Problem } from '../api/http.ts'
 import { breakGlass, endBreakGlass } from '../api/safety.ts'
-import type { ApprovalView, CallAnswer, DecisionRequest } from '../contract/rest.gen.ts'
+import type { ApprovalView, DecisionRequest, ToolCallResponse } from '../contract/rest.gen.ts'
 import { randomKey } from '../lib/key.ts'
 import { inWords } from '../lib/refusals.ts'
 import { farness, reportOf } from '../lib/report.ts'
@@ -65,7 +65,7 @@ function refused(act: Act, problem: unknown): void {
 }
 
 /** How a run stands; as before where the server cannot be reached, and not known where it knows no such run. */
-async function read(auditId: string, before: CallAnswer): Promise<CallAnswer> {
+async function read(auditId: string, before: ToolCallResponse): Promise<ToolCallResponse> {
   try {
     return await run(auditId)
   } catch (problem) {
@@ -78,7 +78,7 @@ async function read(auditId: string, before: CallAnswer): Promise<CallAnswer> {
 }
 
 /** A run that was begun before, as far as it is known at first. */
-const unheard: CallAnswer = {
+const unheard: ToolCallResponse = {
   outcome: 'running',
   verdict: 'ALLOW_LOGGED',
   auditId: null,
@@ -94,7 +94,7 @@ const unheard: CallAnswer = {
 }
 
 /** Follows a run to its end, for as long as the same person sits here. */
-async function follow(act: Act, answer: CallAnswer): Promise<void> {
+async function follow(act: Act, answer: ToolCallResponse): Promise<void> {
   const asker = epoch()
   let now = answer
   for (let pause = FIRST_PAUSE; ; pause = Math.min(2 * pause, PAUSE)) {
@@ -217,7 +217,7 @@ export async function resume(): Promise<void> {
     if (!mine || known.has(auditId)) {
       continue
     }
-    const running: CallAnswer = { ...unheard, auditId, progress }
+    const running: ToolCallResponse = { ...unheard, auditId, progress }
     void follow({ ...begin({ title: `${tool}: ${targets}`, tool, args: {} }), auditId }, running)
   }
 }

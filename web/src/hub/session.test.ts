@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { Problem } from '../api/http.ts'
-import type { SignedIn } from '../contract/rest.gen.ts'
+import type { SignInResponse } from '../contract/rest.gen.ts'
 import { useLink } from '../stores/link.ts'
 import { useSession } from '../stores/session.ts'
 import { useWall } from '../stores/wall.ts'
@@ -21,7 +21,7 @@ vi.mock('./follow.ts', () => ({
   },
 }))
 
-const signedIn: SignedIn = {
+const signedIn: SignInResponse = {
   accessToken: 'a',
   expiresIn: 900,
   role: 'viewer',

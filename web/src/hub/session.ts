@@ -2,7 +2,7 @@ import { login, logout, onRenewed, refresh, secondsLeft, whyEnded } from '../api
 import { Problem } from '../api/http.ts'
 import { createAdmin } from '../api/setup.ts'
 import { enterWall } from '../api/wall.ts'
-import type { SignedIn } from '../contract/rest.gen.ts'
+import type { SignInResponse } from '../contract/rest.gen.ts'
 import { wait } from '../lib/wait.ts'
 import { keepDraftsOf } from '../stores/drafts.ts'
 import { useLink } from '../stores/link.ts'
@@ -22,12 +22,12 @@ let trying: AbortController | null = null
 let unlisten = () => {}
 
 /** Whether the session on screen is of somebody else, or of another rank. */
-function isOther({ user, role, wall = false }: SignedIn): boolean {
+function isOther({ user, role, wall = false }: SignInResponse): boolean {
   const now = useSession.getState()
   return now.user !== user || now.role !== role || now.wall !== wall
 }
 
-function begin(signedIn: SignedIn): void {
+function begin(signedIn: SignInResponse): void {
   const { user, role, emergency, wall = false } = signedIn
   open?.abort()
   open = new AbortController()
@@ -90,13 +90,13 @@ function end(expired: boolean): void {
   })
 }
 
-async function taken(signingIn: SignedIn | Promise<SignedIn>): Promise<void> {
+async function taken(signingIn: SignInResponse | Promise<SignInResponse>): Promise<void> {
   begin(await signingIn)
   tellTabs('signed in')
 }
 
 /** The cookie may have become somebody else's in another tab: then this screen is theirs, from the start. */
-function renewed(signedIn: SignedIn): void {
+function renewed(signedIn: SignInResponse): void {
   if (open && isOther(signedIn)) {
     begin(signedIn)
   }

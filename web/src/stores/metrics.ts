@@ -1,8 +1,8 @@
 import { create } from 'zustand'
-import type { MetricsAnswer } from '../contract/rest.gen.ts'
+import type { MetricsResponse } from '../contract/rest.gen.ts'
 
 export interface History {
-  readonly metrics: MetricsAnswer | null
+  readonly metrics: MetricsResponse | null
   readonly problem: string | null
   readonly askedAt: number
 }

@@ -1,7 +1,7 @@
 import { useEffect } from 'react'
 import { approval as read } from '../../api/gate.ts'
 import type { PageProps } from '../../app/page.ts'
-import type { ApprovalView, CallAnswer } from '../../contract/rest.gen.ts'
+import type { ApprovalView, ToolCallResponse } from '../../contract/rest.gen.ts'
 import { useAnswer } from '../../hub/useAnswer.ts'
 import { useRun } from '../../hub/useRun.ts'
 import { describeRequest, sayActor } from '../../lib/actor.ts'
@@ -119,7 +119,7 @@ function Run({ auditId }: { auditId: string }) {
   return saying(value)
 }
 
-function saying({ outcome, why, progress, result }: CallAnswer): string {
+function saying({ outcome, why, progress, result }: ToolCallResponse): string {
   const tell = (words: string, more: string | null) => (more ? `${words}: ${more}` : `${words}.`)
   switch (outcome) {
     case 'completed':

@@ -1,6 +1,6 @@
 import { lazy, Suspense } from 'react'
 import { providers } from '../../api/chat.ts'
-import type { ChatCut, ChatDetails, ChatLine } from '../../contract/rest.gen.ts'
+import type { ChatDetails, ChatLine, ChatTruncationReason } from '../../contract/rest.gen.ts'
 import { useAnswer } from '../../hub/useAnswer.ts'
 import { took, usd } from '../../lib/format.ts'
 import { sayArgs, sayTool } from '../../lib/tool.ts'
@@ -27,7 +27,7 @@ interface Props {
   readonly onEdit: (() => void) | null
 }
 
-const Cuts: Readonly<Record<ChatCut, string>> = {
+const Cuts: Readonly<Record<ChatTruncationReason, string>> = {
   length: 'The model’s answer was cut at its length limit.',
   withheld: 'The provider withheld the rest of this answer.',
   serverStopped: 'The server stopped before this answer was whole.',

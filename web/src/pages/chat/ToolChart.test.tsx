@@ -2,7 +2,7 @@ import { cleanup, render, screen } from '@testing-library/react'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { answer } from '../../../tests/support/answers.ts'
 import { guest, view } from '../../../tests/support/rows.ts'
-import type { ChatToolLine, MetricsAnswer } from '../../contract/rest.gen.ts'
+import type { ChatToolLine, MetricsResponse } from '../../contract/rest.gen.ts'
 import { useClusters } from '../../stores/clusters.ts'
 import { fromView } from '../../stores/merge.ts'
 import { useMetrics } from '../../stores/metrics.ts'
@@ -27,7 +27,7 @@ const call = (args: object, change: Partial<ChatToolLine> = {}): ChatToolLine =>
   ...change,
 })
 
-const record = (cluster: string, target: string, range: string, series: MetricsAnswer['series']) =>
+const record = (cluster: string, target: string, range: string, series: MetricsResponse['series']) =>
   answer({
     [`GET /api/clusters/${cluster}/metrics/${target}?range=${range}`]: {
       status: 200,

@@ -1,5 +1,5 @@
 import { guestBackups } from '../../api/proxmox.ts'
-import type { UnreadStorage } from '../../contract/rest.gen.ts'
+import type { UnreadableStorage } from '../../contract/rest.gen.ts'
 import { useAnswer } from '../../hub/useAnswer.ts'
 import { bytes, clock, day } from '../../lib/format.ts'
 import { Offers } from '../../parts/acts/Offers.tsx'
@@ -11,7 +11,7 @@ import { Told } from '../../ui/Told.tsx'
 import type { TabProps } from './Guest.tsx'
 
 /** What could not be read may hold the newest backup, so it is told before the rest. */
-function Unread({ unread }: { unread: readonly UnreadStorage[] }) {
+function Unread({ unread }: { unread: readonly UnreadableStorage[] }) {
   if (unread.length === 0) {
     return null
   }

@@ -1,4 +1,4 @@
-import type { HomeView, ThingView } from '../../contract/rest.gen.ts'
+import type { HomeEntityView, HomeView } from '../../contract/rest.gen.ts'
 import { useHouse } from '../../hub/house.ts'
 import { moment } from '../../lib/format.ts'
 import { path } from '../../lib/match.ts'
@@ -37,7 +37,7 @@ export default function HomePage() {
   )
 }
 
-type Thing = Pick<ThingView, 'id' | 'name' | 'state' | 'unit'>
+type Thing = Pick<HomeEntityView, 'id' | 'name' | 'state' | 'unit'>
 
 const SWITCHED = /^(light|switch|fan)\./
 const isScene = ({ id }: Thing) => id.startsWith('scene.')

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { decideFinding, findings, makeRound } from '../../api/monitoring.ts'
-import type { Finding, RoundReport } from '../../contract/rest.gen.ts'
+import type { Finding, HealthScanReport } from '../../contract/rest.gen.ts'
 import { useAnswer } from '../../hub/useAnswer.ts'
 import { useOrder } from '../../hub/useOrder.ts'
 import { moment, usd } from '../../lib/format.ts'
@@ -62,7 +62,7 @@ export function Findings({ cluster }: { readonly cluster: string }) {
   )
 }
 
-const Report = ({ report: { at, words, model, costMicros } }: { readonly report: RoundReport }) => (
+const Report = ({ report: { at, words, model, costMicros } }: { readonly report: HealthScanReport }) => (
   <>
     <p>{words}</p>
     <p className="dim">

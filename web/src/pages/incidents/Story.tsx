@@ -1,5 +1,5 @@
 import { incident as read } from '../../api/monitoring.ts'
-import type { Incident, IncidentStory } from '../../contract/rest.gen.ts'
+import type { Incident, IncidentDetails } from '../../contract/rest.gen.ts'
 import { reviewFix } from '../../hub/incidents.ts'
 import { useAnswer } from '../../hub/useAnswer.ts'
 import { useOrder } from '../../hub/useOrder.ts'
@@ -42,7 +42,7 @@ export function Watch({ cluster, id }: { readonly cluster: string; readonly id: 
 
 interface Props {
   readonly cluster: string
-  readonly story: IncidentStory
+  readonly story: IncidentDetails
   readonly onDone: () => void
 }
 

@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { clusterAt } from '../../api/monitoring.ts'
 import type { PageProps } from '../../app/page.ts'
-import type { ClusterThen, GuestThen } from '../../contract/rest.gen.ts'
+import type { HistoricalClusterState, HistoricalGuestState } from '../../contract/rest.gen.ts'
 import { useAnswer } from '../../hub/useAnswer.ts'
 import { count, duration, moment } from '../../lib/format.ts'
 import { path } from '../../lib/match.ts'
@@ -74,7 +74,7 @@ export default function PastPage({ cluster, params }: PageProps) {
   )
 }
 
-function Then({ cluster, then }: { readonly cluster: string; readonly then: ClusterThen }) {
+function Then({ cluster, then }: { readonly cluster: string; readonly then: HistoricalClusterState }) {
   const { nodes, guests, guestsByStatus, quorate, blindSince, gaps, guestsNotShown } = then
   const names = [...new Set([...Object.keys(nodes), ...guests.map(({ node }) => node ?? '')])].sort((a, b) =>
     a.localeCompare(b, 'en', { numeric: true }),
@@ -114,7 +114,7 @@ function Then({ cluster, then }: { readonly cluster: string; readonly then: Clus
   )
 }
 
-const Guest = ({ cluster, guest }: { readonly cluster: string; readonly guest: GuestThen }) => (
+const Guest = ({ cluster, guest }: { readonly cluster: string; readonly guest: HistoricalGuestState }) => (
   <li>
     <a href={path('c', cluster, 'guest', guest.vmid)}>
       <Mark {...look(guest.status)} label={guest.status} />

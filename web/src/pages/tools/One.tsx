@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { execute, plan } from '../../api/gate.ts'
-import type { CallAnswer, ToolView } from '../../contract/rest.gen.ts'
+import type { ToolCallResponse, ToolView } from '../../contract/rest.gen.ts'
 import { act } from '../../hub/act.ts'
 import { useOrder } from '../../hub/useOrder.ts'
 import { duration } from '../../lib/format.ts'
@@ -68,11 +68,11 @@ const given = (schema: Schema): Draft =>
 function Try({ tool }: { tool: ToolView }) {
   const schema = asSchema(tool.schema)
   const [draft, setDraft] = useState<Draft>(() => given(schema))
-  const [answer, setAnswer] = useState<CallAnswer | null>(null)
+  const [answer, setAnswer] = useState<ToolCallResponse | null>(null)
   const { busy, refusal, run } = useOrder()
   const reads = tool.tier === 'green'
   const args = () => argumentsOf(schema, draft)
-  const call = (ask: () => Promise<CallAnswer>) => {
+  const call = (ask: () => Promise<ToolCallResponse>) => {
     setAnswer(null)
     void run(async () => setAnswer(await ask()))
   }

@@ -1,18 +1,18 @@
-import type { TestAnswer } from '../../contract/rest.gen.ts'
+import type { ConnectionTestResponse } from '../../contract/rest.gen.ts'
 import { count } from '../../lib/format.ts'
 import { Cure } from '../../ui/Cure.tsx'
 import { Facts } from '../../ui/Facts.tsx'
 import { Mark } from '../../ui/Mark.tsx'
 import { isLacking } from './draft.ts'
 
-const unseen = (test: TestAnswer): string[] =>
+const unseen = (test: ConnectionTestResponse): string[] =>
   [
     test.canSeeNodes ? '' : 'nodes',
     test.canSeeGuests ? '' : 'guests',
     test.canSeeStorage ? '' : 'storage',
   ].filter(Boolean)
 
-const quorum = ({ quorate, nodes }: TestAnswer) => {
+const quorum = ({ quorate, nodes }: ConnectionTestResponse) => {
   if (quorate === null) {
     return nodes.length > 1 ? 'not told' : 'a single node, or not told'
   }
@@ -25,11 +25,11 @@ const accessLevels: Readonly<Record<string, string>> = {
   partial: 'Monitor, with some write privileges',
 }
 
-const describeAccess = (test: TestAnswer) =>
+const describeAccess = (test: ConnectionTestResponse) =>
   isLacking(test) ? 'Incomplete' : (accessLevels[test.access.level] ?? test.access.level)
 
 /** What a token was found to be able to see, and how to let it see the rest. */
-export function Findings({ test }: { test: TestAnswer }) {
+export function Findings({ test }: { test: ConnectionTestResponse }) {
   const dark = unseen(test)
   return (
     <div className="tested">

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { TestAnswer } from '../../contract/rest.gen.ts'
+import type { ConnectionTestResponse } from '../../contract/rest.gen.ts'
 import { accessOf, blank, keyOf, readToken, tested, tokenIsWhole } from './draft.ts'
 
 const token = 'jarvis@pve!screen=0a1b2c3d-1111-2222-3333-0123456789ab'
@@ -50,7 +50,7 @@ it('a key is one that the server takes, however long the name is', () => {
 })
 
 it('a proposed name and key follow the test, typed ones stay', () => {
-  const found = (name: string) => ({ name }) as TestAnswer
+  const found = (name: string) => ({ name }) as ConnectionTestResponse
   const first = { ...blank, ...tested(blank, found('Home Lab')) }
   expect(first).toMatchObject({ name: 'Home Lab', key: 'home-lab' })
   expect({ ...first, ...tested(first, found('Attic')) }).toMatchObject({ name: 'Attic', key: 'attic' })

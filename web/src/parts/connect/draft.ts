@@ -1,9 +1,9 @@
-import type { ProbeAnswer, TestAnswer } from '../../contract/rest.gen.ts'
+import type { ConnectionTestResponse, ProbeResponse } from '../../contract/rest.gen.ts'
 
 /** What has been typed and learned so far; it outlives every refusal and every step back. */
 export interface Draft {
   readonly address: string
-  readonly probe: ProbeAnswer | null
+  readonly probe: ProbeResponse | null
   /** The person has compared the fingerprint with the node's own words. */
   readonly compared: boolean
   /** The access level to create a token for: `monitor` or `manage`. */
@@ -13,7 +13,7 @@ export interface Draft {
   /** IDs of the chosen optional extras. */
   readonly extras: readonly string[]
   readonly token: string
-  readonly test: TestAnswer | null
+  readonly test: ConnectionTestResponse | null
   readonly name: string
   readonly key: string
 }
@@ -41,7 +41,7 @@ export interface StageProps {
 }
 
 /** What a test found; a name that was only proposed follows it, one that was typed stays. */
-export function tested(draft: Draft, test: TestAnswer): Partial<Draft> {
+export function tested(draft: Draft, test: ConnectionTestResponse): Partial<Draft> {
   if (draft.name !== '' && draft.name !== draft.test?.name) {
     return { test }
   }
@@ -49,7 +49,7 @@ export function tested(draft: Draft, test: TestAnswer): Partial<Draft> {
 }
 
 /** Seeing some of a kind is not seeing all of it: what is missing is told by name. */
-export const isLacking = (test: TestAnswer): boolean =>
+export const isLacking = (test: ConnectionTestResponse): boolean =>
   test.missing.length > 0 || !test.canSeeNodes || !test.canSeeGuests || !test.canSeeStorage
 
 /** No token is sent to a certificate that nobody vouches for, neither the public nor the person. */

@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import type { MetricsAnswer } from '../../contract/rest.gen.ts'
+import type { MetricsResponse } from '../../contract/rest.gen.ts'
 import { loadMetrics } from '../../hub/metrics.ts'
 import { useMetricHistory } from '../../hub/useMetricHistory.ts'
 import { useClusters } from '../../stores/clusters.ts'
@@ -66,7 +66,7 @@ const Waiting = ({ what, charts }: { what: string; charts: readonly Chart[] }) =
 
 const none: readonly null[] = []
 
-export function Charts({ metrics, charts }: { metrics: MetricsAnswer; charts: readonly Chart[] }) {
+export function Charts({ metrics, charts }: { metrics: MetricsResponse; charts: readonly Chart[] }) {
   const look = useLook()
   // By the cluster's clock, which is the record's too, and not by the browser's.
   const observed = useClusters(({ all }) => all[metrics.cluster]?.header.observedAt ?? null)

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { entities, setHome } from '../../../../api/home.ts'
-import type { HomeSettings, ThingView } from '../../../../contract/rest.gen.ts'
+import type { HomeEntityView, HomeSettings } from '../../../../contract/rest.gen.ts'
 import { useAnswer } from '../../../../hub/useAnswer.ts'
 import { useOrder } from '../../../../hub/useOrder.ts'
 import { count } from '../../../../lib/format.ts'
@@ -76,7 +76,7 @@ export function Exposed({ settings, onChange }: Props) {
 interface ChoiceProps {
   readonly taken: readonly string[]
   readonly busy: boolean
-  readonly onChoose: (thing: ThingView) => void
+  readonly onChoose: (thing: HomeEntityView) => void
 }
 
 function Choice({ taken, busy, onChoose }: ChoiceProps) {

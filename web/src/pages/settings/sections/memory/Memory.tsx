@@ -1,6 +1,6 @@
 import { useDeferredValue, useState } from 'react'
 import { exported, forgetAll, memories, restore } from '../../../../api/memory.ts'
-import type { MemoryPage, Remembered } from '../../../../contract/rest.gen.ts'
+import type { MemoryEntry, MemoryPage } from '../../../../contract/rest.gen.ts'
 import { useAnswer } from '../../../../hub/useAnswer.ts'
 import { useOrder } from '../../../../hub/useOrder.ts'
 import { saveAs } from '../../../../lib/save.ts'
@@ -19,7 +19,7 @@ const total = ({ counts }: MemoryPage) => tiers.reduce((sum, tier) => sum + (cou
 export default function Memory() {
   const [words, setWords] = useState('')
   const [kind, setKind] = useState('')
-  const [gone, setGone] = useState<Remembered | null>(null)
+  const [gone, setGone] = useState<MemoryEntry | null>(null)
   const search = useDeferredValue(words.trim())
   const tier = tiers.find((each) => each === kind) ?? null
   const asked = useAnswer(`memory ${kind} ${search}`, () => memories(tier, search))

@@ -1,13 +1,13 @@
 import { useState } from 'react'
 import { accept, edit, forget } from '../../../../api/memory.ts'
-import type { Remembered } from '../../../../contract/rest.gen.ts'
+import type { MemoryEntry } from '../../../../contract/rest.gen.ts'
 import { useOrder } from '../../../../hub/useOrder.ts'
 import { day, percent } from '../../../../lib/format.ts'
 import { Mark } from '../../../../ui/Mark.tsx'
 import { Refused } from '../../../../ui/Refused.tsx'
 import { kinds } from './kinds.ts'
 
-const aboutOf = ({ source, confidence, at, expiresAt }: Remembered) =>
+const aboutOf = ({ source, confidence, at, expiresAt }: MemoryEntry) =>
   [
     source,
     confidence < 1 ? `${percent(confidence)} sure` : '',
@@ -18,9 +18,9 @@ const aboutOf = ({ source, confidence, at, expiresAt }: Remembered) =>
     .join(' · ')
 
 interface Props {
-  readonly of: Remembered
+  readonly of: MemoryEntry
   readonly onChanged: () => void
-  readonly onForgotten: (memory: Remembered) => void
+  readonly onForgotten: (memory: MemoryEntry) => void
 }
 
 /** A memory with where it comes from, and what can be done with it. */

@@ -1,6 +1,6 @@
 import { type ComponentProps, useState } from 'react'
 import { replay } from '../../../../api/monitoring.ts'
-import type { Limit, MeasureSettings, Replayed } from '../../../../contract/rest.gen.ts'
+import type { AlertThreshold, MeasureSettings, ThresholdReplayResult } from '../../../../contract/rest.gen.ts'
 import { useOrder } from '../../../../hub/useOrder.ts'
 import { count, moment } from '../../../../lib/format.ts'
 import { useClusters } from '../../../../stores/clusters.ts'
@@ -17,7 +17,7 @@ interface Props {
   readonly refusal: ComponentProps<typeof Refused>['refusal']
   readonly onClose: () => void
   /** For `CLUSTER TARGET`, or for all where that is null. */
-  readonly onSave: (target: string | null, limit: Limit) => unknown
+  readonly onSave: (target: string | null, limit: AlertThreshold) => unknown
 }
 
 const text = (value: number | null) => (value === null ? '' : String(value))
@@ -32,7 +32,7 @@ export function Change({ measure, busy, refusal, onClose, onSave }: Props) {
   const [critical, setCritical] = useState(text(now.critical))
   const [minutes, setMinutes] = useState(text(now.forMinutes))
   const read = [warning, critical, minutes].map(numberOf)
-  const limit: Limit = {
+  const limit: AlertThreshold = {
     warning: read[0] ?? null,
     critical: read[1] ?? null,
     warningEnds: endOf(read[0] ?? null, now.warning, now.warningEnds),
@@ -104,7 +104,7 @@ interface PastProps {
   readonly cluster: string
   readonly target: string
   readonly measure: string
-  readonly limit: Limit
+  readonly limit: AlertThreshold
 }
 
 const SHOWN = 5
@@ -112,7 +112,7 @@ const SHOWN = 5
 /** How often it would have told in the last month. */
 function Past({ cluster, target, measure, limit }: PastProps) {
   const { busy, refusal, run } = useOrder()
-  const [found, setFound] = useState<Replayed | null>(null)
+  const [found, setFound] = useState<ThresholdReplayResult | null>(null)
   const look = () =>
     run(async () => {
       setFound(await replay(cluster, target, measure, limit))

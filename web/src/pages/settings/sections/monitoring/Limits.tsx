@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { limits, setLimits } from '../../../../api/monitoring.ts'
-import type { Limit, MeasureSettings, SettingsPage } from '../../../../contract/rest.gen.ts'
+import type { AlertThreshold, MeasureSettings, SettingsPage } from '../../../../contract/rest.gen.ts'
 import { useAnswer } from '../../../../hub/useAnswer.ts'
 import { useOrder } from '../../../../hub/useOrder.ts'
 import { capital } from '../../../../lib/format.ts'
@@ -34,7 +34,7 @@ function All({ page: { measures, settings }, onChanged }: { page: SettingsPage; 
     clear()
     setChosen(null)
   }
-  const save = (name: string, target: string | null, limit: Limit | null) =>
+  const save = (name: string, target: string | null, limit: AlertThreshold | null) =>
     run(async () => {
       const of = target === null ? settings.limits : (settings.targets[target] ?? {})
       const { [name]: _, ...others } = of

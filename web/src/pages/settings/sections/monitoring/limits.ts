@@ -1,9 +1,12 @@
-import type { Limit, MeasureSettings } from '../../../../contract/rest.gen.ts'
+import type { AlertThreshold, MeasureSettings } from '../../../../contract/rest.gen.ts'
 
 const at = (value: number | null, unit: string) => (value === null ? 'never' : `${value} ${unit}`)
 
 /** A limit as people say it. */
-export function words(limit: Limit, { unit, usual }: Pick<MeasureSettings, 'unit' | 'usual'>): string {
+export function words(
+  limit: AlertThreshold,
+  { unit, usual }: Pick<MeasureSettings, 'unit' | 'usual'>,
+): string {
   const lasts = limit.forMinutes ?? usual.forMinutes
   const held = lasts ? ` for ${lasts} min` : ''
   return `warns at ${at(limit.warning ?? usual.warning, unit)}, critical at ${at(limit.critical ?? usual.critical, unit)}${held}`

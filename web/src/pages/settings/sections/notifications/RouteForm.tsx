@@ -1,5 +1,5 @@
 import { type ComponentProps, useState } from 'react'
-import type { NotificationsView, Route } from '../../../../contract/rest.gen.ts'
+import type { NotificationRoute, NotificationsView } from '../../../../contract/rest.gen.ts'
 import { Field } from '../../../../ui/Field.tsx'
 import { Form } from '../../../../ui/Form.tsx'
 import { Select } from '../../../../ui/Select.tsx'
@@ -7,10 +7,10 @@ import { timeOf } from './time.ts'
 
 interface Props {
   readonly view: NotificationsView
-  readonly before: Route
+  readonly before: NotificationRoute
   readonly busy: boolean
   readonly refusal: ComponentProps<typeof Form>['refusal']
-  readonly onSave: (route: Route) => void
+  readonly onSave: (route: NotificationRoute) => void
   readonly onCancel: () => void
 }
 
@@ -20,7 +20,7 @@ export function RouteForm({ view, before, busy, refusal, onSave, onCancel }: Pro
   const [route, setRoute] = useState(before)
   const [clusters, setClusters] = useState(before.clusters.join(', '))
   const [tags, setTags] = useState(before.tags.join(', '))
-  const set = (change: Partial<Route>) => setRoute((now) => ({ ...now, ...change }))
+  const set = (change: Partial<NotificationRoute>) => setRoute((now) => ({ ...now, ...change }))
   const ticks = [
     ['approvals', 'What waits for a person'],
     ['digest', 'The daily digest'],

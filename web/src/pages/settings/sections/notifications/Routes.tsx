@@ -1,5 +1,5 @@
 import { setNotifications } from '../../../../api/notifications.ts'
-import type { NotificationsView, Route } from '../../../../contract/rest.gen.ts'
+import type { NotificationRoute, NotificationsView } from '../../../../contract/rest.gen.ts'
 import { useOrder } from '../../../../hub/useOrder.ts'
 import { useDraft } from '../../../../stores/drafts.ts'
 import { Ask } from '../../../../ui/Ask.tsx'
@@ -11,7 +11,7 @@ interface Props {
   readonly onChange: () => void
 }
 
-const blank: Route = {
+const blank: NotificationRoute = {
   name: '',
   atLeast: 'warning',
   approvals: true,
@@ -27,7 +27,7 @@ const blank: Route = {
 }
 
 /** What a route does, in one line. */
-function wordsOf(route: Route, { channels }: NotificationsView): string {
+function wordsOf(route: NotificationRoute, { channels }: NotificationsView): string {
   const names = route.channels.flatMap((id) => channels.find((each) => each.id === id)?.name ?? [])
   const what = [
     route.atLeast === 'critical' ? 'critical problems' : 'problems',
@@ -49,7 +49,7 @@ export function Routes({ view, onChange }: Props) {
   const [asking, setAsking] = useDraft<number | null>('route', null)
   const { busy, refusal, run } = useOrder()
   const { routes } = view.settings
-  const save = (next: readonly Route[]) =>
+  const save = (next: readonly NotificationRoute[]) =>
     run(async () => void (await setNotifications({ ...view.settings, routes: next }))).then((ok) => {
       if (!ok) {
         return
