@@ -217,7 +217,7 @@ public sealed class HttpResponseTests
         var signedIn = document
             .GetProperty("components")
             .GetProperty("schemas")
-            .GetProperty("SignedIn")
+            .GetProperty("SignInResponse")
             .GetProperty("properties");
         Assert.Equal("integer", signedIn.GetProperty("expiresIn").GetProperty("type").GetString());
         Assert.Equal(

@@ -103,7 +103,7 @@ public sealed class JsonContractFormatterResolverTests
         }
 
         Jarvis.Architecture.Golden.Matches(
-            "../../../web/tests/contract/calls.golden.json",
+            "../../../../web/tests/contract/calls.golden.json",
             calls.ToJsonString(new() { WriteIndented = true }) + "\n"
         );
     }
