@@ -39,6 +39,12 @@ internal static class MonitoringSetup
             .AddSingleton<FirstCheckTracker>()
             .AddSingleton<IHealthSource, HealthSource>()
             .AddSingleton<IGaugeSource, ResourceGaugeSource>()
+            .AddSingleton<MonitorStateRegistry>()
+            .AddSingleton<EvaluationContextFactory>()
+            .AddSingleton<MonitorErrorHandler>()
+            .AddSingleton<StatusEvaluator>()
+            .AddSingleton<CheckRunner>()
+            .AddSingleton<MonitorCleanup>()
             .AddSingleton<ClusterMonitor>()
             .AddHostedService(s => s.GetRequiredService<ClusterMonitor>());
         builder

@@ -17,11 +17,11 @@ public sealed class CheckBurstTests
     public async Task Existing_problems_are_alerted_by_the_first_checks_after_a_start()
     {
         await using var rig = await ClusterRig.StartAsync(1);
-        var monitor = rig.Server.Services.GetRequiredService<ClusterMonitor>();
+        var states = rig.Server.Services.GetRequiredService<MonitorStateRegistry>();
         var alerts = rig.Server.Services.GetRequiredService<AlertStore>();
         await rig.Simulators[0].AddFaultAsync("service-fail", "pve3", null, Cancellation);
         await rig.Simulators[0].AddFaultAsync("cert-expiring", "pve3", null, Cancellation);
-        await WaitAsync(() => monitor.GetLastEvaluatedAt(rig.Clusters.Only!) is not null);
+        await WaitAsync(() => states.GetLastEvaluatedAt(rig.Clusters.Only!) is not null);
 
         rig.Server.Time.Advance(TimeSpan.FromSeconds(15));
         await WaitAsync(() => alerts.Active.Any(alert => alert.Kind == AlertKinds.Certificate));

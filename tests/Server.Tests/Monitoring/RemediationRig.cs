@@ -374,7 +374,7 @@ internal sealed class RemediationRig : IAsyncDisposable
 
     private bool HasEvaluatedAll() =>
         Cluster.Clusters.All.All(c =>
-            Cluster.Server.Services.GetRequiredService<ClusterMonitor>().GetLastEvaluatedAt(c) is not null
+            Cluster.Server.Services.GetRequiredService<MonitorStateRegistry>().GetLastEvaluatedAt(c) is not null
         );
 
     private async Task TickAsync(double step)

@@ -11,7 +11,7 @@ internal sealed partial class ResourceGaugeSource(
     LiveClusters clusters,
     AlertStore alerts,
     FirstCheckTracker checkTracker,
-    ClusterMonitor monitor,
+    MonitorStateRegistry monitorStates,
     IOptions<MetricsOptions> options,
     TimeProvider time,
     ILogger<ResourceGaugeSource> logger
@@ -46,7 +46,7 @@ internal sealed partial class ResourceGaugeSource(
             cluster.Current.View,
             [.. alerts.Active.Where(alert => alert.Cluster == cluster.Key)],
             alertsAreComplete,
-            monitor.GetBackups(cluster)
+            monitorStates.GetBackups(cluster)
         );
     }
 

@@ -108,7 +108,7 @@ internal static partial class MonitorApi
 
     private static async Task<MonitorStatus> GetStatusAsync(
         LiveClusters clusters,
-        ClusterMonitor monitor,
+        MonitorStateRegistry monitorStates,
         RemediationRuleStore rules,
         WriteAccess rights,
         AlertStore alerts,
@@ -132,7 +132,7 @@ internal static partial class MonitorApi
                     await rights.HasPowerPrivilegeAsync(cluster, cancellationToken),
                     alerts.Active.Count(a => a.Cluster == cluster.Key),
                     incidents.Open.Count(i => i.Cluster == cluster.Key),
-                    monitor.GetLastEvaluatedAt(cluster)
+                    monitorStates.GetLastEvaluatedAt(cluster)
                 )
             );
         }

@@ -20,7 +20,7 @@ internal sealed class RemediationEngine(
     RunbookToolInvoker invoker,
     EvidenceCollector evidenceCollector,
     RootCauseWorker rootCauseWorker,
-    ClusterMonitor monitor,
+    MonitorStateRegistry monitorStates,
     ProposalPreviewCache previews,
     TimeProvider time
 )
@@ -51,7 +51,7 @@ internal sealed class RemediationEngine(
         // Right after startup the cluster state is unknown, so no decision can be based on it.
         if (
             incident.State is IncidentState.Escalated
-            || !monitor.IsSettled(incident.Cluster)
+            || !monitorStates.IsSettled(incident.Cluster)
             || runbookResolver.CreateContext(incident, alert.Why)
                 is not { Snapshot.View.Header.ObservedAt: not null } context
         )
@@ -366,7 +366,7 @@ internal sealed class RemediationEngine(
         // The server stopped, or the store failed, before the call's audit ID was saved. Wait until the cluster has
         // been read again.
         if (
-            !monitor.IsSettled(incident.Cluster)
+            !monitorStates.IsSettled(incident.Cluster)
             || runbookResolver.CreateContext(incident, []) is { Snapshot.View.Header.ObservedAt: null }
         )
         {

@@ -288,8 +288,8 @@ public sealed class ClusterMonitorTests
     private static async Task<ClusterRig> StartMonitoredAsync(params int[] seeds)
     {
         var rig = await ClusterRig.StartAsync(seeds);
-        var monitor = rig.Server.Services.GetRequiredService<ClusterMonitor>();
-        await WaitUntilAsync(rig, () => rig.Clusters.All.All(c => monitor.GetLastEvaluatedAt(c) is not null));
+        var states = rig.Server.Services.GetRequiredService<MonitorStateRegistry>();
+        await WaitUntilAsync(rig, () => rig.Clusters.All.All(c => states.GetLastEvaluatedAt(c) is not null));
         return rig;
     }
 

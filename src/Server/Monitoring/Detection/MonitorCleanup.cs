@@ -1,0 +1,37 @@
+using Jarvis.Server.Clusters.History;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Incidents;
+using Microsoft.Extensions.Options;
+
+namespace Jarvis.Server.Monitoring.Detection;
+
+/// <summary>Clears the alerts of clusters that were removed while the server was down, and applies retention.</summary>
+internal sealed class MonitorCleanup(
+    LiveClusters clusters,
+    AlertStore alerts,
+    IncidentStore incidents,
+    ClusterStateHistory stateHistory,
+    IOptions<MonitoringOptions> options,
+    TimeProvider time
+)
+{
+    public async Task RunAsync(CancellationToken cancellationToken)
+    {
+        // An empty list may mean that the clusters have not been loaded yet.
+        if (clusters.All.Count > 0)
+        {
+            foreach (var alert in alerts.Active.Where(a => clusters.Find(a.Cluster) is null).ToList())
+            {
+                await alerts.ClearAsync(alert.Id, $"{alert.Cluster} is no longer monitored.", cancellationToken);
+            }
+        }
+
+        await alerts.Entries.ApplyRetentionAsync(time.GetUtcNow(), cancellationToken);
+        await incidents.Entries.ApplyRetentionAsync(time.GetUtcNow(), cancellationToken);
+        await stateHistory.DeleteOlderThanAsync(
+            time.GetUtcNow().AddDays(-options.Value.SnapshotDays),
+            cancellationToken
+        );
+    }
+}

@@ -1,0 +1,110 @@
+using System.Threading.Channels;
+using Jarvis.Server.Clusters.History;
+using Jarvis.Server.Clusters.Queries.Backups;
+using Jarvis.Server.Clusters.Queries.Checks;
+using Jarvis.Server.Clusters.Queries.Guests;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+using Microsoft.Extensions.Options;
+
+namespace Jarvis.Server.Monitoring.Detection;
+
+/// <summary>Holds the monitor's state for each cluster, and signals when a status evaluation is due.</summary>
+internal sealed class MonitorStateRegistry(
+    LiveClusters clusters,
+    AlertStore alerts,
+    GuestStopAnalyzer stopAnalyzer,
+    GuestFileSystems fileSystems,
+    HealthDataReader healthData,
+    MetricHistory history,
+    IOptions<MonitoringOptions> options,
+    TimeProvider time
+)
+{
+    private readonly Channel<bool> _evaluationRequests = Channel.CreateBounded<bool>(
+        new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite, SingleReader = true }
+    );
+    private readonly Dictionary<LiveCluster, (ClusterMonitorState State, IDisposable Subscription)> _monitored = [];
+    private volatile IReadOnlyList<ClusterMonitorState> _states = [];
+
+    public bool IsEmpty => _states.Count == 0;
+
+    /// <summary>The states of the clusters whose monitoring is not paused.</summary>
+    public IEnumerable<ClusterMonitorState> Active => _states.Where(state => !state.Cluster.Entry.Paused);
+
+    /// <summary>Yields an item when a cluster changes or a probe completes. Supports one reader.</summary>
+    public ChannelReader<bool> EvaluationRequests => _evaluationRequests.Reader;
+
+    public void RequestEvaluation() => _evaluationRequests.Writer.TryWrite(true);
+
+    /// <summary>
+    /// Returns when the cluster was last evaluated. Nodes and guests that were off at the first evaluation are assumed
+    /// to be off intentionally.
+    /// </summary>
+    public DateTimeOffset? GetLastEvaluatedAt(LiveCluster cluster) =>
+        _states.FirstOrDefault(e => e.Cluster == cluster)?.LastEvaluatedAt;
+
+    /// <summary>The backups that the last check listed; null before the first one.</summary>
+    public BackupInventory? GetBackups(LiveCluster cluster) =>
+        _states.FirstOrDefault(e => e.Cluster == cluster)?.Checks.LastBackups;
+
+    /// <summary>
+    /// Whether the cluster's alerts reflect its current state, not only its state when the server last stopped.
+    /// </summary>
+    public bool IsSettled(string cluster) =>
+        clusters.Find(cluster) is not { } live || _states.Any(e => e.Cluster == live && e.IsSettled);
+
+    /// <summary>Creates the state of added clusters and disposes that of removed ones. Not thread-safe.</summary>
+    public async Task SyncAsync(CancellationToken cancellationToken)
+    {
+        var current = clusters.All;
+        if (_states.Select(e => e.Cluster).SequenceEqual(current))
+        {
+            return;
+        }
+
+        foreach (var removed in _monitored.Keys.Except(current).ToList())
+        {
+            _monitored.Remove(removed, out var old);
+            old.Subscription.Dispose();
+            old.State.Dispose();
+            foreach (var alert in alerts.Active.Where(a => a.Cluster == removed.Key).ToList())
+            {
+                await alerts.ClearAsync(alert.Id, $"{removed.Entry.Name} is no longer monitored.", cancellationToken);
+            }
+        }
+
+        foreach (var cluster in current)
+        {
+            if (_monitored.ContainsKey(cluster))
+            {
+                continue;
+            }
+
+            var activeAlerts = alerts.Active.Where(a => a.Cluster == cluster.Key).ToList();
+            _monitored[cluster] = (
+                new(
+                    cluster,
+                    new(activeAlerts),
+                    new(cluster.Key, activeAlerts, vmid => fileSystems.GetUsage(cluster, vmid)),
+                    new(cluster, activeAlerts, healthData, history, fileSystems, options.Value.SmartOfHardDisks, time),
+                    stopAnalyzer,
+                    RequestEvaluation
+                ),
+                cluster.Subscribe(_ => RequestEvaluation())
+            );
+        }
+
+        _states = [.. current.Select(c => _monitored[c].State)];
+    }
+
+    /// <summary>Ends the cluster subscriptions and cancels running probes. The states stay readable.</summary>
+    public void Stop()
+    {
+        foreach (var (state, subscription) in _monitored.Values)
+        {
+            subscription.Dispose();
+            state.Dispose();
+        }
+    }
+}
