@@ -3,6 +3,7 @@ namespace Jarvis.Server.Monitoring.Alerts;
 /// <summary>The kinds of alerts. The values are stored and are part of the API.</summary>
 public static class AlertKinds
 {
+    /// <summary>A guest stopped unexpectedly. See <see cref="Detection.GuestCrashDetector"/>.</summary>
     public const string GuestCrashed = "guest-crashed";
     public const string GuestFlapping = "guest-flapping";
     public const string GuestPaused = "guest-paused";

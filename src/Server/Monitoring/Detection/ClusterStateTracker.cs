@@ -5,22 +5,6 @@ using Jarvis.Server.Monitoring.Alerts;
 
 namespace Jarvis.Server.Monitoring.Detection;
 
-/// <summary>The inputs of an evaluation other than the cluster state.</summary>
-/// <param name="Elapsed">The monotonic time.</param>
-/// <param name="Now">The wall-clock time.</param>
-/// <param name="FindMaintenance">
-/// Given a target and its node, describes the active maintenance window, or returns null if there is none.
-/// </param>
-internal sealed record EvaluationContext(
-    TimeSpan Elapsed,
-    DateTimeOffset Now,
-    Func<string, string?, string?> FindMaintenance
-)
-{
-    public static EvaluationContext WithoutMaintenance(TimeSpan at, DateTimeOffset now) =>
-        new(at, now, static (_, _) => null);
-}
-
 /// <summary>A request to ask a node why one of its guests has stopped or paused without explanation.</summary>
 internal sealed record GuestProbeRequest(GuestView Guest, bool IsHalted);
 
@@ -39,16 +23,14 @@ internal sealed record EvaluationResult(
 );
 
 /// <summary>
-/// Detects crashed guests, offline nodes and lost quorum in one cluster. It does no I/O and reads no clock, so the same
-/// inputs give the same results.
+/// Detects lost quorum in one cluster, and runs a <see cref="NodeTracker"/> for each node and a
+/// <see cref="GuestCrashDetector"/> for each guest. It does no I/O and reads no clock, so the same inputs give the same
+/// results.
 /// </summary>
 internal sealed class ClusterStateTracker(IReadOnlyList<Alert> active)
 {
-    private const int MissedPollsBeforeAlert = 3;
-    private const string StartAtBootLabel = "starts with its node";
-    private const string StateLabel = "state";
     private readonly RecentTaskTracker _tasks = new();
-    private readonly Dictionary<int, GuestTracker> _guests = [];
+    private readonly Dictionary<int, GuestCrashDetector> _guests = [];
     private readonly Dictionary<string, NodeTracker> _nodes = new(StringComparer.Ordinal);
     private readonly ILookup<string, Alert> _activeAlerts = active.ToLookup(a => a.Target);
     private DateTimeOffset? _lastObservedAt;
@@ -154,17 +136,17 @@ internal sealed class ClusterStateTracker(IReadOnlyList<Alert> active)
                 continue;
             }
 
-            if (!_guests.TryGetValue(guest.Vmid, out var tracker))
+            if (!_guests.TryGetValue(guest.Vmid, out var detector))
             {
-                _guests[guest.Vmid] = tracker = CreateGuestTracker(guest, context);
+                _guests[guest.Vmid] = detector = GuestConditions.RestoreDetector(_activeAlerts[$"guest/{guest.Vmid}"], context);
             }
 
-            if (Evaluate(guest, tracker, unreachableNodes, isNewPoll, context))
+            if (Evaluate(guest, detector, unreachableNodes, isNewPoll, context))
             {
-                probeRequests.Add(new(guest, tracker.State is TrackedGuestState.Halted));
+                probeRequests.Add(new(guest, detector.State is TrackedGuestState.Halted));
             }
 
-            AddGuestConditions(guest, tracker, unreachableNodes, context, conditions);
+            GuestConditions.Add(guest, detector, unreachableNodes, context, conditions);
         }
 
         if (_guests.Count > view.Guests.Count)
@@ -193,60 +175,9 @@ internal sealed class ClusterStateTracker(IReadOnlyList<Alert> active)
     public void CompleteProbe(int vmid, bool isIntentional) =>
         _guests.GetValueOrDefault(vmid)?.CompleteProbe(isIntentional);
 
-    private GuestTracker CreateGuestTracker(GuestView guest, EvaluationContext context)
-    {
-        var tracker = new GuestTracker();
-        var alertsByKind = _activeAlerts[$"guest/{guest.Vmid}"].DistinctBy(a => a.Kind).ToDictionary(a => a.Kind);
-        if (alertsByKind.GetValueOrDefault(AlertKinds.GuestFlapping) is { } loop)
-        {
-            tracker.Restore(
-                TrackedGuestState.Crashed,
-                GuestTracker.CrashLoopCount,
-                RestoreStopInfo(loop),
-                context.Elapsed,
-                context.Now
-            );
-        }
-        else if (alertsByKind.GetValueOrDefault(AlertKinds.GuestCrashed) is { } crash)
-        {
-            tracker.Restore(TrackedGuestState.Crashed, 1, RestoreStopInfo(crash), context.Elapsed, context.Now);
-        }
-        else if (alertsByKind.ContainsKey(AlertKinds.GuestUnreachable))
-        {
-            tracker.Restore(TrackedGuestState.Unreachable, 0, null, context.Elapsed, context.Now);
-        }
-        else if (
-            alertsByKind.Values.FirstOrDefault(a =>
-                a.Kind is AlertKinds.GuestPaused or AlertKinds.GuestDiskError or AlertKinds.GuestInternalError
-            ) is
-            { } halt
-        )
-        {
-            tracker.Restore(halt.Why.FirstOrDefault(w => w.What == StateLabel)?.Seen, context.Elapsed, context.Now);
-        }
-
-        return tracker;
-    }
-
-    /// <summary>Reads how the guest stopped from an alert's evidence. The inverse of <see cref="GetStopEvidence"/>.</summary>
-    private static GuestStopAnalysis RestoreStopInfo(Alert alert)
-    {
-        var proof = alert.Why.FirstOrDefault(w => w.What == Evidence.ProofOfCrash)?.Seen;
-        return new(
-            proof is null ? GuestStopCause.Unknown : GuestStopCause.Crashed,
-            proof,
-            alert.Why.FirstOrDefault(w => w.What == StartAtBootLabel)?.Seen switch
-            {
-                "yes" => true,
-                "no" => false,
-                _ => null,
-            }
-        );
-    }
-
     private bool Evaluate(
         GuestView guest,
-        GuestTracker tracker,
+        GuestCrashDetector detector,
         Dictionary<string, AlertCondition?> unreachableNodes,
         bool isNewPoll,
         EvaluationContext context
@@ -254,11 +185,11 @@ internal sealed class ClusterStateTracker(IReadOnlyList<Alert> active)
     {
         if (!guest.Missing)
         {
-            tracker.MissedPolls = 0;
+            detector.MissedPolls = 0;
         }
         else if (isNewPoll)
         {
-            tracker.MissedPolls++;
+            detector.MissedPolls++;
         }
 
         var observed =
@@ -272,147 +203,42 @@ internal sealed class ClusterStateTracker(IReadOnlyList<Alert> active)
                     _ => ObservedGuestState.Stopped,
                 };
         var needsProbe = false;
-        if (observed is not ObservedGuestState.Running || tracker.State is not TrackedGuestState.Running)
+        if (observed is not ObservedGuestState.Running || detector.State is not TrackedGuestState.Running)
         {
-            var explanation =
-                observed is ObservedGuestState.Running or ObservedGuestState.Unknown
-                || tracker.State is TrackedGuestState.Off or TrackedGuestState.New && !HaltReasons.IsFault(guest.Halt)
-                    ? (DowntimeReason.None, null)
-                : context.FindMaintenance($"guest/{guest.Vmid}", guest.Node) is { } window
-                    ? (DowntimeReason.Requested, window)
-                // No task explains a fault.
-                : HaltReasons.IsFault(guest.Halt) ? (DowntimeReason.None, null)
-                : _tasks.ExplainStop(guest, tracker.Lock, context.Elapsed);
-            needsProbe = tracker.Update(guest, observed, explanation, context.Elapsed, context.Now);
+            var explanation = ExplainDowntime(guest, detector, observed, context);
+            needsProbe = detector.Update(guest, observed, explanation, context.Elapsed, context.Now);
         }
 
         if (guest.Lock is not null || observed is ObservedGuestState.Running)
         {
-            tracker.Lock = guest.Lock;
+            detector.Lock = guest.Lock;
         }
 
         return needsProbe;
     }
 
-    private static void AddGuestConditions(
+    private DowntimeExplanation ExplainDowntime(
         GuestView guest,
-        GuestTracker tracker,
-        Dictionary<string, AlertCondition?> unreachableNodes,
-        EvaluationContext context,
-        List<AlertCondition> conditions
+        GuestCrashDetector detector,
+        ObservedGuestState observed,
+        EvaluationContext context
     )
     {
-        if (tracker is { State: TrackedGuestState.Running or TrackedGuestState.Off, MissedPolls: 0, Crashes.Count: 0 })
+        var isFault = HaltReasons.IsFault(guest.Halt);
+        var wasAlreadyOff = detector.State is TrackedGuestState.Off or TrackedGuestState.New;
+        if (observed is ObservedGuestState.Running or ObservedGuestState.Unknown || (wasAlreadyOff && !isFault))
         {
-            return;
+            return DowntimeExplanation.None;
         }
 
-        var name = string.Create(CultureInfo.InvariantCulture, $"{guest.Name} ({guest.Vmid})");
-        if (tracker.MissedPolls >= MissedPollsBeforeAlert)
+        if (context.FindMaintenance($"guest/{guest.Vmid}", guest.Node) is { } window)
         {
-            conditions.Add(
-                CreateCondition(
-                    AlertKinds.GuestMissing,
-                    AlertSeverity.Warning,
-                    $"{name} is no longer listed, although no task destroyed it.",
-                    [new("missing from", $"{tracker.MissedPolls} polls", $"{MissedPollsBeforeAlert}", context.Now)]
-                )
-            );
-        }
-        else if (
-            tracker.State is TrackedGuestState.Unreachable
-            && unreachableNodes.GetValueOrDefault(guest.Node) is { } node
-        )
-        {
-            conditions.Add(
-                CreateCondition(
-                    AlertKinds.GuestUnreachable,
-                    AlertSeverity.Warning,
-                    $"{name} was running on {guest.Node}, which is unreachable.",
-                    [new("last seen running", guest.Node, At: tracker.ChangedAtUtc)]
-                ) with
-                {
-                    Parent = node.Key,
-                }
-            );
-        }
-        else if (tracker.IsInCrashLoop(context.Elapsed))
-        {
-            conditions.Add(
-                CreateCondition(
-                    AlertKinds.GuestFlapping,
-                    AlertSeverity.Critical,
-                    $"{name} keeps crashing.",
-                    [
-                        new(
-                            "crashes",
-                            $"{tracker.Crashes.Count} within {GuestTracker.CrashLoopWindow.TotalMinutes:0} minutes",
-                            $"{GuestTracker.CrashLoopCount}",
-                            context.Now
-                        ),
-                        .. GetStopEvidence(tracker),
-                    ]
-                )
-            );
-        }
-        else if (tracker.State is TrackedGuestState.Crashed)
-        {
-            var isConfirmed =
-                tracker.StopInfo is { Cause: GuestStopCause.Crashed } or { StartsOnBoot: true }
-                || tracker is { InterruptedBy: not null, IsAfterNodeBoot: false };
-            conditions.Add(
-                CreateCondition(
-                    AlertKinds.GuestCrashed,
-                    isConfirmed ? AlertSeverity.Critical : AlertSeverity.Warning,
-                    tracker.InterruptedBy is { } interruption
-                        ? $"{name} did not restart after {interruption}."
-                        : $"{name} stopped unexpectedly.",
-                    GetStopEvidence(tracker)
-                )
-            );
-        }
-        else if (tracker.State is TrackedGuestState.Halted && !tracker.IsProbePending(context.Elapsed))
-        {
-            var isFault = HaltReasons.IsFault(tracker.Halt);
-            conditions.Add(
-                CreateCondition(
-                    tracker.Halt is "io-error" ? AlertKinds.GuestDiskError
-                        : isFault ? AlertKinds.GuestInternalError
-                        : AlertKinds.GuestPaused,
-                    isFault ? AlertSeverity.Critical : AlertSeverity.Warning,
-                    $"{name} is {HaltReasons.Describe(tracker.Halt)}{(isFault ? "" : ", and no task requested it")}.",
-                    [new(StateLabel, tracker.Halt ?? HaltReasons.Paused, "running", tracker.ChangedAtUtc)]
-                )
-            );
+            return new(DowntimeReason.Requested, window);
         }
 
-        AlertCondition CreateCondition(
-            string kind,
-            AlertSeverity severity,
-            string summary,
-            IReadOnlyList<Evidence> evidence
-        ) => new(kind, $"guest/{guest.Vmid}", guest.Node, name, severity, summary, evidence);
+        // No task explains a fault.
+        return isFault ? DowntimeExplanation.None : _tasks.ExplainStop(guest, detector.Lock, context.Elapsed);
     }
-
-    private static IReadOnlyList<Evidence> GetStopEvidence(GuestTracker tracker) =>
-        [
-            new(StateLabel, "stopped", "running", tracker.ChangedAtUtc),
-            tracker.StopInfo switch
-            {
-                { Cause: GuestStopCause.Crashed, Evidence: { } proof } => new(Evidence.ProofOfCrash, proof),
-                { Cause: GuestStopCause.ShutDownFromInside, Evidence: { } line } => new("node journal", line),
-                _ => new("node journal", "no entry, or not readable; the guest may have been shut down from inside"),
-            },
-            new(
-                StartAtBootLabel,
-                tracker.StopInfo?.StartsOnBoot switch
-                {
-                    true => "yes",
-                    false => "no",
-                    _ => "could not be read",
-                }
-            ),
-        ];
 
     private static AlertCondition CreateUnreachableCondition(ClusterView view, DateTimeOffset since) =>
         new(

@@ -60,6 +60,15 @@ internal enum DowntimeReason
     Crashed,
 }
 
+/// <summary>The task or maintenance window that explains why a guest is not running.</summary>
+/// <param name="Reason">The kind of downtime.</param>
+/// <param name="Description">The task or window, formatted for display.</param>
+/// <param name="IsNodeBoot">Whether the task is the one with which a booting node starts its guests.</param>
+internal readonly record struct DowntimeExplanation(DowntimeReason Reason, string? Description, bool IsNodeBoot = false)
+{
+    public static DowntimeExplanation None => new(DowntimeReason.None, null);
+}
+
 /// <summary>All transitions of the guest state machine. Unlisted combinations keep the state.</summary>
 internal static class GuestTransitions
 {

@@ -14,6 +14,24 @@ internal sealed class RecentTaskTracker
 
     /// <summary>A node that is shutting down stops its guests first.</summary>
     private static readonly TimeSpan NodeShutdownTime = TimeSpan.FromMinutes(10);
+    private static readonly string[] HeavyTaskTypes =
+    [
+        "vzdump",
+        "qmigrate",
+        "vzmigrate",
+        "qmclone",
+        "vzclone",
+        "qmrestore",
+        "vzrestore",
+        "qmmove",
+        "move_volume",
+        "imgcopy",
+        "download",
+        "aptupdate",
+        "migrateall",
+        "startall",
+        "zfsscrub",
+    ];
     private readonly Dictionary<string, (TaskView Task, TimeSpan? Ended)> _tasks = new(StringComparer.Ordinal);
     private IReadOnlyList<TaskView>? _lastList;
 
@@ -30,12 +48,7 @@ internal sealed class RecentTaskTracker
         foreach (var task in tasks)
         {
             listed.Add(task.Upid);
-            var ended =
-                task.State is TaskState.Running ? (TimeSpan?)null
-                : _tasks.TryGetValue(task.Upid, out var old) && old.Ended is { } endedAt ? endedAt
-                : isFirst ? TimeSpan.MinValue
-                : at;
-            _tasks[task.Upid] = (task, ended);
+            _tasks[task.Upid] = (task, GetEndTime(task, isFirst, at));
         }
 
         foreach (var upid in _tasks.Keys.Where(k => !listed.Contains(k)).ToList())
@@ -45,7 +58,7 @@ internal sealed class RecentTaskTracker
     }
 
     /// <summary>Returns why a guest is not running according to recent tasks, with a description of the task.</summary>
-    public (DowntimeReason Reason, string? InWords) ExplainStop(GuestView guest, string? previousLock, TimeSpan at)
+    public DowntimeExplanation ExplainStop(GuestView guest, string? previousLock, TimeSpan at)
     {
         var vmidText = guest.Vmid.ToString(CultureInfo.InvariantCulture);
         var (newest, reason) = ((TaskView?)null, DowntimeReason.None);
@@ -62,14 +75,16 @@ internal sealed class RecentTaskTracker
                 reboot = task;
             }
 
-            var candidate =
-                task.Target == vmidText
-                    ? IsPartOfNodeShutdown(task)
-                        ? DowntimeReason.NodeShutdown
-                        : GetGuestTaskReason(task.Type)
-                    : task.Target.Length == 0 && task.Node == guest.Node
-                        ? GetNodeTaskReason(task.Type, guest.Lock ?? previousLock)
-                        : null;
+            DowntimeReason? candidate = null;
+            if (task.Target == vmidText)
+            {
+                candidate = IsPartOfNodeShutdown(task) ? DowntimeReason.NodeShutdown : GetGuestTaskReason(task.Type);
+            }
+            else if (task.Target.Length == 0 && task.Node == guest.Node)
+            {
+                candidate = GetNodeTaskReason(task.Type, guest.Lock ?? previousLock);
+            }
+
             // The newest task wins: a later start cancels an earlier stop request.
             if (candidate is { } taskReason && (newest is null || task.StartedAt >= newest.StartedAt))
             {
@@ -83,7 +98,33 @@ internal sealed class RecentTaskTracker
             (newest, reason) = (reboot, DowntimeReason.Temporary);
         }
 
-        return (reason, newest is null ? null : $"{TaskNames.Describe(newest.Type, newest.Target)} by {newest.User}");
+        if (newest is null)
+        {
+            return DowntimeExplanation.None;
+        }
+
+        return new(
+            reason,
+            $"{TaskNames.Describe(newest.Type, newest.Target)} by {newest.User}",
+            IsNodeBoot: newest.Type is "startall"
+        );
+    }
+
+    /// <summary>Returns when the task was first seen finished, or null while it runs.</summary>
+    private TimeSpan? GetEndTime(TaskView task, bool isFirstList, TimeSpan at)
+    {
+        if (task.State is TaskState.Running)
+        {
+            return null;
+        }
+
+        if (_tasks.TryGetValue(task.Upid, out var known) && known.Ended is { } endedAt)
+        {
+            return endedAt;
+        }
+
+        // A task in the first list may have ended long ago.
+        return isFirstList ? TimeSpan.MinValue : at;
     }
 
     /// <summary>A node that shuts down starts a separate shutdown task for each guest.</summary>
@@ -117,7 +158,7 @@ internal sealed class RecentTaskTracker
     {
         foreach (var task in view.Tasks)
         {
-            if (task.State is not TaskState.Running || !IsHeavy(task.Type))
+            if (task.State is not TaskState.Running || !HeavyTaskTypes.Contains(task.Type))
             {
                 continue;
             }
@@ -130,24 +171,6 @@ internal sealed class RecentTaskTracker
 
         return null;
     }
-
-    private static bool IsHeavy(string type) =>
-        type
-            is "vzdump"
-                or "qmigrate"
-                or "vzmigrate"
-                or "qmclone"
-                or "vzclone"
-                or "qmrestore"
-                or "vzrestore"
-                or "qmmove"
-                or "move_volume"
-                or "imgcopy"
-                or "download"
-                or "aptupdate"
-                or "migrateall"
-                or "startall"
-                or "zfsscrub";
 
     private static DowntimeReason? GetGuestTaskReason(string type) =>
         type switch

@@ -3,7 +3,10 @@ using Jarvis.Server.Monitoring.Incidents;
 
 namespace Jarvis.Server.Monitoring.Detection;
 
-/// <summary>Raises and clears the alerts for crashed guests, offline nodes, lost quorum and unreachable clusters.</summary>
+/// <summary>
+/// Raises and clears the alerts for crashed guests (see <see cref="GuestCrashDetector"/>), offline nodes, lost quorum
+/// and unreachable clusters.
+/// </summary>
 internal sealed class StatusEvaluator(
     MonitorStateRegistry registry,
     AlertStore alerts,

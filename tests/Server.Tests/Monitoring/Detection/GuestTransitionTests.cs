@@ -140,9 +140,9 @@ public sealed class GuestTransitionTests
     }
 
     /// <summary>Creates a tracker and drives it into the given state.</summary>
-    private GuestTracker CreateTrackerInState(TrackedGuestState state)
+    private GuestCrashDetector CreateTrackerInState(TrackedGuestState state)
     {
-        var tracker = new GuestTracker();
+        var tracker = new GuestCrashDetector();
         if (state is TrackedGuestState.New)
         {
             return tracker;
@@ -178,6 +178,6 @@ public sealed class GuestTransitionTests
         return tracker;
     }
 
-    private void Update(GuestTracker tracker, ObservedGuestState observed, DowntimeReason reason) =>
-        tracker.Update(Guest, observed, (reason, "a task"), _at += TimeSpan.FromSeconds(1), Readings.Start + _at);
+    private void Update(GuestCrashDetector tracker, ObservedGuestState observed, DowntimeReason reason) =>
+        tracker.Update(Guest, observed, new(reason, "a task"), _at += TimeSpan.FromSeconds(1), Readings.Start + _at);
 }

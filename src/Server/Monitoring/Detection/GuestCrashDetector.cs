@@ -3,8 +3,16 @@ using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Monitoring.Detection;
 
-/// <summary>Tracks the state of one guest between evaluations.</summary>
-internal sealed class GuestTracker
+/// <summary>
+/// Detects that a guest has crashed, as opposed to being shut down, backed up or migrated. Stateful: use one instance
+/// per guest.
+/// </summary>
+/// <remarks>
+/// When a running guest stops, <see cref="RecentTaskTracker"/> looks for a task that explains the stop. Without one,
+/// <see cref="GuestStopAnalyzer"/> probes the guest's node. If the probe finds no requested stop either, the state
+/// becomes <see cref="TrackedGuestState.Crashed"/> and <see cref="GuestConditions"/> creates the alert condition.
+/// </remarks>
+internal sealed class GuestCrashDetector
 {
     public const int CrashLoopCount = 3;
     public static readonly TimeSpan CrashLoopWindow = TimeSpan.FromMinutes(10);
@@ -90,7 +98,7 @@ internal sealed class GuestTracker
     public bool Update(
         GuestView guest,
         ObservedGuestState observed,
-        (DowntimeReason Reason, string? InWords) explanation,
+        DowntimeExplanation explanation,
         TimeSpan at,
         DateTimeOffset now
     )
@@ -132,18 +140,11 @@ internal sealed class GuestTracker
                 break;
             case TrackedGuestState.Interrupted:
                 // A node can reboot between two polls without being seen offline.
-                IsAfterNodeBoot =
-                    previous is TrackedGuestState.Unreachable
-                    || explanation.InWords?.StartsWith(TaskNames.Describe("startall", ""), StringComparison.Ordinal)
-                        is true;
-                InterruptedBy = IsAfterNodeBoot ? $"the boot of {guest.Node}" : explanation.InWords ?? "an HA restart";
-                _graceUntil =
-                    at
-                    + (
-                        IsAfterNodeBoot ? GraceAfterBoot
-                        : explanation.Reason is DowntimeReason.Temporary ? GraceAfterTask
-                        : GraceForHa
-                    );
+                IsAfterNodeBoot = previous is TrackedGuestState.Unreachable || explanation.IsNodeBoot;
+                InterruptedBy = IsAfterNodeBoot
+                    ? $"the boot of {guest.Node}"
+                    : explanation.Description ?? "an HA restart";
+                _graceUntil = at + GetGracePeriod(explanation.Reason);
                 break;
             case TrackedGuestState.Off:
                 // An intentional stop resets the crash count.
@@ -183,9 +184,19 @@ internal sealed class GuestTracker
     public void CompleteProbe(bool isIntentional) =>
         (_pauseIsIntentional, _graceUntil) = (isIntentional, TimeSpan.MinValue);
 
+    private TimeSpan GetGracePeriod(DowntimeReason reason)
+    {
+        if (IsAfterNodeBoot)
+        {
+            return GraceAfterBoot;
+        }
+
+        return reason is DowntimeReason.Temporary ? GraceAfterTask : GraceForHa;
+    }
+
     private DowntimeReason DetermineReason(
         GuestView guest,
-        (DowntimeReason Reason, string? InWords) explanation,
+        DowntimeExplanation explanation,
         TimeSpan at
     )
     {

@@ -1,0 +1,193 @@
+using System.Globalization;
+using Jarvis.Server.Clusters.Queries.Guests;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+
+namespace Jarvis.Server.Monitoring.Detection;
+
+/// <summary>Converts between the state of a <see cref="GuestCrashDetector"/> and the alerts of its guest.</summary>
+internal static class GuestConditions
+{
+    private const int MissedPollsBeforeAlert = 3;
+    private const string StartAtBootLabel = "starts with its node";
+    private const string StateLabel = "state";
+
+    /// <summary>Adds the condition for the guest's state, if that state is a problem.</summary>
+    public static void Add(
+        GuestView guest,
+        GuestCrashDetector detector,
+        Dictionary<string, AlertCondition?> unreachableNodes,
+        EvaluationContext context,
+        List<AlertCondition> conditions
+    )
+    {
+        if (detector is { State: TrackedGuestState.Running or TrackedGuestState.Off, MissedPolls: 0, Crashes.Count: 0 })
+        {
+            return;
+        }
+
+        var name = string.Create(CultureInfo.InvariantCulture, $"{guest.Name} ({guest.Vmid})");
+        if (detector.MissedPolls >= MissedPollsBeforeAlert)
+        {
+            conditions.Add(
+                CreateCondition(
+                    AlertKinds.GuestMissing,
+                    AlertSeverity.Warning,
+                    $"{name} is no longer listed, although no task destroyed it.",
+                    [new("missing from", $"{detector.MissedPolls} polls", $"{MissedPollsBeforeAlert}", context.Now)]
+                )
+            );
+        }
+        else if (
+            detector.State is TrackedGuestState.Unreachable
+            && unreachableNodes.GetValueOrDefault(guest.Node) is { } node
+        )
+        {
+            conditions.Add(
+                CreateCondition(
+                    AlertKinds.GuestUnreachable,
+                    AlertSeverity.Warning,
+                    $"{name} was running on {guest.Node}, which is unreachable.",
+                    [new("last seen running", guest.Node, At: detector.ChangedAtUtc)]
+                ) with
+                {
+                    Parent = node.Key,
+                }
+            );
+        }
+        else if (detector.IsInCrashLoop(context.Elapsed))
+        {
+            conditions.Add(
+                CreateCondition(
+                    AlertKinds.GuestFlapping,
+                    AlertSeverity.Critical,
+                    $"{name} keeps crashing.",
+                    [
+                        new(
+                            "crashes",
+                            $"{detector.Crashes.Count} within {GuestCrashDetector.CrashLoopWindow.TotalMinutes:0} minutes",
+                            $"{GuestCrashDetector.CrashLoopCount}",
+                            context.Now
+                        ),
+                        .. GetStopEvidence(detector),
+                    ]
+                )
+            );
+        }
+        else if (detector.State is TrackedGuestState.Crashed)
+        {
+            var isConfirmed =
+                detector.StopInfo is { Cause: GuestStopCause.Crashed } or { StartsOnBoot: true }
+                || detector is { InterruptedBy: not null, IsAfterNodeBoot: false };
+            conditions.Add(
+                CreateCondition(
+                    AlertKinds.GuestCrashed,
+                    isConfirmed ? AlertSeverity.Critical : AlertSeverity.Warning,
+                    detector.InterruptedBy is { } interruption
+                        ? $"{name} did not restart after {interruption}."
+                        : $"{name} stopped unexpectedly.",
+                    GetStopEvidence(detector)
+                )
+            );
+        }
+        else if (detector.State is TrackedGuestState.Halted && !detector.IsProbePending(context.Elapsed))
+        {
+            var isFault = HaltReasons.IsFault(detector.Halt);
+            conditions.Add(
+                CreateCondition(
+                    GetHaltKind(detector.Halt),
+                    isFault ? AlertSeverity.Critical : AlertSeverity.Warning,
+                    $"{name} is {HaltReasons.Describe(detector.Halt)}{(isFault ? "" : ", and no task requested it")}.",
+                    [new(StateLabel, detector.Halt ?? HaltReasons.Paused, "running", detector.ChangedAtUtc)]
+                )
+            );
+        }
+
+        AlertCondition CreateCondition(
+            string kind,
+            AlertSeverity severity,
+            string summary,
+            IReadOnlyList<Evidence> evidence
+        ) => new(kind, $"guest/{guest.Vmid}", guest.Node, name, severity, summary, evidence);
+    }
+
+    private static string GetHaltKind(string? halt) =>
+        halt switch
+        {
+            "io-error" => AlertKinds.GuestDiskError,
+            _ when HaltReasons.IsFault(halt) => AlertKinds.GuestInternalError,
+            _ => AlertKinds.GuestPaused,
+        };
+
+    private static IReadOnlyList<Evidence> GetStopEvidence(GuestCrashDetector detector) =>
+        [
+            new(StateLabel, "stopped", "running", detector.ChangedAtUtc),
+            detector.StopInfo switch
+            {
+                { Cause: GuestStopCause.Crashed, Evidence: { } proof } => new(Evidence.ProofOfCrash, proof),
+                { Cause: GuestStopCause.ShutDownFromInside, Evidence: { } line } => new("node journal", line),
+                _ => new("node journal", "no entry, or not readable; the guest may have been shut down from inside"),
+            },
+            new(
+                StartAtBootLabel,
+                detector.StopInfo?.StartsOnBoot switch
+                {
+                    true => "yes",
+                    false => "no",
+                    _ => "could not be read",
+                }
+            ),
+        ];
+
+    /// <summary>Creates a detector in the state that a guest's stored alerts describe.</summary>
+    public static GuestCrashDetector RestoreDetector(IEnumerable<Alert> activeAlerts, EvaluationContext context)
+    {
+        var detector = new GuestCrashDetector();
+        var alertsByKind = activeAlerts.DistinctBy(a => a.Kind).ToDictionary(a => a.Kind);
+        if (alertsByKind.GetValueOrDefault(AlertKinds.GuestFlapping) is { } loop)
+        {
+            detector.Restore(
+                TrackedGuestState.Crashed,
+                GuestCrashDetector.CrashLoopCount,
+                RestoreStopInfo(loop),
+                context.Elapsed,
+                context.Now
+            );
+        }
+        else if (alertsByKind.GetValueOrDefault(AlertKinds.GuestCrashed) is { } crash)
+        {
+            detector.Restore(TrackedGuestState.Crashed, 1, RestoreStopInfo(crash), context.Elapsed, context.Now);
+        }
+        else if (alertsByKind.ContainsKey(AlertKinds.GuestUnreachable))
+        {
+            detector.Restore(TrackedGuestState.Unreachable, 0, null, context.Elapsed, context.Now);
+        }
+        else if (
+            alertsByKind.Values.FirstOrDefault(a =>
+                a.Kind is AlertKinds.GuestPaused or AlertKinds.GuestDiskError or AlertKinds.GuestInternalError
+            ) is
+            { } halt
+        )
+        {
+            detector.Restore(halt.Why.FirstOrDefault(w => w.What == StateLabel)?.Seen, context.Elapsed, context.Now);
+        }
+
+        return detector;
+    }
+
+    /// <summary>Reads how the guest stopped from an alert's evidence. The inverse of <see cref="GetStopEvidence"/>.</summary>
+    private static GuestStopAnalysis RestoreStopInfo(Alert alert)
+    {
+        var proof = alert.Why.FirstOrDefault(w => w.What == Evidence.ProofOfCrash)?.Seen;
+        return new(
+            proof is null ? GuestStopCause.Unknown : GuestStopCause.Crashed,
+            proof,
+            alert.Why.FirstOrDefault(w => w.What == StartAtBootLabel)?.Seen switch
+            {
+                "yes" => true,
+                "no" => false,
+                _ => null,
+            }
+        );
+    }
+}
