@@ -411,7 +411,7 @@ internal sealed partial class NotificationConfigService(
             [.. sender.Kinds.Select(k => new ChannelKindView(k.Kind, k.Title, k.Fields))],
             await store.ReadSettingsAsync(cancellationToken),
             new(heartbeat.IsSet, heartbeat.LastAttempt),
-            pushKeys.Read().Open
+            pushKeys.Read().PublicKey
         );
 
     private Task<ApiResult<NotificationsView>> RunLockedAsync(

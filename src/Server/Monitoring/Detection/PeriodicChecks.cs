@@ -41,7 +41,7 @@ internal sealed class PeriodicChecks(
 
     /// <summary>Proxmox's renewal job runs once a day, at a random time.</summary>
     private const int RenewalGraceDays = 2;
-    private readonly Dictionary<(string Kind, string Of), IReadOnlyList<AlertCondition>> _conditions = active
+    private readonly Dictionary<(string Kind, string Scope), IReadOnlyList<AlertCondition>> _conditions = active
         .Where(a => a.Cluster == cluster.Key && HandledKinds.Contains(a.Kind))
         .GroupBy(a => (a.Kind, GetScope(a)))
         .ToDictionary(
@@ -773,7 +773,7 @@ internal sealed class PeriodicChecks(
         var snapshot = cluster.Current;
         foreach (var (key, conditions) in _conditions.ToList())
         {
-            SetConditions(key.Kind, key.Of, conditions.Where(TargetExists));
+            SetConditions(key.Kind, key.Scope, conditions.Where(TargetExists));
         }
 
         // A node that returns under the same name may have different disks.

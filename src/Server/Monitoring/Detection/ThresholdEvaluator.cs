@@ -30,7 +30,7 @@ internal sealed class ThresholdEvaluator(
     /// </summary>
     private readonly Dictionary<
         (string Kind, string Target),
-        (AlertCondition Wrong, TimeSpan? Since)
+        (AlertCondition Condition, TimeSpan? Since)
     > _delayedConditions = active
         .Where(a => a.Cluster == cluster && DelayedKinds.Contains(a.Kind))
         .ToDictionary(
@@ -178,7 +178,7 @@ internal sealed class ThresholdEvaluator(
             }
             else if (wasBreached && context.Elapsed - since < MaxUnknownDuration)
             {
-                conditions.Add(previous.Wrong);
+                conditions.Add(previous.Condition);
             }
 
             if (conditions.Count > count)

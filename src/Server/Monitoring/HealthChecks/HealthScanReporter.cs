@@ -51,7 +51,7 @@ internal sealed class HealthScanReporter(
         + "to address first and why, and what can wait. Use only the given facts.";
 
     /// <summary>The last facts sent to the model for each cluster, and its summary of them.</summary>
-    private readonly ConcurrentDictionary<string, (string Facts, LlmSummary Said)> _lastSummaries = new(
+    private readonly ConcurrentDictionary<string, (string Facts, LlmSummary Summary)> _lastSummaries = new(
         StringComparer.Ordinal
     );
 

@@ -115,7 +115,7 @@ internal static class Guardrails
     }
 
     private static GuardrailViolation? CheckRateLimit(GuardrailContext context) =>
-        context.Runbook.Once && context.Incident.Attempts.Any(a => a.Runbook == context.Runbook.Name)
+        context.Runbook.IsSingleAttempt && context.Incident.Attempts.Any(a => a.Runbook == context.Runbook.Name)
             ? new(
                 GuardrailKind.Rate,
                 $"{context.Runbook.Name} did not fix the problem and is only attempted once.",

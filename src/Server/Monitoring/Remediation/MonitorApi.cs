@@ -113,7 +113,7 @@ internal static partial class MonitorApi
         WriteAccess rights,
         AlertStore alerts,
         IncidentStore incidents,
-        RunbookToolInvoker calls,
+        RunbookToolInvoker invoker,
         CancellationToken cancellationToken
     )
     {
@@ -137,7 +137,7 @@ internal static partial class MonitorApi
             );
         }
 
-        return new(calls.Killed, alerts.Error ?? incidents.Error, results);
+        return new(invoker.IsKillSwitchOn, alerts.Error ?? incidents.Error, results);
     }
 
     private static async Task<Results<Ok<AutonomyRules>, ProblemHttpResult>> SetAutonomyAsync(

@@ -92,7 +92,7 @@ internal sealed class RemediationEngine(
         if (
             incident.Attempts is not [.., var attempt]
             || runbookResolver.Runbooks.FirstOrDefault(r => r.Name == attempt.Runbook)
-                is not { LongestDoubt.Ticks: > 0 } runbook
+                is not { ReadinessTimeout.Ticks: > 0 } runbook
             || runbookResolver.CreateContext(incident, []) is not { } context
         )
         {
@@ -112,7 +112,7 @@ internal sealed class RemediationEngine(
         }
 
         // Read the clock before the check: a slow response to a check that started in time must not escalate.
-        var isOverdue = (time.GetUtcNow() - (attempt.EndedAt ?? attempt.At)).Duration() >= runbook.LongestDoubt;
+        var isOverdue = (time.GetUtcNow() - (attempt.EndedAt ?? attempt.At)).Duration() >= runbook.ReadinessTimeout;
         // If the guest has stopped again, a new alert follows shortly, unless the stop was requested.
         if (!isEscalated && !isOverdue && !await runbook.IsFixedAsync(context, cancellationToken))
         {
@@ -244,7 +244,7 @@ internal sealed class RemediationEngine(
         }
 
         var level =
-            runbook.Needs > AutonomyLevel.Propose && plannedCall.ApprovalReason is null
+            runbook.RequiredAutonomy > AutonomyLevel.Propose && plannedCall.ApprovalReason is null
                 ? guardrailContext.Autonomy.Level
                 : AutonomyLevel.Propose;
         var caller = RunbookToolInvoker.CreateCaller(runbook, incident.Id, level);
@@ -301,7 +301,7 @@ internal sealed class RemediationEngine(
                         Proposal = call,
                         Blocked = plan.ApprovalReason,
                         Evidence = Merge(i.Evidence, plan.Evidence),
-                        Offers = plan.Offers,
+                        Offers = plan.Alternatives,
                     },
             null,
             cancellationToken
@@ -658,7 +658,7 @@ internal sealed class RemediationEngine(
                         State = IncidentState.Diagnosing,
                         Blocked = reason,
                         Evidence = Merge(i.Evidence, plan?.Evidence ?? []),
-                        Offers = plan?.Offers ?? i.Offers,
+                        Offers = plan?.Alternatives ?? i.Offers,
                     },
             null,
             cancellationToken

@@ -86,13 +86,13 @@ internal sealed class RunbookResolver(
     }
 
     public Runbook? FindRunbook(RunbookContext context) =>
-        Runbooks.FirstOrDefault(r => r.Cures == context.Kind && r.AppliesTo(context));
+        Runbooks.FirstOrDefault(r => r.AlertKind == context.Kind && r.AppliesTo(context));
 
     /// <summary>Whether an alert needs an incident: it is critical, or a runbook handles it as a warning.</summary>
     public bool NeedsIncident(Alert alert) =>
         alert.Severity is AlertSeverity.Critical
         || CreateContext(alert.Cluster, alert.Kind, alert.Target, alert.Node, alert.Id, alert.Why) is { } context
-            && FindRunbook(context) is { FromWarningOn: true };
+            && FindRunbook(context) is { HandlesWarnings: true };
 
     /// <summary>
     /// Returns how long the autonomy level silences a new alert: indefinitely at the record-only level, and briefly if
@@ -111,7 +111,7 @@ internal sealed class RunbookResolver(
             return await GetAutonomyLevelAsync(alert.Cluster, runbook, context, cancellationToken) switch
             {
                 AutonomyLevel.Watch => DateTimeOffset.MaxValue,
-                AutonomyLevel.ActQuietly when runbook is { Needs: AutonomyLevel.Act } => time.GetUtcNow()
+                AutonomyLevel.ActQuietly when runbook is { RequiredAutonomy: AutonomyLevel.Act } => time.GetUtcNow()
                     + QuietFixWindow,
                 _ => null,
             };
@@ -155,7 +155,7 @@ internal sealed class RunbookResolver(
             Incident = incident,
             Runbook = runbook,
             RunbookContext = context,
-            IsKillSwitchOn = invoker.Killed,
+            IsKillSwitchOn = invoker.IsKillSwitchOn,
             IsPaused = live.Entry.Paused,
             Windows = await rules.GetWindowsAsync(cancellationToken),
             RecentIncidents = await incidents.Entries.ListAsync(incident.Cluster, null, null, 200, cancellationToken),

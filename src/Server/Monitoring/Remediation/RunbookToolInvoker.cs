@@ -13,7 +13,7 @@ internal sealed class RunbookToolInvoker(SafetyKernel kernel)
     private const string Channel = "runbook";
 
     /// <summary>Also true if the kill switch cannot be read.</summary>
-    public bool Killed => kernel.KillSwitch.State.Active;
+    public bool IsKillSwitchOn => kernel.KillSwitch.State.Active;
 
     public async Task<ToolReadResult> ReadAsync(
         string tool,
@@ -119,8 +119,8 @@ internal sealed class RunbookToolInvoker(SafetyKernel kernel)
             Incident = incidentId,
             Autonomy = (int)level,
             Standing =
-                runbook.Needs >= AutonomyLevel.Act
-                    ? [new($"runbook/{runbook.Name}", runbook.Name, runbook.Tool, runbook.Touches, (int)runbook.Needs)]
+                runbook.RequiredAutonomy >= AutonomyLevel.Act
+                    ? [new($"runbook/{runbook.Name}", runbook.Name, runbook.Tool, runbook.TargetKind, (int)runbook.RequiredAutonomy)]
                     : [],
         };
 

@@ -20,15 +20,15 @@ internal sealed class RebalanceHotNode : Runbook
     public override string Summary =>
         "Proposes migrating a guest from a node that is low on memory to a node with free memory.";
 
-    public override string Cures => AlertKinds.Memory;
+    public override string AlertKind => AlertKinds.Memory;
 
-    public override bool FromWarningOn => false;
+    public override bool HandlesWarnings => false;
 
     public override string Tool => "migrate_guest";
 
-    public override Kind Touches => Kind.Guest;
+    public override Kind TargetKind => Kind.Guest;
 
-    public override AutonomyLevel Needs => AutonomyLevel.Propose;
+    public override AutonomyLevel RequiredAutonomy => AutonomyLevel.Propose;
 
     public override TimeSpan CoolDown => TimeSpan.FromMinutes(30);
 

@@ -25,15 +25,15 @@ internal sealed class ReclaimStorage : Runbook
     public override string Summary =>
         "Proposes deleting an old backup from a full storage, and lists other uses of its space.";
 
-    public override string Cures => AlertKinds.StorageFull;
+    public override string AlertKind => AlertKinds.StorageFull;
 
-    public override bool FromWarningOn => false;
+    public override bool HandlesWarnings => false;
 
     public override string Tool => "delete_backup";
 
-    public override Kind Touches => Kind.Volume;
+    public override Kind TargetKind => Kind.Volume;
 
-    public override AutonomyLevel Needs => AutonomyLevel.Propose;
+    public override AutonomyLevel RequiredAutonomy => AutonomyLevel.Propose;
 
     public override TimeSpan CoolDown => TimeSpan.FromHours(1);
 
@@ -91,7 +91,7 @@ internal sealed class ReclaimStorage : Runbook
             )
             {
                 Evidence = evidence,
-                Offers = alternatives,
+                Alternatives = alternatives,
             };
         }
 
@@ -110,7 +110,7 @@ internal sealed class ReclaimStorage : Runbook
         )
         {
             Evidence = evidence,
-            Offers = alternatives,
+            Alternatives = alternatives,
         };
     }
 

@@ -14,15 +14,15 @@ internal sealed class ReleaseStaleLock : Runbook
 
     public override string Summary => "Proposes removing a guest lock that a task left behind.";
 
-    public override string Cures => AlertKinds.StaleLock;
+    public override string AlertKind => AlertKinds.StaleLock;
 
-    public override bool FromWarningOn => true;
+    public override bool HandlesWarnings => true;
 
     public override string Tool => "unlock_guest";
 
-    public override Kind Touches => Kind.Guest;
+    public override Kind TargetKind => Kind.Guest;
 
-    public override AutonomyLevel Needs => AutonomyLevel.Propose;
+    public override AutonomyLevel RequiredAutonomy => AutonomyLevel.Propose;
 
     public override TimeSpan CoolDown => TimeSpan.FromMinutes(10);
 

@@ -9,13 +9,13 @@ namespace Jarvis.Server.Monitoring.Runbooks;
 /// <summary>The shared logic for restarting crashed VMs and containers.</summary>
 internal abstract class RestartCrashedGuest(GuestType type) : Runbook
 {
-    public override string Cures => AlertKinds.GuestCrashed;
+    public override string AlertKind => AlertKinds.GuestCrashed;
 
-    public override bool FromWarningOn => true;
+    public override bool HandlesWarnings => true;
 
-    public override Kind Touches => Kind.Guest;
+    public override Kind TargetKind => Kind.Guest;
 
-    public override AutonomyLevel Needs => AutonomyLevel.Act;
+    public override AutonomyLevel RequiredAutonomy => AutonomyLevel.Act;
 
     public override TimeSpan CoolDown => TimeSpan.FromSeconds(60);
 
@@ -100,7 +100,7 @@ internal sealed class RestartCrashedVm(GuestAgentTracker agents) : RestartCrashe
     public override string Tool => "start_vm";
 
     // A VM is reported as running at once, but its operating system takes time to boot.
-    public override TimeSpan LongestDoubt => TimeSpan.FromMinutes(3);
+    public override TimeSpan ReadinessTimeout => TimeSpan.FromMinutes(3);
 
     public override TimeSpan GetVerificationTimeout(int attempt) => TimeSpan.FromSeconds(15);
 

@@ -15,15 +15,15 @@ internal sealed class RestartFailedService : Runbook
 
     public override string Summary => "Restarts a failed service on a node. Cluster-critical services need approval.";
 
-    public override string Cures => AlertKinds.ServiceFailed;
+    public override string AlertKind => AlertKinds.ServiceFailed;
 
-    public override bool FromWarningOn => true;
+    public override bool HandlesWarnings => true;
 
     public override string Tool => "restart_service";
 
-    public override Kind Touches => Kind.Service;
+    public override Kind TargetKind => Kind.Service;
 
-    public override AutonomyLevel Needs => AutonomyLevel.Act;
+    public override AutonomyLevel RequiredAutonomy => AutonomyLevel.Act;
 
     public override TimeSpan CoolDown => TimeSpan.FromMinutes(5);
 

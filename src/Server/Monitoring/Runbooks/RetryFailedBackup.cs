@@ -32,19 +32,19 @@ internal sealed partial class RetryFailedBackup : Runbook
 
     public override string Summary => "Retries a failed backup. Pruning or suspending the guest needs approval.";
 
-    public override string Cures => AlertKinds.BackupFailed;
+    public override string AlertKind => AlertKinds.BackupFailed;
 
-    public override bool FromWarningOn => true;
+    public override bool HandlesWarnings => true;
 
     public override string Tool => "backup_guest";
 
-    public override Kind Touches => Kind.Guest;
+    public override Kind TargetKind => Kind.Guest;
 
-    public override AutonomyLevel Needs => AutonomyLevel.Act;
+    public override AutonomyLevel RequiredAutonomy => AutonomyLevel.Act;
 
     public override TimeSpan CoolDown => TimeSpan.FromHours(6);
 
-    public override bool Once => true;
+    public override bool IsSingleAttempt => true;
 
     public override TimeSpan GetVerificationTimeout(int attempt) => TimeSpan.FromMinutes(2);
 

@@ -15,7 +15,7 @@ internal abstract record RemediationPlan
     public IReadOnlyList<Evidence> Evidence { get; init; } = [];
 
     /// <summary>Other tool calls that would help. Users can run them under their own account.</summary>
-    public IReadOnlyList<ProposedCall> Offers { get; init; } = [];
+    public IReadOnlyList<ProposedCall> Alternatives { get; init; } = [];
 
     /// <param name="Arguments">The arguments of the runbook's tool, without the cluster.</param>
     /// <param name="Description">The action in the imperative, without a final period: "Start web (100) on pve1".</param>
@@ -41,34 +41,34 @@ internal abstract class Runbook
     public abstract string Summary { get; }
 
     /// <summary>One of <see cref="AlertKinds"/>.</summary>
-    public abstract string Cures { get; }
+    public abstract string AlertKind { get; }
 
     /// <summary>Whether the runbook also handles warnings. Otherwise it handles only critical alerts.</summary>
-    public abstract bool FromWarningOn { get; }
+    public abstract bool HandlesWarnings { get; }
 
     /// <summary>The only tool that the runbook may call to make changes.</summary>
     public abstract string Tool { get; }
 
     /// <summary>The kind of resource that the tool changes.</summary>
-    public abstract Kind Touches { get; }
+    public abstract Kind TargetKind { get; }
 
     /// <summary>
     /// The lowest level at which the runbook runs without approval. With <see cref="AutonomyLevel.Propose"/>, it always
     /// needs approval.
     /// </summary>
-    public abstract AutonomyLevel Needs { get; }
+    public abstract AutonomyLevel RequiredAutonomy { get; }
 
     /// <summary>The minimum time between attempts on the same target. It doubles with each further attempt.</summary>
     public abstract TimeSpan CoolDown { get; }
 
     /// <summary>Whether the incident is escalated after one unsuccessful attempt.</summary>
-    public virtual bool Once => false;
+    public virtual bool IsSingleAttempt => false;
 
     /// <summary>Returns how long the target may take to recover after the call.</summary>
     public abstract TimeSpan GetVerificationTimeout(int attempt);
 
     /// <summary>How long after the call a recovered target may take to pass the readiness check.</summary>
-    public virtual TimeSpan LongestDoubt => TimeSpan.Zero;
+    public virtual TimeSpan ReadinessTimeout => TimeSpan.Zero;
 
     /// <summary>Whether the runbook can handle this particular target.</summary>
     public abstract bool AppliesTo(RunbookContext context);

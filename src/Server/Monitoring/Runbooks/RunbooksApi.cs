@@ -138,9 +138,9 @@ internal static class RunbooksApi
                 {
                     Name = r.Name,
                     Summary = r.Summary,
-                    Cures = r.Cures,
+                    Cures = r.AlertKind,
                     Tool = r.Tool,
-                    Needs = (int)r.Needs,
+                    Needs = (int)r.RequiredAutonomy,
                     CoolDownSeconds = r.CoolDown.TotalSeconds,
                     Enabled = !autonomyRules.Disabled.Contains(r.Name),
                     Level = (int)AutonomyResolver.Resolve(autonomyRules, liveCluster.Entry.IsDemo, r.Name, []).Level,
@@ -211,7 +211,7 @@ internal static class RunbooksApi
         RunbookTarget request,
         RunbookResolver runbookResolver,
         LiveClusters clusters,
-        RunbookToolInvoker calls,
+        RunbookToolInvoker invoker,
         ClaimsPrincipal user,
         MonitoringCallerResolver callerResolver,
         CancellationToken cancellationToken
@@ -232,7 +232,7 @@ internal static class RunbooksApi
 
         var plan = (RemediationPlan.Call)preparedRunbook.Plan;
         var call = RunbookToolInvoker.CreateCall(preparedRunbook.Runbook, plan, preparedRunbook.Cluster);
-        var preview = await calls.PreviewAsync(call, callerResolver.Resolve(user)!, "", cancellationToken);
+        var preview = await invoker.PreviewAsync(call, callerResolver.Resolve(user)!, "", cancellationToken);
         return TypedResults.Ok(
             new RunbookPlan(null, call, preview.Verdict.Name, preview.Verdict.Why, preview.Plan, plan.Evidence)
         );
@@ -243,7 +243,7 @@ internal static class RunbooksApi
         RunbookTarget request,
         RunbookResolver runbookResolver,
         LiveClusters clusters,
-        RunbookToolInvoker calls,
+        RunbookToolInvoker invoker,
         ClaimsPrincipal user,
         MonitoringCallerResolver callerResolver,
         CancellationToken cancellationToken
@@ -260,7 +260,7 @@ internal static class RunbooksApi
             return ApiError.Conflict("RUNBOOK_NOT_NOW", blockedReason).ToProblem();
         }
 
-        var outcome = await calls.SubmitAsync(
+        var outcome = await invoker.SubmitAsync(
             RunbookToolInvoker.CreateCall(
                 preparedRunbook.Runbook,
                 (RemediationPlan.Call)preparedRunbook.Plan,
@@ -308,7 +308,7 @@ internal static class RunbooksApi
             return ApiError.BadRequest("RUNBOOK_TARGET", error);
         }
 
-        var context = runbookResolver.CreateContext(liveCluster.Key, runbook.Cures, request.Target, null, "", [])!;
+        var context = runbookResolver.CreateContext(liveCluster.Key, runbook.AlertKind, request.Target, null, "", [])!;
         return runbook.AppliesTo(context)
             ? new PreparedRunbook(runbook, liveCluster.Key, await runbook.PlanAsync(context, cancellationToken))
             : ApiError.BadRequest("RUNBOOK_TARGET", $"The runbook {name} does not apply to {request.Target}.");

@@ -14,15 +14,15 @@ internal sealed class WakeUnreachableNode : Runbook
 
     public override string Summary => "Uses Wake-on-LAN to power on a node that went offline unexpectedly.";
 
-    public override string Cures => AlertKinds.NodeOffline;
+    public override string AlertKind => AlertKinds.NodeOffline;
 
-    public override bool FromWarningOn => true;
+    public override bool HandlesWarnings => true;
 
     public override string Tool => "wake_node";
 
-    public override Kind Touches => Kind.Node;
+    public override Kind TargetKind => Kind.Node;
 
-    public override AutonomyLevel Needs => AutonomyLevel.Act;
+    public override AutonomyLevel RequiredAutonomy => AutonomyLevel.Act;
 
     public override TimeSpan CoolDown => TimeSpan.FromSeconds(120);
 

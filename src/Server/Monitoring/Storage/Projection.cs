@@ -52,7 +52,7 @@ internal sealed record Projection<T>(string Family, JsonTypeInfo<T> TypeInfo)
     /// Rebuilds all records from the log. Returns the number of events, of records, and of records that differed from
     /// the stored ones.
     /// </summary>
-    public (int Events, int Entries, int Wrong) Rebuild(
+    public (int Events, int Entries, int Mismatches) Rebuild(
         SqliteConnection connection,
         Func<long, IReadOnlyList<EventRow>> readEventsAfter
     )

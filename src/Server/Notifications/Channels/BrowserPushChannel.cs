@@ -41,18 +41,18 @@ internal sealed class BrowserPushChannel(ChannelHttpClient http, PushKeys keys) 
             : "The browser's push keys are invalid. Add the browser under Settings → Notifications.";
 
     public override async Task<DeliveryReceipt> SendAsync(
-        OutboundMessage letter,
+        OutboundMessage message,
         ChannelValues values,
         CancellationToken cancellationToken
     )
     {
-        var notification = letter.Notification;
+        var notification = message.Notification;
         var address = new Uri(values["endpoint"]);
         var (publicKey, privateKey) = keys.Read();
         // Some push services reject a sender without a plausible contact address.
         using var authentication = new VapidAuthentication(publicKey, privateKey)
         {
-            Subject = letter.Link is { Scheme: "https" } link
+            Subject = message.Link is { Scheme: "https" } link
                 ? link.GetLeftPart(UriPartial.Authority)
                 : "mailto:jarvis@home.arpa",
         };
@@ -69,8 +69,8 @@ internal sealed class BrowserPushChannel(ChannelHttpClient http, PushKeys keys) 
                 ["tag"] = notification.Thread,
                 ["quiet"] = notification.Over,
             }.ToJsonString();
-        var body = MessageText.Shorten(letter.Text, text => Serialize(text).Length <= MaxPayloadBytes);
-        var message = new PushMessage(Serialize(body))
+        var body = MessageText.Shorten(message.Text, text => Serialize(text).Length <= MaxPayloadBytes);
+        var pushMessage = new PushMessage(Serialize(body))
         {
             TimeToLive = SecondsPerDay,
             Urgency = notification.Severity is Severity.Critical ? PushMessageUrgency.High : PushMessageUrgency.Normal,
@@ -83,7 +83,7 @@ internal sealed class BrowserPushChannel(ChannelHttpClient http, PushKeys keys) 
         {
             await new PushServiceClient(http.Client) { AutoRetryAfter = false }.RequestPushMessageDeliveryAsync(
                 subscription,
-                message,
+                pushMessage,
                 authentication,
                 VapidAuthenticationScheme.Vapid,
                 cancellationToken
@@ -122,7 +122,7 @@ internal sealed class PushKeys(ChannelSecrets secrets)
     /// <summary>Returns the public and the private key, in base64url.</summary>
     /// <exception cref="IOException">The keys cannot be read or created.</exception>
     /// <exception cref="UnauthorizedAccessException">The keys cannot be read or created.</exception>
-    public (string Open, string Own) Read()
+    public (string PublicKey, string PrivateKey) Read()
     {
         lock (_lock)
         {

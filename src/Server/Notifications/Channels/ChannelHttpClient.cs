@@ -45,7 +45,7 @@ internal sealed class ChannelHttpClient : IDisposable
 
     /// <summary>Sends JSON. <paramref name="secrets"/> are redacted from the response.</summary>
     /// <exception cref="ChannelException">The server did not accept the request.</exception>
-    public async Task<(string Said, JsonNode? Json)> SendAsync(
+    public async Task<(string Response, JsonNode? Json)> SendAsync(
         HttpMethod method,
         Uri address,
         JsonNode body,
@@ -66,7 +66,7 @@ internal sealed class ChannelHttpClient : IDisposable
         return await SendAsync(request, secrets, cancellationToken);
     }
 
-    public async Task<(string Said, JsonNode? Json)> SendAsync(
+    public async Task<(string Response, JsonNode? Json)> SendAsync(
         HttpRequestMessage request,
         IReadOnlyList<string> secrets,
         CancellationToken cancellationToken

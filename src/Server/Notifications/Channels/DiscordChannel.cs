@@ -36,15 +36,15 @@ internal sealed partial class DiscordChannel(ChannelHttpClient http) : Notificat
             : ExternalAddress.GetError(values["url"].Split('?')[0], sendsSecret: true);
 
     public override async Task<DeliveryReceipt> SendAsync(
-        OutboundMessage letter,
+        OutboundMessage message,
         ChannelValues values,
         CancellationToken cancellationToken
     )
     {
-        var link = letter.Link is null ? "" : $"\n<{letter.Link}>";
+        var link = message.Link is null ? "" : $"\n<{message.Link}>";
         string Format(string text) =>
-            $"**{EscapeMarkdown(letter.Notification.Headline)}**\n{EscapeMarkdown(text)}{link}";
-        var content = Format(MessageText.Shorten(letter.Text, text => Format(text).Length <= MaxContentLength));
+            $"**{EscapeMarkdown(message.Notification.Headline)}**\n{EscapeMarkdown(text)}{link}";
+        var content = Format(MessageText.Shorten(message.Text, text => Format(text).Length <= MaxContentLength));
 
         // Disable mentions, so that a guest's name cannot ping anyone.
         var body = new JsonObject
@@ -53,11 +53,11 @@ internal sealed partial class DiscordChannel(ChannelHttpClient http) : Notificat
             ["allowed_mentions"] = new JsonObject { ["parse"] = new JsonArray() },
             ["flags"] = SuppressEmbedsFlag,
         };
-        var edit = letter is { IsEdit: true, PreviousMessageId: not null };
+        var edit = message is { IsEdit: true, PreviousMessageId: not null };
         var webhook = values["url"].Split('?')[0].TrimEnd('/');
         var thread = new Uri(values["url"]).Query;
         var address = edit
-            ? $"{webhook}/messages/{letter.PreviousMessageId}{thread}"
+            ? $"{webhook}/messages/{message.PreviousMessageId}{thread}"
             : $"{webhook}?wait=true{thread.Replace('?', '&')}";
         try
         {
@@ -69,12 +69,12 @@ internal sealed partial class DiscordChannel(ChannelHttpClient http) : Notificat
                 [webhook],
                 cancellationToken
             );
-            return new(response, (json as JsonObject)?["id"]?.ToString() ?? letter.PreviousMessageId);
+            return new(response, (json as JsonObject)?["id"]?.ToString() ?? message.PreviousMessageId);
         }
         catch (ChannelException e) when (edit && e.Message.Contains("Unknown Message", StringComparison.Ordinal))
         {
             // The message was deleted in Discord, so send a new one.
-            return await SendAsync(letter with { IsEdit = false, PreviousMessageId = null }, values, cancellationToken);
+            return await SendAsync(message with { IsEdit = false, PreviousMessageId = null }, values, cancellationToken);
         }
     }
 

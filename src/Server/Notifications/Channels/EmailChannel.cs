@@ -55,7 +55,7 @@ internal sealed class EmailChannel(TimeProvider time) : NotificationChannel
         : null;
 
     public override async Task<DeliveryReceipt> SendAsync(
-        OutboundMessage letter,
+        OutboundMessage message,
         ChannelValues values,
         CancellationToken cancellationToken
     )
@@ -63,16 +63,16 @@ internal sealed class EmailChannel(TimeProvider time) : NotificationChannel
         var from = MailboxAddress.Parse(values["from"]);
         using var mail = new MimeMessage
         {
-            Subject = $"[Jarvis] {letter.Notification.Headline}",
+            Subject = $"[Jarvis] {message.Notification.Headline}",
             Date = time.GetUtcNow(),
-            MessageId = $"{letter.Id}@{from.Domain}",
-            Body = new TextPart("plain") { Text = $"{letter.Notification.Headline}\n\n{letter.Body}\n" },
+            MessageId = $"{message.Id}@{from.Domain}",
+            Body = new TextPart("plain") { Text = $"{message.Notification.Headline}\n\n{message.Body}\n" },
         };
         mail.From.Add(from);
         mail.To.AddRange(InternetAddressList.Parse(values["to"]));
         // Prevents out-of-office replies.
         mail.Headers.Add("Auto-Submitted", "auto-generated");
-        if (letter.PreviousMessageId is { } previousId)
+        if (message.PreviousMessageId is { } previousId)
         {
             mail.InReplyTo = previousId;
             mail.References.Add(previousId);

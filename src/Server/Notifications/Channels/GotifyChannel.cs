@@ -24,23 +24,23 @@ internal sealed class GotifyChannel(ChannelHttpClient http) : NotificationChanne
         ExternalAddress.GetError(values["url"], sendsSecret: true);
 
     public override async Task<DeliveryReceipt> SendAsync(
-        OutboundMessage letter,
+        OutboundMessage message,
         ChannelValues values,
         CancellationToken cancellationToken
     )
     {
         var extras = new JsonObject { ["client::display"] = new JsonObject { ["contentType"] = "text/plain" } };
-        if (letter.Link is { } link)
+        if (message.Link is { } link)
         {
             extras["client::notification"] = new JsonObject { ["click"] = new JsonObject { ["url"] = $"{link}" } };
         }
 
         var body = new JsonObject
         {
-            ["title"] = letter.Notification.Headline,
-            ["message"] = letter.Body is { Length: > 0 } text ? text : letter.Notification.Headline,
+            ["title"] = message.Notification.Headline,
+            ["message"] = message.Body is { Length: > 0 } text ? text : message.Notification.Headline,
             ["extras"] = extras,
-            ["priority"] = letter.Notification switch
+            ["priority"] = message.Notification switch
             {
                 { Over: true } => 2,
                 { Severity: Severity.Critical } => 9,

@@ -45,7 +45,7 @@ internal sealed class MqttChannel : NotificationChannel
         : null;
 
     public override async Task<DeliveryReceipt> SendAsync(
-        OutboundMessage letter,
+        OutboundMessage message,
         ChannelValues values,
         CancellationToken cancellationToken
     )
@@ -84,7 +84,7 @@ internal sealed class MqttChannel : NotificationChannel
 
             var publishResult = await client.PublishStringAsync(
                 values["topic"],
-                WebhookChannel.CreatePayload(letter).ToJsonString(),
+                WebhookChannel.CreatePayload(message).ToJsonString(),
                 MqttQualityOfServiceLevel.AtLeastOnce,
                 retain: false,
                 cancellationToken

@@ -39,7 +39,7 @@ internal abstract class NotificationChannel
     /// <summary>Sends a message and returns the service's response.</summary>
     /// <exception cref="ChannelException">The service did not accept the message.</exception>
     public abstract Task<DeliveryReceipt> SendAsync(
-        OutboundMessage letter,
+        OutboundMessage message,
         ChannelValues values,
         CancellationToken cancellationToken
     );

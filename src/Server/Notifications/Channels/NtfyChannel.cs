@@ -45,12 +45,12 @@ internal sealed partial class NtfyChannel(ChannelHttpClient http) : Notification
         );
 
     public override async Task<DeliveryReceipt> SendAsync(
-        OutboundMessage letter,
+        OutboundMessage message,
         ChannelValues values,
         CancellationToken cancellationToken
     )
     {
-        var notification = letter.Notification;
+        var notification = message.Notification;
         var body = new JsonObject
         {
             ["topic"] = values["topic"],
@@ -64,7 +64,7 @@ internal sealed partial class NtfyChannel(ChannelHttpClient http) : Notification
             },
             ["sequence_id"] = GetSequenceId(notification.Thread),
         };
-        if (letter.Link is { } link)
+        if (message.Link is { } link)
         {
             body["click"] = $"{link}";
         }
@@ -78,12 +78,12 @@ internal sealed partial class NtfyChannel(ChannelHttpClient http) : Notification
 
         string SetMessage(string text)
         {
-            var fullText = $"{text}\n{letter.Link}".Trim();
+            var fullText = $"{text}\n{message.Link}".Trim();
             body["message"] = fullText.Length > 0 ? fullText : notification.Headline;
             return fullText;
         }
 
-        SetMessage(MessageText.Shorten(letter.Text, Fits));
+        SetMessage(MessageText.Shorten(message.Text, Fits));
         var (response, json) = await http.SendAsync(
             HttpMethod.Post,
             new(values["url"]),

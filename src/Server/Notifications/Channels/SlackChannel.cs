@@ -24,13 +24,13 @@ internal sealed class SlackChannel(ChannelHttpClient http) : NotificationChannel
         ExternalAddress.GetError(values["url"], sendsSecret: true);
 
     public override async Task<DeliveryReceipt> SendAsync(
-        OutboundMessage letter,
+        OutboundMessage message,
         ChannelValues values,
         CancellationToken cancellationToken
     )
     {
-        var text = Escape($"{letter.Notification.Headline}\n{letter.Text}".TrimEnd());
-        if (letter.Link is { } link)
+        var text = Escape($"{message.Notification.Headline}\n{message.Text}".TrimEnd());
+        if (message.Link is { } link)
         {
             text += $"\n<{link}|Open in Jarvis>";
         }

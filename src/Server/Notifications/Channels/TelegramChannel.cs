@@ -38,7 +38,7 @@ internal sealed partial class TelegramChannel(ChannelHttpClient http) : Notifica
         : ExternalAddress.GetError(GetServerUrl(values), sendsSecret: true);
 
     public override async Task<DeliveryReceipt> SendAsync(
-        OutboundMessage letter,
+        OutboundMessage message,
         ChannelValues values,
         CancellationToken cancellationToken
     )
@@ -47,13 +47,13 @@ internal sealed partial class TelegramChannel(ChannelHttpClient http) : Notifica
         var body = new JsonObject
         {
             ["chat_id"] = values["chat"],
-            ["text"] = $"{letter.Notification.Headline}\n{letter.Body}".TrimEnd(),
+            ["text"] = $"{message.Notification.Headline}\n{message.Body}".TrimEnd(),
             ["link_preview_options"] = new JsonObject { ["is_disabled"] = true },
         };
-        var previousId = long.TryParse(letter.PreviousMessageId, CultureInfo.InvariantCulture, out var number)
+        var previousId = long.TryParse(message.PreviousMessageId, CultureInfo.InvariantCulture, out var number)
             ? number
             : (long?)null;
-        var edit = letter.IsEdit && previousId is not null;
+        var edit = message.IsEdit && previousId is not null;
         if (edit)
         {
             body["message_id"] = previousId;
@@ -81,18 +81,18 @@ internal sealed partial class TelegramChannel(ChannelHttpClient http) : Notifica
             );
             return new(
                 response,
-                (json as JsonObject)?["result"]?["message_id"]?.ToString() ?? letter.PreviousMessageId
+                (json as JsonObject)?["result"]?["message_id"]?.ToString() ?? message.PreviousMessageId
             );
         }
         catch (ChannelException e)
             when (edit && e.Message.Contains("message is not modified", StringComparison.Ordinal))
         {
-            return new("The message is already up to date.", letter.PreviousMessageId);
+            return new("The message is already up to date.", message.PreviousMessageId);
         }
         catch (ChannelException e)
             when (edit && e.Message.Contains("message to edit not found", StringComparison.Ordinal))
         {
-            return await SendAsync(letter with { IsEdit = false, PreviousMessageId = null }, values, cancellationToken);
+            return await SendAsync(message with { IsEdit = false, PreviousMessageId = null }, values, cancellationToken);
         }
     }
 

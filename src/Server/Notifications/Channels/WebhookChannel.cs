@@ -36,13 +36,13 @@ internal sealed class WebhookChannel(ChannelHttpClient http, TimeProvider time) 
         );
 
     public override async Task<DeliveryReceipt> SendAsync(
-        OutboundMessage letter,
+        OutboundMessage message,
         ChannelValues values,
         CancellationToken cancellationToken
     )
     {
-        var body = CreatePayload(letter);
-        var (id, timestamp) = (letter.Id, time.GetUtcNow().ToUnixTimeSeconds().ToString(CultureInfo.InvariantCulture));
+        var body = CreatePayload(message);
+        var (id, timestamp) = (message.Id, time.GetUtcNow().ToUnixTimeSeconds().ToString(CultureInfo.InvariantCulture));
         List<KeyValuePair<string, string>> headers = [new("webhook-id", id), new("webhook-timestamp", timestamp)];
         if (ParseKey(values["key"]) is { Length: > 0 } key)
         {

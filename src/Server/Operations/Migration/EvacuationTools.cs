@@ -56,7 +56,7 @@ internal sealed class EvacuationTools(
         );
         List<EvacuationStep> steps =
         [
-            .. unmovable.Select(s => new EvacuationStep(s.Guest.Vmid, s.Guest.Name, null, BulkStep.Failed, s.Why)),
+            .. unmovable.Select(s => new EvacuationStep(s.Guest.Vmid, s.Guest.Name, null, BulkStep.Failed, s.Reason)),
         ];
         await MigrateInOrderAsync(
             liveCluster,
@@ -190,10 +190,10 @@ internal sealed class EvacuationTools(
     }
 
     /// <summary>
-    /// Migrates the guest, or starts it if it was already on the target and is stopped. <c>Begun</c> is false if the
+    /// Migrates the guest, or starts it if it was already on the target and is stopped. <c>WasStarted</c> is false if the
     /// step was refused before any request was sent.
     /// </summary>
-    private async Task<(EvacuationStep Step, bool Begun)> MigrateOrStartAsync(
+    private async Task<(EvacuationStep Step, bool WasStarted)> MigrateOrStartAsync(
         LiveCluster liveCluster,
         GuestView guest,
         string target,
@@ -286,7 +286,7 @@ internal sealed class EvacuationTools(
         if (migrations.Count == 0)
         {
             throw new WrongStateException(
-                $"No guest on {node} can be migrated. {string.Join(' ', unmovable.Select(s => s.Why))}"
+                $"No guest on {node} can be migrated. {string.Join(' ', unmovable.Select(s => s.Reason))}"
             );
         }
 
@@ -311,7 +311,7 @@ internal sealed class EvacuationTools(
             ],
             Warnings =
             [
-                .. unmovable.Select(s => $"Will stay: {s.Why}"),
+                .. unmovable.Select(s => $"Will stay: {s.Reason}"),
                 .. migrations.SelectMany(p => p.Warnings),
                 "If one migration fails, the remaining guests will be skipped.",
             ],
@@ -384,8 +384,8 @@ internal sealed class EvacuationTools(
     /// data, checks all assignments with Proxmox in parallel, and leaves the refused guests for the next pass.
     /// </summary>
     private async Task<(
-        IReadOnlyList<PreparedMigration> Passages,
-        IReadOnlyList<(GuestView Guest, string Why)> Stay
+        IReadOnlyList<PreparedMigration> Migrations,
+        IReadOnlyList<(GuestView Guest, string Reason)> Unmovable
     )> AssignTargetsAsync(
         LiveCluster liveCluster,
         List<GuestView> guests,
@@ -436,7 +436,7 @@ internal sealed class EvacuationTools(
                 break;
             }
 
-            var results = new ConcurrentDictionary<GuestView, (PreparedMigration? Passage, string? Why)>();
+            var results = new ConcurrentDictionary<GuestView, (PreparedMigration? Migration, string? Reason)>();
             await Parallel.ForEachAsync(
                 assignments,
                 new ParallelOptions
@@ -454,13 +454,13 @@ internal sealed class EvacuationTools(
             );
             foreach (var (guest, target) in assignments)
             {
-                if (results[guest] is { Passage: { } migration })
+                if (results[guest] is { Migration: { } migration })
                 {
                     migrations[guest] = migration;
                     continue;
                 }
 
-                refusals[guest][target] = results[guest].Why!;
+                refusals[guest][target] = results[guest].Reason!;
                 freeMemory[target] += RequiredMemory(guest);
             }
         }
@@ -505,7 +505,7 @@ internal sealed class EvacuationTools(
         static long RequiredMemory(GuestView guest) => IsActive(guest) ? guest.MaxMemory ?? 0 : 0;
     }
 
-    private async Task<(PreparedMigration? Passage, string? Why)> TryPrepareAsync(
+    private async Task<(PreparedMigration? Migration, string? Reason)> TryPrepareAsync(
         LiveCluster liveCluster,
         GuestView guest,
         string target,

@@ -99,7 +99,7 @@ internal sealed class WakeTools(
     /// <summary>
     /// Sends the packet from an online node, which is usually on the same network, and from this server.
     /// </summary>
-    private async Task<(string Mac, string By)> SendAsync(
+    private async Task<(string Mac, string Sender)> SendAsync(
         LiveCluster liveCluster,
         ProxmoxClient client,
         string node,

@@ -181,9 +181,9 @@ internal sealed class UpgradeTools(
         ];
 
     private Plan PlanRefreshContainerUpdates(GuestRef guest, ClusterKey? cluster) =>
-        new() { Summary = $"Refresh the package lists of {ResolveContainer(guest, cluster).To.DisplayName}." };
+        new() { Summary = $"Refresh the package lists of {ResolveContainer(guest, cluster).Handle.DisplayName}." };
 
-    private (GuestHandle To, AptHost Host) ResolveContainer(GuestRef guest, ClusterKey? cluster)
+    private (GuestHandle Handle, AptHost Host) ResolveContainer(GuestRef guest, ClusterKey? cluster)
     {
         var handle = resolver.GetGuest(guest, cluster);
         if (handle.Type is not Jarvis.Proxmox.GuestType.Lxc)

@@ -107,7 +107,7 @@ internal sealed class UnlockTools(TargetResolver resolver, ProxmoxTaskRunner tas
     /// <exception cref="WrongStateException">
     /// There is no lock, it is still in use, or Jarvis cannot remove it.
     /// </exception>
-    private async Task<(string Held, ClusterTask? Last)> GetStaleLockAsync(
+    private async Task<(string Lock, ClusterTask? LastTask)> GetStaleLockAsync(
         GuestHandle handle,
         CancellationToken cancellationToken
     )

@@ -64,7 +64,7 @@ internal sealed class InstallMediaTools(TargetResolver resolver, ProxmoxTaskRunn
 
     /// <summary>Returns the file and a node that can access it.</summary>
     /// <exception cref="WrongStateException">The storage has no ISO image or template of that name.</exception>
-    private static async Task<(string From, StorageVolume Volume)> FindAsync(
+    private static async Task<(string Node, StorageVolume Volume)> FindAsync(
         LiveCluster liveCluster,
         ProxmoxClient client,
         StorageId storage,
