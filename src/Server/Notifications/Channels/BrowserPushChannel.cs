@@ -23,7 +23,7 @@ internal sealed class BrowserPushChannel(ChannelHttpClient http, PushKeys keys) 
 
     public override string Kind => "push";
     public override string Title => "This browser";
-    public override MessageUpdateMode Manner => MessageUpdateMode.Replaced;
+    public override MessageUpdateMode UpdateMode => MessageUpdateMode.Replaced;
 
     public override IReadOnlyList<ChannelField> Fields =>
         [

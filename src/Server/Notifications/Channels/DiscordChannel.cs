@@ -16,7 +16,7 @@ internal sealed partial class DiscordChannel(ChannelHttpClient http) : Notificat
 
     public override string Kind => "discord";
     public override string Title => "Discord";
-    public override MessageUpdateMode Manner => MessageUpdateMode.Follows;
+    public override MessageUpdateMode UpdateMode => MessageUpdateMode.Live;
 
     public override IReadOnlyList<ChannelField> Fields =>
         [

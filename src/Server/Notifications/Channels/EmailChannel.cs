@@ -18,7 +18,7 @@ internal sealed class EmailChannel(TimeProvider time) : NotificationChannel
 
     public override string Kind => "email";
     public override string Title => "E-mail";
-    public override MessageUpdateMode Manner => MessageUpdateMode.Stays;
+    public override MessageUpdateMode UpdateMode => MessageUpdateMode.Immutable;
 
     // A server may scan a message for minutes before accepting it. Retrying earlier would send it twice.
     public override TimeSpan SendTimeout => TimeSpan.FromMinutes(5);

@@ -8,7 +8,7 @@ internal sealed class GotifyChannel(ChannelHttpClient http) : NotificationChanne
 {
     public override string Kind => "gotify";
     public override string Title => "Gotify";
-    public override MessageUpdateMode Manner => MessageUpdateMode.Stays;
+    public override MessageUpdateMode UpdateMode => MessageUpdateMode.Immutable;
 
     public override IReadOnlyList<ChannelField> Fields =>
         [

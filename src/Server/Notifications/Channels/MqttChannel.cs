@@ -16,7 +16,7 @@ internal sealed class MqttChannel : NotificationChannel
 
     public override string Kind => "mqtt";
     public override string Title => "MQTT";
-    public override MessageUpdateMode Manner => MessageUpdateMode.Follows;
+    public override MessageUpdateMode UpdateMode => MessageUpdateMode.Live;
 
     public override IReadOnlyList<ChannelField> Fields =>
         [

@@ -4,13 +4,13 @@ namespace Jarvis.Server.Notifications.Channels;
 public enum MessageUpdateMode
 {
     /// <summary>Messages cannot be changed, so they are delayed briefly to include the outcome.</summary>
-    Stays,
+    Immutable,
 
     /// <summary>The next message of the same thread replaces the previous one on the device.</summary>
     Replaced,
 
     /// <summary>Every change is sent immediately, as an edit or for a program to consume.</summary>
-    Follows,
+    Live,
 }
 
 /// <summary>
@@ -24,7 +24,7 @@ internal abstract class NotificationChannel
 
     /// <summary>The display name.</summary>
     public abstract string Title { get; }
-    public abstract MessageUpdateMode Manner { get; }
+    public abstract MessageUpdateMode UpdateMode { get; }
     public abstract IReadOnlyList<ChannelField> Fields { get; }
 
     /// <summary>How long sending may take before it counts as failed.</summary>

@@ -18,7 +18,7 @@ internal sealed partial class NtfyChannel(ChannelHttpClient http) : Notification
 
     public override string Kind => "ntfy";
     public override string Title => "ntfy";
-    public override MessageUpdateMode Manner => MessageUpdateMode.Replaced;
+    public override MessageUpdateMode UpdateMode => MessageUpdateMode.Replaced;
 
     public override IReadOnlyList<ChannelField> Fields =>
         [

@@ -8,7 +8,7 @@ internal sealed class SlackChannel(ChannelHttpClient http) : NotificationChannel
 {
     public override string Kind => "slack";
     public override string Title => "Slack";
-    public override MessageUpdateMode Manner => MessageUpdateMode.Stays;
+    public override MessageUpdateMode UpdateMode => MessageUpdateMode.Immutable;
 
     public override IReadOnlyList<ChannelField> Fields =>
         [

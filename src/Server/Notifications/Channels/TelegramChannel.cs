@@ -10,7 +10,7 @@ internal sealed partial class TelegramChannel(ChannelHttpClient http) : Notifica
 {
     public override string Kind => "telegram";
     public override string Title => "Telegram";
-    public override MessageUpdateMode Manner => MessageUpdateMode.Follows;
+    public override MessageUpdateMode UpdateMode => MessageUpdateMode.Live;
 
     public override IReadOnlyList<ChannelField> Fields =>
         [

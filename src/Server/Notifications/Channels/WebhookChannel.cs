@@ -13,7 +13,7 @@ internal sealed class WebhookChannel(ChannelHttpClient http, TimeProvider time) 
 
     public override string Kind => "webhook";
     public override string Title => "Webhook";
-    public override MessageUpdateMode Manner => MessageUpdateMode.Follows;
+    public override MessageUpdateMode UpdateMode => MessageUpdateMode.Live;
 
     public override IReadOnlyList<ChannelField> Fields =>
         [

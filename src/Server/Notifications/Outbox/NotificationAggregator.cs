@@ -144,7 +144,7 @@ internal sealed class NotificationAggregator(
                         now.ToUnixTimeMilliseconds()
                     );
                 }
-                else if (notification.Mending && updateMode is MessageUpdateMode.Stays && _settings.GroupSeconds > 0)
+                else if (notification.Mending && updateMode is MessageUpdateMode.Immutable && _settings.GroupSeconds > 0)
                 {
                     DelayPending(pendingId, notification);
                 }
@@ -165,13 +165,13 @@ internal sealed class NotificationAggregator(
                 var isDelayed =
                     notification.Kind is NotificationKind.Approval
                     || notification.Kind is NotificationKind.Problem or NotificationKind.Visitor
-                        && updateMode is MessageUpdateMode.Stays
+                        && updateMode is MessageUpdateMode.Immutable
                         && !notification.Urgent;
                 var due = isDelayed ? now.AddSeconds(_settings.GroupSeconds) : now;
                 Insert(message, path, shouldAlert, path.QuietUntil > due ? path.QuietUntil.Value : due);
             }
             else if (
-                (updateMode is MessageUpdateMode.Follows || notification.Over && !isDecided)
+                (updateMode is MessageUpdateMode.Live || notification.Over && !isDecided)
                 && WasSent(notification.Thread, path.Key)
             )
             {

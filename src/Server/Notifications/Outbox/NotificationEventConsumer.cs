@@ -37,7 +37,7 @@ internal sealed partial class NotificationEventConsumer(
     )
     {
         var channels = (await store.ReadAsync(cancellationToken))
-            .Select(c => KeyValuePair.Create(c.Id, sender.GetImplementation(c).Manner))
+            .Select(c => KeyValuePair.Create(c.Id, sender.GetImplementation(c).UpdateMode))
             .ToList();
         IReadOnlyList<Notification> toSpeak = [];
         await outbox.WriteAsync(

@@ -105,7 +105,7 @@ internal sealed partial class OutboxDispatcher(
             // separately.
             var combine =
                 channel is not null
-                && sender.GetImplementation(channel).Manner is not MessageUpdateMode.Follows
+                && sender.GetImplementation(channel).UpdateMode is not MessageUpdateMode.Live
                 && group.Count() >= BatchThreshold;
             var work = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
             _activeSends[group.Key] = work.Task;
