@@ -84,9 +84,13 @@ internal sealed record Notification
     private static string Sanitize(string text, int maxLength)
     {
         text = new SecretRedactor([]).Redact(PlainText.Stripped(text)).Trim();
-        return text.Length <= maxLength
-            ? text
-            : $"{text[..(char.IsHighSurrogate(text[maxLength - 1]) ? maxLength - 1 : maxLength)]}…";
+        if (text.Length <= maxLength)
+        {
+            return text;
+        }
+
+        var length = char.IsHighSurrogate(text[maxLength - 1]) ? maxLength - 1 : maxLength;
+        return $"{text[..length]}…";
     }
 }
 

@@ -78,13 +78,22 @@ internal sealed partial class NotificationConfigService(
     ) =>
         RunLockedAsync(
             async channels =>
-                channels.FirstOrDefault(c => c.Id == id) is not { } existing ? ChannelNotFound(id)
-                : existing.Kind != request.Kind
-                    ? ApiError.BadRequest(
+            {
+                if (channels.FirstOrDefault(c => c.Id == id) is not { } existing)
+                {
+                    return ChannelNotFound(id);
+                }
+
+                if (existing.Kind != request.Kind)
+                {
+                    return ApiError.BadRequest(
                         "CHANNEL_KIND",
                         $"The kind of the channel {existing.Name} cannot be changed. Add a new channel instead."
-                    )
-                : await SaveChannelAsync(sender.GetImplementation(existing), existing, request, channels, actor),
+                    );
+                }
+
+                return await SaveChannelAsync(sender.GetImplementation(existing), existing, request, channels, actor);
+            },
             cancellationToken
         );
 

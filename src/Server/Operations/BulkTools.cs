@@ -64,7 +64,7 @@ internal sealed class BulkTools(TargetResolver resolver, ProxmoxTaskRunner taskR
         // Acts only on the approved guests, not on any that have come to match the selector since.
         var approvedIds = run.Targets.Select(t => t.State.Target.Id).ToHashSet(StringComparer.Ordinal);
         var (liveCluster, selected) = SelectGuests(selector, order, cluster);
-        var guests = selected.Where(g => approvedIds.Contains(FormatVmid(g.Vmid))).ToList();
+        var guests = selected.Where(g => approvedIds.Contains(PlanText.FormatNumber(g.Vmid))).ToList();
         var snapshotName = $"bulk-{time.GetUtcNow().ToString("yyyyMMdd-HHmmss", CultureInfo.InvariantCulture)}";
         List<BulkStep> steps = [];
         foreach (var (i, guest) in guests.Index())
@@ -110,9 +110,8 @@ internal sealed class BulkTools(TargetResolver resolver, ProxmoxTaskRunner taskR
         }
 
         var report = new BulkReport(steps);
-        return steps.Exists(s => s.Outcome == BulkStep.Unknown) ? throw new OutcomeUnknownException(report.Describe())
-            : steps.Exists(s => s.Outcome == BulkStep.Failed) ? throw new TaskFailedException(report.Describe())
-            : report;
+        BulkStep.ThrowIfUnsuccessful([.. steps.Select(s => s.Outcome)], report.Describe());
+        return report;
     }
 
     private async Task<Plan> PlanBulkGuestsAsync(
@@ -192,7 +191,7 @@ internal sealed class BulkTools(TargetResolver resolver, ProxmoxTaskRunner taskR
             Touches =
             [
                 .. planned.Select(g => new PlannedTarget(
-                    new(Kind.Guest, FormatVmid(g.Vmid), liveCluster.Key),
+                    new(Kind.Guest, PlanText.FormatNumber(g.Vmid), liveCluster.Key),
                     suspended.Contains(g.Vmid) ? Effect.Interrupts : GetEffect(action)
                 )),
             ],
@@ -207,7 +206,7 @@ internal sealed class BulkTools(TargetResolver resolver, ProxmoxTaskRunner taskR
                     ? (string[])
                         [
                             $"Proxmox kills containers that have not shut down after {ShutdownTimeout.TotalSeconds:0} s, and "
-                                + $"their unsaved data is lost: {FormatGuestList(containers, g => FormatVmid(g.Vmid))}.",
+                                + $"their unsaved data is lost: {FormatGuestList(containers, g => PlanText.FormatNumber(g.Vmid))}.",
                         ]
                     : [],
                 .. haManaged.Count > 0
@@ -424,8 +423,6 @@ internal sealed class BulkTools(TargetResolver resolver, ProxmoxTaskRunner taskR
     private static string FormatGuestList(List<GuestView> guests, Func<GuestView, string> describe) =>
         string.Join(", ", guests.Take(20).Select(g => $"{g.Name} ({describe(g)})"))
         + (guests.Count > 20 ? $" and {guests.Count - 20} more" : "");
-
-    private static string FormatVmid(int vmid) => vmid.ToString(CultureInfo.InvariantCulture);
 }
 
 /// <summary>The outcome for each guest, in processing order.</summary>
@@ -437,9 +434,14 @@ public sealed record BulkReport(IReadOnlyList<BulkStep> Guests)
             Guests
                 .GroupBy(g => g.Outcome)
                 .Select(group =>
-                    $"{char.ToUpperInvariant(group.Key[0])}{group.Key[1..]}: {string.Join(", ", group.Select(g => group.Key is BulkStep.Failed or BulkStep.Unknown ? $"{g.Name} ({g.Vmid}): {g.Told}" : $"{g.Name} ({g.Vmid})"))}."
+                    $"{char.ToUpperInvariant(group.Key[0])}{group.Key[1..]}: {string.Join(", ", group.Select(DescribeStep))}."
                 )
         );
+
+    private static string DescribeStep(BulkStep step) =>
+        step.Outcome is BulkStep.Failed or BulkStep.Unknown
+            ? $"{step.Name} ({step.Vmid}): {step.Told}"
+            : $"{step.Name} ({step.Vmid})";
 }
 
 /// <summary>The outcome for one guest. <c>Told</c> is the UPID of its task, or the error message.</summary>
@@ -449,4 +451,18 @@ public sealed record BulkStep(int Vmid, string Name, string Outcome, string? Tol
     internal const string Failed = "failed";
     internal const string Unknown = "unknown";
     internal const string Skipped = "left alone";
+
+    /// <summary>Throws with the message if any outcome is unknown or failed. An unknown outcome takes precedence.</summary>
+    internal static void ThrowIfUnsuccessful(IReadOnlyList<string> outcomes, string message)
+    {
+        if (outcomes.Contains(Unknown))
+        {
+            throw new OutcomeUnknownException(message);
+        }
+
+        if (outcomes.Contains(Failed))
+        {
+            throw new TaskFailedException(message);
+        }
+    }
 }

@@ -26,12 +26,22 @@ internal sealed record GuestHandle(LiveCluster Cluster, GuestView Guest, Proxmox
 internal sealed class TargetResolver(LiveClusters clusters, LiveStateReader facts, LookupService lookupService)
 {
     /// <summary>Returns the specified cluster, or all clusters if the key is null.</summary>
-    public IReadOnlyList<LiveCluster> GetClusters(ClusterKey? key) =>
-        key is not { } clusterKey ? clusters.All
-        : clusters.Find(clusterKey.Value) is { } match ? [match]
-        : throw new InvalidOperationException(
+    public IReadOnlyList<LiveCluster> GetClusters(ClusterKey? key)
+    {
+        if (key is not { } clusterKey)
+        {
+            return clusters.All;
+        }
+
+        if (clusters.Find(clusterKey.Value) is { } match)
+        {
+            return [match];
+        }
+
+        throw new InvalidOperationException(
             $"There is no cluster {clusterKey}. Available: {string.Join(", ", clusters.All.Select(c => c.Key))}."
         );
+    }
 
     /// <summary>Explains why a cluster's data is missing or stale. Returns null if it is current.</summary>
     public static UnreadSource? GetReadProblem(LiveCluster cluster) =>
@@ -95,7 +105,9 @@ internal sealed class TargetResolver(LiveClusters clusters, LiveStateReader fact
         {
             [var match] => (match, match.Current.Node(node.Value)!),
             [] => throw new InvalidOperationException(
-                $"There is no node {node}. Available: {string.Join(", ", GetClusters(key).SelectMany(c => c.Current.View.Nodes).Select(n => n.Name))}.{DescribeUnreadClusters(key)}"
+                $"There is no node {node}. Available: "
+                    + string.Join(", ", GetClusters(key).SelectMany(c => c.Current.View.Nodes).Select(n => n.Name))
+                    + $".{DescribeUnreadClusters(key)}"
             ),
             _ => throw new InvalidOperationException(
                 $"Several clusters have a node {node}: {string.Join(", ", matching.Select(c => c.Key))}. Specify the cluster."

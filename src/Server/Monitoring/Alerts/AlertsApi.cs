@@ -221,11 +221,14 @@ internal static class AlertsApi
             || !measure.AppliesTo(request.Target)
         )
         {
+            var supported = Measure
+                .All.Values.Where(m => ThresholdReplayer.GetMetric(m) is not null && m.AppliesTo(request.Target))
+                .Select(m => m.Name)
+                .Order(StringComparer.Ordinal);
             return ApiError
                 .BadRequest(
                     "MEASURE_UNKNOWN",
-                    $"The history of {request.Target} supports only these measures: "
-                        + $"{string.Join(", ", Measure.All.Values.Where(m => ThresholdReplayer.GetMetric(m) is not null && m.AppliesTo(request.Target)).Select(m => m.Name).Order(StringComparer.Ordinal))}."
+                    $"The history of {request.Target} supports only these measures: {string.Join(", ", supported)}."
                 )
                 .ToProblem();
         }

@@ -48,13 +48,22 @@ public sealed record AlertThreshold
             }
         }
 
-        return ForMinutes is { } minutes && !(minutes is >= 0 and <= 1440)
-                ? $"{measure.Name}: forMinutes must be between 0 and 1440."
-            : sign * Critical < sign * Warning
-                ? $"{measure.Name}: the critical threshold must be at least as severe as the warning threshold."
-            : sign * WarningEnds > sign * Warning || sign * CriticalEnds > sign * Critical
-                ? $"{measure.Name}: a recovery value must be on the healthy side of its threshold."
-            : null;
+        if (ForMinutes is { } minutes && !(minutes is >= 0 and <= 1440))
+        {
+            return $"{measure.Name}: forMinutes must be between 0 and 1440.";
+        }
+
+        if (sign * Critical < sign * Warning)
+        {
+            return $"{measure.Name}: the critical threshold must be at least as severe as the warning threshold.";
+        }
+
+        if (sign * WarningEnds > sign * Warning || sign * CriticalEnds > sign * Critical)
+        {
+            return $"{measure.Name}: a recovery value must be on the healthy side of its threshold.";
+        }
+
+        return null;
     }
 }
 

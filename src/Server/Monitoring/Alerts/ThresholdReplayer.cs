@@ -30,11 +30,25 @@ internal sealed class ThresholdReplayer(MetricHistory history, GuestFileSystems 
     private const int MaxPoints = 3000;
 
     /// <summary>Returns null for measures that have no history.</summary>
-    public static Metric? GetMetric(Measure measure) =>
-        measure == Measure.NodeCpu ? Metric.Cpu
-        : measure == Measure.NodeMemory || measure == Measure.GuestMemory ? Metric.Memory
-        : measure == Measure.NodeDisk || measure == Measure.GuestDisk || measure == Measure.Storage ? Metric.Disk
-        : null;
+    public static Metric? GetMetric(Measure measure)
+    {
+        if (measure == Measure.NodeCpu)
+        {
+            return Metric.Cpu;
+        }
+
+        if (measure == Measure.NodeMemory || measure == Measure.GuestMemory)
+        {
+            return Metric.Memory;
+        }
+
+        if (measure == Measure.NodeDisk || measure == Measure.GuestDisk || measure == Measure.Storage)
+        {
+            return Metric.Disk;
+        }
+
+        return null;
+    }
 
     /// <exception cref="HistoryUnavailableException">The history cannot be read.</exception>
     public async Task<ThresholdReplayResult> RunAsync(

@@ -484,9 +484,12 @@ internal sealed class ThresholdEvaluator(
                 [
                     new(
                         "state",
-                        storage.Missing ? "not listed"
-                            : isUnknown ? "unknown to its node"
-                            : "unavailable",
+                        (storage.Missing, isUnknown) switch
+                        {
+                            (true, _) => "not listed",
+                            (_, true) => "unknown to its node",
+                            _ => "unavailable",
+                        },
                         "available"
                     ),
                 ]

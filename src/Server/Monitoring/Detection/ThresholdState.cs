@@ -32,16 +32,7 @@ internal readonly record struct ThresholdState(
     /// </param>
     public ThresholdState Next(Measure measure, AlertThreshold threshold, double value, TimeSpan at, bool isSuppressed)
     {
-        var sign = measure.LowIsBad ? -1 : 1;
-        var reached =
-            sign * value >= sign * threshold.Critical ? AlertSeverity.Critical
-            : Severity is AlertSeverity.Critical
-            && sign * value >= sign * (threshold.CriticalEnds ?? threshold.Critical)
-                ? AlertSeverity.Critical
-            : sign * value >= sign * threshold.Warning
-            || Severity is not null && sign * value >= sign * (threshold.WarningEnds ?? threshold.Warning)
-                ? AlertSeverity.Warning
-            : (AlertSeverity?)null;
+        var reached = GetReachedSeverity(measure, threshold, value);
         if (reached is null || reached <= Severity)
         {
             return new(reached, null, at, 0, null);
@@ -55,5 +46,24 @@ internal readonly record struct ThresholdState(
         return !hasLastedLongEnough || suppressedSince is { } suppressionStart && at - suppressionStart < MaxSuppression
             ? new(Severity, reached, since, breachCount, suppressedSince)
             : new(reached, null, at, 0, null);
+    }
+
+    /// <summary>A severity that is already active lasts until the value passes its recovery value.</summary>
+    private AlertSeverity? GetReachedSeverity(Measure measure, AlertThreshold threshold, double value)
+    {
+        var sign = measure.LowIsBad ? -1 : 1;
+        if (Reaches(threshold.Critical) || (Severity is AlertSeverity.Critical && Reaches(threshold.CriticalEnds)))
+        {
+            return AlertSeverity.Critical;
+        }
+
+        if (Reaches(threshold.Warning) || (Severity is not null && Reaches(threshold.WarningEnds)))
+        {
+            return AlertSeverity.Warning;
+        }
+
+        return null;
+
+        bool Reaches(double? limit) => sign * value >= sign * limit;
     }
 }

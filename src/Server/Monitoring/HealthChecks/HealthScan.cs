@@ -97,14 +97,20 @@ internal sealed class HealthScan(
         string guestName,
         IReadOnlyList<DateTimeOffset> backups,
         DateTimeOffset now
-    ) =>
-        backups is not [var last, ..] ? $"{guestName} has no backup."
-        : PeriodicChecks.GetBackupIntervalDays(backups) is null && now - last > Week
-            ? string.Create(
-                CultureInfo.InvariantCulture,
-                $"{guestName} has not been backed up since {last:yyyy-MM-dd}."
-            )
-        : null;
+    )
+    {
+        if (backups is not [var last, ..])
+        {
+            return $"{guestName} has no backup.";
+        }
+
+        if (PeriodicChecks.GetBackupIntervalDays(backups) is not null || now - last <= Week)
+        {
+            return null;
+        }
+
+        return string.Create(CultureInfo.InvariantCulture, $"{guestName} has not been backed up since {last:yyyy-MM-dd}.");
+    }
 
     /// <summary>Finds guests that crash repeatedly, which automatic restarts can hide.</summary>
     private async Task CheckCrashesAsync(CancellationToken cancellationToken)
@@ -263,13 +269,18 @@ internal sealed class HealthScan(
             Checked.Add(("lone-disks", target));
             if (orphans.Count > 0)
             {
+                var predicate = orphans.Count switch
+                {
+                    > MaxListed => $"and {orphans.Count - MaxListed} more belong",
+                    1 => "belongs",
+                    _ => "belong",
+                };
                 AddFinding(
                     "lone-disks",
                     target,
                     6,
                     $"{string.Join(", ", orphans.OrderByDescending(l => l.Bytes).Take(MaxListed).Select(l => l.Volume))} "
-                        + $"{(orphans.Count > MaxListed ? $"and {orphans.Count - MaxListed} more belong" : orphans.Count == 1 ? "belongs" : "belong")} "
-                        + $"to no guest of this cluster.",
+                        + $"{predicate} to no guest of this cluster.",
                     [
                         .. orphans
                             .OrderByDescending(l => l.Bytes)

@@ -83,16 +83,10 @@ internal sealed class HealthScanReporter(
             ),
         ];
         var factText = string.Join('\n', facts.Take(MaxFacts));
-        // Reuse the previous summary if the facts are unchanged, to avoid paying for it again.
         var summary =
-            facts.Length == 0 || !options.Value.SummariseByModel ? null
-            : _lastSummaries.GetValueOrDefault(cluster.Key) is var (previousFacts, previousSummary)
-            && previousFacts == factText
-                ? previousSummary with
-                {
-                    CostMicros = 0,
-                }
-            : await summarizer.SummarizeAsync(Prompt, $"round {cluster.Key}", factText, cancellationToken);
+            facts.Length > 0 && options.Value.SummariseByModel
+                ? await GetModelSummaryAsync(cluster.Key, factText, cancellationToken)
+                : null;
         if (summary is not null)
         {
             _lastSummaries[cluster.Key] = (factText, summary);
@@ -125,6 +119,17 @@ internal sealed class HealthScanReporter(
         {
             throw new EventStoreUnavailableException(e.Message, e);
         }
+    }
+
+    /// <summary>Reuses the previous summary if the facts are unchanged, to avoid paying for it again.</summary>
+    private async Task<LlmSummary?> GetModelSummaryAsync(string cluster, string facts, CancellationToken cancellationToken)
+    {
+        if (_lastSummaries.TryGetValue(cluster, out var previous) && previous.Facts == facts)
+        {
+            return previous.Summary with { CostMicros = 0 };
+        }
+
+        return await summarizer.SummarizeAsync(Prompt, $"round {cluster}", facts, cancellationToken);
     }
 
     /// <summary>Returns the cluster's latest report, or null if there is none or it cannot be read.</summary>

@@ -65,12 +65,25 @@ public sealed record Incident : IProjectedEntry<Incident>
     public bool IsOpen => ResolvedAt is null;
 
     /// <summary>Drops evidence first, then alternative calls, then related alerts, then the oldest attempts.</summary>
-    public Incident? Shrink() =>
-        Evidence.Count > 0 ? this with { Evidence = [.. Evidence.Take(Evidence.Count / 2)] }
-        : Offers.Count > 0 ? this with { Offers = [.. Offers.Take(Offers.Count / 2)] }
-        : Alerts.Count > 1 ? this with { Alerts = [.. Alerts.Take((Alerts.Count + 1) / 2)] }
-        : Attempts.Count > 1 ? this with { Attempts = [.. Attempts.TakeLast(Attempts.Count / 2)] }
-        : null;
+    public Incident? Shrink()
+    {
+        if (Evidence.Count > 0)
+        {
+            return this with { Evidence = [.. Evidence.Take(Evidence.Count / 2)] };
+        }
+
+        if (Offers.Count > 0)
+        {
+            return this with { Offers = [.. Offers.Take(Offers.Count / 2)] };
+        }
+
+        if (Alerts.Count > 1)
+        {
+            return this with { Alerts = [.. Alerts.Take((Alerts.Count + 1) / 2)] };
+        }
+
+        return Attempts.Count > 1 ? this with { Attempts = [.. Attempts.TakeLast(Attempts.Count / 2)] } : null;
+    }
 }
 
 [JsonConverter(typeof(CamelCaseEnumConverter<IncidentState>))]

@@ -100,10 +100,12 @@ internal static class IncidentsApi
         }
 
         var pageSize = limit ?? 50;
-        var open =
-            stateFilter is { } requestedState ? requestedState is not IncidentState.Resolved
-            : state is null ? (bool?)null
-            : true;
+        bool? open = stateFilter switch
+        {
+            IncidentState.Resolved => false,
+            null when state is null => null,
+            _ => true,
+        };
         var items = await incidentStore.Entries.ListAsync(cluster, open, before, pageSize, cancellationToken);
         return TypedResults.Ok(
             new IncidentPage(

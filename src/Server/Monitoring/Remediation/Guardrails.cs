@@ -90,15 +90,22 @@ internal static class Guardrails
     private static GuardrailViolation? CheckClusterState(GuardrailContext context)
     {
         var header = context.RunbookContext.Snapshot.View.Header;
-        return context.IsPaused ? new(GuardrailKind.Dependencies, $"Monitoring of {header.Name} is paused.")
-            : header.BlindSince is not null || header.ObservedAt is null
-                ? new(GuardrailKind.Dependencies, $"{header.Name} is unreachable, so no fix can run safely.")
-            : header.Quorate is not true
-                ? new(
-                    GuardrailKind.Dependencies,
-                    $"{header.Name} has no quorum. No changes are made until quorum is restored."
-                )
-            : null;
+        if (context.IsPaused)
+        {
+            return new(GuardrailKind.Dependencies, $"Monitoring of {header.Name} is paused.");
+        }
+
+        if (header.BlindSince is not null || header.ObservedAt is null)
+        {
+            return new(GuardrailKind.Dependencies, $"{header.Name} is unreachable, so no fix can run safely.");
+        }
+
+        if (header.Quorate is not true)
+        {
+            return new(GuardrailKind.Dependencies, $"{header.Name} has no quorum. No changes are made until quorum is restored.");
+        }
+
+        return null;
     }
 
     private static GuardrailViolation? CheckFlapping(GuardrailContext context)
@@ -114,20 +121,20 @@ internal static class Guardrails
             : null;
     }
 
-    private static GuardrailViolation? CheckRateLimit(GuardrailContext context) =>
-        context.Runbook.IsSingleAttempt && context.Incident.Attempts.Any(a => a.Runbook == context.Runbook.Name)
-            ? new(
-                GuardrailKind.Rate,
-                $"{context.Runbook.Name} did not fix the problem and is only attempted once.",
-                Escalates: true
-            )
-        : context.Incident.Attempts.Count(a => IsWithin(context, a, RateLimitWindow)) >= MaxAttempts
-            ? new(
-                GuardrailKind.Rate,
-                $"{MaxAttempts} attempts within an hour did not fix the problem.",
-                Escalates: true
-            )
-        : null;
+    private static GuardrailViolation? CheckRateLimit(GuardrailContext context)
+    {
+        if (context.Runbook.IsSingleAttempt && context.Incident.Attempts.Any(a => a.Runbook == context.Runbook.Name))
+        {
+            return new(GuardrailKind.Rate, $"{context.Runbook.Name} did not fix the problem and is only attempted once.", Escalates: true);
+        }
+
+        if (context.Incident.Attempts.Count(a => IsWithin(context, a, RateLimitWindow)) >= MaxAttempts)
+        {
+            return new(GuardrailKind.Rate, $"{MaxAttempts} attempts within an hour did not fix the problem.", Escalates: true);
+        }
+
+        return null;
+    }
 
     private static GuardrailViolation? CheckCoolDown(GuardrailContext context)
     {
@@ -151,7 +158,7 @@ internal static class Guardrails
     private static GuardrailViolation? CheckConcurrentFix(GuardrailContext context) =>
         context.RecentIncidents.FirstOrDefault(i =>
             i.Id != context.Incident.Id
-            && i.State is IncidentState.Acting or IncidentState.Verifying
+            && i.State is (IncidentState.Acting or IncidentState.Verifying)
             && i.Attempts is [.., var last]
             && IsWithin(context, last, StaleAttemptAge)
         )
@@ -159,15 +166,28 @@ internal static class Guardrails
             ? new(GuardrailKind.BlastRadius, $"A fix for {other.Name} is in progress. Only one fix runs at a time.")
             : null;
 
-    private static GuardrailViolation? CheckAutonomy(GuardrailContext context) =>
-        context.IsRunbookDisabled ? new(GuardrailKind.Autonomy, $"The runbook {context.Runbook.Name} is disabled.")
-        : !context.MayAct ? new(GuardrailKind.Autonomy, MonitorOnlyReason)
-        : context.Autonomy.Level < AutonomyLevel.Propose
-            ? new(
+    private static GuardrailViolation? CheckAutonomy(GuardrailContext context)
+    {
+        if (context.IsRunbookDisabled)
+        {
+            return new(GuardrailKind.Autonomy, $"The runbook {context.Runbook.Name} is disabled.");
+        }
+
+        if (!context.MayAct)
+        {
+            return new(GuardrailKind.Autonomy, MonitorOnlyReason);
+        }
+
+        if (context.Autonomy.Level < AutonomyLevel.Propose)
+        {
+            return new(
                 GuardrailKind.Autonomy,
                 $"No fixes are proposed at autonomy level {(int)context.Autonomy.Level} ({context.Autonomy.Source})."
-            )
-        : null;
+            );
+        }
+
+        return null;
+    }
 
     /// <summary>Returns all attempts of this runbook on this target, across incidents.</summary>
     private static IEnumerable<RemediationAttempt> GetAttempts(GuardrailContext context) =>

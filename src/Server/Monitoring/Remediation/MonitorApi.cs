@@ -193,9 +193,12 @@ internal static partial class MonitorApi
         var updated = await rules.UpdateRulesAsync(
             cluster.Key,
             current =>
-                request.Runbook is { } runbook ? current with { Runbooks = WithLevel(current.Runbooks, runbook, level) }
-                : request.Tag is { } tagName ? current with { Tags = WithLevel(current.Tags, tagName, level) }
-                : current with { Level = level },
+                request switch
+                {
+                    { Runbook: { } runbook } => current with { Runbooks = WithLevel(current.Runbooks, runbook, level) },
+                    { Tag: { } tagName } => current with { Tags = WithLevel(current.Tags, tagName, level) },
+                    _ => current with { Level = level },
+                },
             userName,
             $"{userName} set the autonomy level of {scope ?? cluster.Entry.Name} to "
                 + $"{level?.ToString(CultureInfo.InvariantCulture) ?? "the cluster's level"}.",
@@ -293,18 +296,22 @@ internal static partial class MonitorApi
     internal static ApiResult<LiveCluster> FindCluster(LiveClusters clusters, string? key)
     {
         var keys = string.Join(", ", clusters.All.Select(c => c.Key));
-        return key is null
-            ? clusters.Only is { } only
-                ? only
-                : ApiError.BadRequest(
-                    "CLUSTER_REQUIRED",
-                    clusters.All.Count == 0
-                        ? "No cluster is monitored yet."
-                        : $"Several clusters are monitored. Set cluster to one of: {keys}."
-                )
-            : clusters.Find(key) is { } lookup
-                ? lookup
-                : ApiError.NotFound("CLUSTER_UNKNOWN", $"Unknown cluster '{key}'. Available clusters: {keys}.");
+        if ((key is null ? clusters.Only : clusters.Find(key)) is { } cluster)
+        {
+            return cluster;
+        }
+
+        if (key is not null)
+        {
+            return ApiError.NotFound("CLUSTER_UNKNOWN", $"Unknown cluster '{key}'. Available clusters: {keys}.");
+        }
+
+        return ApiError.BadRequest(
+            "CLUSTER_REQUIRED",
+            clusters.All.Count == 0
+                ? "No cluster is monitored yet."
+                : $"Several clusters are monitored. Set cluster to one of: {keys}."
+        );
     }
 
     internal static ApiError UnknownRunbook(RunbookResolver runbookResolver, string name) =>

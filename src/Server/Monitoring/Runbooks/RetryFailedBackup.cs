@@ -149,7 +149,8 @@ internal sealed partial class RetryFailedBackup : Runbook
             }
 
             var suspension = mode == "suspend" ? " in suspend mode, which interrupts it" : "";
-            var pruning = prune ? $", then prune {pruned} old {(pruned == 1 ? "backup" : "backups")}" : "";
+            var noun = pruned == 1 ? "backup" : "backups";
+            var pruning = prune ? $", then prune {pruned} old {noun}" : "";
             return new RemediationPlan.Call(
                 arguments,
                 $"Back up {name} again{suspension}{pruning}",

@@ -92,10 +92,11 @@ internal sealed class BrowserPushChannel(ChannelHttpClient http, PushKeys keys) 
         }
         catch (PushServiceClientException e)
         {
+            var response = PlainText.Shown(new SecretRedactor([values["endpoint"]]).Redact(e.Body ?? ""), 200);
             throw new ChannelException(
                 (int)e.StatusCode is 404 or 410
                     ? "This browser's push subscription has ended. Remove the channel, then add it again from that browser."
-                    : $"{address.Host} rejected the message: HTTP {(int)e.StatusCode} {PlainText.Shown(new SecretRedactor([values["endpoint"]]).Redact(e.Body ?? ""), 200)}".TrimEnd(),
+                    : $"{address.Host} rejected the message: HTTP {(int)e.StatusCode} {response}".TrimEnd(),
                 e.Headers?.RetryAfter?.Delta
             );
         }

@@ -39,20 +39,35 @@ internal sealed class EmailChannel(TimeProvider time) : NotificationChannel
             new("to", "To") { Example = "you@example.com, them@example.com" },
         ];
 
-    public override string? Validate(ChannelValues values) =>
-        !ushort.TryParse(values["port"], out var port) || port == 0
-            ? "The port must be a number from 1 to 65535, such as 587."
-        : Uri.CheckHostName(values["host"]) is UriHostNameType.Unknown
-            ? "The mail server must be only a host name or IP address, such as smtp.example.com."
-        : !MailboxAddress.TryParse(values["from"], out _)
-            ? "From must be a single email address, such as jarvis@example.com."
-        : !InternetAddressList.TryParse(values["to"], out var to)
-        || to.Count == 0
-        || to.Any(a => a is not MailboxAddress)
-            ? "To must be one or more email addresses, separated by commas."
-        : values["security"] is Plain && values["password"].Length > 0 && !ExternalAddress.IsPrivateHost(values["host"])
-            ? "Sending a password over the internet requires encryption. Choose STARTTLS or TLS."
-        : null;
+    public override string? Validate(ChannelValues values)
+    {
+        if (!ushort.TryParse(values["port"], out var port) || port == 0)
+        {
+            return "The port must be a number from 1 to 65535, such as 587.";
+        }
+
+        if (Uri.CheckHostName(values["host"]) is UriHostNameType.Unknown)
+        {
+            return "The mail server must be only a host name or IP address, such as smtp.example.com.";
+        }
+
+        if (!MailboxAddress.TryParse(values["from"], out _))
+        {
+            return "From must be a single email address, such as jarvis@example.com.";
+        }
+
+        if (!InternetAddressList.TryParse(values["to"], out var to) || to.Count == 0 || to.Any(a => a is not MailboxAddress))
+        {
+            return "To must be one or more email addresses, separated by commas.";
+        }
+
+        if (values["security"] is Plain && values["password"].Length > 0 && !ExternalAddress.IsPrivateHost(values["host"]))
+        {
+            return "Sending a password over the internet requires encryption. Choose STARTTLS or TLS.";
+        }
+
+        return null;
+    }
 
     public override async Task<DeliveryReceipt> SendAsync(
         OutboundMessage message,

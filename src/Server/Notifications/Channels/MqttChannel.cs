@@ -31,18 +31,31 @@ internal sealed class MqttChannel : NotificationChannel
             new("password", "Password") { Secret = true, Optional = true },
         ];
 
-    public override string? Validate(ChannelValues values) =>
-        !Uri.TryCreate(values["url"], UriKind.Absolute, out var url)
-        || url.Scheme is not ("mqtt" or TlsScheme)
-        || url.Host.Length == 0
-        || url.UserInfo.Length > 0
-        || url.PathAndQuery.Trim('/').Length > 0
-            ? "The broker must be a URL without a path, such as mqtts://broker.example:8883."
-        : url.Scheme is not TlsScheme && values["password"].Length > 0 && !ExternalAddress.IsPrivateHost(url.Host)
-            ? "Sending a password over the internet requires encryption. Use mqtts://."
-        : values["topic"].AsSpan().ContainsAny('+', '#') || values["topic"].StartsWith('$')
-            ? "The topic must not contain the wildcards + and # or start with $. Example: jarvis/notifications."
-        : null;
+    public override string? Validate(ChannelValues values)
+    {
+        if (
+            !Uri.TryCreate(values["url"], UriKind.Absolute, out var url)
+            || url.Scheme is not ("mqtt" or TlsScheme)
+            || url.Host.Length == 0
+            || url.UserInfo.Length > 0
+            || url.PathAndQuery.Trim('/').Length > 0
+        )
+        {
+            return "The broker must be a URL without a path, such as mqtts://broker.example:8883.";
+        }
+
+        if (url.Scheme is not TlsScheme && values["password"].Length > 0 && !ExternalAddress.IsPrivateHost(url.Host))
+        {
+            return "Sending a password over the internet requires encryption. Use mqtts://.";
+        }
+
+        if (values["topic"].AsSpan().ContainsAny('+', '#') || values["topic"].StartsWith('$'))
+        {
+            return "The topic must not contain the wildcards + and # or start with $. Example: jarvis/notifications.";
+        }
+
+        return null;
+    }
 
     public override async Task<DeliveryReceipt> SendAsync(
         OutboundMessage message,
@@ -52,15 +65,9 @@ internal sealed class MqttChannel : NotificationChannel
     {
         var url = new Uri(values["url"]);
         var encrypted = url.Scheme is TlsScheme;
+        var defaultPort = encrypted ? 8883 : 1883;
         var options = new MqttClientOptionsBuilder()
-            .WithTcpServer(
-                url.Host,
-                url.IsDefaultPort || url.Port < 0
-                    ? encrypted
-                        ? 8883
-                        : 1883
-                    : url.Port
-            )
+            .WithTcpServer(url.Host, url.IsDefaultPort || url.Port < 0 ? defaultPort : url.Port)
             .WithTimeout(ResponseTimeout);
         // A private CA publishes no revocation list, and MQTTnet would then reject its certificates.
         if (encrypted)

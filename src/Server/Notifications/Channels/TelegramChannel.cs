@@ -30,12 +30,20 @@ internal sealed partial class TelegramChannel(ChannelHttpClient http) : Notifica
             },
         ];
 
-    public override string? Validate(ChannelValues values) =>
-        !TokenPattern().IsMatch(values["token"])
-            ? "The token must be a number, a colon and at least 30 characters, as issued by @BotFather."
-        : !ChatPattern().IsMatch(values["chat"])
-            ? "The chat must be a numeric ID (negative for groups) or the @name of a channel."
-        : ExternalAddress.GetError(GetServerUrl(values), sendsSecret: true);
+    public override string? Validate(ChannelValues values)
+    {
+        if (!TokenPattern().IsMatch(values["token"]))
+        {
+            return "The token must be a number, a colon and at least 30 characters, as issued by @BotFather.";
+        }
+
+        if (!ChatPattern().IsMatch(values["chat"]))
+        {
+            return "The chat must be a numeric ID (negative for groups) or the @name of a channel.";
+        }
+
+        return ExternalAddress.GetError(GetServerUrl(values), sendsSecret: true);
+    }
 
     public override async Task<DeliveryReceipt> SendAsync(
         OutboundMessage message,

@@ -118,15 +118,17 @@ internal sealed partial class NotificationEventConsumer(
     {
         var newest = (await events.ReadAsync(new() { Limit = 1 }, cancellationToken)).Newest;
         var savedCursor = await outbox.GetCursorAsync(cancellationToken);
-        var fallbackCursor = savedCursor is null
-            ? (
-                await events.ReadAsync(new() { To = _startedAt.AddMilliseconds(-1), Limit = 1 }, cancellationToken)
-            ).Items
-                is [var last]
-                ? last.Id
-                : 0
-            : newest;
-        _lastReadId = _savedCursor = savedCursor is { } cursor && cursor <= newest ? cursor : fallbackCursor;
+        if (savedCursor is { } cursor)
+        {
+            _lastReadId = Math.Min(cursor, newest);
+        }
+        else
+        {
+            var earlier = await events.ReadAsync(new() { To = _startedAt.AddMilliseconds(-1), Limit = 1 }, cancellationToken);
+            _lastReadId = earlier.Items is [var last] ? last.Id : 0;
+        }
+
+        _savedCursor = _lastReadId;
         if (savedCursor != _lastReadId)
         {
             await outbox.WriteAsync(null, _lastReadId, cancellationToken);

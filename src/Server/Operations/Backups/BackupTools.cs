@@ -190,6 +190,21 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
             );
         }
 
+        List<string> warnings = [];
+        if (interrupts)
+        {
+            warnings.Add(
+                mode is BackupMode.Stop
+                    ? "The guest will be shut down, and started again once the backup has begun."
+                    : "The guest will be suspended until the backup finishes."
+            );
+        }
+
+        if (BackupPreflight.DescribeLowSpace(targetStorage, status.MaxDisk) is { } lowSpace)
+        {
+            warnings.Add(lowSpace);
+        }
+
         var plan = new Plan
         {
             Summary =
@@ -205,16 +220,7 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
                             Effect.Interrupts
                         ),
                     ],
-            Warnings =
-            [
-                .. !interrupts ? []
-                : mode is BackupMode.Stop
-                    ? (string[])["The guest will be shut down, and started again once the backup has begun."]
-                : ["The guest will be suspended until the backup finishes."],
-                .. BackupPreflight.DescribeLowSpace(targetStorage, status.MaxDisk) is { } lowSpace
-                    ? (string[])[lowSpace]
-                    : [],
-            ],
+            Warnings = warnings,
             Undo = "delete the backup",
         };
         return await AddRetentionAsync(plan, handle, targetStorage, prune, cancellationToken);
@@ -475,8 +481,14 @@ internal sealed class BackupTools(TargetResolver resolver, BackupVolumeReader ba
     private static GuestView? FindOriginalGuest(LiveCluster liveCluster, BackupVolume backup) =>
         backup.Vmid is { } vmid && liveCluster.Current.Guest(vmid) is { Missing: false } guest ? guest : null;
 
-    private static string DescribeBackup(BackupVolume backup) =>
-        $"{backup.VolId}{(backup.Vmid is { } vmid ? $" of guest {vmid.ToString(CultureInfo.InvariantCulture)}" : "")}{(backup.At is { } createdAt ? $" from {createdAt.ToString("yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture)} UTC" : "")}";
+    private static string DescribeBackup(BackupVolume backup)
+    {
+        var guest = backup.Vmid is { } vmid ? $" of guest {PlanText.FormatNumber(vmid)}" : "";
+        var date = backup.At is { } createdAt
+            ? string.Create(CultureInfo.InvariantCulture, $" from {createdAt:yyyy-MM-dd HH:mm} UTC")
+            : "";
+        return $"{backup.VolId}{guest}{date}";
+    }
 }
 
 /// <summary>The VMID of the restored guest and the result of the restore task.</summary>

@@ -47,7 +47,7 @@ internal sealed class EvacuationTools(
             .Select(t => t.State.Target.Id)
             .ToHashSet(StringComparer.Ordinal);
         var all = GetGuestsOnNode(liveCluster, node);
-        var guests = all.Where(g => approvedGuests.Contains(FormatVmid(g.Vmid))).ToList();
+        var guests = all.Where(g => approvedGuests.Contains(PlanText.FormatNumber(g.Vmid))).ToList();
         var (migrations, unmovable) = await AssignTargetsAsync(
             liveCluster,
             guests,
@@ -103,7 +103,7 @@ internal sealed class EvacuationTools(
             liveCluster,
             [
                 .. ResolveGuests(liveCluster, guests)
-                    .Where(g => approvedGuests.Contains(FormatVmid(g.Vmid)))
+                    .Where(g => approvedGuests.Contains(PlanText.FormatNumber(g.Vmid)))
                     .Select(g => (g, node.Value)),
             ],
             steps,
@@ -244,9 +244,8 @@ internal sealed class EvacuationTools(
     private static EvacuationReport ReportOrThrow(NodeName node, List<EvacuationStep> steps)
     {
         var report = new EvacuationReport(node.Value, steps);
-        return steps.Exists(s => s.Outcome == BulkStep.Unknown) ? throw new OutcomeUnknownException(report.Describe())
-            : steps.Exists(s => s.Outcome == BulkStep.Failed) ? throw new TaskFailedException(report.Describe())
-            : report;
+        BulkStep.ThrowIfUnsuccessful([.. steps.Select(s => s.Outcome)], report.Describe());
+        return report;
     }
 
     private Task<Plan> PlanEvacuateNodeAsync(
@@ -300,7 +299,7 @@ internal sealed class EvacuationTools(
             Touches =
             [
                 .. migrations.Select(p => new PlannedTarget(
-                    new(Kind.Guest, FormatVmid(p.Handle.Vmid), liveCluster.Key),
+                    new(Kind.Guest, PlanText.FormatNumber(p.Handle.Vmid), liveCluster.Key),
                     p.Interrupts ? Effect.Interrupts : Effect.Changes
                 )),
                 .. migrations
@@ -360,7 +359,7 @@ internal sealed class EvacuationTools(
             Touches =
             [
                 .. migrations.Select(p => new PlannedTarget(
-                    new(Kind.Guest, FormatVmid(p.Handle.Vmid), liveCluster.Key),
+                    new(Kind.Guest, PlanText.FormatNumber(p.Handle.Vmid), liveCluster.Key),
                     p.Interrupts ? Effect.Interrupts : Effect.Changes
                 )),
             ],
@@ -577,21 +576,21 @@ internal sealed class EvacuationTools(
                 .OrderByDescending(g => g.MaxMemory)
                 .ThenBy(g => g.Vmid),
         ];
-
-    private static string FormatVmid(int vmid) => vmid.ToString(CultureInfo.InvariantCulture);
 }
 
 /// <summary>The outcome for each guest of a node, in migration order.</summary>
 public sealed record EvacuationReport(string Node, IReadOnlyList<EvacuationStep> Guests)
 {
     internal string Describe() =>
-        string.Join(
-            ' ',
-            Guests.Select(g =>
-                $"{g.Name} ({g.Vmid}): "
-                + $"{g.Outcome}{(g.Outcome is BulkStep.Done ? $", now on {g.Target}" : g.Told is null ? "" : $": {g.Told}")}."
-            )
-        );
+        string.Join(' ', Guests.Select(g => $"{g.Name} ({g.Vmid}): {DescribeOutcome(g)}."));
+
+    private static string DescribeOutcome(EvacuationStep step) =>
+        step switch
+        {
+            { Outcome: BulkStep.Done } => $"{step.Outcome}, now on {step.Target}",
+            { Told: { } detail } => $"{step.Outcome}: {detail}",
+            _ => step.Outcome,
+        };
 }
 
 /// <summary>

@@ -108,11 +108,15 @@ internal sealed class MigrateAndCloneTools(
             );
         }
 
+        var downtime = migration switch
+        {
+            { Interrupts: true } => ", with a restart",
+            { IsRunning: true } => ", without downtime",
+            _ => "",
+        };
         return new()
         {
-            Summary =
-                $"Migrate {handle.DisplayName} to "
-                + $"{targetNode}{(migration.Interrupts ? ", with a restart" : "")}{(migration.IsRunning && !migration.Interrupts ? ", without downtime" : "")}.",
+            Summary = $"Migrate {handle.DisplayName} to {targetNode}{downtime}.",
             Changes = [new("node", handle.Guest.Node, targetNode.Value)],
             Touches = touches,
             Warnings = migration.Warnings,

@@ -230,21 +230,21 @@ internal sealed class MaintenanceTools(
         {
             if (migrations.Count > 0)
             {
-                yield return $"migrate {migrations.Count} guest{(migrations.Count == 1 ? "" : "s")} away";
+                yield return $"migrate {PlanText.FormatCount(migrations.Count, "guest")} away";
             }
 
             if (packages is not null)
             {
                 yield return packages.Steps.Count == 0
                     ? "skip the upgrade (no updates)"
-                    : $"upgrade {packages.Steps.Count} package{(packages.Steps.Count == 1 ? "" : "s")}";
+                    : $"upgrade {PlanText.FormatCount(packages.Steps.Count, "package")}";
             }
 
             if (restart)
             {
                 yield return interrupted.Count == 0
                     ? "reboot"
-                    : $"reboot, which interrupts {interrupted.Count} guest{(interrupted.Count == 1 ? "" : "s")}";
+                    : $"reboot, which interrupts {PlanText.FormatCount(interrupted.Count, "guest")}";
             }
 
             if (migrations.Count > 0)
@@ -273,7 +273,8 @@ internal sealed class MaintenanceTools(
         }
 
         var report = await upgrader.RunAsync(host, run, cancellationToken);
-        return $"Upgraded {report.Packages.Count + report.NotShown} packages.{(report.KeptBack.Count > 0 ? $" Kept back: {string.Join(", ", report.KeptBack)}." : "")}";
+        var keptBack = report.KeptBack.Count > 0 ? $" Kept back: {string.Join(", ", report.KeptBack)}." : "";
+        return $"Upgraded {report.Packages.Count + report.NotShown} packages.{keptBack}";
     }
 
     private static string DescribeFailure(

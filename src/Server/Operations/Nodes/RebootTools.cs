@@ -99,7 +99,7 @@ internal sealed class RebootTools(
             .Targets.Single(t => t.State.Target.Kind is Kind.Node && t.State.Target.Id == node.Value)
             .State.Holds.Select(h => h.Target.Id)
             .ToHashSet(StringComparer.Ordinal);
-        approvedGuests.ExceptWith(migratedGuests.Select(FormatVmid));
+        approvedGuests.ExceptWith(migratedGuests.Select(PlanText.FormatNumber));
         if (otherNodes.Except(GetOtherOnlineNodes(liveCluster, node)).ToList() is [_, ..] offlineNodes)
         {
             throw new InvalidOperationException(
@@ -109,7 +109,7 @@ internal sealed class RebootTools(
 
         if (
             GetRunningGuests(liveCluster, node)
-                .Where(g => !approvedGuests.Contains(FormatVmid(g.Vmid)))
+                .Where(g => !approvedGuests.Contains(PlanText.FormatNumber(g.Vmid)))
                 .Select(FormatGuest)
                 .ToList()
             is [_, ..] newGuests
@@ -288,11 +288,13 @@ internal sealed class RebootTools(
             .Where(t => t.IsRunning)
             .Select(t => TaskNames.Describe(t.Type ?? "task", t.Id ?? ""))
             .ToList();
+        var impact =
+            running.Count == 0
+                ? "No guests are running on it"
+                : $"{PlanText.FormatCount(running.Count, "running guest")} will be shut down first";
         return new()
         {
-            Summary =
-                $"Reboot {node}{(delayS > 0 ? $" in {delayS} s" : "")}. "
-                + $"{(running.Count switch { 0 => "No guests are running on it", 1 => "1 running guest will be shut down first", var n => $"{n} running guests will be shut down first" })}.",
+            Summary = $"Reboot {node}{(delayS > 0 ? $" in {delayS} s" : "")}. {impact}.",
             Changes =
             [
                 .. running.Select(g => new Change(FormatGuest(g.Key), "running", DescribeBootBehavior(g.Value))),
@@ -383,8 +385,6 @@ internal sealed class RebootTools(
             return BootBehavior.Unknown;
         }
     }
-
-    private static string FormatVmid(int vmid) => vmid.ToString(CultureInfo.InvariantCulture);
 
     private static string FormatGuest(GuestView guest) => $"{guest.Name} ({guest.Vmid})";
 }

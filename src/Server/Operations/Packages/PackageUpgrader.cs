@@ -227,7 +227,8 @@ internal sealed partial class PackageUpgrader(NodeShellService shellService)
         if (result.ExitCode != 0)
         {
             throw new ShellFailedException(
-                $"apt failed to finish upgrading {host.DisplayName} ({result.ExitCode?.ToString(CultureInfo.InvariantCulture) ?? "terminated"}). Output: {NodeShellService.Tail(result.Output.Trim())}"
+                $"apt failed to finish upgrading {host.DisplayName} ({result.ExitCode?.ToString(CultureInfo.InvariantCulture) ?? "terminated"}). "
+                    + $"Output: {NodeShellService.Tail(result.Output.Trim())}"
             );
         }
 

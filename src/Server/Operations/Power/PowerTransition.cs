@@ -53,23 +53,31 @@ internal sealed record PowerTransition(string Verb, string From, string To, stri
         };
 
     /// <summary>A shutdown that forces a stop, or fails, after the timeout. HA always forces the stop.</summary>
-    public static PowerTransition ShutDownWithTimeout(int seconds, bool force, bool isHaManaged) =>
-        force
-            ? ShutDown with
+    public static PowerTransition ShutDownWithTimeout(int seconds, bool force, bool isHaManaged)
+    {
+        if (force)
+        {
+            return ShutDown with
             {
                 Verb = "Shut down or force stop",
                 Warning =
                     $"If the guest has not shut down after {seconds} s, it will be powered off and unsaved data will be lost.",
                 AllowsPaused = true,
-            }
-        : isHaManaged
-            ? ShutDown with
+            };
+        }
+
+        if (isHaManaged)
+        {
+            return ShutDown with
             {
                 Warning =
                     $"HA WILL FORCE STOP the guest if it has not shut down after {seconds} s, even though no "
                     + $"force stop was requested. HA always stops its guests this way. Unsaved data would be lost.",
-            }
-        : ShutDown;
+            };
+        }
+
+        return ShutDown;
+    }
 
     /// <exception cref="WrongStateException">The guest's current state does not allow the transition.</exception>
     public Plan CreatePlan(GuestHandle handle, GuestStatus status)
@@ -106,24 +114,33 @@ internal sealed record PowerTransition(string Verb, string From, string To, stri
             throw new WrongStateException($"{handle.DisplayName} is locked ({lockName}) by another operation.");
         }
 
+        List<string> warnings = [];
+        if (paused && this != Stop)
+        {
+            warnings.Add(
+                "The VM is paused and cannot respond, so it will be powered off immediately. Unsaved data will be lost."
+            );
+        }
+        else if (Warning is not null)
+        {
+            warnings.Add(Warning);
+        }
+
+        if (hibernated)
+        {
+            warnings.Add("The VM is hibernated and will resume from its saved state.");
+        }
+
+        if (handle.Guest.HaState is { } ha && To == Stopped)
+        {
+            warnings.Add($"The guest is managed by HA ({ha}). Its requested state will be set to stopped.");
+        }
+
         return new()
         {
             Summary = $"{Verb} {handle.DisplayName}.",
             Changes = From == To ? [] : [new("status", state, To)],
-            Warnings =
-            [
-                .. paused && this != Stop
-                    ? (string[])
-                        [
-                            "The VM is paused and cannot respond, so it will be powered off immediately. Unsaved data will be lost.",
-                        ]
-                : Warning is null ? []
-                : (string[])[Warning],
-                .. hibernated ? (string[])["The VM is hibernated and will resume from its saved state."] : [],
-                .. handle.Guest.HaState is { } ha && To == Stopped
-                    ? (string[])[$"The guest is managed by HA ({ha}). Its requested state will be set to stopped."]
-                    : [],
-            ],
+            Warnings = warnings,
             Undo = Undo,
         };
     }

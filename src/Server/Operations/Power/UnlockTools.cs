@@ -40,7 +40,7 @@ internal sealed class UnlockTools(TargetResolver resolver, ProxmoxTaskRunner tas
                 {
                     await shellService.RunCheckedAsync(
                         shell,
-                        new(GetCliName(handle), "unlock", FormatVmid(handle.Vmid)) { AsRoot = true },
+                        new(GetCliName(handle), "unlock", PlanText.FormatNumber(handle.Vmid)) { AsRoot = true },
                         token
                     );
                 }
@@ -98,7 +98,7 @@ internal sealed class UnlockTools(TargetResolver resolver, ProxmoxTaskRunner tas
                 shellService.FindShell(handle.Cluster, handle.Guest.Node) is null
                     ? $"Proxmox does not allow API tokens to unlock, even those of root@pam, and SSH is not set up "
                         + $"for {handle.Guest.Node}. {DescribeManualUnlock(handle)}"
-                    : $"Jarvis will run this over SSH on {handle.Guest.Node}: `{GetCliName(handle)} unlock {FormatVmid(handle.Vmid)}`.",
+                    : $"Jarvis will run this over SSH on {handle.Guest.Node}: `{GetCliName(handle)} unlock {PlanText.FormatNumber(handle.Vmid)}`.",
             ],
         };
     }
@@ -160,10 +160,10 @@ internal sealed class UnlockTools(TargetResolver resolver, ProxmoxTaskRunner tas
         task.Type switch
         {
             "vncproxy" or "spiceproxy" or "termproxy" => false,
-            "vzdump" => task.Id is null or "" || task.Id == FormatVmid(vmid),
+            "vzdump" => task.Id is null or "" || task.Id == PlanText.FormatNumber(vmid),
             "qmclone" or "vzclone" when lockName == "clone" => true,
             "vzclone" when lockName == "create" => true,
-            _ => task.Id == FormatVmid(vmid),
+            _ => task.Id == PlanText.FormatNumber(vmid),
         };
 
     private static string DescribeLock(string lockName) =>
@@ -192,11 +192,9 @@ internal sealed class UnlockTools(TargetResolver resolver, ProxmoxTaskRunner tas
         UnixTime.FromSeconds(seconds)?.ToString("u", CultureInfo.InvariantCulture) ?? "an unknown time";
 
     private static string DescribeManualUnlock(GuestHandle handle) =>
-        $"Run this as root on {handle.Guest.Node}: `{GetCliName(handle)} unlock {FormatVmid(handle.Vmid)}`.";
+        $"Run this as root on {handle.Guest.Node}: `{GetCliName(handle)} unlock {PlanText.FormatNumber(handle.Vmid)}`.";
 
     private static string GetCliName(GuestHandle handle) => handle.Type is GuestType.Lxc ? "pct" : "qm";
-
-    private static string FormatVmid(int vmid) => vmid.ToString(CultureInfo.InvariantCulture);
 }
 
 /// <summary>The lock that was removed.</summary>

@@ -39,9 +39,9 @@ internal sealed partial class CreateGuestTools(TargetResolver resolver, ProxmoxT
         {
             ["hostname"] = name,
             ["ostemplate"] = template.Value,
-            ["cores"] = FormatNumber(cores),
-            ["memory"] = FormatNumber(memoryMib),
-            ["rootfs"] = $"{SelectStorage(liveCluster, node, storage, "rootdir").Name}:{FormatNumber(diskGib)}",
+            ["cores"] = PlanText.FormatNumber(cores),
+            ["memory"] = PlanText.FormatNumber(memoryMib),
+            ["rootfs"] = $"{SelectStorage(liveCluster, node, storage, "rootdir").Name}:{PlanText.FormatNumber(diskGib)}",
             ["net0"] = $"name=eth0,bridge={bridge},ip=dhcp",
             ["unprivileged"] = "1",
             ["features"] = "nesting=1",
@@ -76,10 +76,10 @@ internal sealed partial class CreateGuestTools(TargetResolver resolver, ProxmoxT
         var settings = new Dictionary<string, string>(StringComparer.Ordinal)
         {
             ["name"] = name,
-            ["cores"] = FormatNumber(cores),
-            ["memory"] = FormatNumber(memoryMib),
+            ["cores"] = PlanText.FormatNumber(cores),
+            ["memory"] = PlanText.FormatNumber(memoryMib),
             ["scsihw"] = "virtio-scsi-single",
-            ["scsi0"] = $"{SelectStorage(liveCluster, node, storage, "images").Name}:{FormatNumber(diskGib)}",
+            ["scsi0"] = $"{SelectStorage(liveCluster, node, storage, "images").Name}:{PlanText.FormatNumber(diskGib)}",
             ["ide2"] = $"{iso.Value},media=cdrom",
             ["net0"] = $"virtio,bridge={bridge}",
             ["ostype"] = "l26",
@@ -239,7 +239,7 @@ internal sealed partial class CreateGuestTools(TargetResolver resolver, ProxmoxT
         if (!volumes.Any(v => v.VolId == source.Value))
         {
             throw new WrongStateException(
-                $"{sourceStorage.Name} on {node} has no {source}. Available: {(volumes.Count == 0 ? "none" : string.Join(", ", volumes.Take(20).Select(v => v.VolId)))}."
+                $"{sourceStorage.Name} on {node} has no {source}. Available: {PlanText.FormatList(volumes.Take(20).Select(v => v.VolId))}."
             );
         }
 
@@ -248,10 +248,10 @@ internal sealed partial class CreateGuestTools(TargetResolver resolver, ProxmoxT
         return new()
         {
             Summary =
-                $"Create {kind} {FormatNumber(vmid)} ({name}) on {node} from {source}: "
-                + $"{FormatNumber(cores)} core{(cores == 1 ? "" : "s")}, {FormatNumber(memoryMib)} MiB of memory, a "
-                + $"{FormatNumber(diskGib)} GiB disk on {diskStorage.Name}, bridge {bridge}.",
-            Changes = [new($"{kind} {FormatNumber(vmid)} ({name})", null, "stopped")],
+                $"Create {kind} {PlanText.FormatNumber(vmid)} ({name}) on {node} from {source}: "
+                + $"{PlanText.FormatCount(cores, "core")}, {PlanText.FormatNumber(memoryMib)} MiB of memory, a "
+                + $"{PlanText.FormatNumber(diskGib)} GiB disk on {diskStorage.Name}, bridge {bridge}.",
+            Changes = [new($"{kind} {PlanText.FormatNumber(vmid)} ({name})", null, "stopped")],
             Warnings =
             [
                 "The VMID may differ: the next free one is used when the guest is created.",
@@ -285,13 +285,12 @@ internal sealed partial class CreateGuestTools(TargetResolver resolver, ProxmoxT
                 .FirstOrDefault()
                 ?? throw new WrongStateException($"{node} has no available storage for {content}.");
 
-    private static string FormatNumber(int number) => number.ToString(CultureInfo.InvariantCulture);
-
     [GeneratedRegex(@"\A[a-zA-Z][a-zA-Z0-9_.\-]{0,14}\z")]
     private static partial Regex BridgePattern();
 
     [GeneratedRegex(
-        @"\A(?:ssh-ed25519|ssh-rsa|ecdsa-sha2-nistp(?:256|384|521)|sk-ssh-ed25519@openssh\.com|sk-ecdsa-sha2-nistp256@openssh\.com) [A-Za-z0-9+/]+={0,3}(?: [^\r\n]*)?\z"
+        @"\A(?:ssh-ed25519|ssh-rsa|ecdsa-sha2-nistp(?:256|384|521)|sk-ssh-ed25519@openssh\.com|sk-ecdsa-sha2-nistp256@openssh\.com)"
+            + @" [A-Za-z0-9+/]+={0,3}(?: [^\r\n]*)?\z"
     )]
     private static partial Regex PublicKeyPattern();
 }

@@ -189,7 +189,7 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
         {
             Summary =
                 $"Change the settings of {handle.DisplayName}: "
-                + $"{string.Join(", ", changes.Select(c => c.What is "description" or "tags" ? c.What : $"{c.What} from {c.Before ?? "default"} to {c.After}"))}.",
+                + $"{string.Join(", ", changes.Select(DescribeChange))}.",
             Changes = changes,
             Warnings =
                 status.Status == "running" && handle.Type is GuestType.Qemu && mayNeedRestart
@@ -227,7 +227,7 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
         if (!resizable.TryGetValue(disk, out var diskOptions))
         {
             throw new WrongStateException(
-                $"{handle.DisplayName} has no disk {disk}. Available: {(resizable.Count == 0 ? "none" : string.Join(", ", resizable.Keys.Order(StringComparer.Ordinal)))}."
+                $"{handle.DisplayName} has no disk {disk}. Available: {PlanText.FormatList(resizable.Keys.Order(StringComparer.Ordinal))}."
             );
         }
 
@@ -337,15 +337,7 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
             tags is null ? null : string.Join(' ', tags.Order(StringComparer.Ordinal))
         );
         Compare("description", config.Description?.TrimEnd('\n') ?? "", description?.TrimEnd('\n'));
-        Compare(
-            "start at boot",
-            config.OnBoot ? "yes" : "no",
-            onboot is { } boot
-                ? boot
-                    ? "yes"
-                    : "no"
-                : null
-        );
+        Compare("start at boot", FormatYesNo(config.OnBoot), onboot is { } boot ? FormatYesNo(boot) : null);
         return (changes, mayNeedRestart);
     }
 
@@ -364,6 +356,13 @@ internal sealed class GuestConfigTools(TargetResolver resolver, ProxmoxTaskRunne
                 .Where(k => k.Value is not null)
                 .Select(k => k.Key),
         ];
+
+    private static string DescribeChange(Change change) =>
+        change.What is "description" or "tags"
+            ? change.What
+            : $"{change.What} from {change.Before ?? "default"} to {change.After}";
+
+    private static string FormatYesNo(bool value) => value ? "yes" : "no";
 
     private static string? FormatNumber(int? number) => number?.ToString(CultureInfo.InvariantCulture);
 }
