@@ -7,6 +7,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations.Backups;
 using Jarvis.Server.Operations.Power;
+
 using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;
 using GuestType = Jarvis.Server.Clusters.State.GuestType;
 
@@ -423,46 +424,4 @@ internal sealed class BulkTools(TargetResolver resolver, ProxmoxTaskRunner taskR
     private static string FormatGuestList(List<GuestView> guests, Func<GuestView, string> describe) =>
         string.Join(", ", guests.Take(20).Select(g => $"{g.Name} ({describe(g)})"))
         + (guests.Count > 20 ? $" and {guests.Count - 20} more" : "");
-}
-
-/// <summary>The outcome for each guest, in processing order.</summary>
-public sealed record BulkReport(IReadOnlyList<BulkStep> Guests)
-{
-    internal string Describe() =>
-        string.Join(
-            ' ',
-            Guests
-                .GroupBy(g => g.Outcome)
-                .Select(group =>
-                    $"{char.ToUpperInvariant(group.Key[0])}{group.Key[1..]}: {string.Join(", ", group.Select(DescribeStep))}."
-                )
-        );
-
-    private static string DescribeStep(BulkStep step) =>
-        step.Outcome is BulkStep.Failed or BulkStep.Unknown
-            ? $"{step.Name} ({step.Vmid}): {step.Told}"
-            : $"{step.Name} ({step.Vmid})";
-}
-
-/// <summary>The outcome for one guest. <c>Told</c> is the UPID of its task, or the error message.</summary>
-public sealed record BulkStep(int Vmid, string Name, string Outcome, string? Told)
-{
-    internal const string Done = "done";
-    internal const string Failed = "failed";
-    internal const string Unknown = "unknown";
-    internal const string Skipped = "left alone";
-
-    /// <summary>Throws with the message if any outcome is unknown or failed. An unknown outcome takes precedence.</summary>
-    internal static void ThrowIfUnsuccessful(IReadOnlyList<string> outcomes, string message)
-    {
-        if (outcomes.Contains(Unknown))
-        {
-            throw new OutcomeUnknownException(message);
-        }
-
-        if (outcomes.Contains(Failed))
-        {
-            throw new TaskFailedException(message);
-        }
-    }
 }

@@ -4,15 +4,6 @@ using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Operations;
 
-/// <summary>
-/// A list result: the rows, the number of omitted rows, and the sources that could not be read. Nothing may be
-/// concluded about an unread source.
-/// </summary>
-public sealed record Rows<T>(IReadOnlyList<T> Items, int NotShown, IReadOnlyList<UnreadSource> Unread);
-
-/// <summary>A node, storage or cluster that could not be read, and the reason.</summary>
-public sealed record UnreadSource(string What, string Why);
-
 /// <summary>A node to query, for itself or on behalf of its cluster.</summary>
 internal sealed record FanOutTarget(LiveCluster Cluster, string Node)
 {

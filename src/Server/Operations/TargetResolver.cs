@@ -3,24 +3,10 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
+
 using GuestType = Jarvis.Server.Clusters.State.GuestType;
 
 namespace Jarvis.Server.Operations;
-
-/// <summary>A guest together with its cluster and API client.</summary>
-internal sealed record GuestHandle(LiveCluster Cluster, GuestView Guest, ProxmoxClient Client)
-{
-    public Jarvis.Proxmox.GuestType Type => LookupService.GetApiGuestType(Guest);
-
-    public int Vmid => Guest.Vmid;
-
-    /// <summary>The HA resource ID, such as <c>vm:101</c>.</summary>
-    public string Sid => $"{(Guest.Type is GuestType.Vm ? "vm" : "ct")}:{Guest.Vmid}";
-
-    /// <summary>The name used in messages, such as <c>VM 101 (web) on pve1</c>.</summary>
-    public string DisplayName =>
-        $"{(Guest.Type is GuestType.Vm ? "VM" : "container")} {Guest.Vmid} ({Guest.Name}) on {Guest.Node}";
-}
 
 /// <summary>Looks up the cluster, node or guest for tool arguments that the safety gate has resolved.</summary>
 internal sealed class TargetResolver(LiveClusters clusters, LiveStateReader facts, LookupService lookupService)
@@ -155,6 +141,3 @@ internal sealed class TargetResolver(LiveClusters clusters, LiveStateReader fact
         return result.Value ?? throw new ReadFailedException(result.Error!.Detail);
     }
 }
-
-/// <summary>The requested data could not be read. Callers must not treat this as an empty result.</summary>
-internal sealed class ReadFailedException(string reason) : Exception(reason);

@@ -1,5 +1,4 @@
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Remediation;
@@ -89,42 +88,4 @@ internal abstract class RestartCrashedGuest(GuestType type) : Runbook
             && settings.TryGetProperty("onboot", out var onboot)
             && onboot.GetString() == "1";
     }
-}
-
-internal sealed class RestartCrashedVm(GuestAgentTracker agents) : RestartCrashedGuest(GuestType.Vm)
-{
-    public override string Name => "restart-crashed-vm";
-
-    public override string Summary => "Starts a VM that stopped unexpectedly.";
-
-    public override string Tool => "start_vm";
-
-    // A VM is reported as running at once, but its operating system takes time to boot.
-    public override TimeSpan ReadinessTimeout => TimeSpan.FromMinutes(3);
-
-    public override TimeSpan GetVerificationTimeout(int attempt) => TimeSpan.FromSeconds(15);
-
-    public override async ValueTask<string?> CheckReadinessAsync(
-        RunbookContext context,
-        CancellationToken cancellationToken
-    ) =>
-        context is { Guest: { Missing: false, Status: GuestStatus.Running } guest }
-        && context.IncidentEvidence.Any(f => f.What == Evidence.Agent)
-        && await agents.GetStateAsync(context.Snapshot.View.Key, guest, cancellationToken)
-            is GuestAgentState.NotResponding
-                or GuestAgentState.Unknown
-            ? $"{guest.Name} is running, but its guest agent no longer responds. "
-                + $"The operating system may not have booted."
-            : null;
-}
-
-internal sealed class RestartCrashedContainer() : RestartCrashedGuest(GuestType.Container)
-{
-    public override string Name => "restart-crashed-container";
-
-    public override string Summary => "Starts a container that stopped unexpectedly.";
-
-    public override string Tool => "start_container";
-
-    public override TimeSpan GetVerificationTimeout(int attempt) => TimeSpan.FromSeconds(10);
 }

@@ -1,33 +1,8 @@
-using System.Text.Json.Nodes;
 using Jarvis.Safety;
 using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Remediation;
 
 namespace Jarvis.Server.Monitoring.Runbooks;
-
-/// <summary>The tool call that a runbook would make now, or the reason why it cannot make one.</summary>
-internal abstract record RemediationPlan
-{
-    private RemediationPlan() { }
-
-    /// <summary>The facts that the plan is based on.</summary>
-    public IReadOnlyList<Evidence> Evidence { get; init; } = [];
-
-    /// <summary>Other tool calls that would help. Users can run them under their own account.</summary>
-    public IReadOnlyList<ProposedCall> Alternatives { get; init; } = [];
-
-    /// <param name="Arguments">The arguments of the runbook's tool, without the cluster.</param>
-    /// <param name="Description">The action in the imperative, without a final period: "Start web (100) on pve1".</param>
-    /// <param name="ApprovalReason">
-    /// The reason why approval is required at every autonomy level, or null if it is not.
-    /// </param>
-    public sealed record Call(JsonObject Arguments, string Description, string? ApprovalReason = null)
-        : RemediationPlan;
-
-    /// <param name="Reason">A complete sentence. The runbook is planned again later.</param>
-    public sealed record Blocked(string Reason) : RemediationPlan;
-}
 
 /// <summary>Fixes one kind of alert with one tool. Subclasses are registered automatically.</summary>
 internal abstract class Runbook

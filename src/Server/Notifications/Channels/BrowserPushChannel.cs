@@ -4,7 +4,6 @@ using System.Text.Json.Nodes;
 using Jarvis.Safety;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Inputs;
-using Jarvis.Server.Platform.Persistence;
 using Lib.Net.Http.WebPush;
 using Lib.Net.Http.WebPush.Authentication;
 
@@ -110,42 +109,3 @@ internal sealed class BrowserPushChannel(ChannelHttpClient http, PushKeys keys) 
         }
     }
 }
-
-/// <summary>
-/// The VAPID key pair that identifies this server to push services. It is generated on first use. Losing it invalidates
-/// all subscriptions.
-/// </summary>
-internal sealed class PushKeys(ChannelSecrets secrets)
-{
-    private const string Name = "push";
-    private readonly Lock _lock = new();
-
-    /// <summary>Returns the public and the private key, in base64url.</summary>
-    /// <exception cref="IOException">The keys cannot be read or created.</exception>
-    /// <exception cref="UnauthorizedAccessException">The keys cannot be read or created.</exception>
-    public (string PublicKey, string PrivateKey) Read()
-    {
-        lock (_lock)
-        {
-            if (
-                File.Exists(secrets.GetPath(Name))
-                && File.ReadAllText(secrets.GetPath(Name)).Split('.') is [var publicKey, var privateKey]
-            )
-            {
-                return (publicKey, privateKey);
-            }
-
-            using var pair = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-            var parameters = pair.ExportParameters(includePrivateParameters: true);
-            (publicKey, privateKey) = (
-                Base64Url.EncodeToString([4, .. parameters.Q.X!, .. parameters.Q.Y!]),
-                Base64Url.EncodeToString(parameters.D!)
-            );
-            secrets.Write(Name, $"{publicKey}.{privateKey}");
-            return (publicKey, privateKey);
-        }
-    }
-}
-
-/// <summary>The secrets of the channels and the heartbeat, in one file each.</summary>
-internal sealed class ChannelSecrets(DataFolder folder) : SecretFiles(folder, "notifications", "secret");

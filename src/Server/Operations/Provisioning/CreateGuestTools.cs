@@ -1,10 +1,10 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
-using System.Globalization;
 using System.Text.RegularExpressions;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
+
 using GuestType = Jarvis.Proxmox.GuestType;
 using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 

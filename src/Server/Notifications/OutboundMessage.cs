@@ -1,0 +1,27 @@
+namespace Jarvis.Server.Notifications;
+
+/// <summary>A notification prepared for one channel.</summary>
+/// <param name="Id">The same for every attempt, so that the receiver can detect duplicates.</param>
+/// <param name="Notification">The content.</param>
+/// <param name="Link">The link to the dashboard, or null if the server's address is not configured.</param>
+/// <param name="PreviousMessageId">The channel's ID for the previous message of this thread, or null for the first.</param>
+/// <param name="IsEdit">Whether to edit the previous message instead of sending a new one.</param>
+/// <param name="IsPossibleDuplicate">The server stopped during an earlier attempt, so the message may already have arrived.</param>
+internal sealed record OutboundMessage(
+    string Id,
+    Notification Notification,
+    Uri? Link = null,
+    string? PreviousMessageId = null,
+    bool IsEdit = false,
+    bool IsPossibleDuplicate = false
+)
+{
+    /// <summary>The text below the headline.</summary>
+    public string Text =>
+        IsPossibleDuplicate
+            ? $"{Notification.Text}\n(The server restarted while sending this message, so it may be a duplicate.)".TrimStart()
+            : Notification.Text;
+
+    /// <summary>The text, followed by the link.</summary>
+    public string Body => $"{Text}\n{Link}".Trim();
+}

@@ -1,0 +1,9 @@
+using Jarvis.Proxmox;
+using Jarvis.Server.Clusters.State;
+
+using GuestType = Jarvis.Server.Clusters.State.GuestType;
+
+namespace Jarvis.Server.Operations;
+
+/// <summary>The requested data could not be read. Callers must not treat this as an empty result.</summary>
+internal sealed class ReadFailedException(string reason) : Exception(reason);
