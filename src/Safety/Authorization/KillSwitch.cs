@@ -19,6 +19,9 @@ public sealed class KillSwitch
             }
             : _context.Store.ReadKillState();
 
+    /// <summary>Whether the switch counts as on only because its state cannot be read.</summary>
+    public bool IsUnreadable => State == KillState.Unreadable;
+
     /// <summary>Turns the switch on (operator role) or off (admin role). Only signed-in users can change it.</summary>
     public async Task<Verdict> SetAsync(bool active, Caller by, CancellationToken cancellationToken)
     {

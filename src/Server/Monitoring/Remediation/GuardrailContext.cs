@@ -12,6 +12,9 @@ internal sealed record GuardrailContext
     public required Runbook Runbook { get; init; }
     public required RunbookContext RunbookContext { get; init; }
     public required bool IsKillSwitchOn { get; init; }
+
+    /// <summary>The reason why the kill switch cannot be read, or null if it can.</summary>
+    public string? SafetyStoreError { get; init; }
     public required bool IsPaused { get; init; }
     public required IReadOnlyList<MaintenanceWindow> Windows { get; init; }
 

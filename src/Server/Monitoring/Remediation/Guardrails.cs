@@ -50,12 +50,18 @@ internal static class Guardrails
         ?? CheckAutonomy(context);
 
     private static GuardrailViolation? CheckKillSwitch(GuardrailContext context) =>
-        context.IsKillSwitchOn
-            ? new(
+        context switch
+        {
+            { SafetyStoreError: { } error } => new(
+                GuardrailKind.KillSwitch,
+                $"No fix can run because safety.db is unavailable: {error.TrimEnd('.')}."
+            ),
+            { IsKillSwitchOn: true } => new(
                 GuardrailKind.KillSwitch,
                 "The kill switch is on. No changes are made until an administrator turns it off."
-            )
-            : null;
+            ),
+            _ => null,
+        };
 
     private static GuardrailViolation? CheckMaintenance(GuardrailContext context) =>
         context.Windows.FirstOrDefault(w =>

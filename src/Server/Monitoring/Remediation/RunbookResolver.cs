@@ -156,6 +156,7 @@ internal sealed class RunbookResolver(
             Runbook = runbook,
             RunbookContext = context,
             IsKillSwitchOn = invoker.IsKillSwitchOn,
+            SafetyStoreError = invoker.SafetyStoreError,
             IsPaused = live.Entry.Paused,
             Windows = await rules.GetWindowsAsync(cancellationToken),
             RecentIncidents = await incidents.Entries.ListAsync(incident.Cluster, null, null, 200, cancellationToken),

@@ -15,6 +15,10 @@ internal sealed class RunbookToolInvoker(SafetyKernel kernel)
     /// <summary>Also true if the kill switch cannot be read.</summary>
     public bool IsKillSwitchOn => kernel.KillSwitch.State.Active;
 
+    /// <summary>The reason why the kill switch cannot be read from safety.db, or null if it can.</summary>
+    public string? SafetyStoreError =>
+        kernel.KillSwitch.IsUnreadable ? kernel.Audit.Trouble ?? "the state of the kill switch cannot be read" : null;
+
     public async Task<ToolReadResult> ReadAsync(
         string tool,
         JsonObject arguments,

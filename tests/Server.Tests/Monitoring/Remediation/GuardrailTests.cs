@@ -15,6 +15,16 @@ public sealed class GuardrailTests
     [Fact]
     public void A_runbook_may_run_when_no_guardrail_applies() => Assert.Null(Guardrails.Check(Unblocked));
 
+    [Fact]
+    public void An_unreadable_safety_store_is_not_reported_as_the_kill_switch()
+    {
+        var context = Unblocked with { IsKillSwitchOn = true, SafetyStoreError = "The file is not a database." };
+        Assert.Equal(
+            "No fix can run because safety.db is unavailable: The file is not a database.",
+            Guardrails.Check(context)?.Reason
+        );
+    }
+
     /// <summary>Each step adds a guardrail that takes precedence over all those added before.</summary>
     [Fact]
     public void The_first_violated_guardrail_is_reported()
