@@ -60,6 +60,10 @@ internal sealed record Notification
     /// <summary>A fix is running, and its result is expected soon.</summary>
     public bool Mending { get; init; }
 
+    /// <summary>A proposed fix awaits approval.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool AwaitsApproval { get; init; }
+
     /// <summary>The notification is acknowledged or needs no reminder.</summary>
     public bool Known { get; init; }
 
@@ -80,6 +84,10 @@ internal sealed record Notification
             (NotificationKind.Approval, false, _) => $"Approval needed: {Title}",
             _ => Title,
         };
+
+    /// <summary>The line that stands for this notification in a combined message.</summary>
+    [JsonIgnore]
+    public string ListItem => AwaitsApproval ? $"- {Headline} (fix awaits approval)" : $"- {Headline}";
 
     private static string Sanitize(string text, int maxLength)
     {

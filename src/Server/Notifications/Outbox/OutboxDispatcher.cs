@@ -230,7 +230,7 @@ internal sealed partial class OutboxDispatcher(
                     '\n',
                     deliveries
                         .OrderByDescending(d => d.Notification.Severity)
-                        .Select(d => $"- {d.Notification.Headline}")
+                        .Select(d => d.Notification.ListItem)
                 ),
                 Path = "/",
                 At = time.GetUtcNow(),

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using Jarvis.Server.Events;
 
 namespace Jarvis.Server.Notifications.Routing;
@@ -128,6 +129,8 @@ internal static class NotificationFactory
             Title = incident.Summary,
             Incident = true,
             Text = JoinLines([
+                // The summary of the proposing event already states the proposal. Later events replace that text.
+                row.Event.Type is "incident.proposed" ? "" : DescribeProposal(incident),
                 row.Event.Summary == incident.Summary ? "" : row.Event.Summary,
                 incident.Guess is { } hypothesis ? $"Possible cause (suggested by a model): {hypothesis}" : "",
                 .. FormatEvidence(incident.Evidence),
@@ -135,9 +138,15 @@ internal static class NotificationFactory
             Over = row.Event.Type is "incident.resolved",
             Urgent = row.Event.Type is "incident.proposed" or "incident.escalated",
             Mending = incident.State?.ToLowerInvariant() is "acting" or "verifying",
+            AwaitsApproval = incident.IsProposed,
             Known = incident.AcknowledgedBy is not null,
             SilencedUntil = incident.SilencedUntil,
         };
+
+    private static string DescribeProposal(IncidentEventData incident) =>
+        incident is { IsProposed: true, Proposal: { } proposal }
+            ? $"Proposed fix, awaiting approval: {proposal.InWords.TrimEnd('.')}. {incident.Blocked}".TrimEnd()
+            : "";
 
     private static Severity ParseSeverity(string severity) =>
         severity.Equals("critical", StringComparison.OrdinalIgnoreCase) ? Severity.Critical : Severity.Warning;
@@ -182,6 +191,15 @@ internal sealed record IncidentEventData
     public DateTimeOffset? SilencedUntil { get; init; }
     public IReadOnlyList<EvidenceEventData>? Evidence { get; init; }
     public string? Guess { get; init; }
+    public ProposalEventData? Proposal { get; init; }
+
+    /// <summary>While a fix is proposed, the reason why it needs approval.</summary>
+    public string? Blocked { get; init; }
+
+    [JsonIgnore]
+    public bool IsProposed => string.Equals(State, "proposed", StringComparison.OrdinalIgnoreCase);
 }
+
+internal sealed record ProposalEventData(string InWords);
 
 internal sealed record EvidenceEventData(string What, string Seen, string? Limit = null);

@@ -1,0 +1,59 @@
+using System.Text.Json;
+using Jarvis.Server.Events;
+using Jarvis.Server.Notifications;
+using Jarvis.Server.Notifications.Routing;
+
+namespace Jarvis.Server.Tests.Notifications.Routing;
+
+public sealed class NotificationFactoryTests
+{
+    private const string Proposal = "Proposed fix, awaiting approval: Start web (101) on pve1. Approve only if needed.";
+
+    [Theory]
+    [InlineData("incident.proposed", Proposal)]
+    [InlineData("incident.changed", "admin acknowledged the incident.")]
+    public void A_pending_proposal_is_shown_once_after_any_event(string type, string summary)
+    {
+        var notification = Create(type, summary, "proposed");
+
+        Assert.Single(notification.Text.Split('\n'), line => line == Proposal);
+        Assert.EndsWith("(fix awaits approval)", notification.ListItem, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("acting")]
+    [InlineData("escalated")]
+    [InlineData("resolved")]
+    public void A_decided_proposal_is_not_shown(string state)
+    {
+        var notification = Create("incident.changed", "web (101): updated.", state);
+
+        Assert.DoesNotContain("approval", notification.Text + notification.ListItem, StringComparison.Ordinal);
+    }
+
+    private static Notification Create(string type, string summary, string state)
+    {
+        var data = JsonElement.Parse(
+            $$"""
+            {
+              "id": "i1", "state": "{{state}}", "severity": "critical", "summary": "web (101) stopped unexpectedly.",
+              "proposal": { "tool": "start_vm", "arguments": "{}", "inWords": "Start web (101) on pve1" },
+              "blocked": "Approve only if needed.",
+              "evidence": [
+                { "what": "state", "seen": "stopped", "limit": "running" },
+                { "what": "memory", "seen": "97 %", "limit": "90 %" }
+              ]
+            }
+            """
+        );
+        var incidentEvent = new NewEvent
+        {
+            Type = type,
+            Severity = Severity.Info,
+            Source = Source.Monitor,
+            Summary = summary,
+            Data = data,
+        };
+        return NotificationFactory.FromEvent(new(1, DateTimeOffset.UnixEpoch, incidentEvent))!;
+    }
+}
