@@ -1,5 +1,6 @@
 using System.Threading.Channels;
 using Jarvis.Server.Assistant.Prompting;
+using Jarvis.Server.Events;
 using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Monitoring.Incidents;
@@ -47,7 +48,7 @@ internal sealed partial class RootCauseWorker(
                     '\n',
                     incident
                         .Evidence.Select(e =>
-                            $"{e.At:u} {e.What}: {e.Seen}{(e.Limit is null ? "" : $" (threshold {e.Limit})")}"
+                            $"{e.At:u} {EvidenceText.Format(e.What, e.Seen, e.Limit)}"
                         )
                         .Prepend($"{incident.Name}: {incident.Summary}")
                 );

@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using Jarvis.Safety;
+using Jarvis.Server.Events;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Operations;
@@ -56,7 +57,7 @@ internal sealed class IncidentTools(
                         a.Cause,
                         [
                             .. a.Why.Select(w =>
-                                $"{w.What}: {w.Seen}{(w.Limit is null ? "" : $" (threshold {w.Limit})")}"
+                                EvidenceText.Format(w.What, w.Seen, w.Limit)
                             ),
                         ]
                     )),

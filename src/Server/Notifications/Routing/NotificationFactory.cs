@@ -154,7 +154,7 @@ internal static class NotificationFactory
     private static IEnumerable<string> FormatEvidence(IReadOnlyList<EvidenceEventData>? facts) =>
         (facts ?? [])
             .Take(MaxFacts)
-            .Select(f => $"{f.What}: {f.Seen}{(f.Limit is null ? "" : $" (threshold {f.Limit})")}");
+            .Select(f => EvidenceText.Format(f.What, f.Seen, f.Limit));
 
     private static string JoinLines(IEnumerable<string> lines) => string.Join('\n', lines.Where(l => l.Length > 0));
 

@@ -31,6 +31,14 @@ public sealed class NotificationFactoryTests
         Assert.DoesNotContain("approval", notification.Text + notification.ListItem, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void An_expected_state_is_not_called_a_threshold() =>
+        Assert.EndsWith(
+            "state: stopped (expected running)\nmemory: 97 % (threshold 90 %)",
+            Create("incident.diagnosed", "web (101): updated.", "diagnosing").Text,
+            StringComparison.Ordinal
+        );
+
     private static Notification Create(string type, string summary, string state)
     {
         var data = JsonElement.Parse(
