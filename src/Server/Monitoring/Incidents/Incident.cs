@@ -104,6 +104,9 @@ public sealed record ProposedCall(string Tool, string Arguments, string InWords)
 /// <summary>One run of a runbook for an incident. The audit ID identifies the tool call and its result.</summary>
 public sealed record RemediationAttempt(DateTimeOffset At, string Runbook, string? AuditId, string? Outcome)
 {
+    /// <summary>The outcome of a call that is known to have completed. Stored, so it must not change.</summary>
+    internal const string Completed = "done";
+
     /// <summary>
     /// The idempotency key of the call. Sending it again returns the earlier call instead of repeating it.
     /// </summary>

@@ -207,7 +207,7 @@ internal sealed partial class IncidentReconciler(
         {
             return await remediation.IsAwaitingReadinessAsync(incident, cancellationToken)
                 ? null
-                : await ResolveAsync(incident, "Recovered", cancellationToken);
+                : await ResolveAsync(incident, "Recovered", [], cancellationToken);
         }
 
         // A guest that crashes again before its fix is verified has a new alert.
@@ -241,7 +241,7 @@ internal sealed partial class IncidentReconciler(
                 && !runbookResolver.NeedsIncident(primary)
             )
             {
-                return await ResolveAsync(incident, "No longer critical", cancellationToken);
+                return await ResolveAsync(incident, "No longer critical", [], cancellationToken);
             }
 
             return await remediation.StepAsync(incident, primary, cancellationToken);
@@ -266,7 +266,8 @@ internal sealed partial class IncidentReconciler(
         return time.GetUtcNow() - cause.ClearedAt > DependentRecoveryTime
             ? await ResolveAsync(
                 incident,
-                $"Recovered, except for {string.Join(", ", remaining.Take(5).Select(a => a.Name))}",
+                "Recovered",
+                [.. remaining.Take(5).Select(a => a.Name)],
                 cancellationToken
             )
             : null;
@@ -279,15 +280,16 @@ internal sealed partial class IncidentReconciler(
     private async Task<Incident?> ResolveAsync(
         Incident incident,
         string resolution,
+        IReadOnlyList<string> stillAffected,
         CancellationToken cancellationToken
     )
     {
         remediation.ClearState(incident.Id);
-        var runbookSuffix = incident.Attempts is [.., var last] ? $" after {last.Runbook}" : "";
+        var lastAttempt = incident.Attempts is [.., var last] ? last : null;
         await incidents.ChangeAsync(
             incident.Id,
             "incident.resolved",
-            $"{incident.Name}: {resolution}{runbookSuffix}.",
+            IncidentSummaries.Resolved(incident.Name, resolution, lastAttempt, stillAffected),
             i =>
                 i with
                 {

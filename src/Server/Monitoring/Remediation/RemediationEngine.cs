@@ -419,7 +419,7 @@ internal sealed class RemediationEngine(
                 incident,
                 attempt,
                 outcome.AuditId,
-                "done",
+                RemediationAttempt.Completed,
                 cancellationToken
             ),
             ToolOutcome.Unknown unknown => BeginVerificationAsync(
@@ -479,7 +479,7 @@ internal sealed class RemediationEngine(
         UpdateAttemptAsync(
             incident,
             "incident.verifying",
-            $"{incident.Name}: ran {incident.Proposal?.Tool ?? attempt.Runbook}; checking whether it fixed the problem.",
+            IncidentSummaries.Verifying(incident.Name, incident.Proposal?.Tool ?? attempt.Runbook, outcome),
             attempt,
             attempt with
             {

@@ -1,0 +1,31 @@
+namespace Jarvis.Server.Monitoring.Incidents;
+
+/// <summary>The summaries of incident events that mention a fix. They say that a fix ran only if its call completed.</summary>
+internal static class IncidentSummaries
+{
+    public static string Verifying(string name, string tool, string outcome) =>
+        outcome is RemediationAttempt.Completed
+            ? $"{name}: ran {tool}; checking whether it fixed the problem."
+            : $"{name}: it is unknown whether {tool} ran; checking whether the problem persists.";
+
+    /// <param name="name">The name of the incident's target.</param>
+    /// <param name="resolution">How the incident ended, such as "Recovered".</param>
+    /// <param name="lastAttempt">The last fix attempt, or null if there was none.</param>
+    /// <param name="stillAffected">The names of dependent resources that have not recovered.</param>
+    public static string Resolved(
+        string name,
+        string resolution,
+        RemediationAttempt? lastAttempt,
+        IReadOnlyList<string> stillAffected
+    )
+    {
+        var fix = lastAttempt switch
+        {
+            null => "",
+            { Outcome: RemediationAttempt.Completed } => $" after {lastAttempt.Runbook}",
+            _ => $" after attempting {lastAttempt.Runbook}",
+        };
+        var exceptions = stillAffected.Count == 0 ? "" : $", except for {string.Join(", ", stillAffected)}";
+        return $"{name}: {resolution}{fix}{exceptions}.";
+    }
+}
