@@ -1,6 +1,7 @@
 using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.HealthChecks;
 using Jarvis.Server.Monitoring.Incidents;
 using Microsoft.Extensions.Options;
 
@@ -11,6 +12,7 @@ internal sealed class MonitorCleanup(
     LiveClusters clusters,
     AlertStore alerts,
     IncidentStore incidents,
+    HealthScanWorker healthScans,
     ClusterStateHistory stateHistory,
     IOptions<MonitoringOptions> options,
     TimeProvider time
@@ -29,6 +31,7 @@ internal sealed class MonitorCleanup(
 
         await alerts.Entries.ApplyRetentionAsync(time.GetUtcNow(), cancellationToken);
         await incidents.Entries.ApplyRetentionAsync(time.GetUtcNow(), cancellationToken);
+        await healthScans.Findings.ApplyRetentionAsync(time.GetUtcNow(), cancellationToken);
         await stateHistory.DeleteOlderThanAsync(
             time.GetUtcNow().AddDays(-options.Value.SnapshotDays),
             cancellationToken
