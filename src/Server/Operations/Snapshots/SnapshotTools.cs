@@ -130,11 +130,13 @@ internal sealed class SnapshotTools(TargetResolver resolver, ProxmoxTaskRunner t
             );
         }
 
-        var savesMemory = withMemory && handle.Guest.Status is GuestStatus.Running or GuestStatus.Paused;
+        var savesMemory =
+            withMemory
+            && handle.Guest is { Type: GuestType.Vm, Status: GuestStatus.Running or GuestStatus.Paused };
         await SnapshotRules.CheckCreateAsync(handle, savesMemory, cancellationToken);
         return new()
         {
-            Summary = $"Create snapshot {name} of {handle.DisplayName}{(withMemory ? ", including RAM" : "")}.",
+            Summary = $"Create snapshot {name} of {handle.DisplayName}{(savesMemory ? ", including RAM" : "")}.",
             Changes = [new("snapshots", $"{snapshots.Count}", $"{snapshots.Count + 1}")],
             Undo = $"delete the snapshot {name}",
         };
