@@ -291,7 +291,8 @@ internal sealed class EvacuationTools(
 
         return new()
         {
-            Summary = $"Migrate {migrations.Count} of {guests.Count} guests from {node} to other nodes, one at a time.",
+            Summary = $"Migrate {migrations.Count} of {PlanText.FormatCount(guests.Count, "guest")} from {node} "
+                + "to other nodes, one at a time.",
             Changes =
             [
                 .. migrations.Select(p => new Change($"{p.Handle.Guest.Name} ({p.Handle.Vmid})", node.Value, p.Target)),

@@ -274,7 +274,7 @@ internal sealed class MaintenanceTools(
 
         var report = await upgrader.RunAsync(host, run, cancellationToken);
         var keptBack = report.KeptBack.Count > 0 ? $" Kept back: {string.Join(", ", report.KeptBack)}." : "";
-        return $"Upgraded {report.Packages.Count + report.NotShown} packages.{keptBack}";
+        return $"Upgraded {PlanText.FormatCount(report.Packages.Count + report.NotShown, "package")}.{keptBack}";
     }
 
     private static string DescribeFailure(

@@ -84,7 +84,7 @@ internal sealed class WakeTools(
                 Summary = $"Power on {node} with Wake-on-LAN.",
                 Changes = [new(node.Value, "off", "on")],
                 Duration = "a few minutes",
-                Undo = "shut it down",
+                Undo = "shut the node down in Proxmox",
             };
     }
 

@@ -37,7 +37,7 @@ public sealed class MaintenanceToolsTests
         Assert.Contains("alpha 1.0 → 1.1", UpgradeToolsTests.GetChanges(plan));
         Assert.True(answer.GetProperty("outcome").GetString() == "completed", answer.ToString());
         Assert.Equal(
-            ["Migrated 2 guests.", "Upgraded 1 packages.", "The node was back online", "Migrated 2 guests."],
+            ["Migrated 2 guests.", "Upgraded 1 package.", "The node was back online", "Migrated 2 guests."],
             GetStepResults(answer)
                 .Select(t =>
                     t.StartsWith("The node was back online", StringComparison.Ordinal) ? "The node was back online" : t
