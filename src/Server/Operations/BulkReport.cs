@@ -1,10 +1,4 @@
-using System.ComponentModel.DataAnnotations;
-using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
-
-using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;
-using GuestType = Jarvis.Server.Clusters.State.GuestType;
 
 namespace Jarvis.Server.Operations;
 

@@ -1,7 +1,6 @@
 using Jarvis.Proxmox;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
-
 using GuestType = Jarvis.Server.Clusters.State.GuestType;
 
 namespace Jarvis.Server.Operations;

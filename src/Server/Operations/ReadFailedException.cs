@@ -1,8 +1,3 @@
-using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.State;
-
-using GuestType = Jarvis.Server.Clusters.State.GuestType;
-
 namespace Jarvis.Server.Operations;
 
 /// <summary>The requested data could not be read. Callers must not treat this as an empty result.</summary>

@@ -4,8 +4,6 @@ using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
 
-using GuestType = Jarvis.Server.Clusters.State.GuestType;
-
 namespace Jarvis.Server.Operations;
 
 /// <summary>Looks up the cluster, node or guest for tool arguments that the safety gate has resolved.</summary>

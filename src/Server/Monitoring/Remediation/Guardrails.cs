@@ -1,7 +1,6 @@
 using System.Globalization;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Monitoring.Runbooks;
 
 namespace Jarvis.Server.Monitoring.Remediation;
 

@@ -1,4 +1,3 @@
-using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Monitoring.Runbooks;

@@ -5,7 +5,6 @@ using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Tools;
 using Jarvis.Server.Hosts.Tools;
-
 using GuestType = Jarvis.Proxmox.GuestType;
 using TaskNames = Jarvis.Server.Clusters.State.TaskNames;
 
