@@ -3,35 +3,29 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
-using GuestType = Jarvis.Server.Clusters.State.GuestType;
 
 namespace Jarvis.Server.Operations;
-
-/// <summary>A guest together with its cluster and API client.</summary>
-internal sealed record GuestHandle(LiveCluster Cluster, GuestView Guest, ProxmoxClient Client)
-{
-    public Jarvis.Proxmox.GuestType Type => LookupService.GetApiGuestType(Guest);
-
-    public int Vmid => Guest.Vmid;
-
-    /// <summary>The HA resource ID, such as <c>vm:101</c>.</summary>
-    public string Sid => $"{(Guest.Type is GuestType.Vm ? "vm" : "ct")}:{Guest.Vmid}";
-
-    /// <summary>The name used in messages, such as <c>VM 101 (web) on pve1</c>.</summary>
-    public string DisplayName =>
-        $"{(Guest.Type is GuestType.Vm ? "VM" : "container")} {Guest.Vmid} ({Guest.Name}) on {Guest.Node}";
-}
 
 /// <summary>Looks up the cluster, node or guest for tool arguments that the safety gate has resolved.</summary>
 internal sealed class TargetResolver(LiveClusters clusters, LiveStateReader facts, LookupService lookupService)
 {
     /// <summary>Returns the specified cluster, or all clusters if the key is null.</summary>
-    public IReadOnlyList<LiveCluster> GetClusters(ClusterKey? key) =>
-        key is not { } clusterKey ? clusters.All
-        : clusters.Find(clusterKey.Value) is { } match ? [match]
-        : throw new InvalidOperationException(
+    public IReadOnlyList<LiveCluster> GetClusters(ClusterKey? key)
+    {
+        if (key is not { } clusterKey)
+        {
+            return clusters.All;
+        }
+
+        if (clusters.Find(clusterKey.Value) is { } match)
+        {
+            return [match];
+        }
+
+        throw new InvalidOperationException(
             $"There is no cluster {clusterKey}. Available: {string.Join(", ", clusters.All.Select(c => c.Key))}."
         );
+    }
 
     /// <summary>Explains why a cluster's data is missing or stale. Returns null if it is current.</summary>
     public static UnreadSource? GetReadProblem(LiveCluster cluster) =>
@@ -95,7 +89,9 @@ internal sealed class TargetResolver(LiveClusters clusters, LiveStateReader fact
         {
             [var match] => (match, match.Current.Node(node.Value)!),
             [] => throw new InvalidOperationException(
-                $"There is no node {node}. Available: {string.Join(", ", GetClusters(key).SelectMany(c => c.Current.View.Nodes).Select(n => n.Name))}.{DescribeUnreadClusters(key)}"
+                $"There is no node {node}. Available: "
+                    + string.Join(", ", GetClusters(key).SelectMany(c => c.Current.View.Nodes).Select(n => n.Name))
+                    + $".{DescribeUnreadClusters(key)}"
             ),
             _ => throw new InvalidOperationException(
                 $"Several clusters have a node {node}: {string.Join(", ", matching.Select(c => c.Key))}. Specify the cluster."
@@ -143,6 +139,3 @@ internal sealed class TargetResolver(LiveClusters clusters, LiveStateReader fact
         return result.Value ?? throw new ReadFailedException(result.Error!.Detail);
     }
 }
-
-/// <summary>The requested data could not be read. Callers must not treat this as an empty result.</summary>
-internal sealed class ReadFailedException(string reason) : Exception(reason);

@@ -30,7 +30,7 @@ internal sealed class ThresholdEvaluator(
     /// </summary>
     private readonly Dictionary<
         (string Kind, string Target),
-        (AlertCondition Wrong, TimeSpan? Since)
+        (AlertCondition Condition, TimeSpan? Since)
     > _delayedConditions = active
         .Where(a => a.Cluster == cluster && DelayedKinds.Contains(a.Kind))
         .ToDictionary(
@@ -178,7 +178,7 @@ internal sealed class ThresholdEvaluator(
             }
             else if (wasBreached && context.Elapsed - since < MaxUnknownDuration)
             {
-                conditions.Add(previous.Wrong);
+                conditions.Add(previous.Condition);
             }
 
             if (conditions.Count > count)
@@ -484,9 +484,12 @@ internal sealed class ThresholdEvaluator(
                 [
                     new(
                         "state",
-                        storage.Missing ? "not listed"
-                            : isUnknown ? "unknown to its node"
-                            : "unavailable",
+                        (storage.Missing, isUnknown) switch
+                        {
+                            (true, _) => "not listed",
+                            (_, true) => "unknown to its node",
+                            _ => "unavailable",
+                        },
                         "available"
                     ),
                 ]

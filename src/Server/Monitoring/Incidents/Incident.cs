@@ -65,12 +65,25 @@ public sealed record Incident : IProjectedEntry<Incident>
     public bool IsOpen => ResolvedAt is null;
 
     /// <summary>Drops evidence first, then alternative calls, then related alerts, then the oldest attempts.</summary>
-    public Incident? Shrink() =>
-        Evidence.Count > 0 ? this with { Evidence = [.. Evidence.Take(Evidence.Count / 2)] }
-        : Offers.Count > 0 ? this with { Offers = [.. Offers.Take(Offers.Count / 2)] }
-        : Alerts.Count > 1 ? this with { Alerts = [.. Alerts.Take((Alerts.Count + 1) / 2)] }
-        : Attempts.Count > 1 ? this with { Attempts = [.. Attempts.TakeLast(Attempts.Count / 2)] }
-        : null;
+    public Incident? Shrink()
+    {
+        if (Evidence.Count > 0)
+        {
+            return this with { Evidence = [.. Evidence.Take(Evidence.Count / 2)] };
+        }
+
+        if (Offers.Count > 0)
+        {
+            return this with { Offers = [.. Offers.Take(Offers.Count / 2)] };
+        }
+
+        if (Alerts.Count > 1)
+        {
+            return this with { Alerts = [.. Alerts.Take((Alerts.Count + 1) / 2)] };
+        }
+
+        return Attempts.Count > 1 ? this with { Attempts = [.. Attempts.TakeLast(Attempts.Count / 2)] } : null;
+    }
 }
 
 [JsonConverter(typeof(CamelCaseEnumConverter<IncidentState>))]
@@ -91,6 +104,9 @@ public sealed record ProposedCall(string Tool, string Arguments, string InWords)
 /// <summary>One run of a runbook for an incident. The audit ID identifies the tool call and its result.</summary>
 public sealed record RemediationAttempt(DateTimeOffset At, string Runbook, string? AuditId, string? Outcome)
 {
+    /// <summary>The outcome of a call that is known to have completed. Stored, so it must not change.</summary>
+    internal const string Completed = "done";
+
     /// <summary>
     /// The idempotency key of the call. Sending it again returns the earlier call instead of repeating it.
     /// </summary>

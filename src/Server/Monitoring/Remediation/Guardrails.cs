@@ -1,7 +1,6 @@
 using System.Globalization;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Monitoring.Runbooks;
 
 namespace Jarvis.Server.Monitoring.Remediation;
 
@@ -23,28 +22,6 @@ internal enum GuardrailKind
 /// <param name="Reason">A complete sentence. It must not change while the cause stays the same.</param>
 /// <param name="Escalates">Whether an operator is needed because waiting will not help.</param>
 internal sealed record GuardrailViolation(GuardrailKind Guardrail, string Reason, bool Escalates = false);
-
-/// <summary>
-/// The inputs of the guardrails. They are read from storage, so a restart does not reset any guardrail.
-/// </summary>
-internal sealed record GuardrailContext
-{
-    public required Incident Incident { get; init; }
-    public required Runbook Runbook { get; init; }
-    public required RunbookContext RunbookContext { get; init; }
-    public required bool IsKillSwitchOn { get; init; }
-    public required bool IsPaused { get; init; }
-    public required IReadOnlyList<MaintenanceWindow> Windows { get; init; }
-
-    /// <summary>The cluster's newest incidents, open and resolved, including this one.</summary>
-    public required IReadOnlyList<Incident> RecentIncidents { get; init; }
-    public required EffectiveAutonomy Autonomy { get; init; }
-    public required bool IsRunbookDisabled { get; init; }
-
-    /// <summary>False if the API token has no privileges to make changes.</summary>
-    public required bool MayAct { get; init; }
-    public required DateTimeOffset Now { get; init; }
-}
 
 /// <summary>Decides whether a runbook may run. Has no side effects.</summary>
 internal static class Guardrails
@@ -72,12 +49,18 @@ internal static class Guardrails
         ?? CheckAutonomy(context);
 
     private static GuardrailViolation? CheckKillSwitch(GuardrailContext context) =>
-        context.IsKillSwitchOn
-            ? new(
+        context switch
+        {
+            { SafetyStoreError: { } error } => new(
+                GuardrailKind.KillSwitch,
+                $"No fix can run because safety.db is unavailable: {error.TrimEnd('.')}."
+            ),
+            { IsKillSwitchOn: true } => new(
                 GuardrailKind.KillSwitch,
                 "The kill switch is on. No changes are made until an administrator turns it off."
-            )
-            : null;
+            ),
+            _ => null,
+        };
 
     private static GuardrailViolation? CheckMaintenance(GuardrailContext context) =>
         context.Windows.FirstOrDefault(w =>
@@ -90,15 +73,22 @@ internal static class Guardrails
     private static GuardrailViolation? CheckClusterState(GuardrailContext context)
     {
         var header = context.RunbookContext.Snapshot.View.Header;
-        return context.IsPaused ? new(GuardrailKind.Dependencies, $"Monitoring of {header.Name} is paused.")
-            : header.BlindSince is not null || header.ObservedAt is null
-                ? new(GuardrailKind.Dependencies, $"{header.Name} is unreachable, so no fix can run safely.")
-            : header.Quorate is not true
-                ? new(
-                    GuardrailKind.Dependencies,
-                    $"{header.Name} has no quorum. No changes are made until quorum is restored."
-                )
-            : null;
+        if (context.IsPaused)
+        {
+            return new(GuardrailKind.Dependencies, $"Monitoring of {header.Name} is paused.");
+        }
+
+        if (header.BlindSince is not null || header.ObservedAt is null)
+        {
+            return new(GuardrailKind.Dependencies, $"{header.Name} is unreachable, so no fix can run safely.");
+        }
+
+        if (header.Quorate is not true)
+        {
+            return new(GuardrailKind.Dependencies, $"{header.Name} has no quorum. No changes are made until quorum is restored.");
+        }
+
+        return null;
     }
 
     private static GuardrailViolation? CheckFlapping(GuardrailContext context)
@@ -114,20 +104,20 @@ internal static class Guardrails
             : null;
     }
 
-    private static GuardrailViolation? CheckRateLimit(GuardrailContext context) =>
-        context.Runbook.Once && context.Incident.Attempts.Any(a => a.Runbook == context.Runbook.Name)
-            ? new(
-                GuardrailKind.Rate,
-                $"{context.Runbook.Name} did not fix the problem and is only attempted once.",
-                Escalates: true
-            )
-        : context.Incident.Attempts.Count(a => IsWithin(context, a, RateLimitWindow)) >= MaxAttempts
-            ? new(
-                GuardrailKind.Rate,
-                $"{MaxAttempts} attempts within an hour did not fix the problem.",
-                Escalates: true
-            )
-        : null;
+    private static GuardrailViolation? CheckRateLimit(GuardrailContext context)
+    {
+        if (context.Runbook.IsSingleAttempt && context.Incident.Attempts.Any(a => a.Runbook == context.Runbook.Name))
+        {
+            return new(GuardrailKind.Rate, $"{context.Runbook.Name} did not fix the problem and is only attempted once.", Escalates: true);
+        }
+
+        if (context.Incident.Attempts.Count(a => IsWithin(context, a, RateLimitWindow)) >= MaxAttempts)
+        {
+            return new(GuardrailKind.Rate, $"{MaxAttempts} attempts within an hour did not fix the problem.", Escalates: true);
+        }
+
+        return null;
+    }
 
     private static GuardrailViolation? CheckCoolDown(GuardrailContext context)
     {
@@ -151,7 +141,7 @@ internal static class Guardrails
     private static GuardrailViolation? CheckConcurrentFix(GuardrailContext context) =>
         context.RecentIncidents.FirstOrDefault(i =>
             i.Id != context.Incident.Id
-            && i.State is IncidentState.Acting or IncidentState.Verifying
+            && i.State is (IncidentState.Acting or IncidentState.Verifying)
             && i.Attempts is [.., var last]
             && IsWithin(context, last, StaleAttemptAge)
         )
@@ -159,15 +149,28 @@ internal static class Guardrails
             ? new(GuardrailKind.BlastRadius, $"A fix for {other.Name} is in progress. Only one fix runs at a time.")
             : null;
 
-    private static GuardrailViolation? CheckAutonomy(GuardrailContext context) =>
-        context.IsRunbookDisabled ? new(GuardrailKind.Autonomy, $"The runbook {context.Runbook.Name} is disabled.")
-        : !context.MayAct ? new(GuardrailKind.Autonomy, MonitorOnlyReason)
-        : context.Autonomy.Level < AutonomyLevel.Propose
-            ? new(
+    private static GuardrailViolation? CheckAutonomy(GuardrailContext context)
+    {
+        if (context.IsRunbookDisabled)
+        {
+            return new(GuardrailKind.Autonomy, $"The runbook {context.Runbook.Name} is disabled.");
+        }
+
+        if (!context.MayAct)
+        {
+            return new(GuardrailKind.Autonomy, MonitorOnlyReason);
+        }
+
+        if (context.Autonomy.Level < AutonomyLevel.Propose)
+        {
+            return new(
                 GuardrailKind.Autonomy,
                 $"No fixes are proposed at autonomy level {(int)context.Autonomy.Level} ({context.Autonomy.Source})."
-            )
-        : null;
+            );
+        }
+
+        return null;
+    }
 
     /// <summary>Returns all attempts of this runbook on this target, across incidents.</summary>
     private static IEnumerable<RemediationAttempt> GetAttempts(GuardrailContext context) =>

@@ -20,7 +20,7 @@ internal sealed class RemediationEngine(
     RunbookToolInvoker invoker,
     EvidenceCollector evidenceCollector,
     RootCauseWorker rootCauseWorker,
-    ClusterMonitor monitor,
+    MonitorStateRegistry monitorStates,
     ProposalPreviewCache previews,
     TimeProvider time
 )
@@ -51,7 +51,7 @@ internal sealed class RemediationEngine(
         // Right after startup the cluster state is unknown, so no decision can be based on it.
         if (
             incident.State is IncidentState.Escalated
-            || !monitor.IsSettled(incident.Cluster)
+            || !monitorStates.IsSettled(incident.Cluster)
             || runbookResolver.CreateContext(incident, alert.Why)
                 is not { Snapshot.View.Header.ObservedAt: not null } context
         )
@@ -92,7 +92,7 @@ internal sealed class RemediationEngine(
         if (
             incident.Attempts is not [.., var attempt]
             || runbookResolver.Runbooks.FirstOrDefault(r => r.Name == attempt.Runbook)
-                is not { LongestDoubt.Ticks: > 0 } runbook
+                is not { ReadinessTimeout.Ticks: > 0 } runbook
             || runbookResolver.CreateContext(incident, []) is not { } context
         )
         {
@@ -112,7 +112,7 @@ internal sealed class RemediationEngine(
         }
 
         // Read the clock before the check: a slow response to a check that started in time must not escalate.
-        var isOverdue = (time.GetUtcNow() - (attempt.EndedAt ?? attempt.At)).Duration() >= runbook.LongestDoubt;
+        var isOverdue = (time.GetUtcNow() - (attempt.EndedAt ?? attempt.At)).Duration() >= runbook.ReadinessTimeout;
         // If the guest has stopped again, a new alert follows shortly, unless the stop was requested.
         if (!isEscalated && !isOverdue && !await runbook.IsFixedAsync(context, cancellationToken))
         {
@@ -244,7 +244,7 @@ internal sealed class RemediationEngine(
         }
 
         var level =
-            runbook.Needs > AutonomyLevel.Propose && plannedCall.ApprovalReason is null
+            runbook.RequiredAutonomy > AutonomyLevel.Propose && plannedCall.ApprovalReason is null
                 ? guardrailContext.Autonomy.Level
                 : AutonomyLevel.Propose;
         var caller = RunbookToolInvoker.CreateCaller(runbook, incident.Id, level);
@@ -301,7 +301,7 @@ internal sealed class RemediationEngine(
                         Proposal = call,
                         Blocked = plan.ApprovalReason,
                         Evidence = Merge(i.Evidence, plan.Evidence),
-                        Offers = plan.Offers,
+                        Offers = plan.Alternatives,
                     },
             null,
             cancellationToken
@@ -366,7 +366,7 @@ internal sealed class RemediationEngine(
         // The server stopped, or the store failed, before the call's audit ID was saved. Wait until the cluster has
         // been read again.
         if (
-            !monitor.IsSettled(incident.Cluster)
+            !monitorStates.IsSettled(incident.Cluster)
             || runbookResolver.CreateContext(incident, []) is { Snapshot.View.Header.ObservedAt: null }
         )
         {
@@ -419,7 +419,7 @@ internal sealed class RemediationEngine(
                 incident,
                 attempt,
                 outcome.AuditId,
-                "done",
+                RemediationAttempt.Completed,
                 cancellationToken
             ),
             ToolOutcome.Unknown unknown => BeginVerificationAsync(
@@ -479,7 +479,7 @@ internal sealed class RemediationEngine(
         UpdateAttemptAsync(
             incident,
             "incident.verifying",
-            $"{incident.Name}: ran {incident.Proposal?.Tool ?? attempt.Runbook}; checking whether it fixed the problem.",
+            IncidentSummaries.Verifying(incident.Name, incident.Proposal?.Tool ?? attempt.Runbook, outcome),
             attempt,
             attempt with
             {
@@ -658,7 +658,7 @@ internal sealed class RemediationEngine(
                         State = IncidentState.Diagnosing,
                         Blocked = reason,
                         Evidence = Merge(i.Evidence, plan?.Evidence ?? []),
-                        Offers = plan?.Offers ?? i.Offers,
+                        Offers = plan?.Alternatives ?? i.Offers,
                     },
             null,
             cancellationToken

@@ -4,7 +4,6 @@ using System.Text.Json.Nodes;
 using Jarvis.Safety;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Inputs;
-using Jarvis.Server.Platform.Persistence;
 using Lib.Net.Http.WebPush;
 using Lib.Net.Http.WebPush.Authentication;
 
@@ -23,7 +22,7 @@ internal sealed class BrowserPushChannel(ChannelHttpClient http, PushKeys keys) 
 
     public override string Kind => "push";
     public override string Title => "This browser";
-    public override MessageUpdateMode Manner => MessageUpdateMode.Replaced;
+    public override MessageUpdateMode UpdateMode => MessageUpdateMode.Replaced;
 
     public override IReadOnlyList<ChannelField> Fields =>
         [
@@ -41,18 +40,18 @@ internal sealed class BrowserPushChannel(ChannelHttpClient http, PushKeys keys) 
             : "The browser's push keys are invalid. Add the browser under Settings → Notifications.";
 
     public override async Task<DeliveryReceipt> SendAsync(
-        OutboundMessage letter,
+        OutboundMessage message,
         ChannelValues values,
         CancellationToken cancellationToken
     )
     {
-        var notification = letter.Notification;
+        var notification = message.Notification;
         var address = new Uri(values["endpoint"]);
         var (publicKey, privateKey) = keys.Read();
         // Some push services reject a sender without a plausible contact address.
         using var authentication = new VapidAuthentication(publicKey, privateKey)
         {
-            Subject = letter.Link is { Scheme: "https" } link
+            Subject = message.Link is { Scheme: "https" } link
                 ? link.GetLeftPart(UriPartial.Authority)
                 : "mailto:jarvis@home.arpa",
         };
@@ -69,8 +68,8 @@ internal sealed class BrowserPushChannel(ChannelHttpClient http, PushKeys keys) 
                 ["tag"] = notification.Thread,
                 ["quiet"] = notification.Over,
             }.ToJsonString();
-        var body = MessageText.Shorten(letter.Text, text => Serialize(text).Length <= MaxPayloadBytes);
-        var message = new PushMessage(Serialize(body))
+        var body = MessageText.Shorten(message.Text, text => Serialize(text).Length <= MaxPayloadBytes);
+        var pushMessage = new PushMessage(Serialize(body))
         {
             TimeToLive = SecondsPerDay,
             Urgency = notification.Severity is Severity.Critical ? PushMessageUrgency.High : PushMessageUrgency.Normal,
@@ -83,7 +82,7 @@ internal sealed class BrowserPushChannel(ChannelHttpClient http, PushKeys keys) 
         {
             await new PushServiceClient(http.Client) { AutoRetryAfter = false }.RequestPushMessageDeliveryAsync(
                 subscription,
-                message,
+                pushMessage,
                 authentication,
                 VapidAuthenticationScheme.Vapid,
                 cancellationToken
@@ -92,10 +91,11 @@ internal sealed class BrowserPushChannel(ChannelHttpClient http, PushKeys keys) 
         }
         catch (PushServiceClientException e)
         {
+            var response = PlainText.Shown(new SecretRedactor([values["endpoint"]]).Redact(e.Body ?? ""), 200);
             throw new ChannelException(
                 (int)e.StatusCode is 404 or 410
                     ? "This browser's push subscription has ended. Remove the channel, then add it again from that browser."
-                    : $"{address.Host} rejected the message: HTTP {(int)e.StatusCode} {PlainText.Shown(new SecretRedactor([values["endpoint"]]).Redact(e.Body ?? ""), 200)}".TrimEnd(),
+                    : $"{address.Host} rejected the message: HTTP {(int)e.StatusCode} {response}".TrimEnd(),
                 e.Headers?.RetryAfter?.Delta
             );
         }
@@ -109,42 +109,3 @@ internal sealed class BrowserPushChannel(ChannelHttpClient http, PushKeys keys) 
         }
     }
 }
-
-/// <summary>
-/// The VAPID key pair that identifies this server to push services. It is generated on first use. Losing it invalidates
-/// all subscriptions.
-/// </summary>
-internal sealed class PushKeys(ChannelSecrets secrets)
-{
-    private const string Name = "push";
-    private readonly Lock _lock = new();
-
-    /// <summary>Returns the public and the private key, in base64url.</summary>
-    /// <exception cref="IOException">The keys cannot be read or created.</exception>
-    /// <exception cref="UnauthorizedAccessException">The keys cannot be read or created.</exception>
-    public (string Open, string Own) Read()
-    {
-        lock (_lock)
-        {
-            if (
-                File.Exists(secrets.GetPath(Name))
-                && File.ReadAllText(secrets.GetPath(Name)).Split('.') is [var publicKey, var privateKey]
-            )
-            {
-                return (publicKey, privateKey);
-            }
-
-            using var pair = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-            var parameters = pair.ExportParameters(includePrivateParameters: true);
-            (publicKey, privateKey) = (
-                Base64Url.EncodeToString([4, .. parameters.Q.X!, .. parameters.Q.Y!]),
-                Base64Url.EncodeToString(parameters.D!)
-            );
-            secrets.Write(Name, $"{publicKey}.{privateKey}");
-            return (publicKey, privateKey);
-        }
-    }
-}
-
-/// <summary>The secrets of the channels and the heartbeat, in one file each.</summary>
-internal sealed class ChannelSecrets(DataFolder folder) : SecretFiles(folder, "notifications", "secret");

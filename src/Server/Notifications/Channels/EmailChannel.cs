@@ -18,7 +18,7 @@ internal sealed class EmailChannel(TimeProvider time) : NotificationChannel
 
     public override string Kind => "email";
     public override string Title => "E-mail";
-    public override MessageUpdateMode Manner => MessageUpdateMode.Stays;
+    public override MessageUpdateMode UpdateMode => MessageUpdateMode.Immutable;
 
     // A server may scan a message for minutes before accepting it. Retrying earlier would send it twice.
     public override TimeSpan SendTimeout => TimeSpan.FromMinutes(5);
@@ -39,23 +39,38 @@ internal sealed class EmailChannel(TimeProvider time) : NotificationChannel
             new("to", "To") { Example = "you@example.com, them@example.com" },
         ];
 
-    public override string? Validate(ChannelValues values) =>
-        !ushort.TryParse(values["port"], out var port) || port == 0
-            ? "The port must be a number from 1 to 65535, such as 587."
-        : Uri.CheckHostName(values["host"]) is UriHostNameType.Unknown
-            ? "The mail server must be only a host name or IP address, such as smtp.example.com."
-        : !MailboxAddress.TryParse(values["from"], out _)
-            ? "From must be a single email address, such as jarvis@example.com."
-        : !InternetAddressList.TryParse(values["to"], out var to)
-        || to.Count == 0
-        || to.Any(a => a is not MailboxAddress)
-            ? "To must be one or more email addresses, separated by commas."
-        : values["security"] is Plain && values["password"].Length > 0 && !ExternalAddress.IsPrivateHost(values["host"])
-            ? "Sending a password over the internet requires encryption. Choose STARTTLS or TLS."
-        : null;
+    public override string? Validate(ChannelValues values)
+    {
+        if (!ushort.TryParse(values["port"], out var port) || port == 0)
+        {
+            return "The port must be a number from 1 to 65535, such as 587.";
+        }
+
+        if (Uri.CheckHostName(values["host"]) is UriHostNameType.Unknown)
+        {
+            return "The mail server must be only a host name or IP address, such as smtp.example.com.";
+        }
+
+        if (!MailboxAddress.TryParse(values["from"], out _))
+        {
+            return "From must be a single email address, such as jarvis@example.com.";
+        }
+
+        if (!InternetAddressList.TryParse(values["to"], out var to) || to.Count == 0 || to.Any(a => a is not MailboxAddress))
+        {
+            return "To must be one or more email addresses, separated by commas.";
+        }
+
+        if (values["security"] is Plain && values["password"].Length > 0 && !ExternalAddress.IsPrivateHost(values["host"]))
+        {
+            return "Sending a password over the internet requires encryption. Choose STARTTLS or TLS.";
+        }
+
+        return null;
+    }
 
     public override async Task<DeliveryReceipt> SendAsync(
-        OutboundMessage letter,
+        OutboundMessage message,
         ChannelValues values,
         CancellationToken cancellationToken
     )
@@ -63,16 +78,16 @@ internal sealed class EmailChannel(TimeProvider time) : NotificationChannel
         var from = MailboxAddress.Parse(values["from"]);
         using var mail = new MimeMessage
         {
-            Subject = $"[Jarvis] {letter.Notification.Headline}",
+            Subject = $"[Jarvis] {message.Notification.Headline}",
             Date = time.GetUtcNow(),
-            MessageId = $"{letter.Id}@{from.Domain}",
-            Body = new TextPart("plain") { Text = $"{letter.Notification.Headline}\n\n{letter.Body}\n" },
+            MessageId = $"{message.Id}@{from.Domain}",
+            Body = new TextPart("plain") { Text = $"{message.Notification.Headline}\n\n{message.Body}\n" },
         };
         mail.From.Add(from);
         mail.To.AddRange(InternetAddressList.Parse(values["to"]));
         // Prevents out-of-office replies.
         mail.Headers.Add("Auto-Submitted", "auto-generated");
-        if (letter.PreviousMessageId is { } previousId)
+        if (message.PreviousMessageId is { } previousId)
         {
             mail.InReplyTo = previousId;
             mail.References.Add(previousId);

@@ -10,7 +10,7 @@ internal sealed partial class TelegramChannel(ChannelHttpClient http) : Notifica
 {
     public override string Kind => "telegram";
     public override string Title => "Telegram";
-    public override MessageUpdateMode Manner => MessageUpdateMode.Follows;
+    public override MessageUpdateMode UpdateMode => MessageUpdateMode.Live;
 
     public override IReadOnlyList<ChannelField> Fields =>
         [
@@ -30,15 +30,23 @@ internal sealed partial class TelegramChannel(ChannelHttpClient http) : Notifica
             },
         ];
 
-    public override string? Validate(ChannelValues values) =>
-        !TokenPattern().IsMatch(values["token"])
-            ? "The token must be a number, a colon and at least 30 characters, as issued by @BotFather."
-        : !ChatPattern().IsMatch(values["chat"])
-            ? "The chat must be a numeric ID (negative for groups) or the @name of a channel."
-        : ExternalAddress.GetError(GetServerUrl(values), sendsSecret: true);
+    public override string? Validate(ChannelValues values)
+    {
+        if (!TokenPattern().IsMatch(values["token"]))
+        {
+            return "The token must be a number, a colon and at least 30 characters, as issued by @BotFather.";
+        }
+
+        if (!ChatPattern().IsMatch(values["chat"]))
+        {
+            return "The chat must be a numeric ID (negative for groups) or the @name of a channel.";
+        }
+
+        return ExternalAddress.GetError(GetServerUrl(values), sendsSecret: true);
+    }
 
     public override async Task<DeliveryReceipt> SendAsync(
-        OutboundMessage letter,
+        OutboundMessage message,
         ChannelValues values,
         CancellationToken cancellationToken
     )
@@ -47,13 +55,13 @@ internal sealed partial class TelegramChannel(ChannelHttpClient http) : Notifica
         var body = new JsonObject
         {
             ["chat_id"] = values["chat"],
-            ["text"] = $"{letter.Notification.Headline}\n{letter.Body}".TrimEnd(),
+            ["text"] = $"{message.Notification.Headline}\n{message.Body}".TrimEnd(),
             ["link_preview_options"] = new JsonObject { ["is_disabled"] = true },
         };
-        var previousId = long.TryParse(letter.PreviousMessageId, CultureInfo.InvariantCulture, out var number)
+        var previousId = long.TryParse(message.PreviousMessageId, CultureInfo.InvariantCulture, out var number)
             ? number
             : (long?)null;
-        var edit = letter.IsEdit && previousId is not null;
+        var edit = message.IsEdit && previousId is not null;
         if (edit)
         {
             body["message_id"] = previousId;
@@ -81,18 +89,18 @@ internal sealed partial class TelegramChannel(ChannelHttpClient http) : Notifica
             );
             return new(
                 response,
-                (json as JsonObject)?["result"]?["message_id"]?.ToString() ?? letter.PreviousMessageId
+                (json as JsonObject)?["result"]?["message_id"]?.ToString() ?? message.PreviousMessageId
             );
         }
         catch (ChannelException e)
             when (edit && e.Message.Contains("message is not modified", StringComparison.Ordinal))
         {
-            return new("The message is already up to date.", letter.PreviousMessageId);
+            return new("The message is already up to date.", message.PreviousMessageId);
         }
         catch (ChannelException e)
             when (edit && e.Message.Contains("message to edit not found", StringComparison.Ordinal))
         {
-            return await SendAsync(letter with { IsEdit = false, PreviousMessageId = null }, values, cancellationToken);
+            return await SendAsync(message with { IsEdit = false, PreviousMessageId = null }, values, cancellationToken);
         }
     }
 

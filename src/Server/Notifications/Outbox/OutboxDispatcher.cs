@@ -105,7 +105,7 @@ internal sealed partial class OutboxDispatcher(
             // separately.
             var combine =
                 channel is not null
-                && sender.GetImplementation(channel).Manner is not MessageUpdateMode.Follows
+                && sender.GetImplementation(channel).UpdateMode is not MessageUpdateMode.Live
                 && group.Count() >= BatchThreshold;
             var work = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
             _activeSends[group.Key] = work.Task;
@@ -230,7 +230,7 @@ internal sealed partial class OutboxDispatcher(
                     '\n',
                     deliveries
                         .OrderByDescending(d => d.Notification.Severity)
-                        .Select(d => $"- {d.Notification.Headline}")
+                        .Select(d => d.Notification.ListItem)
                 ),
                 Path = "/",
                 At = time.GetUtcNow(),

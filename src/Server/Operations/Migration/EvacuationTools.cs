@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
-using System.Globalization;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
@@ -47,7 +46,7 @@ internal sealed class EvacuationTools(
             .Select(t => t.State.Target.Id)
             .ToHashSet(StringComparer.Ordinal);
         var all = GetGuestsOnNode(liveCluster, node);
-        var guests = all.Where(g => approvedGuests.Contains(FormatVmid(g.Vmid))).ToList();
+        var guests = all.Where(g => approvedGuests.Contains(PlanText.FormatNumber(g.Vmid))).ToList();
         var (migrations, unmovable) = await AssignTargetsAsync(
             liveCluster,
             guests,
@@ -56,7 +55,7 @@ internal sealed class EvacuationTools(
         );
         List<EvacuationStep> steps =
         [
-            .. unmovable.Select(s => new EvacuationStep(s.Guest.Vmid, s.Guest.Name, null, BulkStep.Failed, s.Why)),
+            .. unmovable.Select(s => new EvacuationStep(s.Guest.Vmid, s.Guest.Name, null, BulkStep.Failed, s.Reason)),
         ];
         await MigrateInOrderAsync(
             liveCluster,
@@ -103,7 +102,7 @@ internal sealed class EvacuationTools(
             liveCluster,
             [
                 .. ResolveGuests(liveCluster, guests)
-                    .Where(g => approvedGuests.Contains(FormatVmid(g.Vmid)))
+                    .Where(g => approvedGuests.Contains(PlanText.FormatNumber(g.Vmid)))
                     .Select(g => (g, node.Value)),
             ],
             steps,
@@ -190,10 +189,10 @@ internal sealed class EvacuationTools(
     }
 
     /// <summary>
-    /// Migrates the guest, or starts it if it was already on the target and is stopped. <c>Begun</c> is false if the
+    /// Migrates the guest, or starts it if it was already on the target and is stopped. <c>WasStarted</c> is false if the
     /// step was refused before any request was sent.
     /// </summary>
-    private async Task<(EvacuationStep Step, bool Begun)> MigrateOrStartAsync(
+    private async Task<(EvacuationStep Step, bool WasStarted)> MigrateOrStartAsync(
         LiveCluster liveCluster,
         GuestView guest,
         string target,
@@ -244,9 +243,8 @@ internal sealed class EvacuationTools(
     private static EvacuationReport ReportOrThrow(NodeName node, List<EvacuationStep> steps)
     {
         var report = new EvacuationReport(node.Value, steps);
-        return steps.Exists(s => s.Outcome == BulkStep.Unknown) ? throw new OutcomeUnknownException(report.Describe())
-            : steps.Exists(s => s.Outcome == BulkStep.Failed) ? throw new TaskFailedException(report.Describe())
-            : report;
+        BulkStep.ThrowIfUnsuccessful([.. steps.Select(s => s.Outcome)], report.Describe());
+        return report;
     }
 
     private Task<Plan> PlanEvacuateNodeAsync(
@@ -286,13 +284,14 @@ internal sealed class EvacuationTools(
         if (migrations.Count == 0)
         {
             throw new WrongStateException(
-                $"No guest on {node} can be migrated. {string.Join(' ', unmovable.Select(s => s.Why))}"
+                $"No guest on {node} can be migrated. {string.Join(' ', unmovable.Select(s => s.Reason))}"
             );
         }
 
         return new()
         {
-            Summary = $"Migrate {migrations.Count} of {guests.Count} guests from {node} to other nodes, one at a time.",
+            Summary = $"Migrate {migrations.Count} of {PlanText.FormatCount(guests.Count, "guest")} from {node} "
+                + "to other nodes, one at a time.",
             Changes =
             [
                 .. migrations.Select(p => new Change($"{p.Handle.Guest.Name} ({p.Handle.Vmid})", node.Value, p.Target)),
@@ -300,7 +299,7 @@ internal sealed class EvacuationTools(
             Touches =
             [
                 .. migrations.Select(p => new PlannedTarget(
-                    new(Kind.Guest, FormatVmid(p.Handle.Vmid), liveCluster.Key),
+                    new(Kind.Guest, PlanText.FormatNumber(p.Handle.Vmid), liveCluster.Key),
                     p.Interrupts ? Effect.Interrupts : Effect.Changes
                 )),
                 .. migrations
@@ -311,7 +310,7 @@ internal sealed class EvacuationTools(
             ],
             Warnings =
             [
-                .. unmovable.Select(s => $"Will stay: {s.Why}"),
+                .. unmovable.Select(s => $"Will stay: {s.Reason}"),
                 .. migrations.SelectMany(p => p.Warnings),
                 "If one migration fails, the remaining guests will be skipped.",
             ],
@@ -360,7 +359,7 @@ internal sealed class EvacuationTools(
             Touches =
             [
                 .. migrations.Select(p => new PlannedTarget(
-                    new(Kind.Guest, FormatVmid(p.Handle.Vmid), liveCluster.Key),
+                    new(Kind.Guest, PlanText.FormatNumber(p.Handle.Vmid), liveCluster.Key),
                     p.Interrupts ? Effect.Interrupts : Effect.Changes
                 )),
             ],
@@ -384,8 +383,8 @@ internal sealed class EvacuationTools(
     /// data, checks all assignments with Proxmox in parallel, and leaves the refused guests for the next pass.
     /// </summary>
     private async Task<(
-        IReadOnlyList<PreparedMigration> Passages,
-        IReadOnlyList<(GuestView Guest, string Why)> Stay
+        IReadOnlyList<PreparedMigration> Migrations,
+        IReadOnlyList<(GuestView Guest, string Reason)> Unmovable
     )> AssignTargetsAsync(
         LiveCluster liveCluster,
         List<GuestView> guests,
@@ -436,7 +435,7 @@ internal sealed class EvacuationTools(
                 break;
             }
 
-            var results = new ConcurrentDictionary<GuestView, (PreparedMigration? Passage, string? Why)>();
+            var results = new ConcurrentDictionary<GuestView, (PreparedMigration? Migration, string? Reason)>();
             await Parallel.ForEachAsync(
                 assignments,
                 new ParallelOptions
@@ -454,13 +453,13 @@ internal sealed class EvacuationTools(
             );
             foreach (var (guest, target) in assignments)
             {
-                if (results[guest] is { Passage: { } migration })
+                if (results[guest] is { Migration: { } migration })
                 {
                     migrations[guest] = migration;
                     continue;
                 }
 
-                refusals[guest][target] = results[guest].Why!;
+                refusals[guest][target] = results[guest].Reason!;
                 freeMemory[target] += RequiredMemory(guest);
             }
         }
@@ -505,7 +504,7 @@ internal sealed class EvacuationTools(
         static long RequiredMemory(GuestView guest) => IsActive(guest) ? guest.MaxMemory ?? 0 : 0;
     }
 
-    private async Task<(PreparedMigration? Passage, string? Why)> TryPrepareAsync(
+    private async Task<(PreparedMigration? Migration, string? Reason)> TryPrepareAsync(
         LiveCluster liveCluster,
         GuestView guest,
         string target,
@@ -577,21 +576,21 @@ internal sealed class EvacuationTools(
                 .OrderByDescending(g => g.MaxMemory)
                 .ThenBy(g => g.Vmid),
         ];
-
-    private static string FormatVmid(int vmid) => vmid.ToString(CultureInfo.InvariantCulture);
 }
 
 /// <summary>The outcome for each guest of a node, in migration order.</summary>
 public sealed record EvacuationReport(string Node, IReadOnlyList<EvacuationStep> Guests)
 {
     internal string Describe() =>
-        string.Join(
-            ' ',
-            Guests.Select(g =>
-                $"{g.Name} ({g.Vmid}): "
-                + $"{g.Outcome}{(g.Outcome is BulkStep.Done ? $", now on {g.Target}" : g.Told is null ? "" : $": {g.Told}")}."
-            )
-        );
+        string.Join(' ', Guests.Select(g => $"{g.Name} ({g.Vmid}): {DescribeOutcome(g)}."));
+
+    private static string DescribeOutcome(EvacuationStep step) =>
+        step switch
+        {
+            { Outcome: BulkStep.Done } => $"{step.Outcome}, now on {step.Target}",
+            { Told: { } detail } => $"{step.Outcome}: {detail}",
+            _ => step.Outcome,
+        };
 }
 
 /// <summary>

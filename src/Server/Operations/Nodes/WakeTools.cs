@@ -84,7 +84,7 @@ internal sealed class WakeTools(
                 Summary = $"Power on {node} with Wake-on-LAN.",
                 Changes = [new(node.Value, "off", "on")],
                 Duration = "a few minutes",
-                Undo = "shut it down",
+                Undo = "shut the node down in Proxmox",
             };
     }
 
@@ -99,7 +99,7 @@ internal sealed class WakeTools(
     /// <summary>
     /// Sends the packet from an online node, which is usually on the same network, and from this server.
     /// </summary>
-    private async Task<(string Mac, string By)> SendAsync(
+    private async Task<(string Mac, string Sender)> SendAsync(
         LiveCluster liveCluster,
         ProxmoxClient client,
         string node,
