@@ -49,8 +49,8 @@ internal sealed class ApprovalWithdrawalService(SafetyKernel kernel, ActionHisto
                 approval.Tool,
                 ActionHistoryRecorder.ParseArguments(approval.Plan.Arguments)
             );
-            var words = $"{action} {approval.Plan.Summary}".Split(' ', '(', ')', ',');
-            var isTargeted = retraction.Names.Count == 0 || retraction.Names.Any(name => words.Contains(name));
+            var isTargeted =
+                retraction.Names.Count == 0 || MentionsAny($"{action} {approval.Plan.Summary}", retraction.Names);
             if (isTargeted && kernel.Approvals.WithdrawOwn(approval.Id, caller))
             {
                 withdrawn.Add(action);
@@ -59,4 +59,8 @@ internal sealed class ApprovalWithdrawalService(SafetyKernel kernel, ActionHisto
 
         return withdrawn;
     }
+
+    /// <summary>Whether one of the names is a whole word of the text, which may end a sentence or a label.</summary>
+    internal static bool MentionsAny(string text, IReadOnlyList<string> names) =>
+        text.Split(' ', '(', ')', ',').Any(word => names.Contains(word) || names.Contains(word.TrimEnd('.', ':')));
 }
