@@ -11,7 +11,8 @@ namespace Jarvis.Server.Assistant.Actions;
 /// continue. <see cref="ChatOutcomeReporter"/> posts the results. The conversation accepts new messages meanwhile.
 /// </summary>
 internal sealed partial class BackgroundActionService(
-    ChatOrchestrator orchestrator,
+    ChatTurnRunner turnRunner,
+    ChatContinuationService continuations,
     ChatRunRegistry runs,
     ChatOutcomeReporter outcomes,
     QueuedCallStore store,
@@ -37,13 +38,13 @@ internal sealed partial class BackgroundActionService(
 
     public override Task StartAsync(CancellationToken cancellationToken)
     {
-        orchestrator.MovedToBackground += Adopt;
+        turnRunner.MovedToBackground += Adopt;
         return base.StartAsync(cancellationToken);
     }
 
     public override async Task StopAsync(CancellationToken cancellationToken)
     {
-        orchestrator.MovedToBackground -= Adopt;
+        turnRunner.MovedToBackground -= Adopt;
         await _stopping.CancelAsync();
         await base.StopAsync(cancellationToken);
     }
@@ -283,14 +284,14 @@ internal sealed partial class BackgroundActionService(
             || steps.Any(s => !s.Succeeded && s.Answer.Status is not ToolStatus.AwaitingApproval)
         )
         {
-            orchestrator.Comment(request.Caller, request.Turn.Channel, request.Session, provider);
+            continuations.Comment(request.Caller, request.Turn.Channel, request.Session, provider);
             return;
         }
 
         if (await StartResumeAsync(request, cancellationToken) is not { } run)
         {
             await outcomes.PostNoticeAsync(request.Session, request.Caller.User, SupersededNotice);
-            orchestrator.Comment(request.Caller, request.Turn.Channel, request.Session, provider);
+            continuations.Comment(request.Caller, request.Turn.Channel, request.Session, provider);
             return;
         }
 
@@ -314,7 +315,9 @@ internal sealed partial class BackgroundActionService(
         {
             try
             {
-                return runs.Start(request.Session, request.Caller.User, run => request.Resume(run, results));
+                return runs.Start(request.Session, request.Caller.User, run =>
+                    continuations.ResumeAsync(request, results, run)
+                );
             }
             catch (ChatBusyException)
             {

@@ -20,7 +20,8 @@ internal sealed partial class ChatOutcomeReporter(
     EventLog events,
     ConversationStore conversationStore,
     ChatRunRegistry runs,
-    ChatOrchestrator orchestrator,
+    ChatTurnRunner turnRunner,
+    ChatContinuationService continuations,
     ChatCallerResolver callerResolver,
     ActionHistoryRecorder actionHistory,
     TimeProvider time,
@@ -105,7 +106,7 @@ internal sealed partial class ChatOutcomeReporter(
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        orchestrator.CallPending += Track;
+        turnRunner.CallPending += Track;
         while (!stoppingToken.IsCancellationRequested)
         {
             try
@@ -454,7 +455,7 @@ internal sealed partial class ChatOutcomeReporter(
             && await callerResolver.ResolveByNameAsync(destination.UserName, CancellationToken.None) is { } caller
         )
         {
-            orchestrator.Comment(caller, destination.Channel, destination.Session, provider);
+            continuations.Comment(caller, destination.Channel, destination.Session, provider);
         }
     }
 

@@ -2,7 +2,6 @@ using Jarvis.Safety;
 using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Intents.Parsing;
 using Jarvis.Server.Assistant.Providers;
 using Microsoft.Extensions.AI;
 using Microsoft.Extensions.Options;
@@ -22,17 +21,16 @@ internal sealed class ProviderSelector(ProviderList providerList, ProviderChain 
     public async Task<IReadOnlyList<string>> GetNamesAsync(CancellationToken cancellationToken) =>
         [.. (await providerList.GetAllAsync(cancellationToken)).Select(p => p.Name), RuleBasedChatClient.Name];
 
-    public async Task<(ProviderSelection Spoken, ProviderCandidate? Summariser)> SelectAsync(
+    public async Task<(ProviderSelection Providers, ProviderCandidate? SummaryProvider)> SelectAsync(
         ChatTurnRequest request,
-        Utterance message,
-        Intent intent,
-        HomeEntityNames homeNames,
+        ParsedMessage parsed,
         string session,
         ConversationHistory history,
         RuleBasedChatClient chatClient,
         CancellationToken cancellationToken
     )
     {
+        var (message, intent, _, homeNames) = parsed;
         var builtInCandidate = new ProviderCandidate(RuleBasedChatClient.Name, chatClient, null);
         if (request.Provider == RuleBasedChatClient.Name)
         {

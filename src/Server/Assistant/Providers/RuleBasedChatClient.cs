@@ -12,12 +12,12 @@ using Microsoft.Extensions.AI;
 namespace Jarvis.Server.Assistant.Providers;
 
 /// <summary>
-/// The built-in assistant: a rule-based chat client that parses a message against the known resources, without a
+/// The built-in assistant: a rule-based chat client that carries out the parsed intent of a message, without a
 /// language model. Use one instance per turn. It calls tools like any other provider.
 /// </summary>
 internal sealed class RuleBasedChatClient(
     LiveClusters clusters,
-    HomeEntityNames homeNames,
+    Intent messageIntent,
     DialogueContext previousContext,
     TimeProvider time
 ) : IChatClient
@@ -53,15 +53,9 @@ internal sealed class RuleBasedChatClient(
     )
     {
         await Task.CompletedTask;
-        var history = messages as IReadOnlyList<ChatMessage> ?? [.. messages];
-        var last = history[^1];
+        var last = messages.Last();
         // After a fallback, the last tool results belong to the provider that failed. Start from the user's message.
-        if (last.Role == ChatRole.Tool && _intent is not Intent.ToolCalls)
-        {
-            last = history.Last(m => m.Role == ChatRole.User);
-        }
-
-        if (last.Role == ChatRole.Tool)
+        if (last.Role == ChatRole.Tool && _intent is Intent.ToolCalls pendingCalls)
         {
             List<ToolAnswer> answers =
             [
@@ -74,7 +68,7 @@ internal sealed class RuleBasedChatClient(
             )
             {
                 // The guest has only one disk, so resize that one.
-                var arguments = (JsonObject)((Intent.ToolCalls)_intent).Requests[0].Arguments.DeepClone();
+                var arguments = (JsonObject)pendingCalls.Requests[0].Arguments.DeepClone();
                 (arguments["disk"], arguments["add_gib"]) = (disk.Key, addGib);
                 _intent = new Intent.ToolCalls([new("resize_disk", arguments)], Topic.Action, true)
                 {
@@ -85,10 +79,7 @@ internal sealed class RuleBasedChatClient(
                 yield break;
             }
 
-            if (
-                _intent is Intent.ToolCalls pendingCalls
-                && TaskQuery.Continue(pendingCalls, answers, time.GetUtcNow()) is { } lookup
-            )
+            if (TaskQuery.Continue(pendingCalls, answers, time.GetUtcNow()) is { } lookup)
             {
                 _intent = lookup;
                 yield return CreateToolCalls(lookup);
@@ -99,7 +90,7 @@ internal sealed class RuleBasedChatClient(
             yield break;
         }
 
-        _intent = IntentParser.Parse(new(last.Text, GetViews(clusters)), previousContext, time.GetUtcNow(), homeNames);
+        _intent = messageIntent;
         NextContext = previousContext.AfterAnswer(_intent);
         if (_intent is Intent.ToolCalls calls && (calls.Action is null || calls.IsExact))
         {

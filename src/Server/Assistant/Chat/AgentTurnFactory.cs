@@ -1,0 +1,78 @@
+using Jarvis.Server.Assistant.Conversations;
+using Jarvis.Server.Assistant.Loop;
+using Jarvis.Server.Assistant.Prompting;
+using Microsoft.Extensions.AI;
+
+namespace Jarvis.Server.Assistant.Chat;
+
+/// <summary>Prepares the agent loop's input: the system prompt, the tools and a history that fits the model.</summary>
+internal sealed class AgentTurnFactory(
+    ConversationSummarizer summarizer,
+    SystemPromptBuilder prompt,
+    ToolDeclarations declarations,
+    ToolCallResolver callResolver
+)
+{
+    public async Task<AgentTurn> CreateAsync(
+        ChatTurn chat,
+        AnswerBuilder answerBuilder,
+        CancellationToken cancellationToken
+    )
+    {
+        var summary = await summarizer.GetSummaryAsync(
+            chat.Providers,
+            chat.SummaryProvider,
+            chat.Memory,
+            chat.Stored,
+            chat.History,
+            chat.ConversationId,
+            cancellationToken
+        );
+        var summaryText = summary?.Text;
+        if (summaryText is not null && chat.Turn.Tainted)
+        {
+            summaryText = chat.Turn.Wrap("the summary of this conversation", summaryText);
+        }
+
+        // Built once for all rounds of the answer, so that providers can cache the prompt.
+        var systemPrompt = prompt.Build(chat.Memory, summaryText);
+        if (chat.Turn.Channel is "voice")
+        {
+            systemPrompt = systemPrompt with
+            {
+                CurrentState = $"{systemPrompt.CurrentState}\n\n{SystemPromptBuilder.VoiceInstructions}",
+            };
+        }
+
+        return new()
+        {
+            Caller = chat.Caller,
+            Turn = chat.Turn,
+            Candidates = chat.Providers.Candidates,
+            Reasons = chat.Providers.Reasons,
+            GetTools = candidate => declarations.GetForModel(candidate.Card),
+            ResolveCall = callResolver.Resolve,
+            History = chat.History,
+            Actions = chat.Actions,
+            OnWriteStarted = answerBuilder.SetActiveWrite,
+            BuildMessages = (candidate, messages) =>
+                BuildMessages(candidate, messages, systemPrompt, summary?.MessageCount ?? 0),
+        };
+    }
+
+    private IReadOnlyList<ChatMessage> BuildMessages(
+        ProviderCandidate candidate,
+        IReadOnlyList<ChatMessage> messages,
+        SystemPromptParts systemPrompt,
+        int summarizedCount
+    ) =>
+        candidate.Card is { } card
+            ? systemPrompt.ApplyTo(
+                ContextBudget.Fit(
+                    [.. messages.Skip(summarizedCount)],
+                    card,
+                    ContextBudget.GetHistoryTokens(card, systemPrompt, declarations.GetForModel(card))
+                )
+            )
+            : messages;
+}

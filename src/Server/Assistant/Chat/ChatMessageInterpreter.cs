@@ -1,0 +1,65 @@
+using Jarvis.Server.Assistant.Actions;
+using Jarvis.Server.Assistant.Conversations;
+using Jarvis.Server.Assistant.Intents;
+using Jarvis.Server.Assistant.Intents.Parsing;
+using Jarvis.Server.Clusters.State;
+
+namespace Jarvis.Server.Assistant.Chat;
+
+/// <summary>A user's message, its intent and the context in which it was parsed.</summary>
+internal sealed record ParsedMessage(
+    Utterance Utterance,
+    Intent Intent,
+    DialogueContext Context,
+    HomeEntityNames HomeNames
+);
+
+/// <summary>Parses a chat message. If the message retracts an earlier request, that request is cancelled first.</summary>
+internal sealed class ChatMessageInterpreter(
+    ConversationStore conversationStore,
+    DialogueContextStore contexts,
+    LiveClusters clusters,
+    LastActionFinder lastActionFinder,
+    ApprovalWithdrawalService withdrawals,
+    ActiveRequests activeRequests,
+    ChatHomeDevices homeDevices,
+    TimeProvider time
+)
+{
+    public async Task<ParsedMessage> InterpretAsync(
+        ChatTurnRequest request,
+        string id,
+        ConversationHistory stored,
+        Task questionSaved,
+        CancellationToken cancellationToken
+    )
+    {
+        var caller = request.Caller;
+        var context = contexts.Take(id, isEdit: request.From is not null);
+        var message = new Utterance(request.Message, [.. clusters.All.Select(c => c.Current.View)]);
+        var retraction = Retraction.Find(message);
+        if (retraction is not null)
+        {
+            var cancellation = activeRequests.Cancel(id, retraction.Names);
+            await questionSaved;
+            var lines = await conversationStore.GetLinesAsync(caller.User, id, all: false, cancellationToken) ?? [];
+            context = context with
+            {
+                Cancellation = cancellation,
+                Withdrawn = withdrawals.Withdraw(caller, id, retraction, context, lines),
+            };
+        }
+
+        if (retraction is not null || UndoIntentParser.IsUndoRequest(message.Tokenized))
+        {
+            context = context with
+            {
+                LastActions = await lastActionFinder.FindAsync(caller.User, id, stored, cancellationToken),
+            };
+        }
+
+        var homeNames = homeDevices.GetNames();
+        var intent = IntentParser.Parse(message, context, time.GetUtcNow(), homeNames);
+        return new(message, intent, context, homeNames);
+    }
+}

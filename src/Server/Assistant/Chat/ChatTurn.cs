@@ -1,0 +1,41 @@
+using Jarvis.Safety;
+using Jarvis.Server.Assistant.Actions;
+using Jarvis.Server.Assistant.Conversations;
+using Jarvis.Server.Assistant.Intents;
+using Jarvis.Server.Assistant.Loop;
+using Microsoft.Extensions.AI;
+
+namespace Jarvis.Server.Assistant.Chat;
+
+/// <summary>The inputs of one answer in a conversation.</summary>
+internal sealed record ChatTurn
+{
+    public required Caller.Model Caller { get; init; }
+
+    /// <summary>The safety gate's context.</summary>
+    public required Turn Turn { get; init; }
+
+    public required ProviderSelection Providers { get; init; }
+
+    /// <summary>The model that summarizes a long conversation, if any.</summary>
+    public ProviderCandidate? SummaryProvider { get; init; }
+
+    /// <summary>The user's memories, formatted for the prompt.</summary>
+    public string? Memory { get; init; }
+
+    /// <summary>The conversation as it was stored when the request began.</summary>
+    public required ConversationHistory Stored { get; init; }
+
+    /// <summary>The messages so far. The agent loop appends to this list.</summary>
+    public required List<ChatMessage> History { get; init; }
+
+    public required ActionSequence Actions { get; init; }
+
+    /// <summary>Completes when the user's message is stored. Nothing is published or run before that.</summary>
+    public Task QuestionSaved { get; init; } = Task.CompletedTask;
+
+    /// <summary>Returns the calls to offer to the user when the answer ends.</summary>
+    public Func<IReadOnlyList<ToolCallRequest>> GetProposals { get; init; } = static () => [];
+
+    public string ConversationId => Turn.Conversation;
+}

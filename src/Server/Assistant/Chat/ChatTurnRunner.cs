@@ -1,0 +1,145 @@
+using System.Text.Json;
+using Jarvis.Safety;
+using Jarvis.Server.Assistant.Actions;
+using Jarvis.Server.Assistant.Conversations;
+using Jarvis.Server.Assistant.Loop;
+using Jarvis.Server.Assistant.Memory;
+using Jarvis.Server.Assistant.Providers;
+using Jarvis.Server.Assistant.Spending;
+using Jarvis.Server.Clusters.State;
+using Microsoft.Extensions.AI;
+
+namespace Jarvis.Server.Assistant.Chat;
+
+/// <summary>Runs the agent loop for a chat turn, stores the answer and hands over the calls that outlast it.</summary>
+internal sealed class ChatTurnRunner(
+    AgentTurnFactory agentTurns,
+    AgentLoop loop,
+    ChatRecorder recorder,
+    ChatRunRegistry runs,
+    LiveClusters clusters,
+    ActionHistoryRecorder actionHistory,
+    ConversationSummarizer summarizer,
+    SpendLedger spendLedger
+)
+{
+    /// <summary>
+    /// Raised when a call is still running or awaiting approval after its answer, with the call, conversation id, user
+    /// name and channel. Handlers must not block.
+    /// </summary>
+    public event Action<ChatToolLine, string, string, string>? CallPending;
+
+    /// <summary>An answer with these calls is ending while its actions are running or queued. Must not block.</summary>
+    public event Action<BackgroundRequest, IReadOnlyList<ChatToolLine>>? MovedToBackground;
+
+    /// <summary>Runs the agent loop and stores the messages and tool calls, even if the answer is cancelled.</summary>
+    public async IAsyncEnumerable<TurnEvent> RunAsync(ChatTurn chat, AnswerBuilder answerBuilder, ChatRun run)
+    {
+        var initialCount = chat.History.Count;
+        var ended = false;
+        try
+        {
+            var agentTurn = await agentTurns.CreateAsync(chat, answerBuilder, run.CancellationToken);
+            await foreach (var turnEvent in loop.RunAsync(agentTurn, run.CancellationToken))
+            {
+                if (turnEvent is not TurnEvent.Routed)
+                {
+                    await chat.QuestionSaved;
+                }
+
+                // Emit proposals before the final event, so that they are stored with the answer.
+                if (turnEvent is TurnEvent.Finished)
+                {
+                    foreach (var proposal in chat.GetProposals())
+                    {
+                        yield return answerBuilder.Apply(
+                            new TurnEvent.Proposed(proposal.Tool, JsonElement.Parse(proposal.Arguments.ToJsonString()))
+                        );
+                    }
+                }
+
+                if (
+                    turnEvent
+                        is TurnEvent.Finished
+                            or TurnEvent.Failed
+                            or TurnEvent.Routed { Provider: RuleBasedChatClient.Name }
+                    && FindUnverifiedClaim(answerBuilder, chat.History) is { } claim
+                )
+                {
+                    yield return answerBuilder.Apply(claim);
+                }
+
+                if (
+                    turnEvent is TurnEvent.Finished or TurnEvent.Failed
+                    && answerBuilder.Usage is not null
+                    && chat.Caller.Role >= Role.Operator
+                    && await spendLedger.GetStateAsync(run.CancellationToken) is var state
+                )
+                {
+                    yield return answerBuilder.Apply(answerBuilder.Usage with { LeftMicros = state.Remaining });
+                }
+
+                if (turnEvent is TurnEvent.Finished or TurnEvent.Failed)
+                {
+                    yield return answerBuilder.Apply(answerBuilder.CurrentTiming);
+                }
+
+                if (answerBuilder.Apply(turnEvent) is not TurnEvent.Usage)
+                {
+                    yield return turnEvent;
+                }
+            }
+
+            ended = true;
+        }
+        finally
+        {
+            await chat.QuestionSaved;
+            if (!ended)
+            {
+                answerBuilder.MarkInterrupted();
+                if (FindUnverifiedClaim(answerBuilder, chat.History) is { } claim)
+                {
+                    run.Publish(answerBuilder.Apply(claim));
+                }
+
+                answerBuilder.Apply(
+                    run.CancellationToken.IsCancellationRequested
+                        ? runs.CancelledEvent
+                        : ChatRunRegistry.InternalErrorEvent
+                );
+            }
+
+            await recorder.SaveAnswerAsync(chat.Turn, [.. chat.History.Skip(initialCount)], answerBuilder, ended);
+            await HandOverAsync(chat, answerBuilder, ended);
+        }
+    }
+
+    private async Task HandOverAsync(ChatTurn chat, AnswerBuilder answerBuilder, bool ended)
+    {
+        var userName = chat.Caller.User;
+        var id = chat.ConversationId;
+        summarizer.QueueIfLong(chat.Providers, chat.SummaryProvider, chat.Memory, chat.History, userName, id);
+        await actionHistory.RecordAsync(userName, answerBuilder.Tools);
+        if (ended && chat.Actions.IsInBackground)
+        {
+            var provider = answerBuilder.Provider is RuleBasedChatClient.Name ? null : answerBuilder.Provider;
+            MovedToBackground?.Invoke(new(chat, provider), answerBuilder.Tools);
+        }
+
+        foreach (var call in answerBuilder.Tools.Where(t => t.IsOpen))
+        {
+            CallPending?.Invoke(call, id, userName, chat.Turn.Channel);
+        }
+    }
+
+    /// <summary>
+    /// Checks the answer for a claim without a receipt. Called whenever model output ends, because the user has already
+    /// read it.
+    /// </summary>
+    private TurnEvent.Unproven? FindUnverifiedClaim(AnswerBuilder answerBuilder, List<ChatMessage> history) =>
+        answerBuilder is { Provider: not (null or RuleBasedChatClient.Name), Details.Unproven: null }
+        && Receipts.FindUnverifiedClaim(answerBuilder, history, clusters) is { } sentence
+            ? new(sentence)
+            : null;
+}

@@ -1,0 +1,41 @@
+using System.Collections.Concurrent;
+using Jarvis.Server.Assistant.Intents;
+
+namespace Jarvis.Server.Assistant.Chat;
+
+/// <summary>Holds the dialog context of each conversation, such as what "it" refers to. Not kept across restarts.</summary>
+internal sealed class DialogueContextStore(TimeProvider time)
+{
+    private const int MaxContexts = 1_000;
+
+    private readonly ConcurrentDictionary<string, (DialogueContext? Context, long UsedAt)> _contexts = new(
+        StringComparer.Ordinal
+    );
+
+    /// <summary>
+    /// Returns the dialog context and clears its proposal, which is valid for the next message only. Editing an earlier
+    /// message discards the proposal.
+    /// </summary>
+    public DialogueContext Take(string id, bool isEdit)
+    {
+        var context = _contexts.GetValueOrDefault(id).Context ?? DialogueContext.Empty;
+        if (context.Proposal is null)
+        {
+            return context;
+        }
+
+        var withoutProposal = context with { Proposal = null };
+        Save(id, withoutProposal);
+        return isEdit ? withoutProposal : context;
+    }
+
+    /// <summary>Saves a context, and evicts the least recently used one when the store is full.</summary>
+    public void Save(string id, DialogueContext context)
+    {
+        _contexts[id] = (context, time.GetTimestamp());
+        if (_contexts.Count > MaxContexts)
+        {
+            _contexts.TryRemove(_contexts.MinBy(c => c.Value.UsedAt).Key, out _);
+        }
+    }
+}
