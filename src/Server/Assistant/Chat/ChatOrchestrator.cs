@@ -84,6 +84,17 @@ internal sealed class ChatOrchestrator(
     private async IAsyncEnumerable<TurnEvent> AnswerAsync(ChatTurnRequest request, string id, ChatRun run)
     {
         var (caller, cancellationToken) = (request.Caller, run.CancellationToken);
+        // Another message may have been answered between the validation of this edit and the start of its run.
+        if (
+            request.From is not null
+            && await conversationStore.GetLastUserLineAsync(caller.User, id, cancellationToken) is { } lastLine
+            && lastLine != request.From
+        )
+        {
+            yield return new TurnEvent.Failed("CHAT_MOVED_ON", ChatRequestHandler.StaleEditMessage);
+            yield break;
+        }
+
         activeRequests.Supersede(id);
         if (request.From is { } line)
         {

@@ -18,7 +18,7 @@ internal sealed class ChatRequestHandler(
     SafetyKernel kernel
 )
 {
-    private const string StaleEditMessage =
+    public const string StaleEditMessage =
         "The conversation has newer messages, and only the last one can be edited. "
         + "Nothing was changed. Send this as a new message.";
 

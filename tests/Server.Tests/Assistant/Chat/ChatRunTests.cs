@@ -71,6 +71,24 @@ public sealed class ChatRunTests
     }
 
     [Fact]
+    public async Task An_edit_that_a_newer_message_has_overtaken_changes_nothing()
+    {
+        await using var server = await TestServer.StartAsync();
+        var store = server.Services.GetRequiredService<ConversationStore>();
+        var id = await store.CreateAsync("admin", "hello", Cancellation);
+        await store.AddAsync(id, [new("user", "hello", null, [], []), new("user", "help", null, [], [])], Cancellation);
+        var edit = new ChatTurnRequest(new() { User = "admin", Role = Role.Admin }, "chat", "hi", id, null, From: 1);
+
+        var run = await server.Services.GetRequiredService<ChatOrchestrator>().StartAnswerAsync(edit, Cancellation);
+
+        var first = await run!.ReadAsync(0, Cancellation).FirstAsync(Cancellation);
+        Assert.Equal("CHAT_MOVED_ON", Assert.IsType<TurnEvent.Failed>(first.Happened).Code);
+        await run.Completion.WaitAsync(Cancellation);
+        var lines = await store.GetLinesAsync("admin", id, all: true, Cancellation);
+        Assert.Equal(["hello", "help"], lines!.Select(line => line.Text));
+    }
+
+    [Fact]
     public async Task Text_updates_are_throttled_to_the_frame_rate()
     {
         var clock = new FakeTimeProvider();
