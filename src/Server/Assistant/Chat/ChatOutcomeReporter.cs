@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Data.Common;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Intents.Responses;
@@ -191,8 +190,9 @@ internal sealed partial class ChatOutcomeReporter(
                 using var timeout = new CancellationTokenSource(MaxTrackingTime, time);
                 await report(timeout.Token);
             }
-            catch (Exception e) when (e is OperationCanceledException or StoreUnavailableException or DbException)
+            catch (Exception e)
             {
+                // Nothing awaits this task, so an exception that is not logged here is lost.
                 LogPostFailed(id, e);
             }
             finally
