@@ -106,7 +106,9 @@ internal sealed class ProviderChain(
         client = new HealthClient(client, provider.Name, health);
         client = new SpendingClient(client, new(session, provider.Name, card.Id), card, spendLedger, _log);
         client = new EmptyAnswerClient(client, provider.Name, card);
-        client = new LoggingClient(client, provider.Name, card.Id, time, _log);
+        client = new LoggingClient(client, provider.Name, card.Id, time, _log, (elapsed, errorType) =>
+            telemetry.RecordDuration(provider.Vendor, card.Id, elapsed, errorType)
+        );
         return telemetry.Instrument(client, provider.Vendor, card.Id);
     }
 }

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Runtime.CompilerServices;
 using Microsoft.Extensions.AI;
 
@@ -5,13 +6,15 @@ namespace Jarvis.Server.Assistant.Providers.Middleware;
 
 /// <summary>
 /// Logs one line per request with the provider, duration and token counts. Never logs message content.
+/// <c>recordDuration</c> receives the duration and the <c>error.type</c> of every request, however it ends.
 /// </summary>
 internal sealed partial class LoggingClient(
     IChatClient inner,
     string provider,
     string model,
     TimeProvider time,
-    ILogger log
+    ILogger log,
+    Action<TimeSpan, string?>? recordDuration = null
 ) : StreamingClient(inner)
 {
     public override async IAsyncEnumerable<ChatResponseUpdate> GetStreamingResponseAsync(
@@ -22,32 +25,47 @@ internal sealed partial class LoggingClient(
     {
         var startedAt = time.GetTimestamp();
         var (usage, finish, calls) = ((UsageDetails?)null, (ChatFinishReason?)null, 0);
-        await using var updates = base.GetStreamingResponseAsync(messages, options, cancellationToken)
-            .GetAsyncEnumerator(cancellationToken);
-        while (true)
+        string? errorType = "abandoned";
+        try
         {
-            try
+            await using var updates = base.GetStreamingResponseAsync(messages, options, cancellationToken)
+                .GetAsyncEnumerator(cancellationToken);
+            while (true)
             {
-                if (!await updates.MoveNextAsync())
+                try
                 {
-                    break;
+                    if (!await updates.MoveNextAsync())
+                    {
+                        break;
+                    }
                 }
-            }
-            catch (ProviderException e)
-            {
-                var elapsedMs = GetElapsedMilliseconds(startedAt);
-                LogFailed(provider, model, e.Kind, e.Status, elapsedMs);
-                throw;
+                catch (Exception e)
+                {
+                    errorType = GetErrorType(e);
+                    if (e is ProviderException failure)
+                    {
+                        var elapsedMs = GetElapsedMilliseconds(startedAt);
+                        LogFailed(provider, model, failure.Kind, failure.Status, elapsedMs);
+                    }
+
+                    throw;
+                }
+
+                if (!IsTextOnly(updates.Current))
+                {
+                    usage = updates.Current.Contents.OfType<UsageContent>().FirstOrDefault()?.Details ?? usage;
+                    finish = updates.Current.FinishReason ?? finish;
+                    calls += updates.Current.Contents.OfType<FunctionCallContent>().Count();
+                }
+
+                yield return updates.Current;
             }
 
-            if (!IsTextOnly(updates.Current))
-            {
-                usage = updates.Current.Contents.OfType<UsageContent>().FirstOrDefault()?.Details ?? usage;
-                finish = updates.Current.FinishReason ?? finish;
-                calls += updates.Current.Contents.OfType<FunctionCallContent>().Count();
-            }
-
-            yield return updates.Current;
+            errorType = null;
+        }
+        finally
+        {
+            recordDuration?.Invoke(time.GetElapsedTime(startedAt), errorType);
         }
 
         var ms = GetElapsedMilliseconds(startedAt);
@@ -72,6 +90,14 @@ internal sealed partial class LoggingClient(
         Message = "{Provider} {Model} reached its output token limit; the answer is incomplete"
     )]
     private partial void LogTruncated(string provider, string model);
+
+    private static string GetErrorType(Exception exception) =>
+        exception switch
+        {
+            ProviderException { Status: { } status } => status.ToString(CultureInfo.InvariantCulture),
+            ProviderException failure => failure.Kind.ToString(),
+            _ => exception.GetType().Name,
+        };
 
     private long GetElapsedMilliseconds(long startedAt) => (long)time.GetElapsedTime(startedAt).TotalMilliseconds;
 

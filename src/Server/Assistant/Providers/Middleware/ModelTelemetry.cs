@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Diagnostics.Metrics;
 using System.Runtime.CompilerServices;
 using Microsoft.Extensions.AI;
@@ -8,7 +9,7 @@ namespace Jarvis.Server.Assistant.Providers.Middleware;
 /// Runs model calls through the OpenTelemetry and logging middleware of Microsoft.Extensions.AI, without message text. That
 /// middleware owns a meter per instance and our clients are created per question, so one pipeline per vendor is shared.
 /// </summary>
-internal sealed class ModelTelemetry(ILoggerFactory logs, IMeterFactory meters, TimeProvider time) : IDisposable
+internal sealed class ModelTelemetry(ILoggerFactory logs, IMeterFactory meters) : IDisposable
 {
     public const string Source = "Jarvis.Agent";
     private const string Target = "target_client";
@@ -32,8 +33,24 @@ internal sealed class ModelTelemetry(ILoggerFactory logs, IMeterFactory meters, 
                 _pipelines[vendor] = pipeline;
             }
 
-            return new DurationMetricClient(new PipelineEntry(client, pipeline, model), _duration, vendor, model, time);
+            return new PipelineEntry(client, pipeline, model);
         }
+    }
+
+    public void RecordDuration(string vendor, string model, TimeSpan elapsed, string? errorType)
+    {
+        var tags = new TagList
+        {
+            { "gen_ai.operation.name", "chat" },
+            { "gen_ai.provider.name", vendor },
+            { "gen_ai.request.model", model },
+        };
+        if (errorType is not null)
+        {
+            tags.Add("error.type", errorType);
+        }
+
+        _duration.Record(elapsed.TotalSeconds, tags);
     }
 
     public void Dispose()
