@@ -82,7 +82,7 @@ internal static class MemoryApi
         MemoryOwnerResolver owners,
         MemoryStore memoryStore,
         MemorySearch memorySearch,
-        EmbeddingGenerator embeddings,
+        EmbeddingService embeddings,
         string? tier,
         string? search,
         CancellationToken cancellationToken

@@ -1,17 +1,17 @@
 using System.Collections.Concurrent;
 using System.Collections.Frozen;
-using System.Numerics.Tensors;
 
 namespace Jarvis.Server.Assistant.Memory;
 
 /// <summary>
-/// A memory and its search score. Results that are not <c>Related</c> are below the relevance threshold and are only
+/// A memory and its search score. Results without <c>IsRelevant</c> are below the relevance threshold and are only
 /// the next best.
 /// </summary>
 internal sealed record MemorySearchResult(MemoryEntry Memory, double Score, bool IsRelevant);
 
 /// <summary>Ranks memories for a query, mainly by embedding similarity, then by matching words and recency.</summary>
-internal sealed class MemorySearch(MemoryStore memoryStore, EmbeddingGenerator embeddings, TimeProvider time)
+internal sealed class MemorySearch(MemoryStore memoryStore, EmbeddingService embeddings, TimeProvider time)
+    : IDisposable
 {
     private const double WordWeight = 0.02;
     private const double SynonymWeight = 0.06;
@@ -25,13 +25,11 @@ internal sealed class MemorySearch(MemoryStore memoryStore, EmbeddingGenerator e
     /// memories.
     /// </summary>
     private const double IdfSmoothing = 50;
-    private const int MaxEmbeddingsPerSearch = 32;
-    private const int EmbeddingBatchSize = 500;
+    private const int RowsPerUpdate = 500;
     private const int MaxQueryLength = 2_000;
     private const int MaxQueryWords = 40;
     private const int MaxUnsavedEmbeddings = 3_000;
 
-    private const double MinSemanticScore = 0.4;
     private const double MinWordScore = 0.15;
     private const double MinFractionOfBestScore = 0.6;
 
@@ -46,7 +44,12 @@ internal sealed class MemorySearch(MemoryStore memoryStore, EmbeddingGenerator e
     );
 
     /// <summary>Embeddings of new and edited memories, by text, until the hourly job stores them.</summary>
-    private readonly ConcurrentDictionary<string, Lazy<float[]?>> _unsaved = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, float[]> _unsaved = new(StringComparer.Ordinal);
+
+    /// <summary>The users whose stored vectors come from another model, each with a vector of the current model.</summary>
+    private readonly ConcurrentDictionary<string, float[]> _outdatedUsers = new(StringComparer.Ordinal);
+
+    private readonly SemaphoreSlim _computing = new(1, 1);
 
     /// <summary>Returns the matching memories, best first.</summary>
     /// <param name="userName">The user whose memories are searched.</param>
@@ -63,28 +66,45 @@ internal sealed class MemorySearch(MemoryStore memoryStore, EmbeddingGenerator e
     )
     {
         var rows = await memoryStore.GetAcceptedAsync(userName, cancellationToken);
-        return await RankAsync(rows, query, names, limit, cancellationToken);
+        return await RankAsync(userName, rows, query, names, limit, cancellationToken);
     }
 
     /// <summary>
-    /// Computes and saves all missing embeddings, including those of memories that predate the installation of the
-    /// encoder.
+    /// Computes and saves all missing embeddings, and replaces those that a search found to be of another model.
     /// </summary>
     public async Task UpdateEmbeddingsAsync(CancellationToken cancellationToken)
     {
-        while (
-            embeddings.IsAvailable
-            && await UpdateEmbeddingsAsync(EmbeddingBatchSize, cancellationToken) == EmbeddingBatchSize
-        )
+        IReadOnlyList<(long Id, string Text)> missing;
+        do
         {
-            // A full batch means that more rows may be left.
+            missing = await memoryStore.GetWithoutEmbeddingAsync(RowsPerUpdate, cancellationToken);
+            if (!await TrySaveEmbeddingsAsync(missing, cancellationToken))
+            {
+                return;
+            }
+        } while (missing.Count == RowsPerUpdate);
+
+        foreach (var (userName, current) in _outdatedUsers)
+        {
+            var outdated = (await memoryStore.GetAcceptedAsync(userName, cancellationToken))
+                .Where(row => !TaggedVector.IsSameModel(row.Embedding, current))
+                .Select(row => (row.Memory.Id, row.Memory.Text));
+            if (!await TrySaveEmbeddingsAsync(outdated, cancellationToken))
+            {
+                return;
+            }
+
+            _outdatedUsers.TryRemove(userName, out _);
         }
 
         _unsaved.Clear();
     }
 
+    public void Dispose() => _computing.Dispose();
+
     /// <summary>Like <see cref="FindAsync"/>, for memories that the caller has already read.</summary>
     public async Task<IReadOnlyList<MemorySearchResult>> RankAsync(
+        string userName,
         IReadOnlyList<EmbeddedMemory> rows,
         string query,
         IReadOnlyCollection<string> names,
@@ -104,10 +124,10 @@ internal sealed class MemorySearch(MemoryStore memoryStore, EmbeddingGenerator e
 
         var words = BuildIndexQueries(ExtractKeywords(query));
         var wordSearch = memoryStore.SearchIndexAsync(words.Select(w => w.Expression), cancellationToken);
-        var queryEmbedding = embeddings.Generate(query);
+        var queryEmbedding = (await embeddings.GenerateAsync([query], cancellationToken))?[0];
         if (queryEmbedding is not null)
         {
-            rows = AddMissingEmbeddings(rows, cancellationToken);
+            rows = await WithComparableEmbeddingsAsync(userName, rows, queryEmbedding, cancellationToken);
         }
 
         var wordMatches = await wordSearch;
@@ -115,9 +135,7 @@ internal sealed class MemorySearch(MemoryStore memoryStore, EmbeddingGenerator e
         foreach (var (memory, embedding) in rows)
         {
             var similarity =
-                queryEmbedding is null || embedding is null
-                    ? 0
-                    : TensorPrimitives.Dot<float>(queryEmbedding, embedding);
+                queryEmbedding is null || embedding is null ? 0 : TaggedVector.GetSimilarity(queryEmbedding, embedding);
             scores[memory.Id] =
                 similarity
                 + (names.Any(n => ContainsName(memory.Text, n)) ? ResourceNameWeight : 0)
@@ -134,7 +152,7 @@ internal sealed class MemorySearch(MemoryStore memoryStore, EmbeddingGenerator e
             }
         }
 
-        var minScore = queryEmbedding?.AsSpan().ContainsAnyExcept(0) is true ? MinSemanticScore : MinWordScore;
+        var minScore = queryEmbedding?.AsSpan().ContainsAnyExcept(0) is true ? embeddings.MinScore : MinWordScore;
         var relativeMinScore = scores.Values.Max() * MinFractionOfBestScore;
         return
         [
@@ -148,50 +166,99 @@ internal sealed class MemorySearch(MemoryStore memoryStore, EmbeddingGenerator e
         ];
     }
 
-    /// <summary>Concurrent searches share each computation, and none waits for a database write.</summary>
-    private List<EmbeddedMemory> AddMissingEmbeddings(
+    /// <summary>Gives each row a vector of the query's model, or none if it has not been computed yet.</summary>
+    private async Task<IReadOnlyList<EmbeddedMemory>> WithComparableEmbeddingsAsync(
+        string userName,
         IReadOnlyList<EmbeddedMemory> rows,
+        float[] query,
         CancellationToken cancellationToken
     )
+    {
+        var unusable = rows.Where(row => !TaggedVector.IsSameModel(row.Embedding, query)).ToList();
+        if (unusable.Count == 0)
+        {
+            return rows;
+        }
+
+        if (unusable.Exists(row => row.Embedding is not null))
+        {
+            _outdatedUsers[userName] = query;
+        }
+
+        await ComputeOneBatchAsync(unusable.Select(row => row.Memory.Text), query, cancellationToken);
+        return
+        [
+            .. rows.Select(row =>
+                TaggedVector.IsSameModel(row.Embedding, query) ? row : new(row.Memory, FindUnsaved(row.Memory.Text, query))
+            ),
+        ];
+    }
+
+    /// <summary>Concurrent searches share each computation, and none waits for a database write.</summary>
+    private async Task ComputeOneBatchAsync(IEnumerable<string> texts, float[] query, CancellationToken cancellationToken)
     {
         if (_unsaved.Count > MaxUnsavedEmbeddings)
         {
             _unsaved.Clear();
         }
 
-        var result = new List<EmbeddedMemory>(rows.Count);
-        var remaining = MaxEmbeddingsPerSearch;
-        foreach (var row in rows)
+        var batch = texts.Where(text => FindUnsaved(text, query) is null).Take(embeddings.BatchSize).ToList();
+        if (batch.Count == 0)
         {
-            cancellationToken.ThrowIfCancellationRequested();
-            if (row.Embedding is null && (_unsaved.ContainsKey(row.Memory.Text) || remaining-- > 0))
-            {
-                result.Add(new(row.Memory, GetEmbedding(row.Memory.Text)));
-            }
-            else
-            {
-                result.Add(row);
-            }
+            return;
         }
 
-        return result;
+        await _computing.WaitAsync(cancellationToken);
+        try
+        {
+            batch.RemoveAll(text => FindUnsaved(text, query) is not null);
+            if (batch.Count > 0 && await embeddings.GenerateAsync(batch, cancellationToken) is { } vectors)
+            {
+                foreach (var (text, vector) in batch.Zip(vectors))
+                {
+                    _unsaved[text] = vector;
+                }
+            }
+        }
+        finally
+        {
+            _computing.Release();
+        }
     }
 
-    private float[]? GetEmbedding(string text) =>
-        _unsaved.GetOrAdd(text, key => new Lazy<float[]?>(() => embeddings.Generate(key))).Value;
+    private float[]? FindUnsaved(string text, float[] query) =>
+        _unsaved.TryGetValue(text, out var vector) && TaggedVector.IsSameModel(vector, query) ? vector : null;
 
-    private async Task<int> UpdateEmbeddingsAsync(int limit, CancellationToken cancellationToken)
+    /// <summary>Returns false if the generator failed. The embeddings that were computed until then are saved.</summary>
+    private async Task<bool> TrySaveEmbeddingsAsync(
+        IEnumerable<(long Id, string Text)> rows,
+        CancellationToken cancellationToken
+    )
     {
-        var rows = await memoryStore.GetWithoutEmbeddingAsync(limit, cancellationToken);
-        var computed = new List<(long, string, float[])>();
+        var computed = new List<(long Id, string Text, float[] Vector)>();
+        var pending = new List<(long Id, string Text)>();
         foreach (var (id, text) in rows)
         {
-            cancellationToken.ThrowIfCancellationRequested();
-            var embedding = _unsaved.TryGetValue(text, out var unsaved) ? unsaved.Value : embeddings.Generate(text);
-            if (embedding is { } vector)
+            if (_unsaved.TryGetValue(text, out var vector))
             {
                 computed.Add((id, text, vector));
             }
+            else
+            {
+                pending.Add((id, text));
+            }
+        }
+
+        var succeeded = true;
+        foreach (var batch in pending.Chunk(embeddings.BatchSize))
+        {
+            if (await embeddings.GenerateAsync([.. batch.Select(row => row.Text)], cancellationToken) is not { } vectors)
+            {
+                succeeded = false;
+                break;
+            }
+
+            computed.AddRange(batch.Zip(vectors, (row, vector) => (row.Id, row.Text, vector)));
         }
 
         if (computed.Count > 0)
@@ -199,7 +266,7 @@ internal sealed class MemorySearch(MemoryStore memoryStore, EmbeddingGenerator e
             await memoryStore.SaveEmbeddingsAsync(computed, cancellationToken);
         }
 
-        return computed.Count;
+        return succeeded;
     }
 
     /// <summary>Returns the distinct words of the query without stop words.</summary>

@@ -1,4 +1,6 @@
 using Jarvis.Server.Platform.Persistence;
+using Microsoft.Extensions.AI;
+using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Assistant.Memory;
 
@@ -13,6 +15,11 @@ internal static class MemorySetup
             .ValidateDataAnnotations()
             .ValidateOnStart();
         builder
+            .Services.AddOptions<EmbeddingServerOptions>()
+            .BindConfiguration(EmbeddingServerOptions.Section)
+            .ValidateDataAnnotations()
+            .ValidateOnStart();
+        builder
             .AddSchema(
                 "memory",
                 MemoryStore.CreateTablesSql,
@@ -22,7 +29,8 @@ internal static class MemorySetup
             .AddPersonalTable("memories");
         builder
             .Services.AddSingleton<MemoryStore>()
-            .AddSingleton<EmbeddingGenerator>()
+            .AddSingleton(CreateEmbeddingGenerator)
+            .AddSingleton<EmbeddingService>()
             .AddSingleton<MemorySearch>()
             .AddHostedService<MemoryMaintenanceWorker>();
         builder.Services.ConfigureHttpJsonOptions(o =>
@@ -32,4 +40,19 @@ internal static class MemorySetup
     }
 
     public static void MapMemory(this WebApplication app) => app.MapMemoryApi();
+
+    private static IEmbeddingGenerator<string, Embedding<float>> CreateEmbeddingGenerator(IServiceProvider services)
+    {
+        var server = services.GetRequiredService<IOptions<EmbeddingServerOptions>>().Value;
+        if (server.Endpoint is null)
+        {
+            return ActivatorUtilities.CreateInstance<BuiltInEmbeddingGenerator>(services);
+        }
+
+        return new OpenAiCompatibleEmbeddingGenerator(
+            server,
+            services.GetRequiredService<IOptions<AgentOptions>>().Value,
+            services.GetRequiredService<TimeProvider>()
+        );
+    }
 }

@@ -43,7 +43,14 @@ internal sealed class MemoryPromptBuilder(MemoryStore memoryStore, MemorySearch 
             new List<string>(),
             MaxTokens - UntrustedTagTokens
         );
-        var ranked = await memorySearch.RankAsync(rows, question.Tokenized.Text, names, MaxRows, cancellationToken);
+        var ranked = await memorySearch.RankAsync(
+            userName,
+            rows,
+            question.Tokenized.Text,
+            names,
+            MaxRows,
+            cancellationToken
+        );
         foreach (var match in ranked)
         {
             // Facts and preferences are included even if unrelated to the question, because there are few of them.

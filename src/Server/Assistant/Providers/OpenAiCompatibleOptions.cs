@@ -84,26 +84,24 @@ public sealed class OpenAiCompatibleOptions : IValidatableObject
 
     internal static int DefaultOutputTokens(int contextTokens) => Math.Clamp(contextTokens / 4, 1_024, 4_096);
 
+    /// <summary>Returns the problem with the base URL of an API, or null.</summary>
+    internal static string? ValidateEndpoint(Uri? endpoint, bool hasKey)
+    {
+        if (endpoint is not { IsAbsoluteUri: true, Scheme: "http" or "https", UserInfo: "" })
+        {
+            return "it must be an http or https address without a user name, such as http://127.0.0.1:11434/v1.";
+        }
+
+        return hasKey && !ApiKeySource.IsSecureAddress(endpoint)
+            ? "an API key is sent to it, so it must be an https address or point to this machine."
+            : null;
+    }
+
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
     {
-        if (
-            Endpoint is null
-            || !Endpoint.IsAbsoluteUri
-            || Endpoint.Scheme != Uri.UriSchemeHttp && Endpoint.Scheme != Uri.UriSchemeHttps
-            || Endpoint.UserInfo.Length > 0
-        )
+        if (ValidateEndpoint(Endpoint, hasKey: KeyFile.Length + KeyVariable.Length > 0) is { } endpointError)
         {
-            yield return new(
-                "it must be an http or https address without a user name, such as http://127.0.0.1:11434/v1.",
-                [nameof(Endpoint)]
-            );
-        }
-        else if (KeyFile.Length + KeyVariable.Length > 0 && !ApiKeySource.IsSecureAddress(Endpoint))
-        {
-            yield return new(
-                "an API key is sent to it, so it must be an https address or point to this machine.",
-                [nameof(Endpoint)]
-            );
+            yield return new(endpointError, [nameof(Endpoint)]);
         }
 
         if (ApiKeySource.ValidateFile(KeyFile) is { } error)

@@ -13,6 +13,7 @@ namespace Jarvis.Server.Assistant.Tools;
 internal sealed class MemoryTools(
     MemoryStore memoryStore,
     MemorySearch memorySearch,
+    EmbeddingService embeddings,
     LiveClusters clusters,
     TimeProvider clock
 )
@@ -80,7 +81,13 @@ internal sealed class MemoryTools(
             .Where(n => query.Contains(n, StringComparison.OrdinalIgnoreCase))
             .ToHashSet(StringComparer.OrdinalIgnoreCase);
         var matches = await memorySearch.FindAsync(GetUser(run), query, names, MaxResults, cancellationToken);
-        return ToRows(matches.Where(f => f.IsRelevant).Select(f => f.Memory));
+        var rows = ToRows(matches.Where(f => f.IsRelevant).Select(f => f.Memory));
+        return embeddings.IsServerFailing
+            ? rows with
+            {
+                Unread = [new("the embedding server", "It is unavailable, so only keywords were searched.")],
+            }
+            : rows;
     }
 
     [Tool(Tier.Yellow, Outside = false, Plan = nameof(PlanForget)), ClusterWide]

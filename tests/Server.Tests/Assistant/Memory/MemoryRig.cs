@@ -1,5 +1,7 @@
+using System.Diagnostics.CodeAnalysis;
 using Jarvis.Server.Assistant.Memory;
 using Jarvis.Server.Platform.Persistence;
+using Microsoft.Extensions.AI;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 using Microsoft.Extensions.Time.Testing;
@@ -11,7 +13,9 @@ internal sealed class MemoryRig : IDisposable
 {
     private readonly TestFolder _folder = new();
     private readonly AppDb _db;
-    private readonly EmbeddingGenerator _embeddings;
+    private readonly MemoryOptions _options;
+    private IEmbeddingGenerator<string, Embedding<float>> _generator;
+    private EmbeddingService _embeddings;
 
     private MemoryRig(MemoryOptions options)
     {
@@ -29,9 +33,9 @@ internal sealed class MemoryRig : IDisposable
             Time,
             NullLogger<AppDb>.Instance
         );
-        _embeddings = new(Options.Create(options), NullLogger<EmbeddingGenerator>.Instance);
+        _options = options;
         Store = new(_db, Options.Create(options), Time);
-        Search = new(Store, _embeddings, Time);
+        UseEmbeddings(new());
     }
 
     public FakeTimeProvider Time { get; } = new(new(2026, 6, 1, 12, 0, 0, TimeSpan.Zero));
@@ -40,7 +44,7 @@ internal sealed class MemoryRig : IDisposable
 
     public MemoryStore Store { get; }
 
-    public MemorySearch Search { get; }
+    public MemorySearch Search { get; private set; }
 
     public bool EncoderAvailable => _embeddings.IsAvailable;
 
@@ -51,6 +55,19 @@ internal sealed class MemoryRig : IDisposable
         var rig = new MemoryRig(new() { ModelFolder = modelFolder });
         await rig._db.StartingAsync(CancellationToken);
         return rig;
+    }
+
+    /// <summary>Recreates the search on the same database, as a restart with other settings does.</summary>
+    [MemberNotNull(nameof(_generator), nameof(_embeddings), nameof(Search))]
+    public void UseEmbeddings(EmbeddingServerOptions server)
+    {
+        _generator?.Dispose();
+        Search?.Dispose();
+        _generator = server.Endpoint is null
+            ? new BuiltInEmbeddingGenerator(Options.Create(_options), NullLogger<BuiltInEmbeddingGenerator>.Instance)
+            : new OpenAiCompatibleEmbeddingGenerator(server, new(), Time);
+        _embeddings = new(_generator, Options.Create(server), Time, NullLogger<EmbeddingService>.Instance);
+        Search = new(Store, _embeddings, Time);
     }
 
     public Task<MemoryEntry> AddAsync(
@@ -69,7 +86,8 @@ internal sealed class MemoryRig : IDisposable
 
     public void Dispose()
     {
-        _embeddings.Dispose();
+        Search.Dispose();
+        _generator.Dispose();
         _db.Dispose();
         _folder.Dispose();
     }

@@ -1,17 +1,19 @@
+using Jarvis.Server.Assistant.Providers;
+using Microsoft.Extensions.AI;
 using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Assistant.Memory;
 
-/// <summary>Computes text embeddings. The encoder is opened on first use. If its files are missing or damaged, it stays
-/// disabled until the next start and memory search falls back to word search.</summary>
-internal sealed partial class EmbeddingGenerator : IDisposable
+/// <summary>Computes embeddings with the bundled encoder, which is opened on first use. If its files are missing or
+/// damaged, it stays disabled until the next start and memory search falls back to word search.</summary>
+internal sealed partial class BuiltInEmbeddingGenerator : IEmbeddingGenerator<string, Embedding<float>>
 {
     private readonly Lazy<SentenceEncoder?> _encoder;
     private readonly string _folder;
-    private readonly ILogger<EmbeddingGenerator> _log;
+    private readonly ILogger<BuiltInEmbeddingGenerator> _log;
     private bool _disabled;
 
-    public EmbeddingGenerator(IOptions<MemoryOptions> options, ILogger<EmbeddingGenerator> log)
+    public BuiltInEmbeddingGenerator(IOptions<MemoryOptions> options, ILogger<BuiltInEmbeddingGenerator> log)
     {
         _folder = Path.GetFullPath(
             options.Value.ModelFolder is { Length: > 0 } folder
@@ -26,8 +28,38 @@ internal sealed partial class EmbeddingGenerator : IDisposable
     public bool IsAvailable =>
         !Volatile.Read(ref _disabled) && (_encoder.IsValueCreated || File.Exists(Path.Combine(_folder, "model.json")));
 
+    /// <exception cref="ProviderException">The encoder is unavailable. The cause has been logged.</exception>
+    public Task<GeneratedEmbeddings<Embedding<float>>> GenerateAsync(
+        IEnumerable<string> values,
+        EmbeddingGenerationOptions? options = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var embeddings = new GeneratedEmbeddings<Embedding<float>>();
+        foreach (var text in values)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            var vector = Encode(text)
+                ?? throw new ProviderException("Sentence encoder", ProviderErrorKind.Model, "The encoder is unavailable.");
+            embeddings.Add(new(vector));
+        }
+
+        return Task.FromResult(embeddings);
+    }
+
+    public object? GetService(Type serviceType, object? serviceKey = null) =>
+        serviceKey is null && serviceType.IsInstanceOfType(this) ? this : null;
+
+    public void Dispose()
+    {
+        if (_encoder is { IsValueCreated: true, Value: { } encoder })
+        {
+            encoder.Dispose();
+        }
+    }
+
     /// <summary>Returns the embedding of a text, or null if the encoder is unavailable.</summary>
-    public float[]? Generate(string text)
+    private float[]? Encode(string text)
     {
         if (Volatile.Read(ref _disabled))
         {
@@ -43,14 +75,6 @@ internal sealed partial class EmbeddingGenerator : IDisposable
             // The weights are read from disk for every text, so reading can fail long after they were opened.
             Disable(e);
             return null;
-        }
-    }
-
-    public void Dispose()
-    {
-        if (_encoder is { IsValueCreated: true, Value: { } encoder })
-        {
-            encoder.Dispose();
         }
     }
 
