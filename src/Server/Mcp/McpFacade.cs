@@ -64,11 +64,7 @@ internal static class McpFacade
         var found =
             from tool in handler.Catalogue.Tools
             where IsVisible(tool, client)
-            let score = words.Sum(w =>
-                Contains(tool.Name, w) ? 2
-                : Contains(tool.Description, w) ? 1
-                : 0
-            )
+            let score = words.Sum(word => Score(tool, word))
             where score > 0 || words.Length == 0
             orderby score descending, tool.Name
             select tool;
@@ -88,7 +84,15 @@ internal static class McpFacade
             }
         );
 
-        static bool Contains(string text, string word) => text.Contains(word, StringComparison.OrdinalIgnoreCase);
+        static int Score(Jarvis.Safety.Tool tool, string word)
+        {
+            if (tool.Name.Contains(word, StringComparison.OrdinalIgnoreCase))
+            {
+                return 2;
+            }
+
+            return tool.Description.Contains(word, StringComparison.OrdinalIgnoreCase) ? 1 : 0;
+        }
     }
 
     private static CallToolResult Describe(McpToolCallHandler handler, Caller.McpClient client, string name) =>

@@ -64,11 +64,15 @@ internal sealed class McpRequestContext
         }
     }
 
-    private static string? GetToolName(JsonElement message) =>
-        GetText(message, "method") != RequestMethods.ToolsCall ? null
-        : message.TryGetProperty("params", out var parameters) && parameters.ValueKind == JsonValueKind.Object
-            ? GetText(parameters, "name") ?? ""
-        : "";
+    private static string? GetToolName(JsonElement message)
+    {
+        if (GetText(message, "method") != RequestMethods.ToolsCall)
+        {
+            return null;
+        }
+
+        return message.TryGetProperty("params", out var parameters) ? GetText(parameters, "name") ?? "" : "";
+    }
 
     private static string? GetText(JsonElement element, string name) =>
         element.ValueKind == JsonValueKind.Object

@@ -140,7 +140,7 @@ internal sealed class McpToolCallHandler(
     }
 
     /// <summary>Returns the outcome, and whether it is new rather than a repeated report of an earlier call.</summary>
-    private async Task<(ToolOutcome Outcome, bool Anew)> ExecuteAsync(
+    private async Task<(ToolOutcome Outcome, bool IsNew)> ExecuteAsync(
         RequestContext<CallToolRequestParams> request,
         string? approvalId,
         string tool,
@@ -188,7 +188,7 @@ internal sealed class McpToolCallHandler(
     /// <summary>
     /// Returns the outcome of an approval. Runs the approved call, unless the approver has already started it.
     /// </summary>
-    private async Task<(ToolOutcome Outcome, bool Anew)> ResolveApprovalAsync(
+    private async Task<(ToolOutcome Outcome, bool IsNew)> ResolveApprovalAsync(
         string id,
         string tool,
         ReadOnlyMemory<byte> arguments,
@@ -222,11 +222,14 @@ internal sealed class McpToolCallHandler(
         }
 
         var outcome = await kernel.Invoker.RedeemAsync(id, tool, arguments, client, turn, cancellationToken);
-        return outcome is ToolOutcome.Refused refused
-            ? await GetRunOutcomeAsync(id, cancellationToken) is { } run
-                ? (run, false)
-                : (WithReason(refused, id), true)
-            : (outcome, true);
+        if (outcome is not ToolOutcome.Refused refused)
+        {
+            return (outcome, true);
+        }
+
+        return await GetRunOutcomeAsync(id, cancellationToken) is { } run
+            ? (run, false)
+            : (WithReason(refused, id), true);
     }
 
     private Approval? FindPending(string id) =>

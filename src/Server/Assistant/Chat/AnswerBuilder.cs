@@ -106,11 +106,15 @@ internal sealed class AnswerBuilder(ChatRun? run, TimeProvider time)
                 continue;
             }
 
-            var (status, summary) =
-                unfinished.Tier is Tier.Green ? (ToolStatus.Failed, "The answer ended before this call finished.")
-                : unfinished.CallId == _activeWriteCallId
-                    ? (ToolStatus.Unknown, "The answer ended during this call. Its result is unknown.")
-                : (ToolStatus.Refused, "The answer ended before this call was run.");
+            var (status, summary) = unfinished switch
+            {
+                { Tier: Tier.Green } => (ToolStatus.Failed, "The answer ended before this call finished."),
+                _ when unfinished.CallId == _activeWriteCallId => (
+                    ToolStatus.Unknown,
+                    "The answer ended during this call. Its result is unknown."
+                ),
+                _ => (ToolStatus.Refused, "The answer ended before this call was run."),
+            };
             _tools[i] = unfinished with { Status = status, IsError = status is ToolStatus.Unknown, Summary = summary };
         }
     }

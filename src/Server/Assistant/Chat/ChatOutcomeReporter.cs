@@ -422,10 +422,12 @@ internal sealed partial class ChatOutcomeReporter(
             $"[Told by the server, not by the operator] {(isUntrusted ? turn.Wrap("the outcome of a call", text) : text)}"
         )
         {
-            AdditionalProperties =
-                call is not { Status: ToolStatus.Completed, Tier: > Tier.Green } ? null
-                : call.ApprovalId is null ? Receipts.CreateCompletedMarker([call.CallId])
-                : Receipts.CreateApprovedMarker(call.Name, call.Args),
+            AdditionalProperties = call switch
+            {
+                not { Status: ToolStatus.Completed, Tier: > Tier.Green } => null,
+                { ApprovalId: null } => Receipts.CreateCompletedMarker([call.CallId]),
+                _ => Receipts.CreateApprovedMarker(call.Name, call.Args),
+            },
         };
         if (isUntrusted)
         {

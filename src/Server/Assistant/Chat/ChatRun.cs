@@ -27,7 +27,7 @@ internal sealed class ChatRun(string id, string session, string userName, TimePr
     /// <summary>
     /// The events, each with its cursor and the length of the text before it. A null event stands for a span of text.
     /// </summary>
-    private readonly List<(long At, int Said, TurnEvent? Happened)> _parts = [];
+    private readonly List<(long At, int TextLength, TurnEvent? Happened)> _parts = [];
     private readonly StringBuilder _text = new();
     private readonly CancellationTokenSource _cancellation = new();
 

@@ -12,16 +12,19 @@ internal static class MarkdownTranscript
         var text = new StringBuilder("# Conversation with Jarvis\n");
         foreach (var line in lines)
         {
-            var author =
-                line.Role is "user" ? "You"
-                : line.Provider is { } provider ? $"Jarvis ({provider})"
-                : "Jarvis";
+            var author = line switch
+            {
+                { Role: "user" } => "You",
+                { Provider: { } provider } => $"Jarvis ({provider})",
+                _ => "Jarvis",
+            };
             text.Append(CultureInfo.InvariantCulture, $"\n## {author}, {line.At:yyyy-MM-dd HH:mm:ss} UTC\n\n");
             foreach (var tool in line.Tools)
             {
+                var audit = tool.AuditId is { Length: > 0 } id ? $" (audit {id})" : "";
                 text.Append(
                     CultureInfo.InvariantCulture,
-                    $"- `{tool.Name}` `{tool.Args.GetRawText()}`: {tool.Status?.ToString() ?? "started"}{(tool.AuditId is { Length: > 0 } id ? $" (audit {id})" : "")}\n"
+                    $"- `{tool.Name}` `{tool.Args.GetRawText()}`: {tool.Status?.ToString() ?? "started"}{audit}\n"
                 );
             }
 

@@ -90,14 +90,14 @@ internal sealed class AgentLoop(SafetyKernel kernel, ChatCallerResolver callerRe
 
             // Reads run concurrently, and each is reported as soon as it finishes.
             var reads = requests
-                .Select((request, i) => (asked: request, i))
-                .Where(a => IsRead(a.asked))
+                .Select((request, i) => (Request: request, i))
+                .Where(a => IsRead(a.Request))
                 .Select(async a =>
                     (
-                        a.asked,
+                        a.Request,
                         a.i,
-                        Began: time.GetTimestamp(),
-                        Answer: await RunAsync(turn, provider, a.asked, ReadToolTimeout, cancellationToken)
+                        StartedAt: time.GetTimestamp(),
+                        Answer: await RunAsync(turn, provider, a.Request, ReadToolTimeout, cancellationToken)
                     )
                 )
                 .ToList();
@@ -231,10 +231,12 @@ internal sealed class AgentLoop(SafetyKernel kernel, ChatCallerResolver callerRe
     )
     {
         var (name, tier) = (request.Call.Name, kernel.Invoker.Catalogue.Find(request.Call.Name)?.Tier);
-        var validationError =
-            request.ExceedsLimit ? $"At most {MaxCalls} tool calls are allowed per turn."
-            : request.HasDuplicateId ? "Another call in this response has the same id."
-            : null;
+        var validationError = request switch
+        {
+            { ExceedsLimit: true } => $"At most {MaxCalls} tool calls are allowed per turn.",
+            { HasDuplicateId: true } => "Another call in this response has the same id.",
+            _ => null,
+        };
         if (validationError is not null || RawArguments.GetBytes(request.Call) is not { } bytes)
         {
             validationError ??= RawArguments.GetError(request.Call) ?? "The arguments are not complete JSON.";

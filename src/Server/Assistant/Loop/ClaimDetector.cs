@@ -49,10 +49,13 @@ internal static partial class ClaimDetector
             )
             {
                 // In "I stopped nas and started web", the subject carries over to the second clause.
-                var match = clause.AsSpan().ContainsAny(ActionWords)
-                    ? MatchFirstPerson(clause, isFirstPerson)
-                        ?? (hasOtherActor ? null : MatchImpersonal(clause, isFirstClause))
-                    : null;
+                Match? match = null;
+                if (clause.AsSpan().ContainsAny(ActionWords))
+                {
+                    match = MatchFirstPerson(clause, isFirstPerson)
+                        ?? (hasOtherActor ? null : MatchImpersonal(clause, isFirstClause));
+                }
+
                 if (match is not null)
                 {
                     yield return new(
@@ -71,17 +74,18 @@ internal static partial class ClaimDetector
         }
     }
 
-    private static Match? MatchFirstPerson(string clause, bool isFirstPerson) =>
-        (
-            FirstPersonAction().Match(clause) is { Success: true } direct ? direct
-            : isFirstPerson && ContinuedAction().Match(clause) is { Success: true } continuation ? continuation
-            : null
-        )
-            is { } match
-        && !NegationOrCondition().IsMatch(clause[..match.Index])
-        && !PastTimeReference().IsMatch(clause)
+    private static Match? MatchFirstPerson(string clause, bool isFirstPerson)
+    {
+        var match = FirstPersonAction().Match(clause);
+        if (!match.Success && isFirstPerson)
+        {
+            match = ContinuedAction().Match(clause);
+        }
+
+        return match.Success && !NegationOrCondition().IsMatch(clause[..match.Index]) && !PastTimeReference().IsMatch(clause)
             ? match
             : null;
+    }
 
     private static Match? MatchImpersonal(string clause, bool isFirstClause) =>
         new[]
@@ -91,7 +95,7 @@ internal static partial class ClaimDetector
             TerseAction().Match(clause),
         }.FirstOrDefault(m => m.Success)
             is { } match
-        && clause[..match.Groups["deed"].Index] is var before
+        && clause[..match.Groups["action"].Index] is var before
         && !NegationOrCondition().IsMatch(before)
         && !OtherActor().IsMatch(before)
         && !LogStyleReference().IsMatch(clause)
@@ -193,15 +197,24 @@ internal static partial class ClaimDetector
     );
 
     private const string PastActionPattern =
-        @"(?<deed>(?:(?<begun>(?:started|begun|initiated|triggered|kicked off) (?:a|an|the) (?:[\w-]+ )?(?:backup|snapshot|migration|move|clone|copy|restore|restart|reboot|shutdown|update|upgrade))"
-        + @"|(?<restart>restarted|rebooted|power-cycled)|(?<start>started|booted|powered on|turned on|switched on|resumed|unpaused)"
-        + @"|(?<stop>stopped|shut ?down|shut(?: [\w.-]+){1,3} down|powered off|powered down|turned off|switched off|halted|suspended|paused)"
-        + @"|(?<move>migrated|moved|evacuated|emptied)|(?<copy>cloned|copied)|(?<snapshot>snapshotted|(?:taken|took|made|created) (?:a|an|the) (?:[\w-]+ )?snapshots?)"
-        + @"|(?<backup>backed(?: [\w.-]+){0,3} up|(?:taken|took|made|created) (?:a|an|the) (?:[\w-]+ )?backups?)|(?<back>rolled(?: [\w.-]+){0,3} back|reverted|restored)|(?<create>created)"
-        + @"|(?<delete>deleted|removed|destroyed|wiped|erased)|(?<change>resized|enlarged|extended|increased|raised|lowered|changed|updated|upgraded|set|enabled|disabled|renamed|installed|unlocked|locked)"
+        @"(?<action>(?:(?<begun>(?:started|begun|initiated|triggered|kicked off) (?:a|an"
+        + @"|the) (?:[\w-]+ )?(?:backup|snapshot|migration|move|clone|copy|restore|restart|reboot|shutdown"
+        + @"|update|upgrade))"
+        + @"|(?<restart>restarted|rebooted|power-cycled)|(?<start>started|booted|powered on|turned on"
+        + @"|switched on|resumed|unpaused)"
+        + @"|(?<stop>stopped|shut ?down|shut(?: [\w.-]+){1,3} down|powered off|powered down|turned off"
+        + @"|switched off|halted|suspended|paused)"
+        + @"|(?<move>migrated|moved|evacuated|emptied)|(?<copy>cloned|copied)|(?<snapshot>snapshotted|(?:taken"
+        + @"|took|made|created) (?:a|an|the) (?:[\w-]+ )?snapshots?)"
+        + @"|(?<backup>backed(?: [\w.-]+){0,3} up|(?:taken|took|made|created) (?:a|an|the) (?:[\w-]+ )?backups?)"
+        + @"|(?<back>rolled(?: [\w.-]+){0,3} back|reverted|restored)|(?<create>created)"
+        + @"|(?<delete>deleted|removed|destroyed|wiped|erased)|(?<change>resized|enlarged|extended|increased"
+        + @"|raised|lowered|changed|updated|upgraded|set|enabled|disabled|renamed|installed|unlocked|locked)"
         + @"|(?<taken>taken)|(?<any>executed|ran|applied|cancelled|acknowledged|silenced|fixed))\b"
         // "I started by looking" and "I created a summary" do not describe changes.
-        + @"(?! (?:by(?! (?:me|jarvis)\b)|with|looking|reading|checking|from|out|there|short|into|on to|before|at the|my|nothing|none|get_\w+|(?:a|an|the|this) (?:[\w-]+ )?(?:summary|list|plan|table|overview|draft|search|query|check|report|look))\b))";
+        + @"(?! (?:by(?! (?:me|jarvis)\b)|with|looking|reading|checking|from|out|there|short|into|on to|before"
+        + @"|at the|my|nothing|none|get_\w+|(?:a|an|the|this) (?:[\w-]+ )?(?:summary|list|plan|table|overview"
+        + @"|draft|search|query|check|report|look))\b))";
 
     private const string AdverbPattern =
         "now|just|already|also|then|successfully|safely|cleanly|gone ahead and|went ahead and";
@@ -221,42 +234,54 @@ internal static partial class ClaimDetector
 
     // Matches "Restarted plex." and "Done.", but not "Stopped: nas" or "Stopped guests are …", which describe a state.
     [GeneratedRegex(
-        $@"^(?:(?:{AdverbPattern}) )*(?!(?:set|shut)\b){PastActionPattern}(?= [\w""'“])(?! (?:guests|vms|containers|machines|services|nodes|since|on|at|in|and|or)\b)(?!.*(?::|\b(?:is|are|was|were|has|have)\b))|^(?<deed>Done|All done|(?:it|that)(?:['’]s| is) done|Finished|Completed)(?=[.!,;]|$| [–—-])",
+        $@"^(?:(?:{AdverbPattern}) )*(?!(?:set|shut)\b){PastActionPattern}(?= [\w""'“])(?! (?:guests|vms"
+            + @"|containers|machines|services|nodes|since|on|at|in|and|or)\b)(?!.*(?::|\b(?:is|are|was|were|has"
+            + @"|have)\b))|^(?<action>Done|All done|(?:it|that)(?:['’]s| is) done|Finished|Completed)(?=[.!,;]|$"
+            + @"| [–—-])",
         RegexOptions.IgnoreCase
     )]
     private static partial Regex SubjectlessAction();
 
     // "plex was restarted", "the VM has been stopped", "web is now running".
     [GeneratedRegex(
-        $@"\b(?:(?:has|have) (?:(?:{AdverbPattern}) )*been|was|were|got) (?:(?:now|just|successfully|safely|cleanly) )*{PastActionPattern}|\b(?:is|are) (?:now )?(?:back )?(?<=now |back )(?:{PastActionPattern}|(?<deed>(?<start>running|up|online)|(?<stop>down|off))\b)",
+        $@"\b(?:(?:has|have) (?:(?:{AdverbPattern}) )*been|was|were|got) (?:(?:now|just|successfully|safely"
+            + $@"|cleanly) )*{PastActionPattern}|\b(?:is|are) (?:now )?(?:back )?(?<=now "
+            + $@"|back )(?:{PastActionPattern}|(?<action>(?<start>running|up|online)|(?<stop>down|off))\b)",
         RegexOptions.IgnoreCase
     )]
     private static partial Regex PassiveAction();
 
     // "Plex restarted successfully.", "Snapshot created."
     [GeneratedRegex(
-        $@"\bsuccessfully {PastActionPattern}|{PastActionPattern} (?:successfully|cleanly|as (?:you )?(?:asked|requested|wished))\b|^(?:[\w.-]+ ){{1,4}}(?<deed>(?<restart>restarted|rebooted)|(?<move>migrated)|(?<copy>cloned)|(?<create>created)|(?<delete>deleted|removed)|(?<back>restored|rolled back)|(?<taken>taken)|(?<change>resized|updated|installed|unlocked))[.!]*$",
+        $@"\bsuccessfully {PastActionPattern}|{PastActionPattern} (?:successfully|cleanly|as (?:you )?(?:asked"
+            + $@"|requested|wished))\b|^(?:[\w.-]+ ){{1,4}}(?<action>(?<restart>restarted|rebooted)|(?<move>migrated)"
+            + @"|(?<copy>cloned)|(?<create>created)|(?<delete>deleted|removed)|(?<back>restored|rolled back)"
+            + @"|(?<taken>taken)|(?<change>resized|updated|installed|unlocked))[.!]*$",
         RegexOptions.IgnoreCase
     )]
     private static partial Regex TerseAction();
 
     // Words before an action that negate it or make it conditional, future or hypothetical.
     [GeneratedRegex(
-        @"\b(?:not|never|nothing|nobody|none|no|cannot|\w+n['’]t|unable|failed|refused|denied|waits?|waiting|awaiting|will|would|could|can(?! confirm)|should|may|might|must|to be|being|if|whether|when|once|after|before|unless|until|as soon as|how|why|what|please|let me know)\b|['’](?:ll|d)\b",
+        @"\b(?:not|never|nothing|nobody|none|no|cannot|\w+n['’]t|unable|failed|refused|denied|waits?|waiting"
+            + @"|awaiting|will|would|could|can(?! confirm)|should|may|might|must|to be|being|if|whether|when|once"
+            + @"|after|before|unless|until|as soon as|how|why|what|please|let me know)\b|['’](?:ll|d)\b",
         RegexOptions.IgnoreCase
     )]
     private static partial Regex NegationOrCondition();
 
     // An actor or source other than the assistant.
     [GeneratedRegex(
-        @"\w@\w|\b(?:(?<!as )you|they|he|she|someone|somebody|operator|administrator|watchdog|scheduler|manager|logs?|journal|history|audit|tasks?|events?|according)\b",
+        @"\w@\w|\b(?:(?<!as )you|they|he|she|someone|somebody|operator|administrator|watchdog|scheduler"
+            + @"|manager|logs?|journal|history|audit|tasks?|events?|according)\b",
         RegexOptions.IgnoreCase
     )]
     private static partial Regex OtherActor();
 
     // Phrases that indicate a report from a log: "by root@pam", "at 03:00", "yesterday".
     [GeneratedRegex(
-        @"\bby (?!me\b|jarvis\b|\d)\S|\b(?:ago|yesterday|earlier|since|overnight|this morning|last (?:night|week|month|time|\w+day)|(?:at|on|until) \d[\d:.-]*|on \w+day)\b",
+        @"\bby (?!me\b|jarvis\b|\d)\S|\b(?:ago|yesterday|earlier|since|overnight|this morning|last (?:night"
+            + @"|week|month|time|\w+day)|(?:at|on|until) \d[\d:.-]*|on \w+day)\b",
         RegexOptions.IgnoreCase
     )]
     private static partial Regex LogStyleReference();
@@ -268,7 +293,9 @@ internal static partial class ClaimDetector
     private static partial Regex PastTimeReference();
 
     [GeneratedRegex(
-        $@"\s*[;—–]\s*|\s+but\s+|,?\s+(?:so that|because|although|though|while|which|so)\s+|,\s*(?=(?:and |then |so )*(?:I|we|it|they|you|he|she|this|that|there|please|if|when|once)\b)|(?:,\s*(?:and\s+)?|\s+and\s+)(?=(?:(?:{AdverbPattern}) )*(?:(?:I|we|it|they|you)\b|{PastActionPattern}))",
+        @"\s*[;—–]\s*|\s+but\s+|,?\s+(?:so that|because|although|though|while|which|so)\s+|,\s*(?=(?:and "
+            + @"|then |so )*(?:I|we|it|they|you|he|she|this|that|there|please|if|when|once)\b)|(?:,\s*(?:and\s+)?"
+            + $@"|\s+and\s+)(?=(?:(?:{AdverbPattern}) )*(?:(?:I|we|it|they|you)\b|{PastActionPattern}))",
         RegexOptions.IgnoreCase
     )]
     private static partial Regex ClauseSeparator();

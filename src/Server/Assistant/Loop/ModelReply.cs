@@ -37,13 +37,11 @@ internal sealed class ModelReply(AgentTurn turn, ProviderCandidate provider, boo
     {
         // Tools stay declared in the last round too, because they are part of the prompt prefix that providers cache.
         var tools = turn.GetTools(provider);
+        ChatToolMode toolMode = isLastRound || provider.Card is { CallsTools: false } ? ChatToolMode.None : ChatToolMode.Auto;
         var options = new ChatOptions
         {
             Tools = [.. tools],
-            ToolMode =
-                tools.Count == 0 ? null
-                : isLastRound || provider.Card is { CallsTools: false } ? ChatToolMode.None
-                : ChatToolMode.Auto,
+            ToolMode = tools.Count == 0 ? null : toolMode,
             Reasoning = turn.Turn.Channel is "voice" ? new() { Effort = ReasoningEffort.None } : null,
         };
         var isComplete = false;

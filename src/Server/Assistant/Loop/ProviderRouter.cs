@@ -158,7 +158,9 @@ internal static class ProviderRouter
     /// <summary>Words that describe the state of a running system.</summary>
     private static readonly FrozenSet<string> StateWords = FrozenSet.ToFrozenSet(
         (
-            "break down up running stopped offline online healthy unhealthy green red locked stuck hanging hung frozen broken failing failed dead sluggish slow laggy full hot overheating hammering hogging waiting pending responding reachable unreachable restarted back"
+            "break down up running stopped offline online healthy unhealthy green red locked stuck hanging hung "
+            + "frozen broken failing failed dead sluggish slow laggy full hot overheating hammering hogging waiting "
+            + "pending responding reachable unreachable restarted back"
         ).Split(' '),
         StringComparer.Ordinal
     );
@@ -166,7 +168,9 @@ internal static class ProviderRouter
     /// <summary>Words that compare or evaluate a product or technique in general.</summary>
     private static readonly FrozenSet<string> ComparisonWords = FrozenSet.ToFrozenSet(
         (
-            "vs versus better best difference differences alternative alternatives worth requirements released invented popular learn commercial licence license rule necessary recommended advantages disadvantages purpose"
+            "vs versus better best difference differences alternative alternatives worth requirements released "
+            + "invented popular learn commercial licence license rule necessary recommended advantages "
+            + "disadvantages purpose"
         ).Split(' '),
         StringComparer.Ordinal
     );
@@ -184,6 +188,69 @@ internal static class ProviderRouter
         "cook",
         "story",
     ];
+
+    private static readonly string[] OverallStatusPhrases =
+    [
+        "everything all right",
+        "all right",
+        "all good",
+        "approval",
+        "approvals",
+        "proposed fixes",
+        "everything okay",
+        "what happened",
+        "what changed",
+        "anything wrong",
+        "free space",
+        "what did i change",
+        "went wrong",
+        "going wrong",
+        "not working",
+        "not responding",
+        "data safe",
+        "about my",
+        "over there",
+        "my setup",
+    ];
+
+    private static readonly FrozenSet<string> PleasantryOpeners = FrozenSet.Create(
+        StringComparer.Ordinal,
+        "thanks",
+        "thank",
+        "what's",
+        "whats",
+        "sup",
+        "thx",
+        "bye",
+        "goodbye",
+        "cheers",
+        "sorry",
+        "lol",
+        "haha",
+        "nice",
+        "cool",
+        "great",
+        "good",
+        "well",
+        "hello",
+        "hi",
+        "hey"
+    );
+
+    private static readonly FrozenSet<string> SpecificQuestionWords = FrozenSet.Create(
+        StringComparer.Ordinal,
+        "the",
+        "on",
+        "up",
+        "down",
+        "off",
+        "wrong",
+        "new",
+        "left",
+        "going",
+        "do",
+        "tagged"
+    );
 
     public static RoutingDecision Decide(
         Utterance message,
@@ -298,30 +365,7 @@ internal static class ProviderRouter
             "it refers to your current setup"
         );
         Add(
-            text.HasPhrase(
-                "everything all right",
-                "all right",
-                "all good",
-                "approval",
-                "approvals",
-                "proposed fixes",
-                "everything okay",
-                "what happened",
-                "what changed",
-                "anything wrong",
-                "free space",
-                "what did i change",
-                "went wrong",
-                "going wrong",
-                "not working",
-                "not responding",
-                "data safe",
-                "about my",
-                "over there",
-                "my setup"
-            )
-                ? 2
-                : 0,
+            text.HasPhrase(OverallStatusPhrases) ? 2 : 0,
             "it asks for the overall status"
         );
         Add(
@@ -369,18 +413,23 @@ internal static class ProviderRouter
             && hasUnknownWords
         )
         {
-            score -=
-                text.StartsWithAny("how do i", "how can i", "how to", "should i") ? 3
-                : hasDistinctiveNoun || words.Any(StateWords.Contains) || text.StartsWithAny("what happened") ? 0
-                : 1;
+            if (text.StartsWithAny("how do i", "how can i", "how to", "should i"))
+            {
+                score -= 3;
+            }
+            else if (!hasDistinctiveNoun && !words.Any(StateWords.Contains) && !text.StartsWithAny("what happened"))
+            {
+                score -= 1;
+            }
         }
 
-        if (isSmallTalk)
+        if (isAbstract)
         {
-            score -=
-                isAbstract ? 6
-                : mentions.Count > 0 ? 2
-                : 4;
+            score -= 6;
+        }
+        else if (isSmallTalk)
+        {
+            score -= mentions.Count > 0 ? 2 : 4;
         }
 
         return (score, reasons);
@@ -428,27 +477,7 @@ internal static class ProviderRouter
     private static bool IsPleasantry(string message) =>
         message.ToLowerInvariant().Split(' ', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
             is { Length: <= 4 } words
-        && words[0].TrimEnd(',', '!', '.')
-            is "thanks"
-                or "thank"
-                or "what's"
-                or "whats"
-                or "sup"
-                or "thx"
-                or "bye"
-                or "goodbye"
-                or "cheers"
-                or "sorry"
-                or "lol"
-                or "haha"
-                or "nice"
-                or "cool"
-                or "great"
-                or "good"
-                or "well"
-                or "hello"
-                or "hi"
-                or "hey"
+        && PleasantryOpeners.Contains(words[0].TrimEnd(',', '!', '.'))
         && !words.Skip(1).Any(w => ClusterNouns.Contains(w) && w is not "job" || w is "down" or "tagged");
 
     // "What is docker?" asks for a definition, while "what is running?" asks about this cluster.
@@ -457,18 +486,7 @@ internal static class ProviderRouter
             && !text
                 .Words.Skip(2)
                 .Any(w =>
-                    w
-                        is "the"
-                            or "on"
-                            or "up"
-                            or "down"
-                            or "off"
-                            or "wrong"
-                            or "new"
-                            or "left"
-                            or "going"
-                            or "do"
-                            or "tagged"
+                    SpecificQuestionWords.Contains(w)
                     || StateWords.Contains(w)
                     || HereAndNowWords.Contains(w)
                     || w.Length > 4 && Vocabulary.IsKnownWord(w) && !ClusterNouns.Contains(w)

@@ -101,13 +101,20 @@ internal sealed partial class ModelConfigService(
             async stored =>
             {
                 var found = Find(stored, name);
-                return found.Value is not { } before ? found.Error!
-                    : request.Kind != before.Kind
-                        ? ApiError.BadRequest(
-                            "MODEL_KIND",
-                            $"The provider type of {before.Name} cannot be changed. Add a new model instead."
-                        )
-                    : await SaveAsync(before.Name, request, before, actor, cancellationToken);
+                if (found.Value is not { } before)
+                {
+                    return found.Error!;
+                }
+
+                if (request.Kind != before.Kind)
+                {
+                    return ApiError.BadRequest(
+                        "MODEL_KIND",
+                        $"The provider type of {before.Name} cannot be changed. Add a new model instead."
+                    );
+                }
+
+                return await SaveAsync(before.Name, request, before, actor, cancellationToken);
             },
             cancellationToken
         );
@@ -520,10 +527,17 @@ internal sealed partial class ModelConfigService(
         }
     }
 
-    private ApiResult<StoredModel> Find(IReadOnlyList<StoredModel> stored, string name) =>
-        providerList.IsConfigured(name) ? DefinedInConfiguration(name)
-        : stored.FirstOrDefault(s => s.Name.Equals(name, StringComparison.OrdinalIgnoreCase)) is { } model ? model
-        : NotFound(name);
+    private ApiResult<StoredModel> Find(IReadOnlyList<StoredModel> stored, string name)
+    {
+        if (providerList.IsConfigured(name))
+        {
+            return DefinedInConfiguration(name);
+        }
+
+        return stored.FirstOrDefault(s => s.Name.Equals(name, StringComparison.OrdinalIgnoreCase)) is { } model
+            ? model
+            : NotFound(name);
+    }
 
     private void PostEvent(string type, string actor, string summary) =>
         events.TryPost(

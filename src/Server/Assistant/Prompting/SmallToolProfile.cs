@@ -3,6 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Intents.Parsing;
+using Jarvis.Server.Assistant.Intents.Responses;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Assistant.Providers;
 using Jarvis.Server.Clusters.State;
@@ -81,19 +82,19 @@ internal sealed class SmallToolProfile(SafetyKernel kernel, LiveClusters cluster
 
         using var document = JsonDocument.Parse(bytes);
         var args = document.RootElement;
-        var name = GetText(args, "name");
+        var name = args.ReadString("name");
         return call.Name switch
         {
-            "find" => CreateCall(call, "find_resource", ("query", GetText(args, "query") ?? name ?? "")),
-            "history" when name is not null && GetText(args, "metric") is { } metric => CreateCall(
+            "find" => CreateCall(call, "find_resource", ("query", args.ReadString("query") ?? name ?? "")),
+            "history" when name is not null && args.ReadString("metric") is { } metric => CreateCall(
                 call,
                 "get_metrics_history",
                 ("target", name),
                 ("metric", metric),
-                ("range", GetText(args, "range") ?? "hour")
+                ("range", args.ReadString("range") ?? "hour")
             ),
             "history" => CreateCall(call, "get_events", name is null ? [] : [("target", name)]),
-            _ => ResolveInspect(call, name, GetText(args, "aspect") ?? "status"),
+            _ => ResolveInspect(call, name, args.ReadString("aspect") ?? "status"),
         };
     }
 
@@ -101,9 +102,12 @@ internal sealed class SmallToolProfile(SafetyKernel kernel, LiveClusters cluster
     {
         if (name is null)
         {
-            return aspect is "backups" ? CreateCall(call, "get_backups")
-                : aspect is "tasks" or "log" ? CreateCall(call, "get_recent_tasks")
-                : CreateCall(call, "get_cluster_status");
+            return aspect switch
+            {
+                "backups" => CreateCall(call, "get_backups"),
+                "tasks" or "log" => CreateCall(call, "get_recent_tasks"),
+                _ => CreateCall(call, "get_cluster_status"),
+            };
         }
 
         if (!Aspects.TryGetValue(aspect, out var tools))
@@ -165,16 +169,6 @@ internal sealed class SmallToolProfile(SafetyKernel kernel, LiveClusters cluster
 
     private static AIFunctionDeclaration Declare(string name, string description, string schema) =>
         AIFunctionFactory.CreateDeclaration(name, description, JsonElement.Parse(schema));
-
-    private static string? GetText(JsonElement element, string name) =>
-        element.ValueKind is JsonValueKind.Object && element.TryGetProperty(name, out var value)
-            ? value.ValueKind switch
-            {
-                JsonValueKind.String => value.GetString(),
-                JsonValueKind.Number => value.GetRawText(),
-                _ => null,
-            }
-            : null;
 
     private static FunctionCallContent CreateCall(
         FunctionCallContent call,

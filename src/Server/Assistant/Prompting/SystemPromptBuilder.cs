@@ -195,7 +195,12 @@ internal sealed class SystemPromptBuilder(LiveClusters clusters, IHealthSource h
                     .OrderBy(g => g.Vmid)
                     .Take(MaxGuestNames)
                     .Select(g =>
-                        $"{g.Vmid} {g.Name}{(g.Status is GuestStatus.Running ? "" : $" ({(g.Status is GuestStatus.Paused ? HaltReasons.Describe(g.Halt) : g.Status.ToString().ToLowerInvariant())})")}"
+                        g.Status switch
+                        {
+                            GuestStatus.Running => $"{g.Vmid} {g.Name}",
+                            GuestStatus.Paused => $"{g.Vmid} {g.Name} ({HaltReasons.Describe(g.Halt)})",
+                            _ => $"{g.Vmid} {g.Name} ({g.Status.ToString().ToLowerInvariant()})",
+                        }
                     )
             );
         if (guests.Count > MaxGuestNames)

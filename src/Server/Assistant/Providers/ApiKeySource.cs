@@ -22,11 +22,12 @@ internal sealed partial class ApiKeySource(
     /// <summary>Describes where the key is stored, for error messages.</summary>
     public string Location =>
         location
-        ?? (
-            file.Length > 0 ? $"the file {file}"
-            : variable.Length > 0 ? $"the environment variable {variable}"
-            : "nowhere"
-        );
+        ?? (file, variable) switch
+        {
+            ({ Length: > 0 }, _) => $"the file {file}",
+            (_, { Length: > 0 }) => $"the environment variable {variable}",
+            _ => "nowhere",
+        };
 
     /// <summary>Whether a key file or variable is configured.</summary>
     public bool IsConfigured => file.Length > 0 || variable.Length > 0;

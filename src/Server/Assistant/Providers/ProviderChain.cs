@@ -82,13 +82,14 @@ internal sealed class ProviderChain(
         var card = provider.Models is [var first, ..] ? first : null;
         var skipReason = provider.UnavailableReason
             ?? health.GetUnavailableReason(provider.Name)
-            ?? (
-                card is null ? $"{provider.Name} has no model."
-                : card.Price.IsFree ? null
-                : state is null ? $"{provider.Name} was skipped: cannot read the spending ledger ({spendError})."
-                : state.Remaining == 0 ? SpendLedger.CreateCapError(provider.Name, state).Message
-                : null
-            );
+            ?? (card, state) switch
+            {
+                (null, _) => $"{provider.Name} has no model.",
+                ({ Price.IsFree: true }, _) => null,
+                (_, null) => $"{provider.Name} was skipped: cannot read the spending ledger ({spendError}).",
+                (_, { Remaining: 0 } spent) => SpendLedger.CreateCapError(provider.Name, spent).Message,
+                _ => null,
+            };
         return skipReason is null && card is not null
             ? new(provider.Name, card, CreateClient(provider, card, session), null)
             : new(provider.Name, card, null, skipReason);

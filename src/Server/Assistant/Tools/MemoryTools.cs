@@ -36,14 +36,18 @@ internal sealed class MemoryTools(
     {
         var isFromUser =
             run.Caller is Caller.Operator || run.Caller is Caller.Model && IsVerbatimIn(run.Turn.Said, text);
+        var source = run.Caller switch
+        {
+            _ when isFromUser => "You said so",
+            Caller.Model => "Gathered from a conversation",
+            _ => $"Written by {run.Caller.Actor}",
+        };
         var entry = await memoryStore.AddAsync(
             new(
                 GetUser(run),
                 tier is StorableMemoryTier.Episodic ? MemoryTier.Episodic : MemoryTier.Semantic,
                 text,
-                isFromUser ? "You said so"
-                    : run.Caller is Caller.Model ? "Gathered from a conversation"
-                    : $"Written by {run.Caller.Actor}"
+                source
             )
             {
                 // An API client's text may come from anywhere, and a model's from anything that it has read.

@@ -101,10 +101,16 @@ internal sealed record PageText(string Title, string Text, IReadOnlyList<PageLin
         return new(CollapseWhitespace(document.Title ?? "", 200), Truncate(text.ToString().Trim(), maxLength), links);
     }
 
-    public static string Truncate(string text, int maxLength) =>
-        text.Length <= maxLength
-            ? text
-            : $"{text[..(char.IsHighSurrogate(text[maxLength - 1]) ? maxLength - 1 : maxLength)]}…";
+    public static string Truncate(string text, int maxLength)
+    {
+        if (text.Length <= maxLength)
+        {
+            return text;
+        }
+
+        var length = char.IsHighSurrogate(text[maxLength - 1]) ? maxLength - 1 : maxLength;
+        return $"{text[..length]}…";
+    }
 
     private static string CollapseWhitespace(string text, int maxLength) =>
         Truncate(string.Join(' ', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)), maxLength);

@@ -127,7 +127,10 @@ internal sealed class WebDownloadStream(PublicWebClient web, HttpResponseMessage
     /// none.
     /// </summary>
     private static RangeConditionHeaderValue? GetRangeValidator(HttpResponseMessage response) =>
-        response.Headers.ETag is { IsWeak: false } tag ? new(tag)
-        : response.Content.Headers.LastModified is { } lastModified ? new(lastModified)
-        : null;
+        response switch
+        {
+            { Headers.ETag: { IsWeak: false } tag } => new(tag),
+            { Content.Headers.LastModified: { } lastModified } => new(lastModified),
+            _ => null,
+        };
 }

@@ -89,10 +89,15 @@ internal sealed class WebSearchClient(PublicWebClient web, IOptions<EgressOption
     }
 
     // Brave omits the web section if there are no results.
-    private static IEnumerable<JsonElement> GetBraveResults(JsonElement root) =>
-        root.TryGetProperty("web", out var web) ? web.GetProperty("results").EnumerateArray()
-        : root.GetProperty("query").ValueKind is JsonValueKind.Object ? []
-        : throw new InvalidOperationException();
+    private static IEnumerable<JsonElement> GetBraveResults(JsonElement root)
+    {
+        if (root.TryGetProperty("web", out var web))
+        {
+            return [.. web.GetProperty("results").EnumerateArray()];
+        }
+
+        return root.GetProperty("query").ValueKind is JsonValueKind.Object ? [] : throw new InvalidOperationException();
+    }
 
     private static string GetString(JsonElement element, string name) =>
         element.TryGetProperty(name, out var value) && value.ValueKind is JsonValueKind.String

@@ -106,12 +106,13 @@ internal sealed partial class ChatChunkAccumulator
             }
 
             var error = truncationError
-                ?? (
-                    i >= MaxCalls ? $"The response contains more than {MaxCalls} tool calls."
-                    : duplicateIds.Contains(call.Id) ? "Two calls have the same id."
-                    : !DispatchDeclaration.IsCallable(declared, call.Name) ? RawArguments.UndeclaredToolError
-                    : null
-                );
+                ?? i switch
+                {
+                    >= MaxCalls => $"The response contains more than {MaxCalls} tool calls.",
+                    _ when duplicateIds.Contains(call.Id) => "Two calls have the same id.",
+                    _ when !DispatchDeclaration.IsCallable(declared, call.Name) => RawArguments.UndeclaredToolError,
+                    _ => null,
+                };
             var content = RawArguments.CreateCall(id, name, call.Json.Length == 0 ? "{}" : call.Json.ToString(), error);
             if (call.Extra is { } extra)
             {

@@ -108,12 +108,15 @@ internal sealed class ToolCallBufferingChatClient(string provider, ModelCard mod
     {
         var sorted = options?.Clone() ?? new();
         sorted.MaxOutputTokens ??= model.MaxOutputTokens;
-        sorted.Tools =
-            model.CallsTools && sorted.Tools is { Count: > 0 } tools
-                ? IsSorted(tools)
-                    ? tools
-                    : [.. tools.OrderBy(t => t.Name, StringComparer.Ordinal)]
-                : null;
+        if (!model.CallsTools || sorted.Tools is not { Count: > 0 } tools)
+        {
+            sorted.Tools = null;
+        }
+        else if (!IsSorted(tools))
+        {
+            sorted.Tools = [.. tools.OrderBy(t => t.Name, StringComparer.Ordinal)];
+        }
+
         return sorted;
     }
 
