@@ -29,7 +29,7 @@ internal static class MemorySetup
             .AddPersonalTable("memories");
         builder
             .Services.AddSingleton<MemoryStore>()
-            .AddSingleton(CreateEmbeddingGenerator)
+            .AddSingleton<IEmbeddingGenerator<string, Embedding<float>>>(CreateEmbeddingGenerator)
             .AddSingleton<EmbeddingService>()
             .AddSingleton<MemorySearch>()
             .AddHostedService<MemoryMaintenanceWorker>();

@@ -8,7 +8,7 @@ namespace Jarvis.Server.Tests.Assistant.Memory;
 public sealed class EmbeddingServerTests
 {
     private const string Dog = "My dog is called Rex";
-    private const string Invoice = "The invoice was paid";
+    private const string Parcel = "The parcel was delivered";
 
     private static CancellationToken Cancellation => MemoryRig.CancellationToken;
 
@@ -27,7 +27,7 @@ public sealed class EmbeddingServerTests
 
         await rig.Search.UpdateEmbeddingsAsync(Cancellation);
 
-        Assert.Equal([Dog], await FindAsync(rig, "pet"));
+        Assert.Equal([Dog], await FindAsync(rig, "terrier"));
         Assert.Equal([2, 1, 1], server.Inputs.Select(texts => texts.Length));
         Assert.Equal(100, server.Inputs.SelectMany(texts => texts).Max(text => text.Length));
         Assert.Equal("Bearer embedding-key", server.Authorization);
@@ -41,14 +41,14 @@ public sealed class EmbeddingServerTests
         await rig.Search.UpdateEmbeddingsAsync(Cancellation);
 
         rig.UseEmbeddings(server.CreateOptions(FakeEmbeddingServer.SwappedModel));
-        Assert.Equal([Dog], await FindAsync(rig, "pet"));
+        Assert.Equal([Dog], await FindAsync(rig, "terrier"));
         await rig.Search.UpdateEmbeddingsAsync(Cancellation);
 
         // After another restart the new vectors are stored, so only the query is sent.
         rig.UseEmbeddings(server.CreateOptions(FakeEmbeddingServer.SwappedModel));
         server.Inputs.Clear();
-        Assert.Equal([Dog], await FindAsync(rig, "pet"));
-        Assert.Equal(["pet"], Assert.Single(server.Inputs));
+        Assert.Equal([Dog], await FindAsync(rig, "terrier"));
+        Assert.Equal(["terrier"], Assert.Single(server.Inputs));
     }
 
     [Fact]
@@ -91,13 +91,13 @@ public sealed class EmbeddingServerTests
                 context.Response.StatusCode = status;
                 return context.Response.WriteAsync(body, context.RequestAborted);
             };
-            Assert.Equal([Invoice], await FindAsync(rig, "pet invoice"));
+            Assert.Equal([Parcel], await FindAsync(rig, "terrier parcel"));
             Assert.False(rig.EncoderAvailable);
 
             server.Override = null;
-            Assert.Empty(await FindAsync(rig, "pet"));
+            Assert.Empty(await FindAsync(rig, "terrier"));
             rig.Time.Advance(EmbeddingService.RetryDelay);
-            Assert.Equal([Dog], await FindAsync(rig, "pet"));
+            Assert.Equal([Dog], await FindAsync(rig, "terrier"));
             Assert.True(rig.EncoderAvailable);
         }
     }
@@ -115,11 +115,11 @@ public sealed class EmbeddingServerTests
             return Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, context.RequestAborted);
         };
 
-        var search = FindAsync(rig, "pet invoice");
+        var search = FindAsync(rig, "terrier parcel");
         await arrived.Task.WaitAsync(TestTimeout.Hang, Cancellation);
         rig.Time.Advance(TimeSpan.FromSeconds(options.TimeoutSeconds));
 
-        Assert.Equal([Invoice], await search);
+        Assert.Equal([Parcel], await search);
         Assert.False(rig.EncoderAvailable);
 
         server.Override = context =>
@@ -155,7 +155,7 @@ public sealed class EmbeddingServerTests
         var rig = await MemoryRig.StartAsync(modelFolder);
         rig.UseEmbeddings(options);
         await rig.AddAsync(Dog);
-        await rig.AddAsync(Invoice);
+        await rig.AddAsync(Parcel);
         return rig;
     }
 
@@ -168,7 +168,7 @@ public sealed class EmbeddingServerTests
 
     private static async Task<List<float>> UpdateAndReadVectorsAsync(MemoryRig rig)
     {
-        await FindAsync(rig, "pet");
+        await FindAsync(rig, "terrier");
         await rig.Search.UpdateEmbeddingsAsync(Cancellation);
         var rows = await rig.Store.GetAcceptedAsync("tom", Cancellation);
         return [.. rows.OrderBy(row => row.Memory.Id).SelectMany(row => row.Embedding!)];

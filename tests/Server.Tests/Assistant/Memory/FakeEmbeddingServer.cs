@@ -84,5 +84,5 @@ internal sealed class FakeEmbeddingServer : IAsyncDisposable
         await context.Response.WriteAsync(response.ToJsonString(), context.RequestAborted);
     }
 
-    private static bool IsAboutAnimals(string text) => text.Split(' ').Any(word => word is "dog" or "pet");
+    private static bool IsAboutAnimals(string text) => text.Split(' ').Any(word => word is "dog" or "terrier");
 }
