@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Data.Common;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Intents.Responses;
@@ -20,7 +19,8 @@ internal sealed partial class ChatOutcomeReporter(
     EventLog events,
     ConversationStore conversationStore,
     ChatRunRegistry runs,
-    ChatOrchestrator orchestrator,
+    ChatTurnRunner turnRunner,
+    ChatContinuationService continuations,
     ChatCallerResolver callerResolver,
     ActionHistoryRecorder actionHistory,
     TimeProvider time,
@@ -105,7 +105,7 @@ internal sealed partial class ChatOutcomeReporter(
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        orchestrator.CallPending += Track;
+        turnRunner.CallPending += Track;
         while (!stoppingToken.IsCancellationRequested)
         {
             try
@@ -190,8 +190,9 @@ internal sealed partial class ChatOutcomeReporter(
                 using var timeout = new CancellationTokenSource(MaxTrackingTime, time);
                 await report(timeout.Token);
             }
-            catch (Exception e) when (e is OperationCanceledException or StoreUnavailableException or DbException)
+            catch (Exception e)
             {
+                // Nothing awaits this task, so an exception that is not logged here is lost.
                 LogPostFailed(id, e);
             }
             finally
@@ -421,10 +422,12 @@ internal sealed partial class ChatOutcomeReporter(
             $"[Told by the server, not by the operator] {(isUntrusted ? turn.Wrap("the outcome of a call", text) : text)}"
         )
         {
-            AdditionalProperties =
-                call is not { Status: ToolStatus.Completed, Tier: > Tier.Green } ? null
-                : call.ApprovalId is null ? Receipts.CreateCompletedMarker([call.CallId])
-                : Receipts.CreateApprovedMarker(call.Name, call.Args),
+            AdditionalProperties = call switch
+            {
+                not { Status: ToolStatus.Completed, Tier: > Tier.Green } => null,
+                { ApprovalId: null } => Receipts.CreateCompletedMarker([call.CallId]),
+                _ => Receipts.CreateApprovedMarker(call.Name, call.Args),
+            },
         };
         if (isUntrusted)
         {
@@ -454,7 +457,7 @@ internal sealed partial class ChatOutcomeReporter(
             && await callerResolver.ResolveByNameAsync(destination.UserName, CancellationToken.None) is { } caller
         )
         {
-            orchestrator.Comment(caller, destination.Channel, destination.Session, provider);
+            continuations.Comment(caller, destination.Channel, destination.Session, provider);
         }
     }
 

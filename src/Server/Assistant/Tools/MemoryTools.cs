@@ -13,6 +13,7 @@ namespace Jarvis.Server.Assistant.Tools;
 internal sealed class MemoryTools(
     MemoryStore memoryStore,
     MemorySearch memorySearch,
+    EmbeddingService embeddings,
     LiveClusters clusters,
     TimeProvider clock
 )
@@ -35,14 +36,18 @@ internal sealed class MemoryTools(
     {
         var isFromUser =
             run.Caller is Caller.Operator || run.Caller is Caller.Model && IsVerbatimIn(run.Turn.Said, text);
+        var source = run.Caller switch
+        {
+            _ when isFromUser => "You said so",
+            Caller.Model => "Gathered from a conversation",
+            _ => $"Written by {run.Caller.Actor}",
+        };
         var entry = await memoryStore.AddAsync(
             new(
                 GetUser(run),
                 tier is StorableMemoryTier.Episodic ? MemoryTier.Episodic : MemoryTier.Semantic,
                 text,
-                isFromUser ? "You said so"
-                    : run.Caller is Caller.Model ? "Gathered from a conversation"
-                    : $"Written by {run.Caller.Actor}"
+                source
             )
             {
                 // An API client's text may come from anywhere, and a model's from anything that it has read.
@@ -80,7 +85,13 @@ internal sealed class MemoryTools(
             .Where(n => query.Contains(n, StringComparison.OrdinalIgnoreCase))
             .ToHashSet(StringComparer.OrdinalIgnoreCase);
         var matches = await memorySearch.FindAsync(GetUser(run), query, names, MaxResults, cancellationToken);
-        return ToRows(matches.Where(f => f.IsRelevant).Select(f => f.Memory));
+        var rows = ToRows(matches.Where(f => f.IsRelevant).Select(f => f.Memory));
+        return embeddings.IsServerFailing
+            ? rows with
+            {
+                Unread = [new("the embedding server", "It is unavailable, so only keywords were searched.")],
+            }
+            : rows;
     }
 
     [Tool(Tier.Yellow, Outside = false, Plan = nameof(PlanForget)), ClusterWide]
