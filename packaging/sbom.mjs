@@ -18,7 +18,7 @@ const standardTexts = {
 }
 
 /** Packages whose metadata names a licence file instead of an SPDX identifier. */
-const licenseIds = { MQTTnet: 'MIT' }
+const licenseIds = { 'Microsoft.ML.OnnxRuntime': 'MIT', 'Microsoft.ML.OnnxRuntime.Managed': 'MIT', MQTTnet: 'MIT' }
 
 function readNotices(folder, name, license) {
   const files = ['', 'notices']

@@ -12,7 +12,7 @@ namespace Jarvis.Server.Voice;
 /// <param name="Name">The component's name.</param>
 /// <param name="Does">Its purpose.</param>
 /// <param name="Needed">True if no other component can replace it.</param>
-/// <param name="Install">The command that installs it; null if it is installed.</param>
+/// <param name="Install">The command or instructions to install it; null if it is installed.</param>
 /// <param name="LastError">
 /// For a speech server, why the latest request failed; null if it succeeded or none was sent.
 /// </param>

@@ -8,8 +8,6 @@ namespace Jarvis.Server.Cli.Diagnostics;
 /// <summary>Checks the files and system packages that optional features need. The server starts without them.</summary>
 internal static class InstallationChecks
 {
-    private const string VoiceDetectorFile = "silero_vad_v5.onnx";
-
     public static IEnumerable<CheckResult> Run(IConfiguration configuration)
     {
         yield return CheckDashboard(ResolveFolder(configuration["Web:Root"], "wwwroot"));
@@ -38,7 +36,7 @@ internal static class InstallationChecks
             folder,
             "Voice:ModelFolder",
             "the microphone cannot stay open for the wake word",
-            () => SileroWeights.Load(Path.Combine(folder, VoiceDetectorFile))
+            () => SileroModel.Load(folder).Dispose()
         );
 
     internal static CheckResult CheckVoicePackages(IReadOnlyList<string> missing) =>

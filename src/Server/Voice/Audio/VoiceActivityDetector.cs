@@ -1,7 +1,7 @@
 namespace Jarvis.Server.Voice.Audio;
 
 /// <summary>Detects where speech starts and ends in microphone audio.</summary>
-internal sealed class VoiceActivityDetector(SileroWeights weights)
+internal sealed class VoiceActivityDetector(SileroModel model)
 {
     private const float StartThreshold = 0.5f;
     private const float StopThreshold = 0.35f;
@@ -11,7 +11,7 @@ internal sealed class VoiceActivityDetector(SileroWeights weights)
 
     /// <summary>The number of silent samples that the model may still classify as speech.</summary>
     private const int ModelLagSamples = 2 * SileroVad.FrameSamples;
-    private readonly SileroVad _silero = new(weights);
+    private readonly SileroVad _silero = new(model);
     private readonly short[] _frame = new short[SileroVad.FrameSamples];
     private int _filled;
     private int _nonSpeechSamples;

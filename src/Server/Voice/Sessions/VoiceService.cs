@@ -38,7 +38,7 @@ internal sealed partial class VoiceService : IDisposable
     private readonly RemoteTextToSpeech? _speech;
     private readonly WakeWordClient? _wake;
     private readonly IReadOnlyList<ITextToSpeech> _engines;
-    private readonly Lazy<SileroWeights?> _weights;
+    private readonly Lazy<SileroModel?> _vadModel;
     private readonly ConcurrentDictionary<string, string> _conversations = new(StringComparer.Ordinal);
     private int _sessionCount;
 
@@ -77,15 +77,12 @@ internal sealed partial class VoiceService : IDisposable
             new FliteTextToSpeech(options.Value.FliteVoice),
             new EspeakTextToSpeech("en-us"),
         ];
-        var file = Path.GetFullPath(
-            Path.Combine(
-                options.Value.ModelFolder is { Length: > 0 } folder
-                    ? folder
-                    : Path.Combine(AppContext.BaseDirectory, "models"),
-                "silero_vad_v5.onnx"
-            )
+        var modelFolder = Path.GetFullPath(
+            options.Value.ModelFolder is { Length: > 0 } folder
+                ? folder
+                : Path.Combine(AppContext.BaseDirectory, "models")
         );
-        _weights = new(() => LoadWeights(file));
+        _vadModel = new(() => LoadVadModel(modelFolder));
     }
 
     public VoiceChallengeService Challenges { get; }
@@ -134,7 +131,7 @@ internal sealed partial class VoiceService : IDisposable
                 "Silero",
                 "detects voice activity for the always-on microphone",
                 false,
-                _weights.Value is null ? "npm ci --prefix models" : null
+                _vadModel.Value is null ? "Reinstall Jarvis (in a source checkout: npm ci --prefix models)" : null
             ),
             new(
                 "Opus",
@@ -154,7 +151,7 @@ internal sealed partial class VoiceService : IDisposable
 
         if (Interlocked.Increment(ref _sessionCount) <= MaxSessions)
         {
-            return new(this, new(principal, caller), _weights.Value is { } weights ? new(weights) : null);
+            return new(this, new(principal, caller));
         }
 
         OnSessionClosed();
@@ -162,6 +159,9 @@ internal sealed partial class VoiceService : IDisposable
     }
 
     public void OnSessionClosed() => Interlocked.Decrement(ref _sessionCount);
+
+    /// <summary>Returns null if the voice activity model is unavailable. The model is loaded on first use.</summary>
+    public VoiceActivityDetector? CreateActivityDetector() => _vadModel.Value is { } model ? new(model) : null;
 
     /// <exception cref="VoiceUnavailableException">
     /// No speech recogniser is available. The message says what to install.
@@ -256,6 +256,11 @@ internal sealed partial class VoiceService : IDisposable
     {
         _transcriber?.Dispose();
         Voices.Dispose();
+        if (_vadModel.IsValueCreated)
+        {
+            _vadModel.Value?.Dispose();
+        }
+
         foreach (var engine in _engines)
         {
             (engine as IDisposable)?.Dispose();
@@ -265,15 +270,16 @@ internal sealed partial class VoiceService : IDisposable
     private IReadOnlyList<ITextToSpeech> GetEngines(VoicePreferences preferences) =>
         Voices.Find(preferences.Voice) is { } chosen ? [chosen, .. _engines] : _engines;
 
-    private SileroWeights? LoadWeights(string file)
+    private SileroModel? LoadVadModel(string folder)
     {
         try
         {
-            return SileroWeights.Load(file);
+            return SileroModel.Load(folder);
         }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException or InvalidDataException)
+        catch (Exception e)
+            when (e is IOException or UnauthorizedAccessException or InvalidDataException or DllNotFoundException)
         {
-            LogVadUnavailable(file, e.Message);
+            LogVadUnavailable(Path.Combine(folder, SileroModel.FileName), e.Message);
             return null;
         }
     }

@@ -20,7 +20,6 @@ internal sealed partial class VoiceSession : IAsyncDisposable
 
     private readonly VoiceService _service;
     private readonly VoiceUser _user;
-    private readonly VoiceActivityDetector? _activity;
     private readonly CancellationTokenSource _closed = new();
     private readonly Channel<Func<Task>> _inputs = Channel.CreateBounded<Func<Task>>(MaxQueuedInputs);
     private readonly Channel<VoiceEvent> _events = Channel.CreateBounded<VoiceEvent>(
@@ -28,6 +27,7 @@ internal sealed partial class VoiceSession : IAsyncDisposable
     );
     private readonly Queue<short[]> _preRoll = new();
     private readonly Task _running;
+    private VoiceActivityDetector? _activity;
     private VoiceMode _mode;
     private AudioFormat _format;
     private bool _isMicrophoneOpen;
@@ -35,9 +35,9 @@ internal sealed partial class VoiceSession : IAsyncDisposable
     private int _captureCount;
     private Task _turn = Task.CompletedTask;
 
-    public VoiceSession(VoiceService service, VoiceUser user, VoiceActivityDetector? activity)
+    public VoiceSession(VoiceService service, VoiceUser user)
     {
-        (_service, _user, _activity) = (service, user, activity);
+        (_service, _user) = (service, user);
         _service.Notifications.SpeechRequested += Enqueue;
         _service.Outcomes.Announced += Enqueue;
         _running = Task.Run(RunAsync);
@@ -123,6 +123,7 @@ internal sealed partial class VoiceSession : IAsyncDisposable
             );
         }
 
+        _activity ??= _service.CreateActivityDetector();
         if (mode is VoiceMode.Wake && _activity is null)
         {
             throw new VoiceUnavailableException(

@@ -1,15 +1,14 @@
+using System.Runtime.InteropServices;
 using Jarvis.Server.Voice.Audio;
 
 namespace Jarvis.Server.Tests.Voice.Audio;
 
 public sealed class SileroVadTests
 {
-    private static readonly Lazy<SileroWeights> Weights = new(() =>
-        SileroWeights.Load(Path.Combine(SpeechClips.ModelFolder, "silero_vad_v5.onnx"))
-    );
+    private static readonly Lazy<SileroModel> Model = new(() => SileroModel.Load(SpeechClips.ModelFolder));
 
     [Fact]
-    public void Probabilities_match_those_of_ONNX_Runtime()
+    public void Probabilities_match_the_reference_values()
     {
         float[] expected =
         [
@@ -26,7 +25,7 @@ public sealed class SileroVadTests
             0.83608f,
             0.90323f,
         ];
-        var sileroVad = new SileroVad(Weights.Value);
+        var sileroVad = new SileroVad(Model.Value);
         var hum = Enumerable
             .Range(0, expected.Length * SileroVad.FrameSamples)
             .Select(i => i / 16_000.0)
@@ -48,4 +47,26 @@ public sealed class SileroVadTests
 
         Assert.All(expected.Zip(probabilities), pair => Assert.Equal(pair.First, pair.Second, 0.001f));
     }
+
+    [Fact]
+    public void Telemetry_is_disabled_in_the_environment_that_native_code_reads()
+    {
+        OnnxEnvironment.Initialize();
+
+        Assert.Equal("1", Marshal.PtrToStringUTF8(getenv("ORT_DISABLE_TELEMETRY\0"u8.ToArray())));
+    }
+
+    [Fact]
+    public void A_stream_that_outlives_the_model_fails_with_an_exception()
+    {
+        var model = SileroModel.Load(SpeechClips.ModelFolder);
+        var sileroVad = new SileroVad(model);
+
+        model.Dispose();
+
+        Assert.Throws<ObjectDisposedException>(() => sileroVad.GetSpeechProbability(new short[SileroVad.FrameSamples]));
+    }
+
+    [DllImport("libc", ExactSpelling = true)]
+    private static extern nint getenv(byte[] name);
 }

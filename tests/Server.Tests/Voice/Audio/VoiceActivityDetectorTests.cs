@@ -5,9 +5,7 @@ namespace Jarvis.Server.Tests.Voice.Audio;
 public sealed class VoiceActivityDetectorTests
 {
     private const int PacketSamples = PcmAudio.MicrophoneRate / 50;
-    private static readonly SileroWeights Weights = SileroWeights.Load(
-        Path.Combine(SpeechClips.ModelFolder, "silero_vad_v5.onnx")
-    );
+    private static readonly SileroModel Model = SileroModel.Load(SpeechClips.ModelFolder);
 
     [Theory]
     [InlineData("which guests are stopped", "slt")]
@@ -49,7 +47,7 @@ public sealed class VoiceActivityDetectorTests
     /// <summary>The time, in seconds, at which the detector reports 300 ms of silence.</summary>
     private static double GetSilenceDetectedTime(short[] clip)
     {
-        var activity = new VoiceActivityDetector(Weights);
+        var activity = new VoiceActivityDetector(Model);
         for (var offset = 0; offset < clip.Length; offset += PacketSamples)
         {
             activity.Process(clip.AsSpan(offset, Math.Min(PacketSamples, clip.Length - offset)));

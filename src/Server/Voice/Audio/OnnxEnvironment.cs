@@ -1,0 +1,42 @@
+using System.Runtime.InteropServices;
+using Microsoft.ML.OnnxRuntime;
+
+namespace Jarvis.Server.Voice.Audio;
+
+/// <summary>Loads the native ONNX Runtime library with its telemetry disabled.</summary>
+internal static class OnnxEnvironment
+{
+    private static readonly Lazy<OrtEnv> Instance = new(Create);
+
+    /// <summary>Must be called before any other use of ONNX Runtime.</summary>
+    /// <exception cref="DllNotFoundException">The native library is missing or damaged.</exception>
+    public static void Initialize() => _ = Instance.Value;
+
+    private static OrtEnv Create()
+    {
+        try
+        {
+            // ONNX Runtime uploads usage data to Microsoft by default, and DisableTelemetryEvents takes effect only
+            // after the first event. Native code does not see variables set with Environment.SetEnvironmentVariable.
+            if (setenv("ORT_DISABLE_TELEMETRY\0"u8.ToArray(), "1\0"u8.ToArray(), overwrite: 1) != 0)
+            {
+                throw new InvalidOperationException("Cannot disable the telemetry of ONNX Runtime.");
+            }
+
+            var options = new EnvironmentCreationOptions { logLevel = OrtLoggingLevel.ORT_LOGGING_LEVEL_FATAL };
+            var environment = OrtEnv.CreateInstanceWithOptions(ref options);
+            environment.DisableTelemetryEvents();
+            return environment;
+        }
+        catch (Exception e) when (e is TypeInitializationException or DllNotFoundException or OnnxRuntimeException)
+        {
+            throw new DllNotFoundException(
+                $"ONNX Runtime (libonnxruntime.so) is missing from {AppContext.BaseDirectory} or is damaged.",
+                e
+            );
+        }
+    }
+
+    [DllImport("libc", ExactSpelling = true)]
+    private static extern int setenv(byte[] name, byte[] value, int overwrite);
+}
