@@ -84,7 +84,8 @@ internal static class Product
         app.MapMemory();
         app.MapMonitoring();
         app.MapNotifications();
-        app.MapSmartHome();
+        app.MapHome();
+        app.MapCameras();
         app.MapSetup();
         app.MapVoice();
         app.MapHubs();
@@ -109,7 +110,8 @@ internal static class Product
         builder.AddMemory();
         builder.AddMonitoring();
         builder.AddNotifications();
-        builder.AddSmartHome();
+        builder.AddHome();
+        builder.AddCameras();
         builder.AddSetup();
         builder.AddVoice();
         builder.AddHubs();

@@ -6,6 +6,7 @@ using Jarvis.Server.Cameras.Frigate;
 using Jarvis.Server.Cameras.Streaming;
 using Jarvis.Server.Cameras.Visitors;
 using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Inputs;
 
 namespace Jarvis.Server.Cameras;
 
@@ -266,7 +267,7 @@ internal sealed partial class CameraMonitor(
                         storedEvent.Type is "camera.person"
                     );
                     debouncer.Restore(
-                        new(detection, FrigateDetection.GetString(data, isPersonEvent ? "who" : "name")),
+                        new(detection, JsonFields.GetString(data, isPersonEvent ? "who" : "name")),
                         isPersonEvent
                     );
                 }
@@ -424,11 +425,11 @@ internal sealed partial class CameraMonitor(
                 }
             }
             else if (
-                FrigateDetection.GetString(payload, "type") is "face"
-                && FrigateDetection.GetString(payload, "id") is { } id
+                JsonFields.GetString(payload, "type") is "face"
+                && JsonFields.GetString(payload, "id") is { } id
                 && payload.TryGetProperty("name", out var label)
                 && FrigateDetection.ParseSubLabel(label) is { } name
-                && FrigateDetection.GetNumber(payload, "score") >= _faceThreshold
+                && JsonFields.GetNumber(payload, "score") >= _faceThreshold
             )
             {
                 var rules = await store.GetRulesAsync(cancellationToken);

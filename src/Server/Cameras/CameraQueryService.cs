@@ -1,7 +1,7 @@
 using System.Security.Claims;
 using Jarvis.Server.Cameras.Frigate;
 using Jarvis.Server.Cameras.Streaming;
-using Jarvis.Server.Home;
+using Jarvis.Server.Platform.Inputs;
 
 namespace Jarvis.Server.Cameras;
 
@@ -39,11 +39,11 @@ internal sealed class CameraQueryService(
 
     private CameraStatus? FindByWords(string cameraName)
     {
-        var words = EntityNameMatcher.SplitWords(cameraName).Except(["the", "my", "our", "camera", "cam"]).ToList();
+        var words = SearchWords.Split(cameraName).Except(["the", "my", "our", "camera", "cam"]).ToList();
         return
             words.Count > 0
             && monitor
-                .Status.Cameras.Where(c => !words.Except(EntityNameMatcher.SplitWords($"{c.Name} {c.Title}")).Any())
+                .Status.Cameras.Where(c => !words.Except(SearchWords.Split($"{c.Name} {c.Title}")).Any())
                 .ToList()
                 is [var only]
             ? only

@@ -1,6 +1,7 @@
 using Jarvis.Server.Cameras.Frigate;
 using Jarvis.Server.Cameras.Streaming;
 using Jarvis.Server.Cameras.Visitors;
+using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Persistence;
 
 namespace Jarvis.Server.Cameras;
@@ -11,6 +12,7 @@ internal static class CamerasSetup
     public static IHostApplicationBuilder AddCameras(this IHostApplicationBuilder builder)
     {
         builder.AddSchema("cameras", CameraSettingsStore.Tables, CameraImageStore.Table);
+        builder.Services.Configure<EventsOptions>(o => o.PersonalEventTypes.UnionWith(["camera.face", "camera.person"]));
         builder
             .Services.AddSingleton<CameraSettingsStore>()
             .AddSingleton<CameraSecrets>()

@@ -1,3 +1,5 @@
+using Jarvis.Server.Platform.Inputs;
+
 namespace Jarvis.Server.Home;
 
 /// <summary>Resolves a phrase such as "the front door" to exposed entities.</summary>
@@ -28,7 +30,7 @@ internal static class EntityNameMatcher
     /// </summary>
     public static IReadOnlyList<ExposedEntity> Find(IReadOnlyList<ExposedEntity> entities, string text)
     {
-        var words = SplitWords(text);
+        var words = SearchWords.Split(text);
         if (words.Count == 0)
         {
             return [];
@@ -40,7 +42,7 @@ internal static class EntityNameMatcher
         }
 
         List<string> nameWords = words is ["the" or "my" or "our", _, ..] ? words[1..] : words;
-        if (entities.Where(e => SplitWords(e.Name).SequenceEqual(nameWords)).ToList() is { Count: > 0 } nameMatches)
+        if (entities.Where(e => SearchWords.Split(e.Name).SequenceEqual(nameWords)).ToList() is { Count: > 0 } nameMatches)
         {
             return nameMatches;
         }
@@ -55,17 +57,8 @@ internal static class EntityNameMatcher
             :
             [
                 .. entities.Where(e =>
-                    (domain is null || e.Domain == domain) && keywords.TrueForAll(SplitWords(e.Name).Contains)
+                    (domain is null || e.Domain == domain) && keywords.TrueForAll(SearchWords.Split(e.Name).Contains)
                 ),
             ];
     }
-
-    /// <summary>Splits text into lowercase words.</summary>
-    public static List<string> SplitWords(string text) =>
-        [
-            .. new string([.. text.ToLowerInvariant().Select(c => char.IsLetterOrDigit(c) ? c : ' ')]).Split(
-                ' ',
-                StringSplitOptions.RemoveEmptyEntries
-            ),
-        ];
 }

@@ -1,3 +1,4 @@
+using Jarvis.Server.Events;
 using Jarvis.Server.Home.HomeAssistant;
 using Jarvis.Server.Home.Presence;
 using Jarvis.Server.Platform.Persistence;
@@ -10,6 +11,7 @@ internal static class HomeSetup
     public static IHostApplicationBuilder AddHome(this IHostApplicationBuilder builder)
     {
         builder.AddSchema("home", HomeSettingsStore.Tables, HomeSettingsStore.AddPresenceColumn);
+        builder.Services.Configure<EventsOptions>(o => o.PersonalEventTypes.Add("home.presence"));
         builder
             .Services.AddSingleton<HomeSecrets>()
             .AddSingleton<HomeSettingsStore>()

@@ -4,6 +4,7 @@ using System.Net.Http.Headers;
 using System.Net.WebSockets;
 using System.Text.Json;
 using Jarvis.Safety;
+using Jarvis.Server.Platform.Inputs;
 
 namespace Jarvis.Server.Cameras.Frigate;
 
@@ -89,7 +90,7 @@ internal sealed class FrigateClient : IDisposable
 
         var faceThreshold =
             config.TryGetProperty("face_recognition", out var found) && found.ValueKind is JsonValueKind.Object
-                ? FrigateDetection.GetNumber(found, "recognition_threshold")
+                ? JsonFields.GetNumber(found, "recognition_threshold")
                 : null;
         var streams =
             config.TryGetProperty("go2rtc", out var go2rtc)
@@ -106,7 +107,7 @@ internal sealed class FrigateClient : IDisposable
                     && enabled.ValueKind is JsonValueKind.False
                 select new NvrCamera(
                     camera.Name,
-                    FormatTitle(camera.Name, FrigateDetection.GetString(camera.Value, "friendly_name")),
+                    FormatTitle(camera.Name, JsonFields.GetString(camera.Value, "friendly_name")),
                     !disabled,
                     FindStreamName(camera, streams)
                 ),
@@ -123,14 +124,14 @@ internal sealed class FrigateClient : IDisposable
         var stats = await GetJsonObjectAsync("api/stats", cancellationToken);
         var version =
             stats.TryGetProperty("service", out var service) && service.ValueKind is JsonValueKind.Object
-                ? FrigateDetection.GetString(service, "version")
+                ? JsonFields.GetString(service, "version")
                 : null;
         return stats.TryGetProperty("cameras", out var cameras) && cameras.ValueKind is JsonValueKind.Object
             ? (
                 cameras
                     .EnumerateObject()
                     .Where(c => c.Value.ValueKind is JsonValueKind.Object)
-                    .ToDictionary(c => c.Name, c => FrigateDetection.GetNumber(c.Value, "camera_fps") ?? 0),
+                    .ToDictionary(c => c.Name, c => JsonFields.GetNumber(c.Value, "camera_fps") ?? 0),
                 version is null ? null : PlainText.Shown(version, 40)
             )
             : throw new NvrException($"{Host} returned no camera statistics.");
@@ -438,8 +439,8 @@ internal sealed class FrigateClient : IDisposable
         var candidates =
             live.ValueKind is not JsonValueKind.Object ? []
             : live.TryGetProperty("streams", out var liveStreams) && liveStreams.ValueKind is JsonValueKind.Object
-                ? liveStreams.EnumerateObject().Select(s => FrigateDetection.GetString(liveStreams, s.Name))
-            : [FrigateDetection.GetString(live, "stream_name")];
+                ? liveStreams.EnumerateObject().Select(s => JsonFields.GetString(liveStreams, s.Name))
+            : [JsonFields.GetString(live, "stream_name")];
         return candidates.Append(camera.Name).FirstOrDefault(n => n is not null && streams.Contains(n));
     }
 

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Jarvis.Safety;
+using Jarvis.Server.Platform.Inputs;
 
 namespace Jarvis.Server.Cameras.Frigate;
 
@@ -37,11 +38,11 @@ internal sealed partial record FrigateDetection
     {
         if (
             row.ValueKind is not JsonValueKind.Object
-            || GetString(row, "id") is not { } id
+            || JsonFields.GetString(row, "id") is not { } id
             || !IsValidId(id)
-            || GetString(row, "camera") is not { } camera
+            || JsonFields.GetString(row, "camera") is not { } camera
             || !IsValidCameraName(camera)
-            || GetString(row, "label") is not { Length: > 0 } label
+            || JsonFields.GetString(row, "label") is not { Length: > 0 } label
             || GetTime(row, "start_time") is not { } start
         )
         {
@@ -58,12 +59,12 @@ internal sealed partial record FrigateDetection
             Start = start,
             End = GetTime(row, "end_time"),
             Name = row.TryGetProperty("sub_label", out var name) ? ParseSubLabel(name) : null,
-            Score = GetNumber(data, "top_score") ?? GetNumber(row, "top_score") ?? GetNumber(data, "score"),
+            Score = JsonFields.GetNumber(data, "top_score") ?? JsonFields.GetNumber(row, "top_score") ?? JsonFields.GetNumber(data, "score"),
             // MQTT messages distinguish the entered zones from the current ones.
             Zones = GetStrings(row, "entered_zones") ?? GetStrings(row, "zones") ?? [],
-            HasSnapshot = IsTrue(row, "has_snapshot"),
-            HasClip = IsTrue(row, "has_clip"),
-            IsFalsePositive = IsTrue(row, "false_positive"),
+            HasSnapshot = JsonFields.IsTrue(row, "has_snapshot"),
+            HasClip = JsonFields.IsTrue(row, "has_clip"),
+            IsFalsePositive = JsonFields.IsTrue(row, "false_positive"),
         };
     }
 
@@ -78,7 +79,7 @@ internal sealed partial record FrigateDetection
             label = label[0];
         }
 
-        var name = Clean(AsString(label) ?? "");
+        var name = Clean(JsonFields.AsString(label) ?? "");
         return name.Length == 0 || name.Equals("unknown", StringComparison.OrdinalIgnoreCase) ? null : name;
     }
 
@@ -86,40 +87,15 @@ internal sealed partial record FrigateDetection
 
     public static bool IsValidCameraName(string text) => CameraNamePattern().IsMatch(text);
 
-    internal static string? GetString(JsonElement element, string name) =>
-        element.TryGetProperty(name, out var value) ? AsString(value) : null;
-
-    internal static double? GetNumber(JsonElement element, string name) =>
-        element.TryGetProperty(name, out var value)
-        && value.ValueKind is JsonValueKind.Number
-        && value.TryGetDouble(out var number)
-        && double.IsFinite(number)
-            ? number
-            : null;
-
-    internal static bool IsTrue(JsonElement element, string name) =>
-        element.TryGetProperty(name, out var value) && value.ValueKind is JsonValueKind.True;
+    internal static string? GetString(JsonElement element, string name) => JsonFields.GetString(element, name);
 
     private static IReadOnlyList<string>? GetStrings(JsonElement element, string name) =>
         element.TryGetProperty(name, out var list) && list.ValueKind is JsonValueKind.Array
-            ? [.. list.EnumerateArray().Take(MaxZones).Select(AsString).OfType<string>().Select(Clean)]
+            ? [.. list.EnumerateArray().Take(MaxZones).Select(JsonFields.AsString).OfType<string>().Select(Clean)]
             : null;
 
-    private static string? AsString(JsonElement value)
-    {
-        try
-        {
-            return value.ValueKind is JsonValueKind.String ? value.GetString() : null;
-        }
-        catch (InvalidOperationException)
-        {
-            // A lone surrogate is valid JSON but not a valid string.
-            return null;
-        }
-    }
-
     private static DateTimeOffset? GetTime(JsonElement element, string name) =>
-        GetNumber(element, name) is { } seconds and > 0 and < 1e11
+        JsonFields.GetNumber(element, name) is { } seconds and > 0 and < 1e11
             ? DateTimeOffset.FromUnixTimeMilliseconds((long)(seconds * 1000))
             : null;
 

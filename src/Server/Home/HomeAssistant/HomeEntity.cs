@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 using Jarvis.Safety;
+using Jarvis.Server.Platform.Inputs;
 
 namespace Jarvis.Server.Home.HomeAssistant;
 
@@ -40,58 +41,43 @@ internal sealed record HomeEntity(
     {
         if (
             element.ValueKind is not JsonValueKind.Object
-            || GetString(element, "entity_id") is not { Length: <= 255 } id
+            || JsonFields.GetString(element, "entity_id") is not { Length: <= 255 } id
             || !id.Contains('.', StringComparison.Ordinal)
-            || GetString(element, "state") is not { } state
+            || JsonFields.GetString(element, "state") is not { } state
         )
         {
             return null;
         }
 
-        var attributes = element.TryGetProperty("attributes", out var attributesElement) ? attributesElement : default;
+        var attributes = JsonFields.GetField(element, "attributes");
         return new(
             id,
-            PlainText.Shown(GetString(attributes, "friendly_name") ?? id, 100),
+            PlainText.Shown(JsonFields.GetString(attributes, "friendly_name") ?? id, 100),
             state,
-            GetString(attributes, "unit_of_measurement"),
+            JsonFields.GetString(attributes, "unit_of_measurement"),
             GetTime(element, "last_changed"),
             GetTime(element, "last_updated")
         )
         {
-            Climate = !id.StartsWith("climate.", StringComparison.Ordinal)
-                ? null
-                : new(
-                    GetNumber(attributes, "current_temperature"),
-                    GetNumber(attributes, "temperature"),
-                    GetNumber(attributes, "min_temp"),
-                    GetNumber(attributes, "max_temp"),
-                    GetString(attributes, "hvac_action"),
-                    attributes.ValueKind is JsonValueKind.Object
-                    && attributes.TryGetProperty("hvac_modes", out var modes)
-                    && modes.ValueKind is JsonValueKind.Array
-                        ? [.. modes.EnumerateArray().Select(m => m.ToString())]
-                        : []
-                ),
+            Climate = id.StartsWith("climate.", StringComparison.Ordinal) ? ParseClimate(attributes) : null,
         };
     }
 
-    private static string? GetString(JsonElement element, string name) =>
-        element.ValueKind is JsonValueKind.Object
-        && element.TryGetProperty(name, out var value)
-        && value.ValueKind is JsonValueKind.String
-            ? value.GetString()
-            : null;
-
-    private static double? GetNumber(JsonElement element, string name) =>
-        element.ValueKind is JsonValueKind.Object
-        && element.TryGetProperty(name, out var value)
-        && value.ValueKind is JsonValueKind.Number
-            ? value.GetDouble()
-            : null;
+    private static Climate ParseClimate(JsonElement attributes) =>
+        new(
+            JsonFields.GetNumber(attributes, "current_temperature"),
+            JsonFields.GetNumber(attributes, "temperature"),
+            JsonFields.GetNumber(attributes, "min_temp"),
+            JsonFields.GetNumber(attributes, "max_temp"),
+            JsonFields.GetString(attributes, "hvac_action"),
+            JsonFields.GetField(attributes, "hvac_modes") is { ValueKind: JsonValueKind.Array } modes
+                ? [.. modes.EnumerateArray().Select(m => m.ToString())]
+                : []
+        );
 
     private static DateTimeOffset GetTime(JsonElement element, string name) =>
         DateTimeOffset.TryParse(
-            GetString(element, name),
+            JsonFields.GetString(element, name),
             CultureInfo.InvariantCulture,
             DateTimeStyles.AssumeUniversal,
             out var time

@@ -2,7 +2,7 @@ using System.Net.WebSockets;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
-using Jarvis.Server.Cameras.Frigate;
+using Jarvis.Server.Platform.Inputs;
 
 namespace Jarvis.Server.Home.HomeAssistant;
 
@@ -67,10 +67,9 @@ internal static class HomeServiceCall
 
     private static HomeException CreateError(JsonElement result, string service, string token)
     {
-        var (code, message) =
-            result.TryGetProperty("error", out var error) && error.ValueKind is JsonValueKind.Object
-                ? (FrigateDetection.GetString(error, "code"), FrigateDetection.GetString(error, "message"))
-                : (null, null);
+        var error = JsonFields.GetField(result, "error");
+        var code = JsonFields.GetString(error, "code");
+        var message = JsonFields.GetString(error, "message");
         var reason = PlainText.Shown(new SecretRedactor([token]).Redact(message ?? "no reason given"), MaxReasonLength);
         return code is "service_validation_error" or "invalid_format" or "not_found" or "unauthorized"
             ? new($"Home Assistant rejected {service}: {reason}")
