@@ -13,6 +13,7 @@ internal sealed class CameraQueryService(
 )
 {
     private const int MaxLabels = 100;
+    private static readonly string[] StopWords = ["the", "my", "our", "camera", "cam"];
 
     public CameraSystemStatus Status => monitor.Status;
 
@@ -27,19 +28,28 @@ internal sealed class CameraQueryService(
             || c.Title.Equals(cameraName, StringComparison.OrdinalIgnoreCase)
         )
         ?? FindByWords(cameraName)
-        ?? throw new NvrException(
-            !monitor.Status.IsConfigured
-                    ? "No cameras are set up. An administrator can add Frigate under Settings → Cameras."
-                : monitor.Status.Cameras.Count == 0
-                    ? monitor.Status.Error ?? "The camera list has not loaded yet. Try again in a moment."
-                : $"There is no camera {Jarvis.Safety.PlainText.Shown(cameraName, 64)}. Available cameras: "
-                    + $"{string.Join(", ", monitor.Status.Cameras.Select(c => c.Name))}.",
-            System.Net.HttpStatusCode.NotFound
-        );
+        ?? throw new NvrException(DescribeMissingCamera(cameraName), System.Net.HttpStatusCode.NotFound);
+
+    private string DescribeMissingCamera(string cameraName)
+    {
+        var status = monitor.Status;
+        if (!status.IsConfigured)
+        {
+            return NvrException.NotSetUpMessage;
+        }
+
+        if (status.Cameras.Count == 0)
+        {
+            return status.Error ?? "The camera list has not loaded yet. Try again in a moment.";
+        }
+
+        return $"There is no camera {Jarvis.Safety.PlainText.Shown(cameraName, 64)}. Available cameras: "
+            + $"{string.Join(", ", status.Cameras.Select(c => c.Name))}.";
+    }
 
     private CameraStatus? FindByWords(string cameraName)
     {
-        var words = SearchWords.Split(cameraName).Except(["the", "my", "our", "camera", "cam"]).ToList();
+        var words = SearchWords.Split(cameraName).Except(StopWords).ToList();
         return
             words.Count > 0
             && monitor

@@ -171,32 +171,61 @@ internal sealed partial class CameraSettingsService(
     private static string? Validate(NvrRequest request) =>
         ExternalAddress.GetError(request.Address.Trim(), sendsSecret: false)
         ?? PinnedCertificate.ValidateFingerprint(TrimToNull(request.Fingerprint))
-        ?? (
-            request.Broker is not { } broker ? null
-            : !Uri.TryCreate(broker.Address.Trim(), UriKind.Absolute, out var url)
+        ?? ValidateBroker(request);
+
+    private static string? ValidateBroker(NvrRequest request)
+    {
+        if (request.Broker is not { } broker)
+        {
+            return null;
+        }
+
+        if (
+            !Uri.TryCreate(broker.Address.Trim(), UriKind.Absolute, out var url)
             || url.Scheme is not ("mqtt" or "mqtts")
             || url.Host.Length == 0
             || url.UserInfo.Length > 0
             || url.PathAndQuery.Trim('/').Length > 0
-                ? "The broker address must have the form mqtts://broker.example:8883, without a path."
-            : string.IsNullOrWhiteSpace(broker.Topic)
+        )
+        {
+            return "The broker address must have the form mqtts://broker.example:8883, without a path.";
+        }
+
+        if (
+            string.IsNullOrWhiteSpace(broker.Topic)
             || broker.Topic.AsSpan().ContainsAny('+', '#')
             || broker.Topic.StartsWith('$')
             || broker.Topic.EndsWith('/')
-                ? "The topic must be Frigate's topic_prefix, such as frigate, without + or #."
-            : PinnedCertificate.ValidateFingerprint(TrimToNull(broker.Fingerprint))
-        );
+        )
+        {
+            return "The topic must be Frigate's topic_prefix, such as frigate, without + or #.";
+        }
 
-    private static string? ValidateEncryption(NvrSettings settings, string? password, string? brokerPassword) =>
-        password is { Length: > 0 }
-        && settings.Address.Scheme is "http"
-        && !ExternalAddress.IsPrivateHost(settings.Address.Host)
-            ? "Sending a password over the internet requires encryption. Use https://."
-        : brokerPassword is { Length: > 0 }
-        && settings.Broker is { Address: { Scheme: "mqtt", Host: var host } }
-        && !ExternalAddress.IsPrivateHost(host)
-            ? "Sending a password over the internet requires encryption. Use mqtts://."
-        : null;
+        return PinnedCertificate.ValidateFingerprint(TrimToNull(broker.Fingerprint));
+    }
+
+    private static string? ValidateEncryption(NvrSettings settings, string? password, string? brokerPassword)
+    {
+        if (
+            password is { Length: > 0 }
+            && settings.Address.Scheme is "http"
+            && !ExternalAddress.IsPrivateHost(settings.Address.Host)
+        )
+        {
+            return "Sending a password over the internet requires encryption. Use https://.";
+        }
+
+        if (
+            brokerPassword is { Length: > 0 }
+            && settings.Broker is { Address: { Scheme: "mqtt", Host: var host } }
+            && !ExternalAddress.IsPrivateHost(host)
+        )
+        {
+            return "Sending a password over the internet requires encryption. Use mqtts://.";
+        }
+
+        return null;
+    }
 
     private static NvrSettings ToSettings(NvrRequest request) =>
         new(
@@ -215,22 +244,35 @@ internal sealed partial class CameraSettingsService(
 
     private static string? TrimToNull(string? text) => text?.Trim() is { Length: > 0 } trimmed ? trimmed : null;
 
-    private static (string? Password, string? Wrong) ResolvePassword(
+    private static (string? Password, string? Error) ResolvePassword(
         string? entered,
         string? stored,
         Uri? previous,
         Uri? current,
         string serviceName
-    ) =>
-        current is null ? default
-        : entered is not null ? (entered, null)
-        : stored is null ? default
-        : HasSameOrigin(previous, current) ? (stored, null)
-        : (
+    )
+    {
+        if (current is null)
+        {
+            return default;
+        }
+
+        if (entered is not null)
+        {
+            return (entered, null);
+        }
+
+        if (stored is null || HasSameOrigin(previous, current))
+        {
+            return (stored, null);
+        }
+
+        return (
             null,
             $"The stored password belongs to a different address of {serviceName}. "
-                + $"Enter it again, or enter an empty password."
+                + "Enter it again, or enter an empty password."
         );
+    }
 
     private static bool HasSameOrigin(Uri? previous, Uri current) =>
         previous?.GetLeftPart(UriPartial.Authority) == current.GetLeftPart(UriPartial.Authority);

@@ -5,24 +5,13 @@ namespace Jarvis.Server.Home;
 /// <summary>Resolves a phrase such as "the front door" to exposed entities.</summary>
 internal static class EntityNameMatcher
 {
-    private static readonly string[] StopWords =
+    /// <summary>The words that name a device type. The first domain with a matching word wins.</summary>
+    private static readonly (string Domain, string[] Words)[] DomainWords =
     [
-        "the",
-        "a",
-        "my",
-        "our",
-        "in",
-        "of",
-        "at",
-        "on",
-        "door",
-        "lock",
-        "thermostat",
-        "heating",
-        "heater",
-        "radiator",
-        "temperature",
+        ("lock", ["door", "lock"]),
+        ("climate", ["thermostat", "heating", "heater", "radiator", "temperature"]),
     ];
+    private static readonly string[] StopWords = ["the", "a", "my", "our", "in", "of", "at", "on"];
 
     /// <summary>
     /// Matches by entity ID or exact name. Otherwise returns all entities whose names contain the words that remain
@@ -47,11 +36,8 @@ internal static class EntityNameMatcher
             return nameMatches;
         }
 
-        var domain =
-            words.Exists(w => w is "lock" or "door") ? "lock"
-            : words.Exists(w => w is "thermostat" or "heating" or "heater" or "radiator" or "temperature") ? "climate"
-            : null;
-        var keywords = words.Except(StopWords).ToList();
+        var domain = DomainWords.Where(d => words.Intersect(d.Words).Any()).Select(d => d.Domain).FirstOrDefault();
+        var keywords = words.Except(StopWords).Except(DomainWords.SelectMany(d => d.Words)).ToList();
         return keywords.Count == 0 && domain is null
             ? []
             :

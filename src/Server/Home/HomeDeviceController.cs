@@ -37,7 +37,7 @@ internal sealed class HomeDeviceController(
 
     /// <summary>Returns an exposed entity and its current state.</summary>
     /// <exception cref="HomeException">The entity is not exposed, or its state is unknown.</exception>
-    public (ExposedEntity Exposed, HomeEntity Now) Get(string id)
+    public (ExposedEntity Exposed, HomeEntity Current) Get(string id)
     {
         var exposed = store.Settings.Entities.FirstOrDefault(e => e.Id == id)
             ?? throw new HomeException($"{id} is not exposed. An administrator can expose it under Settings → Home.");
@@ -46,15 +46,22 @@ internal sealed class HomeDeviceController(
         {
             throw new HomeException(
                 current.Link.State is HomeLink.None
-                    ? "Home Assistant is not set up. An administrator can connect it under Settings → Home."
+                    ? HomeException.NotSetUpMessage
                     : $"The current state of {exposed.Name} is unknown: {current.Link.Why ?? "Connecting to Home Assistant."}"
             );
         }
 
-        return current.Entities.GetValueOrDefault(id) is not { } entity
-                ? throw new HomeException($"{id} no longer exists in Home Assistant.")
-            : entity.IsUnknown ? throw new HomeException($"{exposed.Name} is unavailable in Home Assistant.")
-            : (exposed, entity);
+        if (current.Entities.GetValueOrDefault(id) is not { } entity)
+        {
+            throw new HomeException($"{id} no longer exists in Home Assistant.");
+        }
+
+        if (entity.IsUnknown)
+        {
+            throw new HomeException($"{exposed.Name} is unavailable in Home Assistant.");
+        }
+
+        return (exposed, entity);
     }
 
     /// <summary>Locks or unlocks, and waits until the lock reports the new state.</summary>
@@ -102,19 +109,33 @@ internal sealed class HomeDeviceController(
 
         var bounds = HomeViewMapper.ToView(exposed, current, store.Settings);
         var unit = stateWorker.Current.Unit;
-        return temperature is null && mode is null ? "Specify a temperature, a mode or both."
-            : temperature is { } desired && (desired < bounds.Least || desired > bounds.Most)
-                ? string.Create(
-                    CultureInfo.InvariantCulture,
-                    $"{exposed.Name} can be set from {bounds.Least:0.#} to {bounds.Most:0.#} {unit}. "
-                        + $"An administrator can change these limits under Settings → Home."
-                )
-            : mode is not null && !climate.Modes.Contains(mode, StringComparer.Ordinal)
-                ? $"{exposed.Name} has no mode {PlainText.Shown(mode, 30)}. Available modes: "
-                    + $"{string.Join(", ", climate.Modes)}."
-            : temperature is not null && climate.Target is null && (mode ?? current.State) is "heat_cool" or "auto"
-                ? $"{exposed.Name} uses a temperature range in {mode ?? current.State} mode. Set it to heat or cool first."
-            : null;
+        if (temperature is null && mode is null)
+        {
+            return "Specify a temperature, a mode or both.";
+        }
+
+        if (temperature is { } desired && (desired < bounds.Least || desired > bounds.Most))
+        {
+            return string.Create(
+                CultureInfo.InvariantCulture,
+                $"{exposed.Name} can be set from {bounds.Least:0.#} to {bounds.Most:0.#} {unit}. "
+                    + $"An administrator can change these limits under Settings → Home."
+            );
+        }
+
+        if (mode is not null && !climate.Modes.Contains(mode, StringComparer.Ordinal))
+        {
+            return $"{exposed.Name} has no mode {PlainText.Shown(mode, 30)}. Available modes: "
+                + $"{string.Join(", ", climate.Modes)}.";
+        }
+
+        var newMode = mode ?? current.State;
+        if (temperature is not null && climate.Target is null && newMode is "heat_cool" or "auto")
+        {
+            return $"{exposed.Name} uses a temperature range in {newMode} mode. Set it to heat or cool first.";
+        }
+
+        return null;
     }
 
     /// <summary>Sets a thermostat, and waits until it reports the new settings.</summary>
@@ -306,6 +327,6 @@ internal sealed class HomeDeviceController(
     private async Task<HomeAccess> GetAccessAsync(CancellationToken cancellationToken) =>
         await store.GetAccessAsync(cancellationToken)
         ?? throw new HomeException(
-            "Home Assistant is not set up. An administrator can connect it under Settings → Home."
+            HomeException.NotSetUpMessage
         );
 }

@@ -6,10 +6,10 @@ namespace Jarvis.Server.Home;
 internal static class HomeViewMapper
 {
     public static IReadOnlyList<ThermostatView> Thermostats(HomeSettings settings, HomeSnapshot snapshot) =>
-        [.. Exposed(settings, snapshot, "climate").Select(e => ToView(e.Exposed, e.Now, settings))];
+        [.. Exposed(settings, snapshot, "climate").Select(e => ToView(e.Exposed, e.Current, settings))];
 
     public static IReadOnlyList<LockView> Locks(HomeSettings settings, HomeSnapshot snapshot) =>
-        [.. Exposed(settings, snapshot, "lock").Select(e => ToView(e.Exposed, e.Now))];
+        [.. Exposed(settings, snapshot, "lock").Select(e => ToView(e.Exposed, e.Current))];
 
     public static IReadOnlyList<HomeEntityView> OtherEntities(HomeSettings settings, HomeSnapshot snapshot) =>
         [
@@ -48,7 +48,7 @@ internal static class HomeViewMapper
             entity?.ChangedAt ?? default
         );
 
-    private static IEnumerable<(ExposedEntity Exposed, HomeEntity? Now)> Exposed(
+    private static IEnumerable<(ExposedEntity Exposed, HomeEntity? Current)> Exposed(
         HomeSettings settings,
         HomeSnapshot snapshot,
         string domain

@@ -11,6 +11,9 @@ namespace Jarvis.Server.Cameras.Frigate;
 /// <summary>A request to Frigate or its MQTT broker failed. The message can be shown to users.</summary>
 internal sealed class NvrException(string reason, HttpStatusCode? status = null) : Exception(reason)
 {
+    public const string NotSetUpMessage =
+        "No cameras are set up. An administrator can add Frigate under Settings → Cameras.";
+
     /// <summary>The HTTP status code, if there was a response.</summary>
     public HttpStatusCode? Status => status;
 }
@@ -122,19 +125,19 @@ internal sealed class FrigateClient : IDisposable
     )
     {
         var stats = await GetJsonObjectAsync("api/stats", cancellationToken);
-        var version =
-            stats.TryGetProperty("service", out var service) && service.ValueKind is JsonValueKind.Object
-                ? JsonFields.GetString(service, "version")
-                : null;
-        return stats.TryGetProperty("cameras", out var cameras) && cameras.ValueKind is JsonValueKind.Object
-            ? (
-                cameras
-                    .EnumerateObject()
-                    .Where(c => c.Value.ValueKind is JsonValueKind.Object)
-                    .ToDictionary(c => c.Name, c => JsonFields.GetNumber(c.Value, "camera_fps") ?? 0),
-                version is null ? null : PlainText.Shown(version, 40)
-            )
-            : throw new NvrException($"{Host} returned no camera statistics.");
+        if (JsonFields.GetField(stats, "cameras") is not { ValueKind: JsonValueKind.Object } cameras)
+        {
+            throw new NvrException($"{Host} returned no camera statistics.");
+        }
+
+        var version = JsonFields.GetString(JsonFields.GetField(stats, "service"), "version");
+        return (
+            cameras
+                .EnumerateObject()
+                .Where(c => c.Value.ValueKind is JsonValueKind.Object)
+                .ToDictionary(c => c.Name, c => JsonFields.GetNumber(c.Value, "camera_fps") ?? 0),
+            version is null ? null : PlainText.Shown(version, 40)
+        );
     }
 
     public async Task<IReadOnlyList<FrigateDetection>> GetDetectionsAsync(
@@ -323,9 +326,14 @@ internal sealed class FrigateClient : IDisposable
         }
         catch (WebSocketException e)
         {
-            throw e.InnerException is HttpRequestException httpError ? CreateConnectionError(httpError)
-            : socket.HttpStatusCode is not 0 and var status ? CreateStatusError(status)
-            : new NvrException($"{Host} cannot be reached: {e.Message}");
+            if (e.InnerException is HttpRequestException httpError)
+            {
+                throw CreateConnectionError(httpError);
+            }
+
+            throw socket.HttpStatusCode is not 0 and var status
+                ? CreateStatusError(status)
+                : new NvrException($"{Host} cannot be reached: {e.Message}");
         }
         finally
         {
@@ -432,14 +440,9 @@ internal sealed class FrigateClient : IDisposable
     /// </summary>
     private static string? FindStreamName(JsonProperty camera, HashSet<string> streams)
     {
-        var live =
-            camera.Value.TryGetProperty("live", out var found) && found.ValueKind is JsonValueKind.Object
-                ? found
-                : default;
-        var candidates =
-            live.ValueKind is not JsonValueKind.Object ? []
-            : live.TryGetProperty("streams", out var liveStreams) && liveStreams.ValueKind is JsonValueKind.Object
-                ? liveStreams.EnumerateObject().Select(s => JsonFields.GetString(liveStreams, s.Name))
+        var live = JsonFields.GetField(camera.Value, "live");
+        var candidates = JsonFields.GetField(live, "streams") is { ValueKind: JsonValueKind.Object } liveStreams
+            ? liveStreams.EnumerateObject().Select(s => JsonFields.GetString(liveStreams, s.Name))
             : [JsonFields.GetString(live, "stream_name")];
         return candidates.Append(camera.Name).FirstOrDefault(n => n is not null && streams.Contains(n));
     }

@@ -41,14 +41,10 @@ internal sealed class FrigateMqttSubscriber : IAsyncDisposable
     {
         var (host, encrypted) = (settings.Address.Authority, settings.Address.Scheme is "mqtts");
         var certificate = new PinnedCertificate(settings.Fingerprint);
+        var defaultPort = encrypted ? 8883 : 1883;
         var options = new MqttClientOptionsBuilder()
             .WithClientId($"jarvis-{Guid.NewGuid():N}"[..20])
-            .WithTcpServer(
-                settings.Address.Host,
-                settings.Address.Port > 0 ? settings.Address.Port
-                    : encrypted ? 8883
-                    : 1883
-            )
+            .WithTcpServer(settings.Address.Host, settings.Address.Port > 0 ? settings.Address.Port : defaultPort)
             // Keep-alive pings detect a half-open connection.
             .WithKeepAlivePeriod(OperationTimeout)
             .WithTimeout(OperationTimeout)

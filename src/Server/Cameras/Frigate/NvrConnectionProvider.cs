@@ -101,7 +101,7 @@ internal sealed class NvrConnectionProvider(CameraSettingsStore store, CameraSec
     public async Task<NvrConnection> GetAsync(CancellationToken cancellationToken) =>
         await FindAsync(cancellationToken)
         ?? throw new NvrException(
-            "No cameras are set up. An administrator can add Frigate under Settings → Cameras.",
+            NvrException.NotSetUpMessage,
             System.Net.HttpStatusCode.NotFound
         );
 

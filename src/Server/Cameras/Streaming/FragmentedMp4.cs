@@ -98,10 +98,17 @@ internal static class FragmentedMp4
         }
     }
 
-    private static ulong ReadUnsigned(ReadOnlySpan<byte> box, int offset, int length) =>
-        box.Length < offset + length ? throw new InvalidDataException("An MP4 box in the video is too short.")
-        : length == 4 ? BinaryPrimitives.ReadUInt32BigEndian(box[offset..])
-        : BinaryPrimitives.ReadUInt64BigEndian(box[offset..]);
+    private static ulong ReadUnsigned(ReadOnlySpan<byte> box, int offset, int length)
+    {
+        if (box.Length < offset + length)
+        {
+            throw new InvalidDataException("An MP4 box in the video is too short.");
+        }
+
+        return length == 4
+            ? BinaryPrimitives.ReadUInt32BigEndian(box[offset..])
+            : BinaryPrimitives.ReadUInt64BigEndian(box[offset..]);
+    }
 
     private static int GetBoxLength(ReadOnlySpan<byte> box) =>
         box.Length >= HeaderLength

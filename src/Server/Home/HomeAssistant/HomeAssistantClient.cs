@@ -8,6 +8,9 @@ namespace Jarvis.Server.Home.HomeAssistant;
 /// <summary>Home Assistant is unreachable or rejected a request. The message can be shown to users.</summary>
 internal sealed class HomeException(string message) : Exception(message)
 {
+    public const string NotSetUpMessage =
+        "Home Assistant is not set up. An administrator can connect it under Settings → Home.";
+
     /// <summary>
     /// Authentication failed. An immediate retry is pointless and may get this server's IP address banned.
     /// </summary>
@@ -96,11 +99,15 @@ internal sealed class HomeAssistantClient : IDisposable
                 };
             }
 
-            return response.IsSuccessStatusCode
-                ? JsonElement.Parse(text)
-                : throw new HomeException(
-                    $"Home Assistant rejected the request for {path}: HTTP {(int)response.StatusCode} {PlainText.Shown(new SecretRedactor([access.Token]).Redact(text.Trim()), MaxErrorLength)}".TrimEnd()
-                );
+            if (response.IsSuccessStatusCode)
+            {
+                return JsonElement.Parse(text);
+            }
+
+            var detail = PlainText.Shown(new SecretRedactor([access.Token]).Redact(text.Trim()), MaxErrorLength);
+            throw new HomeException(
+                $"Home Assistant rejected the request for {path}: HTTP {(int)response.StatusCode} {detail}".TrimEnd()
+            );
         }
         catch (JsonException)
         {

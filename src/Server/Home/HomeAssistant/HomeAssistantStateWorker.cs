@@ -127,12 +127,13 @@ internal sealed partial class HomeAssistantStateWorker(
             catch (Exception e)
             {
                 var isAuthFailure = e is HomeException { IsAuthFailure: true };
-                OnDisconnected(
-                    e is OperationCanceledException ? "Home Assistant did not respond in time."
-                        : e is HomeException ? e.Message
-                        : $"The connection to Home Assistant failed: {e.GetBaseException().Message}",
-                    isAuthFailure
-                );
+                var reason = e switch
+                {
+                    OperationCanceledException => "Home Assistant did not respond in time.",
+                    HomeException => e.Message,
+                    _ => $"The connection to Home Assistant failed: {e.GetBaseException().Message}",
+                };
+                OnDisconnected(reason, isAuthFailure);
                 if (isAuthFailure)
                 {
                     retryDelay = AuthFailureDelay;
@@ -164,7 +165,7 @@ internal sealed partial class HomeAssistantStateWorker(
             var message = await socket.ReadAsync(timeout.Token);
             if (ParseStateChange(message) is { } change)
             {
-                earlyChanges[change.Id] = change.Now;
+                earlyChanges[change.Id] = change.Entity;
             }
             else if (
                 HomeAssistantSocket.GetMessageType(message) is "result"
@@ -219,8 +220,8 @@ internal sealed partial class HomeAssistantStateWorker(
             }
 
             var before = _current.Entities.GetValueOrDefault(change.Id);
-            Publish(_current with { Entities = ApplyChange(_current.Entities, change.Id, change.Now) });
-            if (change.Now is { Domain: "lock" } door && before is not null && before.State != door.State)
+            Publish(_current with { Entities = ApplyChange(_current.Entities, change.Id, change.Entity) });
+            if (change.Entity is { Domain: "lock" } door && before is not null && before.State != door.State)
             {
                 PostLockEvent(door);
             }
@@ -231,13 +232,19 @@ internal sealed partial class HomeAssistantStateWorker(
         ImmutableDictionary<string, HomeEntity> entities,
         string id,
         HomeEntity? updated
-    ) =>
-        updated is null ? entities.Remove(id)
-        : entities.TryGetValue(id, out var existing) && existing.UpdatedAt > updated.UpdatedAt ? entities
-        : entities.SetItem(id, updated);
+    )
+    {
+        if (updated is null)
+        {
+            return entities.Remove(id);
+        }
+
+        var isStale = entities.TryGetValue(id, out var existing) && existing.UpdatedAt > updated.UpdatedAt;
+        return isStale ? entities : entities.SetItem(id, updated);
+    }
 
     /// <summary>A null state means that the entity was removed.</summary>
-    private static (string Id, HomeEntity? Now)? ParseStateChange(JsonElement message) =>
+    private static (string Id, HomeEntity? Entity)? ParseStateChange(JsonElement message) =>
         HomeAssistantSocket.GetMessageType(message) is "event"
         && message.TryGetProperty("event", out var eventElement)
         && eventElement.TryGetProperty("data", out var data)

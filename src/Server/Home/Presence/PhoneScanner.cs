@@ -48,9 +48,12 @@ internal sealed class PhoneScanner(SshHostResolver hosts, SshCommandRunner comma
     public bool? IsPresent(string phone)
     {
         var now = time.GetUtcNow();
-        return _lastSeen.TryGetValue(phone, out var lastSeen) && now - lastSeen < AbsenceTimeout ? true
-            : _scanningSince is { } since && now - since >= AbsenceTimeout ? false
-            : null;
+        if (_lastSeen.TryGetValue(phone, out var lastSeen) && now - lastSeen < AbsenceTimeout)
+        {
+            return true;
+        }
+
+        return _scanningSince is { } since && now - since >= AbsenceTimeout ? false : null;
     }
 
     /// <summary>Scans for the phones, at most once a minute.</summary>

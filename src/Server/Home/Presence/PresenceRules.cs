@@ -17,10 +17,21 @@ internal static class PresenceRules
     public static readonly TimeSpan ExtendedAwayAfter = TimeSpan.FromHours(24);
 
     /// <summary>Applies an observation. Returns the previous status if nothing changed.</summary>
-    public static PresenceStatus Update(PresenceStatus? previous, bool isHome, DateTimeOffset now) =>
-        previous is null ? new(isHome, now, IsTransition: false)
-        : previous.IsHome == isHome ? previous
-        : new(isHome, now, IsTransition: !isHome || !previous.IsTransition || now - previous.Since >= TransitionPeriod);
+    public static PresenceStatus Update(PresenceStatus? previous, bool isHome, DateTimeOffset now)
+    {
+        if (previous is null)
+        {
+            return new(isHome, now, IsTransition: false);
+        }
+
+        if (previous.IsHome == isHome)
+        {
+            return previous;
+        }
+
+        var isTransition = !isHome || !previous.IsTransition || now - previous.Since >= TransitionPeriod;
+        return new(isHome, now, isTransition);
+    }
 
     public static PresenceState GetState(PresenceStatus status, DateTimeOffset now) =>
         (status.IsHome, now - status.Since) switch

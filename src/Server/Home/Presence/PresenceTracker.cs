@@ -123,7 +123,7 @@ internal sealed partial class PresenceTracker(
         return new(person.Name, PresenceRules.GetState(status, now), status.Since, null);
     }
 
-    private (bool? IsHome, string? Why) IsHome(Resident person, PresenceStatus? previous, DateTimeOffset now)
+    private (bool? IsHome, string? Reason) IsHome(Resident person, PresenceStatus? previous, DateTimeOffset now)
     {
         var (byDevices, reason) = GetDevicePresence(person);
         if (byDevices is true)
@@ -148,7 +148,7 @@ internal sealed partial class PresenceTracker(
             : (byDevices, reason);
     }
 
-    private (bool? IsHome, string? Why) GetDevicePresence(Resident person)
+    private (bool? IsHome, string? Reason) GetDevicePresence(Resident person)
     {
         var snapshot = stateWorker.Current;
         bool? byEntity =
@@ -162,17 +162,13 @@ internal sealed partial class PresenceTracker(
         {
             (true, _) or (_, true) => (true, null),
             (false, _) or (_, false) => (false, null),
-            _ => (
+            _ when person.Entity is null => (
                 null,
-                person.Entity is null
-                    ? phoneScanner.Error ?? "The phone has not been checked for long enough yet."
-                    : snapshot.Link.Why
-                        ?? (
-                            snapshot.Link.State is HomeLink.None
-                                ? "Home Assistant is not connected."
-                                : "Home Assistant has no state for this person."
-                        )
+                phoneScanner.Error ?? "The phone has not been checked for long enough yet."
             ),
+            _ when snapshot.Link.Why is { } reason => (null, reason),
+            _ when snapshot.Link.State is HomeLink.None => (null, "Home Assistant is not connected."),
+            _ => (null, "Home Assistant has no state for this person."),
         };
     }
 

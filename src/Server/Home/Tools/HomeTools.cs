@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
@@ -42,15 +43,24 @@ internal sealed class HomeTools(
                 + "with the reason given."
         )
     ]
-    public Rows<PersonView> GetWhoIsHome() =>
-        !store.Settings.Presence.On
-            ? throw new ReadFailedException(
+    public Rows<PersonView> GetWhoIsHome()
+    {
+        if (!store.Settings.Presence.On)
+        {
+            throw new ReadFailedException(
                 "Presence tracking is turned off. An administrator can turn it on under Settings → Home."
-            )
-        : presence.People is { Count: > 0 } people ? new(people, 0, [])
-        : throw new ReadFailedException(
-            "No residents are configured. An administrator can add them under Settings → Home."
-        );
+            );
+        }
+
+        if (presence.People is not { Count: > 0 } people)
+        {
+            throw new ReadFailedException(
+                "No residents are configured. An administrator can add them under Settings → Home."
+            );
+        }
+
+        return new(people, 0, []);
+    }
 
     [Tool(Tier.Green, Outside = false), Description("Who arrived home and who left in recent days, newest first.")]
     public async Task<Rows<PresenceRow>> GetPresenceHistoryAsync(
@@ -273,23 +283,29 @@ internal sealed class HomeTools(
 
         string FormatTemperature(double? value) =>
             value is { } knownValue
-                ? string.Create(System.Globalization.CultureInfo.InvariantCulture, $"{knownValue:0.#} {unit}")
+                ? string.Create(CultureInfo.InvariantCulture, $"{knownValue:0.#} {unit}")
                 : "unknown";
     }
 
-    private Plan PlanLockDoor(string door) => PlanLockChange(door, "locked", [], "unlock it");
+    private Plan PlanLockDoor(string door) => PlanLockChange(door, "Lock", "locked", [], "unlock it");
 
     private Plan PlanUnlockDoor(string door) =>
-        PlanLockChange(door, "unlocked", ["Anyone at the door will be able to enter."], "lock it");
+        PlanLockChange(door, "Unlock", "unlocked", ["Anyone at the door will be able to enter."], "lock it");
 
-    private Plan PlanLockChange(string door, string targetState, IReadOnlyList<string> warnings, string undo)
+    private Plan PlanLockChange(
+        string door,
+        string verb,
+        string targetState,
+        IReadOnlyList<string> warnings,
+        string undo
+    )
     {
         var (exposed, current) = ResolveEntity(door, "lock");
         return current.State == targetState
             ? throw new WrongStateException($"{exposed.Name} is already {targetState}.")
             : new()
             {
-                Summary = $"{(targetState == "locked" ? "Lock" : "Unlock")} {exposed.Name}.",
+                Summary = $"{verb} {exposed.Name}.",
                 Changes = [new(exposed.Name, current.State, targetState)],
                 Warnings = warnings,
                 Duration = "a few seconds",
@@ -332,7 +348,7 @@ internal sealed class HomeTools(
         };
     }
 
-    private (ExposedEntity Exposed, HomeEntity Now) ResolveEntity(string text, string? domain)
+    private (ExposedEntity Exposed, HomeEntity Current) ResolveEntity(string text, string? domain)
     {
         if (EntityNameMatcher.Find(store.Settings.Entities, text) is not [var match])
         {
@@ -378,23 +394,31 @@ internal sealed class HomeTools(
             return $"{other} is not exposed. An administrator can expose it under Settings → Home.";
         }
 
-        return !store.Settings.Domains.Contains(domain, StringComparer.Ordinal)
-                ? $"Services in the {domain} domain are not allowed. Allowed domains: "
-                    + $"{string.Join(", ", store.Settings.Domains)}."
-            : service.All(c => char.IsAsciiLetterLower(c) || char.IsAsciiDigit(c) || c is '_') ? null
+        if (!store.Settings.Domains.Contains(domain, StringComparer.Ordinal))
+        {
+            return $"Services in the {domain} domain are not allowed. Allowed domains: "
+                + $"{string.Join(", ", store.Settings.Domains)}.";
+        }
+
+        return service.All(c => char.IsAsciiLetterLower(c) || char.IsAsciiDigit(c) || c is '_')
+            ? null
             : "A service name may contain only lowercase letters, digits and underscores, such as turn_on.";
     }
 
-    private static JsonNode? ParseFieldValue(string text) =>
-        double.TryParse(
-            text,
-            System.Globalization.NumberStyles.Float,
-            System.Globalization.CultureInfo.InvariantCulture,
-            out var number
-        )
-            ? number
-        : bool.TryParse(text, out var boolean) ? boolean
-        : text;
+    private static JsonNode? ParseFieldValue(string text)
+    {
+        if (double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number))
+        {
+            return number;
+        }
+
+        if (bool.TryParse(text, out var boolean))
+        {
+            return boolean;
+        }
+
+        return text;
+    }
 
     private static string GetEntityId(ToolRun run) =>
         run.Targets.Single(t => t.State.Target.Kind is Kind.Entity).State.Target.Id;
@@ -405,7 +429,7 @@ internal sealed class HomeTools(
         if (link.State is HomeLink.None)
         {
             throw new ReadFailedException(
-                "Home Assistant is not set up. An administrator can connect it under Settings → Home."
+                HomeException.NotSetUpMessage
             );
         }
 

@@ -19,7 +19,8 @@ internal sealed class DetachedCommandRunner(SshCommandRunner commands, TimeProvi
     /// log.
     /// </summary>
     private const string StartScript =
-        """umask 077; log=$HOME/$0; : > "$log" || exit; setsid sh -c '"$@" >> "$0" 2>&1; printf "\001%s" $? >> "$0"' "$log" "$@" < /dev/null > /dev/null 2>&1 & echo $!""";
+        """umask 077; log=$HOME/$0; : > "$log" || exit; """
+        + """setsid sh -c '"$@" >> "$0" 2>&1; printf "\001%s" $? >> "$0"' "$log" "$@" < /dev/null > /dev/null 2>&1 & echo $!""";
 
     /// <summary>
     /// Checks whether the process is alive before reading the log, so that a process that exits in between has already

@@ -35,7 +35,8 @@ internal sealed record RemoteCommand(params IReadOnlyList<string> Arguments)
             .. sudo,
             .. Arguments,
         ];
-        return $"printf '\\1%s\\n' $$; exec env -i HOME=\"$HOME\" LC_ALL=C.UTF-8 TERM=dumb {Quote("PATH=" + host.Path)} {string.Join(' ', program.Select(Quote))} </dev/null";
+        return $"printf '\\1%s\\n' $$; exec env -i HOME=\"$HOME\" LC_ALL=C.UTF-8 TERM=dumb "
+            + $"{Quote("PATH=" + host.Path)} {string.Join(' ', program.Select(Quote))} </dev/null";
     }
 
     /// <summary>

@@ -121,8 +121,13 @@ internal static class RemotePathResolver
     public static async Task<RemoteFileInfo?> StatNoFollowAsync(string path, Func<string[], Task<CommandResult>> run)
     {
         var stat = await run(["stat", StatFormat, "--", path]);
-        return stat.ExitCode == 0 && ParseStatOutput(stat.Output).GetValueOrDefault(path) is { } file ? file
-            : stat.Errors.Contains("No such file", StringComparison.Ordinal) ? null
+        if (stat.ExitCode == 0 && ParseStatOutput(stat.Output).GetValueOrDefault(path) is { } file)
+        {
+            return file;
+        }
+
+        return stat.Errors.Contains("No such file", StringComparison.Ordinal)
+            ? null
             : throw new PathRefusedException($"{path}: {stat.Errors.Trim()}.");
     }
 
@@ -131,12 +136,25 @@ internal static class RemotePathResolver
         RemoteFileInfo? file,
         HashSet<string> secrets,
         string errors
-    ) =>
-        file is null ? throw new PathRefusedException($"{path}: cannot read the file status. {errors.Trim()}")
-        : secrets.Contains(file.Id)
-            ? throw new PathRefusedException($"Cannot read {path}: it is another name of a file that contains secrets.")
-        : file.IsFile || file.IsFolder ? file
-        : throw new PathRefusedException($"Cannot read {path}: it is a {file.Kind}, not a file.");
+    )
+    {
+        if (file is null)
+        {
+            throw new PathRefusedException($"{path}: cannot read the file status. {errors.Trim()}");
+        }
+
+        if (secrets.Contains(file.Id))
+        {
+            throw new PathRefusedException($"Cannot read {path}: it is another name of a file that contains secrets.");
+        }
+
+        if (!file.IsFile && !file.IsFolder)
+        {
+            throw new PathRefusedException($"Cannot read {path}: it is a {file.Kind}, not a file.");
+        }
+
+        return file;
+    }
 
     private static Dictionary<string, RemoteFileInfo> ParseStatOutput(string output)
     {

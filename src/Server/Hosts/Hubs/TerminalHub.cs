@@ -132,18 +132,19 @@ internal sealed class TerminalHub(TerminalSessionRegistry sessions, TerminalOutp
 
     private async Task<bool> CheckCanOpenAsync()
     {
-        var error = Terminal is null
-            ? HubRateLimit.TryAcquire(Context)
-                ? null
-                : HubRateLimit.DefaultMessage
-            : "This connection already has a terminal. Open another connection.";
-        if (error is null)
+        if (Terminal is not null)
         {
-            return true;
+            await FailAsync("ONE_TERMINAL", "This connection already has a terminal. Open another connection.");
+            return false;
         }
 
-        await FailAsync(Terminal is null ? "RATE_LIMITED" : "ONE_TERMINAL", error);
-        return false;
+        if (!HubRateLimit.TryAcquire(Context))
+        {
+            await FailAsync("RATE_LIMITED", HubRateLimit.DefaultMessage);
+            return false;
+        }
+
+        return true;
     }
 
     private Task FailAsync(string code, string message) =>

@@ -46,24 +46,33 @@ internal sealed class SshHostResolver(IReadOnlyList<SshHostOptions> configured, 
     /// Returns null if SSH is not configured for the node. A simulated node never uses the configuration, because a
     /// matching entry would be for a real node of the same name.
     /// </summary>
-    public SshHost? Find(string cluster, string node) =>
-        IsSimulated(cluster) ? simulated.Find(cluster, node).Host
-        : configured.FirstOrDefault(o =>
+    public SshHost? Find(string cluster, string node)
+    {
+        if (IsSimulated(cluster))
+        {
+            return simulated.Find(cluster, node).Host;
+        }
+
+        var entry = configured.FirstOrDefault(o =>
             (o.Cluster.Length == 0 || o.Cluster == cluster)
             && FileSystemName.MatchesSimpleExpression(o.Node, node, ignoreCase: false)
-        )
-            is { } entry
-            ? new(
-                cluster,
-                node,
-                entry.Address.Replace(SshHostOptions.NodePlaceholder, node, StringComparison.Ordinal),
-                entry.Port,
-                entry.User,
-                entry.KeyFile,
-                entry.PassphraseFile,
-                entry.Path
-            )
-        : null;
+        );
+        if (entry is null)
+        {
+            return null;
+        }
+
+        return new(
+            cluster,
+            node,
+            entry.Address.Replace(SshHostOptions.NodePlaceholder, node, StringComparison.Ordinal),
+            entry.Port,
+            entry.User,
+            entry.KeyFile,
+            entry.PassphraseFile,
+            entry.Path
+        );
+    }
 
     /// <summary>
     /// Whether a cluster's nodes are simulated. Simulated nodes have no sensors, no packages of their own and no shell

@@ -98,11 +98,18 @@ internal sealed class GuestConsoleConnector(LiveClusters clusters, LiveStateRead
         )
             .Where(p => p.Key.StartsWith("serial", StringComparison.Ordinal))
             .ToList();
-        return ports.Any(p => p.Value?.ToString() == "socket") ? null
-            : ports.Any(p => p.Pending?.ToString() == "socket")
-                ? $"The serial port of {guest.Name} is a pending change. Shut the VM down and start it again; "
-                    + $"a reboot from inside the guest is not enough."
-            : $"{guest.Name} has no serial port, which a VM needs for a text console. "
+        if (ports.Any(p => p.Value?.ToString() == "socket"))
+        {
+            return null;
+        }
+
+        if (ports.Any(p => p.Pending?.ToString() == "socket"))
+        {
+            return $"The serial port of {guest.Name} is a pending change. Shut the VM down and start it again; "
+                + "a reboot from inside the guest is not enough.";
+        }
+
+        return $"{guest.Name} has no serial port, which a VM needs for a text console. "
                 + $"Add one in Proxmox (Hardware → Add → Serial Port, or qm set {guest.Vmid} -serial0 socket), "
                 + $"then shut the VM down and start it. For a login prompt, a Linux guest needs the kernel "
                 + $"parameter console=ttyS0.";

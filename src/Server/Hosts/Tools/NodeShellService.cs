@@ -91,10 +91,17 @@ internal sealed class NodeShellService(
     /// <summary>
     /// Explains why a node and its containers cannot be upgraded with the current setup. Returns null if they can.
     /// </summary>
-    public string? GetUpgradeBlocker(LiveCluster cluster, string node) =>
-        hosts.IsSimulated(cluster.Key) ? "The node is simulated and has no packages."
-        : hosts.Find(cluster.Key, node) is null ? "SSH is not set up for the node. See docs/operating.md for the steps."
-        : null;
+    public string? GetUpgradeBlocker(LiveCluster cluster, string node)
+    {
+        if (hosts.IsSimulated(cluster.Key))
+        {
+            return "The node is simulated and has no packages.";
+        }
+
+        return hosts.Find(cluster.Key, node) is null
+            ? "SSH is not set up for the node. See docs/operating.md for the steps."
+            : null;
+    }
 
     /// <summary>Runs a command to completion, whatever its exit code.</summary>
     /// <exception cref="ShellFailedException">The command did not start, or timed out.</exception>
@@ -164,11 +171,14 @@ internal sealed class NodeShellService(
     )
     {
         var result = await RunAsync(shell, command, cancellationToken);
-        return result.ExitCode == 0
-            ? result
-            : throw new ShellFailedException(
-                $"{string.Join(' ', command.Arguments.Take(3))} failed on {shell.Node} ({result.ExitCode?.ToString(CultureInfo.InvariantCulture) ?? "terminated"}). {DescribeOutput(result)}"
-            );
+        if (result.ExitCode == 0)
+        {
+            return result;
+        }
+
+        var program = string.Join(' ', command.Arguments.Take(3));
+        var status = result.ExitCode?.ToString(CultureInfo.InvariantCulture) ?? "terminated";
+        throw new ShellFailedException($"{program} failed on {shell.Node} ({status}). {DescribeOutput(result)}");
     }
 
     /// <summary>Shows at once what a change over SSH did to the node and its storages.</summary>

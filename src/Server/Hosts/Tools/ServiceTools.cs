@@ -93,14 +93,27 @@ internal sealed class ServiceTools(NodeShellService shellService)
                 : null
         );
 
-    private static Raised? RaiseManageService(ServiceUnit service) =>
-        service.Value.StartsWith("pve-guests.", StringComparison.Ordinal)
-            ? new(Tier.Black, "pve-guests stops every guest on the node")
-        : service.Value.EndsWith(".service", StringComparison.Ordinal)
-        || service.Value.EndsWith(".timer", StringComparison.Ordinal)
-        || service.Value.EndsWith(".socket", StringComparison.Ordinal)
-            ? null
-        : new(Tier.Black, $"{service} is not a service, timer or socket, and some other units stop the whole node");
+    private static Raised? RaiseManageService(ServiceUnit service)
+    {
+        if (service.Value.StartsWith("pve-guests.", StringComparison.Ordinal))
+        {
+            return new(Tier.Black, "pve-guests stops every guest on the node");
+        }
+
+        if (
+            service.Value.EndsWith(".service", StringComparison.Ordinal)
+            || service.Value.EndsWith(".timer", StringComparison.Ordinal)
+            || service.Value.EndsWith(".socket", StringComparison.Ordinal)
+        )
+        {
+            return null;
+        }
+
+        return new(
+            Tier.Black,
+            $"{service} is not a service, timer or socket, and some other units stop the whole node"
+        );
+    }
 
     private async Task<Plan> PlanRestartServiceAsync(
         NodeName node,

@@ -28,10 +28,20 @@ internal sealed class PocketSphinx : SafeHandleZeroOrMinusOneIsInvalid
     public static bool LibraryInstalled => NativeLibrary.TryLoad(Library, out _);
 
     /// <summary>Why speech recognition is unavailable; null if it is available.</summary>
-    public static string? InstallationError =>
-        !LibraryInstalled ? "libpocketsphinx3 is not installed: apt-get install libpocketsphinx3 pocketsphinx-en-us."
-        : !Directory.Exists(ModelFolder) ? "The acoustic model is not installed: apt-get install pocketsphinx-en-us."
-        : null;
+    public static string? InstallationError
+    {
+        get
+        {
+            if (!LibraryInstalled)
+            {
+                return "libpocketsphinx3 is not installed: apt-get install libpocketsphinx3 pocketsphinx-en-us.";
+            }
+
+            return Directory.Exists(ModelFolder)
+                ? null
+                : "The acoustic model is not installed: apt-get install pocketsphinx-en-us.";
+        }
+    }
 
     /// <exception cref="InvalidDataException">The files named in the options cannot be used.</exception>
     public static PocketSphinx Open(params string[] options)

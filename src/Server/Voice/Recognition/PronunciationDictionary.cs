@@ -57,10 +57,58 @@ internal static partial class PronunciationDictionary
     /// <summary>Maps espeak-ng's English IPA symbols to phones, longest symbols first.</summary>
     private static readonly (string Ipa, string Phones)[] IpaToPhones =
     [
-        .. "tʃ=CH dʒ=JH aɪ=AY aʊ=AW eɪ=EY oʊ=OW ɔɪ=OY iː=IY uː=UW ɑː=AA ɔː=AO ɜː=ER ɚ=ER æ=AE ɛ=EH ɪ=IH ʊ=UH ʌ=AH ə=AH ɐ=AH ᵻ=IH i=IY u=UW ɑ=AA ɔ=AO θ=TH ð=DH ʃ=SH ʒ=ZH ŋ=NG ɹ=R ɾ=D ʔ=T j=Y b=B d=D f=F ɡ=G h=HH k=K l=L m=M n=N p=P s=S t=T v=V w=W z=Z o=OW e=EH a=AA"
-            .Split(' ')
-            .Select(s => s.Split('='))
-            .Select(s => (s[0], s[1])),
+        ("tʃ", "CH"),
+        ("dʒ", "JH"),
+        ("aɪ", "AY"),
+        ("aʊ", "AW"),
+        ("eɪ", "EY"),
+        ("oʊ", "OW"),
+        ("ɔɪ", "OY"),
+        ("iː", "IY"),
+        ("uː", "UW"),
+        ("ɑː", "AA"),
+        ("ɔː", "AO"),
+        ("ɜː", "ER"),
+        ("ɚ", "ER"),
+        ("æ", "AE"),
+        ("ɛ", "EH"),
+        ("ɪ", "IH"),
+        ("ʊ", "UH"),
+        ("ʌ", "AH"),
+        ("ə", "AH"),
+        ("ɐ", "AH"),
+        ("ᵻ", "IH"),
+        ("i", "IY"),
+        ("u", "UW"),
+        ("ɑ", "AA"),
+        ("ɔ", "AO"),
+        ("θ", "TH"),
+        ("ð", "DH"),
+        ("ʃ", "SH"),
+        ("ʒ", "ZH"),
+        ("ŋ", "NG"),
+        ("ɹ", "R"),
+        ("ɾ", "D"),
+        ("ʔ", "T"),
+        ("j", "Y"),
+        ("b", "B"),
+        ("d", "D"),
+        ("f", "F"),
+        ("ɡ", "G"),
+        ("h", "HH"),
+        ("k", "K"),
+        ("l", "L"),
+        ("m", "M"),
+        ("n", "N"),
+        ("p", "P"),
+        ("s", "S"),
+        ("t", "T"),
+        ("v", "V"),
+        ("w", "W"),
+        ("z", "Z"),
+        ("o", "OW"),
+        ("e", "EH"),
+        ("a", "AA"),
     ];
 
     /// <summary>Returns the dictionary lines for the given words.</summary>
@@ -173,24 +221,22 @@ internal static partial class PronunciationDictionary
                     ],
                 (prefixes, run) =>
                 {
-                    var forms =
-                        char.IsAsciiDigit(run[0]) ? GetNumberForms(run)
-                        : word.Length > run.Length && run.Length <= MaxSpelledLength
-                        || run.Length is > 1 and < MaxSpelledLength
-                            ?
-                            [
-                                [run],
-                                [.. run.Select(l => $"{l}")],
-                            ]
-                        :
-                        [
-                            [run],
-                        ];
+                    var forms = char.IsAsciiDigit(run[0]) ? GetNumberForms(run) : GetLetterForms(run, word);
                     return prefixes
                         .SelectMany(m => forms.Select(w => (IReadOnlyList<string>)[.. m, .. w]))
                         .Take(MaxVariants);
                 }
             );
+    }
+
+    /// <summary>A short run of letters may be spelled out, as in "pve".</summary>
+    private static IEnumerable<IReadOnlyList<string>> GetLetterForms(string run, string word)
+    {
+        yield return [run];
+        if (word.Length > run.Length && run.Length <= MaxSpelledLength || run.Length is > 1 and < MaxSpelledLength)
+        {
+            yield return [.. run.Select(letter => $"{letter}")];
+        }
     }
 
     private static IEnumerable<IReadOnlyList<string>> GetNumberForms(string digits)

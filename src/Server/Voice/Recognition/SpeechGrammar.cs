@@ -45,9 +45,11 @@ internal sealed partial class SpeechGrammar(IReadOnlyDictionary<string, IReadOnl
             .Templates.Where(t => t.Contains(PhraseTemplates.ChallengeSlot, StringComparison.Ordinal) == forChallenge)
             .Select(t => RemoveEmptySlots(t, slotsByHasNames[false].Select(p => p.Place)))
             .Where(t => !t.Contains(EmptySlot, StringComparison.Ordinal));
-        return $"#JSGF V1.0;\ngrammar phrases;\n{string.Join('\n', rules)}\npublic <said> = {PhraseTemplates.WakePhrase} | [{PhraseTemplates.WakePhrase}] ({string.Join(" | ", templates)});\n"
-            .Replace('{', '<')
-            .Replace('}', '>');
+        var grammar =
+            $"#JSGF V1.0;\ngrammar phrases;\n{string.Join('\n', rules)}\n"
+            + $"public <said> = {PhraseTemplates.WakePhrase} | "
+            + $"[{PhraseTemplates.WakePhrase}] ({string.Join(" | ", templates)});\n";
+        return grammar.Replace('{', '<').Replace('}', '>');
     }
 
     /// <summary>

@@ -18,20 +18,71 @@ internal sealed class VoiceChallengeService(SafetyKernel kernel, TimeProvider ti
     /// How long challenge words are still recognised, so that a user who says them late or twice gets an explanation.
     /// </summary>
     private static readonly TimeSpan RecognitionWindow = TimeSpan.FromMinutes(10);
-    private readonly ConcurrentDictionary<string, (Challenge Shown, string Seen)> _open = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, (Challenge Challenge, string Seen)> _open = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, DateTimeOffset> _lastShownAt = new(StringComparer.Ordinal);
 
     /// <summary>The words sound unlike each other and unlike any voice command.</summary>
     public static IReadOnlyList<string> Words { get; } =
     [
-        .. (
-            "amber apple banjo basket blanket butter cactus candle carpet castle cherry circus cobalt "
-            + "coral cotton dinosaur eagle falcon forest garlic ginger hammer harbor honey island jacket "
-            + "jungle ladder lantern lemon "
-            + "lizard magnet marmalade meadow melon monkey mustard octopus ostrich panda parrot pencil "
-            + "pepper piano pickle pumpkin rabbit ribbon shadow spider thunder tiger tomato velvet volcano "
-            + "walrus window yogurt zebra"
-        ).Split(' '),
+        "amber",
+        "apple",
+        "banjo",
+        "basket",
+        "blanket",
+        "butter",
+        "cactus",
+        "candle",
+        "carpet",
+        "castle",
+        "cherry",
+        "circus",
+        "cobalt",
+        "coral",
+        "cotton",
+        "dinosaur",
+        "eagle",
+        "falcon",
+        "forest",
+        "garlic",
+        "ginger",
+        "hammer",
+        "harbor",
+        "honey",
+        "island",
+        "jacket",
+        "jungle",
+        "ladder",
+        "lantern",
+        "lemon",
+        "lizard",
+        "magnet",
+        "marmalade",
+        "meadow",
+        "melon",
+        "monkey",
+        "mustard",
+        "octopus",
+        "ostrich",
+        "panda",
+        "parrot",
+        "pencil",
+        "pepper",
+        "piano",
+        "pickle",
+        "pumpkin",
+        "rabbit",
+        "ribbon",
+        "shadow",
+        "spider",
+        "thunder",
+        "tiger",
+        "tomato",
+        "velvet",
+        "volcano",
+        "walrus",
+        "window",
+        "yogurt",
+        "zebra",
     ];
 
     /// <summary>Chooses the words of a challenge.</summary>
@@ -41,7 +92,7 @@ internal sealed class VoiceChallengeService(SafetyKernel kernel, TimeProvider ti
 
     /// <summary>Returns the challenge currently shown to a user.</summary>
     public Challenge? GetOpen(string userName) =>
-        _open.TryGetValue(userName, out var open) && open.Shown.ExpiresAt > time.GetUtcNow() ? open.Shown : null;
+        _open.TryGetValue(userName, out var open) && open.Challenge.ExpiresAt > time.GetUtcNow() ? open.Challenge : null;
 
     /// <summary>Whether the user may be about to say challenge words.</summary>
     public bool WasRecentlyShown(string userName) =>
@@ -87,7 +138,7 @@ internal sealed class VoiceChallengeService(SafetyKernel kernel, TimeProvider ti
             return null;
         }
 
-        if (open.Shown is null || open.Shown.ExpiresAt <= time.GetUtcNow())
+        if (open.Challenge is null || open.Challenge.ExpiresAt <= time.GetUtcNow())
         {
             return "No approval is waiting for those words. Please approve it in the dashboard.";
         }
@@ -95,7 +146,7 @@ internal sealed class VoiceChallengeService(SafetyKernel kernel, TimeProvider ti
         if (
             !CryptographicOperations.FixedTimeEquals(
                 System.Text.Encoding.UTF8.GetBytes(string.Join(' ', words)),
-                System.Text.Encoding.UTF8.GetBytes(open.Shown.Words)
+                System.Text.Encoding.UTF8.GetBytes(open.Challenge.Words)
             )
         )
         {
@@ -103,7 +154,7 @@ internal sealed class VoiceChallengeService(SafetyKernel kernel, TimeProvider ti
         }
 
         var outcome = await kernel.Approvals.DecideAsync(
-            open.Shown.ApprovalId,
+            open.Challenge.ApprovalId,
             new Decision.Approve(open.Seen, AnswerAtOnce: true),
             caller,
             cancellationToken
