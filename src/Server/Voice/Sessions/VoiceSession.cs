@@ -1,19 +1,22 @@
+using System.Runtime.CompilerServices;
 using System.Threading.Channels;
+using Jarvis.Server.Assistant.Chat;
+using Jarvis.Server.Notifications;
 using Jarvis.Server.Voice.Audio;
 using Jarvis.Server.Voice.Recognition;
+using Jarvis.Server.Voice.Synthesis;
 
 namespace Jarvis.Server.Voice.Sessions;
 
 /// <summary>
-/// The voice session of one device. Its commands are processed in order. Answers are spoken concurrently and stop when
-/// the user starts speaking.
+/// The voice session of one device: processes its commands and microphone audio in order, and schedules the turns.
+/// Answers are spoken concurrently and stop when the user starts speaking.
 /// </summary>
-internal sealed partial class VoiceSession : IAsyncDisposable
+internal sealed class VoiceSession : IAsyncDisposable
 {
     /// <summary>The maximum duration of one utterance.</summary>
     public static readonly TimeSpan MaxUtteranceLength = TimeSpan.FromSeconds(30);
     private const int MaxQueuedInputs = 1_600;
-    private const int MaxQueuedEvents = 64;
     private static readonly TimeSpan EndOfSentencePause = TimeSpan.FromMilliseconds(300);
     private static readonly TimeSpan MidSentencePause = TimeSpan.FromMilliseconds(700);
     private static readonly TimeSpan PreRoll = TimeSpan.FromMilliseconds(400);
@@ -22,14 +25,14 @@ internal sealed partial class VoiceSession : IAsyncDisposable
     private readonly VoiceUser _user;
     private readonly CancellationTokenSource _closed = new();
     private readonly Channel<Func<Task>> _inputs = Channel.CreateBounded<Func<Task>>(MaxQueuedInputs);
-    private readonly Channel<VoiceEvent> _events = Channel.CreateBounded<VoiceEvent>(
-        new BoundedChannelOptions(MaxQueuedEvents) { SingleReader = true }
-    );
+    private readonly FollowUpWindow _followUp;
+    private readonly VoiceOutput _output;
+    private readonly VoiceResponder _responder;
+    private readonly AnnouncementQueue _announcements;
     private readonly Queue<short[]> _preRoll = new();
     private readonly Task _running;
     private VoiceActivityDetector? _activity;
     private VoiceMode _mode;
-    private AudioFormat _format;
     private bool _isMicrophoneOpen;
     private SpeechCapture? _capture;
     private int _captureCount;
@@ -37,9 +40,14 @@ internal sealed partial class VoiceSession : IAsyncDisposable
 
     public VoiceSession(VoiceService service, VoiceUser user)
     {
-        (_service, _user) = (service, user);
-        _service.Notifications.SpeechRequested += Enqueue;
-        _service.Outcomes.Announced += Enqueue;
+        _service = service;
+        _user = user;
+        _followUp = new(service.Time);
+        _output = new(service, _followUp, _closed.Token);
+        _responder = new(service, user, _output, _followUp, _closed.Token);
+        _announcements = new(_output, service.Time);
+        _service.Notifications.SpeechRequested += OnAlert;
+        _service.Outcomes.Announced += OnOutcome;
         _running = Task.Run(RunAsync);
     }
 
@@ -55,22 +63,57 @@ internal sealed partial class VoiceSession : IAsyncDisposable
     /// <summary>Discards the utterance and stops the answer.</summary>
     public bool Cancel() => _inputs.Writer.TryWrite(CancelAsync);
 
-    /// <summary>Streams the session's events. The remaining audio of an interrupted answer is dropped.</summary>
-    public async IAsyncEnumerable<VoiceEvent> ReadEventsAsync()
+    public bool SetPreferences(VoicePreferences preferences)
     {
-        await foreach (var voiceEvent in _events.Reader.ReadAllAsync())
+        var isSupported = preferences.Format is not AudioFormat.Opus || OpusEncoder.IsInstalled;
+        // Apply immediately, so that an alert that arrives before the queued command is not dropped.
+        if (isSupported)
         {
-            if (voiceEvent.Run is null || voiceEvent.Run == _speakingRunId)
-            {
-                yield return voiceEvent;
-            }
+            _output.Preferences = preferences;
         }
+
+        return _inputs.Writer.TryWrite(() =>
+        {
+            _output.Format = isSupported
+                ? preferences.Format
+                : throw new VoiceUnavailableException(
+                    "libopus0 is not installed. Run apt-get install libopus0, or request pcm16."
+                );
+            return Task.CompletedTask;
+        });
     }
+
+    /// <summary>Reads a text aloud, interrupting any current speech.</summary>
+    public bool ReadAloud(string text) =>
+        _inputs.Writer.TryWrite(() => ReadAloudAsync(_ => SentenceSplitter.Split(text).ToAsyncEnumerable()));
+
+    /// <summary>Reads an answer aloud while it is being generated.</summary>
+    public bool ReadAnswerAloud(string id) =>
+        _inputs.Writer.TryWrite(() =>
+            ReadAloudAsync(cancellationToken =>
+                _service.FindRun(_user, id) is { } run
+                    ? GetAllSentencesAsync(run, cancellationToken)
+                    : throw new InvalidDataException(
+                        "This answer has already finished. Press the button next to it to hear it."
+                    )
+            )
+        );
+
+    /// <summary>Stops the current speech.</summary>
+    public bool StopSpeaking() =>
+        _inputs.Writer.TryWrite(() =>
+        {
+            _output.CancelSpeech();
+            return Task.CompletedTask;
+        });
+
+    /// <summary>Streams the session's events. The remaining audio of an interrupted answer is dropped.</summary>
+    public IAsyncEnumerable<VoiceEvent> ReadEventsAsync() => _output.ReadEventsAsync();
 
     public async ValueTask DisposeAsync()
     {
-        _service.Notifications.SpeechRequested -= Enqueue;
-        _service.Outcomes.Announced -= Enqueue;
+        _service.Notifications.SpeechRequested -= OnAlert;
+        _service.Outcomes.Announced -= OnOutcome;
         _inputs.Writer.TryComplete();
         await _closed.CancelAsync();
         await _running;
@@ -94,8 +137,8 @@ internal sealed partial class VoiceSession : IAsyncDisposable
                 {
                     DiscardCapture();
                     _isMicrophoneOpen = false;
-                    await SendAsync(new VoiceEvent.Failed("VOICE_UNABLE", e.Message));
-                    await SendAsync(new VoiceEvent.State(VoiceState.Idle));
+                    await _output.SendAsync(new VoiceEvent.Failed("VOICE_UNABLE", e.Message));
+                    await _output.SendAsync(new VoiceEvent.State(VoiceState.Idle));
                 }
             }
         }
@@ -106,15 +149,15 @@ internal sealed partial class VoiceSession : IAsyncDisposable
         finally
         {
             DiscardCapture();
-            CancelSpeech();
+            _output.CancelSpeech();
             await _turn;
-            _events.Writer.TryComplete();
+            _output.Dispose();
         }
     }
 
     private async Task StartAsync(VoiceMode mode, AudioFormat format)
     {
-        CancelSpeech();
+        _output.CancelSpeech();
         DiscardCapture();
         if (format is AudioFormat.Opus && !OpusEncoder.IsInstalled)
         {
@@ -132,18 +175,20 @@ internal sealed partial class VoiceSession : IAsyncDisposable
             );
         }
 
-        (_mode, _format, _isMicrophoneOpen) = (mode, format, true);
+        _mode = mode;
+        _output.Format = format;
+        _isMicrophoneOpen = true;
         if (mode is VoiceMode.Push)
         {
             await StartCaptureAsync();
         }
 
-        await SendAsync(new VoiceEvent.State(VoiceState.Listening));
+        await _output.SendAsync(new VoiceEvent.State(VoiceState.Listening));
     }
 
     private async Task StartCaptureAsync()
     {
-        _service.WarmUp(_preferences);
+        _service.WarmUp(_output.Preferences);
         _capture = await _service.StartCaptureAsync(_user, _closed.Token);
         _captureCount++;
     }
@@ -165,7 +210,7 @@ internal sealed partial class VoiceSession : IAsyncDisposable
                 return;
             }
 
-            CancelSpeech();
+            _output.CancelSpeech();
             await StartCaptureAsync();
             while (_preRoll.TryDequeue(out var buffered))
             {
@@ -178,13 +223,13 @@ internal sealed partial class VoiceSession : IAsyncDisposable
             _capture.Append(samples);
             if (_capture.PartialText != previousText)
             {
-                await SendAsync(new VoiceEvent.Partial(_capture.PartialText));
+                await _output.SendAsync(new VoiceEvent.Partial(_capture.PartialText));
             }
         }
 
         if (!hadSpeech && _activity?.HasSpeech is true)
         {
-            await SendAsync(new VoiceEvent.State(VoiceState.Hearing));
+            await _output.SendAsync(new VoiceEvent.State(VoiceState.Hearing));
         }
 
         if (
@@ -219,7 +264,7 @@ internal sealed partial class VoiceSession : IAsyncDisposable
         }
         else if (_isMicrophoneOpen && _turn.IsCompleted)
         {
-            await SendAsync(new VoiceEvent.State(VoiceState.Idle));
+            await _output.SendAsync(new VoiceEvent.State(VoiceState.Idle));
         }
 
         _isMicrophoneOpen = false;
@@ -227,20 +272,11 @@ internal sealed partial class VoiceSession : IAsyncDisposable
 
     private async Task CancelAsync()
     {
-        CancelSpeech();
+        _output.CancelSpeech();
         DiscardCapture();
         _isMicrophoneOpen &= _mode is VoiceMode.Wake;
-        _lastCancelledCapture = _captureCount;
-        _run?.Cancel();
-        await SendAsync(new VoiceEvent.State(_isMicrophoneOpen ? VoiceState.Listening : VoiceState.Idle));
-    }
-
-    /// <summary>Stops the current speech and any pending spoken reply to an earlier utterance.</summary>
-    private void CancelSpeech()
-    {
-        _speakingRunId = null;
-        _speechCancellation.Cancel();
-        _speechCancellation = new();
+        _responder.Cancel(_captureCount);
+        await SendMicrophoneStateAsync();
     }
 
     private void DiscardCapture()
@@ -251,15 +287,139 @@ internal sealed partial class VoiceSession : IAsyncDisposable
         _activity?.Reset();
     }
 
-    private async ValueTask SendAsync(VoiceEvent voiceEvent)
+    private async Task RunTurnAsync(
+        Task previousTurn,
+        SpeechCapture capture,
+        bool hasSpeech,
+        int captureNumber,
+        CancellationToken speechToken
+    )
     {
+        await previousTurn;
         try
         {
-            await _events.Writer.WriteAsync(voiceEvent, _closed.Token);
+            if (hasSpeech)
+            {
+                await _responder.TranscribeAndAnswerAsync(capture, captureNumber, _mode, speechToken);
+            }
+            else if (_mode is VoiceMode.Push)
+            {
+                await _output.SendAsync(
+                    new VoiceEvent.Failed("NOTHING_HEARD", "No speech was detected. Is the right microphone selected?")
+                );
+            }
         }
         catch (OperationCanceledException)
         {
-            // The device disconnected, so the event is dropped.
+            // The user interrupted or the device disconnected. The answer continues as text.
+        }
+        catch (Exception e) when (IsSpeechFailure(e))
+        {
+            await _output.SendAsync(new VoiceEvent.Failed("VOICE_FAILED", e.Message));
+        }
+        finally
+        {
+            capture.Dispose();
+            if (captureNumber == _captureCount)
+            {
+                await SendMicrophoneStateAsync();
+            }
         }
     }
+
+    private Task ReadAloudAsync(Func<CancellationToken, IAsyncEnumerable<string>> sentences)
+    {
+        _output.CancelSpeech();
+        QueueSpeech(cancellationToken => _output.SpeakAsync(sentences(cancellationToken), cancellationToken));
+        return Task.CompletedTask;
+    }
+
+    private static async IAsyncEnumerable<string> GetAllSentencesAsync(
+        ChatRun run,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
+    {
+        var splitter = new SentenceSplitter(lowLatency: true);
+        await foreach (var item in run.ReadAsync(0, cancellationToken))
+        {
+            foreach (var next in splitter.Add(item.Happened))
+            {
+                yield return next;
+            }
+        }
+    }
+
+    private void OnAlert(Notification notification)
+    {
+        if (_output.Preferences.Alerts && _announcements.TryAddAlert(notification))
+        {
+            RequestQueueCheck();
+        }
+    }
+
+    private void OnOutcome(string conversation, string outcome)
+    {
+        if (_responder.Conversation == conversation && _announcements.TryAddOutcome(outcome))
+        {
+            RequestQueueCheck();
+        }
+    }
+
+    /// <summary>Queues an empty command, because <see cref="SpeakQueued"/> runs after every command.</summary>
+    private bool RequestQueueCheck() => _inputs.Writer.TryWrite(() => Task.CompletedTask);
+
+    /// <summary>Speaks the queued alerts and results, unless the user is speaking or a turn is running.</summary>
+    private void SpeakQueued()
+    {
+        if (_announcements.IsEmpty || _capture is not null || !_turn.IsCompleted)
+        {
+            return;
+        }
+
+        // Wait until the follow-up window closes, or the always-on microphone would take this speech for the user's
+        // reply.
+        QueueSpeech(cancellationToken =>
+            _announcements.SpeakAsync(_mode is VoiceMode.Wake ? _followUp.Remaining : TimeSpan.Zero, cancellationToken)
+        );
+    }
+
+    private void QueueSpeech(Func<CancellationToken, Task> speak)
+    {
+        var (previousTurn, captureNumber) = (_turn, _captureCount);
+        StartTurn(async speechToken =>
+        {
+            await previousTurn;
+            try
+            {
+                await speak(speechToken);
+            }
+            catch (OperationCanceledException)
+            {
+                // The user started speaking.
+            }
+            catch (Exception e) when (IsSpeechFailure(e))
+            {
+                await _output.SendAsync(new VoiceEvent.Failed("VOICE_FAILED", e.Message));
+            }
+
+            if (captureNumber == _captureCount)
+            {
+                await SendMicrophoneStateAsync();
+            }
+        });
+    }
+
+    /// <summary>Runs a turn in the background. When it ends, the queued alerts and results are checked.</summary>
+    private void StartTurn(Func<CancellationToken, Task> turn)
+    {
+        var speechToken = _output.SpeechToken;
+        _turn = Task.Run(() => turn(speechToken));
+        _ = _turn.ContinueWith(_ => RequestQueueCheck(), TaskScheduler.Default);
+    }
+
+    private ValueTask SendMicrophoneStateAsync() =>
+        _output.SendAsync(new VoiceEvent.State(_isMicrophoneOpen ? VoiceState.Listening : VoiceState.Idle));
+
+    private static bool IsSpeechFailure(Exception e) =>
+        e is VoiceUnavailableException or HttpRequestException or InvalidDataException or InvalidOperationException;
 }

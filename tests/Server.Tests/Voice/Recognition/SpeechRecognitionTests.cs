@@ -247,7 +247,7 @@ public sealed class SpeechRecognitionTests
                 text.Replace(slot.Key, slot.Value[0], StringComparison.Ordinal)
             )
             where
-                !VoiceSession.StopPattern.IsMatch(spoken)
+                !VoiceResponder.StopPattern.IsMatch(spoken)
                 && IntentParser.Parse(new(spoken, Lab.Clusters), DialogueContext.Empty, Lab.Now, Lab.HomeNames)
                     is Intent.Unrecognized
                 && IntentParser.Parse(new(spoken, Lab.Clusters), offered, Lab.Now, Lab.HomeNames) is Intent.Unrecognized

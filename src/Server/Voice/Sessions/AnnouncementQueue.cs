@@ -1,0 +1,48 @@
+using System.Threading.Channels;
+using Jarvis.Server.Notifications;
+using Jarvis.Server.Voice.Synthesis;
+
+namespace Jarvis.Server.Voice.Sessions;
+
+/// <summary>Holds alerts and the results of background tool calls until a voice session can speak them.</summary>
+internal sealed class AnnouncementQueue(VoiceOutput output, TimeProvider time)
+{
+    private const int MaxQueuedAlerts = 50;
+    private const int MaxQueuedOutcomes = 5;
+
+    /// <summary>Alerts that arrive within this delay are spoken together.</summary>
+    private static readonly TimeSpan BatchDelay = TimeSpan.FromMilliseconds(500);
+    private readonly Channel<Notification> _alerts = Channel.CreateBounded<Notification>(
+        new BoundedChannelOptions(MaxQueuedAlerts) { FullMode = BoundedChannelFullMode.DropOldest }
+    );
+    private readonly Channel<string> _outcomes = Channel.CreateBounded<string>(
+        new BoundedChannelOptions(MaxQueuedOutcomes) { FullMode = BoundedChannelFullMode.DropOldest }
+    );
+
+    public bool IsEmpty => _alerts.Reader.Count + _outcomes.Reader.Count == 0;
+
+    public bool TryAddAlert(Notification notification) => _alerts.Writer.TryWrite(notification);
+
+    public bool TryAddOutcome(string outcome) => _outcomes.Writer.TryWrite(outcome);
+
+    /// <summary>Waits at least <paramref name="minDelay"/>, then speaks everything in the queue.</summary>
+    public async Task SpeakAsync(TimeSpan minDelay, CancellationToken cancellationToken)
+    {
+        await Task.Delay(minDelay > BatchDelay ? minDelay : BatchDelay, time, cancellationToken);
+        List<Notification> alerts = [];
+        while (_alerts.Reader.TryRead(out var alert))
+        {
+            alerts.Add(alert);
+        }
+
+        List<string> sentences = [.. SpokenAlerts.ToSentences(alerts)];
+        while (_outcomes.Reader.TryRead(out var outcome))
+        {
+            sentences.AddRange(SentenceSplitter.Split(outcome));
+        }
+
+        var duration = await output.SpeakAsync(sentences.ToAsyncEnumerable(), cancellationToken);
+        // Anything that arrives during playback waits until it ends, and is then spoken as one batch.
+        await Task.Delay(duration, time, cancellationToken);
+    }
+}
