@@ -5,36 +5,6 @@ namespace Jarvis.Server.Cameras.Frigate;
 /// <summary>Finds the address of the demo's simulated Frigate; null if there is none.</summary>
 internal sealed record SimulatedNvr(Func<CancellationToken, Task<Uri?>> FindAsync);
 
-/// <summary>A connection to one Frigate server, valid until the settings change.</summary>
-internal sealed class NvrConnection : IDisposable
-{
-    private readonly CancellationTokenSource _closed = new();
-
-    public NvrConnection(NvrSettings settings, string? password, string? brokerPassword, bool simulated)
-    {
-        (Settings, BrokerPassword, Simulated, Closed) = (settings, brokerPassword, simulated, _closed.Token);
-        Client = new(settings, password);
-    }
-
-    public NvrSettings Settings { get; }
-
-    public FrigateClient Client { get; }
-
-    public string? BrokerPassword { get; }
-
-    public bool Simulated { get; }
-
-    /// <summary>Cancelled when the connection is disposed.</summary>
-    public CancellationToken Closed { get; }
-
-    public void Dispose()
-    {
-        _closed.Cancel();
-        Client.Dispose();
-        _closed.Dispose();
-    }
-}
-
 /// <summary>Provides the connection to the configured Frigate server, or else to the demo's.</summary>
 internal sealed class NvrConnectionProvider(CameraSettingsStore store, CameraSecrets secrets, SimulatedNvr simulated)
     : IDisposable

@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using Jarvis.Server.Voice.Audio;
 
 namespace Jarvis.Server.Voice.Synthesis;
@@ -22,27 +21,4 @@ internal interface ITextToSpeech
 
     /// <summary>Warms up the engine for an upcoming request at this speed.</summary>
     void Prepare(double speed) { }
-}
-
-/// <summary>Text-to-speech with espeak-ng, which can pronounce any text but sounds robotic.</summary>
-internal sealed class EspeakTextToSpeech(string voice) : ITextToSpeech
-{
-    private const int WordsPerMinute = 175;
-
-    public string Name => $"espeak-ng {voice}";
-
-    public async IAsyncEnumerable<PcmAudio> SynthesizeAsync(
-        string text,
-        double speed,
-        [EnumeratorCancellation] CancellationToken cancellationToken
-    )
-    {
-        yield return PcmAudio.FromWav(
-            await SpeechProcess.RunAsync(
-                "espeak-ng",
-                ["-v", voice, "-s", $"{WordsPerMinute * speed:0}", "--stdout", "--", text],
-                cancellationToken
-            )
-        );
-    }
 }

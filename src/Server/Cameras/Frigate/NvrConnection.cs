@@ -1,0 +1,31 @@
+namespace Jarvis.Server.Cameras.Frigate;
+
+/// <summary>A connection to one Frigate server, valid until the settings change.</summary>
+internal sealed class NvrConnection : IDisposable
+{
+    private readonly CancellationTokenSource _closed = new();
+
+    public NvrConnection(NvrSettings settings, string? password, string? brokerPassword, bool simulated)
+    {
+        (Settings, BrokerPassword, Simulated, Closed) = (settings, brokerPassword, simulated, _closed.Token);
+        Client = new(settings, password);
+    }
+
+    public NvrSettings Settings { get; }
+
+    public FrigateClient Client { get; }
+
+    public string? BrokerPassword { get; }
+
+    public bool Simulated { get; }
+
+    /// <summary>Cancelled when the connection is disposed.</summary>
+    public CancellationToken Closed { get; }
+
+    public void Dispose()
+    {
+        _closed.Cancel();
+        Client.Dispose();
+        _closed.Dispose();
+    }
+}
