@@ -93,11 +93,16 @@ internal sealed class ClipCache : IDisposable
         }
     }
 
-    /// <summary>Takes ownership of the file.</summary>
+    /// <summary>Takes ownership of the file, unless a concurrent request has already cached the clip.</summary>
     private Stream? Add(string id, ref FileStream? file)
     {
         lock (_gate)
         {
+            if (Open(id) is { } cached)
+            {
+                return cached;
+            }
+
             if (_clips.Count == MaxClips)
             {
                 _clips[0].File.Dispose();
