@@ -59,7 +59,10 @@ internal sealed partial record FrigateDetection
             Start = start,
             End = GetTime(row, "end_time"),
             Name = row.TryGetProperty("sub_label", out var name) ? ParseSubLabel(name) : null,
-            Score = JsonFields.GetNumber(data, "top_score") ?? JsonFields.GetNumber(row, "top_score") ?? JsonFields.GetNumber(data, "score"),
+            Score =
+                JsonFields.GetNumber(data, "top_score")
+                ?? JsonFields.GetNumber(row, "top_score")
+                ?? JsonFields.GetNumber(data, "score"),
             // MQTT messages distinguish the entered zones from the current ones.
             Zones = GetStrings(row, "entered_zones") ?? GetStrings(row, "zones") ?? [],
             HasSnapshot = JsonFields.IsTrue(row, "has_snapshot"),
