@@ -271,8 +271,7 @@ internal sealed class HomeTools(
 
         return new()
         {
-            Summary =
-                $"Set {exposed.Name} to {(temperature is { } newTemperature ? FormatTemperature(newTemperature) : mode)}.",
+            Summary = DescribeThermostatChange(exposed.Name, changes),
             Changes = changes,
             Undo = "restore the previous setting",
             Warnings =
@@ -286,6 +285,9 @@ internal sealed class HomeTools(
                 ? string.Create(CultureInfo.InvariantCulture, $"{knownValue:0.#} {unit}")
                 : "unknown";
     }
+
+    internal static string DescribeThermostatChange(string name, IEnumerable<Change> changes) =>
+        $"Set {name} to {string.Join(" at ", changes.Select(c => c.To))}.";
 
     private Plan PlanLockDoor(string door) => PlanLockChange(door, "Lock", "locked", [], "unlock it");
 

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.Json;
+using Jarvis.Server.Home.Tools;
 using Jarvis.Server.Tests.Assistant.Chat;
 using Jarvis.Server.Tests.Operations;
 
@@ -7,6 +8,16 @@ namespace Jarvis.Server.Tests.Home.Tools;
 
 public sealed class HomeToolsTests
 {
+    [Fact]
+    public void The_thermostat_summary_names_both_the_mode_and_the_temperature() =>
+        Assert.Equal(
+            "Set Bedroom to heat at 21 °C.",
+            HomeTools.DescribeThermostatChange(
+                "Bedroom",
+                [new("mode", "off", "heat"), new("temperature", "18 °C", "21 °C")]
+            )
+        );
+
     [Fact]
     [Drives("get_thermostat_status", "set_thermostat")]
     public async Task A_thermostat_is_set_within_its_limits()
