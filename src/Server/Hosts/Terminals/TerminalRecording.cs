@@ -110,10 +110,29 @@ internal sealed class TerminalRecording : IDisposable
                 .OrderByDescending(f => f.Name, StringComparer.Ordinal)
         )
         {
-            if ((totalBytes += old.Length) > maxBytes)
+            if ((totalBytes += old.Length) > maxBytes && !IsInUse(old))
             {
                 old.Delete();
             }
+        }
+    }
+
+    /// <summary>A terminal that is still recording holds a shared lock on its file.</summary>
+    private static bool IsInUse(FileInfo file)
+    {
+        try
+        {
+            file.Open(FileMode.Open, FileAccess.Read, FileShare.None).Dispose();
+            return false;
+        }
+        catch (IOException)
+        {
+            return true;
+        }
+        catch (UnauthorizedAccessException)
+        {
+            // This process can read every recording that it is writing.
+            return false;
         }
     }
 
