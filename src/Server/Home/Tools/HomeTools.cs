@@ -287,7 +287,7 @@ internal sealed class HomeTools(
     }
 
     internal static string DescribeThermostatChange(string name, IEnumerable<Change> changes) =>
-        $"Set {name} to {string.Join(" at ", changes.Select(c => c.To))}.";
+        $"Set {name} to {string.Join(" at ", changes.Select(c => c.After))}.";
 
     private Plan PlanLockDoor(string door) => PlanLockChange(door, "Lock", "locked", [], "unlock it");
 
