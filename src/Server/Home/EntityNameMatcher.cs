@@ -1,26 +1,17 @@
+using Jarvis.Server.Platform.Inputs;
+
 namespace Jarvis.Server.Home;
 
 /// <summary>Resolves a phrase such as "the front door" to exposed entities.</summary>
 internal static class EntityNameMatcher
 {
-    private static readonly string[] StopWords =
+    /// <summary>The words that name a device type. The first domain with a matching word wins.</summary>
+    private static readonly (string Domain, string[] Words)[] DomainWords =
     [
-        "the",
-        "a",
-        "my",
-        "our",
-        "in",
-        "of",
-        "at",
-        "on",
-        "door",
-        "lock",
-        "thermostat",
-        "heating",
-        "heater",
-        "radiator",
-        "temperature",
+        ("lock", ["door", "lock"]),
+        ("climate", ["thermostat", "heating", "heater", "radiator", "temperature"]),
     ];
+    private static readonly string[] StopWords = ["the", "a", "my", "our", "in", "of", "at", "on"];
 
     /// <summary>
     /// Matches by entity ID or exact name. Otherwise returns all entities whose names contain the words that remain
@@ -28,7 +19,7 @@ internal static class EntityNameMatcher
     /// </summary>
     public static IReadOnlyList<ExposedEntity> Find(IReadOnlyList<ExposedEntity> entities, string text)
     {
-        var words = SplitWords(text);
+        var words = SearchWords.Split(text);
         if (words.Count == 0)
         {
             return [];
@@ -40,32 +31,20 @@ internal static class EntityNameMatcher
         }
 
         List<string> nameWords = words is ["the" or "my" or "our", _, ..] ? words[1..] : words;
-        if (entities.Where(e => SplitWords(e.Name).SequenceEqual(nameWords)).ToList() is { Count: > 0 } nameMatches)
+        if (entities.Where(e => SearchWords.Split(e.Name).SequenceEqual(nameWords)).ToList() is { Count: > 0 } nameMatches)
         {
             return nameMatches;
         }
 
-        var domain =
-            words.Exists(w => w is "lock" or "door") ? "lock"
-            : words.Exists(w => w is "thermostat" or "heating" or "heater" or "radiator" or "temperature") ? "climate"
-            : null;
-        var keywords = words.Except(StopWords).ToList();
+        var domain = DomainWords.Where(d => words.Intersect(d.Words).Any()).Select(d => d.Domain).FirstOrDefault();
+        var keywords = words.Except(StopWords).Except(DomainWords.SelectMany(d => d.Words)).ToList();
         return keywords.Count == 0 && domain is null
             ? []
             :
             [
                 .. entities.Where(e =>
-                    (domain is null || e.Domain == domain) && keywords.TrueForAll(SplitWords(e.Name).Contains)
+                    (domain is null || e.Domain == domain) && keywords.TrueForAll(SearchWords.Split(e.Name).Contains)
                 ),
             ];
     }
-
-    /// <summary>Splits text into lowercase words.</summary>
-    public static List<string> SplitWords(string text) =>
-        [
-            .. new string([.. text.ToLowerInvariant().Select(c => char.IsLetterOrDigit(c) ? c : ' ')]).Split(
-                ' ',
-                StringSplitOptions.RemoveEmptyEntries
-            ),
-        ];
 }
