@@ -788,7 +788,7 @@ internal sealed partial class ActionCallBuilder(
             : name;
     }
 
-    private static string? DescribeGuess(IReadOnlyList<Mention> mentions) =>
+    internal static string? DescribeGuess(IReadOnlyList<Mention> mentions) =>
         mentions.FirstOrDefault(m => !m.Exact) is { } guessed
             ? $"I assume you mean {guessed.Guest?.Name ?? guessed.Node?.Name ?? guessed.Storage?.Name}."
             : null;

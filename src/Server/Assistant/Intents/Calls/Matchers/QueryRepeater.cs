@@ -1,9 +1,10 @@
 using System.Text.Json.Nodes;
 using Jarvis.Server.Assistant.Intents.Parsing;
 
-namespace Jarvis.Server.Assistant.Intents.Calls;
+namespace Jarvis.Server.Assistant.Intents.Calls.Matchers;
 
-internal sealed partial class QueryCallBuilder
+/// <summary>Adapts the previous lookup to a follow-up question.</summary>
+internal sealed class QueryRepeater(QueryContext context)
 {
     /// <summary>
     /// Repeats the previous question for another target, period or metric: "and on pve2?", "and yesterday?", "and
@@ -11,7 +12,7 @@ internal sealed partial class QueryCallBuilder
     /// </summary>
     public Intent.ToolCalls? RepeatWithChanges(Intent.ToolCalls previous)
     {
-        var (changed, mention) = (false, mentions.FirstOrDefault(m => m.Length > 0));
+        var (changed, mention) = (false, context.Mentions.FirstOrDefault(m => m.Length > 0));
         var calls = previous
             .Requests.Select(c => new ToolCallRequest(c.Tool, (JsonObject)c.Arguments.DeepClone()))
             .ToList();
@@ -22,7 +23,7 @@ internal sealed partial class QueryCallBuilder
             {
                 if (arguments.ContainsKey("guest"))
                 {
-                    SetArgument("guest", ArgumentsForGuest(mention)["guest"]!.DeepClone());
+                    SetArgument("guest", context.ArgumentsForGuest(mention)["guest"]!.DeepClone());
                 }
                 else if (arguments.ContainsKey("target"))
                 {
@@ -53,11 +54,11 @@ internal sealed partial class QueryCallBuilder
                 return null;
             }
 
-            if (tool is "get_events" && QuantityParser.ParsePeriodStart(input, now) is { } from)
+            if (tool is "get_events" && QuantityParser.ParsePeriodStart(context.Input, context.Now) is { } from)
             {
                 arguments.Remove("to");
                 SetArgument("from", QuantityParser.FormatTimestamp(from));
-                if (QuantityParser.ParsePeriodEnd(input, now) is { } to)
+                if (QuantityParser.ParsePeriodEnd(context.Input, context.Now) is { } to)
                 {
                     arguments["to"] = QuantityParser.FormatTimestamp(to);
                 }
@@ -65,28 +66,28 @@ internal sealed partial class QueryCallBuilder
 
             if (tool is "get_metrics_history")
             {
-                if (QuantityParser.ParseMetricRange(input) is { } range)
+                if (QuantityParser.ParseMetricRange(context.Input) is { } range)
                 {
                     SetArgument("range", range);
                 }
 
-                if (input.HasAny("cpu", "processor"))
+                if (context.Input.HasAny("cpu", "processor"))
                 {
                     SetArgument("metric", "cpu");
                 }
-                else if (input.HasAny("memory", "ram"))
+                else if (context.Input.HasAny("memory", "ram"))
                 {
                     SetArgument("metric", "memory");
                 }
-                else if (input.HasAny("network", "traffic"))
+                else if (context.Input.HasAny("network", "traffic"))
                 {
                     SetArgument("metric", "net_in");
                 }
             }
 
             if (
-                tool is "get_vms" && input.HasAny("containers", "lxcs")
-                || tool is "get_containers" && input.HasAny("vms")
+                tool is "get_vms" && context.Input.HasAny("containers", "lxcs")
+                || tool is "get_containers" && context.Input.HasAny("vms")
             )
             {
                 calls[i] = new(tool is "get_vms" ? "get_containers" : "get_vms", arguments);
