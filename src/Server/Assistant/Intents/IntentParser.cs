@@ -123,7 +123,7 @@ internal static class IntentParser
                 case { } incomplete when sentenceType is not SentenceType.Question:
                     var actionFacet = incomplete is Intent.ToolCalls { Topic: Topic.Disk }
                         ? "resize_disk"
-                        : $"request.{Facets.Format(Vocabulary.FindAction(request.Words, requestStart)!.Value.Deed)}";
+                        : $"request.{Facets.Format(Vocabulary.FindAction(request.Words, requestStart)!.Value.Action)}";
                     return incomplete with
                     {
                         ExtraFacets = [Facets.Action, "action.offer", actionFacet],

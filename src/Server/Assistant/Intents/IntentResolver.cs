@@ -276,7 +276,7 @@ internal sealed class IntentResolver(DateTimeOffset now, HomeEntityNames homeNam
 
         var isSameTarget = name is null || name.Called == subject.Called;
         var isAnotherAction =
-            calls.Requests.Count == 1 && calls.Action != verb.Deed && calls.Action is not ActionKind.Change;
+            calls.Requests.Count == 1 && calls.Action != verb.Action && calls.Action is not ActionKind.Change;
         return calls.Action is null && calls.GrowByGib is null || !isSameTarget || isAnotherAction ? calls : null;
     }
 

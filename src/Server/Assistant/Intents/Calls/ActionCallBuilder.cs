@@ -242,15 +242,7 @@ internal sealed partial class ActionCallBuilder(
 
     private JsonObject CreateSnapshotArguments(Mention mention)
     {
-        // In "create snapshot before-move on nas", the hyphenated word is the snapshot name.
-        var requestedName = (
-            input.HasPhrase("call it", "name it") ? FindWordAfter("it") : FindWordAfter("called", "named", "as", "name")
-        ) ?? (FindWordAfter("snapshot") is { } next && next.Contains('-') ? next : null);
-        var name =
-            requestedName is not null && SanitizeSnapshotName(requestedName) is { } sanitized ? sanitized
-            : ParseSnapshotPurpose() is { } purpose ? SanitizeSnapshotName(purpose)!
-            : $"jarvis-{now.UtcDateTime.ToString("yyyyMMdd-HHmm", CultureInfo.InvariantCulture)}";
-        var arguments = ArgumentsForGuest(mention, ("name", name));
+        var arguments = ArgumentsForGuest(mention, ("name", ChooseSnapshotName()));
         if (
             input.HasPhrase(
                 "with memory",
@@ -268,6 +260,23 @@ internal sealed partial class ActionCallBuilder(
         }
 
         return arguments;
+    }
+
+    private string ChooseSnapshotName()
+    {
+        var requestedName = input.HasPhrase("call it", "name it")
+            ? FindWordAfter("it")
+            : FindWordAfter("called", "named", "as", "name");
+        // In "create snapshot before-move on nas", the hyphenated word is the snapshot name.
+        requestedName ??= FindWordAfter("snapshot") is { } next && next.Contains('-') ? next : null;
+        if (requestedName is not null && SanitizeSnapshotName(requestedName) is { } sanitized)
+        {
+            return sanitized;
+        }
+
+        return ParseSnapshotPurpose() is { } purpose
+            ? SanitizeSnapshotName(purpose)!
+            : $"jarvis-{now.UtcDateTime.ToString("yyyyMMdd-HHmm", CultureInfo.InvariantCulture)}";
     }
 
     private JsonObject CreateBackupArguments(Mention mention)
@@ -293,16 +302,7 @@ internal sealed partial class ActionCallBuilder(
     private Intent.ToolCalls BuildSnapshotAction(string tool, Mention guest, ActionKind actionKind, bool isExact)
     {
         var name =
-            FindWordAfter("called", "named", "snapshot", "to", "point") is { } after
-            && !Vocabulary.IsStopWord(after)
-            && after is not ("snapshot" or "last" or "latest" or "of" or "previous")
-                ? after
-            : FindWordBefore("snapshot") is { } before
-            && !Vocabulary.IsStopWord(before)
-            && !Vocabulary.IsCoreWord(before)
-            && before is not ("previous" or "earlier" or "good" or "old" or "oldest" or "new" or "first" or "unused")
-                ? before
-            : null;
+            FindSnapshotName();
         return name is not null
             ? BuildSingleCall(tool, ArgumentsForGuest(guest, ("name", name)), guest, actionKind, isExact)
             : new Intent.ToolCalls([new("get_snapshots", ArgumentsForGuest(guest))], Topic.Snapshots, isExact)
@@ -313,6 +313,21 @@ internal sealed partial class ActionCallBuilder(
                     + $"“{(actionKind is ActionKind.Rollback ? "roll" : "delete the snapshot NAME of")} "
                     + $"{guest.Guest!.Name}{(actionKind is ActionKind.Rollback ? " back to NAME" : "")}”.",
             };
+    }
+
+    private string? FindSnapshotName()
+    {
+        if (FindWordAfter("called", "named", "snapshot", "to", "point") is { } after && !Vocabulary.IsStopWord(after) && after is not ("snapshot" or "last" or "latest" or "of" or "previous"))
+        {
+            return after;
+        }
+
+        if (FindWordBefore("snapshot") is { } before && !Vocabulary.IsStopWord(before) && !Vocabulary.IsCoreWord(before) && before is not ("previous" or "earlier" or "good" or "old" or "oldest" or "new" or "first" or "unused"))
+        {
+            return before;
+        }
+
+        return null;
     }
 
     private Intent BuildMigrations(List<Mention> guests, bool isExact)
@@ -356,15 +371,7 @@ internal sealed partial class ActionCallBuilder(
 
     private Intent BuildClone(Mention guest, bool isExact)
     {
-        if (
-            (
-                input.HasPhrase("call it", "name it") ? FindWordAfter("it")
-                : input.HasPhrase("call the", "name the") ? FindWordAfter("one", "copy", "clone")
-                : FindWordAfter("called", "named", "as", "to", "name")
-            )
-                is not { } name
-            || Vocabulary.IsStopWord(name)
-        )
+        if (FindCloneName() is not { } name || Vocabulary.IsStopWord(name))
         {
             return new Intent.DirectReply($"What should the clone of {guest.Guest!.Name} be called?");
         }
@@ -386,6 +393,21 @@ internal sealed partial class ActionCallBuilder(
         }
 
         return BuildSingleCall("clone_guest", arguments, guest, ActionKind.Clone, isExact);
+    }
+
+    private string? FindCloneName()
+    {
+        if (input.HasPhrase("call it", "name it"))
+        {
+            return FindWordAfter("it");
+        }
+
+        if (input.HasPhrase("call the", "name the"))
+        {
+            return FindWordAfter("one", "copy", "clone");
+        }
+
+        return FindWordAfter("called", "named", "as", "to", "name");
     }
 
     private Intent BuildResize(Mention guest, bool isExact)
@@ -505,13 +527,8 @@ internal sealed partial class ActionCallBuilder(
             .Reverse()
             .Select(QuantityParser.ParseNumber)
             .FirstOrDefault(n => n is not null);
-        return
-            (before ?? (FindWordAfter("to") is { } word ? QuantityParser.ParseNumber(word) : null))
-                is { } count
-                    and >= 1
-                    and <= 512
-            ? (int)count
-            : null;
+        var count = before ?? (FindWordAfter("to") is { } word ? QuantityParser.ParseNumber(word) : null);
+        return count is >= 1 and <= 512 ? (int)count : null;
     }
 
     // The guest's other tags are kept.
@@ -569,33 +586,13 @@ internal sealed partial class ActionCallBuilder(
     // group is meant, the selector lists those guests by name.
     private JsonObject? ParseSelector()
     {
-        (string By, string Of, Func<GuestView, bool> Has)? group =
-            mentions.FirstOrDefault(m => m.Tag is not null && m.Guest is null && m.Node is null) is { Tag: { } tag }
-            && !input.HasAny("pool")
-                ? ("tag", tag, g => g.Tags.Contains(tag, StringComparer.Ordinal))
-            : mentions.FirstOrDefault(m => m.Pool is not null && m.Guest is null && m.Node is null)
-                is { Pool: { } pool }
-                ? ("pool", pool, g => g.Pool == pool)
-            : mentions is [{ Node: { } node, Guest: null }]
-            && input.HasAny("everything", "all", "every", "guests", "vms", "containers", "machines")
-            && input.HasAny("on", "of", "from", "in")
-                ? ("node", node.Name, g => g.Node == node.Name)
-            : mentions.Count == 0
-            && clusters.Count == 1
-            && input.HasAny("all", "every", "everything")
-            && (ParseStatus() is not null || input.HasAny("vms", "containers", "lxcs"))
-                ? ("", "", g => !g.Template)
-            : null;
-        if (group is not { } criterion)
+        if (ParseGroup() is not { } criterion)
         {
             return null;
         }
 
-        var guests = clusters.SelectMany(c => c.Guests).Where(g => !g.Missing && criterion.Has(g)).ToList();
-        GuestType? type =
-            input.HasAny("vms", "vm") && !input.HasAny("containers") ? GuestType.Vm
-            : input.HasAny("containers", "container", "lxcs") && !input.HasAny("vms") ? GuestType.Container
-            : null;
+        var guests = clusters.SelectMany(c => c.Guests).Where(g => !g.Missing && criterion.Matches(g)).ToList();
+        var type = ParseGuestType();
         var state = ParseStatus();
         var selected = guests
             .Where(g =>
@@ -604,14 +601,14 @@ internal sealed partial class ActionCallBuilder(
                 && Excluded.All(m => m.Guest?.Vmid != g.Vmid)
             )
             .ToList();
-        if (selected.Count == 0 && (criterion.By.Length == 0 || state is not null || guests.Count > 0))
+        if (selected.Count == 0 && (criterion.Key.Length == 0 || state is not null || guests.Count > 0))
         {
             return null;
         }
 
-        if (criterion.By.Length > 0 && (selected.Count == 0 || selected.Count == guests.Count))
+        if (criterion.Key.Length > 0 && (selected.Count == 0 || selected.Count == guests.Count))
         {
-            return new() { [criterion.By] = criterion.Of };
+            return new() { [criterion.Key] = criterion.Value };
         }
 
         // A name that several guests share is ambiguous, so those guests are listed by ID.
@@ -628,13 +625,56 @@ internal sealed partial class ActionCallBuilder(
         };
     }
 
+    private GuestType? ParseGuestType()
+    {
+        if (input.HasAny("vms", "vm") && !input.HasAny("containers"))
+        {
+            return GuestType.Vm;
+        }
+
+        return input.HasAny("containers", "container", "lxcs") && !input.HasAny("vms") ? GuestType.Container : null;
+    }
+
+    private (string Key, string Value, Func<GuestView, bool> Matches)? ParseGroup()
+    {
+        if (mentions.FirstOrDefault(m => m.Tag is not null && m.Guest is null && m.Node is null) is { Tag: { } tag } && !input.HasAny("pool"))
+        {
+            return ("tag", tag, g => g.Tags.Contains(tag, StringComparer.Ordinal));
+        }
+
+        if (mentions.FirstOrDefault(m => m.Pool is not null && m.Guest is null && m.Node is null) is { Pool: { } pool })
+        {
+            return ("pool", pool, g => g.Pool == pool);
+        }
+
+        if (mentions is [{ Node: { } node, Guest: null }] && input.HasAny("everything", "all", "every", "guests", "vms", "containers", "machines") && input.HasAny("on", "of", "from", "in"))
+        {
+            return ("node", node.Name, g => g.Node == node.Name);
+        }
+
+        if (mentions.Count == 0 && clusters.Count == 1 && input.HasAny("all", "every", "everything") && (ParseStatus() is not null || input.HasAny("vms", "containers", "lxcs")))
+        {
+            return ("", "", g => !g.Template);
+        }
+
+        return null;
+    }
+
     // "Start all stopped containers", "shut down everything that is running".
-    private GuestStatus? ParseStatus() =>
-        input.HasAny("running") ? GuestStatus.Running
-        : input.HasAny("stopped")
-        || input.HasPhrase("is off", "are off", "is down", "are down", "is offline", "are offline")
-            ? GuestStatus.Stopped
-        : null;
+    private GuestStatus? ParseStatus()
+    {
+        if (input.HasAny("running"))
+        {
+            return GuestStatus.Running;
+        }
+
+        if (input.HasAny("stopped") || input.HasPhrase("is off", "are off", "is down", "are down", "is offline", "are offline"))
+        {
+            return GuestStatus.Stopped;
+        }
+
+        return null;
+    }
 
     private static Intent.ToolCalls BuildSingleCall(
         string tool,
@@ -767,10 +807,15 @@ internal sealed partial class ActionCallBuilder(
         return rest.Count == 0 ? null : $"before-{string.Join('-', rest.Select(Stem))}";
     }
 
-    private static string Stem(string word) =>
-        word is "upgrading" or "upgraded" ? "upgrade"
-        : word is "updating" ? "update"
-        : word;
+    private static string Stem(string word)
+    {
+        if (word is "upgrading" or "upgraded")
+        {
+            return "upgrade";
+        }
+
+        return word is "updating" ? "update" : word;
+    }
 
     /// <summary>
     /// Returns a name that Proxmox accepts: a letter, then letters, digits, dashes or underscores, up to 40 characters.
@@ -783,9 +828,12 @@ internal sealed partial class ActionCallBuilder(
             name = "s" + name;
         }
 
-        return name.Length < 2 ? null
-            : name.Length > 40 ? name[..40].TrimEnd('-')
-            : name;
+        if (name.Length < 2)
+        {
+            return null;
+        }
+
+        return name.Length > 40 ? name[..40].TrimEnd('-') : name;
     }
 
     internal static string? DescribeGuess(IReadOnlyList<Mention> mentions) =>

@@ -59,10 +59,11 @@ internal static class CapacityQuery
         var fitting = nodes.FindAll(r => GetFreeMemory(r) >= required);
         var others = nodes.FindAll(r => GetFreeMemory(r) < required);
         var unknown = nodes.FindAll(r => GetFreeMemory(r) is null);
+        var othersSubject = fitting.Count > 0 ? "It" : subject;
         string?[] sentences =
         [
             fitting.Count > 0 ? $"{subject} fits on {List(fitting)}." : null,
-            others.Count > 0 ? $"{(fitting.Count > 0 ? "It" : subject)} does not fit on {List(others)}." : null,
+            others.Count > 0 ? $"{othersSubject} does not fit on {List(others)}." : null,
             unknown.Count > 0
                 ? $"No data for {DisplayFormat.List(unknown.Select(r => r.ReadString("name") ?? ""))}."
                 : null,

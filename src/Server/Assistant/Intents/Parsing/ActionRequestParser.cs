@@ -27,12 +27,12 @@ internal static class ActionRequestParser
         // "Start at boot" is a configuration change.
         if (
             input.HasPhrase(ActionCallBuilder.StartAtBootPhrases)
-            || first.Deed is ActionKind.Destroy or ActionKind.Resize && input.HasAny("tag")
+            || first.Action is ActionKind.Destroy or ActionKind.Resize && input.HasAny("tag")
         )
         {
             first = (ActionKind.Change, first.At);
         }
-        else if (first.Deed is ActionKind.Start && input.HasPhrase("back to"))
+        else if (first.Action is ActionKind.Start && input.HasPhrase("back to"))
         {
             first = (ActionKind.Rollback, first.At);
         }
@@ -45,7 +45,7 @@ internal static class ActionRequestParser
         }
 
         if (
-            first.Deed
+            first.Action
                 is ActionKind.Start
                     or ActionKind.Shutdown
                     or ActionKind.Stop
@@ -56,7 +56,7 @@ internal static class ActionRequestParser
         )
         {
             return new Intent.DirectReply(
-                $"I can only {ActionCallBuilder.FormatVerb(first.Deed)} whole guests and nodes, not “{innerTarget}”."
+                $"I can only {ActionCallBuilder.FormatVerb(first.Action)} whole guests and nodes, not “{innerTarget}”."
             );
         }
 
@@ -65,7 +65,7 @@ internal static class ActionRequestParser
         for (var i = 0; i < parts.Count; i++)
         {
             var (action, start, end) = (
-                parts[i].Deed,
+                parts[i].Action,
                 i == 0 ? 0 : parts[i].At,
                 i + 1 < parts.Count ? parts[i + 1].At : input.Words.Count
             );
@@ -150,9 +150,9 @@ internal static class ActionRequestParser
     }
 
     // Each further action follows a comma, "and" or "then". "Off and on again" is one restart.
-    private static List<(ActionKind Deed, int At)> SplitActions(TokenizedText input, (ActionKind Deed, int At) first)
+    private static List<(ActionKind Action, int At)> SplitActions(TokenizedText input, (ActionKind Action, int At) first)
     {
-        List<(ActionKind Deed, int At)> parts = [first];
+        List<(ActionKind Action, int At)> parts = [first];
         for (var index = first.At + 1; index < input.Words.Count; index++)
         {
             if (
@@ -166,8 +166,8 @@ internal static class ActionRequestParser
 
             var next = Vocabulary.FindAction(input.Words, index)!.Value;
             var isRestart =
-                parts[^1].Deed is ActionKind.Shutdown or ActionKind.Stop
-                && next.Deed is ActionKind.Start or ActionKind.Restart
+                parts[^1].Action is ActionKind.Shutdown or ActionKind.Stop
+                && next.Action is ActionKind.Start or ActionKind.Restart
                 && (
                     !input.Words.Skip(index).Contains(TokenizedText.NamePlaceholder)
                     || !input
@@ -179,14 +179,14 @@ internal static class ActionRequestParser
             {
                 parts[^1] = (ActionKind.Restart, parts[^1].At);
             }
-            else if (next.Deed != parts[^1].Deed)
+            else if (next.Action != parts[^1].Action)
             {
                 parts.Add(next);
             }
         }
 
         if (
-            parts is [{ Deed: ActionKind.Shutdown }]
+            parts is [{ Action: ActionKind.Shutdown }]
             && input.HasPhrase("and on", "and back on", "and then on", "then on again", "off on")
         )
         {

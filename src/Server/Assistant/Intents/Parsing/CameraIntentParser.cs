@@ -60,7 +60,7 @@ internal static partial class CameraIntentParser
 
         var mentionsCamera = input.HasAny("camera", "cameras", "cam", "cams", "webcam", "cctv");
         // A guest can also be named "garden". The guest wins unless the message mentions a camera.
-        var camera = HomeEntityNames.FindIn(input, homeNames.Cameras, mentionsCamera ? [] : clusters)?.Thing.Id
+        var camera = HomeEntityNames.FindIn(input, homeNames.Cameras, mentionsCamera ? [] : clusters)?.Entity.Id
             ?? (mentionsCamera ? FindUnknownCameraName(input) : null);
         var minutes = QuantityParser.ParsePeriodStart(input, now) is { } from
             ? Math.Clamp((int)Math.Ceiling((now - from).TotalMinutes), 1, MinutesPerDay)

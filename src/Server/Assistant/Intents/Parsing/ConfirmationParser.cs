@@ -73,7 +73,7 @@ internal static class ConfirmationParser
             is [var verb, "it" or "that" or "them", ..]
                 and ([_, _] or [_, _, "up" or "down" or "on" or "off" or "back"])
         && (
-            Vocabulary.FindAction(words)?.Deed is { } action and not ActionKind.Change && action == offer.Action
+            Vocabulary.FindAction(words)?.Action is { } action and not ActionKind.Change && action == offer.Action
             || offer.Requests.All(w =>
                 w.Tool.Split('_')[0] is var toolVerb && (toolVerb == verb || toolVerb == verb + words[^1])
             )

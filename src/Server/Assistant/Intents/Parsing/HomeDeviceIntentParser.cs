@@ -19,7 +19,7 @@ internal static class HomeDeviceIntentParser
 
         if (HomeEntityNames.FindIn(input, homeNames.Entities, clusters) is { } match)
         {
-            return ParseForEntity(input, match.Thing, match.Words);
+            return ParseForEntity(input, match.Entity, match.Position);
         }
 
         if (!input.HasAny("light", "lights", "lamp", "lamps") || !input.HasAny("on", "off"))
@@ -37,13 +37,22 @@ internal static class HomeDeviceIntentParser
             );
         }
 
-        return !input.HasAny(Verbs)
-            ? null
-            : new Intent.DirectReply(
-                lights.Count == 0
-                    ? "No lights are exposed to Jarvis. An administrator can expose them under Settings → Home."
-                    : $"Which light? The available {(lights.Count == 1 ? "light is" : "lights are")} {DisplayFormat.List(lights.Select(l => l.Name))}."
+        if (!input.HasAny(Verbs))
+        {
+            return null;
+        }
+
+        if (lights.Count == 0)
+        {
+            return new Intent.DirectReply(
+                "No lights are exposed to Jarvis. An administrator can expose them under Settings → Home."
             );
+        }
+
+        var subject = lights.Count == 1 ? "light is" : "lights are";
+        return new Intent.DirectReply(
+            $"Which light? The available {subject} {DisplayFormat.List(lights.Select(l => l.Name))}."
+        );
     }
 
     private static Intent? ParseForEntity(TokenizedText input, HomeEntityName entity, Mention mention)
@@ -59,13 +68,7 @@ internal static class HomeDeviceIntentParser
         {
             // "Porch light off" is a command, just like "turn the porch light off".
             var sentenceType =
-                !input.HasQuestionMark && mention.At == 0 && input.Words.Count == mention.Length + 1
-                    ? SentenceType.Request
-                : rest.HasAny(verbs)
-                    ? SentenceTypeClassifier
-                        .Classify(rest.WithWords([.. rest.Words.Select(w => verbs.Contains(w) ? "set" : w)]))
-                        .Type
-                : SentenceType.Question;
+                Classify(input, mention, rest, verbs);
             var action = new Intent.ToolCalls(
                 [new("call_home_service", new() { ["entity"] = entity.Name, ["service"] = service })],
                 Topic.Home,
@@ -115,16 +118,29 @@ internal static class HomeDeviceIntentParser
         );
     }
 
+    private static SentenceType Classify(TokenizedText input, Mention mention, TokenizedText rest, string[] verbs)
+    {
+        if (!input.HasQuestionMark && mention.At == 0 && input.Words.Count == mention.Length + 1)
+        {
+            return SentenceType.Request;
+        }
+
+        if (rest.HasAny(verbs))
+        {
+            return SentenceTypeClassifier.Classify(rest.WithWords([.. rest.Words.Select(w => verbs.Contains(w) ? "set" : w)])).Type;
+        }
+
+        return SentenceType.Question;
+    }
+
     private static string? GetService(string domain, TokenizedText input) =>
         domain switch
         {
             "climate" or "sensor" or "binary_sensor" or "person" => null,
             "scene" => input.HasAny("on", "activate", "start", "begin", "run") ? "turn_on" : null,
-            "cover" => input.HasAny("open", "raise") ? "open_cover"
-            : input.HasAny("close", "shut", "lower") ? "close_cover"
-            : null,
-            _ => input.HasAny("on") ? "turn_on"
-            : input.HasAny("off") ? "turn_off"
-            : null,
+            "cover" when input.HasAny("open", "raise") => "open_cover",
+            "cover" => input.HasAny("close", "shut", "lower") ? "close_cover" : null,
+            _ when input.HasAny("on") => "turn_on",
+            _ => input.HasAny("off") ? "turn_off" : null,
         };
 }

@@ -21,7 +21,7 @@ internal sealed record HomeEntityNames(IReadOnlyList<HomeEntityName> Cameras, IR
     /// Finds the first entity that the message names, and the position of the name. Returns null if there is none, or
     /// if a cluster resource has the same name.
     /// </summary>
-    public static (HomeEntityName Thing, Mention Words)? FindIn(
+    public static (HomeEntityName Entity, Mention Position)? FindIn(
         TokenizedText input,
         IReadOnlyList<HomeEntityName> entities,
         IReadOnlyList<ClusterView> clusters

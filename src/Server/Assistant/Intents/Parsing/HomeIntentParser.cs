@@ -107,13 +107,12 @@ internal static partial class HomeIntentParser
         }
 
         var mentionsHeating = input.HasAny(HeatingWords);
-        return mentionsHeating
-            || input.HasAny("temperature")
-                && ParseTemperature(input) is not null
-                && input.HasAny("set", "change", "raise", "lower", "turn")
-                ? ParseThermostat(input)
-            : TemperatureQuestionPattern().IsMatch(text) ? CreateRead("get_thermostat_status", [])
-            : null;
+        if (mentionsHeating || input.HasAny("temperature") && ParseTemperature(input) is not null && input.HasAny("set", "change", "raise", "lower", "turn"))
+        {
+            return ParseThermostat(input);
+        }
+
+        return TemperatureQuestionPattern().IsMatch(text) ? CreateRead("get_thermostat_status", []) : null;
     }
 
     private static Intent? ParseDoor(TokenizedText input)
@@ -124,10 +123,7 @@ internal static partial class HomeIntentParser
         }
 
         var verb =
-            input.HasAny("status", "state") ? null
-            : input.HasAny("unlock") ? "unlock"
-            : input.Words.Select((w, i) => (w, i)).Any(p => p.w is "lock" && !IsNoun(input.Words, p.i)) ? "lock"
-            : null;
+            ParseLockVerb(input);
         var sentenceType = verb is null ? SentenceType.Question : Classify(input, verb);
         if (sentenceType is SentenceType.Question && !IsHypothetical(input))
         {
@@ -148,6 +144,26 @@ internal static partial class HomeIntentParser
             verb is "unlock" ? ActionKind.Unlock : ActionKind.Change,
             sentenceType
         );
+    }
+
+    private static string? ParseLockVerb(TokenizedText input)
+    {
+        if (input.HasAny("status", "state"))
+        {
+            return null;
+        }
+
+        if (input.HasAny("unlock"))
+        {
+            return "unlock";
+        }
+
+        if (input.Words.Select((w, i) => (w, i)).Any(p => p.w is "lock" && !IsNoun(input.Words, p.i)))
+        {
+            return "lock";
+        }
+
+        return null;
     }
 
     private static Intent? ParseThermostat(TokenizedText input)
@@ -204,15 +220,20 @@ internal static partial class HomeIntentParser
                 input.WithWords([
                     .. input.Words.Select(
                         (w, i) =>
-                            w == verb && !IsNoun(input.Words, i)
-                            || verb is "set" && w is "turn" or "switch" or "put" or "raise" or "lower"
-                                ? "set"
-                            : DoorWords.Contains(w) || HeatingWords.Contains(w) ? TokenizedText.NamePlaceholder
-                            : w
-                    ),
+                            NormalizeWord(input, verb, w, i)),
                 ])
             )
             .Type;
+
+    private static string NormalizeWord(TokenizedText input, string verb, string word, int index)
+    {
+        if (word == verb && !IsNoun(input.Words, index) || verb is "set" && word is "turn" or "switch" or "put" or "raise" or "lower")
+        {
+            return "set";
+        }
+
+        return DoorWords.Contains(word) || HeatingWords.Contains(word) ? TokenizedText.NamePlaceholder : word;
+    }
 
     internal static bool IsHypothetical(TokenizedText input) =>
         input.HasPhrase(

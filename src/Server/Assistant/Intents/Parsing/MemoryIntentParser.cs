@@ -73,11 +73,17 @@ internal static partial class MemoryIntentParser
         }
 
         // After an offer, "forget it" declines the offer and does not refer to a memory.
-        return context.Proposal is not null ? null
-            : context.LastMemoryId is { } lastId ? CreateForget(lastId)
-            : new Intent.DirectReply(
-                "Which memory should I delete? Ask what I remember about a subject, then give the memory's number."
-            );
+        if (context.Proposal is not null)
+        {
+            return null;
+        }
+
+        if (context.LastMemoryId is { } lastId)
+        {
+            return CreateForget(lastId);
+        }
+
+        return new Intent.DirectReply("Which memory should I delete? Ask what I remember about a subject, then give the memory's number.");
     }
 
     /// <summary>Returns the ID of the memory if the tool results refer to exactly one.</summary>

@@ -608,7 +608,7 @@ internal static class PhrasePatterns
     /// Removes the courtesy phrases before the verb of a clause, and returns the remaining words and the removed
     /// phrases.
     /// </summary>
-    public static (List<string> Left, List<string> Courtesies) StripCourtesies(IReadOnlyList<string> words)
+    public static (List<string> Remaining, List<string> Courtesies) StripCourtesies(IReadOnlyList<string> words)
     {
         var (remaining, courtesies) = (words.ToList(), new List<string>());
         for (var removedAny = true; removedAny; )

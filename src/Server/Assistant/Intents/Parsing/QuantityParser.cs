@@ -83,9 +83,12 @@ internal static partial class QuantityParser
             return now.AddDays(-30);
         }
 
-        return input.HasPhrase("last hour", "past hour", "this hour") ? now.AddHours(-1)
-            : input.HasPhrase("last day", "past day") ? now.AddDays(-1)
-            : null;
+        if (input.HasPhrase("last hour", "past hour", "this hour"))
+        {
+            return now.AddHours(-1);
+        }
+
+        return input.HasPhrase("last day", "past day") ? now.AddDays(-1) : null;
     }
 
     /// <summary>Parses the end of a period. "Yesterday" ends at midnight; "since yesterday" has no end.</summary>
@@ -98,10 +101,20 @@ internal static partial class QuantityParser
             : null;
 
     /// <summary>Parses a number written in digits or as a word.</summary>
-    public static double? ParseNumber(string word) =>
-        Numerals.TryGetValue(word, out var number) ? number
-        : double.TryParse(word, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var digits) ? digits
-        : null;
+    public static double? ParseNumber(string word)
+    {
+        if (Numerals.TryGetValue(word, out var number))
+        {
+            return number;
+        }
+
+        if (double.TryParse(word, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var digits))
+        {
+            return digits;
+        }
+
+        return null;
+    }
 
     /// <summary>Parses a size such as "4 gigs" or "512mb", and returns it in bytes with its word index.</summary>
     public static (double Bytes, int At)? ParseSize(IReadOnlyList<string> words)
@@ -216,33 +229,70 @@ internal static partial class QuantityParser
         }
 
         var timestamp = new DateTimeOffset(now.Date, now.Offset).AddHours(hour).AddMinutes(minute);
-        return input.HasAny("yesterday") ? timestamp.AddDays(-1)
-            : timestamp > now ? timestamp.AddDays(-1)
-            : timestamp;
+        return input.HasAny("yesterday") || timestamp > now ? timestamp.AddDays(-1) : timestamp;
     }
 
     /// <summary>Parses a period as a value for the range argument of the metrics history tool.</summary>
-    public static string? ParseMetricRange(TokenizedText input) =>
-        input.HasPhrase("last hour", "past hour", "an hour") ? "hour"
-        : input.HasAny("today", "yesterday")
-        || input.HasAny("lately", "recently")
-        || input.HasPhrase("last day", "past day", "last night", "24 hours", "24h", "a day")
-            ? "day"
-        : input.HasAny("week") || input.HasPhrase("7 days") ? "week"
-        : input.HasAny("month") || input.HasPhrase("30 days") ? "month"
-        : input.HasAny("year") ? "year"
-        : input.HasAny("hours") ? "day"
-        : input.HasAny("days") ? "week"
-        : null;
+    public static string? ParseMetricRange(TokenizedText input)
+    {
+        if (input.HasPhrase("last hour", "past hour", "an hour"))
+        {
+            return "hour";
+        }
+
+        if (input.HasAny("today", "yesterday") || input.HasAny("lately", "recently") || input.HasPhrase("last day", "past day", "last night", "24 hours", "24h", "a day"))
+        {
+            return "day";
+        }
+
+        if (input.HasAny("week") || input.HasPhrase("7 days"))
+        {
+            return "week";
+        }
+
+        if (input.HasAny("month") || input.HasPhrase("30 days"))
+        {
+            return "month";
+        }
+
+        if (input.HasAny("year"))
+        {
+            return "year";
+        }
+
+        if (input.HasAny("hours"))
+        {
+            return "day";
+        }
+
+        return input.HasAny("days") ? "week" : null;
+    }
 
     /// <summary>Parses a number of days: "older than 3 days", "in the last week".</summary>
-    public static int? ParseDays(TokenizedText input) =>
-        ParseDuration(input) is { } duration ? Math.Max(1, (int)Math.Ceiling(duration.TotalDays))
-        : input.HasPhrase("this week", "last week", "past week", "a week") ? 7
-        : input.HasPhrase("last month", "this month", "past month", "a month") ? 30
-        : input.HasAny("today") || input.HasPhrase("last night", "last day", "past day") ? 1
-        : input.HasAny("yesterday") ? 2
-        : null;
+    public static int? ParseDays(TokenizedText input)
+    {
+        if (ParseDuration(input) is { } duration)
+        {
+            return Math.Max(1, (int)Math.Ceiling(duration.TotalDays));
+        }
+
+        if (input.HasPhrase("this week", "last week", "past week", "a week"))
+        {
+            return 7;
+        }
+
+        if (input.HasPhrase("last month", "this month", "past month", "a month"))
+        {
+            return 30;
+        }
+
+        if (input.HasAny("today") || input.HasPhrase("last night", "last day", "past day"))
+        {
+            return 1;
+        }
+
+        return input.HasAny("yesterday") ? 2 : null;
+    }
 
     public static int? ParseLineCount(TokenizedText input) =>
         ParseNumberBefore(input, "lines", "line", "entries") is { } lines and <= 500 ? lines : null;
@@ -322,9 +372,12 @@ internal static partial class QuantityParser
             }
         }
 
-        return input.HasPhrase("an hour ago") ? TimeSpan.FromHours(1)
-            : input.HasPhrase("half an hour") ? TimeSpan.FromMinutes(30)
-            : null;
+        if (input.HasPhrase("an hour ago"))
+        {
+            return TimeSpan.FromHours(1);
+        }
+
+        return input.HasPhrase("half an hour") ? TimeSpan.FromMinutes(30) : null;
     }
 
     [GeneratedRegex(@"\bat\s+(\d{1,2})(?::(\d{2}))?\s*(am|pm)?\b")]

@@ -87,13 +87,17 @@ internal static class ReferenceResolver
         }
 
         // "Take a snapshot first" probably refers to the previous subject.
-        return FindFuzzyMatches(message) is { Count: > 0 } fuzzyMatches ? fuzzyMatches
-            : input.Words.Count <= MaxShortMessageWords
-            && Vocabulary.StartsAction(input.Words, 0)
-            && !input.Words.Skip(1).Any(Vocabulary.IsGuestNoun)
-            && Vocabulary.FindUnknownWords(input).Count == 0
-                ? [AsImplicit(subject) with { Exact = false }]
-            : [];
+        if (FindFuzzyMatches(message) is { Count: > 0 } fuzzyMatches)
+        {
+            return fuzzyMatches;
+        }
+
+        if (input.Words.Count <= MaxShortMessageWords && Vocabulary.StartsAction(input.Words, 0) && !input.Words.Skip(1).Any(Vocabulary.IsGuestNoun) && Vocabulary.FindUnknownWords(input).Count == 0)
+        {
+            return [AsImplicit(subject) with { Exact = false }];
+        }
+
+        return [];
     }
 
     private static Mention AsImplicit(Mention mention) => mention with { At = 0, Length = 0 };

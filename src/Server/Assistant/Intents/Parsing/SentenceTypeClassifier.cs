@@ -234,10 +234,17 @@ internal static class SentenceTypeClassifier
                     : SentenceType.Question;
             }
 
-            return !IsGerund(coreWords[0]) ? sentenceType
-                : courtesies.Any(c => c.EndsWith("mind", StringComparison.Ordinal) || c is "try" or "have a go at")
-                    ? SentenceType.Request
-                : SentenceType.Question;
+            if (!IsGerund(coreWords[0]))
+            {
+                return sentenceType;
+            }
+
+            if (courtesies.Any(c => c.EndsWith("mind", StringComparison.Ordinal) || c is "try" or "have a go at"))
+            {
+                return SentenceType.Request;
+            }
+
+            return SentenceType.Question;
         }
 
         // "Do a clean restart of plex", "give plex a restart", "any chance of a restart of plex".
@@ -286,7 +293,7 @@ internal static class SentenceTypeClassifier
     }
 
     // A polite aside such as "when you have a moment" is neither a condition nor a question.
-    private static (TokenizedText Said, bool Courteous) RemoveAsides(TokenizedText input)
+    private static (TokenizedText Text, bool IsPolite) RemoveAsides(TokenizedText input)
     {
         var words = input.Words.ToArray();
         var found = false;

@@ -446,11 +446,13 @@ internal sealed partial class TokenizedText
         private static readonly SearchValues<char> ClauseSeparators = SearchValues.Create(",:()–—");
 
         public void RecordBreak(ReadOnlySpan<char> between) =>
-            _break =
-                between.Contains('?') ? '?'
-                : between.IndexOfAny('.', '!', ';') >= 0 || between.Contains('\n') ? '.'
-                : between.IndexOfAny(ClauseSeparators) >= 0 || between is " - " ? ','
-                : ' ';
+            _break = between switch
+            {
+                _ when between.Contains('?') => '?',
+                _ when between.IndexOfAny('.', '!', ';') >= 0 || between.Contains('\n') => '.',
+                _ when between.IndexOfAny(ClauseSeparators) >= 0 || between is " - " => ',',
+                _ => ' ',
+            };
 
         public void Add(string word)
         {

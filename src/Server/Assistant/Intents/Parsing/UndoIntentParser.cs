@@ -69,7 +69,7 @@ internal static class UndoIntentParser
             };
         }
 
-        var inverses = new List<(ToolCallRequest Call, ActionKind Deed)>();
+        var inverses = new List<(ToolCallRequest Call, ActionKind Action)>();
         foreach (var action in context.LastActions.Reverse())
         {
             if (action.Status is not ToolStatus.Completed || GetInverse(action) is not { } inverse)
@@ -83,7 +83,7 @@ internal static class UndoIntentParser
         var calls = new Intent.ToolCalls([.. inverses.Select(b => b.Call)], Topic.Action, isPlainUndo)
         {
             Target = context.Target,
-            Action = inverses[0].Deed,
+            Action = inverses[0].Action,
             ByCode = isPlainUndo,
         };
         return isHypothetical || input.HasQuestionMark && !input.StartsWithAny(PolitePrefixes)
@@ -105,7 +105,7 @@ internal static class UndoIntentParser
             _ => $"There is nothing to undo: “{action.Description}” was {(action.WasDenied ? "denied" : "not run")}.",
         };
 
-    private static (ToolCallRequest Call, ActionKind Deed)? GetInverse(PastAction action)
+    private static (ToolCallRequest Call, ActionKind Action)? GetInverse(PastAction action)
     {
         var kind = action.Tool.EndsWith("_vm", StringComparison.Ordinal) ? "vm" : "container";
         return action.Tool switch

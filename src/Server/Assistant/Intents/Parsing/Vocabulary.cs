@@ -522,7 +522,7 @@ internal static class Vocabulary
     );
 
     /// <summary>Two-word verbs. The second word may follow the object: "turn jellyfin off".</summary>
-    private static readonly (string First, string Second, ActionKind Deed)[] PhrasalVerbs =
+    private static readonly (string First, string Second, ActionKind Action)[] PhrasalVerbs =
     [
         ("put", "tag", ActionKind.Change),
         ("shut", "down", ActionKind.Shutdown),
@@ -824,10 +824,15 @@ internal static class Vocabulary
 
     private static bool IsCorrectlySpelled(string word) => IsKnownWord(word) || OrdinaryWords.Contains(word);
 
-    private static string Stem(string word) =>
-        word.EndsWith("ing", StringComparison.Ordinal) ? word[..^3]
-        : word.EndsWith("ed", StringComparison.Ordinal) ? word[..^2]
-        : word.TrimEnd('s', 'e');
+    private static string Stem(string word)
+    {
+        if (word.EndsWith("ing", StringComparison.Ordinal))
+        {
+            return word[..^3];
+        }
+
+        return word.EndsWith("ed", StringComparison.Ordinal) ? word[..^2] : word.TrimEnd('s', 'e');
+    }
 
     private static string? FindCorrection(string word) =>
         SpellingCandidates.FirstOrDefault(s => s[0] == word[0] && FuzzyMatcher.IsTypo(word, s));
@@ -836,7 +841,7 @@ internal static class Vocabulary
     /// Finds the first action in the words and its index. In a two-word verb, the second word decides: "take a
     /// snapshot", "start a backup".
     /// </summary>
-    public static (ActionKind Deed, int At)? FindAction(IReadOnlyList<string> words, int from = 0)
+    public static (ActionKind Action, int At)? FindAction(IReadOnlyList<string> words, int from = 0)
     {
         (ActionKind, int)? found = null;
         for (var index = from; index < words.Count && found is null; index++)
@@ -1070,9 +1075,9 @@ internal static class Vocabulary
         index < words.Count && FindAction([.. words.Skip(index)]) is { At: 0 };
 
     private static FrozenDictionary<string, ActionKind> CreateVerbTable(
-        params (ActionKind Deed, string Words)[] verbs
+        params (ActionKind Action, string Words)[] verbs
     ) =>
         verbs
-            .SelectMany(v => v.Words.Split(' ').Select(w => (w, v.Deed)))
-            .ToFrozenDictionary(p => p.w, p => p.Deed, StringComparer.Ordinal);
+            .SelectMany(v => v.Words.Split(' ').Select(w => (w, v.Action)))
+            .ToFrozenDictionary(p => p.w, p => p.Action, StringComparer.Ordinal);
 }
