@@ -1,56 +1,13 @@
 using System.Globalization;
-using System.Text.Json;
+using Jarvis.Safety;
 
 namespace Jarvis.Server.Assistant.Intents.Responses;
 
-/// <summary>Reads values from JSON tool results, and formats numbers, times and lists for display.</summary>
+/// <summary>Formats numbers, times and lists for display.</summary>
 internal static class DisplayFormat
 {
-    public static string? ReadString(this JsonElement element, string name) =>
-        element.ValueKind is JsonValueKind.Object && element.TryGetProperty(name, out var value)
-            ? value.ValueKind switch
-            {
-                JsonValueKind.String => value.GetString(),
-                JsonValueKind.Number => value.GetRawText(),
-                _ => null,
-            }
-            : null;
-
-    public static double? ReadNumber(this JsonElement element, string name) =>
-        element.ValueKind is JsonValueKind.Object
-        && element.TryGetProperty(name, out var value)
-        && value.ValueKind is JsonValueKind.Number
-            ? value.GetDouble()
-            : null;
-
-    public static bool? ReadBoolean(this JsonElement element, string name) =>
-        element.ValueKind is JsonValueKind.Object && element.TryGetProperty(name, out var value)
-            ? value.ValueKind switch
-            {
-                JsonValueKind.True => true,
-                JsonValueKind.False => false,
-                _ => null,
-            }
-            : null;
-
-    public static DateTimeOffset? ReadTimestamp(this JsonElement element, string name) =>
-        element.ReadString(name) is { } text
-        && DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time)
-            ? time
-            : null;
-
-    public static JsonElement? ReadElement(this JsonElement element, string name) =>
-        element.ValueKind is JsonValueKind.Object
-        && element.TryGetProperty(name, out var value)
-        && value.ValueKind is not JsonValueKind.Null
-            ? value
-            : null;
-
-    /// <summary>Returns the elements of an array, or of the array property with the given name.</summary>
-    public static IReadOnlyList<JsonElement> ReadRows(this JsonElement element, string name = "items") =>
-        element.ValueKind is JsonValueKind.Array ? [.. element.EnumerateArray()]
-        : element.ReadElement(name) is { ValueKind: JsonValueKind.Array } rows ? [.. rows.EnumerateArray()]
-        : [];
+    public const int MaxListed = 12;
+    public const int MaxListedProblems = 5;
 
     public static string Percent(double? fraction) =>
         fraction is { } value
@@ -91,7 +48,7 @@ internal static class DisplayFormat
     /// Formats a list as "a, b and c". Items over the limit are counted, including the <c>notShown</c> rows that a tool
     /// omitted.
     /// </summary>
-    public static string List(IEnumerable<string> names, int maxItems = 12, int notShown = 0)
+    public static string List(IEnumerable<string> names, int maxItems = MaxListed, int notShown = 0)
     {
         var all = names.ToList();
         if (notShown > 0 && all.Count > 0)
@@ -124,4 +81,7 @@ internal static class DisplayFormat
 
     public static string Capitalize(string text) =>
         text.Length == 0 ? text : char.ToUpperInvariant(text[0]) + text[1..];
+
+    /// <summary>Sanitizes and shortens untrusted text, and ends it with a period.</summary>
+    public static string Sentence(string? text) => $"{PlainText.Shown(text ?? "", 200).TrimEnd('.')}.";
 }

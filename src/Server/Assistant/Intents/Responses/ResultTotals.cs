@@ -22,6 +22,13 @@ internal static class ResultTotals
                 + $"{DisplayFormat.Pluralize(result.ReadRows().Count + omitted, "entry", "entries")}."
             : "";
 
+    /// <summary>Returns a sentence about the sources that the tool could not read, or an empty string.</summary>
+    public static string DescribeUnavailable(this JsonElement result)
+    {
+        var sources = result.ReadRows("unread").Select(r => $"{r.ReadString("what")}: {r.ReadString("why")}").ToList();
+        return sources.Count > 0 ? $" Could not read {JoinLimited(" ", sources, DisplayFormat.MaxListedProblems)}" : "";
+    }
+
     /// <summary>Lists the guests of each status with the status's total.</summary>
     public static string DescribeGuestsByStatus(this JsonElement result, int maxNames)
     {

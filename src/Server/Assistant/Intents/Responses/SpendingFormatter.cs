@@ -3,9 +3,10 @@ using System.Text.Json;
 
 namespace Jarvis.Server.Assistant.Intents.Responses;
 
-internal sealed partial class ResponseFormatter
+/// <summary>Describes the cost of language models.</summary>
+internal static class SpendingFormatter
 {
-    private static string DescribeSpending(JsonElement result)
+    public static string DescribeSpending(JsonElement result)
     {
         var models = result
             .ReadRows("models")
@@ -26,10 +27,10 @@ internal sealed partial class ResponseFormatter
 
     // A question often costs less than a cent, so such amounts get up to four decimal places.
     private static string FormatUsd(double? usd) =>
-        usd is { } amount
-            ? string.Create(
-                CultureInfo.InvariantCulture,
-                $"{(amount is > 0 and < 0.01 ? amount.ToString("0.####", CultureInfo.InvariantCulture) : amount.ToString("0.00", CultureInfo.InvariantCulture))} USD"
-            )
-            : "an unknown amount";
+        usd switch
+        {
+            null => "an unknown amount",
+            > 0 and < 0.01 => string.Create(CultureInfo.InvariantCulture, $"{usd:0.####} USD"),
+            _ => string.Create(CultureInfo.InvariantCulture, $"{usd:0.00} USD"),
+        };
 }

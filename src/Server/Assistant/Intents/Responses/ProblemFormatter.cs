@@ -1,24 +1,22 @@
 using System.Text.Json;
-using Jarvis.Safety;
 using Jarvis.Server.Assistant.Loop;
 
 namespace Jarvis.Server.Assistant.Intents.Responses;
 
-internal sealed partial class ResponseFormatter
+/// <summary>Describes alerts and incidents.</summary>
+internal sealed class ProblemFormatter(Intent.ToolCalls intent)
 {
-    private const int MaxListedProblems = 5;
-
     /// <summary>Describes active alerts, open incidents and, if it was requested, the cluster status.</summary>
-    private string DescribeProblems(IReadOnlyList<ToolAnswer> answers)
+    public string DescribeProblems(IReadOnlyList<ToolAnswer> answers)
     {
         var (alerts, incidents) = (FindResult("get_alerts"), FindResult("get_incidents"));
-        var clusterSummary = FindResult("get_cluster_status") is { } status ? DescribeClusters(status, default) : "";
+        var clusterSummary = FindResult("get_cluster_status") is { } status ? new ClusterFormatter(intent).DescribeClusters(status, default) : "";
         // An alert that is caused by another alert is covered by its root cause.
         var rootAlerts = alerts?.ReadRows().Where(a => a.ReadString("cause") is null).ToList();
         var openIncidents = incidents?.ReadRows() ?? [];
         var openCount = openIncidents.Count + (int)(incidents?.ReadNumber("notShown") ?? 0);
         var moreIncidents =
-            openCount > MaxListedProblems
+            openCount > DisplayFormat.MaxListedProblems
                 ? $" {DisplayFormat.Pluralize(openCount, "incident")} are open in total."
                 : "";
         string?[] sentences =
@@ -27,7 +25,7 @@ internal sealed partial class ResponseFormatter
                 ? DescribeAlerts(page, rootAlerts, openIncidents.Count > 0)
                 : null,
             openIncidents.Count > 0
-                ? string.Join(' ', openIncidents.Take(MaxListedProblems).Select(DescribeIncident)) + moreIncidents
+                ? string.Join(' ', openIncidents.Take(DisplayFormat.MaxListedProblems).Select(DescribeIncident)) + moreIncidents
                 : null,
             openIncidents.Count == 0 && rootAlerts is null && incidents is not null ? "No incident is open." : null,
             // The cluster summary would repeat the same problems.
@@ -57,7 +55,7 @@ internal sealed partial class ResponseFormatter
             ? $"{DisplayFormat.Pluralize(count, "alert is", "alerts are")} active"
             : $"{DisplayFormat.Pluralize(count, "problem needs", "problems need")} attention";
         IReadOnlyList<JsonElement> candidates = rootAlerts.Count > 0 ? rootAlerts : page.ReadRows();
-        var listed = candidates.Take(MaxListedProblems).Select(a => FormatSentence(a.ReadString("summary"))).ToList();
+        var listed = candidates.Take(DisplayFormat.MaxListedProblems).Select(a => DisplayFormat.Sentence(a.ReadString("summary"))).ToList();
         var more = count > listed.Count ? $" And {count - listed.Count} more." : "";
         return $"{heading}: {string.Join(' ', listed)}{more}";
     }
@@ -67,14 +65,12 @@ internal sealed partial class ResponseFormatter
         var name = incident.ReadString("name");
         return incident.ReadString("state")?.ToLowerInvariant() switch
         {
-            "proposed" => $"A fix for {name} awaits your approval: {FormatSentence(incident.ReadString("proposal"))}",
-            "escalated" => $"{name} needs manual action: {FormatSentence(incident.ReadString("blocked"))}",
+            "proposed" => $"A fix for {name} awaits your approval: {DisplayFormat.Sentence(incident.ReadString("proposal"))}",
+            "escalated" => $"{name} needs manual action: {DisplayFormat.Sentence(incident.ReadString("blocked"))}",
             "acting" or "verifying" => $"A fix for {name} is in progress.",
             _ => incident.ReadString("blocked") is { } reason
-                ? $"The fix for {name} is on hold: {FormatSentence(reason)}"
+                ? $"The fix for {name} is on hold: {DisplayFormat.Sentence(reason)}"
                 : $"{name} is being diagnosed.",
         };
     }
-
-    private static string FormatSentence(string? text) => $"{PlainText.Shown(text ?? "", 200).TrimEnd('.')}.";
 }

@@ -6,10 +6,11 @@ using Jarvis.Server.Clusters.Queries.Checks;
 
 namespace Jarvis.Server.Assistant.Intents.Responses;
 
-internal sealed partial class ResponseFormatter
+/// <summary>Describes the updates, services, disks, network and other details of nodes.</summary>
+internal sealed class NodeDetailFormatter(DateTimeOffset now)
 {
     /// <summary>Describes the results of a node-level tool that was called for one or more nodes.</summary>
-    private string DescribeNodeResults(string tool, IReadOnlyList<ToolAnswer> answers) =>
+    public string DescribeNodeResults(string tool, IReadOnlyList<ToolAnswer> answers) =>
         string.Join(
             ' ',
             answers
@@ -23,22 +24,8 @@ internal sealed partial class ResponseFormatter
                         "get_journal" => DescribeJournal(r),
                         "get_disks" => DescribePhysicalDisks(r) + r.DescribeTruncation(),
                         "get_zfs_pools" => DescribeZfsPools(r),
-                        "get_ceph_status" => string.Join(
-                            ' ',
-                            (
-                                r.ValueKind is JsonValueKind.Array || r.ReadElement("items") is not null
-                                    ? r.ReadRows()
-                                    : [r]
-                            ).Select(DescribeCeph)
-                        ) + DescribeUnavailable(r),
-                        "get_ha_status" => string.Join(
-                            ' ',
-                            (
-                                r.ValueKind is JsonValueKind.Array || r.ReadElement("items") is not null
-                                    ? r.ReadRows()
-                                    : [r]
-                            ).Select(DescribeHighAvailability)
-                        ) + DescribeUnavailable(r),
+                        "get_ceph_status" => DescribeEachCluster(r, DescribeCeph),
+                        "get_ha_status" => DescribeEachCluster(r, DescribeHighAvailability),
                         "get_replication" => DescribeReplication(r),
                         "get_network" => DescribeNetwork(r),
                         "get_node_temperature" => DescribeTemperatures(r),
@@ -47,6 +34,13 @@ internal sealed partial class ResponseFormatter
                 )
         );
 
+    private static string DescribeEachCluster(JsonElement result, Func<JsonElement, string> describe)
+    {
+        var isList = result.ValueKind is JsonValueKind.Array || result.ReadElement("items") is not null;
+        var clusters = isList ? result.ReadRows() : [result];
+        return string.Join(' ', clusters.Select(describe)) + result.DescribeUnavailable();
+    }
+
     private static string DescribeUpdates(JsonElement result) =>
         result.ReadNumber("total") is 0
             ? $"{result.ReadString("node")} is up to date."
@@ -54,8 +48,13 @@ internal sealed partial class ResponseFormatter
                 + $"{result.ReadNumber("likelySecurity")} of them likely security-related: "
                 + $"{DisplayFormat.List(result.ReadRows("packages").Select(p => p.ReadString("package") ?? ""), 8, result.CountOmittedRows())}.";
 
-    private static string DescribeTemperatures(JsonElement result) =>
-        $"Temperatures on {result.ReadString("node")}, highest first: {DisplayFormat.List(result.ReadRows("sensors").Select(s => string.Create(CultureInfo.InvariantCulture, $"{s.ReadString("sensor")} {s.ReadNumber("celsius"):0} °C")), 4)}.";
+    private static string DescribeTemperatures(JsonElement result)
+    {
+        var sensors = result
+            .ReadRows("sensors")
+            .Select(s => string.Create(CultureInfo.InvariantCulture, $"{s.ReadString("sensor")} {s.ReadNumber("celsius"):0} °C"));
+        return $"Temperatures on {result.ReadString("node")}, highest first: {DisplayFormat.List(sensors, 4)}.";
+    }
 
     private static string DescribeCertificates(JsonElement result)
     {
@@ -66,9 +65,12 @@ internal sealed partial class ResponseFormatter
         }
 
         var first = rows[0];
-        return $"{first.ReadString("node")}: the first of {DisplayFormat.Pluralize(rows.Count + result.CountOmittedRows(), "certificate")} "
-            + $"to expire is {first.ReadString("file")}, "
-            + $"{(first.ReadBoolean("expired") is true ? "which HAS expired" : string.Create(CultureInfo.InvariantCulture, $"in {first.ReadNumber("daysLeft"):0} days"))}.{DescribeUnavailable(result)}";
+        var expiry = first.ReadBoolean("expired") is true
+            ? "which HAS expired"
+            : string.Create(CultureInfo.InvariantCulture, $"in {first.ReadNumber("daysLeft"):0} days");
+        var total = DisplayFormat.Pluralize(rows.Count + result.CountOmittedRows(), "certificate");
+        return $"{first.ReadString("node")}: the first of {total} to expire is {first.ReadString("file")}, {expiry}."
+            + result.DescribeUnavailable();
     }
 
     private static string DescribeServices(JsonElement result)
@@ -82,28 +84,34 @@ internal sealed partial class ResponseFormatter
         var failed = rows.Where(r => r.ReadString("activeState") is "failed" || r.ReadString("state") is "failed")
             .ToList();
         var running = rows.Count(r => r.ReadString("state") is "running");
+        var failures = failed.Count == 0
+            ? "none failed"
+            : $"these FAILED: {DisplayFormat.List(failed.Select(f => f.ReadString("name") ?? ""))}";
         return rows.Count == 0
             ? "Proxmox lists no such service."
-            : $"{DescribeNodeScope(rows)}: {running} of {rows.Count} services are running; {(failed.Count == 0 ? "none failed" : $"these FAILED: {DisplayFormat.List(failed.Select(f => f.ReadString("name") ?? ""))}")}.{DescribeUnavailable(result)}";
+            : $"{DescribeNodeScope(rows)}: {running} of {rows.Count} services are running; {failures}.{result.DescribeUnavailable()}";
     }
 
     // Rows of several nodes must not be counted as those of the first node.
     private static string DescribeNodeScope(IReadOnlyList<JsonElement> rows) =>
         DisplayFormat.List(
             rows.Select(r => r.ReadString("node") ?? "").Distinct(StringComparer.Ordinal),
-            MaxListedProblems
+            DisplayFormat.MaxListedProblems
         );
 
-    private static string DescribeJournal(JsonElement result) =>
-        $"Latest journal entries of "
-        + $"{result.ReadString("node")}{(result.ReadString("unit") is { } unit ? $" ({unit})" : "")}:\n{string.Join('\n', result.ReadRows("lines").TakeLast(15).Select(l => PlainText.Shown(l.GetString() ?? "", 220)))}";
+    private static string DescribeJournal(JsonElement result)
+    {
+        var unit = result.ReadString("unit") is { } name ? $" ({name})" : "";
+        var lines = result.ReadRows("lines").TakeLast(15).Select(l => PlainText.Shown(l.GetString() ?? "", 220));
+        return $"Latest journal entries of {result.ReadString("node")}{unit}:\n{string.Join('\n', lines)}";
+    }
 
     private static string DescribePhysicalDisks(JsonElement result)
     {
         var rows = result.ReadRows();
         if (rows.Count == 0)
         {
-            return $"No disks found.{DescribeUnavailable(result)}";
+            return $"No disks found.{result.DescribeUnavailable()}";
         }
 
         var failing = rows.Where(r =>
@@ -125,7 +133,16 @@ internal sealed partial class ResponseFormatter
         var verb = rows.DistinctBy(r => r.ReadString("node")).Count() == 1 ? "has" : "have";
         return $"{DescribeNodeScope(rows)} {verb} {DisplayFormat.Pluralize(rows.Count, "disk")}, "
             + $"{(failing.Count == 0 ? noneFailing : $"and {DisplayFormat.List(failing.Select(DescribeDiskProblem))}")}: "
-            + $"{DisplayFormat.List(rows.Select(r => $"{r.ReadString("device")} ({r.ReadString("model")}, {DisplayFormat.Size(r.ReadNumber("sizeBytes"))}{(r.ReadNumber("lifeLeftPercent") is { } l ? string.Create(CultureInfo.InvariantCulture, $", {l:0} % of its life left") : "")})"))}.{DescribeUnavailable(result)}";
+            + $"{DisplayFormat.List(rows.Select(FormatDisk))}.{result.DescribeUnavailable()}";
+
+        static string FormatDisk(JsonElement row)
+        {
+            var life = row.ReadNumber("lifeLeftPercent") is { } percent
+                ? string.Create(CultureInfo.InvariantCulture, $", {percent:0} % of its life left")
+                : "";
+            var size = DisplayFormat.Size(row.ReadNumber("sizeBytes"));
+            return $"{row.ReadString("device")} ({row.ReadString("model")}, {size}{life})";
+        }
     }
 
     private static string DescribeDiskProblem(JsonElement disk)
@@ -145,8 +162,16 @@ internal sealed partial class ResponseFormatter
     {
         var rows = result.ReadRows();
         return rows.Count == 0
-            ? $"There are no ZFS pools.{DescribeUnavailable(result)}"
-            : $"{DisplayFormat.List(rows.Select(r => $"{r.ReadString("name")} on {r.ReadString("node")} is {r.ReadString("health")}{DescribePoolErrors(r)} and {DisplayFormat.Percent(r.ReadNumber("allocatedBytes") / r.ReadNumber("sizeBytes"))} full{(r.ReadString("scan") is { } scan ? $" ({PlainText.Shown(scan, 100)})" : "")}"), 8, result.CountOmittedRows())}.{DescribeUnavailable(result)}";
+            ? $"There are no ZFS pools.{result.DescribeUnavailable()}"
+            : $"{DisplayFormat.List(rows.Select(FormatPool), 8, result.CountOmittedRows())}.{result.DescribeUnavailable()}";
+
+        static string FormatPool(JsonElement row)
+        {
+            var health = row.ReadString("health") + DescribePoolErrors(row);
+            var usage = DisplayFormat.Percent(row.ReadNumber("allocatedBytes") / row.ReadNumber("sizeBytes"));
+            var scan = row.ReadString("scan") is { } text ? $" ({PlainText.Shown(text, 100)})" : "";
+            return $"{row.ReadString("name")} on {row.ReadString("node")} is {health} and {usage} full{scan}";
+        }
     }
 
     private static string DescribePoolErrors(JsonElement pool)
@@ -167,7 +192,13 @@ internal sealed partial class ResponseFormatter
             : $"Ceph in {result.ReadString("cluster")} is {result.ReadString("health")}: "
                 + $"{result.ReadNumber("osdsUp")} of {result.ReadNumber("osds")} OSDs up, "
                 + $"{DisplayFormat.Usage(result.ReadNumber("usedBytes"), result.ReadNumber("totalBytes"))} "
-                + $"used.{string.Concat(result.ReadRows("problems").Take(4).Select(p => $" {PlainText.Shown(p.ReadString("message") ?? p.ReadString("check") ?? "", 160)}."))}";
+                + "used."
+                + string.Concat(
+                    result
+                        .ReadRows("problems")
+                        .Take(4)
+                        .Select(p => $" {PlainText.Shown(p.ReadString("message") ?? p.ReadString("check") ?? "", 160)}.")
+                );
 
     private static string DescribeHighAvailability(JsonElement result)
     {
@@ -175,18 +206,25 @@ internal sealed partial class ResponseFormatter
         var abnormal = services
             .Where(s => s.ReadString("state") is not ("started" or "stopped" or "ignored" or "disabled"))
             .ToList();
+        var states = services.Select(s => $"{s.ReadString("guest")} {s.ReadString("state")} on {s.ReadString("node")}");
+        var attention = abnormal.Count > 0
+            ? $" Needs attention: {DisplayFormat.List(abnormal.Select(s => s.ReadString("guest") ?? ""))}."
+            : "";
         return services.Count == 0
             ? $"No guest in {result.ReadString("cluster")} is managed by high availability."
             : $"High availability manages {DisplayFormat.Pluralize(services.Count, "guest")} in {result.ReadString("cluster")}: "
-                + $"{DisplayFormat.List(services.Select(s => $"{s.ReadString("guest")} {s.ReadString("state")} on {s.ReadString("node")}"), 8)}.{(abnormal.Count > 0 ? $" Needs attention: {DisplayFormat.List(abnormal.Select(o => o.ReadString("guest") ?? ""))}." : "")}";
+                + $"{DisplayFormat.List(states, 8)}.{attention}";
     }
 
     private string DescribeReplication(JsonElement result)
     {
         var rows = result.ReadRows();
         return rows.Count == 0
-            ? $"There are no replication jobs.{DescribeUnavailable(result)}"
-            : $"{DisplayFormat.List(rows.Select(r => $"{r.ReadString("job")} to {r.ReadString("target")}: {DescribeReplicationState(r)}"), 8, result.CountOmittedRows())}.{DescribeUnavailable(result)}";
+            ? $"There are no replication jobs.{result.DescribeUnavailable()}"
+            : $"{DisplayFormat.List(rows.Select(FormatJob), 8, result.CountOmittedRows())}.{result.DescribeUnavailable()}";
+
+        string FormatJob(JsonElement row) =>
+            $"{row.ReadString("job")} to {row.ReadString("target")}: {DescribeReplicationState(row)}";
     }
 
     private string DescribeReplicationState(JsonElement job)
@@ -205,7 +243,14 @@ internal sealed partial class ResponseFormatter
     {
         var rows = result.ReadRows();
         return rows.Count == 0
-            ? $"No network interfaces found.{DescribeUnavailable(result)}"
-            : $"{DisplayFormat.List(rows.Select(r => $"{r.ReadString("name")} on {r.ReadString("node")} ({r.ReadString("type")}{(r.ReadString("address") is { } address ? $", {address}" : "")}{(r.ReadBoolean("active") is true ? "" : ", not active")})"), 12, result.CountOmittedRows())}.{DescribeUnavailable(result)}";
+            ? $"No network interfaces found.{result.DescribeUnavailable()}"
+            : $"{DisplayFormat.List(rows.Select(FormatInterface), 12, result.CountOmittedRows())}.{result.DescribeUnavailable()}";
+
+        static string FormatInterface(JsonElement row)
+        {
+            var address = row.ReadString("address") is { } text ? $", {text}" : "";
+            var inactive = row.ReadBoolean("active") is true ? "" : ", not active";
+            return $"{row.ReadString("name")} on {row.ReadString("node")} ({row.ReadString("type")}{address}{inactive})";
+        }
     }
 }

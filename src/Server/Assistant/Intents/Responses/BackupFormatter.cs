@@ -1,0 +1,92 @@
+using System.Text.Json;
+using Jarvis.Server.Clusters.State;
+
+namespace Jarvis.Server.Assistant.Intents.Responses;
+
+/// <summary>Describes backups and snapshots.</summary>
+internal sealed class BackupFormatter(Intent.ToolCalls intent, DateTimeOffset now)
+{
+    public string DescribeSnapshots(JsonElement result)
+    {
+        var rows = result.ReadRows();
+        var name = intent.Target?.Guest?.Name ?? "It";
+        return rows.Count == 0
+            ? $"{name} has no snapshots."
+            : $"{name} has {DisplayFormat.Pluralize(rows.Count, "snapshot")}: {DisplayFormat.List(rows.Select(FormatSnapshot))}.";
+
+        string FormatSnapshot(JsonElement row)
+        {
+            var withMemory = row.ReadBoolean("withMemory") is true ? ", with memory" : "";
+            return $"{row.ReadString("name")} ({DisplayFormat.Ago(row.ReadTimestamp("at"), now)}{withMemory})";
+        }
+    }
+
+    public string DescribeBackups(JsonElement result)
+    {
+        var (newest, without) = (result.ReadRows("newest"), result.ReadRows("withoutBackup"));
+        var noun = "guest";
+        // A truncated report cannot be filtered, so it stays a report on all guests.
+        if (
+            intent.Focus.GuestIds is { } ids
+            && !(result.ReadNumber("withoutNotShown") > 0 || result.ReadNumber("newestNotShown") > 0)
+        )
+        {
+            noun = intent.Focus.Type is GuestType.Vm ? "VM" : "container";
+            newest = [.. newest.Where(r => ids.Contains($"{r.ReadString("cluster")}/{r.ReadString("vmid")}"))];
+            without = [.. without.Where(r => ids.Contains($"{r.ReadString("cluster")}/{r.ReadString("vmid")}"))];
+        }
+
+        var (singular, plural) = ($"{noun} has", $"{noun}s have");
+        var withoutBackupCount = without.Count + (int)(result.ReadNumber("withoutNotShown") ?? 0);
+        if (intent.Target?.Guest is { } guest)
+        {
+            return DescribeGuestBackups(guest, newest, result.ReadRows("unread").Count > 0) + result.DescribeUnavailable();
+        }
+
+        var age = intent.Requests[0].Arguments["max_age_days"]?.ToString() switch
+        {
+            null => "",
+            "1" => " from the last day",
+            var days => $" from the last {days} days",
+        };
+        var names = DisplayFormat.List(
+            without.Select(w => w.ReadString("name") ?? $"{w.ReadNumber("vmid")}"),
+            20,
+            withoutBackupCount - without.Count
+        );
+        var missing = DisplayFormat.Capitalize(DisplayFormat.Pluralize(withoutBackupCount, singular, plural));
+        if (intent.Topic is Topic.NoBackup)
+        {
+            return withoutBackupCount == 0
+                ? $"Every {singular} a backup{age}.{result.DescribeUnavailable()}"
+                : $"{missing} no backup{age}: {names}.{result.DescribeUnavailable()}";
+        }
+
+        var backedUpCount = newest.Count + (int)(result.ReadNumber("newestNotShown") ?? 0);
+        var backedUp = DisplayFormat.Pluralize(backedUpCount, singular, plural);
+        var newestAge = newest.Count > 0
+            ? $", the newest from {DisplayFormat.Ago(newest.Max(n => n.ReadTimestamp("at")), now)}"
+            : "";
+        var gaps = withoutBackupCount == 0 ? "None is missing a backup." : $"{missing} none: {names}.";
+        return $"{backedUp} a backup{newestAge}. {gaps}{result.DescribeUnavailable()}";
+    }
+
+    private string DescribeGuestBackups(GuestView guest, IReadOnlyList<JsonElement> newest, bool isIncomplete)
+    {
+        var backup = newest.FirstOrDefault(n => n.ReadNumber("vmid") == guest.Vmid && n.ReadString("name") is not null);
+        if (backup.ValueKind is not JsonValueKind.Object)
+        {
+            return isIncomplete ? $"{guest.Name} has no backup that I can see." : $"{guest.Name} has no backup.";
+        }
+
+        var (age, storage) = (DisplayFormat.Ago(backup.ReadTimestamp("at"), now), backup.ReadString("storage"));
+        if (backup.ReadString("verified") is "failed")
+        {
+            return $"The newest backup of {guest.Name}, from {age}, failed verification on {storage} and may not be restorable.";
+        }
+
+        var count = (int?)backup.ReadNumber("backups") is 1 ? "is 1 backup" : $"are {backup.ReadNumber("backups")} backups";
+        var size = DisplayFormat.Size(backup.ReadNumber("bytes"));
+        return $"{guest.Name} was last backed up {age}, to {storage} ({size}); there {count}.";
+    }
+}

@@ -1,0 +1,68 @@
+using System.Globalization;
+using System.Text.Json;
+
+namespace Jarvis.Server.Assistant.Intents.Responses;
+
+/// <summary>Describes the configuration of a guest.</summary>
+internal sealed class GuestConfigFormatter(Intent.ToolCalls intent)
+{
+    public string DescribeConfig(JsonElement result)
+    {
+        var (name, settings, disks) = (result.ReadString("name"), GetSettings(result), GetDisks(result));
+        if (intent.Topic is Topic.Disk)
+        {
+            return disks.Count == 0
+                ? $"{name} has no disks."
+                : $"{name} has {DisplayFormat.Pluralize(disks.Count, "disk")}: "
+                    + $"{DisplayFormat.List(disks.Select(d => $"{d.Key}, {FormatDiskSize(d.Value)} on {d.Value.Split(':')[0]}"))}.";
+        }
+
+        string? GetSetting(string key) => settings.GetValueOrDefault(key);
+        var sockets = GetSetting("sockets") is { } socketCount and not "1" ? $" in {socketCount} sockets" : "";
+        var cores = GetSetting("cores") is { } coreCount ? $"{coreCount} cores{sockets}" : "as many cores as its node";
+        var memory =
+            GetSetting("memory") is { } m
+            && double.TryParse(m, NumberStyles.Integer, CultureInfo.InvariantCulture, out var mib)
+                ? DisplayFormat.Size(mib * 1048576)
+                : "default";
+        var nets = settings
+            .Where(s => s.Key.StartsWith("net", StringComparison.Ordinal))
+            .Select(s =>
+                s.Value.Split(',').FirstOrDefault(p => p.StartsWith("bridge=", StringComparison.Ordinal))?[7..]
+            )
+            .OfType<string>()
+            .ToList();
+        return $"{name} has {cores}, {memory} of memory and "
+            + $"{DisplayFormat.List(disks.Select(d => $"{d.Key} of {FormatDiskSize(d.Value)}"))}{(nets.Count > 0 ? $", on {DisplayFormat.List(nets)}" : "")}. "
+            + $"{(GetSetting("onboot") is "1" ? "It starts at boot" : "It does not start at boot")}{(GetSetting("boot") is { } boot ? $" (boot: {boot})" : "")}."
+            + (GetSetting("tags") is { } tags ? $" Tags: {tags.Replace(';', ' ')}." : "");
+
+        static string FormatDiskSize(string value) =>
+            value.Split(',').FirstOrDefault(p => p.StartsWith("size=", StringComparison.Ordinal)) is { } size
+                ? $"{size[5..^1]} {size[^1]}iB"
+                : "an unknown size";
+    }
+
+    /// <summary>Returns the disk entries of a guest configuration, ordered by key.</summary>
+    public static IReadOnlyList<KeyValuePair<string, string>> GetDisks(JsonElement settings) =>
+        [
+            .. GetSettings(settings)
+                .Where(s =>
+                    s.Key is "rootfs"
+                    || s.Key.TrimEnd('0', '1', '2', '3', '4', '5', '6', '7', '8', '9')
+                        is "scsi"
+                            or "virtio"
+                            or "sata"
+                            or "ide"
+                            or "mp"
+                        && s.Value.Contains(':')
+                        && !s.Value.Contains("media=cdrom", StringComparison.Ordinal)
+                )
+                .OrderBy(s => s.Key, StringComparer.Ordinal),
+        ];
+
+    private static Dictionary<string, string> GetSettings(JsonElement settings) =>
+        settings.ReadElement("settings") is { } part
+            ? part.EnumerateObject().ToDictionary(p => p.Name, p => p.Value.ToString(), StringComparer.Ordinal)
+            : [];
+}
