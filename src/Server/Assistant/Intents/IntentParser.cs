@@ -1,3 +1,4 @@
+using System.Collections.Frozen;
 using Jarvis.Server.Assistant.Intents.Calls;
 using Jarvis.Server.Assistant.Intents.Coverage;
 using Jarvis.Server.Assistant.Intents.Parsing;
@@ -11,6 +12,10 @@ namespace Jarvis.Server.Assistant.Intents;
 internal static class IntentParser
 {
     private const int MaxFollowUpWords = 6;
+
+    private static readonly string[] HelpPhrases = WordLists.Get("help-phrases");
+    private static readonly FrozenSet<string> GreetingWords = WordLists.GetSet("greeting-words");
+    private static readonly string[] HypotheticalPhrases = WordLists.Get("hypothetical-phrases");
 
     public static Intent Parse(
         Utterance message,
@@ -204,18 +209,7 @@ internal static class IntentParser
         if (
             input.Words is ["help", ..] and { Count: <= 2 }
             || input.Words.Count <= 5 && input.HasPhrase("what do you know")
-            || input.HasPhrase(
-                "what can you do",
-                "what can i ask",
-                "what do you do",
-                "who are you",
-                "what are you",
-                "how do you work",
-                "what can i say",
-                "how can you help",
-                "your capabilities",
-                "what else can you do"
-            )
+            || input.HasPhrase(HelpPhrases)
         )
         {
             return new Intent.Help();
@@ -223,16 +217,7 @@ internal static class IntentParser
 
         if (
             input.Words.Count <= 3
-            && input.Words[0]
-                is "hello"
-                    or "hi"
-                    or "hey"
-                    or "thanks"
-                    or "thank"
-                    or "jarvis"
-                    or "evening"
-                    or "morning"
-                    or "cheers"
+            && GreetingWords.Contains(input.Words[0])
             && input
                 .Words.Skip(1)
                 .All(w => w is "there" or "you" or "jarvis" or "sir" or "morning" or "evening" or "again")
@@ -267,34 +252,7 @@ internal static class IntentParser
 
     // "What if I rebooted pve2?" is hypothetical. "When was it restarted?" asks about a past action.
     private static bool IsHypothetical(TokenizedText input) =>
-        input.HasPhrase(
-            "what if",
-            "what happens if",
-            "what would happen",
-            "what will happen",
-            "what happens when",
-            "should i",
-            "should we",
-            "can i",
-            "can we",
-            "could i",
-            "could we",
-            "may i",
-            "shall i",
-            "shall we",
-            "is it safe to",
-            "is it okay to",
-            "is it fine to",
-            "safe to",
-            "how do i",
-            "how can i",
-            "how to",
-            "how would i",
-            "do i need to",
-            "would it be okay",
-            "would it be safe",
-            "is it possible to"
-        );
+        input.HasPhrase(HypotheticalPhrases);
 
     private static bool IsContentWord(string word) => word.Length > 0 && word != "·" && !Vocabulary.IsStopWord(word);
 }

@@ -1,3 +1,4 @@
+using System.Collections.Frozen;
 using System.Globalization;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
@@ -14,23 +15,11 @@ internal sealed partial class ActionCallBuilder(
     DateTimeOffset now
 )
 {
+    private static readonly FrozenSet<string> SnapshotAdjectives = WordLists.GetSet("snapshot-adjectives");
+    private static readonly string[] MemoryAndCpuWords = WordLists.Get("memory-and-cpu-words");
+
     /// <summary>Phrases that refer to the "Start at boot" setting of a guest.</summary>
-    public static readonly string[] StartAtBootPhrases =
-    [
-        "at boot",
-        "on boot",
-        "at startup",
-        "at start up",
-        "on start up",
-        "autostart",
-        "auto start",
-        "onboot",
-        "start automatically",
-        "starts automatically",
-        "with its node",
-        "with the node",
-        "with the host",
-    ];
+    public static readonly string[] StartAtBootPhrases = WordLists.Get("start-at-boot-phrases");
 
     private readonly bool _hasMultipleClusters = clusters.Count > 1;
 
@@ -322,7 +311,7 @@ internal sealed partial class ActionCallBuilder(
             return after;
         }
 
-        if (FindWordBefore("snapshot") is { } before && !Vocabulary.IsStopWord(before) && !Vocabulary.IsCoreWord(before) && before is not ("previous" or "earlier" or "good" or "old" or "oldest" or "new" or "first" or "unused"))
+        if (FindWordBefore("snapshot") is { } before && !Vocabulary.IsStopWord(before) && !Vocabulary.IsCoreWord(before) && !SnapshotAdjectives.Contains(before))
         {
             return before;
         }
@@ -440,7 +429,7 @@ internal sealed partial class ActionCallBuilder(
     // "Enlarge" refers to a disk unless the message names memory or cores. "Change" refers to a disk only if the
     // message names one.
     private bool IsDiskChange(ActionKind actionKind) =>
-        !input.HasAny("memory", "ram", "cores", "core", "cpus", "cpu", "vcpus", "processors")
+        !input.HasAny(MemoryAndCpuWords)
         && (
             actionKind is ActionKind.Resize
             || input.HasAny("disk", "storage", "space", "rootfs")

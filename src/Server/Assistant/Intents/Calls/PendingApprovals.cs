@@ -11,18 +11,8 @@ internal static class PendingApprovals
     private const int MaxIncidents = 100;
     private const int MaxListed = 5;
 
-    private static readonly string[] Subjects =
-    [
-        "any approvals",
-        "show approvals",
-        "list approvals",
-        "anything to approve",
-        "need to approve",
-        "proposed fix",
-        "proposed fixes",
-        "pending fixes",
-    ];
-    private static readonly string[] WaitingWords = "open pending waiting waits await awaits awaiting needs".Split(' ');
+    private static readonly string[] Subjects = WordLists.Get("approval-subjects");
+    private static readonly string[] WaitingWords = WordLists.Get("waiting-words");
     private static readonly string[] Openings =
         "what,which,is,are,any,anything,do i,does anything,how many,show,list,pending,proposed".Split(',');
 

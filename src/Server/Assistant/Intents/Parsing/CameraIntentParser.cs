@@ -12,6 +12,11 @@ internal static partial class CameraIntentParser
     private const int MinutesPerHour = 60;
     private const int MaxSnapshots = 6;
 
+    private static readonly string[] UnknownVisitorPhrases = WordLists.Get("unknown-visitor-phrases");
+    private static readonly string[] RecognitionWords = WordLists.Get("recognition-words");
+    private static readonly string[] ViewPhrases = WordLists.Get("view-phrases");
+    private static readonly string[] DetectionWords = WordLists.Get("detection-words");
+
     private static readonly (string Label, string[] Words)[] Labels =
     [
         (
@@ -89,18 +94,7 @@ internal static partial class CameraIntentParser
         }
 
         if (
-            input.HasPhrase(
-                "unknown people",
-                "unknown person",
-                "unknown visitor",
-                "unknown visitors",
-                "unknown faces",
-                "somebody unknown",
-                "anybody unknown",
-                "any strangers",
-                "strangers at",
-                "strangers around"
-            )
+            input.HasPhrase(UnknownVisitorPhrases)
         )
         {
             return CreateRead("get_unknown_visitors");
@@ -108,17 +102,7 @@ internal static partial class CameraIntentParser
 
         if (
             (mentionsCamera || input.HasAny("face", "faces"))
-            && input.HasAny(
-                "know",
-                "knows",
-                "known",
-                "recognise",
-                "recognised",
-                "recognises",
-                "recognize",
-                "recognized",
-                "recognizes"
-            )
+            && input.HasAny(RecognitionWords)
         )
         {
             return CreateRead("get_recognized_faces");
@@ -141,44 +125,13 @@ internal static partial class CameraIntentParser
         var wantsSnapshot =
             input.HasAny("picture", "pictures", "photo", "photos", "snapshot", "image", "still")
             || mentionsCamera && input.HasAny("working", "online", "offline", "broken", "down");
-        var wantsToView = input.StartsWithAny(
-            "show",
-            "open",
-            "display",
-            "watch",
-            "view",
-            "live",
-            "pull up",
-            "bring up",
-            "put",
-            "give me",
-            "let me see",
-            "i want to see",
-            "i would like to see",
-            "can i see",
-            "could i see",
-            "can you show",
-            "could you show",
-            "would you show"
-        );
+        var wantsToView = input.StartsWithAny(ViewPhrases);
         if (
             !wantsSnapshot
             && (
                 label is not null
                 || minutes is not null
-                || input.HasAny(
-                    "happened",
-                    "happening",
-                    "happen",
-                    "saw",
-                    "seen",
-                    "detected",
-                    "detections",
-                    "events",
-                    "motion",
-                    "movement",
-                    "activity"
-                )
+                || input.HasAny(DetectionWords)
                 || !wantsToView && input.HasAny("anything", "was", "were", "did", "going")
             )
         )

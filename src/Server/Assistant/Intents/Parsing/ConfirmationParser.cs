@@ -7,47 +7,9 @@ namespace Jarvis.Server.Assistant.Intents.Parsing;
 internal static class ConfirmationParser
 {
     // If two phrases start with the same word, the longer one comes first.
-    private static readonly string[] YesPhrases =
-    [
-        "yes",
-        "yep",
-        "yup",
-        "yeah",
-        "sure thing",
-        "sure",
-        "okay",
-        "confirm",
-        "confirmed",
-        "proceed",
-        "absolutely",
-        "certainly",
-        "of course",
-        "correct",
-        "affirmative",
-        "do it",
-        "do that",
-        "do so",
-        "do",
-        "go ahead",
-        "go for it",
-        "go on",
-        "make it so",
-    ];
+    private static readonly string[] YesPhrases = WordLists.Get("yes-phrases");
 
-    private static readonly string[] CourtesyPhrases =
-    [
-        "thanks",
-        "thank you",
-        "thank",
-        "cheers",
-        "sir",
-        "jarvis",
-        "mate",
-        "now",
-        "then",
-        "and",
-        "just",
-    ];
+    private static readonly string[] CourtesyPhrases = WordLists.Get("courtesy-phrases");
 
     public static bool IsConfirmation(TokenizedText input, Intent.ToolCalls offer)
     {

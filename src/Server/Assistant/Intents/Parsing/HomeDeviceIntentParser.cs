@@ -6,7 +6,9 @@ namespace Jarvis.Server.Assistant.Intents.Parsing;
 /// <summary>Parses questions and commands about lights, switches, covers, scenes and sensors.</summary>
 internal static class HomeDeviceIntentParser
 {
-    private static readonly string[] Verbs = ["turn", "switch", "put", "open", "close", "shut", "raise", "lower"];
+    private static readonly string[] DeviceStateWords = WordLists.Get("device-state-words");
+
+    private static readonly string[] Verbs = WordLists.Get("device-verbs");
     private static readonly string[] SceneVerbs = [.. Verbs, "activate", "start", "begin", "run"];
 
     /// <summary>Returns null if the message is about something else.</summary>
@@ -89,19 +91,7 @@ internal static class HomeDeviceIntentParser
         }
 
         if (
-            !rest.HasAny(
-                "on",
-                "off",
-                "open",
-                "closed",
-                "state",
-                "status",
-                "temperature",
-                "warm",
-                "cold",
-                "hot",
-                "running"
-            ) && !input.StartsWithAny("how is", "what is", "what does")
+            !rest.HasAny(DeviceStateWords) && !input.StartsWithAny("how is", "what is", "what does")
         )
         {
             return null;

@@ -1,3 +1,4 @@
+using System.Collections.Frozen;
 using System.Globalization;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
@@ -7,64 +8,14 @@ namespace Jarvis.Server.Assistant.Intents.Parsing;
 /// <summary>Parses questions and commands about presence, thermostats and door locks.</summary>
 internal static partial class HomeIntentParser
 {
+    private static readonly string[] HypotheticalHomePhrases = WordLists.Get("hypothetical-home-phrases");
+    private static readonly FrozenSet<string> WordsBeforeLockNoun = WordLists.GetSet("words-before-lock-noun");
+
     private static readonly string[] DoorWords = ["door", "doors", "gate", "garage", "lock", "locks"];
     private static readonly string[] HeatingWords = ["thermostat", "thermostats", "heating", "heater", "radiator"];
 
     // Words that can appear next to a device name but are not part of it.
-    private static readonly string[] NonNameWords =
-    [
-        "unlock",
-        "lock",
-        "set",
-        "turn",
-        "change",
-        "raise",
-        "lower",
-        "put",
-        "make",
-        "switch",
-        "it",
-        "to",
-        "the",
-        "my",
-        "our",
-        "at",
-        "up",
-        "down",
-        "on",
-        "off",
-        "for",
-        "me",
-        "and",
-        "in",
-        "of",
-        "degrees",
-        "degree",
-        "celsius",
-        "fahrenheit",
-        "c",
-        "f",
-        "can",
-        "could",
-        "would",
-        "should",
-        "shall",
-        "may",
-        "will",
-        "you",
-        "i",
-        "want",
-        "need",
-        "like",
-        "please",
-        "now",
-        "again",
-        "temperature",
-        "a",
-        "bit",
-        "is",
-        "be",
-    ];
+    private static readonly string[] NonNameWords = WordLists.Get("non-device-name-words");
 
     /// <summary>Returns null if the message is about something else.</summary>
     public static Intent? Parse(TokenizedText input)
@@ -236,32 +187,12 @@ internal static partial class HomeIntentParser
     }
 
     internal static bool IsHypothetical(TokenizedText input) =>
-        input.HasPhrase(
-            "should i",
-            "can i",
-            "could i",
-            "shall i",
-            "may i",
-            "what if",
-            "how do i",
-            "how can i",
-            "is it safe to"
-        );
+        input.HasPhrase(HypotheticalHomePhrases);
 
     // "Lock" is a noun in "the lock of the garage" and "a lock".
     private static bool IsNoun(IReadOnlyList<string> words, int index) =>
         index > 0
-        && words[index - 1]
-            is "the"
-                or "a"
-                or "door"
-                or "my"
-                or "smart"
-                or "front"
-                or "back"
-                or "which"
-                or "any"
-                or "every";
+        && WordsBeforeLockNoun.Contains(words[index - 1]);
 
     private static string ExtractDeviceName(TokenizedText input) =>
         string.Join(

@@ -14,23 +14,13 @@ internal static partial class MemoryIntentParser
     /// <summary>The query for which the recall tool returns all memories.</summary>
     private const string AllMemoriesQuery = "everything";
 
+    private static readonly string[] MemoryWords = WordLists.Get("memory-words");
+
     /// <summary>Returns null if the message is about something else.</summary>
     public static Intent? Parse(TokenizedText input, DialogueContext context)
     {
         if (
-            !input.HasAny(
-                "remember",
-                "remembered",
-                "forget",
-                "forgotten",
-                "note",
-                "mind",
-                "memorise",
-                "memorize",
-                "told",
-                "tell",
-                "know"
-            )
+            !input.HasAny(MemoryWords)
         )
         {
             return null;

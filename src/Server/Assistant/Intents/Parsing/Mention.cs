@@ -1,3 +1,4 @@
+using System.Collections.Frozen;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
 
@@ -33,6 +34,10 @@ internal static class MentionFinder
     private const int MaxNameWords = 4;
     private const int MinFuzzyLength = 4;
     private const int MaxIdDigits = 9;
+
+    private static readonly FrozenSet<string> IdPrefixes = WordLists.GetSet("id-prefixes");
+    private static readonly FrozenSet<string> WordsBeforeGroup = WordLists.GetSet("words-before-group");
+    private static readonly FrozenSet<string> WordsAfterGroup = WordLists.GetSet("words-after-group");
 
     /// <summary>Returns the exact matches in message order. Matches never overlap.</summary>
     public static IReadOnlyList<Mention> FindAll(TokenizedText input, IReadOnlyList<ClusterView> clusters)
@@ -170,17 +175,7 @@ internal static class MentionFinder
         }
 
         var hasIdPrefix =
-            before
-            is "vm"
-                or "ct"
-                or "container"
-                or "guest"
-                or "lxc"
-                or "id"
-                or "number"
-                or "machine"
-                or "vmid"
-                or "template";
+            IdPrefixes.Contains(before);
         if (!hasIdPrefix && (number < 100 || index + 1 < words.Count && Vocabulary.IsUnit(words[index + 1])))
         {
             return null;
@@ -217,31 +212,10 @@ internal static class MentionFinder
     // one is meant.
     private static bool IsGroup(IReadOnlyList<string> words, int index, int length) =>
         index > 0
-            && words[index - 1]
-                is "tag"
-                    or "tagged"
-                    or "tags"
-                    or "pool"
-                    or "labelled"
-                    or "labeled"
-                    or "called"
-                    or "marked"
+            && WordsBeforeGroup.Contains(words[index - 1])
         || index > 1
             && words[index - 1] is "with" or "as" or "to"
             && words[index - 2] is "tagged" or "marked" or "labelled" or "belong" or "belongs"
         || index + length < words.Count
-            && words[index + length]
-                is "vms"
-                    or "vm"
-                    or "containers"
-                    or "guests"
-                    or "machines"
-                    or "pool"
-                    or "stack"
-                    or "ones"
-                    or "tag"
-                    or "lxcs"
-                    or "stuff"
-                    or "servers"
-                    or "things";
+            && WordsAfterGroup.Contains(words[index + length]);
 }

@@ -5,6 +5,8 @@ internal static class ReferenceResolver
 {
     private const int MaxShortMessageWords = 4;
 
+    private static readonly string[] VagueReferences = WordLists.Get("vague-references");
+
     /// <summary>Returns null if the message refers to an earlier subject that does not exist.</summary>
     public static IReadOnlyList<Mention>? Resolve(Utterance message, DialogueContext context)
     {
@@ -50,23 +52,7 @@ internal static class ReferenceResolver
 
         // "Restart the thing" probably means the previous subject, so the match is marked as inexact.
         if (
-            input.HasPhrase(
-                "the thing",
-                "the vm",
-                "the machine",
-                "the container",
-                "the guest",
-                "the box",
-                "the server",
-                "the node",
-                "the host",
-                "that vm",
-                "that container",
-                "that node",
-                "this vm",
-                "this node",
-                "this container"
-            )
+            input.HasPhrase(VagueReferences)
         )
         {
             return [AsImplicit(subject) with { Exact = false }];

@@ -5,20 +5,11 @@ namespace Jarvis.Server.Assistant.Intents.Parsing;
 /// <summary>Recognises action words that only describe a guest, as in "nextcloud is back up".</summary>
 internal static class StatementDetector
 {
-    private static readonly FrozenSet<string> LinkingVerbs = FrozenSet.ToFrozenSet(
-        "is are was were be been came come comes coming got went seems seem looks look appears".Split(' '),
-        StringComparer.Ordinal
-    );
+    private static readonly FrozenSet<string> LinkingVerbs = WordLists.GetSet("linking-verbs");
 
-    private static readonly FrozenSet<string> OtherVerbs = FrozenSet.ToFrozenSet(
-        "has had did does took failed refused managed tried".Split(' '),
-        StringComparer.Ordinal
-    );
+    private static readonly FrozenSet<string> OtherVerbs = WordLists.GetSet("other-verbs");
 
-    private static readonly FrozenSet<string> Adverbs = FrozenSet.ToFrozenSet(
-        "now just already finally all both also not never still right fully actually apparently probably".Split(' '),
-        StringComparer.Ordinal
-    );
+    private static readonly FrozenSet<string> Adverbs = WordLists.GetSet("adverbs");
 
     /// <summary>Whether the word at this index follows a verb such as "is" or "came".</summary>
     public static bool IsPredicate(IReadOnlyList<string> words, int index) =>

@@ -99,26 +99,7 @@ internal sealed partial class TokenizedText
         ["&"] = "and",
     }.ToFrozenDictionary(StringComparer.Ordinal);
 
-    private static readonly FrozenSet<string> NegatableVerbs = FrozenSet.ToFrozenSet(
-        [
-            "is",
-            "are",
-            "was",
-            "were",
-            "do",
-            "does",
-            "did",
-            "has",
-            "have",
-            "had",
-            "can",
-            "could",
-            "would",
-            "should",
-            "must",
-        ],
-        StringComparer.Ordinal
-    );
+    private static readonly FrozenSet<string> NegatableVerbs = WordLists.GetSet("negatable-verbs");
 
     private static readonly (string End, string Word)[] ContractionSuffixes =
     [
@@ -128,62 +109,9 @@ internal sealed partial class TokenizedText
         ("'d", "would"),
     ];
 
-    private static readonly FrozenSet<string> Openers = FrozenSet.ToFrozenSet(
-        [
-            "hey",
-            "hi",
-            "hello",
-            "jarvis",
-            "okay",
-            "oh",
-            "um",
-            "uh",
-            "so",
-            "well",
-            "right",
-            "alright",
-            "sir",
-            "yo",
-            "dear",
-            "thanks",
-            "and",
-            "but",
-            "then",
-            "now",
-            "just",
-            "also",
-            "actually",
-            "quickly",
-            "good",
-            "morning",
-            "evening",
-        ],
-        StringComparer.Ordinal
-    );
+    private static readonly FrozenSet<string> Openers = WordLists.GetSet("message-openers");
 
-    private static readonly FrozenSet<string> Closers = FrozenSet.ToFrozenSet(
-        [
-            "thanks",
-            "thank",
-            "you",
-            "jarvis",
-            "sir",
-            "mate",
-            "cheers",
-            "now",
-            "right",
-            "away",
-            "immediately",
-            "asap",
-            "quickly",
-            "again",
-            "too",
-            "then",
-            "for",
-            "me",
-        ],
-        StringComparer.Ordinal
-    );
+    private static readonly FrozenSet<string> Closers = WordLists.GetSet("message-closers");
 
     /// <summary>An array for speed, because hundreds of words and phrases are searched for in each message.</summary>
     private readonly string[] _words;

@@ -1,3 +1,4 @@
+using System.Collections.Frozen;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Server.Assistant.Intents.Responses;
@@ -21,6 +22,8 @@ internal sealed record PastAction(string Tool, JsonElement Args, string Descript
 /// </summary>
 internal static class UndoIntentParser
 {
+    private static readonly FrozenSet<string> UndoFillers = WordLists.GetSet("undo-fillers");
+
     private static readonly string[] PolitePrefixes = ["can you", "could you", "would you", "will you"];
 
     public static bool IsUndoRequest(TokenizedText input) =>
@@ -44,22 +47,7 @@ internal static class UndoIntentParser
             && words
                 .Skip(1)
                 .All(w =>
-                    w
-                        is "back"
-                            or "that"
-                            or "it"
-                            or "this"
-                            or "the"
-                            or "last"
-                            or "one"
-                            or "action"
-                            or "what"
-                            or "you"
-                            or "just"
-                            or "did"
-                            or "now"
-                            or "again"
-                            or "thanks"
+                    UndoFillers.Contains(w)
                 );
         if (context.LastActions.Count == 0)
         {

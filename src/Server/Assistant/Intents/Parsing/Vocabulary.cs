@@ -39,436 +39,23 @@ internal static class Vocabulary
     private const int MinCorrectableLength = 5;
     private const int MaxVerbDistance = 5;
 
-    private static readonly FrozenSet<string> StopWords = FrozenSet.ToFrozenSet(
-        [
-            "a",
-            "an",
-            "the",
-            "my",
-            "our",
-            "your",
-            "his",
-            "their",
-            "its",
-            "it",
-            "that",
-            "this",
-            "these",
-            "those",
-            "them",
-            "they",
-            "one",
-            "ones",
-            "other",
-            "i",
-            "me",
-            "we",
-            "us",
-            "you",
-            "is",
-            "are",
-            "was",
-            "were",
-            "be",
-            "been",
-            "being",
-            "am",
-            "do",
-            "does",
-            "did",
-            "done",
-            "has",
-            "have",
-            "had",
-            "will",
-            "would",
-            "shall",
-            "should",
-            "can",
-            "could",
-            "may",
-            "might",
-            "must",
-            "to",
-            "of",
-            "on",
-            "in",
-            "at",
-            "by",
-            "for",
-            "from",
-            "with",
-            "without",
-            "into",
-            "onto",
-            "over",
-            "under",
-            "about",
-            "than",
-            "as",
-            "if",
-            "or",
-            "and",
-            "but",
-            "not",
-            "no",
-            "yes",
-            "what",
-            "which",
-            "who",
-            "where",
-            "when",
-            "why",
-            "how",
-            "there",
-            "here",
-            "any",
-            "all",
-            "every",
-            "each",
-            "some",
-            "most",
-            "least",
-            "more",
-            "less",
-            "much",
-            "many",
-            "few",
-            "up",
-            "down",
-            "out",
-            "off",
-            "so",
-            "too",
-            "very",
-            "just",
-            "now",
-            "then",
-            "again",
-            "still",
-            "yet",
-            "ever",
-            "never",
-            "please",
-            "up-to-date",
-            "us",
-        ],
-        StringComparer.Ordinal
-    );
+    private static readonly FrozenSet<string> GuestNouns = WordLists.GetSet("guest-nouns");
+    private static readonly FrozenSet<string> ServiceNames = WordLists.GetSet("service-names");
+    private static readonly FrozenSet<string> ResourceNouns = WordLists.GetSet("resource-nouns");
+    private static readonly FrozenSet<string> VerbsAfterSubject = WordLists.GetSet("verbs-after-subject");
+    private static readonly FrozenSet<string> WordsBeforeBackupNoun = WordLists.GetSet("words-before-backup-noun");
+    private static readonly FrozenSet<string> WordsAfterBackupNoun = WordLists.GetSet("words-after-backup-noun");
 
-    private static readonly FrozenSet<string> CoreWords = FrozenSet.ToFrozenSet(
-        [
-            "show",
-            "tell",
-            "give",
-            "list",
-            "find",
-            "check",
-            "look",
-            "get",
-            "display",
-            "print",
-            "count",
-            "explain",
-            "describe",
-            "search",
-            "locate",
-            "running",
-            "stopped",
-            "paused",
-            "offline",
-            "online",
-            "alive",
-            "healthy",
-            "down",
-            "working",
-            "okay",
-            "fine",
-            "broken",
-            "wrong",
-            "slow",
-            "fast",
-            "full",
-            "empty",
-            "free",
-            "used",
-            "left",
-            "using",
-            "vm",
-            "vms",
-            "container",
-            "containers",
-            "guest",
-            "guests",
-            "machine",
-            "machines",
-            "node",
-            "nodes",
-            "host",
-            "hosts",
-            "server",
-            "servers",
-            "cluster",
-            "storage",
-            "storages",
-            "disk",
-            "disks",
-            "drive",
-            "drives",
-            "pool",
-            "pools",
-            "snapshot",
-            "snapshots",
-            "backup",
-            "backups",
-            "task",
-            "tasks",
-            "job",
-            "jobs",
-            "event",
-            "events",
-            "alert",
-            "alerts",
-            "log",
-            "logs",
-            "journal",
-            "update",
-            "updates",
-            "upgrade",
-            "package",
-            "packages",
-            "service",
-            "services",
-            "certificate",
-            "certificates",
-            "network",
-            "interface",
-            "interfaces",
-            "bridge",
-            "ceph",
-            "zfs",
-            "replication",
-            "memory",
-            "processor",
-            "cores",
-            "core",
-            "load",
-            "uptime",
-            "version",
-            "kernel",
-            "space",
-            "usage",
-            "size",
-            "status",
-            "state",
-            "health",
-            "config",
-            "configuration",
-            "settings",
-            "address",
-            "addresses",
-            "tag",
-            "tags",
-            "tagged",
-            "name",
-            "named",
-            "called",
-            "start",
-            "stop",
-            "shut",
-            "restart",
-            "pause",
-            "suspend",
-            "resume",
-            "unlock",
-            "lock",
-            "move",
-            "migrate",
-            "clone",
-            "copy",
-            "restore",
-            "delete",
-            "remove",
-            "destroy",
-            "create",
-            "make",
-            "take",
-            "roll",
-            "back",
-            "revert",
-            "turn",
-            "switch",
-            "power",
-            "boot",
-            "kill",
-            "force",
-            "bring",
-            "spin",
-            "fire",
-            "launch",
-            "halt",
-            "evacuate",
-            "drain",
-            "resize",
-            "grow",
-            "add",
-            "set",
-            "change",
-            "rename",
-            "increase",
-            "undo",
-            "wake",
-            "today",
-            "yesterday",
-            "tonight",
-            "night",
-            "morning",
-            "week",
-            "month",
-            "year",
-            "hour",
-            "hours",
-            "minutes",
-            "days",
-            "day",
-            "last",
-            "recent",
-            "recently",
-            "newest",
-            "latest",
-            "past",
-            "since",
-            "ago",
-            "before",
-            "after",
-            "hello",
-            "help",
-            "thanks",
-            "everything",
-            "anything",
-            "something",
-            "nothing",
-            "problem",
-            "problems",
-            "error",
-            "errors",
-            "failed",
-            "failing",
-            "trouble",
-            "issue",
-            "issues",
-            "quorum",
-            "going",
-            "happened",
-            "happening",
-        ],
-        StringComparer.Ordinal
-    );
+    private static readonly FrozenSet<string> StopWords = WordLists.GetSet("stop-words");
+
+    private static readonly FrozenSet<string> CoreWords = WordLists.GetSet("core-words");
 
     // Words for the topics of questions. A word that is in none of these lists may carry meaning that the parser would
     // miss.
-    private static readonly FrozenSet<string> TopicWords = FrozenSet.ToFrozenSet(
-        (string[])
-            [
-                .. "approval approvals awaiting awaits proposals proposed".Split(' '),
-                .. "active address alarm alarms allocated am assigned autostart availability average backed bandwidth big biggest bios bond bonds bridges busiest busy capacity cert certificate certs chart consumers consuming contents".Split(
-                    ' '
-                ),
-                .. "corosync cpu cpus critical cron ct cts daemon daemons daily dead doing dying eating enough ever expire expires fail failover failure failures fill filling graph greediest growing grown".Split(
-                    ' '
-                ),
-                .. "ha hanging hard hardware hdd hdds heaviest high highest history hog hogging hosted hot hungriest hypervisors idle idlest image images incident incidents install installation installed ip ips iso".Split(
-                    ' '
-                ),
-                .. "isos kernels ksmtuned lagging laggy largest limit load long look looked looks lowest lxc lxcs media metric metrics miss missed missing nearly need needed needs networks newer nic".Split(
-                    ' '
-                ),
-                .. "nics notes now number nvme old oldest onboot order osd osds outdated outgoing overloaded overview patch patched patches peak pending percent physical pm postfix powered protected pve-cluster pve-firewall".Split(
-                    ' '
-                ),
-                .. "pve-ha-crm pve-ha-lrm pvedaemon pveproxy pvestatd quorate ram ran range rebooted replicas replicated replications replicating report resilver resources restarted restorable right run runs scrub sent situation slowly sluggish smallest smart".Split(
-                    ' '
-                ),
-                .. "spiceproxy ssd ssds ssh sshd ssl started stored struggling stuck succeed succeeded successful summary suspended swap syslog systemd takes taking temperature template templates time tls top total traffic".Split(
-                    ' '
-                ),
-                .. "trend trending trends type units unprotected unresponsive up-to-date updated updates upgraded upgrades upid uptimes use uses valid vcpus virtual vlan vlans volume volumes vzdump vztmpl warning warnings wear".Split(
-                    ' '
-                ),
-                .. "alongside another anybody anyone assistant attention available caused changed changes compute configured consumes consumers crash crashed description files filled happen happens headroom lacks lightest loaded occurred often reads reason share someone spare things times together until upload whose worried worry write writes".Split(
-                    ' '
-                ),
-                .. "written above afternoon below couple entries exceeding fewer lately months overnight smaller percent three seven eight twelve sixteen twenty thirty fifty hundred compare room monday tuesday wednesday thursday friday saturday sunday".Split(
-                    ' '
-                ),
-                .. "updating upgrading patching schedule schedules scheduled unusual specs temp temps temperatures overheating scrubbed migration migrations finished progress unused orphaned outage seems reachable unreachable degraded testing data clean balance".Split(
-                    ' '
-                ),
-                .. "spent spend spending budget cost costs model models tokens wearout weekly well work worked workload workloads works worn zpool zpools".Split(
-                    ' '
-                ),
-            ],
-        StringComparer.Ordinal
-    );
+    private static readonly FrozenSet<string> TopicWords = WordLists.GetSet("topic-words");
 
     // Ordinary English words, which must not be corrected to one of the words above.
-    private static readonly FrozenSet<string> OrdinaryWords = FrozenSet.ToFrozenSet(
-        (string[])
-            [
-                .. "able access according across actually additional advise advised afterwards against agree ahead air alone along alright also although always answer apart app appear appreciate apps area around art ask asked asking assuming".Split(
-                    ' '
-                ),
-                .. "automatically away bad barely basically because bed begin behind believe best better between beyond black board body book books boss bother bread break build built business buy cable call came car care careful carry case".Split(
-                    ' '
-                ),
-                .. "catch cause chair chance cheap child choose city clear clearly close cloud cold colleague color colour come company completely confirm consider considering continue cool country court cover cream curious currently customer".Split(
-                    ' '
-                ),
-                .. "customers cut dance dark death debian decide deep develop die different dinner directly docker door draw dream dress drink during early earth easy eat education else email end enjoy enter equal even evening exact exactly".Split(
-                    ' '
-                ),
-                .. "except execute exist extra eye face fact faith fall false family far father favour feel felt field fight file film final first floor focus folder follow forcefully forcibly forget found frame fresh friend front fruit fully".Split(
-                    ' '
-                ),
-                .. "funny game gave generally girl given glass goes gone good government gracefully grand grass grateful great green group guess guy hand happy hardly head heart heavy hit holiday home hope hoping horse hotel house human".Split(
-                    ' '
-                ),
-                .. "hypothetically idea ideas imagine immediately important include including index information initiate inner input instead itself jarvis joint judge juice keep kept kid kids kind knew know known large late later laugh law lead".Split(
-                    ' '
-                ),
-                .. "learn leave legal let level life light like line lines linux little live local login looking lose lost lot lovely low lucky lunch made main major makes making man manually march match maybe meant meet met metal midnight minor".Split(
-                    ' '
-                ),
-                .. "minute mixed moment money mostly mother mouse mouth movie music near nevermind new next nice noise normally north novel nurse ocean offer office once only open others outer own owner paint panel paper parent part party pass".Split(
-                    ' '
-                ),
-                .. "password pay peace people perform perhaps person phone photo piano piece pilot pitch place plain plan plane plant plate play point poor possible possibly press price pride prime prize probably proceed produce program proof".Split(
-                    ' '
-                ),
-                .. "properly proud provided public put queen question quick quickly quiet quite radio raise rapid rather reach react read ready real really receive recommend recommended refer refrain remember remind reply research result return".Split(
-                    ' '
-                ),
-                .. "rich river rough round route royal rural safe safely said same saw say saying scale scene school scope score see seeing seem seemed seen sell send sense serve setup shape sharp sheet shift shirt shock shoot short shown side".Split(
-                    ' '
-                ),
-                .. "sight simply sit site skill sleep slide slightly small smile smoke soft solid solve soon sorry sound south speak speed spend split spoke sport staff stage stair stand stay steam steel stick stock stone store storm story".Split(
-                    ' '
-                ),
-                .. "straight strong student study stuff style such sugar suggest suggested sunny support suppose supposed supposing sure system table taken taste taxes teach teacher team tells test thank theme theoretically theory thick thing".Split(
-                    ' '
-                ),
-                .. "think thinking third though thought through throw tired title told tomorrow took touch tough toward tower track trade trail train treat trial tribe trick tried trigger truck true truly trust truth try twice ubuntu uncle".Split(
-                    ' '
-                ),
-                .. "understand union unity unless unsure upon upper urban user users usual usually value video visit vital voice walk wanted wants war warm waste watch water way weak website weekend weird went wheel whenever whether while white".Split(
-                    ' '
-                ),
-                .. "whole whom wife win windows within woman wonder wondering world worse worst worth wrote yield young".Split(
-                    ' '
-                ),
-            ],
-        StringComparer.Ordinal
-    );
+    private static readonly FrozenSet<string> OrdinaryWords = WordLists.GetSet("ordinary-words");
 
     // Third-person forms are left out, because they never express a request: "starts" and "backups" occur in questions.
     private static readonly FrozenDictionary<string, ActionKind> ActionVerbs = CreateVerbTable(
@@ -511,15 +98,7 @@ internal static class Vocabulary
     );
 
     /// <summary>Verbs for actions that do not apply to a whole guest or node. Most of them need a model.</summary>
-    private static readonly FrozenSet<string> OtherActionVerbs = FrozenSet.ToFrozenSet(
-        (string[])
-            [
-                .. "install reinstall uninstall apply update upgrade patch run execute download upload clean clear free prune trim fix repair replace configure mount unmount schedule acknowledge silence mute snooze renew sync".Split(
-                    ' '
-                ),
-            ],
-        StringComparer.Ordinal
-    );
+    private static readonly FrozenSet<string> OtherActionVerbs = WordLists.GetSet("other-action-verbs");
 
     /// <summary>Two-word verbs. The second word may follow the object: "turn jellyfin off".</summary>
     private static readonly (string First, string Second, ActionKind Action)[] PhrasalVerbs =
@@ -681,38 +260,7 @@ internal static class Vocabulary
             .Distinct(StringComparer.Ordinal),
     ];
 
-    private static readonly FrozenSet<string> Units = FrozenSet.ToFrozenSet(
-        [
-            "gb",
-            "gib",
-            "g",
-            "mb",
-            "mib",
-            "m",
-            "tb",
-            "tib",
-            "gigs",
-            "gig",
-            "gigabytes",
-            "megabytes",
-            "cores",
-            "core",
-            "cpus",
-            "cpu",
-            "hours",
-            "hour",
-            "days",
-            "day",
-            "minutes",
-            "minute",
-            "weeks",
-            "lines",
-            "percent",
-            "%",
-            "seconds",
-        ],
-        StringComparer.Ordinal
-    );
+    private static readonly FrozenSet<string> Units = WordLists.GetSet("units");
 
     /// <summary>
     /// Whether the word has no meaning by itself. It counts as a name only together with other words.
@@ -728,57 +276,11 @@ internal static class Vocabulary
 
     /// <summary>Whether the word is a generic noun for guests or nodes.</summary>
     public static bool IsGuestNoun(string word) =>
-        word
-            is "vm"
-                or "vms"
-                or "ct"
-                or "cts"
-                or "container"
-                or "containers"
-                or "lxc"
-                or "lxcs"
-                or "guest"
-                or "guests"
-                or "machine"
-                or "machines"
-                or "node"
-                or "nodes"
-                or "host"
-                or "hosts"
-                or "server"
-                or "servers"
-                or "box"
-                or "boxes"
-                or "everything"
-                or "thing"
-                or "things"
-                or "stuff"
-                or "system"
-                or "instance"
-                or "virtual"
-                or "pool"
-                or "workloads"
-                or "number"
-                or "id";
+        GuestNouns.Contains(word);
 
     /// <summary>Whether the word is the name of a system service on a node.</summary>
     public static bool IsService(string word) =>
-        word
-            is "pvedaemon"
-                or "pveproxy"
-                or "corosync"
-                or "sshd"
-                or "ssh"
-                or "pvestatd"
-                or "cron"
-                or "postfix"
-                or "chrony"
-                or "pve-cluster"
-                or "pve-firewall"
-                or "pve-ha-lrm"
-                or "pve-ha-crm"
-                or "spiceproxy"
-                or "ksmtuned"
+        ServiceNames.Contains(word)
         || word.EndsWith(".service", StringComparison.Ordinal);
 
     public static bool IsUnit(string word) => Units.Contains(word);
@@ -960,48 +462,10 @@ internal static class Vocabulary
         };
 
     private static bool IsResourceNoun(string word) =>
-        word.TrimEnd('s')
-            is "node"
-                or "host"
-                or "vm"
-                or "container"
-                or "guest"
-                or "storage"
-                or "update"
-                or "package"
-                or "certificate"
-                or "alert"
-                or "incident";
+        ResourceNouns.Contains(word.TrimEnd('s'));
 
     private static bool CanFollowSubject(string word) =>
-        word
-            is "is"
-                or "are"
-                or "was"
-                or "were"
-                or "did"
-                or "does"
-                or "has"
-                or "had"
-                or "will"
-                or "would"
-                or "can"
-                or "could"
-                or "should"
-                or "must"
-                or "may"
-                or "might"
-                or "never"
-                or "still"
-                or "broke"
-                or "took"
-                or "takes"
-                or "went"
-                or "got"
-                or "hangs"
-                or "keeps"
-                or "seems"
-                or "fails";
+        VerbsAfterSubject.Contains(word);
 
     // Action words are nouns in "the backup", "a snapshot", "boot order" and "backup jobs". "Give me" asks for
     // information.
@@ -1022,47 +486,8 @@ internal static class Vocabulary
                 || before is "the" or "a" or "with" or "have" or "has" or "no" or "which",
             "vzdump" => after is not (TokenizedText.NamePlaceholder or "it" or "them" or "vm" or "ct" or "container"),
             "kick" or "reset" => before is "the" && after is "off" or "button",
-            "backup" or "snapshot" => before
-                is "the"
-                    or "a"
-                    or "an"
-                    or "last"
-                    or "latest"
-                    or "newest"
-                    or "any"
-                    or "no"
-                    or "recent"
-                    or "every"
-                    or "our"
-                    or "my"
-                    or "its"
-                    or "previous"
-                    or "good"
-                    or "without"
-                    or "have"
-                    or "has"
-                    or "failed"
-                    or "which"
-                || after
-                    is "status"
-                        or "job"
-                        or "jobs"
-                        or "report"
-                        or "overview"
-                        or "history"
-                        or "list"
-                        or "storage"
-                        or "schedule"
-                        or "server"
-                        or "age"
-                        or "coverage"
-                        or "health"
-                        or "failed"
-                        or "fail"
-                        or "tasks"
-                        or "task"
-                        or "audit"
-                        or "state",
+            "backup" or "snapshot" => WordsBeforeBackupNoun.Contains(before)
+                || WordsAfterBackupNoun.Contains(after),
             "restart" or "start" or "stop" when before is "last" or "latest" or "previous" => true,
             "boot" or "start" => after is "order" or "time" or "disk" or "log" or "device" or "mode",
             "change" or "move" or "copy" => before is "a" or "the" or "any" or "this",

@@ -5,6 +5,9 @@ namespace Jarvis.Server.Assistant.Intents.Calls.Matchers;
 /// <summary>Matches questions about backups and snapshots.</summary>
 internal sealed class BackupMatcher(QueryContext context)
 {
+    private static readonly string[] MissingBackupPhrases = WordLists.Get("missing-backup-phrases");
+    private static readonly string[] BackupOutcomeWords = WordLists.Get("backup-outcome-words");
+
     public Intent.ToolCalls? MatchBackups()
     {
         // In "is it back up?", "back up" means running again.
@@ -23,46 +26,9 @@ internal sealed class BackupMatcher(QueryContext context)
 
         var asksForMissing =
             context.Input.HasAny("forgot", "forgotten")
-            || context.Input.HasPhrase(
-                "no backup",
-                "no backups",
-                "without backup",
-                "without a backup",
-                "without backups",
-                "not backed",
-                "never backed",
-                "missing backup",
-                "missing backups",
-                "not have a backup",
-                "not have backups",
-                "lack",
-                "lacks",
-                "unprotected",
-                "lacking",
-                "have no",
-                "has no",
-                "without any",
-                "not being backed",
-                "no recent backup",
-                "not protected",
-                "need a backup",
-                "needs a backup",
-                "need backing up"
-            );
+            || context.Input.HasPhrase(MissingBackupPhrases);
         if (
-            context.Input.HasAny(
-                "failed",
-                "fail",
-                "failing",
-                "errors",
-                "error",
-                "succeed",
-                "succeeded",
-                "successful",
-                "work",
-                "worked",
-                "ran"
-            ) && context.Guest is null
+            context.Input.HasAny(BackupOutcomeWords) && context.Guest is null
         )
         {
             var filter = context.Node is { } node ? context.ArgumentsForNode(node) : [];

@@ -7,6 +7,13 @@ namespace Jarvis.Server.Assistant.Intents.Calls.Matchers;
 /// <summary>Matches questions about alerts, events and the past state of a cluster.</summary>
 internal sealed class EventMatcher(QueryContext context)
 {
+    private static readonly string[] PastStatePhrases = WordLists.Get("past-state-phrases");
+    private static readonly string[] PastTenseWords = WordLists.Get("past-tense-words");
+    private static readonly string[] PastProblemWords = WordLists.Get("past-problem-words");
+    private static readonly string[] EventWords = WordLists.Get("event-words");
+    private static readonly string[] EventPhrases = WordLists.Get("event-phrases");
+    private static readonly string[] CauseWords = WordLists.Get("cause-words");
+
     public Intent.ToolCalls? MatchPastState()
     {
         if (
@@ -15,19 +22,7 @@ internal sealed class EventMatcher(QueryContext context)
                 && context.Input.HasAny("state", "status", "look")
                 && context.Input.HasAny("cluster", "everything", "things")
             )
-                && !context.Input.HasPhrase(
-                    "cluster at",
-                    "like at",
-                    "looked at",
-                    "look at",
-                    "state at",
-                    "running at",
-                    "status at",
-                    "cluster look",
-                    "was the cluster",
-                    "were things at",
-                    "how was everything at"
-                )
+                && !context.Input.HasPhrase(PastStatePhrases)
             || QuantityParser.ParsePointInTime(context.Input, context.Now) is not { } timestamp
         )
         {
@@ -47,7 +42,7 @@ internal sealed class EventMatcher(QueryContext context)
     /// </summary>
     public Intent.ToolCalls? MatchAlerts()
     {
-        if ((context.Input.HasAny("alert", "alerts", "alarm", "alarms", "incident", "incidents") || context.Input.HasAny("warning", "warnings", "critical") && (context.Input.HasAny("active", "open", "current", "currently", "moment") || context.Input.Text.Contains("right now", StringComparison.OrdinalIgnoreCase))) && (context.Guest ?? context.Node) is null && QuantityParser.ParsePeriodStart(context.Input, context.Now) is null && QuantityParser.ParsePeriodEnd(context.Input, context.Now) is null && !context.Input.HasAny("was", "were", "had", "last", "past", "latest", "recent", "recently", "history", "old"))
+        if ((context.Input.HasAny("alert", "alerts", "alarm", "alarms", "incident", "incidents") || context.Input.HasAny("warning", "warnings", "critical") && (context.Input.HasAny("active", "open", "current", "currently", "moment") || context.Input.Text.Contains("right now", StringComparison.OrdinalIgnoreCase))) && (context.Guest ?? context.Node) is null && QuantityParser.ParsePeriodStart(context.Input, context.Now) is null && QuantityParser.ParsePeriodEnd(context.Input, context.Now) is null && !context.Input.HasAny(PastTenseWords))
         {
             return QueryContext.BuildRead(context.Input.HasAny("incident", "incidents") ? "get_incidents" : "get_alerts", Topic.ActiveProblems, null, []);
         }
@@ -58,39 +53,12 @@ internal sealed class EventMatcher(QueryContext context)
     public Intent.ToolCalls? MatchEvents()
     {
         var problems =
-            context.Input.HasAny(
-                "alert",
-                "alerts",
-                "alarm",
-                "alarms",
-                "warning",
-                "warnings",
-                "incident",
-                "incidents",
-                "errors",
-                "unusual",
-                "strange",
-                "suspicious"
-            )
+            context.Input.HasAny(PastProblemWords)
             || (context.Guest ?? context.Node) is null && context.Input.HasAny("crash", "crashed", "crashes", "died");
         if (
             !problems
-            && !context.Input.HasAny("event", "events", "happen", "happened", "happening", "occurred", "changed", "changes")
-            && !context.Input.HasPhrase(
-                "what did i miss",
-                "what have i missed",
-                "what went wrong",
-                "anything new",
-                "what is new",
-                "what has been going on",
-                "what was going on",
-                "did you do",
-                "have you done",
-                "did i do",
-                "have i done",
-                "did i change",
-                "did you change"
-            )
+            && !context.Input.HasAny(EventWords)
+            && !context.Input.HasPhrase(EventPhrases)
         )
         {
             return null;
@@ -126,20 +94,7 @@ internal sealed class EventMatcher(QueryContext context)
             || context.Guest?.Guest?.Status is GuestStatus.Stopped && context.Input.HasAny("down", "off", "offline", "running")
         )
         && (
-            context.Input.HasAny(
-                "who",
-                "whose",
-                "why",
-                "caused",
-                "reason",
-                "somebody",
-                "someone",
-                "anybody",
-                "anyone",
-                "crash",
-                "crashed",
-                "died"
-            ) || context.Input.HasPhrase("how often", "how many times", "how come", "did i", "did you", "have you", "what made")
+            context.Input.HasAny(CauseWords) || context.Input.HasPhrase("how often", "how many times", "how come", "did i", "did you", "have you", "what made")
         )
             ? BuildEventQuery([], Topic.Events)
             : null;

@@ -6,6 +6,8 @@ namespace Jarvis.Server.Assistant.Intents.Calls.Matchers;
 /// <summary>Matches questions about usage over time, and storage forecasts.</summary>
 internal sealed class MetricHistoryMatcher(QueryContext context)
 {
+    private static readonly string[] HistoryWords = WordLists.Get("history-words");
+
     public Intent.ToolCalls? MatchMetricHistory()
     {
         var subject = context.Guest ?? context.Node ?? context.Storage;
@@ -21,19 +23,7 @@ internal sealed class MetricHistoryMatcher(QueryContext context)
                 && !isForecast
                 && (
                     context.Input.HasPhrase("load average")
-                    || !context.Input.HasAny(
-                        "history",
-                        "trend",
-                        "trends",
-                        "trending",
-                        "graph",
-                        "chart",
-                        "growing",
-                        "grown",
-                        "average",
-                        "peak",
-                        "over"
-                    )
+                    || !context.Input.HasAny(HistoryWords)
                 )
         )
         {

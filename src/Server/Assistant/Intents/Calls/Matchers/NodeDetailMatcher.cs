@@ -6,6 +6,12 @@ namespace Jarvis.Server.Assistant.Intents.Calls.Matchers;
 /// <summary>Matches questions that a node-level tool answers.</summary>
 internal sealed class NodeDetailMatcher(QueryContext context)
 {
+    private static readonly string[] UpdateWords = WordLists.Get("update-words");
+    private static readonly string[] TemperatureSubjects = WordLists.Get("temperature-subjects");
+    private static readonly string[] PhysicalDiskWords = WordLists.Get("physical-disk-words");
+    private static readonly string[] DiskHealthWords = WordLists.Get("disk-health-words");
+    private static readonly string[] InterfaceWords = WordLists.Get("interface-words");
+
     /// <summary>
     /// Matches questions about the details of one node or of all nodes, such as updates, services and disks.
     /// </summary>
@@ -47,12 +53,12 @@ internal sealed class NodeDetailMatcher(QueryContext context)
 
     private Topic? ParseNodeTopic()
     {
-        if (context.Input.HasAny("update", "updates", "updated", "updating", "upgrading", "patching", "upgrade", "upgrades", "outdated", "patches", "patch", "packages", "package", "up-to-date", "patched") || context.Input.HasPhrase("up to date") && !context.Input.HasAny("replication", "replicas") || context.Input.HasAny("newer", "newest", "latest") && context.Input.HasAny("version", "versions", "release") && context.Guest is null)
+        if (context.Input.HasAny(UpdateWords) || context.Input.HasPhrase("up to date") && !context.Input.HasAny("replication", "replicas") || context.Input.HasAny("newer", "newest", "latest") && context.Input.HasAny("version", "versions", "release") && context.Guest is null)
         {
             return Topic.Updates;
         }
 
-        if (context.Guest is null && (context.Input.HasAny("temperature", "temperatures", "temp", "temps", "hot", "warm", "overheating") && (context.Node is not null || context.Input.HasAny("node", "nodes", "host", "hosts", "server", "servers", "cpu", "cpus"))))
+        if (context.Guest is null && (context.Input.HasAny("temperature", "temperatures", "temp", "temps", "hot", "warm", "overheating") && (context.Node is not null || context.Input.HasAny(TemperatureSubjects))))
         {
             return Topic.Temperature;
         }
@@ -72,7 +78,7 @@ internal sealed class NodeDetailMatcher(QueryContext context)
             return Topic.Services;
         }
 
-        if (context.Input.HasAny("smart", "wearout", "ssd", "ssds", "nvme", "hdd", "hdds", "wear") || context.Input.HasPhrase("physical disk", "physical disks", "disk health", "hard drive", "hard drives", "health of the disks") || context.Input.HasAny("disk", "disks", "drive", "drives") && context.Guest is null && (context.Node is not null && !context.Input.HasAny("full", "space", "free", "usage", "root") || context.Input.HasAny("health", "healthy", "dying", "die", "dies", "dead", "fail", "failing", "worn", "bad", "broken")))
+        if (context.Input.HasAny(PhysicalDiskWords) || context.Input.HasPhrase("physical disk", "physical disks", "disk health", "hard drive", "hard drives", "health of the disks") || context.Input.HasAny("disk", "disks", "drive", "drives") && context.Guest is null && (context.Node is not null && !context.Input.HasAny("full", "space", "free", "usage", "root") || context.Input.HasAny(DiskHealthWords)))
         {
             return Topic.Disks;
         }
@@ -97,7 +103,7 @@ internal sealed class NodeDetailMatcher(QueryContext context)
             return Topic.Replication;
         }
 
-        if (context.Guest is null && context.Input.HasAny("bridge", "bridges", "vlan", "vlans", "nic", "nics", "bond", "bonds", "interface", "interfaces") || context.Guest is null && context.Node is not null && context.Input.HasAny("ip", "ips", "address", "addresses") || context.Input.HasAny("network", "networks") && context.Guest is null && context.ParseThroughputMeasure() is null)
+        if (context.Guest is null && context.Input.HasAny(InterfaceWords) || context.Guest is null && context.Node is not null && context.Input.HasAny("ip", "ips", "address", "addresses") || context.Input.HasAny("network", "networks") && context.Guest is null && context.ParseThroughputMeasure() is null)
         {
             return Topic.Network;
         }

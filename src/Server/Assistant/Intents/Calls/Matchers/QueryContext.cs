@@ -14,6 +14,9 @@ internal sealed record QueryContext(
 {
     public const int MaxTargets = 8;
 
+    private static readonly string[] NetworkUsageWords = WordLists.Get("network-usage-words");
+    private static readonly string[] SameNodePhrases = WordLists.Get("same-node-phrases");
+
     /// <summary>The first named guest, unless it only identifies a node: "on the same node as web".</summary>
     public Mention? Guest { get; } = RefersToSameNode(Input) ? null : Mentions.FirstOrDefault(m => m.Guest is not null);
 
@@ -32,7 +35,7 @@ internal sealed record QueryContext(
             return null;
         }
 
-        if (Input.HasAny("traffic", "bandwidth") || Input.HasAny("network") && Input.HasAny("most", "busiest", "using", "uses", "hogging", "hogs", "eating", "saturating"))
+        if (Input.HasAny("traffic", "bandwidth") || Input.HasAny("network") && Input.HasAny(NetworkUsageWords))
         {
             return Topic.Network;
         }
@@ -63,17 +66,7 @@ internal sealed record QueryContext(
         };
 
     private static bool RefersToSameNode(TokenizedText input) =>
-        input.HasPhrase(
-            "same node as",
-            "same host as",
-            "same server as",
-            "same node with",
-            "shares a node with",
-            "share a node with",
-            "next to",
-            "together with",
-            "alongside"
-        );
+        input.HasPhrase(SameNodePhrases);
 
     private static Mention? GetNodeOfGuest(Mention guest, IReadOnlyList<ClusterView> clusters) =>
         clusters.First(c => c.Key == guest.Cluster).Nodes.FirstOrDefault(n => n.Name == guest.Guest!.Node) is { } node

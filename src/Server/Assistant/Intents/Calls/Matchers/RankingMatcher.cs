@@ -6,20 +6,16 @@ namespace Jarvis.Server.Assistant.Intents.Calls.Matchers;
 /// <summary>Matches questions about the highest or lowest usage, or usage beyond a threshold.</summary>
 internal sealed class RankingMatcher(QueryContext context)
 {
+    private static readonly string[] CapacityPhrases = WordLists.Get("capacity-phrases");
+    private static readonly string[] HighestWords = WordLists.Get("highest-words");
+    private static readonly string[] TopUsagePhrases = WordLists.Get("top-usage-phrases");
+    private static readonly string[] CpuLoadWords = WordLists.Get("cpu-load-words");
+
     public Intent.ToolCalls? MatchRanking()
     {
         var threshold = QuantityParser.ParseThreshold(context.Input);
         var asksForCapacity =
-            context.Input.HasPhrase(
-                "another vm",
-                "another container",
-                "another guest",
-                "a new vm",
-                "a new container",
-                "a new guest",
-                "room for",
-                "most room"
-            ) && context.Input.HasAny("which", "where", "what")
+            context.Input.HasPhrase(CapacityPhrases) && context.Input.HasAny("which", "where", "what")
             || context.Input.HasAny("where")
                 && context.Input.HasAny("put", "place", "free")
                 && !context.Input.HasAny("disk", "storage", "space");
@@ -31,40 +27,9 @@ internal sealed class RankingMatcher(QueryContext context)
         var wantsLowest = context.Input.HasAny("least", "lowest", "idle", "idlest", "smallest", "lightest");
         var wantsHighest =
             asksAboutShortage
-            || context.Input.HasAny(
-                "most",
-                "highest",
-                "biggest",
-                "largest",
-                "top",
-                "hungriest",
-                "busiest",
-                "heaviest",
-                "hogging",
-                "hog",
-                "hogs",
-                "eating",
-                "eats",
-                "consuming",
-                "consumes",
-                "greediest",
-                "loaded"
-            )
+            || context.Input.HasAny(HighestWords)
             || context.ParseThroughputMeasure() is not null && context.Input.StartsWithAny("what", "who", "which")
-            || context.Input.HasPhrase(
-                "what is using",
-                "who is using",
-                "which is using",
-                "using up",
-                "uses up",
-                "taking up",
-                "by cpu",
-                "by memory",
-                "by ram",
-                "by usage",
-                "by size",
-                "by disk"
-            )
+            || context.Input.HasPhrase(TopUsagePhrases)
             || AsksForTopConsumer();
         if (
             !wantsLowest && !wantsHighest && !asksForCapacity && threshold is null
@@ -132,7 +97,7 @@ internal sealed class RankingMatcher(QueryContext context)
 
     private Topic ParseUsageMeasure(bool asksForCapacity)
     {
-        if (context.Input.HasAny("cpu", "processor", "busiest", "load", "loaded", "compute", "busy", "idle", "idlest"))
+        if (context.Input.HasAny(CpuLoadWords))
         {
             return Topic.Cpu;
         }

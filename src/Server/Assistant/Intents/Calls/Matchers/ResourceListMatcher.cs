@@ -1,3 +1,4 @@
+using System.Collections.Frozen;
 using System.Net;
 using System.Text.Json.Nodes;
 using Jarvis.Server.Assistant.Intents.Parsing;
@@ -7,6 +8,9 @@ namespace Jarvis.Server.Assistant.Intents.Calls.Matchers;
 /// <summary>Matches requests to search, list or count resources.</summary>
 internal sealed class ResourceListMatcher(QueryContext context)
 {
+    private static readonly FrozenSet<string> SearchNoiseWords = WordLists.GetSet("search-noise-words");
+    private static readonly string[] GuestListPhrases = WordLists.Get("guest-list-phrases");
+
     public Intent.ToolCalls? MatchSearch()
     {
         if (context.Input.Words.FirstOrDefault(w => IPAddress.TryParse(w, out _) && w.Any(c => c is '.' or ':')) is { } address)
@@ -30,17 +34,7 @@ internal sealed class ResourceListMatcher(QueryContext context)
                 .Words.Skip(1)
                 .Where(w =>
                     !Vocabulary.IsStopWord(w)
-                    && w
-                        is not (
-                            "vm"
-                            or "container"
-                            or "guest"
-                            or "guests"
-                            or "vms"
-                            or "anything"
-                            or "called"
-                            or "named"
-                        )
+                    && !SearchNoiseWords.Contains(w)
                 )
         );
         return query.Length is > 0 and <= 100
@@ -82,17 +76,7 @@ internal sealed class ResourceListMatcher(QueryContext context)
                 status is not null
                     && context.Input.HasAny("what", "which", "anything")
                     && !context.Input.HasPhrase("what is up", "what is on")
-                || context.Input.HasPhrase(
-                    "what runs",
-                    "what is running",
-                    "what do i run",
-                    "what do we run",
-                    "what is stopped",
-                    "what is down",
-                    "what is off",
-                    "runs on",
-                    "hosted on"
-                )
+                || context.Input.HasPhrase(GuestListPhrases)
             )
         )
         {

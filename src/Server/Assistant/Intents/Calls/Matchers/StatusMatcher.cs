@@ -1,3 +1,4 @@
+using System.Collections.Frozen;
 using Jarvis.Server.Assistant.Intents.Parsing;
 
 namespace Jarvis.Server.Assistant.Intents.Calls.Matchers;
@@ -5,22 +6,18 @@ namespace Jarvis.Server.Assistant.Intents.Calls.Matchers;
 /// <summary>Matches questions about the current state of guests, nodes and the cluster.</summary>
 internal sealed class StatusMatcher(QueryContext context)
 {
+    private static readonly string[] SlownessWords = WordLists.Get("slowness-words");
+    private static readonly string[] AttentionPhrases = WordLists.Get("attention-phrases");
+    private static readonly string[] OverviewWords = WordLists.Get("overview-words");
+    private static readonly string[] OverviewPhrases = WordLists.Get("overview-phrases");
+    private static readonly string[] ConfigWords = WordLists.Get("config-words");
+    private static readonly string[] UptimePhrases = WordLists.Get("uptime-phrases");
+    private static readonly FrozenSet<string> StateWords = WordLists.GetSet("state-words");
+
     public Intent.ToolCalls? MatchSlowness()
     {
         if (
-            !context.Input.HasAny(
-                "slow",
-                "slowly",
-                "sluggish",
-                "lagging",
-                "laggy",
-                "unresponsive",
-                "hanging",
-                "stuck",
-                "struggling",
-                "hot",
-                "overloaded"
-            ) && context.Input.Words is not (["why"] or ["why", "not"])
+            !context.Input.HasAny(SlownessWords) && context.Input.Words is not (["why"] or ["why", "not"])
         )
         {
             return null;
@@ -91,12 +88,12 @@ internal sealed class StatusMatcher(QueryContext context)
 
     public Intent.ToolCalls? MatchClusterOverview()
     {
-        if (context.Input.HasAny("problem", "problems", "issue", "issues", "trouble", "wrong", "broken") || context.Input.HasPhrase("attention", "should i know", "should know", "should i look at", "should i do first", "look after first", "worry about", "worried about"))
+        if (context.Input.HasAny("problem", "problems", "issue", "issues", "trouble", "wrong", "broken") || context.Input.HasPhrase(AttentionPhrases))
         {
             return new([new("get_alerts", []), new("get_incidents", []), new("get_cluster_status", [])], Topic.ActiveProblems, true);
         }
 
-        if (context.Input.HasAny("status", "health", "healthy", "overview", "summary", "report", "quorum", "quorate", "version", "cluster", "everything", "anything") || context.Input.HasPhrase("how are things", "how is it going", "all good", "all right", "all well", "what is up", "how are we", "is it all", "situation", "what is going on", "how does it look", "doing okay"))
+        if (context.Input.HasAny(OverviewWords) || context.Input.HasPhrase(OverviewPhrases))
         {
             return QueryContext.BuildRead("get_cluster_status", ParseClusterTopic(), null, []);
         }
@@ -116,7 +113,7 @@ internal sealed class StatusMatcher(QueryContext context)
             return context.Input.HasAny("usage", "space", "full", "free", "left", "used", "filling") ? Topic.Full : Topic.Disk;
         }
 
-        if (context.Input.HasAny("config", "configuration", "configured", "settings", "setting", "cores", "core", "vcpus", "cpus", "boot", "onboot", "autostart", "assigned", "allocated", "hardware", "specs", "assign", "automatically", "tags", "notes", "description", "count", "bios", "os", "type", "bridge", "mac", "vlan") && !context.Input.HasAny("running"))
+        if (context.Input.HasAny(ConfigWords) && !context.Input.HasAny("running"))
         {
             return Topic.Settings;
         }
@@ -141,7 +138,7 @@ internal sealed class StatusMatcher(QueryContext context)
             return Topic.Network;
         }
 
-        if (context.Input.HasAny("uptime") || context.Input.HasPhrase("how long has", "how long", "since when", "been up", "last started", "last restarted", "last rebooted", "when did", "when was"))
+        if (context.Input.HasAny("uptime") || context.Input.HasPhrase(UptimePhrases))
         {
             return Topic.Uptime;
         }
@@ -199,20 +196,6 @@ internal sealed class StatusMatcher(QueryContext context)
 
     private string? FindStateWord() =>
         context.Input.Words.FirstOrDefault(w =>
-            w
-                is "running"
-                    or "up"
-                    or "online"
-                    or "down"
-                    or "stopped"
-                    or "off"
-                    or "offline"
-                    or "alive"
-                    or "okay"
-                    or "healthy"
-                    or "paused"
-                    or "working"
-                    or "started"
-                    or "fine"
+            StateWords.Contains(w)
         );
 }

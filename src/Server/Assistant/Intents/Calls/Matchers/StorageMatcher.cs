@@ -3,24 +3,15 @@ namespace Jarvis.Server.Assistant.Intents.Calls.Matchers;
 /// <summary>Matches questions about the content and usage of storages.</summary>
 internal sealed class StorageMatcher(QueryContext context)
 {
+    private static readonly string[] StorageContentPhrases = WordLists.Get("storage-content-phrases");
+
     public Intent.ToolCalls? MatchStorageContent()
     {
         var kind =
             ParseContentKind();
         var asksForContent =
             kind is not null
-            || context.Input.HasPhrase(
-                "what is on",
-                "what is stored",
-                "what lies",
-                "contents of",
-                "content of",
-                "stored on",
-                "files on",
-                "whats on",
-                "what do we have on",
-                "what is in"
-            )
+            || context.Input.HasPhrase(StorageContentPhrases)
             || context.Storage is not null
                 && context.Guest is null
                 && !context.Input.HasAny("most", "which")

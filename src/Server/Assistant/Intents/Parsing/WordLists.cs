@@ -1,0 +1,38 @@
+using System.Collections.Frozen;
+
+namespace Jarvis.Server.Assistant.Intents.Parsing;
+
+/// <summary>The named word and phrase lists in <c>word-lists.txt</c>.</summary>
+internal static class WordLists
+{
+    private static readonly Dictionary<string, List<string>> Lists = ReadEmbedded();
+
+    /// <summary>Returns the entries in the order of the file.</summary>
+    /// <exception cref="KeyNotFoundException">The file has no list with this name.</exception>
+    public static string[] Get(string name) => [.. Lists[name]];
+
+    /// <exception cref="KeyNotFoundException">The file has no list with this name.</exception>
+    public static FrozenSet<string> GetSet(string name) => Lists[name].ToFrozenSet(StringComparer.Ordinal);
+
+    private static Dictionary<string, List<string>> ReadEmbedded()
+    {
+        const StringSplitOptions Options = StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries;
+        using var reader = new StreamReader(typeof(WordLists).Assembly.GetManifestResourceStream("word-lists.txt")!);
+        var lists = new Dictionary<string, List<string>>(StringComparer.Ordinal);
+        List<string> entries = [];
+        foreach (var line in reader.ReadToEnd().Split('\n', Options))
+        {
+            if (line.StartsWith('['))
+            {
+                entries = [];
+                lists.Add(line.Trim('[', ']'), entries);
+            }
+            else if (!line.StartsWith('#'))
+            {
+                entries.AddRange(line.Split(',', Options));
+            }
+        }
+
+        return lists;
+    }
+}
