@@ -1,0 +1,102 @@
+using Jarvis.Server.Assistant.Intents.Parsing;
+
+namespace Jarvis.Server.Assistant.Intents;
+
+/// <summary>The conversation state that is needed to resolve pronouns, follow-ups and confirmations.</summary>
+internal sealed record DialogueContext
+{
+    public static DialogueContext Empty { get; } = new();
+
+    public Mention? Target { get; init; }
+    public IReadOnlyList<Mention> OtherTargets { get; init; } = [];
+    public Mention? PreviousTarget { get; init; }
+
+    /// <summary>The last lookup, which a follow-up can repeat with other arguments.</summary>
+    public Intent.ToolCalls? LastRead { get; init; }
+
+    /// <summary>The action that the last answer offered and that awaits confirmation.</summary>
+    public Intent.ToolCalls? Proposal { get; init; }
+
+    /// <summary>The ID of the most recently mentioned memory.</summary>
+    public long? LastMemoryId { get; init; }
+
+    /// <summary>The calls of the last action. Loaded only for a message that undoes or cancels it.</summary>
+    public IReadOnlyList<PastAction> LastActions { get; init; } = [];
+
+    /// <summary>The interpretation of the previous message; null if that message led to no call or offer.</summary>
+    public Intent.ToolCalls? Previous { get; init; }
+
+    /// <summary>The template of the previous request, if the answer asked for a missing name.</summary>
+    public string? IncompleteTemplate { get; init; }
+
+    /// <summary>The ids of the approvals that the previous answer requested.</summary>
+    public IReadOnlyList<string> Approvals { get; init; } = [];
+
+    /// <summary>The actions whose approval requests the current message withdrew.</summary>
+    public IReadOnlyList<string> Withdrawn { get; init; } = [];
+
+    /// <summary>Reports the background steps that the current message cancelled; null if it cancelled none.</summary>
+    public string? Cancellation { get; init; }
+
+    /// <summary>Returns the context without the state that applies to one message only.</summary>
+    public DialogueContext ForNextMessage() =>
+        this with
+        {
+            Proposal = null,
+            Previous = null,
+            IncompleteTemplate = null,
+            Withdrawn = [],
+            Cancellation = null,
+        };
+
+    /// <summary>Returns the context after the built-in assistant has answered a message with this intent.</summary>
+    public DialogueContext AfterAnswer(Intent intent)
+    {
+        var next = ForNextMessage();
+        return intent switch
+        {
+            Intent.ToolCalls { Action: not null, IsExact: false } offer => next.After(offer) with { Proposal = offer },
+            Intent.ToolCalls calls => next.After(calls),
+            Intent.Hypothetical hypothetical => next.After(hypothetical.Proposal) with
+            {
+                Proposal = hypothetical.Proposal,
+            },
+            Intent.DirectReply reply => next with
+            {
+                Target = reply.Subject ?? Target,
+                IncompleteTemplate = reply.Template,
+            },
+            // After a miss, "it" must not refer to the subject of an earlier message.
+            Intent.Unrecognized miss => next with { Target = miss.Subject, OtherTargets = [] },
+            _ => next,
+        };
+    }
+
+    /// <summary>Returns the context after these calls.</summary>
+    public DialogueContext After(Intent.ToolCalls calls) =>
+        this with
+        {
+            Target = calls.Target ?? Target,
+            OtherTargets = calls.Target is null ? OtherTargets : calls.OtherTargets,
+            PreviousTarget =
+                calls.Target is { } target
+                && Target is { } last
+                && (target.Guest?.Vmid != last.Guest?.Vmid || target.Node?.Name != last.Node?.Name)
+                    ? last
+                    : PreviousTarget,
+            LastRead = calls.Action is null ? GetRepeatable(calls) : LastRead,
+            Previous = calls,
+            IncompleteTemplate = null,
+            Proposal = null,
+        };
+
+    // A computed answer cannot be repeated by swapping a tool argument.
+    private static Intent.ToolCalls? GetRepeatable(Intent.ToolCalls read) =>
+        read is { Parts.Count: 0, Topic: not (Topic.GuestQuery or Topic.Capacity) }
+            ? read with
+            {
+                Notice = null,
+                ExtraFacets = [],
+            }
+            : null;
+}
