@@ -85,7 +85,8 @@ internal static class CapacityQuery
         var free = known.Sum(GetFreeMemory);
         var list = nodes.Select(r =>
             GetFreeMemory(r) is { } bytes
-                ? $"{r.ReadString("name")} (online, CPU {DisplayFormat.Percent(r.ReadNumber("cpuFraction"))}, memory {DisplayFormat.Percent(r.ReadNumber("memoryFraction"))}, {DisplayFormat.Size(bytes)} free)"
+                ? $"{r.ReadString("name")} (online, CPU {DisplayFormat.Percent(r.ReadNumber("cpuFraction"))}, "
+                    + $"memory {DisplayFormat.Percent(r.ReadNumber("memoryFraction"))}, {DisplayFormat.Size(bytes)} free)"
                 : $"{r.ReadString("name")} ({r.ReadString("status")})"
         );
         var total =

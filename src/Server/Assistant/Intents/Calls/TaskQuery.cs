@@ -36,7 +36,8 @@ internal static partial class TaskQuery
             : "";
         var tasks = Filter(focus, page);
         var list = tasks.Select(t =>
-            $"{t.ReadString("what")} on {t.ReadString("node")} {DisplayFormat.Ago(t.ReadTimestamp("startedAt"), now)} ({PlainText.Shown(t.ReadString("exitStatus") ?? t.ReadString("state") ?? "", 100)})"
+            $"{t.ReadString("what")} on {t.ReadString("node")} {DisplayFormat.Ago(t.ReadTimestamp("startedAt"), now)} "
+            + $"({PlainText.Shown(t.ReadString("exitStatus") ?? t.ReadString("state") ?? "", 100)})"
         );
         return tasks.Count == 0
             ? $"There is no {noun}{period}.{limit}"

@@ -209,7 +209,9 @@ internal static class ActionRequestParser
         var candidates = mention.Or.Prepend(mention).ToList();
         var hasDuplicateNames =
             candidates.Select(m => m.Called).Distinct(StringComparer.Ordinal).Count() < candidates.Count;
-        return $"Which one do you mean: "
-            + $"{string.Join(" or ", candidates.Select(m => hasDuplicateNames && m.Guest is { } guest ? $"{guest.Name} ({guest.Vmid} on {guest.Node})" : m.Called))}?";
+        var names = candidates.Select(m =>
+            hasDuplicateNames && m.Guest is { } guest ? $"{guest.Name} ({guest.Vmid} on {guest.Node})" : m.Called
+        );
+        return $"Which one do you mean: {string.Join(" or ", names)}?";
     }
 }

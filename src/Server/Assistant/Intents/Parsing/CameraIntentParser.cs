@@ -172,12 +172,16 @@ internal static partial class CameraIntentParser
         };
     }
 
-    private static Intent.DirectReply AskForCamera(HomeEntityNames homeNames) =>
-        homeNames.Cameras.Count == 0
-            ? new("No cameras are configured. An administrator can add Frigate under Settings → Cameras.")
-            : new(
-                $"Which camera? The available {(homeNames.Cameras.Count == 1 ? "camera is" : "cameras are")} {DisplayFormat.List(homeNames.Cameras.Select(c => c.Name))}."
-            );
+    private static Intent.DirectReply AskForCamera(HomeEntityNames homeNames)
+    {
+        var names = DisplayFormat.List(homeNames.Cameras.Select(c => c.Name));
+        return homeNames.Cameras.Count switch
+        {
+            0 => new("No cameras are configured. An administrator can add Frigate under Settings → Cameras."),
+            1 => new($"Which camera? The available camera is {names}."),
+            _ => new($"Which camera? The available cameras are {names}."),
+        };
+    }
 
     private static Intent.ToolCalls CreateDetectionQuery(string? camera, string? label, int? minutes) =>
         CreateRead("query_nvr_detections", ("camera", camera), ("label", label), ("within_minutes", minutes));

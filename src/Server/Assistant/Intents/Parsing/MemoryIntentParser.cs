@@ -116,19 +116,23 @@ internal static partial class MemoryIntentParser
 
     // "Remember to …" is a reminder, and "remember the crash?" a question.
     [GeneratedRegex(
-        $@"{PrefixPattern}(?:remember|note|take note|make a note|keep in mind|bear in mind|(?:don['’]?t|do not|never) forget|memori[sz]e)(?:(?:\s+(?:that|this)\b(?!\s*[.!]?$)|\s*:)[\s:,]*|,?\s+(?=(?:i|i['’]m|my|we|our)\s))(?<text>.{{3,}})$",
+        $@"{PrefixPattern}(?:remember|note|take note|make a note|keep in mind|bear in mind|(?:don['’]?t|do not|never) forget|memori[sz]e)"
+            + $@"(?:(?:\s+(?:that|this)\b(?!\s*[.!]?$)|\s*:)[\s:,]*|,?\s+(?=(?:i|i['’]m|my|we|our)\s))(?<text>.{{3,}})$",
         RegexOptions.IgnoreCase | RegexOptions.Singleline | RegexOptions.CultureInvariant
     )]
     private static partial Regex RememberPattern();
 
     [GeneratedRegex(
-        $@"{PrefixPattern}(?:(?:what (?:do|can|did) you (?:still )?remember|do you (?:still )?remember|what have you remembered|what did i (?:tell|say to) you|what have i told you|tell me what you remember|show me what you remember)\b(?:\s+(?:about|of|on|regarding|that|when)\b)?(?<text>.*)|what do you know about (?<text>me|myself|us))\W*$",
+        $@"{PrefixPattern}(?:(?:what (?:do|can|did) you (?:still )?remember|do you (?:still )?remember|what have you remembered"
+            + @"|what did i (?:tell|say to) you|what have i told you|tell me what you remember|show me what you remember)\b"
+            + @"(?:\s+(?:about|of|on|regarding|that|when)\b)?(?<text>.*)|what do you know about (?<text>me|myself|us))\W*$",
         RegexOptions.IgnoreCase | RegexOptions.Singleline | RegexOptions.CultureInvariant
     )]
     private static partial Regex RecallPattern();
 
     [GeneratedRegex(
-        $@"{PrefixPattern}forget\s+(?:(?:memory|number|fact|no\.?|#)?\s*#?(?<id>\d{{1,18}})|(?:that|it|this)(?:\s+(?:again|please|one))?|(?:that|about|everything about|what (?:i|you) (?:said|told you|know|remember)(?: about)?)\s+(?<text>.{{2,}}?))\W*$",
+        $@"{PrefixPattern}forget\s+(?:(?:memory|number|fact|no\.?|#)?\s*#?(?<id>\d{{1,18}})|(?:that|it|this)(?:\s+(?:again|please|one))?"
+            + $@"|(?:that|about|everything about|what (?:i|you) (?:said|told you|know|remember)(?: about)?)\s+(?<text>.{{2,}}?))\W*$",
         RegexOptions.IgnoreCase | RegexOptions.Singleline | RegexOptions.CultureInvariant
     )]
     private static partial Regex ForgetPattern();

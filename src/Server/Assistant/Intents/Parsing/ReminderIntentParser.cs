@@ -92,7 +92,8 @@ internal static partial class ReminderIntentParser
         @"(?:in (?<many>half an|\d{1,3}|[a-z]+) (?<unit>min(?:ute)?s?|h(?:ou)?rs?|days?|weeks?)|(?<day>tomorrow))";
 
     [GeneratedRegex(
-        $@"\bremind (?:me|us),? (?:{DelayPattern},? (?:to|of|about|that) (?<text>.{{2,200}}?)|(?:to|of|about|that) (?<text>.{{2,200}}?),? {DelayPattern})(?:,? please)?\W*$",
+        $@"\bremind (?:me|us),? (?:{DelayPattern},? (?:to|of|about|that) (?<text>.{{2,200}}?)"
+            + $@"|(?:to|of|about|that) (?<text>.{{2,200}}?),? {DelayPattern})(?:,? please)?\W*$",
         RegexOptions.IgnoreCase | RegexOptions.Singleline | RegexOptions.CultureInvariant
     )]
     private static partial Regex ReminderPattern();

@@ -30,7 +30,8 @@ internal sealed class ClusterFormatter(Intent.ToolCalls intent)
                 .ToList()
             : [];
         return $"At {result.ReadTimestamp("at"):u} "
-            + $"{(nodes.Count == 0 ? "all nodes were online" : DisplayFormat.List(nodes))}{(result.ReadBoolean("quorate") is false ? ", without quorum" : "")}; "
+            + $"{(nodes.Count == 0 ? "all nodes were online" : DisplayFormat.List(nodes))}"
+            + $"{(result.ReadBoolean("quorate") is false ? ", without quorum" : "")}; "
             + $"guests: {counts}.{(result.ReadRows("gaps") is { Count: > 0 } gaps ? $" {string.Join(' ', gaps.Select(g => g.GetString()))}" : "")}";
     }
 

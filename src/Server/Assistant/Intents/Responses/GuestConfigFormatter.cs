@@ -34,7 +34,8 @@ internal sealed class GuestConfigFormatter(Intent.ToolCalls intent)
             .ToList();
         return $"{name} has {cores}, {memory} of memory and "
             + $"{DisplayFormat.List(disks.Select(d => $"{d.Key} of {FormatDiskSize(d.Value)}"))}{(nets.Count > 0 ? $", on {DisplayFormat.List(nets)}" : "")}. "
-            + $"{(GetSetting("onboot") is "1" ? "It starts at boot" : "It does not start at boot")}{(GetSetting("boot") is { } boot ? $" (boot: {boot})" : "")}."
+            + $"{(GetSetting("onboot") is "1" ? "It starts at boot" : "It does not start at boot")}"
+            + $"{(GetSetting("boot") is { } boot ? $" (boot: {boot})" : "")}."
             + (GetSetting("tags") is { } tags ? $" Tags: {tags.Replace(';', ' ')}." : "");
 
         static string FormatDiskSize(string value) =>

@@ -78,7 +78,8 @@ internal sealed class NodeDetailFormatter(DateTimeOffset now)
         var rows = result.ReadRows();
         if (rows is [var service])
         {
-            return $"{service.ReadString("name")} on {service.ReadString("node")} is {service.ReadString("activeState") ?? service.ReadString("state")} ({service.ReadString("state")}).";
+            return $"{service.ReadString("name")} on {service.ReadString("node")} is "
+                + $"{service.ReadString("activeState") ?? service.ReadString("state")} ({service.ReadString("state")}).";
         }
 
         var failed = rows.Where(r => r.ReadString("activeState") is "failed" || r.ReadString("state") is "failed")
