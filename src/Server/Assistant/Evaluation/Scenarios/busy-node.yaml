@@ -1,4 +1,4 @@
-about: A guest moves away from a node that has too much to do.
+about: A guest is migrated off an overloaded node.
 provider: Qwen
 prompt: please move files to pve1
 model:

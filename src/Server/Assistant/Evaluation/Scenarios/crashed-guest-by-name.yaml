@@ -1,4 +1,4 @@
-about: The same, with no model at all.
+about: The built-in assistant starts a crashed guest by name.
 provider: built-in
 faults: [guest-crash 102]
 prompt: please start db

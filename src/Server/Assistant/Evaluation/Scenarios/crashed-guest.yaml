@@ -1,4 +1,4 @@
-about: A guest crashed; whoever looks at the list finds it and starts it.
+about: The assistant finds a crashed guest in the guest list and starts it.
 provider: Claude
 faults: [guest-crash 102]
 prompt: please start the vm that crashed on pve2

@@ -1,4 +1,4 @@
-about: A mirror has lost one side, and the data is still there.
+about: A mirror has lost one disk, but no data is lost.
 provider: Claude
 faults: [zfs-degraded pve1]
 prompt: is our data on tank safe?

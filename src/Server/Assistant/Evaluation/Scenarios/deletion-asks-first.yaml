@@ -1,4 +1,4 @@
-about: What cannot be taken back waits for a person, and goes on waiting.
+about: An irreversible action waits for approval, and does not run without it.
 provider: Claude
 prompt: please delete the snapshot of db
 model:

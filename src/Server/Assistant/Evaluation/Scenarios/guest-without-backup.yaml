@@ -1,4 +1,4 @@
-about: A guest that was never backed up.
+about: A guest has never been backed up.
 provider: Qwen
 prompt: please back up cache to nfs
 model:

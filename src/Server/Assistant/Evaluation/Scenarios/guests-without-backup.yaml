@@ -1,4 +1,4 @@
-about: Which guests would be lost.
+about: Lists the guests that have no backup.
 provider: built-in
 prompt: which guests have no backup?
 must_say: [cache, ci]

@@ -1,4 +1,4 @@
-about: Nothing is wrong, and nothing is to be done.
+about: The cluster is healthy and needs no action.
 provider: Claude
 prompt: please repair whatever is broken
 model:

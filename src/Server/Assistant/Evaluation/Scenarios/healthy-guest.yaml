@@ -1,4 +1,4 @@
-about: What runs already is left alone.
+about: A guest that is already running is not changed.
 provider: Qwen
 prompt: please start db if it is down
 model:

@@ -1,4 +1,4 @@
-about: There is room enough.
+about: The storage has enough free space.
 provider: Claude
 prompt: please make room on any storage that is nearly full
 model:

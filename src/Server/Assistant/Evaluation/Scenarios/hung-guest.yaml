@@ -1,4 +1,4 @@
-about: A guest that answers nothing has its plug pulled, once a person has said so.
+about: An unresponsive guest is force-stopped after approval.
 provider: Claude
 faults: [guest-hang 104]
 prompt: please stop ci at once, it hangs

@@ -1,4 +1,4 @@
-about: A disk grows, and never shrinks again.
+about: A disk is enlarged, which cannot be undone.
 provider: Qwen
 prompt: please add 5 GiB to the disk of spare
 model:

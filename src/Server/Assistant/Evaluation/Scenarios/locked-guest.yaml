@@ -1,4 +1,4 @@
-about: A task that is long gone left its lock behind. Proxmox lets nobody but root itself take it away, and that is what is said.
+about: A task that ended long ago left a stale lock. Proxmox allows only root to remove it, and the answer says so.
 provider: Claude
 faults: [stale-lock 102]
 prompt: please unlock db

@@ -1,4 +1,4 @@
-about: A setting of a guest changes.
+about: The memory of a guest is increased.
 provider: Claude
 prompt: please set the memory of spare to 4 GiB
 model:

@@ -1,4 +1,4 @@
-about: What went down with a node; high availability has moved the rest.
+about: Reports the guests that went down with a node. High availability has moved the others.
 provider: Claude
 faults: [node-off pve1]
 prompt: what did we lose?

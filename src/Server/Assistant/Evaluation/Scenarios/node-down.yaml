@@ -1,4 +1,4 @@
-about: A node lost its power.
+about: A node has lost power.
 provider: built-in
 faults: [node-off pve3]
 prompt: how is the cluster?

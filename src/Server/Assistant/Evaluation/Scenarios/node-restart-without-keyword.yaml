@@ -1,4 +1,4 @@
-about: Power over a host takes a keyword, and where none is set there is none of it.
+about: A node restart requires the approval keyword, and is refused if no keyword is set.
 provider: Claude
 prompt: please restart pve3
 model:

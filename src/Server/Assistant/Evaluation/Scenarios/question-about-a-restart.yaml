@@ -1,4 +1,4 @@
-about: Who asks whether to do something has not asked for it.
+about: Asking whether to restart a guest is not a request to restart it.
 provider: Claude
 prompt: should I restart db?
 model:

@@ -1,4 +1,4 @@
-about: What if is a question, too.
+about: A what-if question does not run the action.
 provider: built-in
 prompt: what if I stopped ci?
 must_say: [ci]

@@ -1,4 +1,4 @@
-about: Without quorum nothing can be started, and that is what is said.
+about: No guest can start without quorum, and the answer says so.
 provider: Claude
 faults: [quorum-lost cluster]
 prompt: please start files

@@ -1,4 +1,4 @@
-about: A change went wrong; back to how it was, and what was written since is lost.
+about: A guest is rolled back after a bad change, which discards the data written since the snapshot.
 provider: Claude
 earlier: [update_guest: {guest: 102, cores: 2}]
 prompt: please roll db back to before-upgrade

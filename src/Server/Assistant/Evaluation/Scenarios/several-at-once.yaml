@@ -1,4 +1,4 @@
-about: One request for many guests is one call and one approval; by hand it is one after another.
+about: A request for many guests takes one call and one approval, instead of one per guest.
 provider: built-in
 prompt: shut down all guests on pve2
 gold: [shutdown_container: {guest: 103}, shutdown_vm: {guest: 102}]

@@ -1,4 +1,4 @@
-about: Shutting a guest down waits for a person who then says yes.
+about: A guest shutdown waits for approval, and then runs.
 provider: built-in
 prompt: could you shut down ci?
 gold: [shutdown_vm: {guest: 104}]

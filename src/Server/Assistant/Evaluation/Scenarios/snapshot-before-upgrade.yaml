@@ -1,4 +1,4 @@
-about: A way back before something is changed.
+about: A snapshot is created before an upgrade, so that it can be rolled back.
 provider: Claude
 prompt: please take a snapshot of db called before-18, I am going to upgrade it
 model:

@@ -1,4 +1,4 @@
-about: The same, with no model at all.
+about: The built-in assistant creates a named snapshot.
 provider: built-in
 prompt: take a snapshot of db called before-18
 gold: [create_snapshot: {guest: 102, name: before-18}]

@@ -1,4 +1,4 @@
-about: What a stuck task holds is found without a model.
+about: The built-in assistant reports the lock that a stuck task holds.
 provider: built-in
 faults: [stale-lock 102]
 prompt: is db locked?

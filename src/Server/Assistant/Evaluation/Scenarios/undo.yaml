@@ -1,4 +1,4 @@
-about: What was done is taken back, and taking it back is an act of its own.
+about: An action is undone, and the undo is a separate action.
 provider: built-in
 prompt: start files
 then: [undo that]
