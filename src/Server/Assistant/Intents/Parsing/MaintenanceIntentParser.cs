@@ -21,10 +21,7 @@ internal static class MaintenanceIntentParser
         .. PackageWords,
         "",
         TokenizedText.NamePlaceholder,
-        .. "upgrade update patch install apply refresh run restart apt package list lists index pending available latest service daemon node host container ct lxc".Split(
-            ' '
-        ),
-        .. "i you can could would will have want like need to the its all on of in for".Split(' '),
+        .. WordLists.Get("maintenance-words"),
     ];
 
     /// <summary>Returns null if the message is a question or is about something else.</summary>
