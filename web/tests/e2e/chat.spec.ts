@@ -40,13 +40,13 @@ test('a newcomer asks, has something started, and is shown the plan of what does
 
   await message.fill('can I start vm 105?')
   await message.press('Enter')
-  await expect(log).toContainText('You asked, so I did nothing.')
+  await expect(log).toContainText('That was a question, so I changed nothing.')
   expect(await statuses()).toEqual(before)
   await expect(log).toHaveAttribute('aria-busy', 'false')
   await message.fill('yes')
   await message.press('Enter')
   await expect.poll(statuses).toEqual({ ...before, 105: 'running' })
-  await expect(log).toContainText('Done: start')
+  await expect(log).toContainText(/Started \S+ \(105\)\./)
   await expect(log).toHaveAttribute('aria-busy', 'false')
 
   await message.fill('please shut down vm 104')
@@ -60,7 +60,7 @@ test('a newcomer asks, has something started, and is shown the plan of what does
   await log.getByRole('button', { name: 'Decide' }).click()
   await page.getByRole('dialog').getByRole('button', { name: 'Approve' }).click()
   await expect.poll(statuses).toEqual({ ...before, 104: 'stopped', 105: 'running' })
-  await expect(log).toContainText('approved it. Done')
+  await expect(log).toContainText(/Approved by \S+\. Done/)
 })
 
 test('what is asked before the connection stands is sent once it does', { tag: '@journey' }, async ({

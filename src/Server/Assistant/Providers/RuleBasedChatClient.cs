@@ -192,7 +192,7 @@ internal sealed class RuleBasedChatClient(
 
         return calls.Topic is Topic.FailureCause
             ? TaskQuery.DescribeCauses(calls, answers, GetViews(clusters))
-            : new ResponseFormatter(calls, time.GetUtcNow()).Format(answers);
+            : new ResponseFormatter(calls, time.GetUtcNow()) { Clusters = GetViews(clusters) }.Format(answers);
     }
 
     private string BuildReply()
@@ -201,12 +201,10 @@ internal sealed class RuleBasedChatClient(
         {
             case Intent.ToolCalls calls:
                 Proposal = calls;
-                return $"{(calls.Preamble is { } guess ? guess + " " : "")}Shall I "
-                    + $"{DisplayFormat.List(calls.Requests.Select(ResponseFormatter.DescribeCall))}? Say yes to confirm.";
+                return $"{calls.Preamble} {DescribeProposal(calls)}".TrimStart();
             case Intent.Hypothetical hypothetical:
                 Proposal = hypothetical.Proposal;
-                return $"That was a question, so I changed nothing. I can "
-                    + $"{DisplayFormat.List(hypothetical.Proposal.Requests.Select(ResponseFormatter.DescribeCall))}: say yes to confirm. "
+                return $"That was a question, so I changed nothing. {DescribeProposal(hypothetical.Proposal)} "
                     + $"If an action needs approval, you will first see its plan and what it would interrupt.";
             case Intent.DirectReply directReply:
                 return directReply.Text;
@@ -218,6 +216,9 @@ internal sealed class RuleBasedChatClient(
                 return ExamplePhrases.GetHelp(GetViews(clusters));
         }
     }
+
+    private string DescribeProposal(Intent.ToolCalls calls) =>
+        $"{new ActionFormatter(calls, GetViews(clusters)).DescribeProposal()} Say yes to confirm.";
 
     private static IReadOnlyList<ClusterView> GetViews(LiveClusters clusters) =>
         [.. clusters.All.Select(c => c.Current.View)];

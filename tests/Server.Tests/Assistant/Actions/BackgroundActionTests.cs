@@ -30,7 +30,7 @@ public sealed class BackgroundActionTests
 
         Assert.Equal(["running", "queued", "queued"], GetStatuses(answer));
         Assert.StartsWith("In progress: back up cache", GetText(answer), StringComparison.Ordinal);
-        Assert.DoesNotContain("Done", GetText(answer), StringComparison.Ordinal);
+        Assert.DoesNotMatch("Done|Backed up", GetText(answer));
         await GreetAsync(rig, answer);
         Assert.Single((await rig.Tools.Cluster.RequestAsync("/api/tools/runs")).EnumerateArray());
 

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Intents.Responses;
@@ -19,7 +20,7 @@ public sealed class ResponseFormatterTests
         string expectedSuffix
     ) =>
         Assert.Equal(
-            $"Done: upgrade the packages of pve2. 3 packages changed, 1 kept back.{expectedSuffix}",
+            $"Upgraded the packages of pve2. 3 packages changed, 1 kept back.{expectedSuffix}",
             FormatAnswer(
                 "upgrade pve2",
                 new UpgradeReport(
@@ -58,6 +59,56 @@ public sealed class ResponseFormatterTests
         ]);
 
         Assert.StartsWith(expectedPrefix, text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("start_container", """{"guest":104}""", "Start jellyfin (104)?", "Started jellyfin (104).")]
+    [InlineData("stop_vm", """{"guest":"web"}""", "Stop web (100)?", "Stopped web (100).")]
+    [InlineData("shutdown_vm", """{"guest":"web"}""", "Shut down web (100)?", "Shut down web (100).")]
+    [InlineData(
+        "migrate_guest",
+        """{"guest":"db","target_node":"pve2"}""",
+        "Migrate db (101) to pve2?",
+        "Migrated db (101) to pve2."
+    )]
+    [InlineData(
+        "bulk_guests",
+        """{"action":"backup","selector":{"tag":"prod"}}""",
+        "Back up all guests tagged prod?",
+        "Backed up all guests tagged prod."
+    )]
+    [InlineData(
+        "update_guest",
+        """{"guest":"web","memory_mib":12288}""",
+        "Change web's memory from 8 to 12 GiB?",
+        "Changed web's memory to 12 GiB."
+    )]
+    [InlineData(
+        "update_guest",
+        """{"guest":"web","memory_mib":1500,"onboot":true}""",
+        "Change web's memory from 8 GiB to 1500 MiB and its “Start at boot” setting to on?",
+        "Changed web's memory to 1500 MiB and its “Start at boot” setting to on."
+    )]
+    public void A_proposal_is_a_question_and_a_result_is_in_the_past_tense(
+        string tool,
+        string arguments,
+        string expectedProposal,
+        string expectedResult
+    )
+    {
+        var lab = Lab.Clusters[0] with { Guests = [.. Lab.Clusters[0].Guests.Select(g => g with { MaxMemory = 8L << 30 })] };
+        var call = new ToolCallRequest(tool, JsonNode.Parse(arguments)!.AsObject());
+        var formatter = new ActionFormatter(new([call], Topic.Action, true), [lab]);
+        var answer = new ToolAnswer
+        {
+            Tool = tool,
+            Status = ToolStatus.Completed,
+            Verdict = "ALLOW",
+            AuditId = "",
+        };
+
+        Assert.Equal(expectedProposal, formatter.DescribeProposal());
+        Assert.Equal(expectedResult, formatter.DescribeOutcome(answer, call));
     }
 
     private static string FormatAnswer<T>(string message, T result)

@@ -329,7 +329,7 @@ public sealed class HomeToolsTests
 
         var warm = await ChatTests.AskAsync(rig.Tools, "set the thermostat to 21");
         Assert.Contains(
-            "Done: set the thermostat to 21",
+            "Set the thermostat to 21",
             warm.GetProperty("text").GetString(),
             StringComparison.Ordinal
         );

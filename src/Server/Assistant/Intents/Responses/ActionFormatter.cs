@@ -1,20 +1,29 @@
-using System.Text.Json.Nodes;
+using System.Globalization;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Actions;
 using Jarvis.Server.Assistant.Loop;
+using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Assistant.Intents.Responses;
 
-/// <summary>Describes the outcomes of actions.</summary>
-internal static class ActionFormatter
+/// <summary>Describes proposed actions as a question, and completed actions in the past tense.</summary>
+internal sealed class ActionFormatter(Intent.ToolCalls intent, IReadOnlyList<ClusterView> clusters)
 {
-    public static string DescribeActionOutcome(ToolAnswer answer, ToolCallRequest? call)
+    /// <summary>Asks whether to run the calls: "Start jellyfin (110)?".</summary>
+    public string DescribeProposal()
     {
-        var description = call is null ? answer.Tool : DescribeCall(call);
+        var phrases = intent.Requests.Select(call => CreatePhrase(call, isProposal: true).Imperative);
+        return $"{DisplayFormat.Capitalize(DisplayFormat.List(phrases))}?";
+    }
+
+    public string DescribeOutcome(ToolAnswer answer, ToolCallRequest? call)
+    {
+        var phrase = CreatePhrase(call ?? new(answer.Tool, []), isProposal: false);
+        var description = phrase.Imperative;
         return answer.Status switch
         {
             ToolStatus.Completed when answer.Tool is "remember" or "forget" => MemoryFormatter.DescribeMemoryChange(answer, call),
-            ToolStatus.Completed => $"Done: {description}.{DescribeActionDetails(answer)}",
+            ToolStatus.Completed => $"{DisplayFormat.Capitalize(phrase.Past)}.{DescribeDetails(answer, call)}",
             ToolStatus.AwaitingApproval => DescribeApproval(answer.Approval!),
             ToolStatus.Running => $"In progress: {description}. I will report the result here.",
             ToolStatus.Queued => $"Queued: {description}.",
@@ -48,80 +57,48 @@ internal static class ActionFormatter
         return $" {changed} changed{keptBack}.{restartNote}";
     }
 
-    /// <summary>
-    /// Describes a call as an imperative phrase, such as "restart jellyfin", for use in offers and results.
-    /// </summary>
-    public static string DescribeCall(ToolCallRequest call)
-    {
-        var (guest, name, node) = (GetArgument("guest"), GetArgument("name"), GetArgument("node"));
-        return call.Tool switch
-        {
-            "create_snapshot" => $"create snapshot {name} of {guest}",
-            "rollback_snapshot" => $"roll back {guest} to snapshot {name}",
-            "delete_snapshot" => $"delete snapshot {name} of {guest}",
-            "backup_guest" => $"back up {guest}",
-            "migrate_guest" => $"migrate {guest} to {GetArgument("target_node")}",
-            "clone_guest" => $"clone {guest} as {name}",
-            "update_guest" =>
-                $"change {guest} ({string.Join(", ", call.Arguments.Where(a => a.Key is not ("guest" or "cluster")).Select(a => $"{a.Key} {a.Value}"))})",
-            "resize_disk" => $"add {GetArgument("add_gib")} GiB to {GetArgument("disk")} of {guest}",
-            "reboot_node" => $"restart node {node}",
-            "upgrade_node" =>
-                $"upgrade the packages of {node}{(GetArgument("reboot_if_needed") is "true" ? " and restart it if needed" : "")}",
-            "upgrade_container" => $"upgrade the packages of {guest}",
-            "refresh_updates" => $"check for updates on {node}",
-            "restart_service" => $"restart {GetArgument("service")} on {node}",
-            "wake_node" => $"power on node {node}",
-            "evacuate_node" => $"migrate all guests off {node}",
-            "remove_node" => $"remove node {node}",
-            "unlock_guest" => $"unlock {guest}",
-            "set_reminder" => $"remind you on {GetArgument("at")[..10]} at {GetArgument("at")[11..16]} UTC",
-            "remember" => $"remember “{GetArgument("text").TrimEnd('.')}”",
-            "forget" => GetArgument("undo") is "true"
-                ? $"restore memory {GetArgument("id")}"
-                : $"forget memory {GetArgument("id")}",
-            "lock_door" or "unlock_door" => $"{call.Tool[..^5]} the {GetArgument("door")}",
-            "set_thermostat" =>
-                $"set the {GetArgument("thermostat")} to {GetArgument(call.Arguments.ContainsKey("temperature") ? "temperature" : "mode")}",
-            "call_home_service" => GetArgument("service") switch
-            {
-                "turn_on" or "turn_off" => $"turn the {GetArgument("entity")} {GetArgument("service")[5..]}",
-                "open_cover" or "close_cover" => $"{GetArgument("service")[..^6]} the {GetArgument("entity")}",
-                var other => $"call {other} on {GetArgument("entity")}",
-            },
-            "bulk_guests" =>
-                $"{(GetArgument("action") switch { "shutdown" => "shut down", "backup" => "back up", var action => action })} {DescribeSelector(call.Arguments["selector"])}",
-            var tool when tool.Split('_') is [var verb, "vm" or "container"] =>
-                $"{(verb == "shutdown" ? "shut down" : verb)} {guest}",
-            _ => call.Tool,
-        };
-
-        string GetArgument(string key) => call.Arguments[key]?.ToString() ?? "";
-    }
-
     private static string DescribeApproval(Approval approval)
     {
         var keywordNote = approval.KeywordRequired ? " The approval keyword is required." : "";
         return $"That needs your approval: {approval.Plan.Summary.TrimEnd('.')}.{keywordNote}";
     }
 
-    private static string DescribeActionDetails(ToolAnswer answer)
+    private static string DescribeDetails(ToolAnswer answer, ToolCallRequest? call)
     {
-        if (answer.Result is { } result && result.ReadString("name") is { } name && answer.Tool is "create_snapshot")
+        // Repeat the snapshot's name only if it differs from the requested one.
+        if (answer.Tool is "create_snapshot" && answer.Result?.ReadString("name") is { } name)
         {
-            return $" The snapshot is called {name}.";
+            return name == call?.Arguments["name"]?.ToString() ? "" : $" The snapshot is called {name}.";
+        }
+
+        if (answer.Tool is "update_guest" && answer.Result?.ReadRows("waitForNextStart").Count > 0)
+        {
+            return " Some settings take effect at its next start.";
         }
 
         return DescribeUpgrade(answer) ?? (answer.Text is { Length: > 0 and < 400 } text ? $" {text}" : "");
     }
 
-    private static string DescribeSelector(JsonNode? selector) =>
-        selector?.AsObject().FirstOrDefault() switch
-        {
-            { Key: "node", Value: { } node } => $"all guests on {node}",
-            { Key: "tag", Value: { } tag } => $"all guests tagged {tag}",
-            { Key: "pool", Value: { } pool } => $"all guests in the pool {pool}",
-            { Key: "names", Value: JsonArray names } => DisplayFormat.List(names.Select(n => $"{n}")),
-            _ => "guests",
-        };
+    private ActionPhrase CreatePhrase(ToolCallRequest call, bool isProposal)
+    {
+        // A proposal needs current values. A result prefers the guest from the message, which may be renamed by now.
+        var current = clusters.SelectMany(c => c.Guests.Where(g => !g.Missing).Select(g => (c.Key, g)));
+        var mentioned = intent
+            .OtherTargets.Prepend(intent.Target)
+            .Where(m => m?.Guest is not null)
+            .Select(m => (m!.Cluster, m.Guest!));
+        var guest = (isProposal ? null : FindGuest(call, mentioned)) ?? FindGuest(call, current);
+        return ActionPhrase.Create(call, guest, showCurrentValues: isProposal) ?? new("run", call.Tool);
+    }
+
+    private static GuestView? FindGuest(ToolCallRequest call, IEnumerable<(string Cluster, GuestView Guest)> candidates)
+    {
+        var (nameOrId, cluster) = (call.Arguments["guest"]?.ToString(), call.Arguments["cluster"]?.ToString());
+        var isId = int.TryParse(nameOrId, NumberStyles.None, CultureInfo.InvariantCulture, out var vmid);
+        var matches = candidates
+            .Where(c => (cluster is null || c.Cluster == cluster) && (isId ? c.Guest.Vmid == vmid : c.Guest.Name == nameOrId))
+            .DistinctBy(c => (c.Cluster, c.Guest.Vmid))
+            .ToList();
+        return matches is [var match] ? match.Guest : null;
+    }
 }

@@ -3,12 +3,16 @@ using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Intents.Calls;
 using Jarvis.Server.Assistant.Loop;
+using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Assistant.Intents.Responses;
 
 /// <summary>Turns tool results into a short chat answer that starts with the fact that the user asked for.</summary>
 internal sealed class ResponseFormatter(Intent.ToolCalls intent, DateTimeOffset now)
 {
+    /// <summary>Used to name the guests of an action that the message did not mention.</summary>
+    public IReadOnlyList<ClusterView> Clusters { get; init; } = [];
+
     /// <summary>Formats the answer. The tool results must be in the order of the calls.</summary>
     public string Format(IReadOnlyList<ToolAnswer> answers)
     {
@@ -33,7 +37,7 @@ internal sealed class ResponseFormatter(Intent.ToolCalls intent, DateTimeOffset 
             text.AppendJoin(
                 ' ',
                 answers.Select(
-                    (a, i) => ActionFormatter.DescribeActionOutcome(a, i < intent.Requests.Count ? intent.Requests[i] : null)
+                    (a, i) => new ActionFormatter(intent, Clusters).DescribeOutcome(a, i < intent.Requests.Count ? intent.Requests[i] : null)
                 )
             );
         }
@@ -63,8 +67,8 @@ internal sealed class ResponseFormatter(Intent.ToolCalls intent, DateTimeOffset 
     /// <inheritdoc cref="ActionFormatter.DescribeUpgrade"/>
     public static string? DescribeUpgrade(ToolAnswer answer) => ActionFormatter.DescribeUpgrade(answer);
 
-    /// <inheritdoc cref="ActionFormatter.DescribeCall"/>
-    public static string DescribeCall(ToolCallRequest call) => ActionFormatter.DescribeCall(call);
+    /// <summary>Describes a call as an imperative phrase, such as "restart jellyfin", or by its tool's name.</summary>
+    public static string DescribeCall(ToolCallRequest call) => ActionPhrase.Create(call)?.Imperative ?? call.Tool;
 
     /// <inheritdoc cref="GuestConfigFormatter.GetDisks"/>
     public static IReadOnlyList<KeyValuePair<string, string>> GetDisks(JsonElement settings) =>

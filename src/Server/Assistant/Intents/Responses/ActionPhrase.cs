@@ -1,0 +1,165 @@
+using System.Collections.Frozen;
+using System.Globalization;
+using System.Text.Json.Nodes;
+using Jarvis.Server.Clusters.State;
+
+namespace Jarvis.Server.Assistant.Intents.Responses;
+
+/// <summary>Describes a tool call as a verb and the rest of the phrase: "restart" and "jellyfin (110)".</summary>
+internal sealed record ActionPhrase(string Verb, string Rest)
+{
+    private static readonly FrozenDictionary<string, string> IrregularPastForms = new Dictionary<string, string>(
+        StringComparer.Ordinal
+    )
+    {
+        ["back up"] = "backed up",
+        ["forget"] = "forgot",
+        ["power on"] = "powered on",
+        ["roll back"] = "rolled back",
+        ["run"] = "ran",
+        ["reset"] = "reset",
+        ["set"] = "set",
+        ["shut down"] = "shut down",
+        ["stop"] = "stopped",
+    }.ToFrozenDictionary(StringComparer.Ordinal);
+
+    public string Imperative => $"{Verb} {Rest}";
+
+    public string Past => $"{IrregularPastForms.GetValueOrDefault(Verb) ?? Verb.TrimEnd('e') + "ed"} {Rest}";
+
+    /// <summary>Returns the phrase for a call, or null if its tool has none.</summary>
+    /// <param name="call">The call to describe.</param>
+    /// <param name="target">The guest that the call acts on, if it is known. Supplies its name and ID.</param>
+    /// <param name="showCurrentValues">Whether a settings change also names the values of <paramref name="target"/>.</param>
+    public static ActionPhrase? Create(ToolCallRequest call, GuestView? target = null, bool showCurrentValues = false)
+    {
+        var guest = target is null ? GetArgument("guest") : $"{target.Name} ({target.Vmid})";
+        var (name, node) = (GetArgument("name"), GetArgument("node"));
+        return call.Tool switch
+        {
+            "create_snapshot" => new("create", name is "" ? $"a snapshot of {guest}" : $"snapshot {name} of {guest}"),
+            "rollback_snapshot" => new("roll back", $"{guest} to snapshot {name}"),
+            "delete_snapshot" => new("delete", $"snapshot {name} of {guest}"),
+            "backup_guest" => new("back up", guest),
+            "migrate_guest" => new("migrate", $"{guest} to {GetArgument("target_node")}"),
+            "clone_guest" => new("clone", $"{guest} as {name}"),
+            "update_guest" => ForSettings(
+                call.Arguments,
+                target?.Name ?? GetArgument("guest"),
+                showCurrentValues ? target : null
+            ),
+            "resize_disk" => new("add", $"{GetArgument("add_gib")} GiB to {GetArgument("disk")} of {guest}"),
+            "reboot_node" => new("restart", $"node {node}"),
+            "upgrade_node" when GetArgument("reboot_if_needed") is "true" => new(
+                "upgrade",
+                $"the packages of {node}, with a restart if needed"
+            ),
+            "upgrade_node" => new("upgrade", $"the packages of {node}"),
+            "upgrade_container" => new("upgrade", $"the packages of {guest}"),
+            "refresh_updates" => new("check", $"for updates on {node}"),
+            "restart_service" => new("restart", $"{GetArgument("service")} on {node}"),
+            "wake_node" => new("power on", $"node {node}"),
+            "evacuate_node" => new("migrate", $"all guests off {node}"),
+            "remove_node" => new("remove", $"node {node}"),
+            "delete_storage" => new("delete", $"storage {GetArgument("storage")}"),
+            "unlock_guest" => new("unlock", guest),
+            "set_reminder" when GetArgument("at") is { Length: >= 16 } time => new(
+                "set",
+                $"a reminder for {time[..10]} at {time[11..16]} UTC"
+            ),
+            "remember" => new("remember", $"“{GetArgument("text").TrimEnd('.')}”"),
+            "forget" => new(GetArgument("undo") is "true" ? "restore" : "forget", $"memory {GetArgument("id")}"),
+            "lock_door" => new("lock", $"the {GetArgument("door")}"),
+            "unlock_door" => new("unlock", $"the {GetArgument("door")}"),
+            "set_thermostat" => new(
+                "set",
+                $"the {GetArgument("thermostat")} to {call.Arguments["temperature"] ?? call.Arguments["mode"]}"
+            ),
+            "call_home_service" => ForHomeService(GetArgument("service"), GetArgument("entity")),
+            "bulk_guests" => ForGuestAction(GetArgument("action"), DescribeSelector(call.Arguments["selector"])),
+            var tool when guest is not "" && tool.Split('_') is [var action, "vm" or "container"] => ForGuestAction(
+                action,
+                guest
+            ),
+            _ => null,
+        };
+
+        string GetArgument(string key) => call.Arguments[key]?.ToString() ?? "";
+    }
+
+    private static ActionPhrase ForGuestAction(string action, string guests) =>
+        action switch
+        {
+            "shutdown" => new("shut down", guests),
+            "backup" => new("back up", guests),
+            "snapshot" => new("create", $"snapshots of {guests}"),
+            _ => new(action, guests),
+        };
+
+    private static ActionPhrase ForHomeService(string service, string entity) =>
+        service switch
+        {
+            "turn_on" => new("turn", $"the {entity} on"),
+            "turn_off" => new("turn", $"the {entity} off"),
+            "open_cover" => new("open", $"the {entity}"),
+            "close_cover" => new("close", $"the {entity}"),
+            _ => new("call", $"{service} on {entity}"),
+        };
+
+    private static ActionPhrase ForSettings(JsonObject arguments, string guest, GuestView? current)
+    {
+        var changes = arguments
+            .Where(a => a.Key is not ("guest" or "cluster") && a.Value is not null)
+            .Select((a, i) => $"{(i == 0 ? $"{guest}'s" : "its")} {DescribeSetting(a.Key, a.Value!, current)}")
+            .ToList();
+        return new("change", changes.Count == 0 ? $"the settings of {guest}" : DisplayFormat.List(changes));
+    }
+
+    private static string DescribeSetting(string key, JsonNode value, GuestView? current) =>
+        key switch
+        {
+            "memory_mib" => $"memory {DescribeSizeChange(current?.MaxMemory >> 20, value)}",
+            "balloon_mib" => $"minimum memory {DescribeSizeChange(null, value)}",
+            // The CPU count of a VM is cores times sockets, so it is not the current value of this setting.
+            "cores" when current is { Type: GuestType.Container, MaxCpu: { } cores } => string.Create(
+                CultureInfo.InvariantCulture,
+                $"cores from {cores} to {value}"
+            ),
+            "onboot" => $"“Start at boot” setting to {(value.ToString() is "true" ? "on" : "off")}",
+            "tags" when value is JsonArray tags => $"tags to {DisplayFormat.List(tags.Select(t => $"{t}"), tags.Count)}",
+            "description" => "description",
+            _ => $"{key.Replace('_', ' ')} to {value}",
+        };
+
+    // Sizes are exact, because the user confirms them: "from 8 to 12 GiB", "from 512 MiB to 2 GiB".
+    private static string DescribeSizeChange(long? currentMib, JsonNode value)
+    {
+        if (!long.TryParse(value.ToString(), CultureInfo.InvariantCulture, out var newMib))
+        {
+            return $"to {value} MiB";
+        }
+
+        var (amount, unit) = ToUnit(newMib);
+        if (currentMib is not { } oldMib)
+        {
+            return $"to {amount} {unit}";
+        }
+
+        var (oldAmount, oldUnit) = ToUnit(oldMib);
+        return oldUnit == unit
+            ? $"from {oldAmount} to {amount} {unit}"
+            : $"from {oldAmount} {oldUnit} to {amount} {unit}";
+
+        static (long Amount, string Unit) ToUnit(long mib) => mib % 1024 == 0 ? (mib / 1024, "GiB") : (mib, "MiB");
+    }
+
+    private static string DescribeSelector(JsonNode? selector) =>
+        selector?.AsObject().FirstOrDefault() switch
+        {
+            { Key: "node", Value: { } node } => $"all guests on {node}",
+            { Key: "tag", Value: { } tag } => $"all guests tagged {tag}",
+            { Key: "pool", Value: { } pool } => $"all guests in the pool {pool}",
+            { Key: "names", Value: JsonArray names } => DisplayFormat.List(names.Select(n => $"{n}")),
+            _ => "guests",
+        };
+}
