@@ -111,6 +111,18 @@ public sealed class ResponseFormatterTests
         Assert.Equal(expectedResult, formatter.DescribeOutcome(answer, call));
     }
 
+    [Theory]
+    [InlineData("offline", "Yes, pve1 is offline")]
+    [InlineData("online", "No, pve1 is online")]
+    [InlineData("unknown", "pve1 is unknown")]
+    public void Asking_whether_a_node_is_down_gets_a_yes_or_no_if_its_status_is_known(string status, string expected)
+    {
+        var intent = new Intent.ToolCalls([], Topic.Status, true) { Focus = new() { ExpectedState = "down" } };
+        var node = JsonSerializer.SerializeToElement(new { name = "pve1", status });
+
+        Assert.StartsWith(expected, new NodeFormatter(intent, Lab.Now).DescribeNode(node, default), StringComparison.Ordinal);
+    }
+
     private static string FormatAnswer<T>(string message, T result)
     {
         var calls = Assert.IsType<Intent.ToolCalls>(

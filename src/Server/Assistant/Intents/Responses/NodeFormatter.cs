@@ -12,8 +12,13 @@ internal sealed class NodeFormatter(Intent.ToolCalls intent, DateTimeOffset now)
         var status = result.ReadString("status")?.ToLowerInvariant() ?? "unknown";
         if (status is not "online")
         {
-            return $"{(intent.Focus.ExpectedState is "online" or "up" or "alive" or "okay" or "healthy" ? "No, " : "")}{name} "
-                + $"is {status}.";
+            var prefix = intent.Focus.ExpectedState switch
+            {
+                "online" or "up" or "alive" or "okay" or "healthy" => "No, ",
+                "down" or "offline" or "off" when status is "offline" => "Yes, ",
+                _ => "",
+            };
+            return $"{prefix}{name} is {status}.";
         }
 
         var uptime = result.ReadTimestamp("startedAt") is { } started
@@ -45,7 +50,13 @@ internal sealed class NodeFormatter(Intent.ToolCalls intent, DateTimeOffset now)
                 return $"{cause} {new RankingFormatter(intent).DescribeTopUsage(resources)}".Trim();
         }
 
-        return $"{(intent.Focus.ExpectedState is "online" or "up" or "alive" or "running" ? "Yes, " : "")}{name} is "
+        var yesOrNo = intent.Focus.ExpectedState switch
+        {
+            "online" or "up" or "alive" or "running" => "Yes, ",
+            "down" or "offline" or "off" => "No, ",
+            _ => "",
+        };
+        return $"{yesOrNo}{name} is "
             + $"online{(uptime.Length > 0 ? $", up{uptime}" : "")}, using {DisplayFormat.Percent(result.ReadNumber("cpu"))} CPU, "
             + $"{DisplayFormat.Usage(result.ReadNumber("memory"), result.ReadNumber("maxMemory"))} of memory and "
             + $"{DisplayFormat.Usage(result.ReadNumber("rootUsed"), result.ReadNumber("rootTotal"))} of its root file system.";
