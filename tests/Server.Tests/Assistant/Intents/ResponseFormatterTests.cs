@@ -123,6 +123,20 @@ public sealed class ResponseFormatterTests
         Assert.StartsWith(expected, new NodeFormatter(intent, Lab.Now).DescribeNode(node, default), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("32G", "32 GiB")]
+    [InlineData("1048576", "1 MiB")]
+    public void A_disk_size_is_read_with_or_without_a_unit(string size, string expected)
+    {
+        var config = JsonSerializer.SerializeToElement(
+            new { name = "web", settings = new { scsi0 = $"tank:vm-100-disk-0,size={size}" } }
+        );
+
+        var text = new GuestConfigFormatter(new([], Topic.Disk, true)).DescribeConfig(config);
+
+        Assert.Equal($"web has 1 disk: scsi0, {expected} on tank.", text);
+    }
+
     private static string FormatAnswer<T>(string message, T result)
     {
         var calls = Assert.IsType<Intent.ToolCalls>(

@@ -39,9 +39,13 @@ internal sealed class GuestConfigFormatter(Intent.ToolCalls intent)
             + (GetSetting("tags") is { } tags ? $" Tags: {tags.Replace(';', ' ')}." : "");
 
         static string FormatDiskSize(string value) =>
-            value.Split(',').FirstOrDefault(p => p.StartsWith("size=", StringComparison.Ordinal)) is { } size
-                ? $"{size[5..^1]} {size[^1]}iB"
-                : "an unknown size";
+            value.Split(',').FirstOrDefault(p => p.StartsWith("size=", StringComparison.Ordinal))?[5..] switch
+            {
+                [.. var amount, var unit and ('K' or 'M' or 'G' or 'T')] => $"{amount} {unit}iB",
+                // A size without a unit is in bytes.
+                var size when long.TryParse(size, CultureInfo.InvariantCulture, out var bytes) => DisplayFormat.Size(bytes),
+                _ => "an unknown size",
+            };
     }
 
     /// <summary>Returns the disk entries of a guest configuration, ordered by key.</summary>
