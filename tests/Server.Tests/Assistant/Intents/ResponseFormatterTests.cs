@@ -137,6 +137,19 @@ public sealed class ResponseFormatterTests
         Assert.Equal($"web has 1 disk: scsi0, {expected} on tank.", text);
     }
 
+    [Theory]
+    [InlineData("scsi0", "web has 1 core,")]
+    [InlineData("rootfs", "web has as many cores as its node,")]
+    public void The_default_core_count_depends_on_the_guest_type(string disk, string expected)
+    {
+        var settings = new Dictionary<string, string> { [disk] = "tank:disk-0,size=8G" };
+        var config = JsonSerializer.SerializeToElement(new { name = "web", settings });
+
+        var text = new GuestConfigFormatter(new([], Topic.Settings, true)).DescribeConfig(config);
+
+        Assert.StartsWith(expected, text, StringComparison.Ordinal);
+    }
+
     private static string FormatAnswer<T>(string message, T result)
     {
         var calls = Assert.IsType<Intent.ToolCalls>(

@@ -19,7 +19,12 @@ internal sealed class GuestConfigFormatter(Intent.ToolCalls intent)
 
         string? GetSetting(string key) => settings.GetValueOrDefault(key);
         var sockets = GetSetting("sockets") is { } socketCount and not "1" ? $" in {socketCount} sockets" : "";
-        var cores = GetSetting("cores") is { } coreCount ? $"{coreCount} cores{sockets}" : "as many cores as its node";
+        var cores = GetSetting("cores") switch
+        {
+            { } coreCount => $"{coreCount} cores{sockets}",
+            // Only a container has a rootfs. Without a limit it may use every core, whereas a VM defaults to one.
+            null => settings.ContainsKey("rootfs") ? "as many cores as its node" : $"1 core{sockets}",
+        };
         var memory =
             GetSetting("memory") is { } m
             && double.TryParse(m, NumberStyles.Integer, CultureInfo.InvariantCulture, out var mib)
