@@ -150,6 +150,16 @@ public sealed class ResponseFormatterTests
         Assert.StartsWith(expected, text, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void A_backup_report_without_backups_starts_with_a_capital_letter()
+    {
+        var formatter = new BackupFormatter(new([new("get_backups", [])], Topic.Backups, true), Lab.Now);
+
+        var text = formatter.DescribeBackups(JsonElement.Parse("""{"newest":[],"withoutBackup":[{"name":"web"}]}"""));
+
+        Assert.Equal("No guests have a backup. 1 guest has none: web.", text);
+    }
+
     private static string FormatAnswer<T>(string message, T result)
     {
         var calls = Assert.IsType<Intent.ToolCalls>(

@@ -63,7 +63,7 @@ internal sealed class BackupFormatter(Intent.ToolCalls intent, DateTimeOffset no
         }
 
         var backedUpCount = newest.Count + (int)(result.ReadNumber("newestNotShown") ?? 0);
-        var backedUp = DisplayFormat.Pluralize(backedUpCount, singular, plural);
+        var backedUp = DisplayFormat.Capitalize(DisplayFormat.Pluralize(backedUpCount, singular, plural));
         var newestAge = newest.Count > 0
             ? $", the newest from {DisplayFormat.Ago(newest.Max(n => n.ReadTimestamp("at")), now)}"
             : "";
