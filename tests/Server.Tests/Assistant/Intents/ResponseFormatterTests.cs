@@ -160,6 +160,22 @@ public sealed class ResponseFormatterTests
         Assert.Equal("No guests have a backup. 1 guest has none: web.", text);
     }
 
+    [Fact]
+    public void A_worn_out_disk_that_passes_SMART_is_described_as_worn_out()
+    {
+        var disk = new
+        {
+            node = "pve1",
+            device = "/dev/sdb",
+            smartHealth = "PASSED",
+            lifeLeftPercent = 4,
+        };
+
+        var text = FormatAnswer("are the disks of pve1 healthy?", new { items = new[] { disk } });
+
+        Assert.Contains("/dev/sdb is nearly worn out (4 % of its life left)", text, StringComparison.Ordinal);
+    }
+
     private static string FormatAnswer<T>(string message, T result)
     {
         var calls = Assert.IsType<Intent.ToolCalls>(

@@ -150,7 +150,12 @@ internal sealed class NodeDetailFormatter(DateTimeOffset now)
     {
         var health = disk.ReadString("smartHealth");
         var details = disk.ReadRows("smartWarnings").Select(warning => warning.GetString() ?? "").ToList();
-        var state = details.Count > 0 && health is "PASSED" or "OK" ? "has a SMART warning" : $"is {health}";
+        var state = health switch
+        {
+            "PASSED" or "OK" when details.Count > 0 => "has a SMART warning",
+            "PASSED" or "OK" => "is nearly worn out",
+            _ => $"is {health}",
+        };
         if (disk.ReadNumber("lifeLeftPercent") is { } lifeLeft and < 10)
         {
             details.Add(string.Create(CultureInfo.InvariantCulture, $"{lifeLeft:0} % of its life left"));
