@@ -244,7 +244,7 @@ internal static class ProviderRouter
         var device = (
             HomeEntityNames.FindIn(text, homeNames.Cameras, clusters)
             ?? HomeEntityNames.FindIn(text, homeNames.Entities, clusters)
-        )?.Thing;
+        )?.Entity;
         Add(device is null ? 0 : 2, $"it names the smart home device {device?.Name}");
         var hasSimilarName =
             mentions.Count == 0

@@ -1,3 +1,5 @@
+using Jarvis.Server.Assistant.Intents.Parsing;
+
 namespace Jarvis.Server.Assistant.Intents.Calls.Matchers;
 
 /// <summary>Matches questions about the cost of language models.</summary>
