@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Intents.Responses;
@@ -19,7 +20,7 @@ public sealed class ResponseFormatterTests
         string expectedSuffix
     ) =>
         Assert.Equal(
-            $"Done: upgrade the packages of pve2. 3 packages changed, 1 kept back.{expectedSuffix}",
+            $"Upgraded the packages of pve2. 3 packages changed, 1 kept back.{expectedSuffix}",
             FormatAnswer(
                 "upgrade pve2",
                 new UpgradeReport(
@@ -58,6 +59,121 @@ public sealed class ResponseFormatterTests
         ]);
 
         Assert.StartsWith(expectedPrefix, text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("start_container", """{"guest":104}""", "Start jellyfin (104)?", "Started jellyfin (104).")]
+    [InlineData("stop_vm", """{"guest":"web"}""", "Stop web (100)?", "Stopped web (100).")]
+    [InlineData("shutdown_vm", """{"guest":"web"}""", "Shut down web (100)?", "Shut down web (100).")]
+    [InlineData(
+        "migrate_guest",
+        """{"guest":"db","target_node":"pve2"}""",
+        "Migrate db (101) to pve2?",
+        "Migrated db (101) to pve2."
+    )]
+    [InlineData(
+        "bulk_guests",
+        """{"action":"backup","selector":{"tag":"prod"}}""",
+        "Back up all guests tagged prod?",
+        "Backed up all guests tagged prod."
+    )]
+    [InlineData(
+        "update_guest",
+        """{"guest":"web","memory_mib":12288}""",
+        "Change web's memory from 8 to 12 GiB?",
+        "Changed web's memory to 12 GiB."
+    )]
+    [InlineData(
+        "update_guest",
+        """{"guest":"web","memory_mib":1500,"onboot":true}""",
+        "Change web's memory from 8 GiB to 1500 MiB and its “Start at boot” setting to on?",
+        "Changed web's memory to 1500 MiB and its “Start at boot” setting to on."
+    )]
+    public void A_proposal_is_a_question_and_a_result_is_in_the_past_tense(
+        string tool,
+        string arguments,
+        string expectedProposal,
+        string expectedResult
+    )
+    {
+        var lab = Lab.Clusters[0] with { Guests = [.. Lab.Clusters[0].Guests.Select(g => g with { MaxMemory = 8L << 30 })] };
+        var call = new ToolCallRequest(tool, JsonNode.Parse(arguments)!.AsObject());
+        var formatter = new ActionFormatter(new([call], Topic.Action, true), [lab]);
+        var answer = new ToolAnswer
+        {
+            Tool = tool,
+            Status = ToolStatus.Completed,
+            Verdict = "ALLOW",
+            AuditId = "",
+        };
+
+        Assert.Equal(expectedProposal, formatter.DescribeProposal());
+        Assert.Equal(expectedResult, formatter.DescribeOutcome(answer, call));
+    }
+
+    [Theory]
+    [InlineData("offline", "Yes, pve1 is offline")]
+    [InlineData("online", "No, pve1 is online")]
+    [InlineData("unknown", "pve1 is unknown")]
+    public void Asking_whether_a_node_is_down_gets_a_yes_or_no_if_its_status_is_known(string status, string expected)
+    {
+        var intent = new Intent.ToolCalls([], Topic.Status, true) { Focus = new() { ExpectedState = "down" } };
+        var node = JsonSerializer.SerializeToElement(new { name = "pve1", status });
+
+        Assert.StartsWith(expected, new NodeFormatter(intent, Lab.Now).DescribeNode(node, default), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("32G", "32 GiB")]
+    [InlineData("1048576", "1 MiB")]
+    public void A_disk_size_is_read_with_or_without_a_unit(string size, string expected)
+    {
+        var config = JsonSerializer.SerializeToElement(
+            new { name = "web", settings = new { scsi0 = $"tank:vm-100-disk-0,size={size}" } }
+        );
+
+        var text = new GuestConfigFormatter(new([], Topic.Disk, true)).DescribeConfig(config);
+
+        Assert.Equal($"web has 1 disk: scsi0, {expected} on tank.", text);
+    }
+
+    [Theory]
+    [InlineData("scsi0", "web has 1 core,")]
+    [InlineData("rootfs", "web has as many cores as its node,")]
+    public void The_default_core_count_depends_on_the_guest_type(string disk, string expected)
+    {
+        var settings = new Dictionary<string, string> { [disk] = "tank:disk-0,size=8G" };
+        var config = JsonSerializer.SerializeToElement(new { name = "web", settings });
+
+        var text = new GuestConfigFormatter(new([], Topic.Settings, true)).DescribeConfig(config);
+
+        Assert.StartsWith(expected, text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_backup_report_without_backups_starts_with_a_capital_letter()
+    {
+        var formatter = new BackupFormatter(new([new("get_backups", [])], Topic.Backups, true), Lab.Now);
+
+        var text = formatter.DescribeBackups(JsonElement.Parse("""{"newest":[],"withoutBackup":[{"name":"web"}]}"""));
+
+        Assert.Equal("No guests have a backup. 1 guest has none: web.", text);
+    }
+
+    [Fact]
+    public void A_worn_out_disk_that_passes_SMART_is_described_as_worn_out()
+    {
+        var disk = new
+        {
+            node = "pve1",
+            device = "/dev/sdb",
+            smartHealth = "PASSED",
+            lifeLeftPercent = 4,
+        };
+
+        var text = FormatAnswer("are the disks of pve1 healthy?", new { items = new[] { disk } });
+
+        Assert.Contains("/dev/sdb is nearly worn out (4 % of its life left)", text, StringComparison.Ordinal);
     }
 
     private static string FormatAnswer<T>(string message, T result)

@@ -12,6 +12,11 @@ internal static partial class CameraIntentParser
     private const int MinutesPerHour = 60;
     private const int MaxSnapshots = 6;
 
+    private static readonly string[] UnknownVisitorPhrases = WordLists.Get("unknown-visitor-phrases");
+    private static readonly string[] RecognitionWords = WordLists.Get("recognition-words");
+    private static readonly string[] ViewPhrases = WordLists.Get("view-phrases");
+    private static readonly string[] DetectionWords = WordLists.Get("detection-words");
+
     private static readonly (string Label, string[] Words)[] Labels =
     [
         (
@@ -60,7 +65,7 @@ internal static partial class CameraIntentParser
 
         var mentionsCamera = input.HasAny("camera", "cameras", "cam", "cams", "webcam", "cctv");
         // A guest can also be named "garden". The guest wins unless the message mentions a camera.
-        var camera = HomeEntityNames.FindIn(input, homeNames.Cameras, mentionsCamera ? [] : clusters)?.Thing.Id
+        var camera = HomeEntityNames.FindIn(input, homeNames.Cameras, mentionsCamera ? [] : clusters)?.Entity.Id
             ?? (mentionsCamera ? FindUnknownCameraName(input) : null);
         var minutes = QuantityParser.ParsePeriodStart(input, now) is { } from
             ? Math.Clamp((int)Math.Ceiling((now - from).TotalMinutes), 1, MinutesPerDay)
@@ -89,18 +94,7 @@ internal static partial class CameraIntentParser
         }
 
         if (
-            input.HasPhrase(
-                "unknown people",
-                "unknown person",
-                "unknown visitor",
-                "unknown visitors",
-                "unknown faces",
-                "somebody unknown",
-                "anybody unknown",
-                "any strangers",
-                "strangers at",
-                "strangers around"
-            )
+            input.HasPhrase(UnknownVisitorPhrases)
         )
         {
             return CreateRead("get_unknown_visitors");
@@ -108,17 +102,7 @@ internal static partial class CameraIntentParser
 
         if (
             (mentionsCamera || input.HasAny("face", "faces"))
-            && input.HasAny(
-                "know",
-                "knows",
-                "known",
-                "recognise",
-                "recognised",
-                "recognises",
-                "recognize",
-                "recognized",
-                "recognizes"
-            )
+            && input.HasAny(RecognitionWords)
         )
         {
             return CreateRead("get_recognized_faces");
@@ -141,44 +125,13 @@ internal static partial class CameraIntentParser
         var wantsSnapshot =
             input.HasAny("picture", "pictures", "photo", "photos", "snapshot", "image", "still")
             || mentionsCamera && input.HasAny("working", "online", "offline", "broken", "down");
-        var wantsToView = input.StartsWithAny(
-            "show",
-            "open",
-            "display",
-            "watch",
-            "view",
-            "live",
-            "pull up",
-            "bring up",
-            "put",
-            "give me",
-            "let me see",
-            "i want to see",
-            "i would like to see",
-            "can i see",
-            "could i see",
-            "can you show",
-            "could you show",
-            "would you show"
-        );
+        var wantsToView = input.StartsWithAny(ViewPhrases);
         if (
             !wantsSnapshot
             && (
                 label is not null
                 || minutes is not null
-                || input.HasAny(
-                    "happened",
-                    "happening",
-                    "happen",
-                    "saw",
-                    "seen",
-                    "detected",
-                    "detections",
-                    "events",
-                    "motion",
-                    "movement",
-                    "activity"
-                )
+                || input.HasAny(DetectionWords)
                 || !wantsToView && input.HasAny("anything", "was", "were", "did", "going")
             )
         )
@@ -219,12 +172,16 @@ internal static partial class CameraIntentParser
         };
     }
 
-    private static Intent.DirectReply AskForCamera(HomeEntityNames homeNames) =>
-        homeNames.Cameras.Count == 0
-            ? new("No cameras are configured. An administrator can add Frigate under Settings → Cameras.")
-            : new(
-                $"Which camera? The available {(homeNames.Cameras.Count == 1 ? "camera is" : "cameras are")} {DisplayFormat.List(homeNames.Cameras.Select(c => c.Name))}."
-            );
+    private static Intent.DirectReply AskForCamera(HomeEntityNames homeNames)
+    {
+        var names = DisplayFormat.List(homeNames.Cameras.Select(c => c.Name));
+        return homeNames.Cameras.Count switch
+        {
+            0 => new("No cameras are configured. An administrator can add Frigate under Settings → Cameras."),
+            1 => new($"Which camera? The available camera is {names}."),
+            _ => new($"Which camera? The available cameras are {names}."),
+        };
+    }
 
     private static Intent.ToolCalls CreateDetectionQuery(string? camera, string? label, int? minutes) =>
         CreateRead("query_nvr_detections", ("camera", camera), ("label", label), ("within_minutes", minutes));

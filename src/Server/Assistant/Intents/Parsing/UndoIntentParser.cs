@@ -1,3 +1,4 @@
+using System.Collections.Frozen;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Server.Assistant.Intents.Responses;
@@ -21,6 +22,8 @@ internal sealed record PastAction(string Tool, JsonElement Args, string Descript
 /// </summary>
 internal static class UndoIntentParser
 {
+    private static readonly FrozenSet<string> UndoFillers = WordLists.GetSet("undo-fillers");
+
     private static readonly string[] PolitePrefixes = ["can you", "could you", "would you", "will you"];
 
     public static bool IsUndoRequest(TokenizedText input) =>
@@ -44,22 +47,7 @@ internal static class UndoIntentParser
             && words
                 .Skip(1)
                 .All(w =>
-                    w
-                        is "back"
-                            or "that"
-                            or "it"
-                            or "this"
-                            or "the"
-                            or "last"
-                            or "one"
-                            or "action"
-                            or "what"
-                            or "you"
-                            or "just"
-                            or "did"
-                            or "now"
-                            or "again"
-                            or "thanks"
+                    UndoFillers.Contains(w)
                 );
         if (context.LastActions.Count == 0)
         {
@@ -69,7 +57,7 @@ internal static class UndoIntentParser
             };
         }
 
-        var inverses = new List<(ToolCallRequest Call, ActionKind Deed)>();
+        var inverses = new List<(ToolCallRequest Call, ActionKind Action)>();
         foreach (var action in context.LastActions.Reverse())
         {
             if (action.Status is not ToolStatus.Completed || GetInverse(action) is not { } inverse)
@@ -83,7 +71,7 @@ internal static class UndoIntentParser
         var calls = new Intent.ToolCalls([.. inverses.Select(b => b.Call)], Topic.Action, isPlainUndo)
         {
             Target = context.Target,
-            Action = inverses[0].Deed,
+            Action = inverses[0].Action,
             ByCode = isPlainUndo,
         };
         return isHypothetical || input.HasQuestionMark && !input.StartsWithAny(PolitePrefixes)
@@ -105,7 +93,7 @@ internal static class UndoIntentParser
             _ => $"There is nothing to undo: “{action.Description}” was {(action.WasDenied ? "denied" : "not run")}.",
         };
 
-    private static (ToolCallRequest Call, ActionKind Deed)? GetInverse(PastAction action)
+    private static (ToolCallRequest Call, ActionKind Action)? GetInverse(PastAction action)
     {
         var kind = action.Tool.EndsWith("_vm", StringComparison.Ordinal) ? "vm" : "container";
         return action.Tool switch
