@@ -160,7 +160,7 @@ test('the link of a wall display opens the wall until it is revoked', async ({ p
   await expect(display.getByText('This display is not let in')).toBeVisible()
   await display.goto('about:blank')
   await display.goto(link)
-  await expect(display.getByText(/This wall token was removed/)).toBeVisible()
+  await expect(display.getByText(/This wall token is invalid, expired or deleted/)).toBeVisible()
   await display.context().close()
 })
 
@@ -181,12 +181,7 @@ test('a new password signs out everywhere else, and the old one opens nothing', 
   await here.getByLabel('Current password').fill('not this one')
   await here.getByLabel('New password').fill(next)
   await press(here, 'Change the password')
-  await expect(
-    here
-      .getByText('Wrong password')
-      .or(here.getByText(/password is another/))
-      .first(),
-  ).toBeVisible()
+  await expect(here.getByText('The current password is incorrect.')).toBeVisible()
   await here.getByLabel('Current password').fill(paul.password)
   await press(here, 'Change the password')
   await expect(here.getByText('You were signed out everywhere else.')).toBeVisible()

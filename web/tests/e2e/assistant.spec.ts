@@ -32,7 +32,7 @@ test('a model is added in the settings, answers in the chat, and its cost is on 
   await press(page, 'Add Claude')
   await page.getByLabel('API key').fill('sk-wrong')
   await press(page, 'Add it')
-  await expect(page.getByRole('alert')).toContainText('Claude refused the key')
+  await expect(page.getByRole('alert')).toContainText('Claude rejected the API key')
   await check(page, 'a refused key')
   await page.getByLabel('API key').fill(KEY)
   await press(page, 'Add it')

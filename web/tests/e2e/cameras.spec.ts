@@ -57,7 +57,7 @@ test('somebody at the door is shown with a picture, which leads to what the came
   await check(page, 'the cameras')
   const toast = page
     .locator('[data-sonner-toast]')
-    .filter({ hasText: 'Somebody unknown is at the camera Front door.' })
+    .filter({ hasText: 'An unknown person is at the camera Front door.' })
   await expect(toast).toBeVisible({ timeout: VISIT })
   await drawn(page, '[data-sonner-toast]')
   await toast.getByText('Show').click()

@@ -79,7 +79,7 @@ test('a virtual machine has its console, which another page takes over and gives
   await page.getByRole('button', { name: 'Console on ci' }).click()
   await page.getByRole('button', { name: 'Take it back' }).click()
   await expect(said(page)).toContainText('root@ci:~#')
-  await expect(other.getByText('was taken up in another tab')).toBeVisible()
+  await expect(other.getByText('was moved to another tab')).toBeVisible()
   await page.locator('.pane-screen').click()
   await type(page, 'hostname')
   await expect(said(page)).toContainText('hostname')

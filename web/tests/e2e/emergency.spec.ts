@@ -23,7 +23,7 @@ test('with a database that cannot be opened the console lets one in, and the liv
   await page.getByLabel('User').fill('admin')
   await page.getByLabel('Password').fill('whatever it was')
   await press(page, 'Sign in')
-  await expect(page.getByRole('alert')).toContainText('one-time code on its console')
+  await expect(page.getByRole('alert')).toContainText('one-time code that the server printed on its console')
   const printed = /^\s+(\S+)\n\s+((?:[0-9A-Z]{5}-){4}[0-9A-Z]{5})$/m
   await expect.poll(() => server.said).toMatch(printed)
   const [, user = '', code = ''] = printed.exec(server.said) ?? []

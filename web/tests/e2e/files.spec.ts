@@ -36,7 +36,7 @@ test.afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 const dialog = (page: Page) => page.getByRole('dialog')
 
-async function agree(page: Page, plan: string): Promise<void> {
+async function agree(page: Page, plan: string | RegExp): Promise<void> {
   await expect(dialog(page)).toContainText(plan)
   await dialog(page).getByRole('button', { name: 'Go on to the keyword' }).click()
   await dialog(page).getByLabel('Approval keyword').fill(word)
@@ -82,12 +82,12 @@ test('files of a node are found, read, downloaded, uploaded and deleted', async 
   await page.goBack()
 
   await page.getByLabel('Upload a file').setInputFiles({ name: 'new.bin', mimeType: '', buffer: content })
-  await agree(page, `is written as ${folder}/new.bin on pve1`)
+  await agree(page, new RegExp(`Upload a file from your browser .* to ${folder}/new\\.bin on pve1`))
   await expect(page.getByRole('link', { name: 'new.bin' })).toBeVisible()
   expect(readFileSync(join(folder, 'new.bin')).equals(content)).toBe(true)
 
   await page.getByRole('button', { name: 'Delete new.bin' }).click()
-  await agree(page, `${folder}/new.bin on pve1 is deleted.`)
+  await agree(page, `Delete ${folder}/new.bin on pve1.`)
   await expect(page.getByRole('link', { name: 'new.bin' })).toHaveCount(0)
   expect(readdirSync(folder).sort()).toEqual(['.hidden', 'below', 'größe 1.bin', 'long.log'])
   expect(found).toEqual([])
@@ -95,7 +95,7 @@ test('files of a node are found, read, downloaded, uploaded and deleted', async 
 
 test('what is secret is refused, and a node without SSH says how to set it up', async ({ page }) => {
   await signIn(page, server.url, '/c/lab/node/pve1/files/%2Fetc%2Fshadow')
-  await expect(page.getByText(/what lies there is secret/)).toBeVisible()
+  await expect(page.getByText(/it contains secrets/)).toBeVisible()
   await page.goto(`${server.url}/c/lab/node/pve2/files/%2Fvar%2Flog`)
   await expect(page.getByText(/SSH is not set up for the node pve2/)).toBeVisible()
   await expect(page.getByRole('link', { name: 'Set up SSH' })).toHaveAttribute('href', '/settings/ssh')

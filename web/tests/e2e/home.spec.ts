@@ -35,7 +35,7 @@ test('the heating is set, and a door is unlocked once a person has read what tha
     .getByRole('listitem')
     .filter({ hasText: 'Front door' })
   await door.getByRole('button', { name: 'Unlock' }).click()
-  await expect(dialog(page)).toContainText('Whoever stands before it can come in.')
+  await expect(dialog(page)).toContainText('Anyone at the door will be able to enter.')
   await check(page, 'the plan of a door')
   await dialog(page).getByRole('button', { name: 'Cancel' }).click()
   expect(await lockOf('lock.front_door')).toBe('locked')
@@ -49,7 +49,7 @@ test('the heating is set, and a door is unlocked once a person has read what tha
   await expect.poll(() => lockOf('lock.front_door')).toBe('locked')
 
   await page.getByRole('button', { name: 'Turn on' }).click()
-  await expect(dialog(page)).toContainText('Porch light is turned on.')
+  await expect(dialog(page)).toContainText('Turn on Porch light (currently off).')
   await dialog(page).getByRole('button', { name: 'Do it' }).click()
   await expect(page.getByRole('button', { name: 'Turn off' })).toBeVisible()
   expect((await house()).things.find(({ name }) => name === 'Porch light')?.state).toBe('on')

@@ -40,7 +40,7 @@ test('what the chat was told is seen, found, changed, forgotten, had back, expor
   await page.getByRole('button', { name: 'Edit' }).click()
   await page.getByLabel('What is remembered').fill('The password of nas is hunter2')
   await page.getByRole('button', { name: 'Save' }).click()
-  await expect(list).toContainText('those are not remembered')
+  await expect(list).toContainText('so it was not saved')
   await page.getByLabel('What is remembered').fill('The nas stands in the attic, no longer in the cellar')
   await page.getByRole('button', { name: 'Save' }).click()
   await expect(list).toContainText('in the attic')

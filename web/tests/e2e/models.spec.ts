@@ -68,7 +68,7 @@ test('a call of a model is decided in the chat, and what became of it is told', 
   await log(page).getByRole('button', { name: 'Decide' }).click()
   await page.getByRole('dialog').getByRole('button', { name: 'Approve' }).click()
   await expect.poll(statuses).toEqual({ ...before, 104: 'stopped' })
-  await expect(log(page)).toContainText('approved it. Done')
+  await expect(log(page)).toContainText(/Approved by \S+\. Done/)
   await expect(log(page).getByText('waits for consent')).toHaveCount(0)
   await expect(log(page)).toContainText('The machine is down; dust away.')
 })
@@ -216,7 +216,7 @@ test('without money the one that costs nothing answers, with tools, and says why
     await expect(log(page)).toContainText('It hums along.')
     await expect(log(page).getByText('Get guest status')).toBeVisible()
     await log(page).getByText('Qwen', { exact: true }).click()
-    await expect(log(page)).toContainText('Claude was not asked')
+    await expect(log(page)).toContainText('Claude was skipped')
   })
 })
 
@@ -254,7 +254,7 @@ test('with a model of one’s own and no Claude, tools run and what waits is dec
 test('a wrong key is said plainly, and the built-in understanding answers', async ({ page }) => {
   await alone(page, { ...claude(models.url, 'sk-wrong'), ...qwen(NOWHERE) }, async () => {
     await ask(page, 'does the thing called vm 104 hum nicely?')
-    await expect(log(page).getByText('Claude refused the key').first()).toBeVisible()
+    await expect(log(page).getByText('Claude rejected the API key').first()).toBeVisible()
     await expect(log(page).getByText('Qwen cannot be reached').first()).toBeVisible()
   })
 })

@@ -55,7 +55,9 @@ test('a channel is added, tested, and a mail leads past the sign-in to what wait
   await press(page, 'Save')
   await press(page, 'Test Home mail')
   await expect(page.getByRole('status').filter({ hasText: 'The other side said' })).toBeVisible()
-  await expect.poll(() => mail.came.map(({ subject }) => subject)).toEqual(['[Jarvis] A test of Home mail'])
+  await expect
+    .poll(() => mail.came.map(({ subject }) => subject))
+    .toEqual(['[Jarvis] Test notification for Home mail'])
 
   await field(page, 'Wait for the outcome, in seconds').fill('0')
   await press(page, 'Save the times')
@@ -68,10 +70,10 @@ test('a channel is added, tested, and a mail leads past the sign-in to what wait
 
   await server.api('/api/tools/execute', { tool: 'stop_vm', args: { guest: 104 } })
   await expect.poll(() => mail.came.length).toBe(2)
-  expect(mail.came[1]?.subject).toContain('Waits for you')
+  expect(mail.came[1]?.subject).toContain('Approval needed')
   const link = /https?:\S+\/approvals\/\S+/.exec(mail.came[1]?.text ?? '')?.[0] ?? ''
   await press(page, 'Look again')
-  await expect(page.getByRole('list', { name: 'Messages' }).getByText('Waits for you')).toBeVisible()
+  await expect(page.getByRole('list', { name: 'Messages' }).getByText('Approval needed')).toBeVisible()
   await check(page, 'what was sent')
 
   const phone = await browser.newPage()
@@ -138,6 +140,8 @@ test('a browser is added, and shows what only it can read', async ({ page, conte
     registrationId: workers.at(-1) ?? '',
     data: JSON.stringify(message),
   })
-  await expect.poll(() => shown).toEqual([{ Title: 'A test of This laptop', Body: message?.body }])
+  await expect
+    .poll(() => shown)
+    .toEqual([{ Title: 'Test notification for This laptop', Body: message?.body }])
   service.stop()
 })

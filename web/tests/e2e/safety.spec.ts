@@ -45,7 +45,7 @@ test('the rules are set on screen, hold at once, and are seen and not changed by
   await page.getByRole('button', { name: 'Add a rule to protected' }).click()
   await field(page, 'Number').fill('7')
   await press(page, 'Add')
-  await expect(page.getByText('The id of a guest is its number, 100 to 999999999.')).toBeVisible()
+  await expect(page.getByText('The id of a guest must be a VMID from 100 to 999999999.')).toBeVisible()
   await check(page, 'a rule that was refused')
   await field(page, 'Number').fill('104')
   await field(page, 'Why (optional)').fill('it builds tonight')
@@ -158,7 +158,7 @@ test('a broken glass lets its own session act unasked, is seen by whoever is sig
     await expect(each.getByText('The glass is broken.')).toHaveCount(0)
   }
   await other.goto(`${server.url}/c/lab/feed`)
-  await expect(other.getByText('nora ended break-glass.').first()).toBeVisible()
+  await expect(other.getByText('nora ended break-glass mode.').first()).toBeVisible()
   await context.close()
   expect(found).toEqual([])
 })

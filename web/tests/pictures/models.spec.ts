@@ -51,7 +51,7 @@ test('models, what they may cost and what they did', async ({ page }) => {
   await press(page, 'Add Claude')
   await page.getByLabel('API key').fill('sk-wrong')
   await press(page, 'Add it')
-  await expect(page.getByRole('dialog').getByRole('alert')).toContainText('refused the key')
+  await expect(page.getByRole('dialog').getByRole('alert')).toContainText('rejected the API key')
   await shoot(page, 'settings-models-refused')
   await page.getByLabel('API key').fill(KEY)
   await press(page, 'Add it')
