@@ -111,11 +111,11 @@ function showWaiting(approval: ApprovalView): void {
     id: `approval ${id}`,
     description: about,
     duration: Number.POSITIVE_INFINITY,
-    icon: <Mark shape="triangle" tone="warn" label="waits for you" />,
+    icon: <Mark shape="triangle" tone="warn" label="approval needed" />,
     className: 'toast-act',
     action: { label: 'Decide', onClick: () => askAbout(approval) },
   })
-  tellOutside(`Waits for you: ${plan.summary}`, about, `approval ${id}`, `/approvals/${id}`)
+  tellOutside(`Approval needed: ${plan.summary}`, about, `approval ${id}`, `/approvals/${id}`)
 }
 
 /** Shows who has come to wait, and takes away who waits no longer. */

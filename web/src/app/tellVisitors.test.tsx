@@ -40,15 +40,15 @@ afterEach(() => {
 })
 
 it('somebody at the door is shown with a picture, and named when the face is recognised later', async () => {
-  act(() => happened([event('camera.person', 'Somebody unknown is at the camera Front door.', visitor)]))
-  expect(await screen.findByText('Somebody unknown is at the camera Front door.')).toBeTruthy()
+  act(() => happened([event('camera.person', 'An unknown person is at the camera Front door.', visitor)]))
+  expect(await screen.findByText('An unknown person is at the camera Front door.')).toBeTruthy()
   await waitFor(() =>
     expect(document.querySelector('.toast-picture')?.getAttribute('src')).toBe('blob:picture'),
   )
 
   act(() => happened([event('camera.face', 'Anna was recognised.', { name: 'Anna' })]))
   expect(await screen.findByText('It is Anna, at the camera Front door.')).toBeTruthy()
-  expect(screen.queryByText('Somebody unknown is at the camera Front door.')).toBeNull()
+  expect(screen.queryByText('An unknown person is at the camera Front door.')).toBeNull()
 })
 
 it('who came while nobody was connected is history', () => {

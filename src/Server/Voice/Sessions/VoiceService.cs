@@ -134,7 +134,7 @@ internal sealed partial class VoiceService : IDisposable
                 "Silero",
                 "detects voice activity for the always-on microphone",
                 false,
-                _weights.Value is null ? "npm ci --prefix models" : null
+                _weights.Value is null ? "npm ci --prefix models # in a checkout; otherwise reinstall Jarvis" : null
             ),
             new(
                 "Opus",

@@ -11,7 +11,7 @@ export const titleOf = (cameras: readonly CameraView[], camera: string): string 
   cameras.find(({ name }) => name === camera)?.title ?? camera
 
 const whatOf = ({ name, label }: DetectionView) =>
-  name ?? (label === 'person' ? 'Somebody unknown' : capital(label.replaceAll('_', ' ')))
+  name ?? (label === 'person' ? 'An unknown person' : capital(label.replaceAll('_', ' ')))
 
 interface Props {
   readonly seen: DetectionView

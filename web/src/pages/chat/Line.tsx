@@ -111,8 +111,10 @@ const Doubts = ({ details: { cut, unproven } }: { details: ChatDetails }) => (
 /** Why the models that were to answer could not be asked. */
 function Instead({ reasons }: { reasons: readonly string[] }) {
   const { value } = useAnswer('chat providers', providers)
-  // What is said of a model begins with its name.
-  const failed = reasons.filter((reason) => value?.some(({ name }) => reason.startsWith(`${name} `)))
+  // A provider's error starts with its name, except for a TLS error.
+  const isErrorOf = (name: string, reason: string) =>
+    reason.startsWith(`${name} `) || reason.startsWith(`Cannot connect securely to ${name}:`)
+  const failed = reasons.filter((reason) => value?.some(({ name }) => isErrorOf(name, reason)))
   return failed.length > 0 && <p className="chat-instead">{failed.join(' ')}</p>
 }
 

@@ -1,6 +1,9 @@
 import type { Evidence } from '../../contract/rest.gen.ts'
 import { clock } from '../../lib/format.ts'
 
+/** A limit is a numeric threshold or an expected state. Matches the server's `EvidenceText`. */
+const describeLimit = (limit: string) => (/\d/.test(limit) ? `threshold ${limit}` : `expected ${limit}`)
+
 /** The numbers and facts that something was judged by. */
 export const Reasons = ({ all }: { readonly all: readonly Evidence[] }) => (
   <dl className="reasons">
@@ -9,7 +12,7 @@ export const Reasons = ({ all }: { readonly all: readonly Evidence[] }) => (
         <dt>{what}</dt>
         <dd>
           {seen}
-          {limit !== null && <span className="dim"> (limit {limit})</span>}
+          {limit !== null && <span className="dim"> ({describeLimit(limit)})</span>}
           {at !== null && <time dateTime={at}> {clock(at)}</time>}
         </dd>
       </div>
