@@ -6,7 +6,7 @@ run:
 test:
 	./test.sh
 
-# rewrites what is generated from code: the hub contract and the other golden files
+# Regenerates the hub contract and the other golden files.
 gen:
 	UPDATE_GOLDEN=1 dotnet run --project tests/Architecture
 
@@ -18,7 +18,7 @@ format:
 	dotnet csharpier format .
 	cd web && npx biome check --write
 
-# Builds the release files in artifacts/dist. STAGES narrows it, as in make dist STAGES='deb-amd64 checksums'.
+# Builds the release files in artifacts/dist. STAGES selects stages: make dist STAGES='deb-amd64 checksums'.
 dist:
 	packaging/dist.sh $(STAGES)
 
@@ -32,8 +32,8 @@ bench:
 shots:
 	cd web && npm run shots
 
-# Changes the code bit by bit and counts what the tests notice: all of one project, or what FILES narrows it to, as in
-# make mutate FILES='**/Redemption.cs'. All of Safety takes about two hours on two cores.
+# Runs mutation tests on one project. FILES restricts them to matching files, for example
+# make mutate FILES='**/ApprovalExecutor.cs'. All of Safety takes about two hours on two cores.
 PROJECT ?= Safety
 FILES ?= **/*.cs
 mutate:

@@ -54,12 +54,12 @@ if [[ ${JARVIS_LONG:-} == 1 ]]; then level=long; fi
 if [[ -n $pattern && $level == default ]]; then level=full; fi
 
 command -v dotnet >/dev/null || fail "the .NET SDK 10 is not installed: https://dotnet.microsoft.com/download/dotnet/10.0"
-node_wanted="Node 20.19 or later of 20, or 22.12 or later"
-command -v node >/dev/null || fail "$node_wanted, is not installed: https://nodejs.org/"
+node_wanted="Node 20.19+ (20.x) or 22.12+"
+command -v node >/dev/null || fail "$node_wanted is not installed: https://nodejs.org/"
 command -v npm >/dev/null || fail "npm is not installed; it comes with Node: https://nodejs.org/"
 node=$(node --version)
 IFS=. read -r major minor _ <<<"${node#v}"
-((major == 20 && minor >= 19 || major == 22 && minor >= 12 || major > 22)) || fail "$node_wanted, is needed, found $node"
+((major == 20 && minor >= 19 || major == 22 && minor >= 12 || major > 22)) || fail "$node_wanted is required, but found $node"
 
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 MSBUILDDISABLENODEREUSE=1 CI=${CI:-true}
 # Profile-guided JIT costs the compiler and other short-lived tools more time than it saves.

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Publishes server and simulator as they would be shipped, and measures them as separate processes.
+# Publishes release builds of the server and the simulator, and measures them as separate processes.
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 
@@ -7,20 +7,20 @@ usage() {
   cat <<'USAGE'
 Usage: bench/run.sh [options]
 
-Prints a table of figures beside their bounds (bench/bounds.tsv) and fails beyond them.
+Prints each figure with its bound from bench/bounds.tsv, and fails if a figure exceeds its bound.
 
-  --check         measure everything in full and write docs/performance.md
-  --only NAME     one scenario or figure; --list names them
-                  --only browser runs the timed Playwright specs in web/bench, which hold their own bounds
-  --quick         shorter: 40 s a cell instead of 2 min, three repetitions instead of five
-  --soak          a day in ten minutes, with faults, instead of the figures
-  --lighthouse    measure the screen instead: Lighthouse on every page, the main thread at 5 000 guests;
+  --check         run all scenarios at full length and write docs/performance.md
+  --only NAME     measure one scenario or figure; see --list
+                  --only browser runs the timed Playwright specs in web/bench, which define their own bounds
+  --quick         observe each configuration for 40 s instead of 2 min, with three repetitions instead of five
+  --soak          run the soak test instead: one simulated day with faults, in ten minutes
+  --lighthouse    measure the web UI instead: Lighthouse on every page, and main-thread load with 5,000 guests;
                   writes docs/screen-performance.md
-  --phone         with --lighthouse: the first load as on a slow phone alone; writes nothing
-  --minutes N     how long the soak lasts (default 10)
-  --no-build      measure what was published last
-  --list          the names of all scenarios and figures
-  -h, --help      this text
+  --phone         with --lighthouse: measure only the first load on a slow phone; writes no file
+  --minutes N     duration of the soak test (default 10)
+  --no-build      measure the last published build
+  --list          list all scenarios and figures
+  -h, --help      show this help
 USAGE
 }
 
@@ -69,7 +69,7 @@ cd "$root"
 bench="$root/artifacts/bin/Bench/release/Jarvis.Bench"
 if [[ $build == yes ]]; then
   mkdir -p artifacts/locks artifacts/bench
-  # The server takes the screen along when it is published.
+  # Build the web UI first, because publishing the server includes it.
   (
     cd web
     [[ -d node_modules ]] || npm ci --no-audit --no-fund --loglevel=error
@@ -83,12 +83,12 @@ if [[ $build == yes ]]; then
 fi
 
 if [[ $lighthouse == yes ]]; then
-  ((${#arguments[@]} == 0)) || { echo "bench/run.sh: --lighthouse goes with --phone and --no-build alone" >&2; exit 2; }
-  # Packages of its own, so that the screen's installation stays small.
+  ((${#arguments[@]} == 0)) || { echo "bench/run.sh: --lighthouse can be combined only with --phone and --no-build" >&2; exit 2; }
+  # Lighthouse has its own package.json, which keeps web/node_modules small.
   [[ -d bench/lighthouse/node_modules ]] || (cd bench/lighthouse && npm ci --no-audit --no-fund --ignore-scripts --loglevel=error)
   exec node bench/lighthouse/run.mjs "${phone[@]+"${phone[@]}"}"
 fi
-((${#phone[@]} == 0)) || { echo "bench/run.sh: --phone goes with --lighthouse" >&2; exit 2; }
+((${#phone[@]} == 0)) || { echo "bench/run.sh: --phone requires --lighthouse" >&2; exit 2; }
 
 run_browser_benchmarks() {
   (cd web && JARVIS_CONFIGURATION=release_linux-x64 npx --no-install playwright test --config=bench)

@@ -12,7 +12,7 @@ internal sealed record Bound(string Name, string Unit, double? Limit, bool IsMin
         Limit is { } limit ? (IsMinimum ? "≥ " : "≤ ") + limit.ToString("#,0.###", CultureInfo.InvariantCulture) : "";
 
     /// <summary>
-    /// Reads the tab-separated table: name, unit, bound, direction (max, min or -), source and description.
+    /// Reads the tab-separated table: name, unit, bound, direction (max, min or -), Pulse's figure and description.
     /// </summary>
     public static IReadOnlyList<Bound> Read(string path) =>
         [

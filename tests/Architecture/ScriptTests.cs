@@ -14,14 +14,14 @@ public sealed class ScriptTests
     [InlineData("--listen", "--listen needs a value")]
     [InlineData(
         "--listen everywhere",
-        "--listen must be an IP address, or one with a port as 0.0.0.0:5443, not 'everywhere'"
+        "--listen must be an IP address with an optional port, such as 0.0.0.0:5443, not 'everywhere'"
     )]
     [InlineData("--listen 0.0.0.0:99999", "--port must be a number from 1 to 65535, not '99999'")]
     [InlineData("--listen [::]:x", "--port must be a number from 1 to 65535, not 'x'")]
-    [InlineData("--listen 0.0.0.0:5443 --port 5443", "--listen names a port already; leave --port out")]
+    [InlineData("--listen 0.0.0.0:5443 --port 5443", "--listen already includes a port; omit --port")]
     [InlineData("--behind-proxy proxy.lan", "--behind-proxy must look like 10.0.0.5/32, not 'proxy.lan'")]
     [InlineData("--scenario mars", "--scenario must be homelab, three-nodes or fleet, not 'mars'")]
-    [InlineData("--setup --scenario fleet", "--setup starts without a simulated cluster; it cannot go with --scenario")]
+    [InlineData("--setup --scenario fleet", "--setup cannot be combined with --scenario")]
     [InlineData("--token-file x", "--token-file needs --cluster")]
     [InlineData("--fingerprint 00", "--fingerprint needs --cluster")]
     [InlineData("--cluster https://10.0.0.1:8006", "--cluster needs --token-file")]
@@ -59,10 +59,7 @@ public sealed class ScriptTests
             var (code, error) = await RunAsync(Path.Combine(root, script), "", binFolder: Path.Combine(root, "bin"));
 
             Assert.Equal(1, code);
-            Assert.Equal(
-                $"{script}: Node 20.19 or later of 20, or 22.12 or later, is needed, found {version}\n",
-                error
-            );
+            Assert.Equal($"{script}: Node 20.19+ (20.x) or 22.12+ is required, but found {version}\n", error);
             Assert.True(File.Exists(Path.Combine(root, "artifacts/test-results/kept")));
         }
         finally

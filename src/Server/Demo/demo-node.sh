@@ -1,19 +1,19 @@
 #!/bin/sh
 # The inner shells expand the single-quoted expressions.
 # shellcheck disable=SC2016
-# A node of the simulated cluster: a corner of this machine with files, processes and a network of its own, which sees nothing else of the
-# machine than the programs in /usr, and cannot change those.
+# Runs a simulated node as a sandbox with its own files, processes and network. The only part of the host that it can
+# see is /usr, which is read-only.
 #
-#   make NAME     makes the corner, says which process is its first, and keeps it until the input ends
-#   become NAME   the part of that which runs inside
-#   enter NAME    leads a session of sshd there, and makes it for the first one
-#   shell         where there can be no such corner: a shell of this machine itself, for people alone
+#   make NAME     creates the sandbox, prints the PID of its init process, and runs until standard input closes
+#   become NAME   the part of make that runs inside the new namespaces
+#   enter NAME    runs an SSH session in the sandbox, creating the sandbox on first use
+#   shell         fallback without namespaces: a shell on the host, for interactive use only
 set -eu
-# Whoever is not root is not led to all of these by sshd.
+# sshd omits the sbin directories from the PATH of non-root users.
 PATH=/usr/sbin:/usr/bin:/sbin:/bin
 export PATH
 
-# Goes on as a program that is not root: in the corner root would still own the machine's files. Nobody has that account.
+# Executes a command as a non-root user, because root would still own the host's files in the sandbox. UID 65533 is unused.
 unprivileged() {
   [ "$(id -u)" != 0 ] || set -- setpriv --reuid 65533 --regid 65533 --clear-groups --inh-caps=-all -- "$@"
   exec "$@"
@@ -21,7 +21,7 @@ unprivileged() {
 
 become() {
   umask 022
-  # By the machine's own count, while that can be seen.
+  # Read this process's host PID while the host's /proc is still mounted.
   read -r process _ </proc/self/stat
   mount --make-rprivate /
   mount -t tmpfs -o "size=256m,nr_inodes=50000,mode=755" "$1" /tmp
@@ -50,25 +50,25 @@ become() {
   printf 'auto lo\niface lo inet loopback\n' >etc/network/interfaces
   printf 'root:x:0:0:root:/root:/bin/bash\nnobody:x:65534:65534:nobody:/nonexistent:/usr/sbin/nologin\n' >etc/passwd
   printf 'root:x:0:\nnogroup:x:65534:\n' >etc/group
-  # shellcheck disable=SC2016  # for the shells there
+  # shellcheck disable=SC2016  # expanded by shells in the sandbox
   echo 'PS1='\''\u@\h:\w\$ '\' >etc/profile
   cat >etc/motd <<END
-$1 is simulated. This is a corner of the machine that runs Jarvis, with
-files of its own that last until Jarvis ends. It has the programs of that
-machine, but neither its files nor a network.
+$1 is simulated. This is a sandbox on the machine that runs Jarvis.
+Its files are deleted when Jarvis stops. It can run that machine's programs,
+but has no access to that machine's other files or to a network.
 
 END
   cp etc/motd root/README
-  echo "$(date -u +%FT%TZ) $1 was made" >var/log/node.log
+  echo "$(date -u +%FT%TZ) $1 was created" >var/log/node.log
   mkdir -p usr/local/sbin
   cat >usr/local/sbin/pct <<'END'
 #!/bin/sh
-echo "${0##*/}: this node is simulated. Its guests are, too, and its programs are those of the machine that runs Jarvis: nothing here can change them." >&2
+echo "${0##*/}: this node is simulated. Its guests are also simulated, and its programs belong to the machine that runs Jarvis, so neither can be changed from here." >&2
 exit 1
 END
   chmod 755 usr/local/sbin/pct
   for name in apt apt-get pvesh qm; do ln -s pct "usr/local/sbin/$name"; done
-  # What leads a session in runs before its rights are gone: nothing that it loads may be of the node's own making.
+  # The programs that enter the sandbox run before capabilities are dropped, so they must not load libraries planted in it.
   : >etc/ld.so.preload
   : >>etc/ld.so.cache
   for folder in etc home mnt opt root run srv tmp var dev/shm; do mount --bind "$folder" "$folder"; done
@@ -83,7 +83,7 @@ END
   umount -l machine
   rmdir machine
   mount -o remount,bind,ro /
-  # Nobody there gets what is given up on the way in by making another corner.
+  # Forbid nested user namespaces, which would restore the dropped capabilities.
   echo 0 >/proc/sys/user/max_user_namespaces
   exec env -i PATH=/usr/sbin:/usr/bin sh -c 'echo "$1"; exec >/dev/null 2>&1; until cat; do :; done' init "$process"
 }
@@ -118,11 +118,11 @@ shell() {
     '') ;;
     *" 'true' </dev/null") exec sh -c "$SSH_ORIGINAL_COMMAND" ;;
     *)
-      echo 'This node is simulated: it has a terminal, but no files to show, and runs nothing for tools.' >&2
+      echo 'This node is simulated: it supports terminals, but not file access or tool commands.' >&2
       exit 1
       ;;
   esac
-  printf 'This node is simulated. Here is a shell of the machine that runs Jarvis, as %s: what you do in it is real.\r\n\r\n' "$(id -un)"
+  printf 'This node is simulated. This shell runs as %s on the machine that runs Jarvis, so your commands affect that machine.\r\n\r\n' "$(id -un)"
   cd
   exec "${SHELL:-/bin/sh}" -l
 }
