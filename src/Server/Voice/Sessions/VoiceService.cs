@@ -131,7 +131,7 @@ internal sealed partial class VoiceService : IDisposable
                 "Silero",
                 "detects voice activity for the always-on microphone",
                 false,
-                _vadModel.Value is null ? "Reinstall Jarvis (in a source checkout: npm ci --prefix models)" : null
+                _vadModel.Value is null ? "npm ci --prefix models # in a checkout; otherwise reinstall Jarvis" : null
             ),
             new(
                 "Opus",
