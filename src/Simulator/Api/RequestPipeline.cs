@@ -212,7 +212,7 @@ internal sealed class RequestPipeline(
             return PveResponse.Text(501, "chunked transfer encoding not supported");
         }
 
-        if (request.ContentLength > 0 && request.Method is "GET" or "DELETE" && request.ContentLength > 0)
+        if (request.ContentLength > 0 && request.Method is "GET" or "DELETE")
         {
             return PveResponse.Text(501, $"Unexpected content for method '{request.Method}'");
         }

@@ -1,3 +1,4 @@
+using Jarvis.Simulator.Access;
 using System.Globalization;
 using Jarvis.Simulator.Engine.Guests;
 using Jarvis.Simulator.Engine.Nodes;
@@ -31,7 +32,7 @@ internal sealed partial class VirtualCluster
             return "OK";
         }
 
-        var id = vmids.Count == 1 ? FormatVmId(vmids.First()) : "";
+        var id = vmids.Count == 1 ? VirtualGuest.FormatVmId(vmids.First()) : "";
         return LaunchTask(node, "vzdump", id, user, run =>
         {
             run.Log(
@@ -150,49 +151,33 @@ internal sealed partial class VirtualCluster
         var speed = random.Between(90.0, 240.0) * ByteSizes.MiB;
         var total = TimeSpan.FromSeconds(Math.Max(2, Math.Round(bytes / speed)));
         var steps = Math.Clamp((int)(total.TotalSeconds / 4), 1, 50);
-        ScheduleStep(1);
+        run.RunInSteps(total, steps, RunStep);
 
-        void ScheduleStep(int i)
-        {
-            if (i < steps)
-            {
-                run.AfterWithoutRefresh(total / steps, () => RunStep(i));
-            }
-            else
-            {
-                run.After(total / steps, () => RunStep(i));
-            }
-        }
-
-        void RunStep(int i)
+        bool RunStep(int i)
         {
             var progress = (double)i / steps;
+            var amount = $"{ByteSizes.FormatReadable(bytes * progress)} of {ByteSizes.FormatReadable(bytes)}";
+            var rates = $"read: {ByteSizes.FormatReadable(speed)}/s, write: {ByteSizes.FormatReadable(speed * .93)}/s";
             run.Log(
                 string.Create(
                     CultureInfo.InvariantCulture,
-                    $"INFO: {progress * 100, 3:F0}% ({ByteSizes.FormatReadable(bytes * progress)} of {ByteSizes.FormatReadable(bytes)}) in {(Now - startedAt).TotalSeconds:F0}s, read: {ByteSizes.FormatReadable(speed)}/s, write: {ByteSizes.FormatReadable(speed * .93)}/s"
+                    $"INFO: {progress * 100, 3:F0}% ({amount}) in {(Now - startedAt).TotalSeconds:F0}s, {rates}"
                 )
             );
-            var error = (progress >= .4 ? Faults.GetBackupError(guest) : null)
-                ?? (!storage.IsActiveOn(node.Name) ? $"vma_queue_write: write error - Input/output error" : null)
-                ?? (
-                    storage.TotalOn(node.Name) - storage.UsedOn(node.Name, Now) < bytes * .02
-                        ? "vma_queue_write: write error - No space left on device"
-                        : null
-                );
-            if (error is not null)
+            var injectedError = progress >= .4 ? Faults.GetBackupError(guest) : null;
+            if ((injectedError ?? FindWriteError(storage, node, bytes)) is { } error)
             {
                 guest.Lock = null;
                 FailGuest(error);
+                return false;
             }
-            else if (i < steps)
-            {
-                ScheduleStep(i + 1);
-            }
-            else
+
+            if (i == steps)
             {
                 StoreArchive();
             }
+
+            return true;
         }
 
         void StoreArchive()
@@ -234,6 +219,17 @@ internal sealed partial class VirtualCluster
             WriteJournal(node, "pvescheduler", $"ERROR: Backup of {guest.TypeLabel} {guest.VmId} failed - {reason}", 3);
             BackupNext(run, node, remaining, storage, options, failureCount + 1);
         }
+    }
+
+    private string? FindWriteError(VirtualStorage storage, VirtualNode node, long bytes)
+    {
+        if (!storage.IsActiveOn(node.Name))
+        {
+            return "vma_queue_write: write error - Input/output error";
+        }
+
+        var free = storage.TotalOn(node.Name) - storage.UsedOn(node.Name, Now);
+        return free < bytes * .02 ? "vma_queue_write: write error - No space left on device" : null;
     }
 
     private string? FindBackupError(
@@ -320,7 +316,7 @@ internal sealed partial class VirtualCluster
         // A VM's disks return to their own storages. All of a container's go to one storage, by default local.
         storage ??= kind == GuestKind.Lxc ? "local" : null;
         var targetStorage = storage is null ? null : GetStorageOn(nodeName, storage);
-        return LaunchTask(node, kind == GuestKind.Qemu ? "qmrestore" : "vzrestore", FormatVmId(vmid), user, run =>
+        return LaunchTask(node, kind == GuestKind.Qemu ? "qmrestore" : "vzrestore", VirtualGuest.FormatVmId(vmid), user, run =>
         {
             if (kind == GuestKind.Lxc && targetStorage?.SupportsContent("rootdir") is false)
             {
@@ -329,7 +325,7 @@ internal sealed partial class VirtualCluster
 
             if (
                 kind == GuestKind.Lxc
-                && user != Root
+                && user != Principal.Root
                 && backup.SavedConfig.Disks().FirstOrDefault(d => d.IsHostPath) is { } mount
             )
             {
@@ -365,7 +361,7 @@ internal sealed partial class VirtualCluster
             }
 
             run.Log($"restore {(sourceStorage.Type == "pbs" ? "proxmox backup image" : "vma archive")}: {archive}");
-            SimulateCopy(run, Math.Max(backup.Size, 32 * ByteSizes.MiB), random.Between(110.0, 260.0), () =>
+            run.SimulateCopy(Math.Max(backup.Size, 32 * ByteSizes.MiB), random.Between(110.0, 260.0), () =>
             {
                 foreach (var (disk, i) in disks.Select((d, i) => (d, i)))
                 {
@@ -487,7 +483,7 @@ internal sealed partial class VirtualCluster
         template
             ?.Replace("{{guestname}}", guest.Name, StringComparison.Ordinal)
             .Replace("{{node}}", guest.Node, StringComparison.Ordinal)
-            .Replace("{{vmid}}", FormatVmId(guest.VmId), StringComparison.Ordinal)
+            .Replace("{{vmid}}", VirtualGuest.FormatVmId(guest.VmId), StringComparison.Ordinal)
             .Replace("{{cluster}}", Name, StringComparison.Ordinal);
 
     private static string FormatTimestamp(DateTimeOffset at) =>

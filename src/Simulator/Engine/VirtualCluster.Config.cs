@@ -41,7 +41,7 @@ internal sealed partial class VirtualCluster
             throw PveException.Failed("detected modified configuration - file changed by other user? Try again.");
         }
 
-        CheckLock(guest, skiplock);
+        guest.CheckLock(skiplock);
         foreach (var key in revert ?? [])
         {
             guest.Config.Revert(key);
@@ -77,7 +77,7 @@ internal sealed partial class VirtualCluster
         IReadOnlyCollection<string>? revert = null
     )
     {
-        CheckLock(guest, skiplock);
+        guest.CheckLock(skiplock);
         return LaunchGuestTask(guest, "config", user, run =>
         {
             UpdateConfig(guest, set, delete, digest, skiplock, revert);
@@ -101,7 +101,7 @@ internal sealed partial class VirtualCluster
             throw PveException.Failed("detected modified configuration - file changed by other user? Try again.");
         }
 
-        CheckLock(guest, skiplock);
+        guest.CheckLock(skiplock);
         var disk = guest.Config.Disks().FirstOrDefault(d => d.Slot == slot)
             ?? throw PveException.Failed($"disk '{slot}' does not exist");
         var amount = GuestDisk.ParseSize(size.TrimStart('+'))
@@ -132,7 +132,7 @@ internal sealed partial class VirtualCluster
             return null;
         }
 
-        return LaunchTask(GetLiveNode(guest.Node), "resize", FormatVmId(guest.VmId), user, run =>
+        return LaunchTask(GetLiveNode(guest.Node), "resize", VirtualGuest.FormatVmId(guest.VmId), user, run =>
             run.WithLock(guest, () => run.After(random.NextDuration(.4, 1.6), () =>
                 {
                     Grow();
@@ -155,7 +155,7 @@ internal sealed partial class VirtualCluster
     public string MoveDisk(VirtualGuest guest, string slot, string target, string user, bool delete = false)
     {
         RequireQuorum(guest.Node);
-        CheckLock(guest, false);
+        guest.CheckLock(false);
         var disk = guest.Config.Disks().FirstOrDefault(d => d.Slot == slot)
             ?? throw PveException.Failed($"disk '{slot}' does not exist");
         if (disk.Storage == target)
@@ -165,11 +165,11 @@ internal sealed partial class VirtualCluster
 
         var storage = GetStorageOn(guest.Node, target);
         var type = guest.Kind == GuestKind.Qemu ? "qmmove" : "move_volume";
-        return LaunchTask(GetLiveNode(guest.Node), type, FormatVmId(guest.VmId), user, run => run.WithLock(guest, () =>
+        return LaunchTask(GetLiveNode(guest.Node), type, VirtualGuest.FormatVmId(guest.VmId), user, run => run.WithLock(guest, () =>
             {
                 RequireSpace(storage, guest.Node, disk.Size / 2);
                 run.Log($"create full clone of drive {slot} ({disk.Volume})");
-                SimulateCopy(run, disk.Size, random.Between(150.0, 400.0), () =>
+                run.SimulateCopy(disk.Size, random.Between(150.0, 400.0), () =>
                 {
                     var number = guest.Config.Disks().Count();
                     var old = storages[disk.Storage].Find(disk.Volume, guest.Node);
@@ -195,7 +195,7 @@ internal sealed partial class VirtualCluster
     public string ConvertToTemplate(VirtualGuest guest, string user)
     {
         RequireQuorum(guest.Node);
-        CheckLock(guest, false);
+        guest.CheckLock(false);
         var error =
             guest.Template ? $"you can't convert a template to a template"
             : guest.Snapshots.Count > 0 ? $"unable to create template, because {guest.TypeLabel} contains snapshots"
@@ -348,7 +348,7 @@ internal sealed partial class VirtualCluster
     private string CreateCloudInitDrive(VirtualGuest guest, VirtualStorage storage)
     {
         RequireSpace(storage, guest.Node, 0);
-        var (id, size) = (FormatVmId(guest.VmId), 4 * ByteSizes.MiB);
+        var (id, size) = (VirtualGuest.FormatVmId(guest.VmId), 4 * ByteSizes.MiB);
         var volume = storage.IsFile ? $"{storage.Id}:{id}/vm-{id}-cloudinit.qcow2" : $"{storage.Id}:vm-{id}-cloudinit";
         if (storage.Find(volume, guest.Node) is null)
         {
@@ -396,45 +396,6 @@ internal sealed partial class VirtualCluster
         if (storage.TotalOn(node) - storage.UsedOn(node, Now) <= bytes)
         {
             throw PveException.Failed($"unable to create image: No space left on device");
-        }
-    }
-
-    /// <summary>Simulates a copy at the given speed in MiB/s, logging progress every few seconds.</summary>
-    private static void SimulateCopy(TaskContext run, long bytes, double speed, Action continuation)
-    {
-        var total = TimeSpan.FromSeconds(Math.Max(1, Math.Round(bytes / (speed * ByteSizes.MiB), 1)));
-        var steps = Math.Clamp((int)(total.TotalSeconds / 3), 1, 40);
-        ScheduleStep(1);
-
-        void ScheduleStep(int i)
-        {
-            if (i < steps)
-            {
-                run.AfterWithoutRefresh(total / steps, () => RunStep(i));
-            }
-            else
-            {
-                run.After(total / steps, () => RunStep(i));
-            }
-        }
-
-        void RunStep(int i)
-        {
-            var progress = (double)i / steps;
-            run.Log(
-                string.Create(
-                    CultureInfo.InvariantCulture,
-                    $"transferred {ByteSizes.FormatReadable(bytes * progress)} of {ByteSizes.FormatReadable(bytes)} ({progress * 100:F2}%)"
-                )
-            );
-            if (i == steps)
-            {
-                continuation();
-            }
-            else
-            {
-                ScheduleStep(i + 1);
-            }
         }
     }
 }

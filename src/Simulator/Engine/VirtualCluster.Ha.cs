@@ -125,7 +125,7 @@ internal sealed partial class VirtualCluster
 
     public HaResource FindHa(string sid) =>
         haResources.GetValueOrDefault(sid)
-        ?? haResources.Values.FirstOrDefault(h => FormatVmId(h.VmId) == sid)
+        ?? haResources.Values.FirstOrDefault(h => VirtualGuest.FormatVmId(h.VmId) == sid)
         ?? throw PveException.Failed($"no such resource '{sid}'");
 
     internal void SeedHa(VirtualGuest guest, string state) =>
@@ -150,7 +150,7 @@ internal sealed partial class VirtualCluster
     }
 
     private string RequestHa(VirtualGuest guest, HaResource resource, string state, string type, string user) =>
-        LaunchTask(GetLiveNode(guest.Node), type, FormatVmId(guest.VmId), user, run =>
+        LaunchTask(GetLiveNode(guest.Node), type, VirtualGuest.FormatVmId(guest.VmId), user, run =>
         {
             run.Log($"Requesting HA {(state == "started" ? "start" : "stop")} for {guest.TypeLabel} {guest.VmId}");
             run.After(random.NextDuration(.5, 1.1), () =>

@@ -1,3 +1,4 @@
+using Jarvis.Simulator.Access;
 using Jarvis.Simulator.Engine.Guests;
 using Jarvis.Simulator.Engine.Nodes;
 
@@ -6,17 +7,27 @@ namespace Jarvis.Simulator.Engine;
 internal sealed partial class VirtualCluster
 {
     private static readonly TimeSpan HaCycleInterval = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan LrmTimeout = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan FenceDelay = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan RecoveryDelay = TimeSpan.FromSeconds(110);
 
     /// <summary>
     /// The status in a node's LRM row: "active", "idle", "maintenance mode" or "old timestamp - dead?".
     /// </summary>
-    public string GetLrmState(VirtualNode node) =>
-        node.LostAt is { } lost && Now - lost > TimeSpan.FromSeconds(30) ? "old timestamp - dead?"
-        : node.Maintenance ? "maintenance mode"
-        : haResources.Values.Any(h => h.Node == node.Name && h.RequestedState != "ignored") ? "active"
-        : "idle";
+    public string GetLrmState(VirtualNode node)
+    {
+        if (Now - node.LostAt > LrmTimeout)
+        {
+            return "old timestamp - dead?";
+        }
+
+        if (node.Maintenance)
+        {
+            return "maintenance mode";
+        }
+
+        return haResources.Values.Any(h => h.Node == node.Name) ? "active" : "idle";
+    }
 
     /// <summary>The node's state in the CRM: online, maintenance, fence or unknown.</summary>
     public string GetCrmNodeState(VirtualNode node) =>
@@ -139,13 +150,6 @@ internal sealed partial class VirtualCluster
                 resource.State = "fence";
             }
 
-            WriteClusterLog(
-                HaMaster,
-                Root,
-                "pve-ha-crm",
-                $"node '{node.Name}': state changed from 'unknown' => 'fence'",
-                4
-            );
             LosePower(node);
             Boot(node);
         }
@@ -185,7 +189,7 @@ internal sealed partial class VirtualCluster
                 MigrateWorker(
                     guest,
                     nodes[target],
-                    Root,
+                    Principal.Root,
                     new MigrationOptions
                     {
                         Online = online,
@@ -211,7 +215,7 @@ internal sealed partial class VirtualCluster
         else if (guest.Running)
         {
             resource.State = "request_stop";
-            var user = Root;
+            var user = Principal.Root;
             RunAndLogErrors(() =>
                 LaunchGuestTask(guest, "shutdown", user, run =>
                     run.WithLock(guest, () => RunShutdownSequence(run, guest, 60, true, run.Complete))
@@ -245,7 +249,7 @@ internal sealed partial class VirtualCluster
         }
 
         resource.State = "starting";
-        RunAndLogErrors(() => StartWorker(guest, Root, false));
+        RunAndLogErrors(() => StartWorker(guest, Principal.Root, false));
     }
 
     private void HandleNodeLoss(HaResource resource, VirtualGuest guest, VirtualNode node)
@@ -291,7 +295,7 @@ internal sealed partial class VirtualCluster
             guest.Lock = null;
             guest.Node = resource.Node = recoveryNode.Name;
             resource.State = "starting";
-            RunAndLogErrors(() => StartWorker(guest, Root, false));
+            RunAndLogErrors(() => StartWorker(guest, Principal.Root, false));
         }
         else if (downtime >= FenceDelay)
         {

@@ -135,7 +135,7 @@ internal sealed partial class VirtualCluster
         {
             var hash = Noise.Hash(node.Load.Key + (ulong)slot);
             var at = DateTimeOffset.FromUnixTimeSeconds((slot * SlotSeconds) + (long)(hash % SlotSeconds));
-            if (at >= from && at <= to && !WasOffline(node, at))
+            if (at >= from && at <= to && !node.WasOffline(at))
             {
                 var (name, text, priority) = templates[hash % (ulong)templates.Length];
                 yield return new JournalLine(

@@ -26,7 +26,7 @@ internal sealed partial class VirtualCluster
         "live-restore",
     ];
 
-    /// <summary>Creates a VM or container from the request's options (or restores one where archive or restore is given).</summary>
+    /// <summary>Creates a VM or container from the request's options.</summary>
     public string Create(
         string nodeName,
         GuestKind kind,
@@ -37,24 +37,6 @@ internal sealed partial class VirtualCluster
     {
         var node = GetLiveNode(nodeName);
         RequireQuorum(nodeName);
-        var archive =
-            kind == GuestKind.Qemu ? options.GetValueOrDefault("archive")
-            : options.GetValueOrDefault("restore") is "1" ? options.GetValueOrDefault("ostemplate")
-            : null;
-        if (archive is not null)
-        {
-            return Restore(
-                nodeName,
-                kind,
-                vmid,
-                archive,
-                user,
-                options.GetValueOrDefault("storage"),
-                options.GetValueOrDefault("force") == "1",
-                options.GetValueOrDefault("start") == "1"
-            );
-        }
-
         RequireUnusedVmId(kind, vmid);
         var pool = options.GetValueOrDefault("pool");
         if (pool is not null && !pools.ContainsKey(pool))
@@ -68,7 +50,7 @@ internal sealed partial class VirtualCluster
             throw PveException.Failed($"volume '{template}' does not exist");
         }
 
-        return LaunchTask(node, kind == GuestKind.Qemu ? "qmcreate" : "vzcreate", FormatVmId(vmid), user, run =>
+        return LaunchTask(node, kind == GuestKind.Qemu ? "qmcreate" : "vzcreate", VirtualGuest.FormatVmId(vmid), user, run =>
         {
             var name = options.GetValueOrDefault(kind == GuestKind.Qemu ? "name" : "hostname");
             var guest = NewGuest(node.Name, kind, vmid, name, options.GetValueOrDefault("ostype"));
@@ -166,7 +148,7 @@ internal sealed partial class VirtualCluster
 
         return LaunchGuestTask(guest, "destroy", user, run => run.WithLock(guest, () =>
             {
-                CheckLock(guest, skiplock);
+                guest.CheckLock(skiplock);
                 var child = storages
                     .Values.SelectMany(s => s.Volumes)
                     .FirstOrDefault(v =>
@@ -202,7 +184,7 @@ internal sealed partial class VirtualCluster
                     }
 
                     run.Log(
-                        "purging " + guest.TypeLabel + " " + FormatVmId(guest.VmId) + " from related configurations.."
+                        "purging " + guest.TypeLabel + " " + VirtualGuest.FormatVmId(guest.VmId) + " from related configurations.."
                     );
                     run.Complete();
                 });
@@ -223,10 +205,10 @@ internal sealed partial class VirtualCluster
     )
     {
         RequireQuorum(guest.Node);
-        CheckLock(guest, false);
+        guest.CheckLock(false);
         RequireUnusedVmId(guest.Kind, newId);
         var isFullClone = full ?? !guest.Template;
-        var source = snapshot is null ? guest.Config : FindSnapshot(guest, snapshot).Config;
+        var source = snapshot is null ? guest.Config : guest.GetSnapshot(snapshot).Config;
         var boot = source.Disks().FirstOrDefault(d => !d.IsCdrom);
         if (!isFullClone && !guest.Template)
         {
@@ -320,7 +302,7 @@ internal sealed partial class VirtualCluster
 
             if (isFullClone)
             {
-                SimulateCopy(run, disks.Sum(d => d.Size), random.Between(180.0, 420.0), Finish);
+                run.SimulateCopy(disks.Sum(d => d.Size), random.Between(180.0, 420.0), Finish);
             }
             else
             {
@@ -386,7 +368,7 @@ internal sealed partial class VirtualCluster
         else
         {
             guest.Config["arch"] = "amd64";
-            guest.Config["hostname"] = name ?? "CT" + FormatVmId(guest.VmId);
+            guest.Config["hostname"] = name ?? "CT" + VirtualGuest.FormatVmId(guest.VmId);
             guest.Config["memory"] = "512";
             guest.Config["ostype"] = "debian";
             guest.Config["swap"] = "512";
@@ -396,10 +378,8 @@ internal sealed partial class VirtualCluster
     /// <summary>Sets the identifiers that distinguish a VM from an earlier one with the same VMID.</summary>
     private void AssignIdentifiers(VirtualGuest guest)
     {
-        var hex = Noise.Hash((ulong)UnixTime ^ ((ulong)guest.VmId << 40)).ToString("x16", CultureInfo.InvariantCulture);
         guest.Config["meta"] = "creation-qemu=10.1.2,ctime=" + UnixTime.ToString(CultureInfo.InvariantCulture);
-        guest.Config["smbios1"] = $"uuid={hex[..8]}-{hex[8..12]}-4{hex[13..16]}-8{hex[1..4]}-{hex[..12]}";
-        guest.Config["vmgenid"] = $"{hex[8..16]}-{hex[..4]}-4{hex[5..8]}-9{hex[9..12]}-{hex[4..16]}";
+        guest.SetUuids(Noise.Hash((ulong)UnixTime ^ ((ulong)guest.VmId << 40)));
     }
 
     private static string WithoutMac(GuestKind kind, string net)

@@ -4,7 +4,7 @@ using Jarvis.Simulator.Engine.Nodes;
 namespace Jarvis.Simulator.Engine;
 
 /// <summary>The combined resource usage of a node's guests.</summary>
-internal readonly record struct NodeTotals(double Cpus, long Memory, long Io, int Running)
+internal readonly record struct NodeTotals(double Cpus, long Memory, int Running)
 {
     public NodeTotals With(VirtualGuest guest, GuestSample sample) =>
         sample.Uptime == 0 && sample.Memory == 0
@@ -12,7 +12,6 @@ internal readonly record struct NodeTotals(double Cpus, long Memory, long Io, in
             : new NodeTotals(
                 Cpus + (sample.Cpu * guest.Cpus),
                 Memory + Math.Max(sample.Memory, sample.MemoryHost),
-                Io,
                 Running + 1
             );
 }
@@ -38,7 +37,6 @@ internal sealed partial class VirtualCluster
                 totals = new NodeTotals(
                     totals.Cpus + (guest.CpuAt(at, run.Start) * guest.Cpus),
                     totals.Memory + Math.Max(memory, guest.MemoryHost(memory)),
-                    0,
                     totals.Running + 1
                 );
             }

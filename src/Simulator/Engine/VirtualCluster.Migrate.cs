@@ -139,7 +139,7 @@ internal sealed partial class VirtualCluster
             throw PveException.Failed($"no such cluster node '{target}'");
         }
 
-        CheckLock(guest, false);
+        guest.CheckLock(false);
         if (guest.Running && guest.Kind == GuestKind.Qemu && !options.Online)
         {
             throw PveException.Failed("can't migrate running VM without --online");
@@ -165,7 +165,7 @@ internal sealed partial class VirtualCluster
 
         if (FindManagedResource(guest) is { } ha)
         {
-            return LaunchTask(GetLiveNode(guest.Node), "hamigrate", FormatVmId(guest.VmId), user, run =>
+            return LaunchTask(GetLiveNode(guest.Node), "hamigrate", VirtualGuest.FormatVmId(guest.VmId), user, run =>
             {
                 run.Log($"Requesting HA migration for {guest.TypeLabel} {guest.VmId} to node {target}");
                 if (GetHaBlockers(ha, target) is [var blocker, ..])
@@ -270,7 +270,7 @@ internal sealed partial class VirtualCluster
                 var restart = guest.Running && guest.Kind == GuestKind.Lxc;
                 if (restart)
                 {
-                    LogLine("shutdown CT " + FormatVmId(guest.VmId));
+                    LogLine("shutdown CT " + VirtualGuest.FormatVmId(guest.VmId));
                     RunShutdownSequence(run, guest, 180, true, Transfer);
                 }
                 else
@@ -300,42 +300,29 @@ internal sealed partial class VirtualCluster
                             : random.Between(96.0, 114.0) * ByteSizes.MiB;
                     var total = TimeSpan.FromSeconds(Math.Round(random.Between(1.2, 3.2) + (bytes / speed), 1));
                     var steps = Math.Clamp((int)(total.TotalSeconds / 4), 1, 60);
-                    ScheduleStep(1);
+                    run.RunInSteps(total, steps, RunStep);
 
-                    void ScheduleStep(int i)
-                    {
-                        if (i < steps)
-                        {
-                            run.AfterWithoutRefresh(total / steps, () => RunStep(i));
-                        }
-                        else
-                        {
-                            run.After(total / steps, () => RunStep(i));
-                        }
-                    }
-
-                    void RunStep(int i)
+                    bool RunStep(int i)
                     {
                         if (!targetNode.IsResponding)
                         {
                             Fail("lost connection to target node");
-                            return;
+                            return false;
                         }
 
                         if (bytes > 0)
                         {
-                            LogLine(
-                                $"migration active, transferred {ByteSizes.FormatReadable(bytes * (double)i / steps)} of {ByteSizes.FormatReadable(bytes)}{(live ? " VM-state" : "")}, {ByteSizes.FormatReadable(speed)}/s"
-                            );
+                            var transferred = ByteSizes.FormatReadable(bytes * (double)i / steps);
+                            var size = ByteSizes.FormatReadable(bytes) + (live ? " VM-state" : "");
+                            LogLine($"migration active, transferred {transferred} of {size}, {ByteSizes.FormatReadable(speed)}/s");
                         }
 
-                        if (i < steps)
+                        if (i == steps)
                         {
-                            ScheduleStep(i + 1);
-                            return;
+                            Complete();
                         }
 
-                        Complete();
+                        return true;
                     }
                 }
 

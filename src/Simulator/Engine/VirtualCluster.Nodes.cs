@@ -1,3 +1,4 @@
+using Jarvis.Simulator.Access;
 using Jarvis.Simulator.Engine.Guests;
 using Jarvis.Simulator.Engine.Nodes;
 
@@ -6,11 +7,6 @@ namespace Jarvis.Simulator.Engine;
 internal sealed partial class VirtualCluster
 {
     private static readonly TimeSpan CorosyncDelay = TimeSpan.FromSeconds(2);
-
-    /// <summary>
-    /// Raised under the cluster lock when a node starts or stops responding, so that its listener can follow.
-    /// </summary>
-    public event Action<VirtualNode>? PowerChanged;
 
     /// <summary>reboot or shutdown, carried out two seconds later.</summary>
     public void RunNodePowerCommand(string nodeName, string command, string user)
@@ -46,14 +42,14 @@ internal sealed partial class VirtualCluster
         var maxSeconds = 3.0;
 
         // The service that starts guests at boot stops them in its own task, which starts one task per guest.
-        LaunchTask(node, "stopall", "", Root, run =>
+        LaunchTask(node, "stopall", "", Principal.Root, run =>
         {
             foreach (var guest in GuestsOn(node.Name).Where(g => g.Running).ToArray())
             {
                 run.Log($"Stopping {guest.TypeLabel} {guest.VmId} (timeout = 180 seconds)");
                 var shutdownSeconds = guest.Kind == GuestKind.Lxc ? random.Between(.8, 4.0) : random.Between(4.0, 16.0);
                 maxSeconds = Math.Max(maxSeconds, shutdownSeconds);
-                LaunchTask(node, guest.WorkerPrefix + "shutdown", FormatVmId(guest.VmId), Root, guestRun =>
+                LaunchTask(node, guest.WorkerPrefix + "shutdown", VirtualGuest.FormatVmId(guest.VmId), Principal.Root, guestRun =>
                     guestRun.After(TimeSpan.FromSeconds(Math.Round(shutdownSeconds, 1)), () =>
                     {
                         if (guest.Running && guest.Node == node.Name)
@@ -101,7 +97,6 @@ internal sealed partial class VirtualCluster
         }
 
         LeaveMembership(node);
-        PowerChanged?.Invoke(node);
     }
 
     /// <summary>Hangs the node: it stays powered on, but does not respond or do any work.</summary>
@@ -112,7 +107,6 @@ internal sealed partial class VirtualCluster
             node.Power = NodePower.Hung;
             node.LostAt = Now;
             LeaveMembership(node);
-            PowerChanged?.Invoke(node);
         }
     }
 
@@ -124,7 +118,6 @@ internal sealed partial class VirtualCluster
             node.Power = NodePower.On;
             node.LostAt = null;
             ScheduleAfter(CorosyncDelay, () => UpdateMembership(node));
-            PowerChanged?.Invoke(node);
         }
     }
 
@@ -160,7 +153,6 @@ internal sealed partial class VirtualCluster
             node.NextPid = 1400;
             WriteJournal(node, "kernel", $"Linux version {node.Kernel} (build@proxmox) #1 SMP PREEMPT_DYNAMIC PMX");
             WriteJournal(node, "systemd", "Startup finished. Reached target multi-user.target.");
-            PowerChanged?.Invoke(node);
             ScheduleAfter(CorosyncDelay, () =>
             {
                 UpdateMembership(node);
@@ -193,7 +185,7 @@ internal sealed partial class VirtualCluster
 
         if (IsQuorateAt(node.Name))
         {
-            StartAll(node.Name, Root);
+            StartAll(node.Name, Principal.Root);
         }
         else
         {

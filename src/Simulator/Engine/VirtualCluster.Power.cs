@@ -1,3 +1,4 @@
+using Jarvis.Simulator.Access;
 using Jarvis.Simulator.Engine.Guests;
 using Jarvis.Simulator.Engine.Nodes;
 
@@ -5,8 +6,6 @@ namespace Jarvis.Simulator.Engine;
 
 internal sealed partial class VirtualCluster
 {
-    private const string Root = "root@pam";
-
     public string Start(VirtualGuest guest, string user, bool skiplock = false)
     {
         RequireQuorum(guest.Node);
@@ -42,7 +41,7 @@ internal sealed partial class VirtualCluster
 
         return LaunchGuestTask(guest, "stop", user, run => run.WithLock(guest, () =>
             {
-                CheckLock(guest, skiplock);
+                guest.CheckLock(skiplock);
                 if (!guest.Running)
                 {
                     run.Complete();
@@ -81,7 +80,7 @@ internal sealed partial class VirtualCluster
 
         return LaunchGuestTask(guest, "shutdown", user, run => run.WithLock(guest, () =>
             {
-                CheckLock(guest, skiplock);
+                guest.CheckLock(skiplock);
                 if (!guest.Running)
                 {
                     run.Complete();
@@ -114,7 +113,7 @@ internal sealed partial class VirtualCluster
         RequireRunning(guest);
         return LaunchGuestTask(guest, "reboot", user, run => run.WithLock(guest, () =>
             {
-                CheckLock(guest, false);
+                guest.CheckLock(false);
                 RunShutdownSequence(run, guest, timeout ?? ShutdownTimeout(guest), false, () =>
                     StartAfterReboot(run, guest)
                 );
@@ -141,7 +140,7 @@ internal sealed partial class VirtualCluster
         {
             if (node.Power == NodePower.On && IsQuorateAt(node.Name) && IsStillOnNode(guest, node.Name))
             {
-                Start(guest, Root);
+                Start(guest, Principal.Root);
             }
         });
     }
@@ -152,7 +151,7 @@ internal sealed partial class VirtualCluster
         RequireRunning(guest);
         return LaunchGuestTask(guest, "reset", user, run =>
         {
-            CheckLock(guest, skiplock);
+            guest.CheckLock(skiplock);
             run.After(random.NextDuration(.2, .6), () =>
             {
                 guest.HungSince = null;
@@ -179,9 +178,9 @@ internal sealed partial class VirtualCluster
         RequireRunning(guest);
         if (!toDisk)
         {
-            return LaunchTask(GetNode(guest.Node), "qmpause", FormatVmId(guest.VmId), user, run =>
+            return LaunchTask(GetNode(guest.Node), "qmpause", VirtualGuest.FormatVmId(guest.VmId), user, run =>
             {
-                CheckLock(guest, skiplock);
+                guest.CheckLock(skiplock);
                 run.After(random.NextDuration(.2, .5), () =>
                 {
                     guest.Pause(Now);
@@ -192,7 +191,7 @@ internal sealed partial class VirtualCluster
 
         return LaunchGuestTask(guest, "suspend", user, run => run.WithLock(guest, () =>
             {
-                CheckLock(guest, skiplock);
+                guest.CheckLock(skiplock);
                 guest.Lock = "suspending";
                 guest.Pause(Now);
                 run.OnAbort(() =>
@@ -221,7 +220,7 @@ internal sealed partial class VirtualCluster
         RequireRunning(guest);
         return LaunchGuestTask(guest, "resume", user, run =>
         {
-            CheckLock(guest, skiplock);
+            guest.CheckLock(skiplock);
             run.After(random.NextDuration(.1, .4), () =>
             {
                 guest.Resume(Now);
@@ -246,7 +245,7 @@ internal sealed partial class VirtualCluster
         }
 
         var hibernated = guest.Lock == "suspended";
-        CheckLock(guest, skiplock || hibernated);
+        guest.CheckLock(skiplock || hibernated);
         if (guest.Running)
         {
             throw PveException.Failed($"{guest.TypeLabel} {guest.VmId} already running");
@@ -327,19 +326,11 @@ internal sealed partial class VirtualCluster
         });
     }
 
-    internal static void CheckLock(VirtualGuest guest, bool skip)
-    {
-        if (guest.Lock is { } lockName && !skip)
-        {
-            throw PveException.Failed($"{guest.TypeLabel} is locked ({lockName})");
-        }
-    }
-
     private string LaunchGuestTask(VirtualGuest guest, string verb, string user, Action<TaskContext> body)
     {
         // Proxmox spells this one task type with a single m.
         var type = guest.Kind == GuestKind.Qemu && verb == "migrate" ? "qmigrate" : guest.WorkerPrefix + verb;
-        return LaunchTask(GetLiveNode(guest.Node), type, FormatVmId(guest.VmId), user, body);
+        return LaunchTask(GetLiveNode(guest.Node), type, VirtualGuest.FormatVmId(guest.VmId), user, body);
     }
 
     private void CheckMemory(VirtualGuest guest)

@@ -37,9 +37,6 @@ internal sealed partial class VirtualCluster
 
     private static readonly TimeSpan NodeAge = TimeSpan.FromDays(420);
 
-    /// <summary>hour, day, week, month, year or decade.</summary>
-    public static IReadOnlyCollection<string> TimeFrames => RrdLayouts.Keys;
-
     public IReadOnlyList<RrdRow> GetRrdData(VirtualGuest guest, string timeframe, bool maximum = false) =>
         BuildRrdRows(timeframe, (time, step) =>
         {
@@ -91,7 +88,7 @@ internal sealed partial class VirtualCluster
         return BuildRrdRows(timeframe, (time, step) =>
         {
             var at = DateTimeOffset.FromUnixTimeSeconds(time);
-            if (WasOffline(node, at) || at < Origin - NodeAge)
+            if (node.WasOffline(at) || at < Origin - NodeAge)
             {
                 return [];
             }
@@ -130,7 +127,7 @@ internal sealed partial class VirtualCluster
         BuildRrdRows(timeframe, (time, _) =>
         {
             var at = DateTimeOffset.FromUnixTimeSeconds(time);
-            return at < Origin - NodeAge || WasOffline(nodes[node], at)
+            return at < Origin - NodeAge || nodes[node].WasOffline(at)
                 ? []
                 : [new("total", storage.TotalOn(node)), new("used", storage.UsedOn(node, at))];
         });
@@ -180,8 +177,5 @@ internal sealed partial class VirtualCluster
     }
 
     private bool WasOffline(VirtualGuest guest, DateTimeOffset at) =>
-        WasOffline(nodes[guest.RunAt(at)?.Node ?? guest.Node], at);
-
-    private static bool WasOffline(VirtualNode node, DateTimeOffset at) =>
-        at > node.LostAt || node.Outages.Exists(o => at >= o.From && at < o.To);
+        nodes[guest.RunAt(at)?.Node ?? guest.Node].WasOffline(at);
 }

@@ -1,3 +1,4 @@
+using Jarvis.Simulator.Access;
 using System.Globalization;
 using Jarvis.Simulator.Engine.Guests;
 using Jarvis.Simulator.Engine.Storage;
@@ -51,32 +52,6 @@ internal sealed partial class VirtualCluster
     public IEnumerable<VirtualGuest> GetGuestsWithoutBackupJob() =>
         guests.Values.Where(g => !g.Template && !backupJobs.Values.Any(j => j.Enabled && j.Covers(g)));
 
-    public ReplicationJob AddReplication(ReplicationJob job)
-    {
-        RequireQuorum(HaMaster);
-        GetNode(job.Target);
-        if (!guests.ContainsKey(job.VmId) || !replicationJobs.TryAdd(job.Id, job))
-        {
-            throw PveException.Failed(
-                guests.ContainsKey(job.VmId)
-                    ? $"replication job '{job.Id}' already exists"
-                    : $"guest '{job.VmId}' does not exist"
-            );
-        }
-
-        ScheduleNextRun(job);
-        return job;
-    }
-
-    public void RemoveReplication(string id)
-    {
-        RequireQuorum(HaMaster);
-        if (!replicationJobs.Remove(id))
-        {
-            throw PveException.Failed($"no such replication job '{id}'");
-        }
-    }
-
     private void ScheduleNextRun(BackupJob job)
     {
         var time =
@@ -123,7 +98,7 @@ internal sealed partial class VirtualCluster
                             Prune = job.Prune,
                             JobId = job.Id,
                         },
-                        Root
+                        Principal.Root
                     )
                 );
             }

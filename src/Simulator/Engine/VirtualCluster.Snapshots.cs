@@ -22,7 +22,7 @@ internal sealed partial class VirtualCluster
             throw PveException.Failed($"unable to use snapshot name '{name.ToLowerInvariant()}' (reserved name)");
         }
 
-        CheckLock(guest, false);
+        guest.CheckLock(false);
         if (guest.Template)
         {
             throw PveException.Failed("you can't take a snapshot if it's a template");
@@ -95,8 +95,8 @@ internal sealed partial class VirtualCluster
     public string DeleteSnapshot(VirtualGuest guest, string name, string user, bool force = false)
     {
         RequireQuorum(guest.Node);
-        CheckLock(guest, force && guest.Lock == "snapshot-delete");
-        var snapshot = FindSnapshot(guest, name);
+        guest.CheckLock(force && guest.Lock == "snapshot-delete");
+        var snapshot = guest.GetSnapshot(name);
         return LaunchGuestTask(guest, "delsnapshot", user, run => run.WithLock(guest, () =>
             {
                 guest.Lock = "snapshot-delete";
@@ -114,8 +114,8 @@ internal sealed partial class VirtualCluster
     public string Rollback(VirtualGuest guest, string name, string user, bool start = false)
     {
         RequireQuorum(guest.Node);
-        var snapshot = FindSnapshot(guest, name);
-        CheckLock(guest, false);
+        var snapshot = guest.GetSnapshot(name);
+        guest.CheckLock(false);
         return LaunchGuestTask(guest, "rollback", user, run => run.WithLock(guest, () =>
             {
                 var zfsDisk = guest
@@ -172,9 +172,6 @@ internal sealed partial class VirtualCluster
                     !s.IsFile || (guest.Kind == GuestKind.Qemu && d.Volume.EndsWith(".qcow2", StringComparison.Ordinal))
                 )
             );
-
-    private static GuestSnapshot FindSnapshot(VirtualGuest guest, string name) =>
-        guest.Snapshots.Find(s => s.Name == name) ?? throw PveException.Failed($"snapshot '{name}' does not exist");
 
     private static void RemoveFromSnapshotTree(VirtualGuest guest, GuestSnapshot removed)
     {

@@ -32,7 +32,7 @@ internal sealed partial class VirtualCluster
                     ["zpools"] = Map(n.Zpools, z => z.Name, z => z.Health),
                 }
             ),
-            ["guests"] = Map(guests.Values, g => FormatVmId(g.VmId), Describe),
+            ["guests"] = Map(guests.Values, g => VirtualGuest.FormatVmId(g.VmId), Describe),
             ["storages"] = Map(storages.Values, s => s.Id, Describe),
             ["pools"] = Map(pools.Values, p => p.Id, p => p.Comment),
             ["ha"] = Map(haResources.Values, h => h.Sid, h => $"{h.RequestedState}/{h.State}@{h.Node}"),

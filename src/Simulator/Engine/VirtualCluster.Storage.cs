@@ -81,7 +81,7 @@ internal sealed partial class VirtualCluster
 
             var size = (120 + (long)(Noise.Key(0, fileName) % 1400)) * ByteSizes.MiB;
             RequireSpace(storage, nodeName, size);
-            SimulateCopy(run, size, random.Between(28.0, 90.0), () =>
+            run.SimulateCopy(size, random.Between(28.0, 90.0), () =>
             {
                 storage.Add(
                     new StorageVolume

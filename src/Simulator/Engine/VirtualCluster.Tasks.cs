@@ -8,16 +8,11 @@ namespace Jarvis.Simulator.Engine;
 internal sealed partial class VirtualCluster
 {
     private const int MaxTasks = 6000;
-    private const int MaxLogEntries = 1000;
-    private readonly List<ClusterLogEntry> log = [];
     private readonly List<VirtualTask> tasks = [];
     private readonly Dictionary<string, VirtualTask> tasksById = new(StringComparer.Ordinal);
 
     /// <summary>All nodes' tasks, oldest first.</summary>
     public IReadOnlyList<VirtualTask> Tasks => tasks;
-
-    /// <summary>The cluster's log, oldest first.</summary>
-    public IReadOnlyList<ClusterLogEntry> ClusterLog => log;
 
     public VirtualTask? FindTask(string upid) => tasksById.GetValueOrDefault(upid);
 
@@ -33,36 +28,6 @@ internal sealed partial class VirtualCluster
             task.OnAbort?.Invoke();
             task.Write("received interrupt");
             task.End(Now, "interrupted by signal");
-            LogTaskEnd(task);
-        }
-    }
-
-    internal void LogTaskEnd(VirtualTask task) =>
-        WriteClusterLog(
-            task.Upid.Node,
-            task.Upid.User,
-            "pvedaemon",
-            $"end task {task.Id} {task.ExitStatus}",
-            task.ExitStatus == "OK" || task.Warnings > 0 ? 6 : 3
-        );
-
-    internal void WriteClusterLog(string node, string user, string tag, string message, int priority = 6)
-    {
-        log.Add(
-            new ClusterLogEntry(
-                log.Count == 0 ? 1 : log[^1].Uid + 1,
-                Now,
-                node,
-                user,
-                tag,
-                800 + (int)(Noise.Key(Seed, node + tag) % 1500),
-                priority,
-                message
-            )
-        );
-        if (log.Count > MaxLogEntries)
-        {
-            log.RemoveRange(0, MaxLogEntries / 5);
         }
     }
 
@@ -89,7 +54,6 @@ internal sealed partial class VirtualCluster
             Now
         );
         WriteJournal(node, "pvedaemon", $"<{user}> starting task {task.Id}");
-        WriteClusterLog(node.Name, user, "pvedaemon", $"starting task {task.Id}");
         var run = new TaskContext(this, task);
         run.RunStep(() => body(run));
         return task.Id;
@@ -126,20 +90,7 @@ internal sealed partial class VirtualCluster
             task.Kill(Now);
         }
     }
-
-    internal static string FormatVmId(int vmid) => vmid.ToString(CultureInfo.InvariantCulture);
 }
-
-internal sealed record ClusterLogEntry(
-    long Uid,
-    DateTimeOffset At,
-    string Node,
-    string User,
-    string Tag,
-    int Pid,
-    int Priority,
-    string Message
-);
 
 /// <summary>The API that a running task uses to log, wait and finish.</summary>
 internal sealed class TaskContext(VirtualCluster cluster, VirtualTask task)
@@ -157,6 +108,51 @@ internal sealed class TaskContext(VirtualCluster cluster, VirtualTask task)
     /// <summary>Schedules a step that only writes a log line, so the cached view needs no refresh.</summary>
     public void AfterWithoutRefresh(TimeSpan delay, Action step) =>
         cluster.ScheduleAfterWithoutRefresh(delay, () => Continue(step));
+
+    /// <summary>
+    /// Divides a duration into equal steps and calls <paramref name="step"/> with each step's number, from 1, until it
+    /// returns false. Only the last step refreshes the cached view.
+    /// </summary>
+    public void RunInSteps(TimeSpan duration, int steps, Func<int, bool> step)
+    {
+        Schedule(1);
+
+        void Schedule(int number)
+        {
+            if (number == steps)
+            {
+                After(duration / steps, () => step(number));
+                return;
+            }
+
+            AfterWithoutRefresh(duration / steps, () =>
+            {
+                if (step(number))
+                {
+                    Schedule(number + 1);
+                }
+            });
+        }
+    }
+
+    /// <summary>Simulates a copy at the given speed in MiB/s, logging progress every few seconds.</summary>
+    public void SimulateCopy(long bytes, double speed, Action continuation)
+    {
+        var total = TimeSpan.FromSeconds(Math.Max(1, Math.Round(bytes / (speed * ByteSizes.MiB), 1)));
+        var steps = Math.Clamp((int)(total.TotalSeconds / 3), 1, 40);
+        RunInSteps(total, steps, i =>
+        {
+            var progress = (double)i / steps;
+            var amount = $"{ByteSizes.FormatReadable(bytes * progress)} of {ByteSizes.FormatReadable(bytes)}";
+            Log(string.Create(CultureInfo.InvariantCulture, $"transferred {amount} ({progress * 100:F2}%)"));
+            if (i == steps)
+            {
+                continuation();
+            }
+
+            return true;
+        });
+    }
 
     private void Continue(Action step)
     {
@@ -176,11 +172,7 @@ internal sealed class TaskContext(VirtualCluster cluster, VirtualTask task)
         Fail(null);
     }
 
-    public void Fail(string? error)
-    {
-        task.End(cluster.Now, error);
-        cluster.LogTaskEnd(task);
-    }
+    public void Fail(string? error) => task.End(cluster.Now, error);
 
     public void RunStep(Action step)
     {

@@ -12,21 +12,6 @@ internal sealed record Fault(
     DateTimeOffset Since
 );
 
-/// <summary>
-/// How the API server disturbs requests for a node. Values are null, zero or false if no fault applies.
-/// </summary>
-internal sealed record TransportFault(
-    bool Refused,
-    bool Unresponsive,
-    TimeSpan Delay,
-    int? Status,
-    double Probability,
-    bool Truncate,
-    bool Garble,
-    bool Reset,
-    string? RevokedToken
-);
-
 /// <summary>Injects faults into the cluster and clears them.</summary>
 internal sealed partial class FaultInjector(VirtualCluster cluster)
 {
@@ -83,53 +68,6 @@ internal sealed partial class FaultInjector(VirtualCluster cluster)
     {
         using var scope = cluster.Enter();
         return [.. active];
-    }
-
-    /// <summary>
-    /// Returns the transport faults that apply to a request to this node for <paramref name="path"/>.
-    /// </summary>
-    public TransportFault GetTransportFault(string node, string path)
-    {
-        var power = cluster.Nodes.TryGetValue(node, out var virtualNode) ? virtualNode.Power : NodePower.On;
-        var result = new TransportFault(
-            power is NodePower.Off or NodePower.Booting,
-            power is NodePower.Hung,
-            TimeSpan.Zero,
-            null,
-            1,
-            false,
-            false,
-            false,
-            null
-        );
-        foreach (
-            var fault in active.Where(f =>
-                (f.Target == "*" || f.Target == node)
-                && path.StartsWith(f.Parameters.GetValueOrDefault("path", ""), StringComparison.Ordinal)
-            )
-        )
-        {
-            var probability = FaultKind.GetNumber(fault, "probability", 1);
-            result = fault.Kind switch
-            {
-                "slow" => result with
-                {
-                    Delay = TimeSpan.FromSeconds(FaultKind.GetNumber(fault, "seconds", 5)),
-                    Probability = probability,
-                },
-                "errors" => result with
-                {
-                    Status = (int)FaultKind.GetNumber(fault, "status", 500),
-                    Probability = probability,
-                },
-                "truncate" => result with { Truncate = true, Probability = probability },
-                "garble" => result with { Garble = true, Probability = probability },
-                "reset" => result with { Reset = true, Probability = probability },
-                _ => result,
-            };
-        }
-
-        return result;
     }
 
     /// <summary>Whether a token (user@realm!id) has been revoked by a fault.</summary>

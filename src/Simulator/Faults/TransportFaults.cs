@@ -59,13 +59,13 @@ internal sealed class TransportFaults(VirtualCluster cluster, TimeProvider clock
 
                 effects = fault.Kind switch
                 {
-                    "errors" => effects with { Error = CreateError((int)GetNumber(fault, "status", 500)) },
+                    "errors" => effects with { Error = CreateError((int)FaultKind.GetNumber(fault, "status", 500)) },
                     "truncate" => effects with { Truncate = true },
                     "garble" => effects with { Garbled = true, Seed = random.Next() },
                     "reset" => effects with { Reset = true },
                     _ => effects,
                 };
-                delay += fault.Kind == "slow" ? TimeSpan.FromSeconds(GetNumber(fault, "seconds", 5)) : TimeSpan.Zero;
+                delay += fault.Kind == "slow" ? TimeSpan.FromSeconds(FaultKind.GetNumber(fault, "seconds", 5)) : TimeSpan.Zero;
             }
         }
 
@@ -98,13 +98,8 @@ internal sealed class TransportFaults(VirtualCluster cluster, TimeProvider clock
         var call = callCounts[fault.Id] = callCounts.GetValueOrDefault(fault.Id) + 1;
         return fault.Parameters.TryGetValue("nth", out var nth)
             ? call % int.Parse(nth, CultureInfo.InvariantCulture) == 0
-            : random.NextDouble() < GetNumber(fault, "probability", 1);
+            : random.NextDouble() < FaultKind.GetNumber(fault, "probability", 1);
     }
-
-    private static double GetNumber(Fault fault, string name, double defaultValue) =>
-        fault.Parameters.TryGetValue(name, out var text)
-            ? double.Parse(text, CultureInfo.InvariantCulture)
-            : defaultValue;
 
     private static PveException CreateError(int status) =>
         new(

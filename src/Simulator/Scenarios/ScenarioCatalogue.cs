@@ -19,11 +19,6 @@ internal static class ScenarioCatalogue
             ),
         };
 
-    /// <summary>Parses a scenario in the same JSON format as the built-in ones.</summary>
-    public static Scenario Parse(string json) =>
-        JsonSerializer.Deserialize(json, ScenarioJsonContext.Default.Scenario)
-        ?? throw new ArgumentException("the scenario is null", nameof(json));
-
     private static Scenario Read(string name)
     {
         using var stream = typeof(ScenarioCatalogue).Assembly.GetManifestResourceStream(name + ".json")

@@ -81,7 +81,7 @@ internal sealed partial class ScenarioLoader
             AddFinishedTask(
                 node,
                 guest.WorkerPrefix + "start",
-                VirtualCluster.FormatVmId(guest.VmId),
+                VirtualGuest.FormatVmId(guest.VmId),
                 "root@pam",
                 (guest.StartedAt ?? now) - TimeSpan.FromSeconds(2),
                 TimeSpan.FromSeconds(2),
@@ -118,7 +118,7 @@ internal sealed partial class ScenarioLoader
             var failed = false;
             foreach (var guest in coveredGuests)
             {
-                var fails = spec.FailingNights.GetValueOrDefault(VirtualCluster.FormatVmId(guest.VmId)) >= nightsAgo;
+                var fails = spec.FailingNights.GetValueOrDefault(VirtualGuest.FormatVmId(guest.VmId)) >= nightsAgo;
                 failed |= fails;
                 time += AddGuestBackup(guest, storage, time, fails, log);
             }
@@ -127,7 +127,7 @@ internal sealed partial class ScenarioLoader
             AddFinishedTask(
                 node,
                 "vzdump",
-                coveredGuests.Length == 1 ? VirtualCluster.FormatVmId(coveredGuests[0].VmId) : "",
+                coveredGuests.Length == 1 ? VirtualGuest.FormatVmId(coveredGuests[0].VmId) : "",
                 "root@pam",
                 at,
                 time - at,

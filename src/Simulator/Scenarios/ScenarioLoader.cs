@@ -220,9 +220,7 @@ internal sealed partial class ScenarioLoader(VirtualCluster cluster, Scenario sc
             config["scsihw"] = "virtio-scsi-single";
             config["serial0"] = spec.Serial ? "socket" : null;
             config["sockets"] = "1";
-            var hex = Noise.Hash(Key("uuid" + id)).ToString("x16", CultureInfo.InvariantCulture);
-            config["smbios1"] = $"uuid={hex[..8]}-{hex[8..12]}-4{hex[13..16]}-8{hex[1..4]}-{hex[..12]}";
-            config["vmgenid"] = $"{hex[8..16]}-{hex[..4]}-4{hex[5..8]}-9{hex[9..12]}-{hex[4..16]}";
+            guest.SetUuids(Noise.Hash(Key("uuid" + id)));
         }
         else
         {

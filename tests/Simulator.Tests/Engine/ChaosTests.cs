@@ -118,16 +118,16 @@ public sealed class ChaosTests
             () => cluster.AddHa(guest.Sid),
             () => cluster.RemoveHa(guest.Sid),
             () => cluster.StopTask(cluster.Tasks.Last(t => t.Running || t.Started < Lab.Noon).Id),
-            () => cluster.Faults.Add("guest-crash", VirtualCluster.FormatVmId(guest.VmId)),
-            () => cluster.Faults.Add("guest-hang", VirtualCluster.FormatVmId(guest.VmId)),
-            () => cluster.Faults.Add("guest-oom-loop", VirtualCluster.FormatVmId(guest.VmId)),
+            () => cluster.Faults.Add("guest-crash", VirtualGuest.FormatVmId(guest.VmId)),
+            () => cluster.Faults.Add("guest-hang", VirtualGuest.FormatVmId(guest.VmId)),
+            () => cluster.Faults.Add("guest-oom-loop", VirtualGuest.FormatVmId(guest.VmId)),
             () => cluster.Faults.Add("node-off", node),
             () => cluster.Faults.Add("node-hang", node),
             () => cluster.Faults.Add("node-reboot", node),
             () => cluster.Faults.Add("partition", node),
             () => cluster.Faults.Add("quorum-lost", "cluster"),
             () => cluster.Faults.Add("storage-offline", "nfs"),
-            () => cluster.Faults.Add("stale-lock", VirtualCluster.FormatVmId(guest.VmId)),
+            () => cluster.Faults.Add("stale-lock", VirtualGuest.FormatVmId(guest.VmId)),
         ];
         choices[random.Between(0, choices.Length)]();
         if (faults.Count > 0 && random.Next() < .3)

@@ -2,6 +2,7 @@ using Jarvis.Simulator.Engine.Guests;
 using Jarvis.Simulator.Engine.Nodes;
 using Jarvis.Simulator.Engine.Storage;
 using Jarvis.Simulator.Faults;
+using Jarvis.Simulator.Tests.Api;
 
 namespace Jarvis.Simulator.Tests.Engine;
 
@@ -222,7 +223,7 @@ public sealed class FaultTests
     }
 
     [Fact]
-    public void Transport_faults_apply_by_node_and_path()
+    public async Task Transport_faults_apply_by_node_and_path()
     {
         lab.Cluster.Faults.Add("slow", "pve1", new Dictionary<string, string> { ["seconds"] = "2.5" });
         lab.Cluster.Faults.Add(
@@ -232,18 +233,24 @@ public sealed class FaultTests
             {
                 ["status"] = "502",
                 ["path"] = "/nodes",
-                ["probability"] = "0.5",
+                ["nth"] = "2",
             }
         );
         lab.Cluster.Faults.Add("truncate", "pve2");
         lab.Cluster.Faults.Add("garble", "pve3");
         lab.Cluster.Faults.Add("reset", "pve3");
         lab.Cluster.Faults.Add("token-revoked", "mon@pve!tok");
-        var pve1 = lab.Cluster.Faults.GetTransportFault("pve1", "/nodes/pve1/status");
-        Assert.Equal((TimeSpan.FromSeconds(2.5), 502, .5), (pve1.Delay, pve1.Status, pve1.Probability));
-        Assert.Null(lab.Cluster.Faults.GetTransportFault("pve1", "/version").Status);
-        Assert.True(lab.Cluster.Faults.GetTransportFault("pve2", "/version").Truncate);
-        Assert.True(lab.Cluster.Faults.GetTransportFault("pve3", "/version") is { Garble: true, Reset: true });
+        var delays = new RecordedDelays();
+        var transport = new TransportFaults(lab.Cluster, delays);
+        Task<TransportFaults.Effects> RequestAsync(string node, string path) =>
+            transport.ApplyAsync(node, path, TestContext.Current.CancellationToken);
+
+        Assert.Null((await RequestAsync("pve1", "/nodes/pve1/status")).Error);
+        Assert.Equal(TimeSpan.FromSeconds(2.5), Assert.Single(delays.All));
+        Assert.Null((await RequestAsync("pve1", "/version")).Error);
+        Assert.Equal(502, (await RequestAsync("pve1", "/nodes/pve1/status")).Error?.Status);
+        Assert.True(await RequestAsync("pve2", "/version") is { Truncate: true, Garbled: false, Reset: false });
+        Assert.True(await RequestAsync("pve3", "/version") is { Truncate: false, Garbled: true, Reset: true });
         Assert.True(lab.Cluster.Faults.IsTokenRevoked("mon@pve!tok"));
         Assert.False(lab.Cluster.Faults.IsTokenRevoked("mon@pve!other"));
     }

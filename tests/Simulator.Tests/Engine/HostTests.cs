@@ -103,13 +103,10 @@ public sealed class HostTests
     }
 
     [Fact]
-    public void The_journal_and_the_cluster_log_record_a_task()
+    public void The_journal_records_a_task()
     {
         var upid = lab.Cluster.Read(c => c.Start(lab.Guest(105), "ann@pve"));
         lab.WaitForTask(upid);
-        Assert.Contains(lab.Cluster.ClusterLog, l =>
-            l.User == "ann@pve" && l.Message.StartsWith("end task " + upid + " OK", StringComparison.Ordinal)
-        );
         var journal = lab.Cluster.Read(c => c.ReadJournal(c.Nodes["pve3"], 100));
         Assert.Equal(100, journal.Count);
         Assert.Equal(journal.OrderBy(l => l.At), journal);

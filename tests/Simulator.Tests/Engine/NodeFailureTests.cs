@@ -70,8 +70,7 @@ public sealed class NodeFailureTests
         lab.Cluster.Faults.Add("node-hang", "pve3");
         Assert.Equal((595, "No route to host"), GetError("pve2"));
         Assert.Equal((596, "Connection timed out"), GetError("pve3"));
-        Assert.True(lab.Cluster.Faults.GetTransportFault("pve2", "/version").Refused);
-        Assert.True(lab.Cluster.Faults.GetTransportFault("pve3", "/version").Unresponsive);
+        Assert.Equal((NodePower.Off, NodePower.Hung), (lab.Node("pve2").Power, lab.Node("pve3").Power));
 
         (int, string) GetError(string node)
         {
@@ -136,8 +135,6 @@ public sealed class NodeFailureTests
     [Fact]
     public void A_reboot_shuts_guests_down_and_brings_them_back()
     {
-        var events = new List<NodePower>();
-        lab.Cluster.PowerChanged += n => events.Add(n.Power);
         lab.Cluster.Read(c =>
         {
             c.RunNodePowerCommand("pve2", "reboot", Lab.Root);
@@ -147,7 +144,8 @@ public sealed class NodeFailureTests
         Assert.True(lab.AdvanceUntil(() => lab.Node("pve2").Power == NodePower.Booting, 60));
         Assert.False(lab.Guest(102).Running);
         Assert.True(lab.AdvanceUntil(() => lab.Guest(102).Running && lab.Guest(103).Running, 300));
-        Assert.Equal([NodePower.Off, NodePower.On], events);
+        Assert.Equal(NodePower.On, lab.Node("pve2").Power);
+        Assert.Single(lab.Node("pve2").Outages, outage => outage.From > Lab.Noon);
         Assert.Equal("online", Node("pve2").Status);
     }
 

@@ -8,8 +8,6 @@ namespace Jarvis.Simulator.Api.Cluster;
 /// <summary>High availability: resources, manager status and migration requests.</summary>
 internal static class HaApi
 {
-    private static readonly TimeSpan LrmTimeout = TimeSpan.FromSeconds(30);
-
     public static void Current(ApiCall call, Utf8JsonWriter json)
     {
         var cluster = call.Cluster;
@@ -177,11 +175,7 @@ internal static class HaApi
         foreach (var node in cluster.Nodes.Values)
         {
             var lastHeartbeat = node.LostAt ?? cluster.Now;
-            var state =
-                cluster.Now - lastHeartbeat > LrmTimeout ? "old timestamp - dead?"
-                : node.Maintenance ? "maintenance mode"
-                : HasResources(cluster, node) ? "active"
-                : "idle";
+            var state = cluster.GetLrmState(node);
             json.WriteStartObject();
             json.WriteString("id"u8, "lrm:" + node.Name);
             json.WriteString("type"u8, "lrm");

@@ -24,7 +24,7 @@ internal static class ConfigApi
         var guest = call.Guest;
         if (call.GetOptional("snapshot") is { } name)
         {
-            SnapshotsApi.WriteConfig(SnapshotsApi.Find(guest, name), guest.Kind, json);
+            SnapshotsApi.WriteConfig(guest.GetSnapshot(name), guest.Kind, json);
             return;
         }
 

@@ -60,11 +60,8 @@ internal static class SnapshotsApi
     public static void Read(ApiCall call, Utf8JsonWriter json)
     {
         var guest = call.Guest;
-        WriteConfig(Find(guest, call.Path["snapname"]), guest.Kind, json);
+        WriteConfig(guest.GetSnapshot(call.Path["snapname"]), guest.Kind, json);
     }
-
-    public static GuestSnapshot Find(VirtualGuest guest, string name) =>
-        guest.Snapshots.Find(s => s.Name == name) ?? throw PveException.Failed($"snapshot '{name}' does not exist");
 
     public static void WriteConfig(GuestSnapshot snapshot, GuestKind kind, Utf8JsonWriter json)
     {

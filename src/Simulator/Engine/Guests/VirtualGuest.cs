@@ -1,3 +1,4 @@
+using System.Globalization;
 using Jarvis.Simulator.Engine.Tasks;
 using Jarvis.Simulator.Faults;
 
@@ -286,6 +287,28 @@ internal sealed class VirtualGuest
     }
 
     public static double ToUnixSeconds(DateTimeOffset at) => at.ToUnixTimeMilliseconds() / 1000.0;
+
+    public static string FormatVmId(int vmid) => vmid.ToString(CultureInfo.InvariantCulture);
+
+    public GuestSnapshot GetSnapshot(string name) =>
+        Snapshots.Find(s => s.Name == name) ?? throw PveException.Failed($"snapshot '{name}' does not exist");
+
+    /// <summary>Throws Proxmox's error if the guest has a configuration lock, unless the caller skips the check.</summary>
+    public void CheckLock(bool skip)
+    {
+        if (Lock is { } lockName && !skip)
+        {
+            throw PveException.Failed($"{TypeLabel} is locked ({lockName})");
+        }
+    }
+
+    /// <summary>Derives the SMBIOS UUID and the VM generation ID from a hash.</summary>
+    public void SetUuids(ulong hash)
+    {
+        var hex = hash.ToString("x16", CultureInfo.InvariantCulture);
+        Config["smbios1"] = $"uuid={hex[..8]}-{hex[8..12]}-4{hex[13..16]}-8{hex[1..4]}-{hex[..12]}";
+        Config["vmgenid"] = $"{hex[8..16]}-{hex[..4]}-4{hex[5..8]}-9{hex[9..12]}-{hex[4..16]}";
+    }
 }
 
 /// <summary>A command run through the guest agent.</summary>

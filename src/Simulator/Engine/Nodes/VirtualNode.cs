@@ -219,4 +219,6 @@ internal sealed class VirtualNode
     /// <summary>Past outages, which appear as gaps in the graphs.</summary>
     public List<(DateTimeOffset From, DateTimeOffset To)> Outages { get; } = [];
     internal int NextPid { get; set; } = 1800;
+
+    public bool WasOffline(DateTimeOffset at) => at > LostAt || Outages.Exists(o => at >= o.From && at < o.To);
 }

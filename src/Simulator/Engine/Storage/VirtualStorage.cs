@@ -75,7 +75,6 @@ internal sealed class VirtualStorage
     public string Digest { get; set; } = "";
 
     public IReadOnlyList<StorageVolume> Volumes => volumes;
-    public bool SupportsSnapshots => Type is "zfspool" or "lvmthin" or "rbd" or "btrfs" or "nfs" or "dir";
     public bool IsFile => Type is "dir" or "nfs" or "cifs" or "cephfs";
 
     public bool IsConfiguredOn(string node) => Nodes.Count == 0 || Nodes.Contains(node);
