@@ -119,12 +119,7 @@ public sealed class ScaledTimeProvider : TimeProvider
                 }
 
                 var wait = (dueAt - owner.Elapsed) / owner.speed;
-                inner.Change(
-                    wait <= TimeSpan.Zero ? TimeSpan.Zero
-                        : wait > MaxTimerDelay ? MaxTimerDelay
-                        : wait,
-                    Timeout.InfiniteTimeSpan
-                );
+                inner.Change(TimeSpan.FromTicks(Math.Clamp(wait.Ticks, 0, MaxTimerDelay.Ticks)), Timeout.InfiniteTimeSpan);
             }
         }
 
@@ -161,10 +156,14 @@ public sealed class ScaledTimeProvider : TimeProvider
                     return;
                 }
 
-                due =
-                    period <= TimeSpan.Zero ? null
-                    : dueAt + period > owner.Elapsed ? dueAt + period
-                    : owner.Elapsed + period;
+                if (period <= TimeSpan.Zero)
+                {
+                    due = null;
+                }
+                else
+                {
+                    due = dueAt + period > owner.Elapsed ? dueAt + period : owner.Elapsed + period;
+                }
             }
 
             callback(state);

@@ -101,12 +101,17 @@ internal sealed class Authenticator(
         return GetPermissions(principal)!;
     }
 
-    private string? FindPool(string path) =>
-        path.StartsWith("/vms/", StringComparison.Ordinal) && int.TryParse(path.AsSpan(5), null, out var vmid)
-            ? cluster.FindGuest(vmid)?.Pool
-        : path.StartsWith("/storage/", StringComparison.Ordinal)
+    private string? FindPool(string path)
+    {
+        if (path.StartsWith("/vms/", StringComparison.Ordinal) && int.TryParse(path.AsSpan(5), null, out var vmid))
+        {
+            return cluster.FindGuest(vmid)?.Pool;
+        }
+
+        return path.StartsWith("/storage/", StringComparison.Ordinal)
             ? cluster.Pools.Values.FirstOrDefault(p => p.Storages.Contains(path[9..]))?.Id
-        : null;
+            : null;
+    }
 
     private static string? GetSchemeValue(string header, string scheme)
     {

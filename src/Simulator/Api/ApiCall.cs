@@ -44,10 +44,15 @@ internal sealed class ApiCall
         Endpoint.Segments.Length > 2 && Endpoint.Segments[2] == "lxc" ? GuestKind.Lxc : GuestKind.Qemu;
     public VirtualGuest Guest => Cluster.GetGuestOn(Node, Kind, VmId);
 
-    public string? GetOptional(string name) =>
-        Arguments.TryGetValue(name, out var values) ? values[0]
-        : Path.TryGetValue(name, out var value) ? value
-        : null;
+    public string? GetOptional(string name)
+    {
+        if (Arguments.TryGetValue(name, out var values))
+        {
+            return values[0];
+        }
+
+        return Path.TryGetValue(name, out var value) ? value : null;
+    }
 
     public string GetRequired(string name) =>
         GetOptional(name) ?? throw PveException.InvalidParameter(name, "property is missing and it is not optional");

@@ -68,10 +68,12 @@ internal static class RequestValidator
             var parameter = VersionDifferences.HasParameter(call.Cluster.Release, name)
                 ? call.Endpoint.FindParameter(name)
                 : null;
-            var problem =
-                parameter is not null ? parameter.Validate(values)
-                : call.Path.ContainsKey(name) ? null
-                : "property is not defined in schema and the schema does not allow additional properties";
+            var problem = parameter switch
+            {
+                not null => parameter.Validate(values),
+                _ when call.Path.ContainsKey(name) => null,
+                _ => "property is not defined in schema and the schema does not allow additional properties",
+            };
             if (problem is not null)
             {
                 errors[name] = problem + "\n";
@@ -106,8 +108,12 @@ internal static class RequestValidator
     private static bool IsSatisfied(ApiCall call, string rule)
     {
         var (path, privileges) = ExpandRule(call, rule);
-        return privileges == "self" ? call.Permissions.Principal.User == call.GetOptional("userid")
-            : privileges.Contains('|', StringComparison.Ordinal)
+        if (privileges == "self")
+        {
+            return call.Permissions.Principal.User == call.GetOptional("userid");
+        }
+
+        return privileges.Contains('|', StringComparison.Ordinal)
                 ? call.Permissions.HasAny(path, Privileges.From(privileges.Split('|')))
             : call.Permissions.Has(path, Privileges.From(privileges.Split('+')));
     }

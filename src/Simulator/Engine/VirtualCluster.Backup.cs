@@ -426,14 +426,13 @@ internal sealed partial class VirtualCluster
             Subtype = guest.TypeName,
             Size = size,
             Used = storage.Type == "pbs" ? size / 14 : size,
-            Format =
-                storage.Type == "pbs"
-                    ? guest.Kind == GuestKind.Qemu
-                        ? "pbs-vm"
-                        : "pbs-ct"
-                    : guest.Kind == GuestKind.Qemu
-                        ? "vma.zst"
-                        : "tar.zst",
+            Format = (storage.Type, guest.Kind) switch
+            {
+                ("pbs", GuestKind.Qemu) => "pbs-vm",
+                ("pbs", _) => "pbs-ct",
+                (_, GuestKind.Qemu) => "vma.zst",
+                _ => "tar.zst",
+            },
             Created = at,
             Node = storage.Shared ? null : guest.Node,
             Notes = notes,
@@ -450,7 +449,8 @@ internal sealed partial class VirtualCluster
     {
         if (storage.Type == "pbs")
         {
-            return $"{storage.Id}:backup/{(guest.Kind == GuestKind.Qemu ? "vm" : "ct")}/{guest.VmId}/{at.UtcDateTime.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture)}";
+            var time = at.UtcDateTime.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture);
+            return $"{storage.Id}:backup/{(guest.Kind == GuestKind.Qemu ? "vm" : "ct")}/{guest.VmId}/{time}";
         }
 
         var extension = compress switch
@@ -460,7 +460,9 @@ internal sealed partial class VirtualCluster
             "lzo" => ".lzo",
             _ => "",
         };
-        return $"{storage.Id}:backup/vzdump-{guest.TypeName}-{guest.VmId}-{at.UtcDateTime.ToString("yyyy_MM_dd-HH_mm_ss", CultureInfo.InvariantCulture)}.{(guest.Kind == GuestKind.Qemu ? "vma" : "tar")}{extension}";
+        var timestamp = at.UtcDateTime.ToString("yyyy_MM_dd-HH_mm_ss", CultureInfo.InvariantCulture);
+        var format = guest.Kind == GuestKind.Qemu ? "vma" : "tar";
+        return $"{storage.Id}:backup/vzdump-{guest.TypeName}-{guest.VmId}-{timestamp}.{format}{extension}";
     }
 
     private static int Prune(VirtualStorage storage, string node, VirtualGuest guest, string retention)

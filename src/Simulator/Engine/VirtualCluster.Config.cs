@@ -54,13 +54,7 @@ internal sealed partial class VirtualCluster
 
         foreach (var (key, value) in set)
         {
-            SetOption(
-                guest,
-                key,
-                GuestDisk.IsSlot(key) ? ResolveVolume(guest, key, value)
-                    : IsNet(key) ? WithMac(guest.Kind, value)
-                    : value
-            );
+            SetOption(guest, key, ResolveOption(guest, key, value));
         }
 
         guest.Refresh();
@@ -196,16 +190,20 @@ internal sealed partial class VirtualCluster
     {
         RequireQuorum(guest.Node);
         guest.CheckLock(false);
-        var error =
-            guest.Template ? $"you can't convert a template to a template"
-            : guest.Snapshots.Count > 0 ? $"unable to create template, because {guest.TypeLabel} contains snapshots"
-            : guest.Running
-                ? $"you can't convert a {guest.TypeLabel} to template if "
-                    + $"{(guest.Kind == GuestKind.Qemu ? "VM" : "the CT")} is running"
-            : null;
-        if (error is not null)
+        if (guest.Template)
         {
-            throw PveException.Failed(error);
+            throw PveException.Failed("you can't convert a template to a template");
+        }
+
+        if (guest.Snapshots.Count > 0)
+        {
+            throw PveException.Failed($"unable to create template, because {guest.TypeLabel} contains snapshots");
+        }
+
+        if (guest.Running)
+        {
+            var subject = guest.Kind == GuestKind.Qemu ? "VM" : "the CT";
+            throw PveException.Failed($"you can't convert a {guest.TypeLabel} to template if {subject} is running");
         }
 
         return LaunchGuestTask(guest, "template", user, run =>
@@ -240,6 +238,17 @@ internal sealed partial class VirtualCluster
                     run.Complete();
                 }))
         );
+    }
+
+    /// <summary>Returns the value to store: allocates the volume of a disk, or the MAC address of a network device.</summary>
+    public string ResolveOption(VirtualGuest guest, string key, string value)
+    {
+        if (GuestDisk.IsSlot(key))
+        {
+            return ResolveVolume(guest, key, value);
+        }
+
+        return IsNet(key) ? WithMac(guest.Kind, value) : value;
     }
 
     private static bool IsQcow2(GuestDisk disk) =>
@@ -338,11 +347,9 @@ internal sealed partial class VirtualCluster
             return CreateCloudInitDrive(guest, storage);
         }
 
-        return storage.Find(disk.Volume, guest.Node) is { } volume
-            ? disk.Size > 0 || volume.Content is "iso"
-                ? value
-                : (disk with { Size = volume.Size }).PropertyString
-            : throw PveException.Failed($"volume '{disk.Volume}' does not exist");
+        var volume =
+            storage.Find(disk.Volume, guest.Node) ?? throw PveException.Failed($"volume '{disk.Volume}' does not exist");
+        return disk.Size > 0 || volume.Content is "iso" ? value : (disk with { Size = volume.Size }).PropertyString;
     }
 
     private string CreateCloudInitDrive(VirtualGuest guest, VirtualStorage storage)

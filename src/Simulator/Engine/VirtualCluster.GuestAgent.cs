@@ -42,14 +42,19 @@ internal sealed partial class VirtualCluster
     /// <summary>Throws Proxmox's error if the guest agent is unavailable.</summary>
     public void PingAgent(VirtualGuest guest)
     {
-        var error =
-            !guest.AgentConfigured ? "No QEMU guest agent configured"
-            : !guest.Running ? $"VM {guest.VmId} is not running"
-            : !IsAgentResponding(guest) ? "QEMU guest agent is not running"
-            : null;
-        if (error is not null)
+        if (!guest.AgentConfigured)
         {
-            throw PveException.Failed(error);
+            throw PveException.Failed("No QEMU guest agent configured");
+        }
+
+        if (!guest.Running)
+        {
+            throw PveException.Failed($"VM {guest.VmId} is not running");
+        }
+
+        if (!IsAgentResponding(guest))
+        {
+            throw PveException.Failed("QEMU guest agent is not running");
         }
     }
 

@@ -30,14 +30,15 @@ internal sealed partial class VirtualCluster
     }
 
     /// <summary>The node's state in the CRM: online, maintenance, fence or unknown.</summary>
-    public string GetCrmNodeState(VirtualNode node) =>
-        node.IsMember
-            ? node.Maintenance
-                ? "maintenance"
-                : "online"
-            : haResources.Values.Any(h => h.Node == node.Name && h.State == "fence")
-                ? "fence"
-                : "unknown";
+    public string GetCrmNodeState(VirtualNode node)
+    {
+        if (node.IsMember)
+        {
+            return node.Maintenance ? "maintenance" : "online";
+        }
+
+        return haResources.Values.Any(h => h.Node == node.Name && h.State == "fence") ? "fence" : "unknown";
+    }
 
     internal void ScheduleHaStep() => ScheduleAfter(TimeSpan.FromSeconds(1), HaStep);
 
@@ -132,15 +133,16 @@ internal sealed partial class VirtualCluster
     private void CheckWatchdog(VirtualNode node)
     {
         var isIsolated = node.Power == NodePower.Hung || (node.IsResponding && !IsQuorateAt(node.Name));
-        node.IsolatedSince = isIsolated
-            ? node.IsolatedSince ?? (node.Power == NodePower.Hung ? node.LostAt : Now)
-            : null;
         if (!isIsolated)
         {
+            node.IsolatedSince = null;
             node.WatchdogArmed =
                 node.IsResponding && haResources.Values.Any(h => h.Node == node.Name && h.State == "started");
+            return;
         }
-        else if (node.WatchdogArmed && Now - node.IsolatedSince >= FenceDelay)
+
+        node.IsolatedSince ??= node.Power == NodePower.Hung ? node.LostAt : Now;
+        if (node.WatchdogArmed && Now - node.IsolatedSince >= FenceDelay)
         {
             CatchUpView(Now);
             node.WatchdogArmed = false;

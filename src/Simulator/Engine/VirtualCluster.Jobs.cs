@@ -23,14 +23,20 @@ internal sealed class BackupJob
     public bool Enabled { get; set; } = true;
     public DateTimeOffset? NextRun { get; set; }
 
-    public bool Covers(VirtualGuest guest) =>
-        !guest.Template
-        && (
-            All ? !Exclude.Contains(guest.VmId)
-            : Pool is not null ? guest.Pool == Pool
-            : Guests.Contains(guest.VmId)
-        )
-        && (Node is null || Node == guest.Node);
+    public bool Covers(VirtualGuest guest)
+    {
+        if (guest.Template || (Node is not null && Node != guest.Node))
+        {
+            return false;
+        }
+
+        if (All)
+        {
+            return !Exclude.Contains(guest.VmId);
+        }
+
+        return Pool is not null ? guest.Pool == Pool : Guests.Contains(guest.VmId);
+    }
 }
 
 /// <summary>Replicates a guest's volumes to another node. The ID has the form vmid-number.</summary>

@@ -66,10 +66,7 @@ internal sealed partial class VirtualCluster
 
             foreach (var (key, value) in options.Where(o => !CreateOnlyOptions.Contains(o.Key)))
             {
-                guest.Config[key] =
-                    GuestDisk.IsSlot(key) ? ResolveVolume(guest, key, value)
-                    : IsNet(key) ? WithMac(kind, value)
-                    : value;
+                guest.Config[key] = ResolveOption(guest, key, value);
                 if (GuestDisk.IsSlot(key))
                 {
                     run.Log($"{key}: successfully created disk '{guest.Config[key]}'");
@@ -330,10 +327,12 @@ internal sealed partial class VirtualCluster
             Kind = kind,
             Node = node,
             Created = Now,
-            Os =
-                os is "win11" or "win10" ? "windows"
-                : kind == GuestKind.Lxc && os is not null ? os
-                : "debian",
+            Os = os switch
+            {
+                "win11" or "win10" => "windows",
+                not null when kind == GuestKind.Lxc => os,
+                _ => "debian",
+            },
             Load = new GuestLoad(
                 Seed,
                 string.Create(CultureInfo.InvariantCulture, $"{kind}/{vmid}/{name}"),

@@ -294,10 +294,12 @@ internal sealed partial class VirtualCluster
     internal void RunShutdownSequence(TaskContext run, VirtualGuest guest, int timeout, bool force, Action continuation)
     {
         var isResponsive = guest.HungSince is null && guest.HaltReason is null && guest.PausedAt is null;
-        var shutdownSeconds =
-            guest.Kind == GuestKind.Lxc ? random.Between(.8, 5.0)
-            : guest.Os == "windows" ? random.Between(12.0, 38.0)
-            : random.Between(4.0, 14.0);
+        var shutdownSeconds = guest switch
+        {
+            { Kind: GuestKind.Lxc } => random.Between(.8, 5.0),
+            { Os: "windows" } => random.Between(12.0, 38.0),
+            _ => random.Between(4.0, 14.0),
+        };
         if (isResponsive && shutdownSeconds < timeout)
         {
             run.After(TimeSpan.FromMilliseconds(Math.Round(shutdownSeconds * 1000)), () =>

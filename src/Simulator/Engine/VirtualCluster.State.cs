@@ -78,15 +78,22 @@ internal sealed partial class VirtualCluster
             ["type"] = storage.Type,
             ["volumes"] = new JsonArray([
                 .. storage
-                    .Volumes.Select(v =>
-                        v.Content == "backup"
-                            ? $"backup {v.Node} {v.Subtype}/{v.VmId} {v.Notes} {(v.Protected ? "protected" : "")}"
-                            : $"{v.Node} {v.VolId} {v.Size}"
-                    )
+                    .Volumes.Select(DescribeVolume)
                     .Order(StringComparer.Ordinal)
                     .Select(t => (JsonNode)t),
             ]),
         };
+
+    private static string DescribeVolume(StorageVolume volume)
+    {
+        if (volume.Content != "backup")
+        {
+            return $"{volume.Node} {volume.VolId} {volume.Size}";
+        }
+
+        var protection = volume.Protected ? "protected" : "";
+        return $"backup {volume.Node} {volume.Subtype}/{volume.VmId} {volume.Notes} {protection}";
+    }
 
     private static JsonObject Map<T>(IEnumerable<T> items, Func<T, string> key, Func<T, JsonNode?> value) =>
         new(items.Select(i => new KeyValuePair<string, JsonNode?>(key(i), value(i))));

@@ -127,25 +127,24 @@ internal sealed partial class VirtualCluster
             VmId = guest.VmId,
             Size = size,
             Used = (long)(size * fill),
-            Format =
-                storage.IsFile ? "qcow2"
-                : storage.Type == "zfspool" && guest.Kind == GuestKind.Lxc ? "subvol"
-                : "raw",
+            Format = storage switch
+            {
+                { IsFile: true } => "qcow2",
+                { Type: "zfspool" } when guest.Kind == GuestKind.Lxc => "subvol",
+                _ => "raw",
+            },
             Node = storage.Shared ? null : guest.Node,
             Created = at,
             Parent = parent,
         };
         storage.Add(volume);
-        guest.Config[slot] =
-            name
-            + (
-                options.Length > 0 ? "," + options
-                : guest.Kind == GuestKind.Qemu && slot.StartsWith("scsi", StringComparison.Ordinal)
-                    ? ",discard=on,iothread=1"
-                : ""
-            )
-            + ",size="
-            + ByteSizes.FormatWithSuffix(size);
+        if (options.Length == 0 && guest.Kind == GuestKind.Qemu && slot.StartsWith("scsi", StringComparison.Ordinal))
+        {
+            options = "discard=on,iothread=1";
+        }
+
+        var optionList = options.Length > 0 ? "," + options : "";
+        guest.Config[slot] = $"{name}{optionList},size={ByteSizes.FormatWithSuffix(size)}";
         return volume;
     }
 
@@ -154,10 +153,16 @@ internal sealed partial class VirtualCluster
         var id = guest.VmId.ToString(CultureInfo.InvariantCulture);
         var n = number.ToString(CultureInfo.InvariantCulture);
         var prefix = guest.Template ? "base" : "vm";
-        return storage.IsFile
-                ? $"{storage.Id}:{id}/{prefix}-{id}-disk-{n}.{(guest.Kind == GuestKind.Lxc ? "raw" : "qcow2")}"
-            : storage.Type == "zfspool" && guest.Kind == GuestKind.Lxc
-                ? $"{storage.Id}:{(guest.Template ? "basevol" : "subvol")}-{id}-disk-{n}"
-            : $"{storage.Id}:{prefix}-{id}-disk-{n}";
+        if (storage.IsFile)
+        {
+            return $"{storage.Id}:{id}/{prefix}-{id}-disk-{n}.{(guest.Kind == GuestKind.Lxc ? "raw" : "qcow2")}";
+        }
+
+        if (storage.Type == "zfspool" && guest.Kind == GuestKind.Lxc)
+        {
+            prefix = guest.Template ? "basevol" : "subvol";
+        }
+
+        return $"{storage.Id}:{prefix}-{id}-disk-{n}";
     }
 }

@@ -34,10 +34,12 @@ internal sealed partial class VirtualCluster
                     {
                         VolId = volid,
                         Content = content,
-                        Format =
-                            content == "iso" ? "iso"
-                            : content == "vztmpl" ? "tgz"
-                            : "raw",
+                        Format = content switch
+                        {
+                            "iso" => "iso",
+                            "vztmpl" => "tgz",
+                            _ => "raw",
+                        },
                         Size = size,
                         Used = size,
                         Created = Now,

@@ -176,12 +176,14 @@ internal sealed partial class VirtualCluster
         [
             .. nodes.Values.Select(n =>
                 IsReporting(n) ? new NodeRow(n, "online", Sample(n, at, load.GetValueOrDefault(n.Name)))
-                : nodeRows.Find(r => r.Node == n) is { Node: not null } old ? old
-                : new NodeRow(n, "offline", null)
+                : GetLastRow(n)
             ),
         ];
         storageRows = [.. BuildStorageRows(at)];
     }
+
+    private NodeRow GetLastRow(VirtualNode node) =>
+        nodeRows.Find(r => r.Node == node) is { Node: not null } row ? row : new NodeRow(node, "offline", null);
 
     private IEnumerable<StorageRow> BuildStorageRows(DateTimeOffset at)
     {

@@ -165,10 +165,12 @@ internal sealed partial class VirtualCluster
     {
         GetLiveNode(node);
         var storage = GetStorage(id);
-        return !storage.IsConfiguredOn(node)
-                ? throw PveException.Failed($"storage '{id}' is not available on node '{node}'")
-            : !storage.Enabled ? throw PveException.Failed($"storage '{id}' is disabled")
-            : storage;
+        if (!storage.IsConfiguredOn(node))
+        {
+            throw PveException.Failed($"storage '{id}' is not available on node '{node}'");
+        }
+
+        return storage.Enabled ? storage : throw PveException.Failed($"storage '{id}' is disabled");
     }
 
     public int NextId()

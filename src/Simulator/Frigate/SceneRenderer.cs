@@ -192,18 +192,17 @@ internal static class SceneRenderer
             Color(60, 58, 56)
         );
         var hue = trackedObject.AppearanceSeed % 5;
-        var bodyColor = trackedObject.Label is "cat" or "dog"
-            ? hue % 2 == 0
-                ? Color(150, 104, 62)
-                : Color(92, 88, 84)
-            : hue switch
-            {
-                0 => Color(38, 92, 150),
-                1 => Color(170, 52, 46),
-                2 => Color(232, 180, 52),
-                3 => Color(70, 118, 74),
-                _ => Color(96, 74, 124),
-            };
+        var isAnimal = trackedObject.Label is "cat" or "dog";
+        var bodyColor = hue switch
+        {
+            _ when isAnimal && hue % 2 == 0 => Color(150, 104, 62),
+            _ when isAnimal => Color(92, 88, 84),
+            0 => Color(38, 92, 150),
+            1 => Color(170, 52, 46),
+            2 => Color(232, 180, 52),
+            3 => Color(70, 118, 74),
+            _ => Color(96, 74, 124),
+        };
         switch (trackedObject.Label)
         {
             case "car":

@@ -328,10 +328,15 @@ internal sealed class SimulatedFrigateApi(
         }
     }
 
-    private int GetRequestedHeight(HttpContext http, int defaultHeight) =>
-        http.Request.Query[IsAtLeast("0.15") ? "height" : "h"].FirstOrDefault() is not { } text ? defaultHeight
-        : int.TryParse(text, out var height) && height > 0 ? Math.Clamp(height, 90, 1080)
-        : 0;
+    private int GetRequestedHeight(HttpContext http, int defaultHeight)
+    {
+        if (http.Request.Query[IsAtLeast("0.15") ? "height" : "h"].FirstOrDefault() is not { } text)
+        {
+            return defaultHeight;
+        }
+
+        return int.TryParse(text, out var height) && height > 0 ? Math.Clamp(height, 90, 1080) : 0;
+    }
 
     private bool IsAuthenticated(HttpRequest request) =>
         options.User is null

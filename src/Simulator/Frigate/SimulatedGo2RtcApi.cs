@@ -31,10 +31,16 @@ internal sealed class SimulatedGo2RtcApi(VirtualFrigate frigate, TimeProvider cl
             }
 
             var codecs = request["value"]?.ToString() ?? Codec;
-            var error =
-                !VirtualFrigate.Cameras.Contains(camera) ? "stream not found"
-                : !codecs.Split(',').Contains(Codec) ? $"streams: codecs not matched: video:H264 => {codecs}"
-                : null;
+            string? error = null;
+            if (!VirtualFrigate.Cameras.Contains(camera))
+            {
+                error = "stream not found";
+            }
+            else if (!codecs.Split(',').Contains(Codec))
+            {
+                error = $"streams: codecs not matched: video:H264 => {codecs}";
+            }
+
             var response = new JsonObject
             {
                 ["type"] = error is null ? "mse" : "error",

@@ -216,11 +216,18 @@ internal sealed class VirtualHome : IDisposable
         var attributes = (JsonObject)entity.Attributes.DeepClone();
         attributes["temperature"] = target;
         attributes["current_temperature"] = Math.Round(current, 1);
-        attributes["hvac_action"] =
-            mode == "off" ? "off"
-            : current < target ? "heating"
-            : "idle";
+        attributes["hvac_action"] = GetHvacAction(mode, current < target);
         UpdateEntity(entity, mode, attributes);
+    }
+
+    private static string GetHvacAction(string mode, bool isHeating)
+    {
+        if (mode == "off")
+        {
+            return "off";
+        }
+
+        return isHeating ? "heating" : "idle";
     }
 
     private void UpdateEntity(VirtualEntity before, string state, JsonObject? attributes = null)
@@ -286,10 +293,7 @@ internal sealed class VirtualHome : IDisposable
                 );
             var attributes = (JsonObject)room.Attributes.DeepClone();
             attributes["current_temperature"] = Math.Round(temperatures[room.Id], 1);
-            attributes["hvac_action"] =
-                room.State == "off" ? "off"
-                : isHeating ? "heating"
-                : "idle";
+            attributes["hvac_action"] = GetHvacAction(room.State, isHeating);
             UpdateEntity(room, room.State, attributes);
         }
 

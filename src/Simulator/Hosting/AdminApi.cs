@@ -159,12 +159,17 @@ internal sealed class AdminApi(
         json.WriteEndObject();
     }
 
-    private static string? GetString(JsonElement root, string name) =>
-        root.TryGetProperty(name, out var value)
-            ? value.ValueKind is JsonValueKind.String or JsonValueKind.Number
-                ? value.ToString()
-                : throw new ArgumentException($"{name} must be a string")
-            : null;
+    private static string? GetString(JsonElement root, string name)
+    {
+        if (!root.TryGetProperty(name, out var value))
+        {
+            return null;
+        }
+
+        return value.ValueKind is JsonValueKind.String or JsonValueKind.Number
+            ? value.ToString()
+            : throw new ArgumentException($"{name} must be a string");
+    }
 
     private static async Task<JsonDocument> ReadBodyAsync(HttpContext http)
     {

@@ -27,10 +27,16 @@ internal static class CommandLine
             var equals = name.StartsWith("--", StringComparison.Ordinal)
                 ? name.IndexOf('=', StringComparison.Ordinal)
                 : -1;
-            string NextValue() =>
-                equals > 0 ? name[(equals + 1)..]
-                : ++i < args.Count ? args[i]
-                : throw new ArgumentException($"{name} needs a value");
+            string NextValue()
+            {
+                if (equals > 0)
+                {
+                    return name[(equals + 1)..];
+                }
+
+                return ++i < args.Count ? args[i] : throw new ArgumentException($"{name} needs a value");
+            }
+
             options = (equals > 0 ? name[..equals] : name) switch
             {
                 "--scenario" => options with { Scenario = OneOf("--scenario", NextValue(), ScenarioCatalogue.Names) },
@@ -75,12 +81,20 @@ internal static class CommandLine
         }
     }
 
-    private static SimulatorOptions Validate(SimulatorOptions options) =>
-        options.Scenario != "fleet" && (options.Nodes ?? options.Guests) is not null
-            ? throw new ArgumentException("--nodes and --guests require --scenario fleet")
-        : options.User is null != options.Password is null
-            ? throw new ArgumentException("--user and --password must be used together")
-        : options;
+    private static SimulatorOptions Validate(SimulatorOptions options)
+    {
+        if (options.Scenario != "fleet" && (options.Nodes ?? options.Guests) is not null)
+        {
+            throw new ArgumentException("--nodes and --guests require --scenario fleet");
+        }
+
+        if ((options.User is null) != (options.Password is null))
+        {
+            throw new ArgumentException("--user and --password must be used together");
+        }
+
+        return options;
+    }
 
     private static string OneOf(string flag, string value, IReadOnlyList<string> allowed) =>
         allowed.Contains(value)

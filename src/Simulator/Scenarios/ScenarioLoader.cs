@@ -110,11 +110,13 @@ internal sealed partial class ScenarioLoader(VirtualCluster cluster, Scenario sc
                         Content = file.Content,
                         VmId = file.VmId,
                         Node = nodeKey.Length == 0 ? null : nodeKey,
-                        Format =
-                            file.VmId is not null ? "raw"
-                            : file.Content == "iso" ? "iso"
-                            : file.Name.EndsWith(".tar.zst", StringComparison.Ordinal) ? "tzst"
-                            : "txz",
+                        Format = file switch
+                        {
+                            { VmId: not null } => "raw",
+                            { Content: "iso" } => "iso",
+                            _ when file.Name.EndsWith(".tar.zst", StringComparison.Ordinal) => "tzst",
+                            _ => "txz",
+                        },
                         Size = (long)(file.SizeMib * ByteSizes.MiB),
                         Used = (long)(file.SizeMib * ByteSizes.MiB),
                         Created = now - TimeSpan.FromDays(20 + (Key(file.Name) % 200)),

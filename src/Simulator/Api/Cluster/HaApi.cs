@@ -45,9 +45,12 @@ internal static class HaApi
         {
             json.WriteString(
                 node.Name,
-                node.Maintenance ? "maintenance"
-                    : node.IsMember ? "online"
-                    : "unknown"
+                node switch
+                {
+                    { Maintenance: true } => "maintenance",
+                    { IsMember: true } => "online",
+                    _ => "unknown",
+                }
             );
         }
 

@@ -13,10 +13,12 @@ internal static class LifecycleApi
         var vmid = int.Parse(call.GetRequired("vmid"), CultureInfo.InvariantCulture);
         var kind = call.Endpoint.Path.EndsWith("lxc", StringComparison.Ordinal) ? GuestKind.Lxc : GuestKind.Qemu;
         RequireAllocation(call, vmid);
-        var archive =
-            kind == GuestKind.Qemu ? call.GetOptional("archive")
-            : call.GetFlag("restore") ? call.GetRequired("ostemplate")
-            : null;
+        var archive = kind switch
+        {
+            GuestKind.Qemu => call.GetOptional("archive"),
+            _ when call.GetFlag("restore") => call.GetRequired("ostemplate"),
+            _ => null,
+        };
         foreach (var storage in GetReferencedStorages(call))
         {
             call.Permissions.RequireAny("/storage/" + storage, "Datastore.AllocateSpace");

@@ -202,10 +202,17 @@ internal static class HostApi
     private static DateTimeOffset? ReadUnixTime(ApiCall call, string name) =>
         call.GetInt(name) is { } seconds ? DateTimeOffset.FromUnixTimeSeconds(seconds) : null;
 
-    private static DateTimeOffset? ReadDateTime(ApiCall call, string name) =>
-        call.GetOptional(name) is not { } text ? null
-        : DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var at) ? at
-        : throw PveException.InvalidParameter(name, "value does not match the regex pattern");
+    private static DateTimeOffset? ReadDateTime(ApiCall call, string name)
+    {
+        if (call.GetOptional(name) is not { } text)
+        {
+            return null;
+        }
+
+        return DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var at)
+            ? at
+            : throw PveException.InvalidParameter(name, "value does not match the regex pattern");
+    }
 
     private static void WriteInstalled(
         Utf8JsonWriter json,

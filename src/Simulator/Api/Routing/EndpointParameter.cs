@@ -105,8 +105,13 @@ internal sealed record EndpointParameter(string Name, PveParameterType Type, boo
     private static double ParseBound(string text, double defaultValue) =>
         text.Length == 0 ? defaultValue : double.Parse(text, CultureInfo.InvariantCulture);
 
-    private string? CheckRange(double value) =>
-        value < Minimum ? $"value must have a minimum value of {Minimum}"
-        : value > Maximum ? $"value must have a maximum value of {Maximum}"
-        : null;
+    private string? CheckRange(double value)
+    {
+        if (value < Minimum)
+        {
+            return $"value must have a minimum value of {Minimum}";
+        }
+
+        return value > Maximum ? $"value must have a maximum value of {Maximum}" : null;
+    }
 }

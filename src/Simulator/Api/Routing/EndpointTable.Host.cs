@@ -26,7 +26,8 @@ internal static partial class EndpointTable
                 "iface "
                     + "type:enum(bridge|bond|eth|alias|vlan|fabric|OVSBridge|OVSBond|OVSPort|OVSIntPort|vnet|unknown) "
                     + "address? address6? autostart?:boolean bond-primary? "
-                    + "bond_mode?:enum(balance-rr|active-backup|balance-xor|broadcast|802.3ad|balance-tlb|balance-alb|balance-slb|lacp-balance-slb|lacp-balance-tcp) "
+                    + "bond_mode?:enum(balance-rr|active-backup|balance-xor|broadcast|802.3ad|"
+                    + "balance-tlb|balance-alb|balance-slb|lacp-balance-slb|lacp-balance-tcp) "
                     + "bond_xmit_hash_policy?:enum(layer2|layer2+3|layer3+4) bridge_ports? bridge_vids? "
                     + "bridge_vlan_aware?:boolean cidr? cidr6? comments? comments6? gateway? gateway6? "
                     + "mtu?:integer(1280..65520) netmask? netmask6?:integer(0..128) ovs_bonds? ovs_bridge? "
@@ -40,7 +41,8 @@ internal static partial class EndpointTable
                 "/nodes/{node}/config",
                 Audit,
                 " "
-                    + "property?:enum(acme|acmedomain0|acmedomain1|acmedomain2|acmedomain3|acmedomain4|acmedomain5|ballooning-target|description|location|startall-onboot-delay|wakeonlan)",
+                    + "property?:enum(acme|acmedomain0|acmedomain1|acmedomain2|acmedomain3|acmedomain4|acmedomain5|"
+                    + "ballooning-target|description|location|startall-onboot-delay|wakeonlan)",
                 HostApi.Config
             ),
             Get("/nodes/{node}/report", NodeAudit, "", HostApi.Report),

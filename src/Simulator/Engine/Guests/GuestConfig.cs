@@ -213,9 +213,12 @@ internal static class ByteSizes
     public const long GiB = 1L << 30;
 
     public static string FormatWithSuffix(long size) =>
-        size % GiB == 0 ? string.Create(CultureInfo.InvariantCulture, $"{size / GiB}G")
-        : size % MiB == 0 ? string.Create(CultureInfo.InvariantCulture, $"{size / MiB}M")
-        : string.Create(CultureInfo.InvariantCulture, $"{size / 1024}K");
+        size switch
+        {
+            _ when size % GiB == 0 => string.Create(CultureInfo.InvariantCulture, $"{size / GiB}G"),
+            _ when size % MiB == 0 => string.Create(CultureInfo.InvariantCulture, $"{size / MiB}M"),
+            _ => string.Create(CultureInfo.InvariantCulture, $"{size / 1024}K"),
+        };
 
     public static string FormatReadable(double size) =>
         size switch

@@ -39,11 +39,14 @@ internal sealed class GuestShell(VirtualCluster cluster, VirtualGuest guest)
                 + "\n",
             "uptime" => string.Create(
                 CultureInfo.InvariantCulture,
-                $" up {sample.Uptime / 86400} days, load average: {sample.Cpu * guest.Cpus:F2}, {sample.Cpu * guest.Cpus:F2}, {sample.Cpu * guest.Cpus * .9:F2}\n"
+                $" up {sample.Uptime / 86400} days, load average: {sample.Cpu * guest.Cpus:F2}, "
+                    + $"{sample.Cpu * guest.Cpus:F2}, {sample.Cpu * guest.Cpus * .9:F2}\n"
             ),
             "free" => string.Create(
                 CultureInfo.InvariantCulture,
-                $"               total        used        free\nMem:  {guest.MaxMemory / 1024, 16}{sample.Memory / 1024, 12}{(guest.MaxMemory - sample.Memory) / 1024, 12}\n"
+                $"               total        used        free\n"
+                    + $"Mem:  {guest.MaxMemory / 1024, 16}{sample.Memory / 1024, 12}"
+                    + $"{(guest.MaxMemory - sample.Memory) / 1024, 12}\n"
             ),
             "df" => string.Concat(
                 cluster
@@ -51,7 +54,8 @@ internal sealed class GuestShell(VirtualCluster cluster, VirtualGuest guest)
                     .Select(f =>
                         string.Create(
                             CultureInfo.InvariantCulture,
-                            $"{f.Device}\t{f.Total / 1024}\t{f.Used / 1024}\t{(f.Total - f.Used) / 1024}\t{f.Used * 100 / Math.Max(1, f.Total)}%\t{f.MountPoint}\n"
+                            $"{f.Device}\t{f.Total / 1024}\t{f.Used / 1024}\t{(f.Total - f.Used) / 1024}\t"
+                                + $"{f.Used * 100 / Math.Max(1, f.Total)}%\t{f.MountPoint}\n"
                         )
                     )
             ),
@@ -62,8 +66,12 @@ internal sealed class GuestShell(VirtualCluster cluster, VirtualGuest guest)
             "ls" => "bin\nboot\ndev\netc\nhome\nopt\nroot\nsrv\ntmp\nusr\nvar\n",
             _ => null,
         };
-        return name == "false" ? (1, "", "")
-            : output is null ? (127, "", $"sh: 1: {words[0]}: not found\n")
+        if (name == "false")
+        {
+            return (1, "", "");
+        }
+
+        return output is null ? (127, "", $"sh: 1: {words[0]}: not found\n")
             : (0, output, "");
     }
 }

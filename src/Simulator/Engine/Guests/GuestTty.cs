@@ -32,10 +32,12 @@ internal sealed class GuestTty(VirtualCluster cluster, VirtualGuest guest)
             return guest.Running ? null : $"lxc-console: {guest.VmId}: {guest.VmId} is not running\r\n";
         }
 
-        return !Enumerable.Range(0, 4).Any(n => guest.Config[string.Create(null, $"serial{n}")] == "socket")
-                ? "unable to find a serial interface\r\n"
-            : guest.Running ? null
-            : $"VM {guest.VmId} not running\r\n";
+        if (!Enumerable.Range(0, 4).Any(n => guest.Config[string.Create(null, $"serial{n}")] == "socket"))
+        {
+            return "unable to find a serial interface\r\n";
+        }
+
+        return guest.Running ? null : $"VM {guest.VmId} not running\r\n";
     }
 
     public string GetBanner() =>

@@ -48,7 +48,14 @@ internal sealed class VirtualGuest
     public string Status => Running ? "running" : "stopped";
 
     /// <summary>running, stopped, paused, io-error, guest-panicked …</summary>
-    public string QmpStatus => !Running ? "stopped" : HaltReason ?? (PausedAt is null ? "running" : "paused");
+    public string QmpStatus =>
+        this switch
+        {
+            { Running: false } => "stopped",
+            { HaltReason: { } reason } => reason,
+            { PausedAt: not null } => "paused",
+            _ => "running",
+        };
 
     /// <summary>
     /// Why the virtual CPUs are halted although the QEMU process is running: io-error, guest-panicked or

@@ -48,11 +48,7 @@ internal sealed class VirtualTask(Upid upid, DateTimeOffset started)
         }
 
         ExitStatus = error ?? (Warnings > 0 ? $"WARNINGS: {Warnings}" : "OK");
-        log.Add(
-            error is not null ? "TASK ERROR: " + error
-            : Warnings > 0 ? $"TASK WARNINGS: {Warnings}"
-            : "TASK OK"
-        );
+        log.Add(error is null ? "TASK " + ExitStatus : "TASK ERROR: " + error);
         Ended = at;
         OnAbort = null;
     }
