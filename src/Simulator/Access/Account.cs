@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-
 namespace Jarvis.Simulator.Access;
 
 /// <summary>A user and the user's API tokens. Passwords and token secrets are stored as salted hashes.</summary>
@@ -18,37 +16,6 @@ internal sealed class Account(string id)
     public SecretHash? Password { get; set; }
 
     public bool IsActive(DateTimeOffset now) => Enabled && (Expire == 0 || Expire > now.ToUnixTimeSeconds());
-}
-
-/// <summary>
-/// An API token. With privilege separation, it has only the user's privileges that its own ACL entries also grant.
-/// </summary>
-internal sealed class ApiToken(string id, SecretHash secretHash)
-{
-    public string Id => id;
-    public SecretHash Secret { get; set; } = secretHash;
-    public bool PrivilegeSeparated { get; set; } = true;
-    public long Expire { get; set; }
-    public string? Comment { get; set; }
-}
-
-/// <summary>A salted hash. Passwords need key stretching; random token secrets do not.</summary>
-internal sealed class SecretHash
-{
-    public const int PasswordIterations = 5000;
-    private readonly byte[] salt = RandomNumberGenerator.GetBytes(16);
-    private readonly byte[] hash;
-    private readonly int iterations;
-
-    public SecretHash(string text, int iterations = 1)
-    {
-        this.iterations = iterations;
-        hash = Hash(text);
-    }
-
-    public bool Matches(string text) => CryptographicOperations.FixedTimeEquals(hash, Hash(text));
-
-    private byte[] Hash(string text) => Rfc2898DeriveBytes.Pbkdf2(text, salt, iterations, HashAlgorithmName.SHA256, 32);
 }
 
 /// <summary>An entry of the access control list.</summary>

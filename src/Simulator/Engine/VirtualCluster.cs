@@ -1,14 +1,19 @@
 using System.Globalization;
 using Jarvis.Simulator.Engine.Guests;
+using Jarvis.Simulator.Engine.Ha;
 using Jarvis.Simulator.Engine.Nodes;
 using Jarvis.Simulator.Engine.Storage;
+using Jarvis.Simulator.Engine.Tasks;
 using Jarvis.Simulator.Faults;
 using Jarvis.Simulator.Scenarios;
 
 namespace Jarvis.Simulator.Engine;
 
-/// <summary>A Proxmox VE cluster in memory. Hold <see cref="Enter"/> while reading or changing anything.</summary>
-internal sealed partial class VirtualCluster
+/// <summary>
+/// A Proxmox VE cluster in memory: the shared state, the event queue and the services that act on them. Hold
+/// <see cref="Enter"/> while reading or changing anything.
+/// </summary>
+internal sealed class VirtualCluster
 {
     private readonly PriorityQueue<(Action Act, bool Quiet), (DateTimeOffset At, long Order)> events = new();
     private readonly SortedDictionary<string, VirtualNode> nodes = new(StringComparer.Ordinal);
@@ -30,9 +35,38 @@ internal sealed partial class VirtualCluster
         random = new SeededRandom(Noise.Key(seed, scenario.Name));
         Origin = Now = TruncateToSeconds(clock.GetUtcNow());
         Faults = new FaultInjector(this);
+        Power = new GuestPowerService(this);
+        Configs = new GuestConfigService(this);
+        Lifecycle = new GuestLifecycleService(this);
+        Snapshots = new SnapshotService(this);
+        Migration = new MigrationService(this);
+        Agent = new GuestAgentService(this);
+        Volumes = new VolumeService(this);
+        Backups = new BackupService(this);
+        BackupJobs = new BackupJobScheduler(this);
+        Replication = new ReplicationScheduler(this);
+        Tasks = new TaskRunner(this);
+        Ha = new HaResourceService(this);
+        HaPlacement = new HaPlacementService(this);
+        HaController = new HaController(this);
+        Quorum = new QuorumService(this);
+        NodeLifecycle = new NodeLifecycleService(this);
+        BulkActions = new BulkActionService(this);
+        Hosts = new HostService(this);
+        Journal = new JournalService(this);
+        Ceph = new CephState(this);
+        Metrics = new MetricsSampler(this);
+        Rrd = new RrdGenerator(this);
+        Status = new StatusCache(this);
+        Serializer = new ClusterStateSerializer(this);
+
         new ScenarioLoader(this, scenario).Load();
-        RefreshView(FloorToStatusInterval(Now));
-        ScheduleRecurringWork();
+        Status.Refresh(StatusCache.FloorToStatusInterval(Now));
+
+        // Events that are due at the same time run in the order in which they were scheduled.
+        HaController.Start();
+        BackupJobs.Start();
+        Replication.Start();
     }
 
     public Lock SyncRoot { get; } = new();
@@ -58,8 +92,36 @@ internal sealed partial class VirtualCluster
     public IReadOnlyDictionary<string, VirtualPool> Pools => pools;
     public FaultInjector Faults { get; }
 
+    /// <summary>The source of all random values. Results depend on the seed and on the order of the draws.</summary>
+    public SeededRandom Random => random;
+
     /// <summary>datacenter.cfg.</summary>
     public SortedDictionary<string, string> Options { get; } = new(StringComparer.Ordinal) { ["keyboard"] = "en-us" };
+
+    public GuestPowerService Power { get; }
+    public GuestConfigService Configs { get; }
+    public GuestLifecycleService Lifecycle { get; }
+    public SnapshotService Snapshots { get; }
+    public MigrationService Migration { get; }
+    public GuestAgentService Agent { get; }
+    public VolumeService Volumes { get; }
+    public BackupService Backups { get; }
+    public BackupJobScheduler BackupJobs { get; }
+    public ReplicationScheduler Replication { get; }
+    public TaskRunner Tasks { get; }
+    public HaResourceService Ha { get; }
+    public HaPlacementService HaPlacement { get; }
+    public HaController HaController { get; }
+    public QuorumService Quorum { get; }
+    public NodeLifecycleService NodeLifecycle { get; }
+    public BulkActionService BulkActions { get; }
+    public HostService Hosts { get; }
+    public JournalService Journal { get; }
+    public CephState Ceph { get; }
+    public MetricsSampler Metrics { get; }
+    public RrdGenerator Rrd { get; }
+    public StatusCache Status { get; }
+    public ClusterStateSerializer Serializer { get; }
 
     /// <summary>
     /// Takes the cluster lock and advances the simulation to the current time. Dispose the scope to release the lock.
@@ -85,7 +147,7 @@ internal sealed partial class VirtualCluster
         {
             if (!next.Quiet)
             {
-                CatchUpView(due.At);
+                Status.CatchUp(due.At);
             }
 
             Now = due.At > Now ? due.At : Now;
@@ -95,31 +157,31 @@ internal sealed partial class VirtualCluster
         // An event without a refresh that was due exactly at the target has advanced the time, but not the view.
         if (target >= Now)
         {
-            CatchUpView(target);
+            Status.CatchUp(target);
             Now = target;
         }
     }
 
-    internal void ScheduleAt(DateTimeOffset at, Action action) => events.Enqueue((action, false), (at, nextSequence++));
+    public void ScheduleAt(DateTimeOffset at, Action action) => events.Enqueue((action, false), (at, nextSequence++));
 
     // For events that usually change nothing, so the cached view is not refreshed before they run.
-    private void ScheduleAtWithoutRefresh(DateTimeOffset at, Action action) =>
+    public void ScheduleAtWithoutRefresh(DateTimeOffset at, Action action) =>
         events.Enqueue((action, true), (at, nextSequence++));
 
-    internal void ScheduleAfter(TimeSpan delay, Action action) => ScheduleAt(Now + delay, action);
+    public void ScheduleAfter(TimeSpan delay, Action action) => ScheduleAt(Now + delay, action);
 
-    internal void ScheduleAfterWithoutRefresh(TimeSpan delay, Action action) =>
+    public void ScheduleAfterWithoutRefresh(TimeSpan delay, Action action) =>
         ScheduleAtWithoutRefresh(Now + delay, action);
 
-    internal SeededRandom Random => random;
+    public void Add(VirtualNode node) => nodes.Add(node.Name, node);
 
-    internal void Add(VirtualNode node) => nodes.Add(node.Name, node);
+    public void Add(VirtualGuest guest) => guests.Add(guest.VmId, guest);
 
-    internal void Add(VirtualGuest guest) => guests.Add(guest.VmId, guest);
+    public void Remove(VirtualGuest guest) => guests.Remove(guest.VmId);
 
-    internal void Add(VirtualStorage storage) => storages.Add(storage.Id, storage);
+    public void Add(VirtualStorage storage) => storages.Add(storage.Id, storage);
 
-    internal void Add(VirtualPool pool) => pools.Add(pool.Id, pool);
+    public void Add(VirtualPool pool) => pools.Add(pool.Id, pool);
 
     public VirtualNode GetNode(string name) =>
         nodes.GetValueOrDefault(name)
@@ -184,16 +246,33 @@ internal sealed partial class VirtualCluster
         return id;
     }
 
-    internal void WriteJournal(VirtualNode node, string unit, string text, int priority = 6) =>
-        node.Journal.Add(Now, unit, 900 + (int)(Noise.Key(node.NodeId, unit) % 900), text, priority);
+    public bool IsStillOnNode(VirtualGuest guest, string node) =>
+        guest.Node == node && guests.GetValueOrDefault(guest.VmId) == guest;
+
+    public VirtualPool GetPool(string id) =>
+        pools.GetValueOrDefault(id) ?? throw PveException.Failed($"pool '{id}' does not exist");
+
+    public void CreatePool(string id, string comment)
+    {
+        if (!pools.TryAdd(id, new VirtualPool { Id = id, Comment = comment }))
+        {
+            throw PveException.Failed(
+                $"create pool failed: error during cfs-locked 'file-user_cfg' operation: pool '{id}' already exists"
+            );
+        }
+    }
+
+    public void DeletePool(string id)
+    {
+        var pool = GetPool(id);
+        if (pool.Storages.Count > 0 || guests.Values.Any(g => g.Pool == id))
+        {
+            throw PveException.Failed($"delete pool failed: pool '{id}' is not empty");
+        }
+
+        pools.Remove(id);
+    }
 
     private static DateTimeOffset TruncateToSeconds(DateTimeOffset at) =>
         DateTimeOffset.FromUnixTimeSeconds(at.ToUnixTimeSeconds());
-}
-
-internal sealed class VirtualPool
-{
-    public required string Id { get; init; }
-    public string Comment { get; set; } = "";
-    public SortedSet<string> Storages { get; } = new(StringComparer.Ordinal);
 }

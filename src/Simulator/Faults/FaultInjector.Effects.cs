@@ -1,3 +1,4 @@
+using Jarvis.Simulator.Engine;
 using Jarvis.Simulator.Engine.Guests;
 using Jarvis.Simulator.Engine.Nodes;
 using Jarvis.Simulator.Engine.Storage;
@@ -116,7 +117,7 @@ internal sealed partial class FaultInjector
             StartPartition(fault);
         }
 
-        cluster.ScheduleHaStep();
+        cluster.HaController.ScheduleStep();
     }
 
     private void ApplyTo(VirtualGuest? guest, Fault fault)
@@ -129,7 +130,7 @@ internal sealed partial class FaultInjector
         switch (fault.Kind)
         {
             case "guest-crash" when guest.Running:
-                cluster.WriteJournal(
+                cluster.Journal.Write(
                     cluster.Nodes[guest.Node],
                     "kernel",
                     guest.Kind == GuestKind.Qemu
@@ -137,10 +138,10 @@ internal sealed partial class FaultInjector
                         : $"lxc-start[{guest.Pid}]: container {guest.VmId} died with signal 11",
                     3
                 );
-                cluster.PowerOff(guest);
+                cluster.Power.PowerOff(guest);
                 break;
             case "guest-poweroff" when guest.Running:
-                cluster.PowerOff(guest);
+                cluster.Power.PowerOff(guest);
                 break;
             case "guest-hang" when guest.Running:
                 guest.HungSince = cluster.Now;
@@ -174,13 +175,13 @@ internal sealed partial class FaultInjector
         {
             if (active.Contains(fault) && guest.StartedAt == startedAt && guest.Running)
             {
-                cluster.WriteJournal(
+                cluster.Journal.Write(
                     cluster.Nodes[guest.Node],
                     "kernel",
                     $"Out of memory: Killed process {guest.Pid} ({(guest.Kind == GuestKind.Qemu ? "kvm" : "systemd")}) total-vm:{guest.MaxMemory / 1024}kB",
                     3
                 );
-                cluster.PowerOff(guest);
+                cluster.Power.PowerOff(guest);
             }
         });
     }
@@ -190,14 +191,14 @@ internal sealed partial class FaultInjector
         switch (fault.Kind)
         {
             case "node-off":
-                cluster.LosePower(node);
+                cluster.NodeLifecycle.LosePower(node);
                 break;
             case "node-load":
                 node.LoadOverride = GetLoadOverride(fault);
                 break;
             case "node-reboot":
                 active.Remove(fault);
-                cluster.ShutDownNode(
+                cluster.NodeLifecycle.ShutDown(
                     node,
                     true,
                     fault.Parameters.ContainsKey("seconds")
@@ -206,14 +207,14 @@ internal sealed partial class FaultInjector
                 );
                 break;
             case "node-hang":
-                cluster.Hang(node);
+                cluster.NodeLifecycle.Hang(node);
                 break;
             case "service-fail":
                 var service = node.Services.Find(s =>
                     s.Name == fault.Parameters.GetValueOrDefault("service", "postfix")
                 )!;
                 (service.State, service.ActiveState) = ("failed", "failed");
-                cluster.WriteJournal(
+                cluster.Journal.Write(
                     node,
                     "systemd",
                     $"{service.Name}.service: Main process exited, code=exited, status=1/FAILURE",
@@ -272,7 +273,7 @@ internal sealed partial class FaultInjector
                 break;
         }
 
-        cluster.WriteJournal(
+        cluster.Journal.Write(
             node,
             "smartd",
             $"Device: {disk.Device}, {disk.PendingSectors} Currently unreadable (pending) sectors",
@@ -289,7 +290,7 @@ internal sealed partial class FaultInjector
         {
             pool.Health = "DEGRADED";
             pool.FaultedDevice = pool.Devices[^1];
-            cluster.WriteJournal(
+            cluster.Journal.Write(
                 node,
                 "zed",
                 $"eid=41 class=statechange pool='{pool.Name}' vdev={pool.FaultedDevice} vdev_state=FAULTED",
@@ -334,7 +335,7 @@ internal sealed partial class FaultInjector
         {
             foreach (var name in fault.Target.Split(','))
             {
-                cluster.UpdateMembership(cluster.Nodes[name]);
+                cluster.NodeLifecycle.UpdateMembership(cluster.Nodes[name]);
             }
         });
 
@@ -356,7 +357,7 @@ internal sealed partial class FaultInjector
                 cluster.Nodes[fault.Target].LoadOverride = GetLoadOverride(fault);
                 break;
             case "node-hang":
-                cluster.RecoverFromHang(cluster.Nodes[fault.Target]);
+                cluster.NodeLifecycle.RecoverFromHang(cluster.Nodes[fault.Target]);
                 break;
             case "partition":
                 EndPartition(fault);
@@ -374,14 +375,14 @@ internal sealed partial class FaultInjector
                 break;
         }
 
-        cluster.ScheduleHaStep();
+        cluster.HaController.ScheduleStep();
     }
 
     private void EndPartition(Fault fault) => cluster.ScheduleAfter(TimeSpan.FromSeconds(3), () =>
         {
             foreach (var node in fault.Target.Split(',').Select(n => cluster.Nodes[n]))
             {
-                cluster.UpdateMembership(node);
+                cluster.NodeLifecycle.UpdateMembership(node);
             }
         });
 }

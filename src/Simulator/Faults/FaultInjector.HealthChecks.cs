@@ -86,8 +86,8 @@ internal sealed partial class FaultInjector
         foreach (var age in ages)
         {
             var createdAt = cluster.Now - TimeSpan.FromDays(double.Parse(age, CultureInfo.InvariantCulture));
-            var name = VirtualCluster.GetBackupVolumeId(storage, owner, createdAt, "zstd");
-            var backup = VirtualCluster.CreateBackupVolume(storage, owner, createdAt, name, ByteSizes.GiB, null);
+            var name = BackupService.GetBackupVolumeId(storage, owner, createdAt, "zstd");
+            var backup = BackupService.CreateBackupVolume(storage, owner, createdAt, name, ByteSizes.GiB, null);
             backup.Verification = fault.Parameters.TryGetValue("verification", out var state)
                 ? state
                 : backup.Verification;
@@ -98,7 +98,7 @@ internal sealed partial class FaultInjector
     private void DisableReplication(Fault fault)
     {
         var vmid = FaultKind.FindGuest(cluster, fault.Target)?.VmId;
-        foreach (var job in cluster.ReplicationJobs.Values.Where(j => j.VmId == vmid))
+        foreach (var job in cluster.Replication.All.Values.Where(j => j.VmId == vmid))
         {
             // A disabled job keeps the result of its last run.
             job.Disabled = true;

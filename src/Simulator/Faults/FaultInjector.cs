@@ -1,5 +1,4 @@
 using Jarvis.Simulator.Engine;
-using Jarvis.Simulator.Engine.Nodes;
 
 namespace Jarvis.Simulator.Faults;
 

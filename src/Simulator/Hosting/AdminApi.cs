@@ -109,7 +109,7 @@ internal sealed class AdminApi(
 
     private async Task GetStateAsync(HttpContext http)
     {
-        var state = cluster.GetCanonicalState();
+        var state = cluster.Serializer.GetCanonicalState();
         await SendAsync(http, json =>
         {
             json.WriteString("hash"u8, state.Hash);

@@ -1,5 +1,5 @@
 using System.Collections.Concurrent;
-using Jarvis.Simulator.Engine;
+using Jarvis.Simulator.Engine.Tasks;
 
 namespace Jarvis.Simulator.Hosting;
 

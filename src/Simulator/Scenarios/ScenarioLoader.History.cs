@@ -17,7 +17,7 @@ internal sealed partial class ScenarioLoader
     {
         foreach (var spec in scenario.BackupJobs)
         {
-            cluster.Add(
+            cluster.BackupJobs.Seed(
                 new BackupJob
                 {
                     Id = spec.Id,
@@ -37,7 +37,7 @@ internal sealed partial class ScenarioLoader
 
         foreach (var spec in scenario.Replication)
         {
-            cluster.Add(
+            cluster.Replication.Seed(
                 new ReplicationJob
                 {
                     Id = spec.Id,
@@ -59,7 +59,7 @@ internal sealed partial class ScenarioLoader
             var date = new DateTimeOffset(now.UtcDateTime.Date, TimeSpan.Zero).AddDays(-day + 1);
             foreach (var spec in scenario.BackupJobs.Where(j => j.Enabled))
             {
-                AddNightlyBackup(spec, cluster.BackupJobs[spec.Id], date, day);
+                AddNightlyBackup(spec, cluster.BackupJobs.All[spec.Id], date, day);
             }
 
             foreach (var node in cluster.Nodes.Values)
@@ -68,7 +68,7 @@ internal sealed partial class ScenarioLoader
             }
         }
 
-        foreach (var job in cluster.BackupJobs.Values)
+        foreach (var job in cluster.BackupJobs.All.Values)
         {
             PruneOld(job);
         }
@@ -89,7 +89,7 @@ internal sealed partial class ScenarioLoader
             );
         }
 
-        cluster.SortTasks();
+        cluster.Tasks.Sort();
     }
 
     private void AddNightlyBackup(BackupJobSpec spec, BackupJob job, DateTimeOffset date, int nightsAgo)
@@ -162,11 +162,11 @@ internal sealed partial class ScenarioLoader
 
         var size = (long)(bytes * (storage.Type == "pbs" ? 1 : .46));
         storage.Add(
-            VirtualCluster.CreateBackupVolume(
+            BackupService.CreateBackupVolume(
                 storage,
                 guest,
                 at,
-                VirtualCluster.GetBackupVolumeId(storage, guest, at, "zstd"),
+                BackupService.GetBackupVolumeId(storage, guest, at, "zstd"),
                 size,
                 guest.Name
             )
@@ -244,8 +244,8 @@ internal sealed partial class ScenarioLoader
     )
     {
         var jiffies = Math.Max(0, (long)((at - node.BootedAt).TotalSeconds * 100));
-        var task = cluster.RegisterTask(
-            new Upid(node.Name, cluster.NextPid(node), jiffies, at.ToUnixTimeSeconds(), type, id, user),
+        var task = cluster.Tasks.Register(
+            new Upid(node.Name, cluster.Tasks.NextPid(node), jiffies, at.ToUnixTimeSeconds(), type, id, user),
             at
         );
         foreach (var line in log)

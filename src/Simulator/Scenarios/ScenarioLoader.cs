@@ -178,7 +178,7 @@ internal sealed partial class ScenarioLoader(VirtualCluster cluster, Scenario sc
 
         if (spec.Ha is not null)
         {
-            cluster.SeedHa(guest, spec.Ha);
+            cluster.Ha.Seed(guest, spec.Ha);
         }
     }
 
@@ -191,7 +191,7 @@ internal sealed partial class ScenarioLoader(VirtualCluster cluster, Scenario sc
             start = node.BootedAt + TimeSpan.FromSeconds(25 + (spec.Id % 40));
         }
 
-        guest.MarkStarted(start, cluster.NextPid(node));
+        guest.MarkStarted(start, cluster.Tasks.NextPid(node));
         var downtime = TimeSpan.FromSeconds(70 + (spec.Id % 90));
         if (start - downtime > guest.Created)
         {
@@ -258,7 +258,7 @@ internal sealed partial class ScenarioLoader(VirtualCluster cluster, Scenario sc
     }
 
     private void AddDisk(VirtualGuest guest, string slot, string storage, int gib, int number) =>
-        VirtualCluster.AllocateVolume(
+        VolumeService.Allocate(
             guest,
             slot,
             cluster.GetStorage(storage),

@@ -82,7 +82,7 @@ public sealed class AuthorisationMatrixTests
         await using var rig = await Rig.StartAsync();
         var created = await rig.PostAsync("/access/users/root@pam/token/bare", ("privsep", "1"));
         rig.UseToken("root@pam!bare=" + created.Data.GetProperty("value").GetString());
-        var before = rig.Host.Cluster.GetCanonicalState().Hash;
+        var before = rig.Host.Cluster.Serializer.GetCanonicalState().Hash;
         Reply[] replies =
         [
             await rig.PostAsync("/nodes/pve2/vzdump", ("vmid", "102"), ("storage", "nfs")),
@@ -99,7 +99,7 @@ public sealed class AuthorisationMatrixTests
             ),
         ];
         Assert.All(replies, r => Assert.True(r.Status == 403, $"{r.Status} {r.Reason}"));
-        Assert.Equal(before, rig.Host.Cluster.GetCanonicalState().Hash);
+        Assert.Equal(before, rig.Host.Cluster.Serializer.GetCanonicalState().Hash);
     }
 
     private static string BuildSamplePath(PveEndpoint endpoint) =>

@@ -81,7 +81,7 @@ public sealed class ConsoleTests
         rig.AdvanceSeconds(30);
         await SendAsync(socket, "0:4:tty\r");
         await ReadUntilAsync(socket, "/dev/ttyS0\r\n");
-        Assert.True(rig.Host.Cluster.Read(c => c.Tasks[^1].Running));
+        Assert.True(rig.Host.Cluster.Read(c => c.Tasks.All[^1].Running));
 
         using var vncSocket = await OpenGuestConsoleAsync(rig, "vncproxy");
         Assert.Equal(

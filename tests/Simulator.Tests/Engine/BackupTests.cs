@@ -13,7 +13,7 @@ public sealed class BackupTests
     [Fact]
     public void A_backup_locks_its_guest_reports_progress_and_leaves_a_file()
     {
-        var upid = lab.Cluster.Read(c => c.Backup("pve2", [102], ToNfs, Lab.Root));
+        var upid = lab.Cluster.Read(c => c.Backups.Backup("pve2", [102], ToNfs, Lab.Root));
         lab.AdvanceSeconds(5);
         Assert.Equal("backup", lab.Guest(102).Lock);
         Assert.Equal("OK", lab.WaitForTask(upid));
@@ -21,7 +21,7 @@ public sealed class BackupTests
         var file = NewBackups().Single();
         Assert.Equal("nfs:backup/vzdump-qemu-102-2026_03_04-12_00_00.vma.zst", file.VolId);
         Assert.Equal(("qemu", 102, "db on pve2", "vma.zst"), (file.Subtype, file.VmId, file.Notes, file.Format));
-        Assert.Contains(lab.Cluster.FindTask(upid)?.Log ?? [], l =>
+        Assert.Contains(lab.Cluster.Tasks.Find(upid)?.Log ?? [], l =>
             l.StartsWith("INFO:  ", StringComparison.Ordinal) && l.Contains("read:", StringComparison.Ordinal)
         );
     }
@@ -29,12 +29,12 @@ public sealed class BackupTests
     [Fact]
     public void A_node_runs_one_backup_at_a_time()
     {
-        var first = lab.Cluster.Read(c => c.Backup("pve2", [102], ToNfs, Lab.Root));
-        var second = lab.Cluster.Read(c => c.Backup("pve2", [103], ToNfs, Lab.Root));
-        var onOtherNode = lab.Cluster.Read(c => c.Backup("pve1", [101], ToNfs, Lab.Root));
+        var first = lab.Cluster.Read(c => c.Backups.Backup("pve2", [102], ToNfs, Lab.Root));
+        var second = lab.Cluster.Read(c => c.Backups.Backup("pve2", [103], ToNfs, Lab.Root));
+        var onOtherNode = lab.Cluster.Read(c => c.Backups.Backup("pve1", [101], ToNfs, Lab.Root));
         lab.AdvanceSeconds(4);
         Assert.Null(lab.Guest(103).Lock);
-        Assert.Contains("INFO: trying to get global lock - waiting...", lab.Cluster.FindTask(second)?.Log ?? []);
+        Assert.Contains("INFO: trying to get global lock - waiting...", lab.Cluster.Tasks.Find(second)?.Log ?? []);
         Assert.Equal("OK", lab.WaitForTask(onOtherNode));
         Assert.Equal("OK", lab.WaitForTask(first));
         Assert.Equal("OK", lab.WaitForTask(second));
@@ -43,14 +43,14 @@ public sealed class BackupTests
 
     [Fact]
     public void A_backup_with_no_guests_on_the_node_returns_OK() =>
-        Assert.Equal("OK", lab.Cluster.Read(c => c.Backup("pve1", [102], ToNfs, Lab.Root)));
+        Assert.Equal("OK", lab.Cluster.Read(c => c.Backups.Backup("pve1", [102], ToNfs, Lab.Root)));
 
     [Fact]
     public void A_storage_without_backup_content_is_refused() =>
         Assert.Equal(
             "can't use storage 'local-lvm' for backups - wrong content type",
             Lab.AssertRefused(() =>
-                lab.Cluster.Backup("pve2", [102], new BackupOptions { Storage = "local-lvm" }, Lab.Root)
+                lab.Cluster.Backups.Backup("pve2", [102], new BackupOptions { Storage = "local-lvm" }, Lab.Root)
             ).Reason
         );
 
@@ -58,11 +58,11 @@ public sealed class BackupTests
     public void A_locked_guest_fails_the_job()
     {
         lab.Guest(102).Lock = "migrate";
-        var upid = lab.Cluster.Read(c => c.Backup("pve2", [102], ToNfs, Lab.Root));
+        var upid = lab.Cluster.Read(c => c.Backups.Backup("pve2", [102], ToNfs, Lab.Root));
         Assert.Equal("job errors", lab.WaitForTask(upid));
         Assert.Contains(
             "ERROR: Backup of VM 102 failed - VM is locked (migrate)",
-            lab.Cluster.FindTask(upid)?.Log ?? []
+            lab.Cluster.Tasks.Find(upid)?.Log ?? []
         );
         Assert.Equal("migrate", lab.Guest(102).Lock);
     }
@@ -70,9 +70,9 @@ public sealed class BackupTests
     [Fact]
     public void A_backup_is_restored_as_a_new_guest()
     {
-        lab.RunTask(c => c.Backup("pve2", [102], ToNfs, Lab.Root));
+        lab.RunTask(c => c.Backups.Backup("pve2", [102], ToNfs, Lab.Root));
         var archive = NewBackups().Single().VolId;
-        Assert.Equal("OK", lab.RunTask(c => c.Restore("pve3", GuestKind.Qemu, 400, archive, Lab.Root, start: true)));
+        Assert.Equal("OK", lab.RunTask(c => c.Backups.Restore("pve3", GuestKind.Qemu, 400, archive, Lab.Root, start: true)));
         Assert.True(lab.AdvanceUntil(() => lab.Guest(400).Running, 30));
         Assert.Equal(
             ("db", "pve3", 64 * ByteSizes.GiB, 4),
@@ -80,24 +80,24 @@ public sealed class BackupTests
         );
         Assert.Contains(
             "already exists",
-            Lab.AssertRefused(() => lab.Cluster.Restore("pve2", GuestKind.Qemu, 102, archive, Lab.Root)).Reason,
+            Lab.AssertRefused(() => lab.Cluster.Backups.Restore("pve2", GuestKind.Qemu, 102, archive, Lab.Root)).Reason,
             StringComparison.Ordinal
         );
         Assert.Equal(
             "unable to restore VM 102 - VM is running",
             Lab.AssertRefused(() =>
-                lab.Cluster.Restore("pve2", GuestKind.Qemu, 102, archive, Lab.Root, force: true)
+                lab.Cluster.Backups.Restore("pve2", GuestKind.Qemu, 102, archive, Lab.Root, force: true)
             ).Reason
         );
         Assert.Contains(
             "not a CT backup",
-            Lab.AssertRefused(() => lab.Cluster.Restore("pve3", GuestKind.Lxc, 401, archive, Lab.Root)).Reason,
+            Lab.AssertRefused(() => lab.Cluster.Backups.Restore("pve3", GuestKind.Lxc, 401, archive, Lab.Root)).Reason,
             StringComparison.Ordinal
         );
         Assert.Equal(
             "volume 'nfs:backup/none' does not exist",
             Lab.AssertRefused(() =>
-                lab.Cluster.Restore("pve3", GuestKind.Qemu, 401, "nfs:backup/none", Lab.Root)
+                lab.Cluster.Backups.Restore("pve3", GuestKind.Qemu, 401, "nfs:backup/none", Lab.Root)
             ).Reason
         );
     }
@@ -105,25 +105,25 @@ public sealed class BackupTests
     [Fact]
     public void Backups_are_deleted_unless_protected()
     {
-        lab.RunTask(c => c.Backup("pve2", [102], ToNfs with { Protected = true }, Lab.Root));
+        lab.RunTask(c => c.Backups.Backup("pve2", [102], ToNfs with { Protected = true }, Lab.Root));
         var volid = NewBackups().Single().VolId;
         Assert.Equal(
             $"cannot remove protected volume '{volid}' on 'nfs'",
-            Lab.AssertRefused(() => lab.Cluster.DeleteVolume("pve1", "nfs", volid, Lab.Root)).Reason
+            Lab.AssertRefused(() => lab.Cluster.Volumes.Delete("pve1", "nfs", volid, Lab.Root)).Reason
         );
-        lab.Cluster.UpdateVolume("pve1", "nfs", volid, "kept", false);
-        var upid = lab.Cluster.Read(c => c.DeleteVolume("pve1", "nfs", volid, Lab.Root));
+        lab.Cluster.Volumes.Update("pve1", "nfs", volid, "kept", false);
+        var upid = lab.Cluster.Read(c => c.Volumes.Delete("pve1", "nfs", volid, Lab.Root));
         Assert.Equal(("imgdel", "102@nfs"), (Upid.Parse(upid)?.Type, Upid.Parse(upid)?.Id));
         Assert.Equal("OK", lab.WaitForTask(upid));
         Assert.Empty(NewBackups());
         Assert.Equal(
             $"volume '{volid}' does not exist",
-            lab.RunTask(c => c.DeleteVolume("pve1", "nfs", volid, Lab.Root))
+            lab.RunTask(c => c.Volumes.Delete("pve1", "nfs", volid, Lab.Root))
         );
         Assert.Contains(
             "a guest with VMID '102' exists",
             Lab.AssertRefused(() =>
-                lab.Cluster.DeleteVolume("pve2", "local-lvm", "local-lvm:vm-102-disk-0", Lab.Root)
+                lab.Cluster.Volumes.Delete("pve2", "local-lvm", "local-lvm:vm-102-disk-0", Lab.Root)
             ).Reason,
             StringComparison.Ordinal
         );
@@ -133,13 +133,13 @@ public sealed class BackupTests
     public void The_nightly_job_runs_on_schedule_and_prunes()
     {
         Assert.Equal(2, lab.Cluster.Storages["nfs"].Volumes.Count(v => v is { Content: "backup", VmId: 102 }));
-        var job = lab.Cluster.BackupJobs["backup-3f6c1a70-41d2"];
+        var job = lab.Cluster.BackupJobs.All["backup-3f6c1a70-41d2"];
         Assert.Equal(new DateTimeOffset(2026, 3, 5, 2, 30, 0, TimeSpan.Zero), job.NextRun);
         lab.AdvanceSeconds(16 * 3600);
         Assert.Equal(new DateTimeOffset(2026, 3, 6, 2, 30, 0, TimeSpan.Zero), job.NextRun);
         Assert.Equal(3, NewBackups().Count());
         Assert.Equal(2, lab.Cluster.Storages["nfs"].Volumes.Count(v => v is { Content: "backup", VmId: 102 }));
-        Assert.Equal([103, 104, 105, 106], lab.Cluster.GetGuestsWithoutBackupJob().Select(g => g.VmId));
+        Assert.Equal([103, 104, 105, 106], lab.Cluster.BackupJobs.GetGuestsWithoutBackupJob().Select(g => g.VmId));
     }
 
     [Fact]
@@ -149,7 +149,7 @@ public sealed class BackupTests
         var backups = Enumerable
             .Range(0, 40)
             .Select(i =>
-                VirtualCluster.CreateBackupVolume(storage, lab.Guest(102), Lab.Noon.AddDays(-i), $"b{i}", 1, null)
+                BackupService.CreateBackupVolume(storage, lab.Guest(102), Lab.Noon.AddDays(-i), $"b{i}", 1, null)
             )
             .ToArray();
         backups[39].Protected = true;

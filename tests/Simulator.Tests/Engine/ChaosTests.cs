@@ -1,4 +1,5 @@
 using Jarvis.Simulator.Engine;
+using Jarvis.Simulator.Engine.Guests;
 using Jarvis.Simulator.Engine.Nodes;
 using Jarvis.Simulator.Engine.Storage;
 
@@ -51,15 +52,15 @@ public sealed class ChaosTests
         lab.AdvanceSeconds(120);
         foreach (var node in lab.Cluster.Nodes.Values)
         {
-            lab.Cluster.Read(c => c.Wake(node.Mac));
+            lab.Cluster.Read(c => c.NodeLifecycle.Wake(node.Mac));
         }
 
         lab.AdvanceSeconds(4 * 3600);
         AssertInvariants(lab.Cluster);
         Assert.All(lab.Cluster.Nodes.Values, n => Assert.True(n is { Power: NodePower.On, IsMember: true }, n.Name));
-        Assert.True(lab.Cluster.Quorate);
-        Assert.DoesNotContain(lab.Cluster.Tasks, t => t.Running);
-        Assert.All(lab.Cluster.Tasks, t =>
+        Assert.True(lab.Cluster.Quorum.IsQuorate);
+        Assert.DoesNotContain(lab.Cluster.Tasks.All, t => t.Running);
+        Assert.All(lab.Cluster.Tasks.All, t =>
             Assert.True(t.ExitStatus == "unexpected status" || t.Log[^1].StartsWith("TASK ", StringComparison.Ordinal))
         );
     }
@@ -76,20 +77,20 @@ public sealed class ChaosTests
         var faults = cluster.Faults.Active;
         Action[] choices =
         [
-            () => cluster.Start(guest, Lab.Root),
-            () => cluster.Stop(guest, Lab.Root),
-            () => cluster.Shutdown(guest, Lab.Root, 20, forceStop: true),
-            () => cluster.Reboot(guest, Lab.Root),
-            () => cluster.Reset(guest, Lab.Root),
-            () => cluster.Suspend(guest, Lab.Root, toDisk: step % 2 == 0),
-            () => cluster.Resume(guest, Lab.Root),
-            () => cluster.CreateSnapshot(guest, "s" + step, Lab.Root, memory: step % 3 == 0),
-            () => cluster.DeleteSnapshot(guest, snapshot, Lab.Root),
-            () => cluster.Rollback(guest, snapshot, Lab.Root, step % 2 == 0),
-            () => cluster.Clone(guest, 1000 + step, Lab.Root, "clone" + step),
-            () => cluster.Destroy(guest, Lab.Root, purge: true, force: true),
+            () => cluster.Power.Start(guest, Lab.Root),
+            () => cluster.Power.Stop(guest, Lab.Root),
+            () => cluster.Power.Shutdown(guest, Lab.Root, 20, forceStop: true),
+            () => cluster.Power.Reboot(guest, Lab.Root),
+            () => cluster.Power.Reset(guest, Lab.Root),
+            () => cluster.Power.Suspend(guest, Lab.Root, toDisk: step % 2 == 0),
+            () => cluster.Power.Resume(guest, Lab.Root),
+            () => cluster.Snapshots.Create(guest, "s" + step, Lab.Root, memory: step % 3 == 0),
+            () => cluster.Snapshots.Delete(guest, snapshot, Lab.Root),
+            () => cluster.Snapshots.Rollback(guest, snapshot, Lab.Root, step % 2 == 0),
+            () => cluster.Lifecycle.Clone(guest, 1000 + step, Lab.Root, "clone" + step),
+            () => cluster.Lifecycle.Destroy(guest, Lab.Root, purge: true, force: true),
             () =>
-                cluster.Migrate(
+                cluster.Migration.Migrate(
                     guest,
                     node,
                     Lab.Root,
@@ -101,23 +102,23 @@ public sealed class ChaosTests
                     }
                 ),
             () =>
-                cluster.Backup(
+                cluster.Backups.Backup(
                     guest.Node,
                     [guest.VmId],
                     new BackupOptions { Storage = "nfs", Prune = "keep-last=2" },
                     Lab.Root
                 ),
-            () => cluster.Resize(guest, "scsi0", "+1G", Lab.Root),
-            () => cluster.UpdateConfig(guest, new Dictionary<string, string> { ["cores"] = "3", ["memory"] = "1500" }),
-            () => cluster.RunNodePowerCommand(node, step % 2 == 0 ? "reboot" : "shutdown", Lab.Root),
-            () => cluster.WakeOnLan(node, "pve1"),
-            () => cluster.WakeOnLan(node, "pve2"),
-            () => cluster.StopAll(node, Lab.Root),
-            () => cluster.StartAll(node, Lab.Root, force: true),
-            () => cluster.MigrateAll(node, "pve1", Lab.Root),
-            () => cluster.AddHa(guest.Sid),
-            () => cluster.RemoveHa(guest.Sid),
-            () => cluster.StopTask(cluster.Tasks.Last(t => t.Running || t.Started < Lab.Noon).Id),
+            () => cluster.Configs.Resize(guest, "scsi0", "+1G", Lab.Root),
+            () => cluster.Configs.Update(guest, new Dictionary<string, string> { ["cores"] = "3", ["memory"] = "1500" }),
+            () => cluster.NodeLifecycle.RunPowerCommand(node, step % 2 == 0 ? "reboot" : "shutdown", Lab.Root),
+            () => cluster.NodeLifecycle.WakeOnLan(node, "pve1"),
+            () => cluster.NodeLifecycle.WakeOnLan(node, "pve2"),
+            () => cluster.BulkActions.StopAll(node, Lab.Root),
+            () => cluster.BulkActions.StartAll(node, Lab.Root, force: true),
+            () => cluster.BulkActions.MigrateAll(node, "pve1", Lab.Root),
+            () => cluster.Ha.Add(guest.Sid),
+            () => cluster.Ha.Remove(guest.Sid),
+            () => cluster.Tasks.Stop(cluster.Tasks.All.Last(t => t.Running || t.Started < Lab.Noon).Id),
             () => cluster.Faults.Add("guest-crash", VirtualGuest.FormatVmId(guest.VmId)),
             () => cluster.Faults.Add("guest-hang", VirtualGuest.FormatVmId(guest.VmId)),
             () => cluster.Faults.Add("guest-oom-loop", VirtualGuest.FormatVmId(guest.VmId)),
@@ -149,7 +150,7 @@ public sealed class ChaosTests
             Assert.Equal(guest.Running, guest.Runs.Count > 0 && guest.Runs[^1].End is null);
             Assert.All(guest.Runs.Zip(guest.Runs.Skip(1)), r => Assert.True(r.First.End <= r.Second.Start));
             Assert.False(guest.Template && guest.Running);
-            var sample = cluster.Sample(guest);
+            var sample = cluster.Metrics.Sample(guest);
             Assert.True(
                 sample is { Cpu: >= 0 and <= 1, Memory: >= 0, NetIn: >= 0, DiskWrite: >= 0, Uptime: >= 0 }
                     && sample.Memory <= guest.MaxMemory,
@@ -165,16 +166,16 @@ public sealed class ChaosTests
             }
         }
 
-        Assert.All(cluster.HaResources.Values, h =>
+        Assert.All(cluster.Ha.Resources.Values, h =>
             Assert.True(!cluster.Guests.TryGetValue(h.VmId, out var g) || g.Sid == h.Sid)
         );
-        Assert.Equal(cluster.Tasks.Count, cluster.Tasks.Select(t => t.Id).Distinct().Count());
-        Assert.Equal(cluster.Guests.Count, cluster.View.Guests.Count);
+        Assert.Equal(cluster.Tasks.All.Count, cluster.Tasks.All.Select(t => t.Id).Distinct().Count());
+        Assert.Equal(cluster.Guests.Count, cluster.Status.View.Guests.Count);
         Assert.All(cluster.Storages.Values, s =>
             Assert.All(cluster.Nodes.Keys.Where(s.IsConfiguredOn), n =>
                 Assert.InRange(s.UsedOn(n, cluster.Now), 0, s.TotalOn(n))
             )
         );
-        Assert.NotEmpty(cluster.GetCanonicalState().Hash);
+        Assert.NotEmpty(cluster.Serializer.GetCanonicalState().Hash);
     }
 }

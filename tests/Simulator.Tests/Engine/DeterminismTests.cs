@@ -26,11 +26,11 @@ public sealed class DeterminismTests
         {
             fine.AdvanceSeconds(10);
             fine.Cluster.Read(c =>
-                c.View.Guests.Count + c.GetRrdData(c.Guests[102], "hour").Count + c.ReadJournal(c.Nodes["pve1"]).Count
+                c.Status.View.Guests.Count + c.Rrd.GetRows(c.Guests[102], "hour").Count + c.Journal.Read(c.Nodes["pve1"]).Count
             );
         }
 
-        Assert.Equal(coarse.Cluster.GetCanonicalState().Json, fine.Cluster.GetCanonicalState().Json);
+        Assert.Equal(coarse.Cluster.Serializer.GetCanonicalState().Json, fine.Cluster.Serializer.GetCanonicalState().Json);
     }
 
     [Fact]
@@ -38,18 +38,18 @@ public sealed class DeterminismTests
     {
         var lab = new Lab(5);
         var other = new Lab(5, start: Lab.Noon.AddDays(100));
-        Assert.Equal(lab.Cluster.GetCanonicalState().Hash, other.Cluster.GetCanonicalState().Hash);
+        Assert.Equal(lab.Cluster.Serializer.GetCanonicalState().Hash, other.Cluster.Serializer.GetCanonicalState().Hash);
     }
 
     [Fact]
     public void Canonical_json_has_sorted_keys_and_shows_changes()
     {
         var lab = new Lab();
-        var before = lab.Cluster.GetCanonicalState();
+        var before = lab.Cluster.Serializer.GetCanonicalState();
         lab.AdvanceSeconds(3600);
-        Assert.Equal(before.Hash, lab.Cluster.GetCanonicalState().Hash);
-        lab.RunTask(c => c.CreateSnapshot(lab.Guest(102), "now", Lab.Root));
-        var after = lab.Cluster.GetCanonicalState();
+        Assert.Equal(before.Hash, lab.Cluster.Serializer.GetCanonicalState().Hash);
+        lab.RunTask(c => c.Snapshots.Create(lab.Guest(102), "now", Lab.Root));
+        var after = lab.Cluster.Serializer.GetCanonicalState();
         Assert.NotEqual(before.Hash, after.Hash);
         using var json = JsonDocument.Parse(after.Json);
         var keys = json.RootElement.EnumerateObject().Select(p => p.Name).ToArray();
@@ -67,7 +67,7 @@ public sealed class DeterminismTests
     {
         var first = new Lab(1);
         var second = new Lab(2);
-        first.RunTask(c => c.Stop(first.Guest(102), Lab.Root));
+        first.RunTask(c => c.Power.Stop(first.Guest(102), Lab.Root));
         Assert.True(second.Guest(102).Running);
         Assert.NotEqual(first.Node("pve1").Mac, second.Node("pve1").Mac);
     }
@@ -77,14 +77,14 @@ public sealed class DeterminismTests
     {
         var lab = new Lab(1);
         var fleet = new VirtualCluster(lab.Clock, 1, ScenarioCatalogue.Load("fleet", 100, 5000));
-        fleet.Read(c => c.View);
+        fleet.Read(c => c.Status.View);
         for (var i = 0; i < 5; i++)
         {
             lab.Clock.Advance(TimeSpan.FromSeconds(10));
-            Assert.Equal(5000, fleet.Read(c => c.View.Guests.Count));
+            Assert.Equal(5000, fleet.Read(c => c.Status.View.Guests.Count));
         }
 
-        Assert.Equal(100, fleet.View.Nodes.Count);
+        Assert.Equal(100, fleet.Status.View.Nodes.Count);
     }
 
     [Theory]
@@ -95,9 +95,9 @@ public sealed class DeterminismTests
 
     private static void RunActions(Lab lab)
     {
-        lab.Cluster.Read(c => c.Start(c.Guests[105], Lab.Root));
-        lab.Cluster.Read(c => c.Clone(c.Guests[900], 300, Lab.Root, "copy", full: true));
-        lab.Cluster.Read(c => c.Backup("pve2", [102, 103], new BackupOptions { Storage = "nfs" }, Lab.Root));
+        lab.Cluster.Read(c => c.Power.Start(c.Guests[105], Lab.Root));
+        lab.Cluster.Read(c => c.Lifecycle.Clone(c.Guests[900], 300, Lab.Root, "copy", full: true));
+        lab.Cluster.Read(c => c.Backups.Backup("pve2", [102, 103], new BackupOptions { Storage = "nfs" }, Lab.Root));
         lab.Cluster.Faults.Add("node-reboot", "pve1");
     }
 
@@ -105,6 +105,6 @@ public sealed class DeterminismTests
     {
         RunActions(lab);
         lab.AdvanceSeconds(3600);
-        return lab.Cluster.GetCanonicalState().Hash;
+        return lab.Cluster.Serializer.GetCanonicalState().Hash;
     }
 }

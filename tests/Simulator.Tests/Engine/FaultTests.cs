@@ -1,4 +1,4 @@
-using Jarvis.Simulator.Engine.Guests;
+using Jarvis.Simulator.Engine;
 using Jarvis.Simulator.Engine.Nodes;
 using Jarvis.Simulator.Engine.Storage;
 using Jarvis.Simulator.Faults;
@@ -13,13 +13,13 @@ public sealed class FaultTests
     [Fact]
     public void A_crash_leaves_no_task_and_ending_the_fault_does_not_start_the_guest()
     {
-        var tasks = lab.Cluster.Tasks.Count;
+        var tasks = lab.Cluster.Tasks.All.Count;
         var id = lab.Cluster.Faults.Add("guest-crash", "102");
         Assert.Equal("stopped", lab.Guest(102).Status);
         Assert.True(lab.Cluster.Faults.Remove(id));
         lab.AdvanceSeconds(120);
         Assert.False(lab.Guest(102).Running);
-        Assert.Equal(tasks, lab.Cluster.Tasks.Count);
+        Assert.Equal(tasks, lab.Cluster.Tasks.All.Count);
         Assert.False(lab.Cluster.Faults.Remove(id));
     }
 
@@ -35,30 +35,30 @@ public sealed class FaultTests
     {
         var id = lab.Cluster.Faults.Add("guest-hang", "102");
         lab.AdvanceSeconds(1);
-        Assert.Equal(.25, lab.Cluster.Sample(lab.Guest(102)).Cpu);
+        Assert.Equal(.25, lab.Cluster.Metrics.Sample(lab.Guest(102)).Cpu);
         Assert.Equal("running", lab.Guest(102).QmpStatus);
         Assert.Equal(
             "QEMU guest agent is not running",
-            Lab.AssertRefused(() => lab.Cluster.PingAgent(lab.Guest(102))).Reason
+            Lab.AssertRefused(() => lab.Cluster.Agent.Ping(lab.Guest(102))).Reason
         );
         lab.Cluster.Faults.Remove(id);
-        lab.Cluster.PingAgent(lab.Guest(102));
+        lab.Cluster.Agent.Ping(lab.Guest(102));
     }
 
     [Fact]
     public void A_leaking_guest_is_killed_repeatedly_until_the_fault_ends()
     {
         var id = lab.Cluster.Faults.Add("guest-oom-loop", "102", new Dictionary<string, string> { ["seconds"] = "60" });
-        var before = lab.Cluster.Sample(lab.Guest(102)).Memory;
+        var before = lab.Cluster.Metrics.Sample(lab.Guest(102)).Memory;
         lab.AdvanceSeconds(50);
-        Assert.True(lab.Cluster.Sample(lab.Guest(102)).Memory > before);
+        Assert.True(lab.Cluster.Metrics.Sample(lab.Guest(102)).Memory > before);
         lab.AdvanceSeconds(11);
         Assert.False(lab.Guest(102).Running);
-        Assert.Equal("OK", lab.RunTask(c => c.Start(lab.Guest(102), Lab.Root)));
+        Assert.Equal("OK", lab.RunTask(c => c.Power.Start(lab.Guest(102), Lab.Root)));
         lab.AdvanceSeconds(61);
         Assert.False(lab.Guest(102).Running);
         lab.Cluster.Faults.Remove(id);
-        Assert.Equal("OK", lab.RunTask(c => c.Start(lab.Guest(102), Lab.Root)));
+        Assert.Equal("OK", lab.RunTask(c => c.Power.Start(lab.Guest(102), Lab.Root)));
         lab.AdvanceSeconds(200);
         Assert.True(lab.Guest(102).Running);
     }
@@ -94,9 +94,9 @@ public sealed class FaultTests
     public void A_full_storage_refuses_backups()
     {
         lab.Cluster.Faults.Add("disk-fill", "nfs", new Dictionary<string, string> { ["to-percent"] = "100" });
-        var task = lab.Cluster.Read(c => c.Backup("pve2", [102], new BackupOptions { Storage = "nfs" }, Lab.Root));
+        var task = lab.Cluster.Read(c => c.Backups.Backup("pve2", [102], new BackupOptions { Storage = "nfs" }, Lab.Root));
         Assert.Equal("job errors", lab.WaitForTask(task));
-        Assert.Contains(lab.Cluster.FindTask(task)?.Log ?? [], l =>
+        Assert.Contains(lab.Cluster.Tasks.Find(task)?.Log ?? [], l =>
             l.Contains("No space left on device", StringComparison.Ordinal)
         );
     }
@@ -104,7 +104,7 @@ public sealed class FaultTests
     [Fact]
     public void A_vm_on_a_full_storage_is_paused_until_it_is_resumed()
     {
-        lab.Cluster.RemoveHa("vm:100");
+        lab.Cluster.Ha.Remove("vm:100");
         lab.Cluster.Faults.Add(
             "disk-fill",
             "nfs",
@@ -112,10 +112,10 @@ public sealed class FaultTests
         );
         lab.AdvanceSeconds(600);
         Assert.Equal(("running", "io-error"), (lab.Guest(100).Status, lab.Guest(100).QmpStatus));
-        Assert.Equal(0, lab.Cluster.Sample(lab.Guest(100)).Cpu);
+        Assert.Equal(0, lab.Cluster.Metrics.Sample(lab.Guest(100)).Cpu);
         Assert.Equal("running", lab.Guest(102).QmpStatus);
         lab.Cluster.Faults.Remove(lab.Cluster.Faults.List()[0].Id);
-        Assert.Equal("OK", lab.RunTask(c => c.Resume(lab.Guest(100), Lab.Root)));
+        Assert.Equal("OK", lab.RunTask(c => c.Power.Resume(lab.Guest(100), Lab.Root)));
         lab.AdvanceSeconds(60);
         Assert.Equal("running", lab.Guest(100).QmpStatus);
     }
@@ -125,12 +125,12 @@ public sealed class FaultTests
     {
         var id = lab.Cluster.Faults.Add("storage-offline", "nfs");
         lab.AdvanceSeconds(11);
-        Assert.All(lab.Cluster.Read(c => c.View.Storages).Where(s => s.Storage.Id == "nfs"), s =>
+        Assert.All(lab.Cluster.Read(c => c.Status.View.Storages).Where(s => s.Storage.Id == "nfs"), s =>
             Assert.Equal((false, 0L), (s.Available, s.Used))
         );
-        Assert.Equal("storage 'nfs' is not online", lab.RunTask(c => c.Start(lab.Guest(106), Lab.Root)));
+        Assert.Equal("storage 'nfs' is not online", lab.RunTask(c => c.Power.Start(lab.Guest(106), Lab.Root)));
         lab.Cluster.Faults.Remove(id);
-        Assert.Equal("OK", lab.RunTask(c => c.Start(lab.Guest(106), Lab.Root)));
+        Assert.Equal("OK", lab.RunTask(c => c.Power.Start(lab.Guest(106), Lab.Root)));
     }
 
     [Fact]
@@ -149,7 +149,7 @@ public sealed class FaultTests
             ("DEGRADED", "sdb"),
             (lab.Node("pve1").Zpools[0].Health, lab.Node("pve1").Zpools[0].FaultedDevice)
         );
-        Assert.Contains(lab.Cluster.Read(c => c.ReadJournal(c.Nodes["pve1"])), l =>
+        Assert.Contains(lab.Cluster.Read(c => c.Journal.Read(c.Nodes["pve1"])), l =>
             l.Unit == "smartd" && l.Priority == 2
         );
     }
@@ -183,9 +183,9 @@ public sealed class FaultTests
     public void A_failing_backup_ends_with_job_errors_and_the_other_guests_are_backed_up()
     {
         lab.Cluster.Faults.Add("backup-fail", "100", new Dictionary<string, string> { ["error"] = "broken pipe" });
-        var upid = lab.Cluster.Read(c => c.Backup("pve1", [100, 101], new BackupOptions { Storage = "nfs" }, Lab.Root));
+        var upid = lab.Cluster.Read(c => c.Backups.Backup("pve1", [100, 101], new BackupOptions { Storage = "nfs" }, Lab.Root));
         Assert.Equal("job errors", lab.WaitForTask(upid));
-        Assert.Contains("ERROR: Backup of VM 100 failed - broken pipe", lab.Cluster.FindTask(upid)?.Log ?? []);
+        Assert.Contains("ERROR: Backup of VM 100 failed - broken pipe", lab.Cluster.Tasks.Find(upid)?.Log ?? []);
         Assert.Equal(
             [101],
             lab.Cluster.Storages["nfs"]
@@ -217,9 +217,9 @@ public sealed class FaultTests
     public void A_clock_jump_is_reverted_when_the_fault_ends()
     {
         var id = lab.Cluster.Faults.Add("clock-jump", "pve2", new Dictionary<string, string> { ["seconds"] = "-900" });
-        Assert.Equal(lab.Cluster.Now.AddSeconds(-900), lab.Cluster.GetNodeTime(lab.Node("pve2")));
+        Assert.Equal(lab.Cluster.Now.AddSeconds(-900), lab.Cluster.Hosts.GetNodeTime(lab.Node("pve2")));
         lab.Cluster.Faults.Remove(id);
-        Assert.Equal(lab.Cluster.Now, lab.Cluster.GetNodeTime(lab.Node("pve2")));
+        Assert.Equal(lab.Cluster.Now, lab.Cluster.Hosts.GetNodeTime(lab.Node("pve2")));
     }
 
     [Fact]

@@ -1,4 +1,4 @@
-using Jarvis.Simulator.Engine;
+using Jarvis.Simulator.Engine.Guests;
 using Jarvis.Simulator.Engine.Nodes;
 using Jarvis.Simulator.Engine.Tasks;
 
@@ -11,19 +11,19 @@ public sealed class HaTests
     [Fact]
     public void A_service_of_a_dead_node_is_fenced_after_a_minute_and_recovered_after_about_two()
     {
-        var service = lab.Cluster.HaResources["vm:100"];
+        var service = lab.Cluster.Ha.Resources["vm:100"];
         lab.AdvanceSeconds(20);
-        Assert.Equal(("started", "active"), (service.State, lab.Cluster.GetLrmState(lab.Node("pve1"))));
+        Assert.Equal(("started", "active"), (service.State, lab.Cluster.HaController.GetLrmState(lab.Node("pve1"))));
         lab.Cluster.Faults.Add("node-off", "pve1");
         lab.AdvanceSeconds(40);
-        Assert.Equal("old timestamp - dead?", lab.Cluster.GetLrmState(lab.Node("pve1")));
+        Assert.Equal("old timestamp - dead?", lab.Cluster.HaController.GetLrmState(lab.Node("pve1")));
         Assert.NotEqual("fence", service.State);
         Assert.True(lab.AdvanceUntil(() => service.State == "fence", 35));
         Assert.Equal("pve1", lab.Guest(100).Node);
         Assert.True(lab.AdvanceUntil(() => lab.Guest(100).Running, 70));
         Assert.InRange((lab.Clock.GetUtcNow() - Lab.Noon).TotalSeconds, 130, 160);
         Assert.NotEqual("pve1", lab.Guest(100).Node);
-        Assert.Contains(lab.Cluster.Tasks, t =>
+        Assert.Contains(lab.Cluster.Tasks.All, t =>
             t.Upid is { Type: "qmstart", Id: "100", User: "root@pam" } && t.Upid.Node == lab.Guest(100).Node
         );
         lab.AdvanceSeconds(20);
@@ -35,13 +35,13 @@ public sealed class HaTests
     public void A_managed_guest_is_only_requested_to_start_or_stop()
     {
         var guest = lab.Guest(100);
-        var upid = lab.Cluster.Read(c => c.Stop(guest, Lab.Root));
+        var upid = lab.Cluster.Read(c => c.Power.Stop(guest, Lab.Root));
         Assert.Equal("hastop", Upid.Parse(upid)?.Type);
         Assert.Equal("OK", lab.WaitForTask(upid));
         Assert.True(lab.AdvanceUntil(() => !guest.Running, 90));
         lab.AdvanceSeconds(20);
-        Assert.Equal("stopped", lab.Cluster.HaResources["vm:100"].State);
-        upid = lab.Cluster.Read(c => c.Start(guest, Lab.Root));
+        Assert.Equal("stopped", lab.Cluster.Ha.Resources["vm:100"].State);
+        upid = lab.Cluster.Read(c => c.Power.Start(guest, Lab.Root));
         Assert.Equal("hastart", Upid.Parse(upid)?.Type);
         Assert.Equal("OK", lab.WaitForTask(upid));
         Assert.True(lab.AdvanceUntil(() => guest.Running, 30));
@@ -60,25 +60,25 @@ public sealed class HaTests
     public void A_managed_guest_migrates_on_request()
     {
         var guest = lab.Guest(100);
-        var upid = lab.Cluster.Read(c => c.Migrate(guest, "pve3", Lab.Root, new MigrationOptions { Online = true }));
+        var upid = lab.Cluster.Read(c => c.Migration.Migrate(guest, "pve3", Lab.Root, new MigrationOptions { Online = true }));
         Assert.Equal("hamigrate", Upid.Parse(upid)?.Type);
         Assert.True(lab.AdvanceUntil(() => guest.Node == "pve3", 200));
         lab.AdvanceSeconds(20);
         Assert.Equal(
             ("pve3", "started"),
-            (lab.Cluster.HaResources["vm:100"].Node, lab.Cluster.HaResources["vm:100"].State)
+            (lab.Cluster.Ha.Resources["vm:100"].Node, lab.Cluster.Ha.Resources["vm:100"].State)
         );
     }
 
     [Fact]
     public void Resources_are_added_changed_and_removed()
     {
-        lab.Cluster.AddHa("ct:103", comment: "cache");
-        Assert.Equal("resource ID 'ct:103' already defined", Lab.AssertRefused(() => lab.Cluster.AddHa("103")).Reason);
-        lab.Cluster.UpdateHa("ct:103", state: "stopped");
+        lab.Cluster.Ha.Add("ct:103", comment: "cache");
+        Assert.Equal("resource ID 'ct:103' already defined", Lab.AssertRefused(() => lab.Cluster.Ha.Add("103")).Reason);
+        lab.Cluster.Ha.Update("ct:103", state: "stopped");
         Assert.True(lab.AdvanceUntil(() => !lab.Guest(103).Running, 60));
-        lab.Cluster.RemoveHa("ct:103");
-        Assert.Equal("no such resource 'ct:103'", Lab.AssertRefused(() => lab.Cluster.RemoveHa("ct:103")).Reason);
+        lab.Cluster.Ha.Remove("ct:103");
+        Assert.Equal("no such resource 'ct:103'", Lab.AssertRefused(() => lab.Cluster.Ha.Remove("ct:103")).Reason);
     }
 
     [Fact]
@@ -87,21 +87,21 @@ public sealed class HaTests
         lab.AdvanceSeconds(15);
         var id = lab.Cluster.Faults.Add("partition", "pve1");
         lab.AdvanceSeconds(5);
-        Assert.True(lab.Cluster.IsQuorateAt("pve2"));
-        Assert.False(lab.Cluster.IsQuorateAt("pve1"));
-        Assert.True(lab.Cluster.CanSee("pve2", "pve3"));
-        Assert.False(lab.Cluster.CanSee("pve2", "pve1") || lab.Cluster.CanSee("pve1", "pve2"));
+        Assert.True(lab.Cluster.Quorum.IsQuorateAt("pve2"));
+        Assert.False(lab.Cluster.Quorum.IsQuorateAt("pve1"));
+        Assert.True(lab.Cluster.Quorum.CanSee("pve2", "pve3"));
+        Assert.False(lab.Cluster.Quorum.CanSee("pve2", "pve1") || lab.Cluster.Quorum.CanSee("pve1", "pve2"));
         Assert.Equal(
             "offline",
-            lab.Cluster.Read(c => c.GetViewFrom("pve1").Nodes.Single(n => n.Node.Name == "pve2").Status)
+            lab.Cluster.Read(c => c.Status.GetViewFrom("pve1").Nodes.Single(n => n.Node.Name == "pve2").Status)
         );
         Assert.Equal(
             "online",
-            lab.Cluster.Read(c => c.GetViewFrom("pve1").Nodes.Single(n => n.Node.Name == "pve1").Status)
+            lab.Cluster.Read(c => c.Status.GetViewFrom("pve1").Nodes.Single(n => n.Node.Name == "pve1").Status)
         );
         Assert.Equal(
             "offline",
-            lab.Cluster.Read(c => c.GetViewFrom("pve2").Nodes.Single(n => n.Node.Name == "pve1").Status)
+            lab.Cluster.Read(c => c.Status.GetViewFrom("pve2").Nodes.Single(n => n.Node.Name == "pve1").Status)
         );
         Assert.True(lab.AdvanceUntil(() => !lab.Node("pve1").IsResponding, 90));
         Assert.True(lab.AdvanceUntil(() => lab.Guest(100) is { Running: true, Node: not "pve1" }, 120));

@@ -8,16 +8,16 @@ public sealed class HostTests
     public void The_agent_answers_for_a_running_guest_that_has_one()
     {
         var guest = lab.Guest(102);
-        Assert.Contains(lab.Cluster.GetAgentInterfaces(guest), i =>
+        Assert.Contains(lab.Cluster.Agent.GetInterfaces(guest), i =>
             i.Name == "ens18" && i.Addresses.Any(a => a.Address == "10.0.0.102")
         );
-        Assert.Equal("debian", lab.Cluster.GetAgentOs(guest).Id);
-        Assert.All(lab.Cluster.GetAgentFileSystems(guest), f => Assert.InRange(f.Used, 1, f.Total));
-        Assert.Equal("VM 105 is not running", Lab.AssertRefused(() => lab.Cluster.PingAgent(lab.Guest(105))).Reason);
-        lab.Cluster.UpdateConfig(lab.Guest(105), new Dictionary<string, string>(), ["agent"]);
+        Assert.Equal("debian", lab.Cluster.Agent.GetOs(guest).Id);
+        Assert.All(lab.Cluster.Agent.GetFileSystems(guest), f => Assert.InRange(f.Used, 1, f.Total));
+        Assert.Equal("VM 105 is not running", Lab.AssertRefused(() => lab.Cluster.Agent.Ping(lab.Guest(105))).Reason);
+        lab.Cluster.Configs.Update(lab.Guest(105), new Dictionary<string, string>(), ["agent"]);
         Assert.Equal(
             "No QEMU guest agent configured",
-            Lab.AssertRefused(() => lab.Cluster.PingAgent(lab.Guest(105))).Reason
+            Lab.AssertRefused(() => lab.Cluster.Agent.Ping(lab.Guest(105))).Reason
         );
     }
 
@@ -25,42 +25,42 @@ public sealed class HostTests
     public void A_command_in_a_guest_runs_and_ends()
     {
         var guest = lab.Guest(102);
-        var pid = lab.Cluster.Read(c => c.AgentExec(guest, ["/bin/sh", "-c", "hostname"]));
-        Assert.True(lab.Cluster.GetAgentExecStatus(guest, pid).FinishesAt > lab.Cluster.Now);
+        var pid = lab.Cluster.Read(c => c.Agent.Exec(guest, ["/bin/sh", "-c", "hostname"]));
+        Assert.True(lab.Cluster.Agent.GetExecStatus(guest, pid).FinishesAt > lab.Cluster.Now);
         lab.AdvanceSeconds(1);
-        var result = lab.Cluster.GetAgentExecStatus(guest, pid);
+        var result = lab.Cluster.Agent.GetExecStatus(guest, pid);
         Assert.True(result.FinishesAt <= lab.Cluster.Now);
         Assert.Equal((0, "db\n", ""), (result.ExitCode, result.Out, result.Err));
         Assert.Equal(
             127,
-            lab.Cluster.GetAgentExecStatus(guest, lab.Cluster.Read(c => c.AgentExec(guest, ["frobnicate"]))).ExitCode
+            lab.Cluster.Agent.GetExecStatus(guest, lab.Cluster.Read(c => c.Agent.Exec(guest, ["frobnicate"]))).ExitCode
         );
-        Assert.Equal(500, Lab.AssertRefused(() => lab.Cluster.GetAgentExecStatus(guest, 1)).Status);
+        Assert.Equal(500, Lab.AssertRefused(() => lab.Cluster.Agent.GetExecStatus(guest, 1)).Status);
     }
 
     [Fact]
     public void The_agent_needs_a_moment_after_the_start()
     {
-        lab.RunTask(c => c.Start(lab.Guest(105), Lab.Root));
+        lab.RunTask(c => c.Power.Start(lab.Guest(105), Lab.Root));
         Assert.Equal(
             "QEMU guest agent is not running",
-            Lab.AssertRefused(() => lab.Cluster.PingAgent(lab.Guest(105))).Reason
+            Lab.AssertRefused(() => lab.Cluster.Agent.Ping(lab.Guest(105))).Reason
         );
         lab.AdvanceSeconds(15);
-        lab.Cluster.PingAgent(lab.Guest(105));
+        lab.Cluster.Agent.Ping(lab.Guest(105));
     }
 
     [Fact]
     public void Services_restart_but_the_essential_ones_do_not_stop()
     {
-        lab.Cluster.GetService("pve1", "postfix").ActiveState = "failed";
-        Assert.Equal("OK", lab.RunTask(c => c.RunServiceCommand("pve1", "postfix", "restart", Lab.Root)));
-        Assert.Equal("active", lab.Cluster.GetService("pve1", "postfix").ActiveState);
+        lab.Cluster.Hosts.GetService("pve1", "postfix").ActiveState = "failed";
+        Assert.Equal("OK", lab.RunTask(c => c.Hosts.RunServiceCommand("pve1", "postfix", "restart", Lab.Root)));
+        Assert.Equal("active", lab.Cluster.Hosts.GetService("pve1", "postfix").ActiveState);
         Assert.Equal(
             "refusing to stop essential service!",
-            Lab.AssertRefused(() => lab.Cluster.RunServiceCommand("pve1", "pveproxy", "stop", Lab.Root)).Reason
+            Lab.AssertRefused(() => lab.Cluster.Hosts.RunServiceCommand("pve1", "pveproxy", "stop", Lab.Root)).Reason
         );
-        Assert.Equal(400, Lab.AssertRefused(() => lab.Cluster.GetService("pve1", "nope")).Status);
+        Assert.Equal(400, Lab.AssertRefused(() => lab.Cluster.Hosts.GetService("pve1", "nope")).Status);
         Assert.Equal(22, lab.Node("pve1").Services.Count);
     }
 
@@ -68,7 +68,7 @@ public sealed class HostTests
     public void A_package_list_refresh_finds_new_updates()
     {
         var before = lab.Node("pve1").Updates.Count;
-        Assert.Equal("OK", lab.RunTask(c => c.RefreshUpdates("pve1", Lab.Root)));
+        Assert.Equal("OK", lab.RunTask(c => c.Hosts.RefreshUpdates("pve1", Lab.Root)));
         Assert.True(lab.Node("pve1").Updates.Count > before);
     }
 
@@ -76,16 +76,16 @@ public sealed class HostTests
     public void A_download_appears_as_content_once()
     {
         var url = new Uri("https://example.org/some.iso");
-        Assert.Equal("OK", lab.RunTask(c => c.Download("pve1", "local", "iso", "some.iso", url, Lab.Root)));
+        Assert.Equal("OK", lab.RunTask(c => c.Volumes.Download("pve1", "local", "iso", "some.iso", url, Lab.Root)));
         Assert.NotNull(lab.Cluster.Storages["local"].Find("local:iso/some.iso", "pve1"));
         Assert.Null(lab.Cluster.Storages["local"].Find("local:iso/some.iso", "pve2"));
         Assert.Equal(
             "refusing to override existing file 'some.iso'",
-            Lab.AssertRefused(() => lab.Cluster.Download("pve1", "local", "iso", "some.iso", url, Lab.Root)).Reason
+            Lab.AssertRefused(() => lab.Cluster.Volumes.Download("pve1", "local", "iso", "some.iso", url, Lab.Root)).Reason
         );
         Assert.StartsWith(
             "download failed",
-            lab.RunTask(c => c.Download("pve1", "local", "iso", "b.iso", new Uri("https://x.invalid/b.iso"), Lab.Root)),
+            lab.RunTask(c => c.Volumes.Download("pve1", "local", "iso", "b.iso", new Uri("https://x.invalid/b.iso"), Lab.Root)),
             StringComparison.Ordinal
         );
     }
@@ -93,7 +93,7 @@ public sealed class HostTests
     [Fact]
     public void Replication_runs_every_15_minutes_and_counts_failures()
     {
-        var job = lab.Cluster.ReplicationJobs["102-0"];
+        var job = lab.Cluster.Replication.All["102-0"];
         lab.AdvanceSeconds(16 * 60);
         Assert.Equal((Lab.Noon.AddMinutes(15), 0), (job.LastSync, job.FailCount));
         lab.Cluster.Faults.Add("node-off", "pve3");
@@ -105,13 +105,13 @@ public sealed class HostTests
     [Fact]
     public void The_journal_records_a_task()
     {
-        var upid = lab.Cluster.Read(c => c.Start(lab.Guest(105), "ann@pve"));
+        var upid = lab.Cluster.Read(c => c.Power.Start(lab.Guest(105), "ann@pve"));
         lab.WaitForTask(upid);
-        var journal = lab.Cluster.Read(c => c.ReadJournal(c.Nodes["pve3"], 100));
+        var journal = lab.Cluster.Read(c => c.Journal.Read(c.Nodes["pve3"], 100));
         Assert.Equal(100, journal.Count);
         Assert.Equal(journal.OrderBy(l => l.At), journal);
         Assert.Contains(journal, l => l.Text == $"<ann@pve> starting task {upid}");
-        Assert.All(lab.Cluster.Read(c => c.ReadJournal(c.Nodes["pve3"], unit: "systemd")), l =>
+        Assert.All(lab.Cluster.Read(c => c.Journal.Read(c.Nodes["pve3"], unit: "systemd")), l =>
             Assert.Equal("systemd", l.Unit)
         );
     }
@@ -122,13 +122,13 @@ public sealed class HostTests
         var home = new Lab(1, "homelab");
         Assert.Equal(3, home.Cluster.Nodes.Count);
         Assert.InRange(home.Cluster.Guests.Count, 24, 30);
-        Assert.Equal(5, home.Cluster.Tasks.Count(t => t.ExitStatus == "job errors"));
+        Assert.Equal(5, home.Cluster.Tasks.All.Count(t => t.ExitStatus == "job errors"));
         Assert.DoesNotContain(home.Cluster.Storages["pbs"].Volumes, v =>
             v.VmId == 123 && v.Created > home.Cluster.Now.AddDays(-5)
         );
         Assert.Contains(home.Cluster.Nodes["hermes"].Disks, d => d is { Device: "/dev/sda", PendingSectors: > 0 });
-        Assert.True(home.Cluster.Tasks[0].Started < Lab.Noon.AddDays(-28));
-        Assert.All(home.Cluster.Tasks, t => Assert.False(t.Running));
+        Assert.True(home.Cluster.Tasks.All[0].Started < Lab.Noon.AddDays(-28));
+        Assert.All(home.Cluster.Tasks.All, t => Assert.False(t.Running));
         Assert.All(
             home.Cluster.Storages.Values.SelectMany(s =>
                 home.Cluster.Nodes.Keys.Where(s.IsConfiguredOn)
@@ -136,7 +136,7 @@ public sealed class HostTests
             ),
             usage => Assert.InRange(usage, .02, .85)
         );
-        Assert.All(home.Cluster.Nodes.Values.Select(home.Cluster.Sample), s =>
+        Assert.All(home.Cluster.Nodes.Values.Select(home.Cluster.Metrics.Sample), s =>
             Assert.InRange(s.MemoryUsed / (double)s.MemoryTotal, .2, .92)
         );
     }
@@ -148,6 +148,6 @@ public sealed class HostTests
         home.AdvanceSeconds(7 * 86400);
         Assert.Equal(7, home.Cluster.Storages["pbs"].Volumes.Count(v => v.VmId == 100 && v.Created >= Lab.Noon));
         Assert.All(home.Cluster.Guests.Values, g => Assert.Null(g.Lock));
-        Assert.All(home.Cluster.Tasks.Where(t => t.Started >= Lab.Noon), t => Assert.Equal("OK", t.ExitStatus));
+        Assert.All(home.Cluster.Tasks.All.Where(t => t.Started >= Lab.Noon), t => Assert.Equal("OK", t.ExitStatus));
     }
 }

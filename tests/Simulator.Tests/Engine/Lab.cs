@@ -44,7 +44,7 @@ internal sealed class Lab
     /// <summary>Advances the clock until the task has finished and returns its exit status.</summary>
     public string WaitForTask(string upid, double timeoutSeconds = 3600)
     {
-        var task = Cluster.FindTask(upid) ?? throw new InvalidOperationException(upid);
+        var task = Cluster.Tasks.Find(upid) ?? throw new InvalidOperationException(upid);
         Assert.True(
             AdvanceUntil(() => !task.Running, timeoutSeconds),
             $"{task.Id} is still running after {timeoutSeconds} s"

@@ -1,3 +1,4 @@
+using Jarvis.Simulator.Engine;
 using Jarvis.Simulator.Engine.Guests;
 
 namespace Jarvis.Simulator.Tests.Engine;
@@ -19,7 +20,7 @@ public sealed class LifecycleTests
             ["start"] = "1",
             ["ide2"] = "local:iso/debian-13.2.0-amd64-netinst.iso,media=cdrom",
         };
-        Assert.Equal("OK", lab.RunTask(c => c.Create("pve1", GuestKind.Qemu, 200, options, Lab.Root)));
+        Assert.Equal("OK", lab.RunTask(c => c.Lifecycle.Create("pve1", GuestKind.Qemu, 200, options, Lab.Root)));
         var guest = lab.Guest(200);
         Assert.Equal(
             ("fresh", 2, 1024 * ByteSizes.MiB, 8 * ByteSizes.GiB),
@@ -30,10 +31,10 @@ public sealed class LifecycleTests
         Assert.True(lab.AdvanceUntil(() => guest.Running, 20));
         Assert.Equal(
             "VM 200 is running - destroy failed",
-            Lab.AssertRefused(() => lab.Cluster.Destroy(guest, Lab.Root)).Reason
+            Lab.AssertRefused(() => lab.Cluster.Lifecycle.Destroy(guest, Lab.Root)).Reason
         );
-        lab.RunTask(c => c.Stop(guest, Lab.Root));
-        Assert.Equal("OK", lab.RunTask(c => c.Destroy(guest, Lab.Root)));
+        lab.RunTask(c => c.Power.Stop(guest, Lab.Root));
+        Assert.Equal("OK", lab.RunTask(c => c.Lifecycle.Destroy(guest, Lab.Root)));
         Assert.Null(lab.Cluster.FindGuest(200));
         Assert.DoesNotContain(lab.Cluster.Storages["local-lvm"].Volumes, v => v.VmId == 200);
     }
@@ -48,15 +49,15 @@ public sealed class LifecycleTests
             ["rootfs"] = "local-lvm:4",
             ["net0"] = "name=eth0,bridge=vmbr0,ip=10.0.0.77/24",
         };
-        Assert.Equal("OK", lab.RunTask(c => c.Create("pve1", GuestKind.Lxc, 201, options, Lab.Root)));
-        Assert.Equal("OK", lab.RunTask(c => c.Start(lab.Guest(201), Lab.Root)));
-        Assert.Contains(lab.Cluster.GetContainerInterfaces(lab.Guest(201)), i =>
+        Assert.Equal("OK", lab.RunTask(c => c.Lifecycle.Create("pve1", GuestKind.Lxc, 201, options, Lab.Root)));
+        Assert.Equal("OK", lab.RunTask(c => c.Power.Start(lab.Guest(201), Lab.Root)));
+        Assert.Contains(lab.Cluster.Agent.GetContainerInterfaces(lab.Guest(201)), i =>
             i.Addresses.Any(a => a.Address == "10.0.0.77")
         );
         options["ostemplate"] = "local:vztmpl/none.tar.zst";
         Assert.Equal(
             "volume 'local:vztmpl/none.tar.zst' does not exist",
-            Lab.AssertRefused(() => lab.Cluster.Create("pve1", GuestKind.Lxc, 202, options, Lab.Root)).Reason
+            Lab.AssertRefused(() => lab.Cluster.Lifecycle.Create("pve1", GuestKind.Lxc, 202, options, Lab.Root)).Reason
         );
     }
 
@@ -66,12 +67,12 @@ public sealed class LifecycleTests
         Assert.Equal(
             "unable to create VM 102 - VM 102 already exists on node 'pve2'",
             Lab.AssertRefused(() =>
-                lab.Cluster.Create("pve1", GuestKind.Qemu, 102, new Dictionary<string, string>(), Lab.Root)
+                lab.Cluster.Lifecycle.Create("pve1", GuestKind.Qemu, 102, new Dictionary<string, string>(), Lab.Root)
             ).Reason
         );
         Assert.Equal(
             "CT 101 already exists on node 'pve1'",
-            Lab.AssertRefused(() => lab.Cluster.Clone(lab.Guest(106), 101, Lab.Root)).Reason
+            Lab.AssertRefused(() => lab.Cluster.Lifecycle.Clone(lab.Guest(106), 101, Lab.Root)).Reason
         );
         Assert.Equal(107, lab.Cluster.NextId());
     }
@@ -80,7 +81,7 @@ public sealed class LifecycleTests
     public void A_linked_clone_of_a_template_is_quick_and_protects_its_base()
     {
         var startedAt = lab.Clock.GetUtcNow();
-        Assert.Equal("OK", lab.RunTask(c => c.Clone(lab.Guest(900), 300, Lab.Root, "linked")));
+        Assert.Equal("OK", lab.RunTask(c => c.Lifecycle.Clone(lab.Guest(900), 300, Lab.Root, "linked")));
         Assert.InRange((lab.Clock.GetUtcNow() - startedAt).TotalSeconds, 0, 3);
         Assert.Equal(
             ("linked", false, 8 * ByteSizes.GiB),
@@ -89,7 +90,7 @@ public sealed class LifecycleTests
         Assert.NotEqual(lab.Guest(900).Config["net0"], lab.Guest(300).Config["net0"]);
         Assert.Contains(
             "still in use by linked clone",
-            lab.RunTask(c => c.Destroy(lab.Guest(900), Lab.Root)),
+            lab.RunTask(c => c.Lifecycle.Destroy(lab.Guest(900), Lab.Root)),
             StringComparison.Ordinal
         );
     }
@@ -97,23 +98,23 @@ public sealed class LifecycleTests
     [Fact]
     public void A_full_clone_is_locked_while_it_copies_and_removed_when_interrupted()
     {
-        var upid = lab.Cluster.Read(c => c.Clone(lab.Guest(102), 301, Lab.Root, "copy", full: true));
+        var upid = lab.Cluster.Read(c => c.Lifecycle.Clone(lab.Guest(102), 301, Lab.Root, "copy", full: true));
         lab.AdvanceSeconds(5);
         Assert.Equal("clone", lab.Guest(301).Lock);
-        lab.Cluster.StopTask(upid);
+        lab.Cluster.Tasks.Stop(upid);
         Assert.Null(lab.Cluster.FindGuest(301));
         Assert.Equal(
             "OK",
-            lab.RunTask(c => c.Clone(lab.Guest(102), 301, Lab.Root, "copy", full: true, storage: "nfs"))
+            lab.RunTask(c => c.Lifecycle.Clone(lab.Guest(102), 301, Lab.Root, "copy", full: true, storage: "nfs"))
         );
         Assert.StartsWith("nfs:301/vm-301-disk-0.qcow2", lab.Guest(301).Config["scsi0"], StringComparison.Ordinal);
         Assert.Equal(
             "Linked clone feature for 'local-lvm:vm-102-disk-0' is not available",
-            Lab.AssertRefused(() => lab.Cluster.Clone(lab.Guest(102), 302, Lab.Root, full: false)).Reason
+            Lab.AssertRefused(() => lab.Cluster.Lifecycle.Clone(lab.Guest(102), 302, Lab.Root, full: false)).Reason
         );
         Assert.Contains(
             "uses local storage",
-            Lab.AssertRefused(() => lab.Cluster.Clone(lab.Guest(102), 302, Lab.Root, target: "pve1")).Reason,
+            Lab.AssertRefused(() => lab.Cluster.Lifecycle.Clone(lab.Guest(102), 302, Lab.Root, target: "pve1")).Reason,
             StringComparison.Ordinal
         );
     }
@@ -121,23 +122,23 @@ public sealed class LifecycleTests
     [Fact]
     public void A_live_migration_shows_progress_keeps_the_guest_running_and_flips_the_node_at_the_end()
     {
-        lab.Cluster.RemoveHa("vm:100");
+        lab.Cluster.Ha.Remove("vm:100");
         var guest = lab.Guest(100);
         Assert.Equal(
             "can't migrate running VM without --online",
-            Lab.AssertRefused(() => lab.Cluster.Migrate(guest, "pve2", Lab.Root, new())).Reason
+            Lab.AssertRefused(() => lab.Cluster.Migration.Migrate(guest, "pve2", Lab.Root, new())).Reason
         );
         Assert.Equal(
             "target is local node.\n",
-            Lab.AssertRefused(() => lab.Cluster.Migrate(guest, "pve1", Lab.Root, new())).Errors?["target"]
+            Lab.AssertRefused(() => lab.Cluster.Migration.Migrate(guest, "pve1", Lab.Root, new())).Errors?["target"]
         );
-        Assert.Equal(["pve2", "pve3"], lab.Cluster.CheckMigration(guest).AllowedNodes);
-        var upid = lab.Cluster.Read(c => c.Migrate(guest, "pve2", Lab.Root, new() { Online = true }));
+        Assert.Equal(["pve2", "pve3"], lab.Cluster.Migration.Check(guest).AllowedNodes);
+        var upid = lab.Cluster.Read(c => c.Migration.Migrate(guest, "pve2", Lab.Root, new() { Online = true }));
         lab.AdvanceSeconds(6);
         Assert.Equal(("pve1", "migrate", true), (guest.Node, guest.Lock, guest.Running));
         Assert.Equal("OK", lab.WaitForTask(upid));
         Assert.Equal(("pve2", null, true), (guest.Node, guest.Lock, guest.Running));
-        Assert.Contains(lab.Cluster.FindTask(upid)?.Log ?? [], l =>
+        Assert.Contains(lab.Cluster.Tasks.Find(upid)?.Log ?? [], l =>
             l.Contains("migration active, transferred", StringComparison.Ordinal)
         );
         Assert.Contains(
@@ -153,12 +154,12 @@ public sealed class LifecycleTests
         var guest = lab.Guest(102);
         Assert.Equal(
             "can't live migrate attached local disks without with-local-disks option",
-            lab.RunTask(c => c.Migrate(guest, "pve3", Lab.Root, new() { Online = true }))
+            lab.RunTask(c => c.Migration.Migrate(guest, "pve3", Lab.Root, new() { Online = true }))
         );
         Assert.Null(guest.Lock);
         Assert.Equal(
             "OK",
-            lab.RunTask(c => c.Migrate(guest, "pve3", Lab.Root, new() { Online = true, WithLocalDisks = true }))
+            lab.RunTask(c => c.Migration.Migrate(guest, "pve3", Lab.Root, new() { Online = true, WithLocalDisks = true }))
         );
         Assert.Equal("pve3", lab.Cluster.Storages["local-lvm"].Volumes.Single(v => v.VmId == 102).Node);
     }
@@ -170,7 +171,7 @@ public sealed class LifecycleTests
         Assert.Equal(
             "online storage migration not possible if snapshot exists",
             lab.RunTask(c =>
-                c.Migrate(
+                c.Migration.Migrate(
                     guest,
                     "pve1",
                     Lab.Root,
@@ -186,7 +187,7 @@ public sealed class LifecycleTests
         Assert.Equal(("pve2", null), (guest.Node, guest.Lock));
         Assert.Equal(
             "OK",
-            lab.RunTask(c => c.Migrate(guest, "pve3", Lab.Root, new() { Online = true, WithLocalDisks = true }))
+            lab.RunTask(c => c.Migration.Migrate(guest, "pve3", Lab.Root, new() { Online = true, WithLocalDisks = true }))
         );
     }
 
@@ -194,24 +195,24 @@ public sealed class LifecycleTests
     public void A_cloud_init_drive_migrates_but_a_local_iso_does_not()
     {
         var guest = lab.Guest(104);
-        lab.Cluster.UpdateConfig(guest, new Dictionary<string, string> { ["ide2"] = "local-lvm:cloudinit" });
+        lab.Cluster.Configs.Update(guest, new Dictionary<string, string> { ["ide2"] = "local-lvm:cloudinit" });
         Assert.Equal("local-lvm:vm-104-cloudinit,media=cdrom,size=4M", guest.Config["ide2"]);
         Assert.Equal(
             "OK",
-            lab.RunTask(c => c.Migrate(guest, "pve1", Lab.Root, new() { Online = true, WithLocalDisks = true }))
+            lab.RunTask(c => c.Migration.Migrate(guest, "pve1", Lab.Root, new() { Online = true, WithLocalDisks = true }))
         );
         Assert.Equal(
             ["pve1", "pve1"],
             lab.Cluster.Storages["local-lvm"].Volumes.Where(v => v.VmId == 104).Select(v => v.Node)
         );
 
-        lab.Cluster.UpdateConfig(
+        lab.Cluster.Configs.Update(
             guest,
             new Dictionary<string, string> { ["ide2"] = "local:iso/debian-13.2.0-amd64-netinst.iso,media=cdrom" }
         );
         Assert.Equal(
             "can't migrate local disk 'local:iso/debian-13.2.0-amd64-netinst.iso': local cdrom image",
-            lab.RunTask(c => c.Migrate(guest, "pve3", Lab.Root, new() { Online = true, WithLocalDisks = true }))
+            lab.RunTask(c => c.Migration.Migrate(guest, "pve3", Lab.Root, new() { Online = true, WithLocalDisks = true }))
         );
     }
 
@@ -221,11 +222,11 @@ public sealed class LifecycleTests
         var guest = lab.Guest(103);
         Assert.Equal(
             "can't migrate running container without --online or --restart",
-            Lab.AssertRefused(() => lab.Cluster.Migrate(guest, "pve3", Lab.Root, new())).Reason
+            Lab.AssertRefused(() => lab.Cluster.Migration.Migrate(guest, "pve3", Lab.Root, new())).Reason
         );
-        Assert.Equal("OK", lab.RunTask(c => c.Migrate(guest, "pve3", Lab.Root, new() { Restart = true })));
+        Assert.Equal("OK", lab.RunTask(c => c.Migration.Migrate(guest, "pve3", Lab.Root, new() { Restart = true })));
         Assert.Equal(("pve3", true), (guest.Node, guest.Running));
-        Assert.InRange(lab.Cluster.Sample(guest).Uptime, 0, 5);
+        Assert.InRange(lab.Cluster.Metrics.Sample(guest).Uptime, 0, 5);
     }
 
     [Fact]
@@ -233,7 +234,7 @@ public sealed class LifecycleTests
     {
         var guest = lab.Guest(102);
         var upid = lab.Cluster.Read(c =>
-            c.Migrate(guest, "pve3", Lab.Root, new() { Online = true, WithLocalDisks = true })
+            c.Migration.Migrate(guest, "pve3", Lab.Root, new() { Online = true, WithLocalDisks = true })
         );
         lab.AdvanceSeconds(8);
         lab.Cluster.Faults.Add("node-off", "pve3");
@@ -244,10 +245,10 @@ public sealed class LifecycleTests
     [Fact]
     public void All_guests_of_a_node_can_be_migrated_and_stopped()
     {
-        Assert.Equal("OK", lab.RunTask(c => c.MigrateAll("pve2", "pve3", Lab.Root, withLocalDisks: true)));
+        Assert.Equal("OK", lab.RunTask(c => c.BulkActions.MigrateAll("pve2", "pve3", Lab.Root, withLocalDisks: true)));
         Assert.Empty(lab.Cluster.GuestsOn("pve2"));
         Assert.True(lab.Guest(102).Running && lab.Guest(103).Running);
-        Assert.Equal("OK", lab.RunTask(c => c.StopAll("pve3", Lab.Root)));
+        Assert.Equal("OK", lab.RunTask(c => c.BulkActions.StopAll("pve3", Lab.Root)));
         Assert.DoesNotContain(lab.Cluster.GuestsOn("pve3"), g => g.Running);
     }
 }

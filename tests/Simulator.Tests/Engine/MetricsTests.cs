@@ -54,7 +54,7 @@ public sealed class MetricsTests
         for (var i = 0; i < 500; i++)
         {
             lab.AdvanceSeconds(37);
-            var now = lab.Cluster.Sample(guest);
+            var now = lab.Cluster.Metrics.Sample(guest);
             Assert.True(
                 now.NetIn > before.NetIn
                     && now.NetOut > before.NetOut
@@ -65,26 +65,26 @@ public sealed class MetricsTests
             before = now;
         }
 
-        Assert.Equal("OK", lab.RunTask(c => c.Stop(guest, Lab.Root)));
-        Assert.Equal(default, lab.Cluster.Sample(guest));
-        Assert.Equal("OK", lab.RunTask(c => c.Start(guest, Lab.Root)));
+        Assert.Equal("OK", lab.RunTask(c => c.Power.Stop(guest, Lab.Root)));
+        Assert.Equal(default, lab.Cluster.Metrics.Sample(guest));
+        Assert.Equal("OK", lab.RunTask(c => c.Power.Start(guest, Lab.Root)));
         lab.AdvanceSeconds(20);
-        Assert.InRange(lab.Cluster.Sample(guest).NetIn, 1, before.NetIn / 100);
+        Assert.InRange(lab.Cluster.Metrics.Sample(guest).NetIn, 1, before.NetIn / 100);
     }
 
     [Fact]
     public void A_paused_guest_uses_no_cpu_and_its_counters_stop()
     {
         var guest = lab.Guest(102);
-        lab.RunTask(c => c.Suspend(guest, Lab.Root));
-        var paused = lab.Cluster.Sample(guest);
+        lab.RunTask(c => c.Power.Suspend(guest, Lab.Root));
+        var paused = lab.Cluster.Metrics.Sample(guest);
         lab.AdvanceSeconds(600);
-        Assert.Equal((0, paused.NetIn), (lab.Cluster.Sample(guest).Cpu, lab.Cluster.Sample(guest).NetIn));
-        lab.RunTask(c => c.Resume(guest, Lab.Root));
-        var resumed = lab.Cluster.Sample(guest);
+        Assert.Equal((0, paused.NetIn), (lab.Cluster.Metrics.Sample(guest).Cpu, lab.Cluster.Metrics.Sample(guest).NetIn));
+        lab.RunTask(c => c.Power.Resume(guest, Lab.Root));
+        var resumed = lab.Cluster.Metrics.Sample(guest);
         Assert.InRange(resumed.NetIn - paused.NetIn, 0, 2_000_000);
         lab.AdvanceSeconds(60);
-        Assert.True(lab.Cluster.Sample(guest).NetIn > resumed.NetIn);
+        Assert.True(lab.Cluster.Metrics.Sample(guest).NetIn > resumed.NetIn);
     }
 
     [Fact]
@@ -92,7 +92,7 @@ public sealed class MetricsTests
     {
         foreach (var node in lab.Cluster.Nodes.Values)
         {
-            var sample = lab.Cluster.Sample(node);
+            var sample = lab.Cluster.Metrics.Sample(node);
             var guests = lab
                 .Cluster.GuestsOn(node.Name)
                 .Where(g => g.Running)
@@ -108,7 +108,7 @@ public sealed class MetricsTests
     public void The_newest_row_of_a_graph_is_the_live_value_of_that_moment()
     {
         lab.AdvanceSeconds(17);
-        var row = lab.Cluster.GetRrdData(lab.Guest(102), "hour")[^1];
+        var row = lab.Cluster.Rrd.GetRows(lab.Guest(102), "hour")[^1];
         var at = DateTimeOffset.FromUnixTimeSeconds(row.Time);
         var live = lab.Guest(102).Sample(at);
         Assert.Equal(live.Cpu, Value(row, "cpu"));
@@ -125,7 +125,7 @@ public sealed class MetricsTests
     [InlineData("year", 21600, 1460)]
     public void Graphs_cover_the_past_in_their_steps(string timeframe, int step, int count)
     {
-        var rows = lab.Cluster.GetRrdData(lab.Node("pve1"), timeframe);
+        var rows = lab.Cluster.Rrd.GetRows(lab.Node("pve1"), timeframe);
         Assert.Equal(count, rows.Count);
         Assert.All(rows.Zip(rows.Skip(1)), p => Assert.Equal(step, p.Second.Time - p.First.Time));
         Assert.All(rows, r => Assert.Equal(0, r.Time % step));
@@ -135,8 +135,8 @@ public sealed class MetricsTests
     [Fact]
     public void Graphs_of_day_and_hour_agree()
     {
-        var day = lab.Cluster.GetRrdData(lab.Node("pve2"), "day").ToDictionary(r => r.Time);
-        Assert.All(lab.Cluster.GetRrdData(lab.Node("pve2"), "hour"), r =>
+        var day = lab.Cluster.Rrd.GetRows(lab.Node("pve2"), "day").ToDictionary(r => r.Time);
+        Assert.All(lab.Cluster.Rrd.GetRows(lab.Node("pve2"), "hour"), r =>
             Assert.Equal(Value(r, "cpu"), Value(day[r.Time], "cpu"))
         );
     }
@@ -146,13 +146,13 @@ public sealed class MetricsTests
     {
         var guest = lab.Guest(102);
         lab.AdvanceSeconds(120);
-        lab.RunTask(c => c.Stop(guest, Lab.Root));
+        lab.RunTask(c => c.Power.Stop(guest, Lab.Root));
         lab.AdvanceSeconds(600);
-        lab.RunTask(c => c.Start(guest, Lab.Root));
+        lab.RunTask(c => c.Power.Start(guest, Lab.Root));
         lab.AdvanceSeconds(120);
-        var rows = lab.Cluster.GetRrdData(guest, "hour");
+        var rows = lab.Cluster.Rrd.GetRows(guest, "hour");
         Assert.InRange(rows.Count(r => r.Values.All(v => v.Key != "cpu")), 9, 11);
-        Assert.Contains(lab.Cluster.GetRrdData(guest, "year"), r => r.Values.Count == 0);
+        Assert.Contains(lab.Cluster.Rrd.GetRows(guest, "year"), r => r.Values.Count == 0);
     }
 
     [Fact]
@@ -160,7 +160,7 @@ public sealed class MetricsTests
     {
         var storage = lab.Cluster.Storages["nfs"];
         var before = storage.UsedOn("pve1", lab.Cluster.Now);
-        Assert.Equal("OK", lab.RunTask(c => c.Backup("pve2", [102], new BackupOptions { Storage = "nfs" }, Lab.Root)));
+        Assert.Equal("OK", lab.RunTask(c => c.Backups.Backup("pve2", [102], new BackupOptions { Storage = "nfs" }, Lab.Root)));
         var backup = Assert.Single(storage.Volumes, v => v.Content == "backup" && v.Created >= Lab.Noon);
         Assert.InRange(storage.UsedOn("pve1", lab.Cluster.Now) - before, backup.Used * .9, backup.Used * 1.1);
     }

@@ -1,4 +1,5 @@
 using Jarvis.Simulator.Engine;
+using Jarvis.Simulator.Engine.Guests;
 using Jarvis.Simulator.Scenarios;
 using Microsoft.Extensions.Time.Testing;
 
@@ -24,20 +25,20 @@ public sealed class MigrationRuleTests
             var cluster = new VirtualCluster(clock, 1, ScenarioCatalogue.Load("three-nodes").WithVersion(version));
             if (version == "8")
             {
-                cluster.AddHaGroup(new("main", nodes, strict, !failback));
-                cluster.UpdateHa("vm:100", group: "main");
+                cluster.HaPlacement.AddGroup(new("main", nodes, strict, !failback));
+                cluster.Ha.Update("vm:100", group: "main");
             }
             else
             {
-                cluster.AddHaRule(new("main", ["vm:100"]) { Nodes = nodes, Strict = strict });
-                cluster.UpdateHa("vm:100", failback: failback);
+                cluster.HaPlacement.AddRule(new("main", ["vm:100"]) { Nodes = nodes, Strict = strict });
+                cluster.Ha.Update("vm:100", failback: failback);
             }
 
-            cluster.Migrate(cluster.Guests[100], "pve2", Lab.Root, Live);
+            cluster.Migration.Migrate(cluster.Guests[100], "pve2", Lab.Root, Live);
             clock.Advance(TimeSpan.FromMinutes(5));
 
             Assert.Equal(expected, cluster.Read(c => c.Guests[100].Node));
-            var migrations = cluster.Tasks.Count(t => t.Started >= Lab.Noon && t.Upid.Type == "qmigrate");
+            var migrations = cluster.Tasks.All.Count(t => t.Started >= Lab.Noon && t.Upid.Type == "qmigrate");
             Assert.Equal(expected == "pve1" ? 2 : 1, migrations);
         }
     }
@@ -45,17 +46,17 @@ public sealed class MigrationRuleTests
     [Fact]
     public void Resource_affinity_blocks_a_node_and_moves_dependents_along()
     {
-        lab.Cluster.AddHa("ct:101");
-        lab.Cluster.AddHa("ct:103");
-        lab.Cluster.AddHaRule(new("together", ["vm:100", "ct:101"]) { Affinity = "positive" });
-        lab.Cluster.AddHaRule(new("apart", ["ct:101", "ct:103"]) { Affinity = "negative" });
+        lab.Cluster.Ha.Add("ct:101");
+        lab.Cluster.Ha.Add("ct:103");
+        lab.Cluster.HaPlacement.AddRule(new("together", ["vm:100", "ct:101"]) { Affinity = "positive" });
+        lab.Cluster.HaPlacement.AddRule(new("apart", ["ct:101", "ct:103"]) { Affinity = "negative" });
 
         Assert.Contains(
             "'ha-manager migrate vm:100 pve2' failed",
-            lab.RunTask(c => c.Migrate(lab.Guest(100), "pve2", Lab.Root, Live)),
+            lab.RunTask(c => c.Migration.Migrate(lab.Guest(100), "pve2", Lab.Root, Live)),
             StringComparison.Ordinal
         );
-        Assert.Equal("OK", lab.RunTask(c => c.Migrate(lab.Guest(100), "pve3", Lab.Root, Live)));
+        Assert.Equal("OK", lab.RunTask(c => c.Migration.Migrate(lab.Guest(100), "pve3", Lab.Root, Live)));
         Assert.True(lab.AdvanceUntil(() => lab.Guest(100).Node == "pve3" && lab.Guest(101).Node == "pve3"));
     }
 
@@ -69,7 +70,7 @@ public sealed class MigrationRuleTests
         var guest = lab.Guest(running ? 104 : 105);
         guest.Config["hostpci0"] = device;
 
-        Assert.Equal(exit, lab.RunTask(c => c.Migrate(guest, "pve1", Lab.Root, Live)));
+        Assert.Equal(exit, lab.RunTask(c => c.Migration.Migrate(guest, "pve1", Lab.Root, Live)));
     }
 
     [Fact]
@@ -77,10 +78,10 @@ public sealed class MigrationRuleTests
     {
         Assert.Contains(
             "not a replication target",
-            Lab.AssertRefused(() => lab.Cluster.Migrate(lab.Guest(102), "pve1", Lab.Root, Live)).Reason,
+            Lab.AssertRefused(() => lab.Cluster.Migration.Migrate(lab.Guest(102), "pve1", Lab.Root, Live)).Reason,
             StringComparison.Ordinal
         );
-        Assert.Equal("OK", lab.RunTask(c => c.Migrate(lab.Guest(102), "pve3", Lab.Root, Live)));
-        Assert.Equal("pve2", lab.Cluster.ReplicationJobs["102-0"].Target);
+        Assert.Equal("OK", lab.RunTask(c => c.Migration.Migrate(lab.Guest(102), "pve3", Lab.Root, Live)));
+        Assert.Equal("pve2", lab.Cluster.Replication.All["102-0"].Target);
     }
 }

@@ -14,14 +14,14 @@ public sealed class NodeFailureTests
     public void The_cached_view_lags_the_live_state_by_up_to_ten_seconds()
     {
         var guest = lab.Guest(105);
-        Assert.Equal("OK", lab.RunTask(c => c.Start(guest, Lab.Root)));
+        Assert.Equal("OK", lab.RunTask(c => c.Power.Start(guest, Lab.Root)));
         while (lab.Clock.GetUtcNow().Second % 10 != 1)
         {
             lab.AdvanceSeconds(1);
         }
 
         Assert.Equal("running", Row(105).Status);
-        lab.RunTask(c => c.Stop(guest, Lab.Root));
+        lab.RunTask(c => c.Power.Stop(guest, Lab.Root));
         Assert.Equal(("stopped", "running"), (guest.Status, Row(105).Status));
         lab.AdvanceSeconds(10);
         Assert.Equal("stopped", Row(105).Status);
@@ -32,7 +32,7 @@ public sealed class NodeFailureTests
     {
         lab.AdvanceSeconds(1);
         lab.Cluster.Read(c =>
-            c.Create(
+            c.Lifecycle.Create(
                 "pve1",
                 GuestKind.Qemu,
                 200,
@@ -89,19 +89,19 @@ public sealed class NodeFailureTests
         Assert.Equal(NodePower.Off, lab.Node("pve1").Power);
         Assert.Equal(
             "'pve1' is local node, cannot wake my self!",
-            Lab.AssertRefused(() => lab.Cluster.WakeOnLan("pve1", "pve1")).Reason
+            Lab.AssertRefused(() => lab.Cluster.NodeLifecycle.WakeOnLan("pve1", "pve1")).Reason
         );
-        Assert.Equal(lab.Node("pve1").Mac, lab.Cluster.Read(c => c.WakeOnLan("pve1", "pve2")));
+        Assert.Equal(lab.Node("pve1").Mac, lab.Cluster.Read(c => c.NodeLifecycle.WakeOnLan("pve1", "pve2")));
         Assert.Equal(NodePower.Booting, lab.Node("pve1").Power);
         Assert.True(lab.AdvanceUntil(() => lab.Guest(101).Running, 300));
-        var startall = Assert.Single(lab.Cluster.TasksOn("pve1"), t =>
+        var startall = Assert.Single(lab.Cluster.Tasks.OnNode("pve1"), t =>
             t.Upid.Type == "startall" && t.Started > Lab.Noon
         );
         Assert.True(lab.AdvanceUntil(() => !startall.Running));
         Assert.Equal("Starting CT 101", startall.Log[0]);
         Assert.False(lab.Guest(900).Running);
-        Assert.InRange(lab.Cluster.Sample(lab.Node("pve1")).Uptime, 1, 60);
-        Assert.Contains(lab.Cluster.GetRrdData(lab.Node("pve1"), "hour"), r => r.Values.Count == 0);
+        Assert.InRange(lab.Cluster.Metrics.Sample(lab.Node("pve1")).Uptime, 1, 60);
+        Assert.Contains(lab.Cluster.Rrd.GetRows(lab.Node("pve1"), "hour"), r => r.Values.Count == 0);
     }
 
     [Fact]
@@ -127,9 +127,9 @@ public sealed class NodeFailureTests
         );
         Assert.Equal(
             "No wake on LAN MAC address defined for 'a'!",
-            Lab.AssertRefused(() => cluster.WakeOnLan("a", "b")).Reason
+            Lab.AssertRefused(() => cluster.NodeLifecycle.WakeOnLan("a", "b")).Reason
         );
-        Assert.False(cluster.Wake("00:00:00:00:00:01"));
+        Assert.False(cluster.NodeLifecycle.Wake("00:00:00:00:00:01"));
     }
 
     [Fact]
@@ -137,7 +137,7 @@ public sealed class NodeFailureTests
     {
         lab.Cluster.Read(c =>
         {
-            c.RunNodePowerCommand("pve2", "reboot", Lab.Root);
+            c.NodeLifecycle.RunPowerCommand("pve2", "reboot", Lab.Root);
             return true;
         });
         Assert.True(lab.Node("pve2").IsResponding);
@@ -152,14 +152,14 @@ public sealed class NodeFailureTests
     [Fact]
     public void A_running_task_dies_with_its_node_and_leaves_its_lock()
     {
-        var upid = lab.Cluster.Read(c => c.Backup("pve2", [102], new BackupOptions { Storage = "nfs" }, Lab.Root));
+        var upid = lab.Cluster.Read(c => c.Backups.Backup("pve2", [102], new BackupOptions { Storage = "nfs" }, Lab.Root));
         lab.AdvanceSeconds(4);
         lab.Cluster.Faults.Add("node-off", "pve2");
         Assert.Equal("unexpected status", lab.WaitForTask(upid));
         Assert.Equal("backup", lab.Guest(102).Lock);
-        lab.Cluster.Read(c => c.Wake(c.Nodes["pve2"].Mac));
+        lab.Cluster.Read(c => c.NodeLifecycle.Wake(c.Nodes["pve2"].Mac));
         Assert.True(
-            lab.AdvanceUntil(() => lab.Cluster.TasksOn("pve2").Any(t => t.ExitStatus == "VM is locked (backup)"), 300)
+            lab.AdvanceUntil(() => lab.Cluster.Tasks.OnNode("pve2").Any(t => t.ExitStatus == "VM is locked (backup)"), 300)
         );
     }
 
@@ -168,17 +168,17 @@ public sealed class NodeFailureTests
     {
         lab.Cluster.Faults.Add("node-off", "pve2");
         lab.AdvanceSeconds(5);
-        Assert.True(lab.Cluster.Quorate);
+        Assert.True(lab.Cluster.Quorum.IsQuorate);
         lab.Cluster.Faults.Add("node-off", "pve3");
         lab.AdvanceSeconds(5);
-        Assert.False(lab.Cluster.Quorate);
+        Assert.False(lab.Cluster.Quorum.IsQuorate);
         Assert.Equal(
             "cluster not ready - no quorum?",
-            Lab.AssertRefused(() => lab.Cluster.Start(lab.Guest(900), Lab.Root)).Reason
+            Lab.AssertRefused(() => lab.Cluster.Power.Start(lab.Guest(900), Lab.Root)).Reason
         );
     }
 
-    private GuestRow Row(int vmid) => lab.Cluster.Read(c => c.View.Guests.Single(g => g.Guest.VmId == vmid));
+    private GuestRow Row(int vmid) => lab.Cluster.Read(c => c.Status.View.Guests.Single(g => g.Guest.VmId == vmid));
 
-    private NodeRow Node(string name) => lab.Cluster.Read(c => c.View.Nodes.Single(n => n.Node.Name == name));
+    private NodeRow Node(string name) => lab.Cluster.Read(c => c.Status.View.Nodes.Single(n => n.Node.Name == name));
 }

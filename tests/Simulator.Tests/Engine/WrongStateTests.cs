@@ -15,37 +15,37 @@ public sealed class WrongStateTests
 
     [Fact]
     public void Starting_a_running_vm_fails_in_the_task() =>
-        Assert.Equal("VM 102 already running", lab.RunTask(c => c.Start(lab.Guest(RunningVm), Lab.Root)));
+        Assert.Equal("VM 102 already running", lab.RunTask(c => c.Power.Start(lab.Guest(RunningVm), Lab.Root)));
 
     [Fact]
     public void Starting_a_running_container_fails_at_once() =>
         Assert.Equal(
             "CT 101 already running",
-            Lab.AssertRefused(() => lab.Cluster.Start(lab.Guest(RunningCt), Lab.Root)).Reason
+            Lab.AssertRefused(() => lab.Cluster.Power.Start(lab.Guest(RunningCt), Lab.Root)).Reason
         );
 
     [Fact]
     public void Stopping_a_stopped_vm_is_a_successful_no_op() =>
-        Assert.Equal("OK", lab.RunTask(c => c.Stop(lab.Guest(StoppedVm), Lab.Root)));
+        Assert.Equal("OK", lab.RunTask(c => c.Power.Stop(lab.Guest(StoppedVm), Lab.Root)));
 
     [Fact]
     public void Shutting_down_a_stopped_vm_is_a_successful_no_op() =>
-        Assert.Equal("OK", lab.RunTask(c => c.Shutdown(lab.Guest(StoppedVm), Lab.Root)));
+        Assert.Equal("OK", lab.RunTask(c => c.Power.Shutdown(lab.Guest(StoppedVm), Lab.Root)));
 
     [Fact]
     public void Stopping_or_shutting_down_a_stopped_container_is_an_error()
     {
         Assert.Equal(
             "CT 106 not running",
-            Lab.AssertRefused(() => lab.Cluster.Stop(lab.Guest(StoppedCt), Lab.Root)).Reason
+            Lab.AssertRefused(() => lab.Cluster.Power.Stop(lab.Guest(StoppedCt), Lab.Root)).Reason
         );
         Assert.Equal(
             "CT 106 not running",
-            Lab.AssertRefused(() => lab.Cluster.Shutdown(lab.Guest(StoppedCt), Lab.Root)).Reason
+            Lab.AssertRefused(() => lab.Cluster.Power.Shutdown(lab.Guest(StoppedCt), Lab.Root)).Reason
         );
         Assert.Equal(
             "CT 106 not running",
-            Lab.AssertRefused(() => lab.Cluster.Suspend(lab.Guest(StoppedCt), Lab.Root)).Reason
+            Lab.AssertRefused(() => lab.Cluster.Power.Suspend(lab.Guest(StoppedCt), Lab.Root)).Reason
         );
     }
 
@@ -53,7 +53,7 @@ public sealed class WrongStateTests
     public void Rebooting_a_stopped_container_reports_a_vm_error() =>
         Assert.Equal(
             "VM 106 not running",
-            Lab.AssertRefused(() => lab.Cluster.Reboot(lab.Guest(StoppedCt), Lab.Root)).Reason
+            Lab.AssertRefused(() => lab.Cluster.Power.Reboot(lab.Guest(StoppedCt), Lab.Root)).Reason
         );
 
     [Fact]
@@ -62,10 +62,10 @@ public sealed class WrongStateTests
         var guest = lab.Guest(StoppedVm);
         Action[] actions =
         [
-            () => lab.Cluster.Reboot(guest, Lab.Root),
-            () => lab.Cluster.Reset(guest, Lab.Root),
-            () => lab.Cluster.Suspend(guest, Lab.Root),
-            () => lab.Cluster.Resume(guest, Lab.Root),
+            () => lab.Cluster.Power.Reboot(guest, Lab.Root),
+            () => lab.Cluster.Power.Reset(guest, Lab.Root),
+            () => lab.Cluster.Power.Suspend(guest, Lab.Root),
+            () => lab.Cluster.Power.Resume(guest, Lab.Root),
         ];
         Assert.All(actions, a => Assert.Equal("VM 105 not running", Lab.AssertRefused(a).Reason));
     }
@@ -74,14 +74,14 @@ public sealed class WrongStateTests
     public void A_paused_vm_cannot_be_shut_down_until_it_is_resumed()
     {
         var guest = lab.Guest(RunningVm);
-        Assert.Equal("OK", lab.RunTask(c => c.Suspend(guest, Lab.Root)));
+        Assert.Equal("OK", lab.RunTask(c => c.Power.Suspend(guest, Lab.Root)));
         Assert.Equal(("running", "paused"), (guest.Status, guest.QmpStatus));
         Assert.Equal(
             "VM is paused - cannot shutdown",
-            Lab.AssertRefused(() => lab.Cluster.Shutdown(guest, Lab.Root)).Reason
+            Lab.AssertRefused(() => lab.Cluster.Power.Shutdown(guest, Lab.Root)).Reason
         );
-        Assert.Equal("OK", lab.RunTask(c => c.Resume(guest, Lab.Root)));
-        Assert.Equal("OK", lab.RunTask(c => c.Shutdown(guest, Lab.Root)));
+        Assert.Equal("OK", lab.RunTask(c => c.Power.Resume(guest, Lab.Root)));
+        Assert.Equal("OK", lab.RunTask(c => c.Power.Shutdown(guest, Lab.Root)));
         Assert.Equal("stopped", guest.Status);
     }
 
@@ -89,8 +89,8 @@ public sealed class WrongStateTests
     public void A_paused_vm_is_stopped_when_its_shutdown_is_forced()
     {
         var guest = lab.Guest(RunningVm);
-        Assert.Equal("OK", lab.RunTask(c => c.Suspend(guest, Lab.Root)));
-        var upid = lab.Cluster.Read(c => c.Shutdown(guest, Lab.Root, timeout: 600, forceStop: true));
+        Assert.Equal("OK", lab.RunTask(c => c.Power.Suspend(guest, Lab.Root)));
+        var upid = lab.Cluster.Read(c => c.Power.Shutdown(guest, Lab.Root, timeout: 600, forceStop: true));
         Assert.True(lab.AdvanceUntil(() => !guest.Running, 10));
         Assert.DoesNotContain("got timeout", lab.WaitForTask(upid), StringComparison.Ordinal);
     }
@@ -99,7 +99,7 @@ public sealed class WrongStateTests
     public void A_template_does_not_start() =>
         Assert.Equal(
             "you can't start a vm if it's a template",
-            lab.RunTask(c => c.Start(lab.Guest(Template), Lab.Root))
+            lab.RunTask(c => c.Power.Start(lab.Guest(Template), Lab.Root))
         );
 
     [Fact]
@@ -107,24 +107,24 @@ public sealed class WrongStateTests
     {
         var vm = lab.Guest(StoppedVm);
         vm.Lock = "backup";
-        Assert.Equal("VM is locked (backup)", lab.RunTask(c => c.Start(vm, Lab.Root)));
+        Assert.Equal("VM is locked (backup)", lab.RunTask(c => c.Power.Start(vm, Lab.Root)));
         Assert.Equal(
             "VM is locked (backup)",
             Lab.AssertRefused(() =>
-                lab.Cluster.UpdateConfig(vm, new Dictionary<string, string> { ["cores"] = "4" })
+                lab.Cluster.Configs.Update(vm, new Dictionary<string, string> { ["cores"] = "4" })
             ).Reason
         );
         Assert.Equal(
             "VM is locked (backup)",
-            Lab.AssertRefused(() => lab.Cluster.CreateSnapshot(vm, "now", Lab.Root)).Reason
+            Lab.AssertRefused(() => lab.Cluster.Snapshots.Create(vm, "now", Lab.Root)).Reason
         );
         Assert.Equal(
             "VM is locked (backup)",
-            Lab.AssertRefused(() => lab.Cluster.Migrate(vm, "pve1", Lab.Root, new())).Reason
+            Lab.AssertRefused(() => lab.Cluster.Migration.Migrate(vm, "pve1", Lab.Root, new())).Reason
         );
         lab.Guest(RunningCt).Lock = "backup";
-        Assert.Equal("CT is locked (backup)", lab.RunTask(c => c.Stop(lab.Guest(RunningCt), Lab.Root)));
-        Assert.Equal("OK", lab.RunTask(c => c.Start(vm, Lab.Root, skiplock: true)));
+        Assert.Equal("CT is locked (backup)", lab.RunTask(c => c.Power.Stop(lab.Guest(RunningCt), Lab.Root)));
+        Assert.Equal("OK", lab.RunTask(c => c.Power.Start(vm, Lab.Root, skiplock: true)));
     }
 
     [Fact]
@@ -132,9 +132,9 @@ public sealed class WrongStateTests
     {
         var vm = lab.Guest(StoppedVm);
         vm.Lock = "backup";
-        lab.Cluster.UpdateConfig(vm, new Dictionary<string, string>(), ["lock"], skiplock: true);
+        lab.Cluster.Configs.Update(vm, new Dictionary<string, string>(), ["lock"], skiplock: true);
         Assert.Null(vm.Lock);
-        Assert.Equal("OK", lab.RunTask(c => c.Start(vm, Lab.Root)));
+        Assert.Equal("OK", lab.RunTask(c => c.Power.Start(vm, Lab.Root)));
     }
 
     [Fact]
@@ -143,10 +143,10 @@ public sealed class WrongStateTests
         var guest = lab.Guest(RunningVm);
         lab.Cluster.Faults.Add("guest-hang", "102");
         var startedAt = lab.Clock.GetUtcNow();
-        Assert.Equal("VM quit/powerdown failed - got timeout", lab.RunTask(c => c.Shutdown(guest, Lab.Root)));
+        Assert.Equal("VM quit/powerdown failed - got timeout", lab.RunTask(c => c.Power.Shutdown(guest, Lab.Root)));
         Assert.InRange((lab.Clock.GetUtcNow() - startedAt).TotalSeconds, 59, 63);
         Assert.True(guest.Running);
-        Assert.Equal("OK", lab.RunTask(c => c.Shutdown(guest, Lab.Root, timeout: 10, forceStop: true)));
+        Assert.Equal("OK", lab.RunTask(c => c.Power.Shutdown(guest, Lab.Root, timeout: 10, forceStop: true)));
         Assert.False(guest.Running);
     }
 
@@ -155,12 +155,12 @@ public sealed class WrongStateTests
     {
         var guest = lab.Guest(RunningVm);
         lab.Cluster.Faults.Add("guest-hang", "102");
-        lab.Cluster.Read(c => c.Shutdown(guest, Lab.Root));
+        lab.Cluster.Read(c => c.Power.Shutdown(guest, Lab.Root));
         Assert.Equal(
             "can't lock file '/var/lock/qemu-server/lock-102.conf' - got timeout",
-            lab.RunTask(c => c.Stop(guest, Lab.Root))
+            lab.RunTask(c => c.Power.Stop(guest, Lab.Root))
         );
-        Assert.Equal("OK", lab.RunTask(c => c.Stop(guest, Lab.Root, overruleShutdown: true)));
+        Assert.Equal("OK", lab.RunTask(c => c.Power.Stop(guest, Lab.Root, overruleShutdown: true)));
         Assert.False(guest.Running);
     }
 
@@ -168,15 +168,15 @@ public sealed class WrongStateTests
     public void Nothing_is_written_without_quorum()
     {
         lab.Cluster.Faults.Add("quorum-lost", "");
-        Assert.False(lab.Cluster.Quorate);
+        Assert.False(lab.Cluster.Quorum.IsQuorate);
         Assert.Equal(
             "cluster not ready - no quorum?",
-            Lab.AssertRefused(() => lab.Cluster.Start(lab.Guest(StoppedVm), Lab.Root)).Reason
+            Lab.AssertRefused(() => lab.Cluster.Power.Start(lab.Guest(StoppedVm), Lab.Root)).Reason
         );
         Assert.Equal(
             "cluster not ready - no quorum?",
             Lab.AssertRefused(() =>
-                lab.Cluster.UpdateConfig(lab.Guest(StoppedVm), new Dictionary<string, string> { ["cores"] = "1" })
+                lab.Cluster.Configs.Update(lab.Guest(StoppedVm), new Dictionary<string, string> { ["cores"] = "1" })
             ).Reason
         );
     }
@@ -203,10 +203,10 @@ public sealed class WrongStateTests
     [Fact]
     public void A_stopped_task_is_interrupted_and_releases_its_lock()
     {
-        var upid = lab.Cluster.Read(c => c.Backup("pve2", [102], new BackupOptions { Storage = "nfs" }, Lab.Root));
+        var upid = lab.Cluster.Read(c => c.Backups.Backup("pve2", [102], new BackupOptions { Storage = "nfs" }, Lab.Root));
         lab.AdvanceSeconds(3);
         Assert.Equal("backup", lab.Guest(RunningVm).Lock);
-        lab.Cluster.StopTask(upid);
+        lab.Cluster.Tasks.Stop(upid);
         Assert.Equal("interrupted by signal", lab.WaitForTask(upid));
         Assert.Null(lab.Guest(RunningVm).Lock);
         Assert.False(lab.Node("pve2").BackupRunning);
@@ -215,7 +215,7 @@ public sealed class WrongStateTests
     [Fact]
     public void A_upid_survives_a_round_trip()
     {
-        var text = lab.Cluster.Read(c => c.Stop(lab.Guest(StoppedVm), "mon@pve!tok"));
+        var text = lab.Cluster.Read(c => c.Power.Stop(lab.Guest(StoppedVm), "mon@pve!tok"));
         var upid = Upid.Parse(text);
         Assert.NotNull(upid);
         Assert.Equal(text, upid.Value.ToString());

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Jarvis.Simulator.Engine.Guests;
+using Jarvis.Simulator.Engine;
 
 namespace Jarvis.Simulator.Api.Cluster;
 
@@ -42,7 +42,7 @@ internal static class CephApi
         json.WriteStartObject("pgmap"u8);
         json.WriteNumber("num_pgs"u8, 128);
         json.WritePropertyName("pgs_by_state"u8);
-        json.WriteObjectArray([call.Cluster.Nodes.Values.Any(call.Cluster.IsCephDegradedOn)], degraded =>
+        json.WriteObjectArray([call.Cluster.Nodes.Values.Any(call.Cluster.Ceph.IsDegradedOn)], degraded =>
         {
             json.WriteString("state_name"u8, degraded ? "active+undersized+degraded" : "active+clean");
             json.WriteNumber("count"u8, 128);
@@ -58,7 +58,7 @@ internal static class CephApi
     {
         RequireInstalled(call);
         json.WriteStartObject();
-        json.WriteString("flags"u8, string.Join(',', call.Cluster.CephFlags.Append("sortbitwise,recovery_deletes")));
+        json.WriteString("flags"u8, string.Join(',', call.Cluster.Ceph.Flags.Append("sortbitwise,recovery_deletes")));
         json.WriteStartObject("root"u8);
         json.WriteNumber("leaf"u8, 0);
         json.WritePropertyName("children"u8);
@@ -75,7 +75,7 @@ internal static class CephApi
                 json.WriteString("type"u8, "osd");
                 json.WriteString("status"u8, host.IsResponding ? "up" : "down");
                 json.WriteString("host"u8, host.Name);
-                json.WriteFlag("in"u8, host.IsResponding || call.Cluster.CephFlags.Contains("noout"));
+                json.WriteFlag("in"u8, host.IsResponding || call.Cluster.Ceph.Flags.Contains("noout"));
                 json.WriteNumber("percent_used"u8, 25.4);
             });
         });

@@ -22,18 +22,18 @@ internal static class CephMaintenanceApi
     ];
 
     public static void ReadFlag(ApiCall call, Utf8JsonWriter json) =>
-        json.WriteNumberValue(call.Cluster.CephFlags.Contains(GetFlag(call)) ? 1 : 0);
+        json.WriteNumberValue(call.Cluster.Ceph.Flags.Contains(GetFlag(call)) ? 1 : 0);
 
     public static void UpdateFlag(ApiCall call, Utf8JsonWriter json)
     {
         var flag = GetFlag(call);
         if (call.GetFlag("value"))
         {
-            call.Cluster.CephFlags.Add(flag);
+            call.Cluster.Ceph.Flags.Add(flag);
         }
         else
         {
-            call.Cluster.CephFlags.Remove(flag);
+            call.Cluster.Ceph.Flags.Remove(flag);
         }
     }
 
@@ -48,7 +48,7 @@ internal static class CephMaintenanceApi
         );
         var safe = isMonitor
             ? others.Count(n => n.IsResponding) * 2 > nodes.Count
-            : others.Count >= 2 && !others.Exists(call.Cluster.IsCephDegradedOn);
+            : others.Count >= 2 && !others.Exists(call.Cluster.Ceph.IsDegradedOn);
         json.WriteStartObject();
         if (call.MajorVersion >= 9)
         {

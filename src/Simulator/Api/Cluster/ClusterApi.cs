@@ -33,7 +33,7 @@ internal static class ClusterApi
             json.WriteString("name"u8, cluster.Name);
             json.WriteNumber("version"u8, cluster.Nodes.Count);
             json.WriteNumber("nodes"u8, cluster.Nodes.Count);
-            json.WriteFlag("quorate"u8, cluster.IsQuorateAt(call.LocalNode));
+            json.WriteFlag("quorate"u8, cluster.Quorum.IsQuorateAt(call.LocalNode));
             json.WriteEndObject();
         }
 
@@ -46,7 +46,7 @@ internal static class ClusterApi
             json.WriteNumber("nodeid"u8, cluster.Nodes.Count > 1 ? node.NodeId : 0);
             json.WriteString("ip"u8, call.Context.Addresses[node.Name].Address.ToString());
             json.WriteFlag("local"u8, node.Name == call.LocalNode);
-            json.WriteFlag("online"u8, cluster.CanSee(call.LocalNode, node.Name));
+            json.WriteFlag("online"u8, cluster.Quorum.CanSee(call.LocalNode, node.Name));
             json.WriteString("level"u8, "");
             json.WriteEndObject();
         }
@@ -76,7 +76,7 @@ internal static class ClusterApi
     {
         var all = call.Permissions.HasAny("/", Privileges.From("Sys.Syslog"));
         var rows = call
-            .Cluster.Tasks.Where(t => all || t.Upid.User == call.User)
+            .Cluster.Tasks.All.Where(t => all || t.Upid.User == call.User)
             .SelectMany(t =>
                 t.Ended is { } ended
                     ? new[]
@@ -129,7 +129,7 @@ internal static class ClusterApi
 
     public static void UpdateOptions(ApiCall call, Utf8JsonWriter json)
     {
-        call.Cluster.RequireQuorum(call.LocalNode);
+        call.Cluster.Quorum.Require(call.LocalNode);
         foreach (var key in call.GetList("delete"))
         {
             call.Cluster.Options.Remove(key);

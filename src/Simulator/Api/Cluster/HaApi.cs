@@ -1,6 +1,8 @@
 using System.Globalization;
 using System.Text.Json;
 using Jarvis.Simulator.Engine;
+using Jarvis.Simulator.Engine.Guests;
+using Jarvis.Simulator.Engine.Ha;
 using Jarvis.Simulator.Engine.Nodes;
 
 namespace Jarvis.Simulator.Api.Cluster;
@@ -11,7 +13,7 @@ internal static class HaApi
     public static void Current(ApiCall call, Utf8JsonWriter json)
     {
         var cluster = call.Cluster;
-        var quorate = cluster.IsQuorateAt(call.LocalNode);
+        var quorate = cluster.Quorum.IsQuorateAt(call.LocalNode);
         json.WriteStartArray();
         json.WriteStartObject();
         json.WriteString("id"u8, "quorum");
@@ -20,12 +22,12 @@ internal static class HaApi
         json.WriteFlag("quorate"u8, quorate);
         json.WriteString("status"u8, quorate ? "OK" : $"No quorum on node '{call.LocalNode}'!");
         json.WriteEndObject();
-        if (cluster.HaResources.Count > 0)
+        if (cluster.Ha.Resources.Count > 0)
         {
             WriteManagers(cluster, json);
         }
 
-        foreach (var resource in cluster.HaResources.Values)
+        foreach (var resource in cluster.Ha.Resources.Values)
         {
             WriteService(call, resource, json);
         }
@@ -38,7 +40,7 @@ internal static class HaApi
         var cluster = call.Cluster;
         json.WriteStartObject();
         json.WriteStartObject("manager_status"u8);
-        json.WriteString("master_node"u8, cluster.HaMaster);
+        json.WriteString("master_node"u8, cluster.Ha.Master);
         json.WriteNumber("timestamp"u8, cluster.UnixTime);
         json.WriteStartObject("node_status"u8);
         foreach (var node in cluster.Nodes.Values)
@@ -56,7 +58,7 @@ internal static class HaApi
 
         json.WriteEndObject();
         json.WriteStartObject("service_status"u8);
-        foreach (var resource in cluster.HaResources.Values)
+        foreach (var resource in cluster.Ha.Resources.Values)
         {
             json.WriteStartObject(resource.Sid);
             json.WriteString("node"u8, resource.Node);
@@ -69,7 +71,7 @@ internal static class HaApi
         json.WriteEndObject();
         json.WriteStartObject("quorum"u8);
         json.WriteString("node"u8, call.LocalNode);
-        json.WriteString("quorate"u8, cluster.IsQuorateAt(call.LocalNode) ? "1" : "0");
+        json.WriteString("quorate"u8, cluster.Quorum.IsQuorateAt(call.LocalNode) ? "1" : "0");
         json.WriteEndObject();
         json.WriteStartObject("lrm_status"u8);
         foreach (var node in cluster.Nodes.Values)
@@ -89,7 +91,7 @@ internal static class HaApi
 
     public static void List(ApiCall call, Utf8JsonWriter json) =>
         json.WriteObjectArray(
-            call.Cluster.HaResources.Values.Where(r =>
+            call.Cluster.Ha.Resources.Values.Where(r =>
                 call.GetOptional("type") is not { } type || r.Sid.StartsWith(type, StringComparison.Ordinal)
             ),
             r => WriteConfig(call, r, json)
@@ -98,12 +100,12 @@ internal static class HaApi
     public static void Read(ApiCall call, Utf8JsonWriter json)
     {
         json.WriteStartObject();
-        WriteConfig(call, call.Cluster.FindHa(call.Path["sid"]), json);
+        WriteConfig(call, call.Cluster.Ha.Get(call.Path["sid"]), json);
         json.WriteEndObject();
     }
 
     public static void Add(ApiCall call, Utf8JsonWriter json) =>
-        call.Cluster.AddHa(
+        call.Cluster.Ha.Add(
             call.GetRequired("sid"),
             ReadState(call) ?? "started",
             ReadGroup(call),
@@ -114,7 +116,7 @@ internal static class HaApi
         );
 
     public static void Update(ApiCall call, Utf8JsonWriter json) =>
-        call.Cluster.UpdateHa(
+        call.Cluster.Ha.Update(
             call.Path["sid"],
             ReadState(call),
             ReadGroup(call),
@@ -124,15 +126,15 @@ internal static class HaApi
             call.Arguments.ContainsKey("failback") ? call.GetFlag("failback") : null
         );
 
-    public static void Remove(ApiCall call, Utf8JsonWriter json) => call.Cluster.RemoveHa(call.Path["sid"]);
+    public static void Remove(ApiCall call, Utf8JsonWriter json) => call.Cluster.Ha.Remove(call.Path["sid"]);
 
     public static void Migrate(ApiCall call, Utf8JsonWriter json)
     {
-        var resource = call.Cluster.FindHa(call.Path["sid"]);
+        var resource = call.Cluster.Ha.Get(call.Path["sid"]);
         var guest = call.Cluster.FindGuest(resource.VmId)
             ?? throw PveException.Failed($"no such resource '{resource.Sid}'");
         var target = call.GetRequired("node");
-        call.Cluster.Migrate(guest, target, call.User, new MigrationOptions { Online = true, Restart = true });
+        call.Cluster.Migration.Migrate(guest, target, call.User, new MigrationOptions { Online = true, Restart = true });
         json.WriteStartObject();
         json.WriteString("sid"u8, resource.Sid);
         json.WriteString("requested-node"u8, target);
@@ -143,7 +145,7 @@ internal static class HaApi
     {
         if (call.Arguments.ContainsKey("group"))
         {
-            call.Cluster.RequireHaGroups("invalid parameter 'group'");
+            call.Cluster.HaPlacement.RequireGroupSupport("invalid parameter 'group'");
         }
 
         return call.GetOptional("group");
@@ -153,15 +155,15 @@ internal static class HaApi
         call.GetOptional("state") is "enabled" ? "started" : call.GetOptional("state");
 
     private static bool HasResources(VirtualCluster cluster, VirtualNode node) =>
-        cluster.HaResources.Values.Any(r => r.Node == node.Name);
+        cluster.Ha.Resources.Values.Any(r => r.Node == node.Name);
 
     private static void WriteManagers(VirtualCluster cluster, Utf8JsonWriter json)
     {
         json.WriteStartObject();
         json.WriteString("id"u8, "master");
         json.WriteString("type"u8, "master");
-        json.WriteString("node"u8, cluster.HaMaster);
-        json.WriteString("status"u8, $"{cluster.HaMaster} (active, {FormatTimestamp(cluster.Now)})");
+        json.WriteString("node"u8, cluster.Ha.Master);
+        json.WriteString("status"u8, $"{cluster.Ha.Master} (active, {FormatTimestamp(cluster.Now)})");
         json.WriteNumber("timestamp"u8, cluster.UnixTime);
         json.WriteEndObject();
         if (cluster.Release.Major >= 9)
@@ -169,7 +171,7 @@ internal static class HaApi
             json.WriteStartObject();
             json.WriteString("id"u8, "fencing");
             json.WriteString("type"u8, "fencing");
-            json.WriteString("node"u8, cluster.HaMaster);
+            json.WriteString("node"u8, cluster.Ha.Master);
             json.WriteString("status"u8, "armed");
             json.WriteString("armed-state"u8, "armed");
             json.WriteEndObject();
@@ -178,7 +180,7 @@ internal static class HaApi
         foreach (var node in cluster.Nodes.Values)
         {
             var lastHeartbeat = node.LostAt ?? cluster.Now;
-            var state = cluster.GetLrmState(node);
+            var state = cluster.HaController.GetLrmState(node);
             json.WriteStartObject();
             json.WriteString("id"u8, "lrm:" + node.Name);
             json.WriteString("type"u8, "lrm");

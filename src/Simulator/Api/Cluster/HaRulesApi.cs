@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Jarvis.Simulator.Engine;
+using Jarvis.Simulator.Engine.Ha;
 
 namespace Jarvis.Simulator.Api.Cluster;
 
@@ -8,8 +8,8 @@ internal static class HaRulesApi
 {
     public static void ListGroups(ApiCall call, Utf8JsonWriter json)
     {
-        call.Cluster.RequireHaGroups("cannot index groups");
-        json.WriteObjectArray(call.Cluster.HaGroups, group =>
+        call.Cluster.HaPlacement.RequireGroupSupport("cannot index groups");
+        json.WriteObjectArray(call.Cluster.HaPlacement.Groups, group =>
         {
             json.WriteString("group"u8, group.Id);
             json.WriteString("type"u8, "group");
@@ -20,7 +20,7 @@ internal static class HaRulesApi
     }
 
     public static void AddGroup(ApiCall call, Utf8JsonWriter json) =>
-        call.Cluster.AddHaGroup(
+        call.Cluster.HaPlacement.AddGroup(
             new(
                 call.GetRequired("group"),
                 call.GetRequired("nodes"),
@@ -29,12 +29,12 @@ internal static class HaRulesApi
             )
         );
 
-    public static void RemoveGroup(ApiCall call, Utf8JsonWriter json) => call.Cluster.RemoveHaGroup(call.Path["group"]);
+    public static void RemoveGroup(ApiCall call, Utf8JsonWriter json) => call.Cluster.HaPlacement.RemoveGroup(call.Path["group"]);
 
     public static void ListRules(ApiCall call, Utf8JsonWriter json)
     {
         var (type, resource) = (call.GetOptional("type"), call.GetOptional("resource"));
-        var rules = call.Cluster.HaRules.Where(r =>
+        var rules = call.Cluster.HaPlacement.Rules.Where(r =>
             (type is null || r.Type == type) && (resource is null || r.Resources.Contains(resource))
         );
         json.WriteObjectArray(rules, rule =>
@@ -62,7 +62,7 @@ internal static class HaRulesApi
         {
             Disabled = call.GetFlag("disable"),
         };
-        call.Cluster.AddHaRule(
+        call.Cluster.HaPlacement.AddRule(
             call.GetRequired("type") == "node-affinity"
                 ? rule with
                 {
@@ -76,5 +76,5 @@ internal static class HaRulesApi
         );
     }
 
-    public static void RemoveRule(ApiCall call, Utf8JsonWriter json) => call.Cluster.RemoveHaRule(call.Path["rule"]);
+    public static void RemoveRule(ApiCall call, Utf8JsonWriter json) => call.Cluster.HaPlacement.RemoveRule(call.Path["rule"]);
 }

@@ -9,7 +9,7 @@ internal static class MetricsApi
 {
     public static void Node(ApiCall call, Utf8JsonWriter json) =>
         Write(
-            call.Cluster.GetRrdData(call.Cluster.GetNode(call.Node), call.GetRequired("timeframe"), WantsMaximum(call)),
+            call.Cluster.Rrd.GetRows(call.Cluster.GetNode(call.Node), call.GetRequired("timeframe"), WantsMaximum(call)),
             json
         );
 
@@ -21,12 +21,12 @@ internal static class MetricsApi
             _ = call.Guest;
         }
 
-        Write(call.Cluster.GetRrdData(guest!, call.GetRequired("timeframe"), WantsMaximum(call)), json);
+        Write(call.Cluster.Rrd.GetRows(guest!, call.GetRequired("timeframe"), WantsMaximum(call)), json);
     }
 
     public static void Storage(ApiCall call, Utf8JsonWriter json) =>
         Write(
-            call.Cluster.GetRrdData(
+            call.Cluster.Rrd.GetRows(
                 call.Cluster.GetStorage(call.Path["storage"]),
                 call.Node,
                 call.GetRequired("timeframe")
@@ -36,7 +36,7 @@ internal static class MetricsApi
 
     public static void Export(ApiCall call, Utf8JsonWriter json)
     {
-        var view = call.Cluster.View;
+        var view = call.Cluster.Status.View;
         var timestamp = view.At.ToUnixTimeSeconds();
         json.WriteStartObject();
         json.WriteStartArray("data"u8);

@@ -47,19 +47,19 @@ internal static class PoolsApi
 
     public static void Add(ApiCall call, Utf8JsonWriter json)
     {
-        call.Cluster.RequireQuorum(call.LocalNode);
+        call.Cluster.Quorum.Require(call.LocalNode);
         call.Cluster.CreatePool(call.GetRequired("poolid"), call.GetOptional("comment") ?? "");
     }
 
     public static void Remove(ApiCall call, Utf8JsonWriter json)
     {
-        call.Cluster.RequireQuorum(call.LocalNode);
+        call.Cluster.Quorum.Require(call.LocalNode);
         call.Cluster.DeletePool(call.Path["poolid"]);
     }
 
     public static void Update(ApiCall call, Utf8JsonWriter json)
     {
-        call.Cluster.RequireQuorum(call.LocalNode);
+        call.Cluster.Quorum.Require(call.LocalNode);
         var pool = call.Cluster.GetPool(call.Path["poolid"]);
         pool.Comment = call.GetOptional("comment") ?? pool.Comment;
         var remove = call.GetFlag("delete");

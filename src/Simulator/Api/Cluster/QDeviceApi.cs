@@ -9,7 +9,7 @@ internal static class QDeviceApi
     {
         json.WriteStartObject();
         var isStopped = call.Cluster.Faults.OfKind("qdevice-stopped").Any(fault => fault.Target == call.LocalNode);
-        if (!isStopped && call.Cluster.QDevice is { } device)
+        if (!isStopped && call.Cluster.Quorum.QDevice is { } device)
         {
             json.WriteString("Model"u8, "Net");
             json.WriteString("Algorithm"u8, device.Algorithm);

@@ -16,7 +16,7 @@ internal static class ResourcesApi
 
     public static void List(ApiCall call, Utf8JsonWriter json)
     {
-        var view = call.Cluster.GetViewFrom(call.LocalNode);
+        var view = call.Cluster.Status.GetViewFrom(call.LocalNode);
         var type = call.GetOptional("type");
         json.WriteStartArray();
         if (type is null)
@@ -86,7 +86,7 @@ internal static class ResourcesApi
         json.WriteString("status"u8, row.Status);
         json.WriteOptionalString("pool"u8, guest.Pool);
         json.WriteOptionalString("lock"u8, row.Lock);
-        if (cluster.HaResources.Count > 0 && cluster.HaResources.TryGetValue(guest.Sid, out var ha))
+        if (cluster.Ha.Resources.Count > 0 && cluster.Ha.Resources.TryGetValue(guest.Sid, out var ha))
         {
             json.WriteString("hastate"u8, ha.State);
         }
@@ -124,9 +124,9 @@ internal static class ResourcesApi
             json.WriteStartObject();
             NodesApi.WriteRow(call, row, json, call.Permissions.Has("/nodes/" + row.Node.Name, SysAudit));
             json.WriteNumber("cgroup-mode"u8, 2);
-            if (call.MajorVersion >= 8 && call.Cluster.HaResources.Count > 0)
+            if (call.MajorVersion >= 8 && call.Cluster.Ha.Resources.Count > 0)
             {
-                json.WriteString("hastate"u8, call.Cluster.GetCrmNodeState(row.Node));
+                json.WriteString("hastate"u8, call.Cluster.HaController.GetCrmNodeState(row.Node));
             }
 
             json.WriteEndObject();

@@ -51,7 +51,7 @@ internal static class ConfigApi
     public static void Update(ApiCall call, Utf8JsonWriter json)
     {
         var guest = call.Guest;
-        call.Cluster.UpdateConfig(
+        call.Cluster.Configs.Update(
             guest,
             ReadSettings(call),
             call.GetList("delete"),
@@ -65,7 +65,7 @@ internal static class ConfigApi
     {
         var guest = call.Guest;
         json.WriteStringValue(
-            call.Cluster.UpdateConfigInTask(
+            call.Cluster.Configs.UpdateInTask(
                 guest,
                 ReadSettings(call),
                 call.User,
@@ -103,7 +103,7 @@ internal static class ConfigApi
     /// <summary>Returns null on version 7 for a VM, whose disk is resized without a task.</summary>
     public static void Resize(ApiCall call, Utf8JsonWriter json) =>
         json.WriteStringValue(
-            call.Cluster.Resize(
+            call.Cluster.Configs.Resize(
                 call.Guest,
                 call.GetRequired("disk"),
                 call.GetRequired("size"),
@@ -124,7 +124,7 @@ internal static class ConfigApi
 
         var storage = call.GetRequired("storage");
         call.Permissions.Require("/storage/" + storage, "Datastore.AllocateSpace");
-        json.WriteStringValue(call.Cluster.MoveDisk(guest, slot, storage, call.User, call.GetFlag("delete")));
+        json.WriteStringValue(call.Cluster.Configs.MoveDisk(guest, slot, storage, call.User, call.GetFlag("delete")));
     }
 
     /// <summary>Writes a number where the schema has one. A VM's memory has been a property string since 8.0.</summary>

@@ -49,7 +49,7 @@ internal static class ConsoleApi
         var ticket = call.Context.Tickets.IssueConsole(call.User, path);
         var isText = call.Endpoint.Path.EndsWith("termproxy", StringComparison.Ordinal);
         var port = 0;
-        var upid = call.Cluster.LaunchTask(call.LiveNode, type, id, call.User, run =>
+        var upid = call.Cluster.Tasks.Launch(call.LiveNode, type, id, call.User, run =>
         {
             port = call.Context.Consoles.Reserve(path, call.User, ticket, isText, run);
             run.After(ConnectTimeout, () =>

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Jarvis.Simulator.Engine;
+using Jarvis.Simulator.Engine.Guests;
 
 namespace Jarvis.Simulator.Api.Guests;
 
@@ -9,7 +9,7 @@ internal static class GuestAgentApi
     private static readonly TimeSpan AgentTimeout = TimeSpan.FromSeconds(3);
 
     public static void Interfaces(ApiCall call, Utf8JsonWriter json) =>
-        WriteResult(json, () => json.WriteObjectArray(call.Cluster.GetAgentInterfaces(call.Guest), nic =>
+        WriteResult(json, () => json.WriteObjectArray(call.Cluster.Agent.GetInterfaces(call.Guest), nic =>
             {
                 json.WriteString("name"u8, nic.Name);
                 json.WriteString("hardware-address"u8, nic.Mac);
@@ -22,7 +22,7 @@ internal static class GuestAgentApi
             }));
 
     public static void ContainerInterfaces(ApiCall call, Utf8JsonWriter json) =>
-        json.WriteObjectArray(call.Cluster.GetContainerInterfaces(call.Guest), nic =>
+        json.WriteObjectArray(call.Cluster.Agent.GetContainerInterfaces(call.Guest), nic =>
         {
             json.WriteString("name"u8, nic.Name);
             json.WriteString("hwaddr"u8, nic.Mac);
@@ -35,7 +35,7 @@ internal static class GuestAgentApi
 
     public static void OsInfo(ApiCall call, Utf8JsonWriter json)
     {
-        var os = call.Cluster.GetAgentOs(call.Guest);
+        var os = call.Cluster.Agent.GetOs(call.Guest);
         WriteResult(json, () =>
         {
             json.WriteStartObject();
@@ -53,7 +53,7 @@ internal static class GuestAgentApi
 
     public static void FileSystems(ApiCall call, Utf8JsonWriter json)
     {
-        var systems = call.Cluster.GetAgentFileSystems(call.Guest);
+        var systems = call.Cluster.Agent.GetFileSystems(call.Guest);
         WriteResult(json, () => json.WriteObjectArray(systems, fs =>
             {
                 json.WriteString("name"u8, fs.Name);
@@ -73,7 +73,7 @@ internal static class GuestAgentApi
     public static void HostName(ApiCall call, Utf8JsonWriter json)
     {
         var guest = call.Guest;
-        call.Cluster.PingAgent(guest);
+        call.Cluster.Agent.Ping(guest);
         WriteResult(json, () =>
         {
             json.WriteStartObject();
@@ -86,10 +86,10 @@ internal static class GuestAgentApi
     {
         var guest = call.Guest;
         call.Delay =
-            guest.Running && guest.AgentConfigured && !call.Cluster.IsAgentResponding(guest)
+            guest.Running && guest.AgentConfigured && !call.Cluster.Agent.IsResponding(guest)
                 ? AgentTimeout
                 : TimeSpan.Zero;
-        call.Cluster.PingAgent(guest);
+        call.Cluster.Agent.Ping(guest);
         WriteResult(json, () =>
         {
             json.WriteStartObject();
@@ -104,7 +104,7 @@ internal static class GuestAgentApi
             call is { MajorVersion: 7 } && call.GetValues("command").Count == 1
                 ? call.GetList("command")
                 : call.GetValues("command");
-        var pid = call.Cluster.AgentExec(call.Guest, command, call.GetOptional("input-data") ?? "");
+        var pid = call.Cluster.Agent.Exec(call.Guest, command, call.GetOptional("input-data") ?? "");
         json.WriteStartObject();
         json.WriteNumber("pid"u8, pid);
         json.WriteEndObject();
@@ -112,7 +112,7 @@ internal static class GuestAgentApi
 
     public static void ExecStatus(ApiCall call, Utf8JsonWriter json)
     {
-        var command = call.Cluster.GetAgentExecStatus(call.Guest, call.GetInt("pid") ?? 0);
+        var command = call.Cluster.Agent.GetExecStatus(call.Guest, call.GetInt("pid") ?? 0);
         var exited = command.FinishesAt <= call.Cluster.Now;
         json.WriteStartObject();
         json.WriteFlag("exited"u8, exited);

@@ -42,7 +42,7 @@ internal static class GuestsApi
         }
 
         json.WriteStartObject("ha"u8);
-        var ha = call.Cluster.FindManagedResource(guest);
+        var ha = call.Cluster.Ha.FindManagedResource(guest);
         json.WriteFlag("managed"u8, ha is not null);
         if (ha is not null)
         {
@@ -65,10 +65,10 @@ internal static class GuestsApi
 
     private static void WriteState(ApiCall call, VirtualGuest guest, Utf8JsonWriter json, bool full)
     {
-        var sample = call.Cluster.Sample(guest);
+        var sample = call.Cluster.Metrics.Sample(guest);
         json.WriteNumber("vmid"u8, guest.VmId);
         json.WriteString("name"u8, guest.Name);
-        json.WriteString("status"u8, call.Cluster.IsInPrelaunch(guest) ? "running" : guest.Status);
+        json.WriteString("status"u8, call.Cluster.Status.IsInPrelaunch(guest) ? "running" : guest.Status);
         json.WriteNumber("cpus"u8, guest.Cpus);
         json.WriteRounded("cpu"u8, sample.Cpu);
         json.WriteNumber("mem"u8, sample.Memory);
@@ -140,13 +140,13 @@ internal static class GuestsApi
 
     private static void WriteQemuStatus(ApiCall call, VirtualGuest guest, Utf8JsonWriter json)
     {
-        json.WriteString("qmpstatus"u8, call.Cluster.GetListedStatus(guest));
+        json.WriteString("qmpstatus"u8, call.Cluster.Status.GetListedStatus(guest));
         if (!guest.Running)
         {
             return;
         }
 
-        var sample = call.Cluster.Sample(guest);
+        var sample = call.Cluster.Metrics.Sample(guest);
         json.WriteString("running-machine"u8, "pc-i440fx-10.1+pve0");
         json.WriteString("running-qemu"u8, "10.1.2");
         if (!guest.NoBalloon)

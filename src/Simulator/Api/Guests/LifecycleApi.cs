@@ -28,7 +28,7 @@ internal static class LifecycleApi
         {
             RequireArchiveAccess(call, archive);
             json.WriteStringValue(
-                call.Cluster.Restore(
+                call.Cluster.Backups.Restore(
                     call.Node,
                     kind,
                     vmid,
@@ -46,7 +46,7 @@ internal static class LifecycleApi
             .Arguments.Where(a => a.Key is not "vmid")
             .ToDictionary(a => a.Key, a => a.Value[0], StringComparer.Ordinal);
         DeviceAccess.Require(call.Context.Access, call.Permissions, options);
-        json.WriteStringValue(call.Cluster.Create(call.Node, kind, vmid, options, call.User));
+        json.WriteStringValue(call.Cluster.Lifecycle.Create(call.Node, kind, vmid, options, call.User));
     }
 
     public static void Clone(ApiCall call, Utf8JsonWriter json)
@@ -60,7 +60,7 @@ internal static class LifecycleApi
         }
 
         json.WriteStringValue(
-            call.Cluster.Clone(
+            call.Cluster.Lifecycle.Clone(
                 guest,
                 newId,
                 call.User,
@@ -79,7 +79,7 @@ internal static class LifecycleApi
     {
         var guest = call.Guest;
         json.WriteStringValue(
-            call.Cluster.Destroy(
+            call.Cluster.Lifecycle.Destroy(
                 guest,
                 call.User,
                 call.GetFlag("purge"),
@@ -91,7 +91,7 @@ internal static class LifecycleApi
 
     public static void Template(ApiCall call, Utf8JsonWriter json)
     {
-        var upid = call.Cluster.ConvertToTemplate(call.Guest, call.User);
+        var upid = call.Cluster.Configs.ConvertToTemplate(call.Guest, call.User);
         if (call.Kind == GuestKind.Qemu)
         {
             json.WriteStringValue(upid);

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Jarvis.Simulator.Engine;
 using Jarvis.Simulator.Engine.Guests;
 
 namespace Jarvis.Simulator.Api.Guests;
@@ -10,18 +9,18 @@ internal static class MigrateApi
     public static void Preview(ApiCall call, Utf8JsonWriter json)
     {
         var guest = call.Guest;
-        var check = call.Cluster.CheckMigration(guest);
+        var check = call.Cluster.Migration.Check(guest);
         json.WriteStartObject();
         json.WriteFlag("running"u8, guest.Running);
-        var ha = call.MajorVersion >= 9 ? call.Cluster.FindManagedResource(guest) : null;
+        var ha = call.MajorVersion >= 9 ? call.Cluster.Ha.FindManagedResource(guest) : null;
         if (ha is not null)
         {
-            json.WriteStringArray("dependent-ha-resources"u8, call.Cluster.GetHaDependents(ha).Select(r => r.Sid));
+            json.WriteStringArray("dependent-ha-resources"u8, call.Cluster.HaPlacement.GetDependents(ha).Select(r => r.Sid));
         }
 
         var blockers = check
             .MissingStorages.Keys.SelectMany(
-                node => ha is null ? [] : call.Cluster.GetHaBlockers(ha, node),
+                node => ha is null ? [] : call.Cluster.HaPlacement.GetBlockers(ha, node),
                 (node, blocker) => (Node: node, blocker.Sid)
             )
             .ToLookup(b => b.Node, b => b.Sid, StringComparer.Ordinal);
@@ -64,7 +63,7 @@ internal static class MigrateApi
             json.WriteFlag("cdrom"u8, disk.IsCdrom);
             json.WriteFlag("is_unused"u8, disk.Slot.StartsWith("unused", StringComparison.Ordinal));
         });
-        var devices = VirtualCluster.GetHostDevices(guest);
+        var devices = MigrationService.GetHostDevices(guest);
         // The mapped PCI devices of a stopped VM are not listed as local, but its mapped USB devices are.
         var local = devices.Where(d =>
             guest.Running || d.Mapping is null || !d.Key.StartsWith("hostpci", StringComparison.Ordinal)
@@ -130,7 +129,7 @@ internal static class MigrateApi
         }
 
         json.WriteStringValue(
-            call.Cluster.Migrate(
+            call.Cluster.Migration.Migrate(
                 guest,
                 call.GetRequired("target"),
                 call.User,

@@ -6,16 +6,16 @@ namespace Jarvis.Simulator.Api.Guests;
 internal static class PowerApi
 {
     public static void Start(ApiCall call, Utf8JsonWriter json) =>
-        json.WriteStringValue(call.Cluster.Start(call.Guest, call.User, SkipLock(call)));
+        json.WriteStringValue(call.Cluster.Power.Start(call.Guest, call.User, SkipLock(call)));
 
     public static void Stop(ApiCall call, Utf8JsonWriter json) =>
         json.WriteStringValue(
-            call.Cluster.Stop(call.Guest, call.User, SkipLock(call), call.GetFlag("overrule-shutdown"))
+            call.Cluster.Power.Stop(call.Guest, call.User, SkipLock(call), call.GetFlag("overrule-shutdown"))
         );
 
     public static void Shutdown(ApiCall call, Utf8JsonWriter json) =>
         json.WriteStringValue(
-            call.Cluster.Shutdown(
+            call.Cluster.Power.Shutdown(
                 call.Guest,
                 call.User,
                 call.GetInt("timeout"),
@@ -25,10 +25,10 @@ internal static class PowerApi
         );
 
     public static void Reboot(ApiCall call, Utf8JsonWriter json) =>
-        json.WriteStringValue(call.Cluster.Reboot(call.Guest, call.User, call.GetInt("timeout")));
+        json.WriteStringValue(call.Cluster.Power.Reboot(call.Guest, call.User, call.GetInt("timeout")));
 
     public static void Reset(ApiCall call, Utf8JsonWriter json) =>
-        json.WriteStringValue(call.Cluster.Reset(call.Guest, call.User, SkipLock(call)));
+        json.WriteStringValue(call.Cluster.Power.Reset(call.Guest, call.User, SkipLock(call)));
 
     public static void Suspend(ApiCall call, Utf8JsonWriter json)
     {
@@ -38,11 +38,11 @@ internal static class PowerApi
             call.Permissions.Require($"/vms/{call.Path["vmid"]}", "VM.Config.Disk");
         }
 
-        json.WriteStringValue(call.Cluster.Suspend(call.Guest, call.User, toDisk, SkipLock(call)));
+        json.WriteStringValue(call.Cluster.Power.Suspend(call.Guest, call.User, toDisk, SkipLock(call)));
     }
 
     public static void Resume(ApiCall call, Utf8JsonWriter json) =>
-        json.WriteStringValue(call.Cluster.Resume(call.Guest, call.User, SkipLock(call)));
+        json.WriteStringValue(call.Cluster.Power.Resume(call.Guest, call.User, SkipLock(call)));
 
     /// <summary>Only root itself may ignore a lock.</summary>
     public static bool SkipLock(ApiCall call) =>

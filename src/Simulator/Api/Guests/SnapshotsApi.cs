@@ -38,7 +38,7 @@ internal static class SnapshotsApi
 
     public static void Create(ApiCall call, Utf8JsonWriter json) =>
         json.WriteStringValue(
-            call.Cluster.CreateSnapshot(
+            call.Cluster.Snapshots.Create(
                 call.Guest,
                 call.GetRequired("snapname"),
                 call.User,
@@ -49,12 +49,12 @@ internal static class SnapshotsApi
 
     public static void Rollback(ApiCall call, Utf8JsonWriter json) =>
         json.WriteStringValue(
-            call.Cluster.Rollback(call.Guest, call.Path["snapname"], call.User, call.GetFlag("start"))
+            call.Cluster.Snapshots.Rollback(call.Guest, call.Path["snapname"], call.User, call.GetFlag("start"))
         );
 
     public static void Remove(ApiCall call, Utf8JsonWriter json) =>
         json.WriteStringValue(
-            call.Cluster.DeleteSnapshot(call.Guest, call.Path["snapname"], call.User, call.GetFlag("force"))
+            call.Cluster.Snapshots.Delete(call.Guest, call.Path["snapname"], call.User, call.GetFlag("force"))
         );
 
     public static void Read(ApiCall call, Utf8JsonWriter json)

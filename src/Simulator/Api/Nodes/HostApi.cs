@@ -14,7 +14,7 @@ internal static class HostApi
         );
 
     public static void RefreshUpdates(ApiCall call, Utf8JsonWriter json) =>
-        json.WriteStringValue(call.Cluster.RefreshUpdates(call.Node, call.User));
+        json.WriteStringValue(call.Cluster.Hosts.RefreshUpdates(call.Node, call.User));
 
     public static void Packages(ApiCall call, Utf8JsonWriter json)
     {
@@ -42,7 +42,7 @@ internal static class HostApi
     public static void Time(ApiCall call, Utf8JsonWriter json)
     {
         var node = call.LiveNode;
-        var now = call.Cluster.GetNodeTime(node);
+        var now = call.Cluster.Hosts.GetNodeTime(node);
         var zone = TimeZoneInfo.TryFindSystemTimeZoneById(node.TimeZone, out var timeZone)
             ? timeZone
             : TimeZoneInfo.Utc;
@@ -112,7 +112,7 @@ internal static class HostApi
     }
 
     public static void UpdateConfig(ApiCall call, Utf8JsonWriter json) =>
-        call.Cluster.UpdateNode(
+        call.Cluster.Hosts.UpdateNode(
             call.Node,
             call.GetList("delete").Contains("description")
                 ? null
@@ -141,7 +141,7 @@ internal static class HostApi
     public static void Journal(ApiCall call, Utf8JsonWriter json)
     {
         var node = call.LiveNode;
-        var lines = call.Cluster.ReadJournal(
+        var lines = call.Cluster.Journal.Read(
             node,
             call.GetInt("lastentries") ?? 500,
             null,
@@ -162,7 +162,7 @@ internal static class HostApi
     public static void Syslog(ApiCall call, Utf8JsonWriter json)
     {
         var node = call.LiveNode;
-        var lines = call.Cluster.ReadJournal(
+        var lines = call.Cluster.Journal.Read(
             node,
             5000,
             GetSystemdUnit(call),

@@ -79,7 +79,7 @@ internal static class NetworkApi
         var ready = staged.ToArray();
         staged.Clear();
         json.WriteStringValue(
-            call.Cluster.LaunchTask(node, "srvreload", "networking", call.User, run =>
+            call.Cluster.Tasks.Launch(node, "srvreload", "networking", call.User, run =>
                 run.After(TimeSpan.FromSeconds(1), () =>
                 {
                     node.Interfaces.AddRange(ready.Select(i => i with { Active = true }));

@@ -13,7 +13,7 @@ internal static class NodesApi
     private static readonly Privileges SysAudit = Privileges.From("Sys.Audit");
 
     public static void List(ApiCall call, Utf8JsonWriter json) =>
-        json.WriteObjectArray(call.Cluster.GetViewFrom(call.LocalNode).Nodes, row =>
+        json.WriteObjectArray(call.Cluster.Status.GetViewFrom(call.LocalNode).Nodes, row =>
         {
             WriteRow(call, row, json, call.Permissions.Has("/nodes/" + row.Node.Name, SysAudit));
             json.WriteString(
@@ -24,7 +24,7 @@ internal static class NodesApi
 
     public static void WriteRow(ApiCall call, NodeRow row, Utf8JsonWriter json, bool includeMetrics)
     {
-        var isReachable = call.Cluster.CanSee(call.LocalNode, row.Node.Name);
+        var isReachable = call.Cluster.Quorum.CanSee(call.LocalNode, row.Node.Name);
         json.WriteString("id"u8, "node/" + row.Node.Name);
         json.WriteString("node"u8, row.Node.Name);
         json.WriteString("type"u8, "node");
@@ -47,7 +47,7 @@ internal static class NodesApi
     public static void Status(ApiCall call, Utf8JsonWriter json)
     {
         var node = call.LiveNode;
-        var sample = call.Cluster.Sample(node);
+        var sample = call.Cluster.Metrics.Sample(node);
         json.WriteStartObject();
         json.WriteRounded("cpu"u8, sample.Cpu);
         json.WriteRounded("wait"u8, sample.Wait);
@@ -84,19 +84,19 @@ internal static class NodesApi
     }
 
     public static void Power(ApiCall call, Utf8JsonWriter json) =>
-        call.Cluster.RunNodePowerCommand(call.Node, call.GetRequired("command"), call.User);
+        call.Cluster.NodeLifecycle.RunPowerCommand(call.Node, call.GetRequired("command"), call.User);
 
     public static void Wake(ApiCall call, Utf8JsonWriter json) =>
-        json.WriteStringValue(call.Cluster.WakeOnLan(call.Node, call.LocalNode));
+        json.WriteStringValue(call.Cluster.NodeLifecycle.WakeOnLan(call.Node, call.LocalNode));
 
     public static void StartAll(ApiCall call, Utf8JsonWriter json) =>
         json.WriteStringValue(
-            call.Cluster.StartAll(call.Node, call.User, call.GetFlag("force"), GetAuthorizedVmIds(call, "VM.PowerMgmt"))
+            call.Cluster.BulkActions.StartAll(call.Node, call.User, call.GetFlag("force"), GetAuthorizedVmIds(call, "VM.PowerMgmt"))
         );
 
     public static void StopAll(ApiCall call, Utf8JsonWriter json) =>
         json.WriteStringValue(
-            call.Cluster.StopAll(
+            call.Cluster.BulkActions.StopAll(
                 call.Node,
                 call.User,
                 GetAuthorizedVmIds(call, "VM.PowerMgmt"),
@@ -107,7 +107,7 @@ internal static class NodesApi
 
     public static void MigrateAll(ApiCall call, Utf8JsonWriter json) =>
         json.WriteStringValue(
-            call.Cluster.MigrateAll(
+            call.Cluster.BulkActions.MigrateAll(
                 call.Node,
                 call.GetRequired("target"),
                 call.User,

@@ -12,13 +12,13 @@ internal static class ServicesApi
     public static void State(ApiCall call, Utf8JsonWriter json)
     {
         json.WriteStartObject();
-        Write(call.Cluster.GetService(call.Node, call.Path["service"]), json);
+        Write(call.Cluster.Hosts.GetService(call.Node, call.Path["service"]), json);
         json.WriteEndObject();
     }
 
     public static void RunCommand(ApiCall call, Utf8JsonWriter json) =>
         json.WriteStringValue(
-            call.Cluster.RunServiceCommand(call.Node, call.Path["service"], call.Endpoint.Segments[^1], call.User)
+            call.Cluster.Hosts.RunServiceCommand(call.Node, call.Path["service"], call.Endpoint.Segments[^1], call.User)
         );
 
     private static void Write(VirtualService service, Utf8JsonWriter json)

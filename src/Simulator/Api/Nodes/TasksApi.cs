@@ -14,9 +14,9 @@ internal static class TasksApi
     {
         var finished = new Dictionary<string, int>(StringComparer.Ordinal);
         var tasks = new List<VirtualTask>();
-        for (var i = call.Cluster.Tasks.Count - 1; i >= 0; i--)
+        for (var i = call.Cluster.Tasks.All.Count - 1; i >= 0; i--)
         {
-            var task = call.Cluster.Tasks[i];
+            var task = call.Cluster.Tasks.All[i];
             if (!IsVisible(call, task, task.Upid.Node))
             {
                 continue;
@@ -46,7 +46,7 @@ internal static class TasksApi
         var statuses = call.GetList("statusfilter");
         var (since, until) = (call.GetInt("since") ?? 0, call.GetInt("until") ?? int.MaxValue);
         var matches = call
-            .Cluster.TasksOn(node)
+            .Cluster.Tasks.OnNode(node)
             .Reverse()
             .Where(t =>
                 IsVisible(call, t, node)
@@ -103,7 +103,7 @@ internal static class TasksApi
         });
     }
 
-    public static void Stop(ApiCall call, Utf8JsonWriter json) => call.Cluster.StopTask(Find(call, "Sys.Modify").Id);
+    public static void Stop(ApiCall call, Utf8JsonWriter json) => call.Cluster.Tasks.Stop(Find(call, "Sys.Modify").Id);
 
     private static VirtualTask Find(ApiCall call, string privilege)
     {
@@ -121,7 +121,7 @@ internal static class TasksApi
         }
 
         _ = call.LiveNode;
-        return call.Cluster.FindTask(text) ?? throw PveException.InvalidParameter("upid", "no such task");
+        return call.Cluster.Tasks.Find(text) ?? throw PveException.InvalidParameter("upid", "no such task");
     }
 
     private static bool IsVisible(ApiCall call, VirtualTask task, string node) =>

@@ -37,7 +37,7 @@ internal static class BackupApi
         }
 
         json.WriteStringValue(
-            call.Cluster.Backup(
+            call.Cluster.Backups.Backup(
                 call.Node,
                 vmids,
                 new BackupOptions

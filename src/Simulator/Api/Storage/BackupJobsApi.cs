@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
-using Jarvis.Simulator.Engine;
+using Jarvis.Simulator.Engine.Storage;
 
 namespace Jarvis.Simulator.Api.Storage;
 
@@ -8,18 +8,18 @@ namespace Jarvis.Simulator.Api.Storage;
 internal static class BackupJobsApi
 {
     public static void List(ApiCall call, Utf8JsonWriter json) =>
-        json.WriteObjectArray(call.Cluster.BackupJobs.Values, job => Write(job, json));
+        json.WriteObjectArray(call.Cluster.BackupJobs.All.Values, job => Write(job, json));
 
     public static void Read(ApiCall call, Utf8JsonWriter json)
     {
         json.WriteStartObject();
-        Write(call.Cluster.FindBackupJob(call.Path["id"]), json);
+        Write(call.Cluster.BackupJobs.Get(call.Path["id"]), json);
         json.WriteEndObject();
     }
 
     public static void Add(ApiCall call, Utf8JsonWriter json)
     {
-        call.Cluster.RequireQuorum(call.LocalNode);
+        call.Cluster.Quorum.Require(call.LocalNode);
         var id = call.GetOptional("id") ?? "backup-" + Guid.NewGuid().ToString("N")[..12].Insert(8, "-");
         var job = new BackupJob
         {
@@ -27,22 +27,22 @@ internal static class BackupJobsApi
             Storage = call.Cluster.GetStorage(call.GetOptional("storage") ?? "local").Id,
         };
         Apply(call, job);
-        call.Cluster.AddBackupJob(job);
+        call.Cluster.BackupJobs.Add(job);
     }
 
     public static void Update(ApiCall call, Utf8JsonWriter json)
     {
-        call.Cluster.RequireQuorum(call.LocalNode);
-        var job = call.Cluster.FindBackupJob(call.Path["id"]);
+        call.Cluster.Quorum.Require(call.LocalNode);
+        var job = call.Cluster.BackupJobs.Get(call.Path["id"]);
         job.Storage = call.GetOptional("storage") is { } storage ? call.Cluster.GetStorage(storage).Id : job.Storage;
         Apply(call, job);
-        call.Cluster.UpdateBackupJob(job.Id);
+        call.Cluster.BackupJobs.Reschedule(job.Id);
     }
 
-    public static void Remove(ApiCall call, Utf8JsonWriter json) => call.Cluster.RemoveBackupJob(call.Path["id"]);
+    public static void Remove(ApiCall call, Utf8JsonWriter json) => call.Cluster.BackupJobs.Remove(call.Path["id"]);
 
     public static void NotBackedUp(ApiCall call, Utf8JsonWriter json) =>
-        json.WriteObjectArray(call.Cluster.GetGuestsWithoutBackupJob(), guest =>
+        json.WriteObjectArray(call.Cluster.BackupJobs.GetGuestsWithoutBackupJob(), guest =>
         {
             json.WriteNumber("vmid"u8, guest.VmId);
             json.WriteString("type"u8, guest.TypeName);

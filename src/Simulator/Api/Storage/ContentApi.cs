@@ -47,7 +47,7 @@ internal static class ContentApi
     public static void Update(ApiCall call, Utf8JsonWriter json)
     {
         call.Permissions.Require("/storage/" + call.Path["storage"], "Datastore.Allocate");
-        call.Cluster.UpdateVolume(
+        call.Cluster.Volumes.Update(
             call.Node,
             call.Path["storage"],
             VolumeId(call),
@@ -65,7 +65,7 @@ internal static class ContentApi
             volume is { Content: "backup", VmId: { } owner }
             && call.Permissions.HasAnyOnGuest(owner, Privileges.From("VM.Backup"));
         call.Permissions.Require("/storage/" + storage, backup ? "Datastore.AllocateSpace" : "Datastore.Allocate");
-        json.WriteStringValue(call.Cluster.DeleteVolume(call.Node, storage, id, call.User));
+        json.WriteStringValue(call.Cluster.Volumes.Delete(call.Node, storage, id, call.User));
     }
 
     public static void Upload(ApiCall call, Utf8JsonWriter json)
@@ -73,7 +73,7 @@ internal static class ContentApi
         var name = GetFileName(call);
         var size = long.Parse(call.GetOptional(MultipartUpload.SizeArgument) ?? "0", CultureInfo.InvariantCulture);
         json.WriteStringValue(
-            call.Cluster.StoreUpload(
+            call.Cluster.Volumes.StoreUpload(
                 call.Node,
                 call.Path["storage"],
                 call.GetRequired("content"),
@@ -95,7 +95,7 @@ internal static class ContentApi
         }
 
         json.WriteStringValue(
-            call.Cluster.Download(
+            call.Cluster.Volumes.Download(
                 call.Node,
                 call.Path["storage"],
                 call.GetRequired("content"),
@@ -122,10 +122,10 @@ internal static class ContentApi
     public static void Prune(ApiCall call, Utf8JsonWriter json)
     {
         call.Permissions.Require("/storage/" + call.Path["storage"], "Datastore.AllocateSpace");
-        call.Cluster.RequireQuorum(call.Node);
+        call.Cluster.Quorum.Require(call.Node);
         var volumesToRemove = PreviewPrune(call).Where(p => p.Mark == "remove").Select(p => p.Volume).ToArray();
         var storage = call.Cluster.GetStorage(call.Path["storage"]);
-        json.WriteStringValue(call.Cluster.LaunchTask(call.LiveNode, "prunebackups", storage.Id, call.User, run =>
+        json.WriteStringValue(call.Cluster.Tasks.Launch(call.LiveNode, "prunebackups", storage.Id, call.User, run =>
             {
                 foreach (var volume in volumesToRemove)
                 {
@@ -138,7 +138,7 @@ internal static class ContentApi
     }
 
     private static IReadOnlyList<(StorageVolume Volume, string Mark)> PreviewPrune(ApiCall call) =>
-        call.Cluster.PreviewPrune(
+        call.Cluster.Backups.PreviewPrune(
             call.Node,
             call.Path["storage"],
             call.GetOptional("prune-backups") ?? "keep-all=1",

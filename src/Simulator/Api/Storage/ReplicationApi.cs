@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Jarvis.Simulator.Access;
-using Jarvis.Simulator.Engine;
+using Jarvis.Simulator.Engine.Storage;
 
 namespace Jarvis.Simulator.Api.Storage;
 
@@ -10,7 +10,7 @@ internal static class ReplicationApi
     private static readonly Privileges Audit = Privileges.From("VM.Audit");
 
     public static void Jobs(ApiCall call, Utf8JsonWriter json) =>
-        json.WriteObjectArray(FilterVisible(call, call.Cluster.ReplicationJobs.Values, 8), job =>
+        json.WriteObjectArray(FilterVisible(call, call.Cluster.Replication.All.Values, 8), job =>
             Write(call, job, json)
         );
 
@@ -18,7 +18,7 @@ internal static class ReplicationApi
     {
         var node = call.LiveNode.Name;
         var guest = call.GetInt("guest");
-        var jobs = call.Cluster.ReplicationJobs.Values.Where(j =>
+        var jobs = call.Cluster.Replication.All.Values.Where(j =>
             call.Cluster.FindGuest(j.VmId)?.Node == node && (guest is null || j.VmId == guest)
         );
         json.WriteObjectArray(FilterVisible(call, jobs, 9), job =>

@@ -30,7 +30,7 @@ internal static class StorageApi
     /// <summary>Only the backup retention can be changed.</summary>
     public static void Update(ApiCall call, Utf8JsonWriter json)
     {
-        call.Cluster.RequireQuorum(call.LocalNode);
+        call.Cluster.Quorum.Require(call.LocalNode);
         var storage = call.Cluster.GetStorage(call.Path["storage"]);
         if (call.GetOptional("prune-backups") is { } retention)
         {

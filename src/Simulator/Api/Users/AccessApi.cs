@@ -70,7 +70,7 @@ internal static class AccessApi
 
     public static void ChangePassword(ApiCall call, Utf8JsonWriter json)
     {
-        call.Cluster.RequireQuorum(call.LocalNode);
+        call.Cluster.Quorum.Require(call.LocalNode);
         var user = call.GetRequired("userid");
         if (call.Permissions.Principal.User != user && call.Permissions.Principal.User != Principal.Root)
         {
@@ -152,7 +152,7 @@ internal static class AccessApi
 
     public static void AddRole(ApiCall call, Utf8JsonWriter json)
     {
-        call.Cluster.RequireQuorum(call.LocalNode);
+        call.Cluster.Quorum.Require(call.LocalNode);
         call.Context.Access.AddRole(call.GetRequired("roleid"), call.GetList("privs"));
     }
 
@@ -179,7 +179,7 @@ internal static class AccessApi
         }
 
         call.Permissions.Require(path, "Permissions.Modify");
-        call.Cluster.RequireQuorum(call.LocalNode);
+        call.Cluster.Quorum.Require(call.LocalNode);
         var access = call.Context.Access;
         var users = call.GetList("users").Select(u => (AclKind.User, access.Require(u).Id));
         var groups = call.GetList("groups").Select(g => (AclKind.Group, access.RequireGroup(g)));

@@ -19,7 +19,7 @@ internal static class TokensApi
 
     public static void Add(ApiCall call, Utf8JsonWriter json)
     {
-        call.Cluster.RequireQuorum(call.LocalNode);
+        call.Cluster.Quorum.Require(call.LocalNode);
         RequireTicketForOthers(call);
         var (owner, id) = (GetOwner(call), call.Path["tokenid"]);
         if (ParameterFormats.Check("tokenid", id) is { } error)
@@ -45,7 +45,7 @@ internal static class TokensApi
 
     public static void Update(ApiCall call, Utf8JsonWriter json)
     {
-        call.Cluster.RequireQuorum(call.LocalNode);
+        call.Cluster.Quorum.Require(call.LocalNode);
         RequireTicketForOthers(call);
         var token = Find(call);
         token.PrivilegeSeparated = call.GetFlag("privsep", token.PrivilegeSeparated);
@@ -68,7 +68,7 @@ internal static class TokensApi
 
     public static void Remove(ApiCall call, Utf8JsonWriter json)
     {
-        call.Cluster.RequireQuorum(call.LocalNode);
+        call.Cluster.Quorum.Require(call.LocalNode);
         RequireTicketForOthers(call);
         call.Context.Access.RemoveToken(GetOwner(call), Find(call).Id);
     }

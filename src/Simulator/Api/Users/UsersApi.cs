@@ -52,7 +52,7 @@ internal static class UsersApi
 
     public static void Add(ApiCall call, Utf8JsonWriter json)
     {
-        call.Cluster.RequireQuorum(call.LocalNode);
+        call.Cluster.Quorum.Require(call.LocalNode);
         var id = call.GetRequired("userid");
         if (ParameterFormats.Check("userid", id) is { } error)
         {
@@ -77,7 +77,7 @@ internal static class UsersApi
 
     public static void Update(ApiCall call, Utf8JsonWriter json)
     {
-        call.Cluster.RequireQuorum(call.LocalNode);
+        call.Cluster.Quorum.Require(call.LocalNode);
         var account = call.Context.Access.Require(call.Path["userid"]);
         Apply(call, account);
         if (call.Arguments.ContainsKey("groups"))
@@ -94,7 +94,7 @@ internal static class UsersApi
 
     public static void Remove(ApiCall call, Utf8JsonWriter json)
     {
-        call.Cluster.RequireQuorum(call.LocalNode);
+        call.Cluster.Quorum.Require(call.LocalNode);
         call.Context.Access.Remove(call.Path["userid"]);
     }
 
@@ -123,7 +123,7 @@ internal static class UsersApi
 
     public static void AddGroup(ApiCall call, Utf8JsonWriter json)
     {
-        call.Cluster.RequireQuorum(call.LocalNode);
+        call.Cluster.Quorum.Require(call.LocalNode);
         call.Context.Access.AddGroup(call.GetRequired("groupid"), call.GetOptional("comment") ?? "");
     }
 

@@ -30,11 +30,11 @@ internal sealed class GuestShell(VirtualCluster cluster, VirtualGuest guest)
             "cat" when words.Length == 1 => input,
             "cat" when words[1] == "/etc/hostname" => guest.Name + "\n",
             "cat" when words[1] == "/etc/os-release" =>
-                $"PRETTY_NAME=\"{VirtualCluster.GetGuestOs(guest).PrettyName}\"\nID={VirtualCluster.GetGuestOs(guest).Id}\n",
+                $"PRETTY_NAME=\"{GuestAgentService.GetGuestOs(guest).PrettyName}\"\nID={GuestAgentService.GetGuestOs(guest).Id}\n",
             "hostname" => guest.Name + "\n",
             "whoami" => "root\n",
             "id" => "uid=0(root) gid=0(root) groups=0(root)\n",
-            "uname" => $"Linux {guest.Name} {VirtualCluster.GetGuestOs(guest).Kernel} x86_64 GNU/Linux\n",
+            "uname" => $"Linux {guest.Name} {GuestAgentService.GetGuestOs(guest).Kernel} x86_64 GNU/Linux\n",
             "date" => cluster.Now.UtcDateTime.ToString("ddd MMM d HH:mm:ss 'UTC' yyyy", CultureInfo.InvariantCulture)
                 + "\n",
             "uptime" => string.Create(
@@ -50,7 +50,7 @@ internal sealed class GuestShell(VirtualCluster cluster, VirtualGuest guest)
             ),
             "df" => string.Concat(
                 cluster
-                    .GetGuestFileSystems(guest)
+                    .Agent.GetGuestFileSystems(guest)
                     .Select(f =>
                         string.Create(
                             CultureInfo.InvariantCulture,

@@ -42,7 +42,7 @@ internal sealed class GuestTty(VirtualCluster cluster, VirtualGuest guest)
 
     public string GetBanner() =>
         (guest.Kind == GuestKind.Qemu ? "starting serial terminal on interface serial0\r\n" : "")
-        + $"\r\n{VirtualCluster.GetGuestOs(guest).PrettyName} {guest.Name} {Port}\r\n\r\n{Prompt}";
+        + $"\r\n{GuestAgentService.GetGuestOs(guest).PrettyName} {guest.Name} {Port}\r\n\r\n{Prompt}";
 
     /// <summary>Returns the console's output for the typed input. Empty while the guest is hung or paused.</summary>
     public string HandleInput(ReadOnlySpan<byte> input)

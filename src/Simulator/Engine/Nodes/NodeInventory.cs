@@ -1,5 +1,4 @@
 using System.Globalization;
-using Jarvis.Simulator.Engine.Guests;
 using Jarvis.Simulator.Scenarios;
 
 namespace Jarvis.Simulator.Engine.Nodes;

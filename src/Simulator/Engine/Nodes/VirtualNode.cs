@@ -34,73 +34,6 @@ internal readonly record struct NodeSample(
     long Uptime
 );
 
-internal sealed class VirtualDisk
-{
-    public required string Device { get; init; }
-    public required string Model { get; init; }
-    public required string Serial { get; init; }
-
-    /// <summary>hdd, ssd or nvme.</summary>
-    public required string Type { get; init; }
-    public required long Size { get; init; }
-    public string Vendor { get; init; } = "ATA";
-    public string? Used { get; init; }
-    public string Wwn { get; init; } = "";
-    public int Rpm => Type == "hdd" ? 7200 : 0;
-
-    /// <summary>PASSED, OK, UNKNOWN, SMART Disabled or FAILED!</summary>
-    public string Health { get; set; } = "PASSED";
-
-    /// <summary>Remaining life in percent, or null if the disk does not report it.</summary>
-    public int? Wearout { get; set; }
-    public int ReallocatedSectors { get; set; }
-    public int PendingSectors { get; set; }
-    public int Temperature { get; init; } = 36;
-    public int PowerOnHours { get; init; } = 9000;
-    public bool IsMissing { get; set; }
-}
-
-internal sealed class VirtualZpool
-{
-    public required string Name { get; init; }
-    public required long Size { get; init; }
-    public required long Allocated { get; set; }
-
-    /// <summary>mirror-0, raidz1-0 or empty for single disks.</summary>
-    public string Layout { get; init; } = "mirror-0";
-    public required IReadOnlyList<string> Devices { get; init; }
-    public int Fragmentation { get; init; } = 14;
-
-    /// <summary>ONLINE, DEGRADED, FAULTED …</summary>
-    public string Health { get; set; } = "ONLINE";
-    public string? FaultedDevice { get; set; }
-    public string Scan { get; set; } = "";
-    public int ChecksumErrors { get; set; }
-
-    /// <summary>Blocks that ZFS could not repair. The pool stays ONLINE.</summary>
-    public int DataErrors { get; set; }
-    public string Errors =>
-        DataErrors == 0
-            ? "No known data errors"
-            : string.Create(null, $"{DataErrors} data errors, use '-v' for a list");
-    public long Free => Size - Allocated;
-}
-
-internal sealed class VirtualService(string name, string description)
-{
-    public string Name => name;
-    public string Description => description;
-
-    /// <summary>systemd's sub-state: running, dead, exited, failed.</summary>
-    public string State { get; set; } = "running";
-
-    /// <summary>active, inactive, failed.</summary>
-    public string ActiveState { get; set; } = "active";
-
-    /// <summary>enabled, disabled, static, masked, not-found.</summary>
-    public string UnitState { get; set; } = "enabled";
-}
-
 internal sealed record VirtualInterface(string Name, string Type)
 {
     public bool Active { get; init; } = true;
@@ -124,21 +57,6 @@ internal sealed record PackageUpdate(
     string Priority,
     string Description
 );
-
-internal sealed class VirtualCertificate
-{
-    public required string FileName { get; init; }
-    public required string Subject { get; init; }
-    public required string Issuer { get; init; }
-    public required DateTimeOffset NotBefore { get; set; }
-    public required DateTimeOffset NotAfter { get; set; }
-    public required IReadOnlyList<string> San { get; init; }
-
-    /// <summary>
-    /// The SHA-256 fingerprint. Replaced by the actual one when the simulator serves the certificate.
-    /// </summary>
-    public required string Fingerprint { get; set; }
-}
 
 /// <summary>A Proxmox VE node.</summary>
 internal sealed class VirtualNode

@@ -1,0 +1,35 @@
+using Jarvis.Simulator.Engine.Guests;
+using Jarvis.Simulator.Engine.Nodes;
+using Jarvis.Simulator.Engine.Storage;
+
+namespace Jarvis.Simulator.Engine;
+
+/// <summary>A guest's status as pvestatd last reported it. The metrics are empty if there is no report.</summary>
+internal readonly record struct GuestRow(
+    VirtualGuest Guest,
+    string Node,
+    string Status,
+    bool HasData,
+    GuestSample Sample,
+    string? Lock
+)
+{
+    // pvestatd reports these too, so the list shows a configuration change only in the next cycle.
+    public string Name { get; } = Guest.Name;
+    public bool Template { get; } = Guest.Template;
+    public int Cpus { get; } = Guest.Cpus;
+    public long MaxMemory { get; } = Guest.MaxMemory;
+    public long MaxDisk { get; } = Guest.MaxDisk;
+}
+
+internal readonly record struct NodeRow(VirtualNode Node, string Status, NodeSample? Sample);
+
+internal readonly record struct StorageRow(VirtualStorage Storage, string Node, bool Available, long Total, long Used);
+
+/// <summary>The data behind /cluster/resources and /nodes: the state at the last ten-second status update.</summary>
+internal sealed record CachedView(
+    DateTimeOffset At,
+    IReadOnlyList<NodeRow> Nodes,
+    IReadOnlyList<GuestRow> Guests,
+    IReadOnlyList<StorageRow> Storages
+);

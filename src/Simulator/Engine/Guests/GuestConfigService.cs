@@ -1,0 +1,332 @@
+using System.Collections.Frozen;
+using Jarvis.Simulator.Engine.Storage;
+
+namespace Jarvis.Simulator.Engine.Guests;
+
+/// <summary>Changes a guest's options and disks.</summary>
+internal sealed class GuestConfigService(VirtualCluster cluster)
+{
+    private static readonly FrozenSet<string> HotplugKeys =
+    [
+        "name",
+        "tags",
+        "description",
+        "onboot",
+        "startup",
+        "protection",
+        "hookscript",
+        "lock",
+        "template",
+        "boot",
+        "cpulimit",
+        "cpuunits",
+        "shares",
+        "balloon",
+    ];
+
+    /// <summary>Changes options. Changes that cannot be applied to a running guest become pending.</summary>
+    public void Update(
+        VirtualGuest guest,
+        IReadOnlyDictionary<string, string> set,
+        IReadOnlyCollection<string>? delete = null,
+        string? digest = null,
+        bool skiplock = false,
+        IReadOnlyCollection<string>? revert = null
+    )
+    {
+        cluster.Quorum.Require(guest.Node);
+        if (digest is not null && digest != guest.Config.Digest)
+        {
+            throw PveException.Failed("detected modified configuration - file changed by other user? Try again.");
+        }
+
+        guest.CheckLock(skiplock);
+        foreach (var key in revert ?? [])
+        {
+            guest.Config.Revert(key);
+        }
+
+        foreach (var key in delete ?? [])
+        {
+            DeleteOption(guest, key);
+        }
+
+        foreach (var (key, value) in set)
+        {
+            SetOption(guest, key, ResolveOption(guest, key, value));
+        }
+
+        guest.Refresh();
+    }
+
+    /// <summary>Changes options in a worker task, as the POST form of the endpoint does.</summary>
+    public string UpdateInTask(
+        VirtualGuest guest,
+        IReadOnlyDictionary<string, string> set,
+        string user,
+        IReadOnlyCollection<string>? delete = null,
+        string? digest = null,
+        bool skiplock = false,
+        IReadOnlyCollection<string>? revert = null
+    )
+    {
+        guest.CheckLock(skiplock);
+        return cluster.Tasks.LaunchForGuest(guest, "config", user, run =>
+        {
+            Update(guest, set, delete, digest, skiplock, revert);
+            run.After(cluster.Random.NextDuration(.1, .6), run.Complete);
+        });
+    }
+
+    /// <summary>Grows a disk. The size is absolute, or an increment if it starts with a plus sign.</summary>
+    public string? Resize(
+        VirtualGuest guest,
+        string slot,
+        string size,
+        string user,
+        string? digest = null,
+        bool skiplock = false
+    )
+    {
+        cluster.Quorum.Require(guest.Node);
+        if (digest is not null && digest != guest.Config.Digest)
+        {
+            throw PveException.Failed("detected modified configuration - file changed by other user? Try again.");
+        }
+
+        guest.CheckLock(skiplock);
+        var disk = guest.Config.Disks().FirstOrDefault(d => d.Slot == slot)
+            ?? throw PveException.Failed($"disk '{slot}' does not exist");
+        var amount = GuestDisk.ParseSize(size.TrimStart('+'))
+            ?? throw PveException.InvalidParameter("size", $"value does not match the regex pattern - got '{size}'");
+        var total = size.StartsWith('+') ? disk.Size + amount : amount;
+        if (total < disk.Size)
+        {
+            throw PveException.Failed("shrinking disks is not supported");
+        }
+
+        var isVmOn7 = guest.Kind == GuestKind.Qemu && cluster.Release.Major == 7;
+        if (isVmOn7 && guest.Snapshots.Count > 0 && IsQcow2(disk))
+        {
+            throw PveException.Failed($"can't resize volume: {slot} if snapshot exists");
+        }
+
+        var storage = cluster.GetStorageOn(guest.Node, disk.Storage);
+        if (storage.IsFile && total - disk.Size > storage.TotalOn(guest.Node) - storage.UsedOn(guest.Node, cluster.Now))
+        {
+            throw PveException.Failed(
+                $"unable to resize volume '{disk.Volume}': not enough free space on '{storage.Id}'"
+            );
+        }
+
+        if (isVmOn7)
+        {
+            Grow();
+            return null;
+        }
+
+        return cluster.Tasks.Launch(cluster.GetLiveNode(guest.Node), "resize", VirtualGuest.FormatVmId(guest.VmId), user, run =>
+            run.WithLock(guest, () => run.After(cluster.Random.NextDuration(.4, 1.6), () =>
+                {
+                    Grow();
+                    run.Complete();
+                }))
+        );
+
+        void Grow()
+        {
+            if (storage.Find(disk.Volume, guest.Node) is { } volume)
+            {
+                storage.Resize(volume, total);
+            }
+
+            guest.Config[slot] = (disk with { Size = total }).PropertyString;
+            guest.Refresh();
+        }
+    }
+
+    public string MoveDisk(VirtualGuest guest, string slot, string target, string user, bool delete = false)
+    {
+        cluster.Quorum.Require(guest.Node);
+        guest.CheckLock(false);
+        var disk = guest.Config.Disks().FirstOrDefault(d => d.Slot == slot)
+            ?? throw PveException.Failed($"disk '{slot}' does not exist");
+        if (disk.Storage == target)
+        {
+            throw PveException.Failed($"you can't move to the same storage with same format");
+        }
+
+        var storage = cluster.GetStorageOn(guest.Node, target);
+        var type = guest.Kind == GuestKind.Qemu ? "qmmove" : "move_volume";
+        return cluster.Tasks.Launch(cluster.GetLiveNode(guest.Node), type, VirtualGuest.FormatVmId(guest.VmId), user, run => run.WithLock(guest, () =>
+            {
+                cluster.Volumes.RequireSpace(storage, guest.Node, disk.Size / 2);
+                run.Log($"create full clone of drive {slot} ({disk.Volume})");
+                run.SimulateCopy(disk.Size, cluster.Random.Between(150.0, 400.0), () =>
+                {
+                    var number = guest.Config.Disks().Count();
+                    var old = cluster.Storages[disk.Storage].Find(disk.Volume, guest.Node);
+                    VolumeService.Allocate(guest, slot, storage, disk.Size, number, cluster.Now, guest.Load.DiskFill, disk.Options);
+                    if (delete && old is not null)
+                    {
+                        cluster.Storages[disk.Storage].Remove(old);
+                    }
+                    else
+                    {
+                        guest.Config[
+                            "unused"
+                                + guest.Config.Disks().Count(d => d.Slot.StartsWith("unused", StringComparison.Ordinal))
+                        ] = disk.Volume;
+                    }
+
+                    guest.Refresh();
+                    run.Complete();
+                });
+            }));
+    }
+
+    public string ConvertToTemplate(VirtualGuest guest, string user)
+    {
+        cluster.Quorum.Require(guest.Node);
+        guest.CheckLock(false);
+        if (guest.Template)
+        {
+            throw PveException.Failed("you can't convert a template to a template");
+        }
+
+        if (guest.Snapshots.Count > 0)
+        {
+            throw PveException.Failed($"unable to create template, because {guest.TypeLabel} contains snapshots");
+        }
+
+        if (guest.Running)
+        {
+            var subject = guest.Kind == GuestKind.Qemu ? "VM" : "the CT";
+            throw PveException.Failed($"you can't convert a {guest.TypeLabel} to template if {subject} is running");
+        }
+
+        return cluster.Tasks.LaunchForGuest(guest, "template", user, run =>
+            run.WithLock(guest, () => run.After(cluster.Random.NextDuration(.5, 2), () =>
+                {
+                    guest.Config["template"] = "1";
+                    guest.Refresh();
+                    foreach (
+                        var disk in guest
+                            .Config.Disks()
+                            .Where(d => !d.IsCdrom && cluster.Storages.ContainsKey(d.Storage))
+                            .ToArray()
+                    )
+                    {
+                        if (cluster.Storages[disk.Storage].Find(disk.Volume, guest.Node) is { } old)
+                        {
+                            cluster.Storages[disk.Storage].Remove(old);
+                            VolumeService.Allocate(
+                                guest,
+                                disk.Slot,
+                                cluster.Storages[disk.Storage],
+                                disk.Size,
+                                0,
+                                old.Created,
+                                guest.Load.DiskFill,
+                                disk.Options
+                            );
+                        }
+                    }
+
+                    guest.Refresh();
+                    run.Complete();
+                }))
+        );
+    }
+
+    /// <summary>Returns the value to store: allocates the volume of a disk, or the MAC address of a network device.</summary>
+    public string ResolveOption(VirtualGuest guest, string key, string value)
+    {
+        if (GuestDisk.IsSlot(key))
+        {
+            return cluster.Volumes.Resolve(guest, key, value);
+        }
+
+        return IsNet(key) ? WithMac(guest.Kind, value) : value;
+    }
+
+    public static bool IsQcow2(GuestDisk disk) =>
+        disk.Volume.EndsWith(".qcow2", StringComparison.Ordinal)
+        || disk.Options.Contains("format=qcow2", StringComparison.Ordinal);
+
+    public static bool IsNet(string key) =>
+        key.StartsWith("net", StringComparison.Ordinal) && key.Length > 3 && key[3..].All(char.IsAsciiDigit);
+
+    public string WithMac(GuestKind kind, string value)
+    {
+        var parts = value.Split(',').ToList();
+        var mac = $"BC:24:11:{cluster.Random.NextHex(2)}:{cluster.Random.NextHex(2)}:{cluster.Random.NextHex(2)}".ToUpperInvariant();
+        if (kind == GuestKind.Qemu && !parts[0].Contains('=', StringComparison.Ordinal))
+        {
+            parts[0] += "=" + mac;
+        }
+        else if (kind == GuestKind.Lxc && !parts.Exists(p => p.StartsWith("hwaddr=", StringComparison.Ordinal)))
+        {
+            parts.Add("hwaddr=" + mac);
+        }
+
+        return string.Join(',', parts);
+    }
+
+    private static bool AppliesImmediately(VirtualGuest guest, string key) =>
+        !guest.Running
+        || HotplugKeys.Contains(key)
+        || IsNet(key)
+        || GuestDisk.IsSlot(key)
+        || (guest.Kind == GuestKind.Lxc && key is ("cores" or "memory" or "swap"));
+
+    private static void SetOption(VirtualGuest guest, string key, string value)
+    {
+        if (key == "lock")
+        {
+            guest.Lock = value;
+        }
+        else if (AppliesImmediately(guest, key))
+        {
+            guest.Config.Revert(key);
+            guest.Config[key] = value;
+        }
+        else if (guest.Config[key] == value)
+        {
+            guest.Config.Revert(key);
+        }
+        else
+        {
+            guest.Config.SetPending(key, value);
+        }
+    }
+
+    private static void DeleteOption(VirtualGuest guest, string key)
+    {
+        if (key == "lock")
+        {
+            guest.Lock = null;
+            return;
+        }
+
+        if (
+            GuestDisk.IsSlot(key)
+            && !key.StartsWith("unused", StringComparison.Ordinal)
+            && guest.Config.Disks().FirstOrDefault(d => d.Slot == key) is { IsCdrom: false } disk
+        )
+        {
+            guest.Config[
+                "unused" + guest.Config.Disks().Count(d => d.Slot.StartsWith("unused", StringComparison.Ordinal))
+            ] = disk.Volume;
+        }
+
+        if (AppliesImmediately(guest, key))
+        {
+            guest.Config[key] = null;
+        }
+        else if (guest.Config[key] is not null)
+        {
+            guest.Config.SetPending(key, null);
+        }
+    }
+}

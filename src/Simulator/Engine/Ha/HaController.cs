@@ -1,0 +1,288 @@
+using Jarvis.Simulator.Access;
+using Jarvis.Simulator.Engine.Guests;
+using Jarvis.Simulator.Engine.Nodes;
+
+namespace Jarvis.Simulator.Engine.Ha;
+
+/// <summary>The HA manager's ten-second cycle: applies requested states, fences nodes and recovers their guests.</summary>
+internal sealed class HaController(VirtualCluster cluster)
+{
+    private static readonly TimeSpan CycleInterval = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan LrmTimeout = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan FenceDelay = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan RecoveryDelay = TimeSpan.FromSeconds(110);
+
+    /// <summary>
+    /// The status in a node's LRM row: "active", "idle", "maintenance mode" or "old timestamp - dead?".
+    /// </summary>
+    public string GetLrmState(VirtualNode node)
+    {
+        if (cluster.Now - node.LostAt > LrmTimeout)
+        {
+            return "old timestamp - dead?";
+        }
+
+        if (node.Maintenance)
+        {
+            return "maintenance mode";
+        }
+
+        return cluster.Ha.Resources.Values.Any(h => h.Node == node.Name) ? "active" : "idle";
+    }
+
+    /// <summary>The node's state in the CRM: online, maintenance, fence or unknown.</summary>
+    public string GetCrmNodeState(VirtualNode node)
+    {
+        if (node.IsMember)
+        {
+            return node.Maintenance ? "maintenance" : "online";
+        }
+
+        return cluster.Ha.Resources.Values.Any(h => h.Node == node.Name && h.State == "fence") ? "fence" : "unknown";
+    }
+
+    public void Start() => cluster.ScheduleAtWithoutRefresh(cluster.Now + CycleInterval, RunCycle);
+
+    public void ScheduleStep() => cluster.ScheduleAfter(TimeSpan.FromSeconds(1), RunStep);
+
+    private void RunCycle()
+    {
+        if (!IsSteadyState())
+        {
+            RunStep();
+            cluster.Volumes.StallOnFullStorage();
+        }
+
+        cluster.ScheduleAtWithoutRefresh(cluster.Now + CycleInterval, RunCycle);
+    }
+
+    // Fast path: most cycles have nothing to do, and a clock jump runs thousands of them.
+    private bool IsSteadyState()
+    {
+        if (cluster.Faults.Active.Count > 0)
+        {
+            return false;
+        }
+
+        foreach (var node in cluster.Nodes.Values)
+        {
+            if (node.Power != NodePower.On || !node.IsMember)
+            {
+                return false;
+            }
+        }
+
+        foreach (var resource in cluster.Ha.Resources.Values)
+        {
+            var settled =
+                cluster.Guests.TryGetValue(resource.VmId, out var guest)
+                && resource.MigrateTo is null
+                && resource.Node == guest.Node
+                && (
+                    guest.Running
+                        ? resource is { RequestedState: "started", State: "started" }
+                            && cluster.Nodes[guest.Node].WatchdogArmed
+                            && cluster.HaPlacement.FindFailbackNode(resource) is null
+                        : resource is { RequestedState: "stopped", State: "stopped" }
+                );
+            if (!settled && resource.RequestedState != "ignored")
+            {
+                return false;
+            }
+        }
+
+        return true;
+    }
+
+    private void RunStep()
+    {
+        foreach (var resource in cluster.Ha.Resources.Values.Where(r => cluster.Quorum.IsQuorate && r.RequestedState != "ignored").ToArray())
+        {
+            if (cluster.Guests.TryGetValue(resource.VmId, out var guest))
+            {
+                ManageResource(resource, guest);
+            }
+        }
+
+        foreach (var node in cluster.Nodes.Values)
+        {
+            CheckWatchdog(node);
+        }
+    }
+
+    // A node with HA services that loses quorum, or hangs, is reset by its own watchdog.
+    private void CheckWatchdog(VirtualNode node)
+    {
+        var isIsolated = node.Power == NodePower.Hung || (node.IsResponding && !cluster.Quorum.IsQuorateAt(node.Name));
+        if (!isIsolated)
+        {
+            node.IsolatedSince = null;
+            node.WatchdogArmed =
+                node.IsResponding && cluster.Ha.Resources.Values.Any(h => h.Node == node.Name && h.State == "started");
+            return;
+        }
+
+        node.IsolatedSince ??= node.Power == NodePower.Hung ? node.LostAt : cluster.Now;
+        if (node.WatchdogArmed && cluster.Now - node.IsolatedSince >= FenceDelay)
+        {
+            cluster.Status.CatchUp(cluster.Now);
+            node.WatchdogArmed = false;
+            cluster.Faults.Discard("node-hang", node.Name);
+            foreach (var resource in cluster.Ha.Resources.Values.Where(h => h.Node == node.Name && h.State == "started"))
+            {
+                resource.State = "fence";
+            }
+
+            cluster.NodeLifecycle.LosePower(node);
+            cluster.NodeLifecycle.Boot(node);
+        }
+    }
+
+    private void ManageResource(HaResource resource, VirtualGuest guest)
+    {
+        var node = cluster.Nodes[guest.Node];
+        resource.Node = guest.Node;
+        if (!node.IsMember && resource.State != "freeze")
+        {
+            HandleNodeLoss(resource, guest, node);
+            return;
+        }
+
+        if (
+            !node.IsMember
+            || node.Power != NodePower.On
+            || resource.State is "error" or "freeze"
+            || guest.LockHolder is { Running: true }
+        )
+        {
+            return;
+        }
+
+        if (guest.Running && resource is { RequestedState: "started", State: "started" })
+        {
+            resource.MigrateTo ??= cluster.HaPlacement.FindFailbackNode(resource);
+        }
+
+        if (resource.MigrateTo is { } target)
+        {
+            resource.MigrateTo = null;
+            resource.State = "migrate";
+            var online = guest.Kind == GuestKind.Qemu;
+            cluster.Journal.RunAndLogErrors(() =>
+                cluster.Migration.MigrateWorker(
+                    guest,
+                    cluster.Nodes[target],
+                    Principal.Root,
+                    new MigrationOptions
+                    {
+                        Online = online,
+                        Restart = !online,
+                        WithLocalDisks = true,
+                    },
+                    ok =>
+                        resource.State = (guest.Running, resource.RequestedState) switch
+                        {
+                            (true, _) => "started",
+                            (_, "disabled") => "disabled",
+                            _ => "stopped",
+                        }
+                )
+            );
+            return;
+        }
+
+        if (resource.RequestedState is "started" or "enabled")
+        {
+            KeepRunning(resource, guest);
+        }
+        else if (guest.Running)
+        {
+            resource.State = "request_stop";
+            var user = Principal.Root;
+            cluster.Journal.RunAndLogErrors(() =>
+                cluster.Tasks.LaunchForGuest(guest, "shutdown", user, run =>
+                    run.WithLock(guest, () => cluster.Power.RunShutdownSequence(run, guest, 60, true, run.Complete))
+                )
+            );
+        }
+        else
+        {
+            resource.State = resource.RequestedState == "disabled" ? "disabled" : "stopped";
+        }
+    }
+
+    private void KeepRunning(HaResource resource, VirtualGuest guest)
+    {
+        if (guest.Running)
+        {
+            resource.State = "started";
+            return;
+        }
+
+        if (resource.State == "started" && ++resource.Failures > resource.MaxRestart)
+        {
+            resource.State = "error";
+            cluster.Journal.Write(
+                cluster.Nodes[guest.Node],
+                "pve-ha-lrm",
+                $"unable to start service {resource.Sid} after {resource.MaxRestart} tries",
+                3
+            );
+            return;
+        }
+
+        resource.State = "starting";
+        cluster.Journal.RunAndLogErrors(() => cluster.Power.StartWorker(guest, Principal.Root, false));
+    }
+
+    private void HandleNodeLoss(HaResource resource, VirtualGuest guest, VirtualNode node)
+    {
+        var downtime = cluster.Now - (node.LeftClusterAt ?? cluster.Now);
+        if (resource.RequestedState is not ("started" or "enabled"))
+        {
+            return;
+        }
+
+        if (downtime >= RecoveryDelay && !(guest.Running && node.IsResponding))
+        {
+            resource.State = "recovery";
+            var recoveryNode = cluster.Nodes
+                .Values.Where(n =>
+                    n.IsResponding
+                    && n.IsMember
+                    && !n.Maintenance
+                    && !cluster.Faults.IsPartitioned(n.Name)
+                    && cluster.HaPlacement.GetPriority(resource, n.Name) is not null
+                    && cluster.HaPlacement.GetBlockers(resource, n.Name).Count == 0
+                    && guest
+                        .Config.Disks()
+                        .All(d => !cluster.Storages.TryGetValue(d.Storage, out var s) || (s.Shared && s.IsActiveOn(n.Name)))
+                )
+                .OrderByDescending(n => cluster.HaPlacement.GetPriority(resource, n.Name))
+                .ThenBy(n => cluster.GuestsOn(n.Name).Count(g => g.Running))
+                .ThenBy(n => n.NodeId)
+                .FirstOrDefault();
+            if (recoveryNode is null)
+            {
+                return;
+            }
+
+            cluster.Status.CatchUp(cluster.Now);
+            cluster.Journal.Write(
+                recoveryNode,
+                "pve-ha-crm",
+                $"recover service '{resource.Sid}' from fenced node '{node.Name}' to node '{recoveryNode.Name}'",
+                5
+            );
+            guest.MarkStopped(cluster.Now);
+            guest.Lock = null;
+            guest.Node = resource.Node = recoveryNode.Name;
+            resource.State = "starting";
+            cluster.Journal.RunAndLogErrors(() => cluster.Power.StartWorker(guest, Principal.Root, false));
+        }
+        else if (downtime >= FenceDelay)
+        {
+            resource.State = "fence";
+        }
+    }
+}

@@ -1,0 +1,4 @@
+namespace Jarvis.Simulator.Engine.Ha;
+
+/// <summary>An external vote server for corosync.</summary>
+internal sealed record VirtualQDevice(bool Connected, string Algorithm, int Votes);

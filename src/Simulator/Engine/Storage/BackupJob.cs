@@ -1,0 +1,39 @@
+using Jarvis.Simulator.Engine.Guests;
+
+namespace Jarvis.Simulator.Engine.Storage;
+
+/// <summary>A vzdump schedule.</summary>
+internal sealed class BackupJob
+{
+    public required string Id { get; init; }
+    public required string Storage { get; set; }
+
+    /// <summary>A time of day, such as 02:30.</summary>
+    public string Schedule { get; set; } = "02:30";
+    public bool All { get; set; }
+    public List<int> Guests { get; init; } = [];
+    public List<int> Exclude { get; init; } = [];
+    public string? Node { get; set; }
+    public string? Pool { get; set; }
+    public string Mode { get; set; } = "snapshot";
+    public string Prune { get; set; } = "keep-last=3";
+    public string? Comment { get; set; }
+    public string? NotesTemplate { get; set; } = "{{guestname}}";
+    public bool Enabled { get; set; } = true;
+    public DateTimeOffset? NextRun { get; set; }
+
+    public bool Covers(VirtualGuest guest)
+    {
+        if (guest.Template || (Node is not null && Node != guest.Node))
+        {
+            return false;
+        }
+
+        if (All)
+        {
+            return !Exclude.Contains(guest.VmId);
+        }
+
+        return Pool is not null ? guest.Pool == Pool : Guests.Contains(guest.VmId);
+    }
+}

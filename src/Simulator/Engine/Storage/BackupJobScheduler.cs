@@ -1,0 +1,115 @@
+using System.Globalization;
+using Jarvis.Simulator.Access;
+using Jarvis.Simulator.Engine.Guests;
+
+namespace Jarvis.Simulator.Engine.Storage;
+
+/// <summary>Stores the backup jobs and runs them on schedule.</summary>
+internal sealed class BackupJobScheduler(VirtualCluster cluster)
+{
+    private readonly SortedDictionary<string, BackupJob> jobs = new(StringComparer.Ordinal);
+
+    public IReadOnlyDictionary<string, BackupJob> All => jobs;
+
+    public void Seed(BackupJob job) => jobs.Add(job.Id, job);
+
+    /// <summary>Schedules the first run of the scenario's jobs.</summary>
+    public void Start()
+    {
+        foreach (var job in jobs.Values)
+        {
+            ScheduleNextRun(job);
+        }
+    }
+
+    /// <summary>Removes a destroyed guest from all jobs.</summary>
+    public void Purge(VirtualGuest guest)
+    {
+        foreach (var job in jobs.Values)
+        {
+            job.Guests.Remove(guest.VmId);
+        }
+    }
+
+    public BackupJob Add(BackupJob job)
+    {
+        cluster.Quorum.Require(cluster.Ha.Master);
+        cluster.GetStorage(job.Storage);
+        if (!jobs.TryAdd(job.Id, job))
+        {
+            throw PveException.Failed($"Job '{job.Id}' already exists");
+        }
+
+        ScheduleNextRun(job);
+        return job;
+    }
+
+    public BackupJob Get(string id) =>
+        jobs.GetValueOrDefault(id) ?? throw PveException.Failed($"No such job '{id}'");
+
+    /// <summary>Recomputes the next run after a job's properties were changed.</summary>
+    public void Reschedule(string id) => ScheduleNextRun(Get(id));
+
+    public void Remove(string id)
+    {
+        cluster.Quorum.Require(cluster.Ha.Master);
+        jobs.Remove(Get(id).Id);
+    }
+
+    /// <summary>Guests that no enabled backup job covers.</summary>
+    public IEnumerable<VirtualGuest> GetGuestsWithoutBackupJob() =>
+        cluster.Guests.Values.Where(g => !g.Template && !jobs.Values.Any(j => j.Enabled && j.Covers(g)));
+
+    private void ScheduleNextRun(BackupJob job)
+    {
+        var time =
+            TimeSpan.TryParse(job.Schedule, CultureInfo.InvariantCulture, out var at) && at < TimeSpan.FromDays(1)
+                ? at
+                : new TimeSpan(2, 30, 0);
+        var next = new DateTimeOffset(cluster.Now.UtcDateTime.Date, TimeSpan.Zero) + time;
+        if (next <= cluster.Now)
+        {
+            next += TimeSpan.FromDays(1);
+        }
+
+        job.NextRun = next;
+        cluster.ScheduleAt(next, () =>
+        {
+            if (jobs.GetValueOrDefault(job.Id) == job && job.NextRun == next)
+            {
+                Run(job);
+                ScheduleNextRun(job);
+            }
+        });
+    }
+
+    private void Run(BackupJob job)
+    {
+        foreach (
+            var node in cluster.Nodes.Values.Where(n =>
+                job.Enabled && n.IsResponding && (job.Node is null || job.Node == n.Name)
+            )
+        )
+        {
+            var vmids = cluster.GuestsOn(node.Name).Where(job.Covers).Select(g => g.VmId).ToArray();
+            if (vmids.Length > 0)
+            {
+                cluster.Journal.RunAndLogErrors(() =>
+                    cluster.Backups.Backup(
+                        node.Name,
+                        vmids,
+                        new BackupOptions
+                        {
+                            Storage = job.Storage,
+                            Mode = job.Mode,
+                            Notes = job.NotesTemplate,
+                            Prune = job.Prune,
+                            JobId = job.Id,
+                        },
+                        Principal.Root
+                    )
+                );
+            }
+        }
+    }
+}

@@ -1,0 +1,312 @@
+using System.Globalization;
+using Jarvis.Simulator.Engine.Guests;
+
+namespace Jarvis.Simulator.Engine.Storage;
+
+/// <summary>Allocates, uploads, downloads and deletes storage volumes.</summary>
+internal sealed class VolumeService(VirtualCluster cluster)
+{
+    // "storage:8" allocates a new 8 GiB volume. Any other value names a volume that must exist.
+    public string Resolve(VirtualGuest guest, string slot, string value)
+    {
+        var disk = GuestDisk.Parse(slot, value) ?? throw PveException.InvalidParameter(slot, "invalid format");
+        if (disk.Storage.Length == 0)
+        {
+            return value;
+        }
+
+        var storage = cluster.GetStorageOn(guest.Node, disk.Storage);
+        var name = disk.Volume[(disk.Storage.Length + 1)..];
+        if (double.TryParse(name, CultureInfo.InvariantCulture, out var gib))
+        {
+            RequireSpace(storage, guest.Node, 0);
+            Allocate(
+                guest,
+                slot,
+                storage,
+                (long)(gib * ByteSizes.GiB),
+                guest.Config.Disks().Count(),
+                cluster.Now,
+                .02,
+                disk.Options
+            );
+            return guest.Config[slot] ?? value;
+        }
+
+        if (name == "cloudinit" && guest.Kind == GuestKind.Qemu)
+        {
+            return CreateCloudInitDrive(guest, storage);
+        }
+
+        var volume =
+            storage.Find(disk.Volume, guest.Node) ?? throw PveException.Failed($"volume '{disk.Volume}' does not exist");
+        return disk.Size > 0 || volume.Content is "iso" ? value : (disk with { Size = volume.Size }).PropertyString;
+    }
+
+    public void RequireSpace(VirtualStorage storage, string node, long bytes)
+    {
+        if (!storage.IsActiveOn(node))
+        {
+            throw PveException.Failed($"storage '{storage.Id}' is not online");
+        }
+
+        if (storage.TotalOn(node) - storage.UsedOn(node, cluster.Now) <= bytes)
+        {
+            throw PveException.Failed($"unable to create image: No space left on device");
+        }
+    }
+
+    // QEMU pauses a VM whose image cannot grow, until an operator frees space and resumes it.
+    public void StallOnFullStorage()
+    {
+        foreach (var storage in cluster.Faults.OfKind("disk-fill").Select(f => cluster.Storages[f.Target]))
+        {
+            foreach (
+                var guest in cluster.Guests.Values.Where(g =>
+                    g is { Running: true, Kind: GuestKind.Qemu, HaltReason: null }
+                    && storage.UsedOn(g.Node, cluster.Now) >= storage.TotalOn(g.Node)
+                    && (storage.FillNode is null || storage.FillNode == g.Node)
+                    && g.Config.Disks().Any(d => d.Storage == storage.Id && !d.IsCdrom)
+                )
+            )
+            {
+                cluster.Status.CatchUp(cluster.Now);
+                guest.Pause(cluster.Now);
+                guest.HaltReason = "io-error";
+                cluster.Journal.Write(cluster.Nodes[guest.Node], "kernel", $"EXT4-fs error: no space left on device ({storage.Id})", 3);
+            }
+        }
+    }
+
+    /// <summary>Deletes a volume that no guest uses.</summary>
+    public string Delete(string nodeName, string storageId, string volid, string user)
+    {
+        var node = cluster.GetLiveNode(nodeName);
+        cluster.Quorum.Require(nodeName);
+        var storage = cluster.GetStorageOn(nodeName, storageId);
+        var volume = storage.Find(volid, nodeName);
+        if (volume is { Protected: true })
+        {
+            throw PveException.Failed($"cannot remove protected volume '{volid}' on '{storageId}'");
+        }
+
+        if (volume is { Content: "images" or "rootdir", VmId: { } owner } && cluster.Guests.ContainsKey(owner))
+        {
+            throw PveException.Failed(
+                string.Create(CultureInfo.InvariantCulture, $"Cannot remove image, a guest with VMID '{owner}' exists!")
+            );
+        }
+
+        var id = volume?.VmId is { } vmid
+            ? $"{vmid}@{storageId}"
+            : volid.Split('/')[^1].Replace(':', '-') + "@" + storageId;
+        return cluster.Tasks.Launch(node, "imgdel", id, user, run => run.After(cluster.Random.NextDuration(.2, 1.2), () =>
+            {
+                if (volume is null)
+                {
+                    throw PveException.Failed($"volume '{volid}' does not exist");
+                }
+
+                RequireSpace(storage, nodeName, long.MinValue);
+                storage.Remove(volume);
+                run.Log($"Removed volume '{volid}'");
+                run.Complete();
+            }));
+    }
+
+    /// <summary>Sets a backup's notes and protection.</summary>
+    public void Update(string nodeName, string storageId, string volid, string? notes, bool? isProtected)
+    {
+        cluster.Quorum.Require(nodeName);
+        var volume = cluster.GetStorageOn(nodeName, storageId).Find(volid, nodeName)
+            ?? throw PveException.Failed($"volume '{volid}' does not exist");
+        volume.Notes = notes ?? volume.Notes;
+        volume.Protected = isProtected ?? volume.Protected;
+    }
+
+    /// <summary>Simulates the download of an ISO image or container template, without network access.</summary>
+    public string Download(string nodeName, string storageId, string content, string fileName, Uri url, string user)
+    {
+        var node = cluster.GetLiveNode(nodeName);
+        cluster.Quorum.Require(nodeName);
+        var storage = cluster.GetStorageOn(nodeName, storageId);
+        if (!storage.SupportsContent(content))
+        {
+            throw PveException.Failed($"storage '{storageId}' is not configured for content-type '{content}'");
+        }
+
+        var volid = $"{storageId}:{content}/{fileName}";
+        if (storage.Find(volid, nodeName) is not null)
+        {
+            throw PveException.Failed($"refusing to override existing file '{fileName}'");
+        }
+
+        return cluster.Tasks.Launch(node, "download", fileName, user, run =>
+        {
+            run.Log(
+                $"downloading {url} to {storage.Settings.GetValueOrDefault("path", "/var/lib/vz")}/template/{content}/{fileName}"
+            );
+            if (url.Host.EndsWith(".invalid", StringComparison.OrdinalIgnoreCase))
+            {
+                throw PveException.Failed($"download failed: wget: unable to resolve host address '{url.Host}'");
+            }
+
+            var size = (120 + (long)(Noise.Key(0, fileName) % 1400)) * ByteSizes.MiB;
+            RequireSpace(storage, nodeName, size);
+            run.SimulateCopy(size, cluster.Random.Between(28.0, 90.0), () =>
+            {
+                storage.Add(
+                    new StorageVolume
+                    {
+                        VolId = volid,
+                        Content = content,
+                        Format = content == "iso" ? "iso" : "tzst",
+                        Size = size,
+                        Used = size,
+                        Created = cluster.Now,
+                        Node = storage.Shared ? null : nodeName,
+                    }
+                );
+                run.Log($"download of '{url}' to '{fileName}' finished");
+                run.Complete();
+            });
+        });
+    }
+
+    /// <summary>Creates a guest's volume and puts it into its configuration.</summary>
+    public static StorageVolume Allocate(
+        VirtualGuest guest,
+        string slot,
+        VirtualStorage storage,
+        long size,
+        int number,
+        DateTimeOffset at,
+        double fill,
+        string options = "",
+        string? parent = null
+    )
+    {
+        var name = VolumeName(guest, storage, number);
+        while (storage.Volumes.Any(v => v.VolId == name && (storage.Shared || v.Node == guest.Node)))
+        {
+            name = VolumeName(guest, storage, ++number);
+        }
+
+        var volume = new StorageVolume
+        {
+            VolId = name,
+            Content = guest.Kind == GuestKind.Lxc ? "rootdir" : "images",
+            VmId = guest.VmId,
+            Size = size,
+            Used = (long)(size * fill),
+            Format = storage switch
+            {
+                { IsFile: true } => "qcow2",
+                { Type: "zfspool" } when guest.Kind == GuestKind.Lxc => "subvol",
+                _ => "raw",
+            },
+            Node = storage.Shared ? null : guest.Node,
+            Created = at,
+            Parent = parent,
+        };
+        storage.Add(volume);
+        if (options.Length == 0 && guest.Kind == GuestKind.Qemu && slot.StartsWith("scsi", StringComparison.Ordinal))
+        {
+            options = "discard=on,iothread=1";
+        }
+
+        var optionList = options.Length > 0 ? "," + options : "";
+        guest.Config[slot] = $"{name}{optionList},size={ByteSizes.FormatWithSuffix(size)}";
+        return volume;
+    }
+
+    /// <summary>An uploaded image or template; only its name and size are kept.</summary>
+    public string StoreUpload(
+        string nodeName,
+        string storageId,
+        string content,
+        string fileName,
+        long size,
+        string user
+    )
+    {
+        cluster.Quorum.Require(nodeName);
+        var storage = cluster.GetStorageOn(nodeName, storageId);
+        if (!storage.SupportsContent(content))
+        {
+            throw PveException.Failed($"storage '{storageId}' does not support '{content}' content");
+        }
+
+        return cluster.Tasks.Launch(cluster.GetLiveNode(nodeName), "imgcopy", "", user, run => run.After(TimeSpan.FromSeconds(1), () =>
+            {
+                var volid = $"{storageId}:{content}/{fileName}";
+                if (storage.Find(volid, nodeName) is { } old)
+                {
+                    storage.Remove(old);
+                }
+
+                storage.Add(
+                    new StorageVolume
+                    {
+                        VolId = volid,
+                        Content = content,
+                        Format = content switch
+                        {
+                            "iso" => "iso",
+                            "vztmpl" => "tgz",
+                            _ => "raw",
+                        },
+                        Size = size,
+                        Used = size,
+                        Created = cluster.Now,
+                        Node = storage.Shared ? null : nodeName,
+                    }
+                );
+                run.Log($"finished file import to {volid}");
+                run.Complete();
+            }));
+    }
+
+    private string CreateCloudInitDrive(VirtualGuest guest, VirtualStorage storage)
+    {
+        RequireSpace(storage, guest.Node, 0);
+        var (id, size) = (VirtualGuest.FormatVmId(guest.VmId), 4 * ByteSizes.MiB);
+        var volume = storage.IsFile ? $"{storage.Id}:{id}/vm-{id}-cloudinit.qcow2" : $"{storage.Id}:vm-{id}-cloudinit";
+        if (storage.Find(volume, guest.Node) is null)
+        {
+            storage.Add(
+                new StorageVolume
+                {
+                    VolId = volume,
+                    Content = "images",
+                    VmId = guest.VmId,
+                    Size = size,
+                    Used = size,
+                    Created = cluster.Now,
+                    Format = storage.IsFile ? "qcow2" : "raw",
+                    Node = storage.Shared ? null : guest.Node,
+                }
+            );
+        }
+
+        return $"{volume},media=cdrom,size={ByteSizes.FormatWithSuffix(size)}";
+    }
+
+    private static string VolumeName(VirtualGuest guest, VirtualStorage storage, int number)
+    {
+        var id = guest.VmId.ToString(CultureInfo.InvariantCulture);
+        var n = number.ToString(CultureInfo.InvariantCulture);
+        var prefix = guest.Template ? "base" : "vm";
+        if (storage.IsFile)
+        {
+            return $"{storage.Id}:{id}/{prefix}-{id}-disk-{n}.{(guest.Kind == GuestKind.Lxc ? "raw" : "qcow2")}";
+        }
+
+        if (storage.Type == "zfspool" && guest.Kind == GuestKind.Lxc)
+        {
+            prefix = guest.Template ? "basevol" : "subvol";
+        }
+
+        return $"{storage.Id}:{prefix}-{id}-disk-{n}";
+    }
+}

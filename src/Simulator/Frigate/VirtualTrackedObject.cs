@@ -1,0 +1,22 @@
+namespace Jarvis.Simulator.Frigate;
+
+/// <summary>
+/// An object that a camera tracks while it is in view. A known face is recognised a few seconds after the start.
+/// </summary>
+internal sealed record VirtualTrackedObject(
+    string Id,
+    string Camera,
+    string Label,
+    string? Face,
+    double RecognitionDelaySeconds,
+    DateTimeOffset Start,
+    DateTimeOffset End,
+    double Score,
+    ulong AppearanceSeed
+)
+{
+    /// <summary>The time of the best frame, which is used for the snapshot and thumbnail.</summary>
+    public DateTimeOffset BestFrameAt => Start + ((End - Start) * 0.45);
+
+    public string? FaceAt(DateTimeOffset now) => now >= Start.AddSeconds(RecognitionDelaySeconds) ? Face : null;
+}
