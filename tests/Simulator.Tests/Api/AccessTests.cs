@@ -174,6 +174,16 @@ public sealed class AccessTests
     }
 
     [Fact]
+    public async Task Changing_pool_members_needs_a_privilege_on_each_member()
+    {
+        await using var rig = await Rig.StartAsync();
+        await UseNewTokenAsync(rig, "pools", true, ("/pool", "PVEPoolAdmin", true), ("/vms/105", "PVEVMAdmin", true));
+        Assert.Equal(403, (await rig.PutAsync("/pools/prod", ("vms", "104"), ("allow-move", "1"))).Status);
+        Assert.Equal(403, (await rig.PutAsync("/pools/prod", ("storage", "nfs"))).Status);
+        Assert.Equal(200, (await rig.PutAsync("/pools/prod", ("vms", "105"), ("allow-move", "1"))).Status);
+    }
+
+    [Fact]
     public async Task NoAccess_on_a_deeper_path_removes_inherited_privileges()
     {
         await using var rig = await Rig.StartAsync();

@@ -68,11 +68,18 @@ internal static class PoolsApi
             var guest = int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var vmid)
                 ? call.Cluster.FindGuest(vmid)
                 : null;
-            UpdateMembership(call, pool, guest ?? throw PveException.Failed($"VM {text} does not exist"), remove);
+            if (guest is null)
+            {
+                throw PveException.Failed($"VM {text} does not exist");
+            }
+
+            call.Permissions.RequireAny($"/vms/{guest.VmId}", "Permissions.Modify", "VM.Allocate");
+            UpdateMembership(call, pool, guest, remove);
         }
 
         foreach (var storage in call.GetList("storage").Select(s => call.Cluster.GetStorage(s).Id))
         {
+            call.Permissions.RequireAny("/storage/" + storage, "Permissions.Modify", "Datastore.Allocate");
             _ = remove ? pool.Storages.Remove(storage) : pool.Storages.Add(storage);
         }
     }
