@@ -21,6 +21,9 @@ public sealed class VersionTests
         Assert.Equal(version, reported.GetProperty("version").GetString());
         Assert.Equal(release, reported.GetProperty("release").GetString());
 
+        var package = (await rig.GetAsync("/nodes/pve1/apt/versions")).FindRow("Package", "proxmox-ve");
+        Assert.StartsWith(release, package.GetProperty("Version").GetString(), StringComparison.Ordinal);
+
         var status = (await rig.GetAsync("/nodes/pve1/status")).Data;
         Assert.Equal((from8, from9), (Has(status, "current-kernel"), Has(status.GetProperty("memory"), "available")));
 

@@ -20,7 +20,8 @@ internal static class HostApi
     {
         var node = call.LiveNode;
         json.WriteStartArray();
-        WriteInstalled(json, "proxmox-ve", "9.1.0", "The Proxmox Virtual Environment", ("RunningKernel", node.Kernel));
+        var version = GetMetaPackageVersion(call.Cluster.Release);
+        WriteInstalled(json, "proxmox-ve", version, "The Proxmox Virtual Environment", ("RunningKernel", node.Kernel));
         WriteInstalled(
             json,
             "pve-manager",
@@ -125,7 +126,9 @@ internal static class HostApi
         call.Delay = TimeSpan.FromSeconds(1);
         var text = new StringBuilder("==== general system info ====\n\n# hostname\n")
             .Append(node.Name)
-            .Append("\n\n# pveversion --verbose\nproxmox-ve: 9.1.0 (running kernel: ")
+            .Append("\n\n# pveversion --verbose\nproxmox-ve: ")
+            .Append(GetMetaPackageVersion(call.Cluster.Release))
+            .Append(" (running kernel: ")
             .Append(node.Kernel)
             .Append(")\npve-manager: ")
             .Append(node.PveVersion)
@@ -213,6 +216,8 @@ internal static class HostApi
             ? at
             : throw PveException.InvalidParameter(name, "value does not match the regex pattern");
     }
+
+    private static string GetMetaPackageVersion(Version release) => release.Major == 7 ? $"{release}-1" : $"{release}.0";
 
     private static void WriteInstalled(
         Utf8JsonWriter json,
