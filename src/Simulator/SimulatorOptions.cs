@@ -57,7 +57,8 @@ public sealed record SimulatorOptions
     public bool SingleEndpoint { get; init; }
 
     /// <summary>
-    /// Where the CA and node keys are stored. Null uses a temporary folder that is deleted when the host is disposed.
+    /// Where the CA and node keys are stored. Null keeps the keys in memory, and the CA certificate in a temporary
+    /// folder that is deleted when the host is disposed.
     /// </summary>
     public string? DataFolder { get; init; }
 

@@ -27,13 +27,15 @@ internal sealed record Role(string Id, Privileges Privileges, bool Special)
         "VM.PowerMgmt",
     ];
 
+    private static readonly Role[] AllVersions = [.. CreateBuiltInRoles()];
+
     /// <param name="existing">The privileges of the simulated version.</param>
     public static IEnumerable<Role> BuiltIn(Privileges existing) =>
-        AllVersions()
+        AllVersions
             .Select(role => role with { Privileges = role.Privileges & existing })
             .Where(role => role.Id == NoAccess || !role.Privileges.IsEmpty);
 
-    private static IEnumerable<Role> AllVersions()
+    private static IEnumerable<Role> CreateBuiltInRoles()
     {
         yield return CreateBuiltIn(Administrator, _ => true);
         yield return new(NoAccess, Privileges.None, true);

@@ -64,6 +64,7 @@ internal sealed partial class ApiServer : IAsyncDisposable
         folder = options.DataFolder ?? Directory.CreateTempSubdirectory("pve-sim-").FullName;
         certificates = new NodeCertificates(
             folder,
+            persistent: options.DataFolder is not null,
             [.. nodes.Select((n, i) => (n, GetNodeEndpoint(i).Address))],
             clock.GetUtcNow()
         );
@@ -87,7 +88,7 @@ internal sealed partial class ApiServer : IAsyncDisposable
         var sockets = new ConsoleSocket(app.Services.GetRequiredService<ILogger<ConsoleSocket>>());
         var pipeline = new RequestPipeline(
             Context,
-            new RouteTree(EndpointTable.All().Where(e => VersionDifferences.HasEndpoint(Cluster.Release, e))),
+            VersionDifferences.GetRoutes(Cluster.Release),
             counts,
             new TransportFaults(Cluster, options.TransportClock),
             sockets,

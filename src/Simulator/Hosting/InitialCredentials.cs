@@ -19,10 +19,7 @@ internal sealed class InitialCredentials(SimulatorOptions options)
         if (options.User is not null)
         {
             var account = GetOrAddAdmin(access, options.User, "user");
-            account.Password = new SecretHash(
-                options.Password ?? throw new ArgumentException("user needs a password"),
-                SecretHash.PasswordIterations
-            );
+            account.Password = new SecretHash(options.Password ?? throw new ArgumentException("user needs a password"));
         }
 
         var token = options.Token;

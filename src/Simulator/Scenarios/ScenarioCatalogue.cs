@@ -7,12 +7,19 @@ internal static class ScenarioCatalogue
 {
     public static readonly IReadOnlyList<string> Names = ["homelab", "three-nodes", "fleet"];
 
-    /// <summary>Loads a built-in scenario. The node and guest counts apply only to the fleet.</summary>
+    private static readonly Lazy<Scenario> Homelab = new(() => Read("homelab"));
+    private static readonly Lazy<Scenario> ThreeNodes = new(() => Read("three-nodes"));
+
+    /// <summary>
+    /// Returns a built-in scenario, which other simulators may share and callers must not modify. The node and guest
+    /// counts apply only to the fleet.
+    /// </summary>
     public static Scenario Load(string name, int nodes = 10, int guests = 200) =>
         name switch
         {
             "fleet" => FleetScenario.Build(nodes, guests),
-            "homelab" or "three-nodes" => Read(name),
+            "homelab" => Homelab.Value,
+            "three-nodes" => ThreeNodes.Value,
             _ => throw new ArgumentException(
                 $"unknown scenario '{name}'; valid scenarios: {string.Join(", ", Names)}",
                 nameof(name)

@@ -24,9 +24,25 @@ internal static class VersionDifferences
         ["with-conntrack-state"] = new(9, 0),
     }.ToFrozenDictionary(StringComparer.Ordinal);
 
-    public static bool HasEndpoint(Version release, PveEndpoint endpoint) =>
-        !Array.Exists(Endpoints, e => e.Method == endpoint.Method && e.Path == endpoint.Path && release < e.Since);
+    // One tree for each release that added an endpoint, oldest first.
+    private static readonly (Version Since, Lazy<RouteTree> Routes)[] RouteTrees =
+    [
+        .. Endpoints
+            .Select(e => e.Since)
+            .Append(new Version(0, 0))
+            .Distinct()
+            .Order()
+            .Select(since => (since, new Lazy<RouteTree>(() => BuildRoutes(since)))),
+    ];
+
+    /// <summary>Returns the endpoints of a release. All simulators in the process share the result.</summary>
+    public static RouteTree GetRoutes(Version release) => RouteTrees.Last(t => t.Since <= release).Routes.Value;
 
     public static bool HasParameter(Version release, string name) =>
         !Parameters.TryGetValue(name, out var since) || release >= since;
+
+    private static RouteTree BuildRoutes(Version release) => new(EndpointTable.All().Where(e => HasEndpoint(release, e)));
+
+    private static bool HasEndpoint(Version release, PveEndpoint endpoint) =>
+        !Array.Exists(Endpoints, e => e.Method == endpoint.Method && e.Path == endpoint.Path && release < e.Since);
 }

@@ -84,7 +84,7 @@ internal static class AccessApi
         }
 
         var account = call.Context.Access.Require(user);
-        account.Password = new SecretHash(password, SecretHash.PasswordIterations);
+        account.Password = new SecretHash(password);
     }
 
     public static void Permissions(ApiCall call, Utf8JsonWriter json)

@@ -68,7 +68,7 @@ internal static class UsersApi
         var account = call.Context.Access.Add(id);
         if (call.GetOptional("password") is { } password)
         {
-            account.Password = new SecretHash(password, SecretHash.PasswordIterations);
+            account.Password = new SecretHash(password);
         }
 
         Apply(call, account);
