@@ -15,12 +15,11 @@ namespace Jarvis.Simulator.Engine;
 /// </summary>
 internal sealed class VirtualCluster
 {
-    private readonly PriorityQueue<(Action Act, bool Quiet), (DateTimeOffset At, long Order)> events = new();
+    private readonly PriorityQueue<(Action Action, bool SkipRefresh), (DateTimeOffset At, long Sequence)> events = new();
     private readonly SortedDictionary<string, VirtualNode> nodes = new(StringComparer.Ordinal);
     private readonly SortedDictionary<int, VirtualGuest> guests = [];
     private readonly SortedDictionary<string, VirtualStorage> storages = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, VirtualPool> pools = new(StringComparer.Ordinal);
-    private readonly SeededRandom random;
     private long nextSequence;
 
     public VirtualCluster(TimeProvider clock, int seed, Scenario scenario)
@@ -32,7 +31,7 @@ internal sealed class VirtualCluster
         Version = scenario.Version;
         Release = PveRelease.Parse(scenario.Version);
         Vnets = scenario.Vnets;
-        random = new SeededRandom(Noise.Key(seed, scenario.Name));
+        Random = new SeededRandom(Noise.Key(seed, scenario.Name));
         Origin = Now = TruncateToSeconds(clock.GetUtcNow());
         Faults = new FaultInjector(this);
         Power = new GuestPowerService(this);
@@ -93,7 +92,7 @@ internal sealed class VirtualCluster
     public FaultInjector Faults { get; }
 
     /// <summary>The source of all random values. Results depend on the seed and on the order of the draws.</summary>
-    public SeededRandom Random => random;
+    public SeededRandom Random { get; }
 
     /// <summary>datacenter.cfg.</summary>
     public SortedDictionary<string, string> Options { get; } = new(StringComparer.Ordinal) { ["keyboard"] = "en-us" };
@@ -145,13 +144,13 @@ internal sealed class VirtualCluster
         var target = Clock.GetUtcNow();
         while (events.TryPeek(out var next, out var due) && due.At <= target)
         {
-            if (!next.Quiet)
+            if (!next.SkipRefresh)
             {
                 Status.CatchUp(due.At);
             }
 
             Now = due.At > Now ? due.At : Now;
-            events.Dequeue().Act();
+            events.Dequeue().Action();
         }
 
         // An event without a refresh that was due exactly at the target has advanced the time, but not the view.

@@ -1,4 +1,5 @@
 using Jarvis.Simulator.Engine;
+using Jarvis.Simulator.Engine.Guests;
 
 namespace Jarvis.Simulator.Faults;
 
@@ -12,9 +13,11 @@ internal sealed record Fault(
 );
 
 /// <summary>Injects faults into the cluster and clears them.</summary>
-internal sealed partial class FaultInjector(VirtualCluster cluster)
+internal sealed class FaultInjector(VirtualCluster cluster)
 {
+    private static readonly TimeSpan RenewedCertificateLifetime = TimeSpan.FromDays(365);
     private readonly List<Fault> active = [];
+    private readonly FaultEffects effects = new(cluster);
     private int nextId = 1;
 
     public IReadOnlyList<Fault> Active => active;
@@ -42,7 +45,7 @@ internal sealed partial class FaultInjector(VirtualCluster cluster)
         FaultKind.Validate(cluster, kind, target, values);
         var fault = new Fault($"f{nextId++}", kind, target, values, cluster.Now);
         active.Add(fault);
-        Apply(fault);
+        effects.Apply(fault);
         return fault.Id;
     }
 
@@ -59,7 +62,7 @@ internal sealed partial class FaultInjector(VirtualCluster cluster)
         }
 
         active.Remove(fault);
-        Revert(fault);
+        effects.Revert(fault);
         return true;
     }
 
@@ -73,5 +76,90 @@ internal sealed partial class FaultInjector(VirtualCluster cluster)
     public bool IsTokenRevoked(string token) =>
         active.Exists(f => f.Kind == "token-revoked" && (f.Target == "*" || f.Target == token));
 
+    internal void Discard(Fault fault) => active.Remove(fault);
+
     internal void Discard(string kind, string target) => active.RemoveAll(f => f.Kind == kind && f.Target == target);
+
+    /// <summary>
+    /// Repairs the damage that remains on a node after a fault is cleared: disks, ZFS pools, certificates and services.
+    /// </summary>
+    public void RepairNode(string name)
+    {
+        using var scope = cluster.Enter();
+        if (!cluster.Nodes.TryGetValue(name, out var node))
+        {
+            throw new ArgumentException(
+                $"unknown node '{name}'; valid nodes: {string.Join(", ", cluster.Nodes.Keys)}",
+                nameof(name)
+            );
+        }
+
+        active.RemoveAll(f =>
+            f.Target == name
+            && f.Kind is "smart-fail" or "zfs-degraded" or "zfs-errors" or "cert-expiring" or "service-fail"
+        );
+        foreach (var disk in node.Disks.Where(d => d.IsMissing || d.Health == "FAILED!" || d.PendingSectors > 0))
+        {
+            (disk.IsMissing, disk.Health, disk.ReallocatedSectors, disk.PendingSectors) = (false, "PASSED", 0, 0);
+        }
+
+        foreach (var disk in node.Disks.Where(d => d.Health == HealthCheckFaults.SmartDisabled || d.Wearout == HealthCheckFaults.WornLifeLeft))
+        {
+            disk.Health = "PASSED";
+            disk.Wearout = disk.Type == "hdd" ? null : 100;
+        }
+
+        foreach (var pool in node.Zpools)
+        {
+            (pool.Health, pool.FaultedDevice) = ("ONLINE", null);
+            pool.ChecksumErrors = 0;
+            pool.DataErrors = 0;
+        }
+
+        foreach (var leaf in node.Certificates.Where(c => c.NotAfter < cluster.Now + RenewedCertificateLifetime))
+        {
+            leaf.NotAfter = cluster.Now + RenewedCertificateLifetime;
+        }
+
+        foreach (var service in node.Services.Where(s => s.ActiveState == "failed"))
+        {
+            (service.State, service.ActiveState) = ("running", "active");
+        }
+    }
+
+    internal void OnGuestStarted(VirtualGuest guest)
+    {
+        if (FindGuestFault("guest-hang", guest) is not null)
+        {
+            guest.HungSince = cluster.Now;
+        }
+
+        if (FindGuestFault("guest-oom-loop", guest) is { } leak)
+        {
+            effects.StartMemoryLeak(guest, leak);
+        }
+    }
+
+    /// <summary>Returns the error with which the guest's backup fails, or null if no fault applies.</summary>
+    internal string? GetBackupError(VirtualGuest guest) =>
+        OfKind("backup-fail").FirstOrDefault(f => f.Target == "*" || FaultKind.FindGuest(cluster, f.Target) == guest)
+            is { } fault
+            ? fault.Parameters.GetValueOrDefault("error", "vma_queue_write: write error - No space left on device")
+            : null;
+
+    /// <summary>Whether the node's consoles reject API tokens.</summary>
+    internal bool ConsolesRejectTokens(string node) =>
+        cluster.Release.Major < 8 || OfKind("old-consoles").Any(f => f.Target == "*" || f.Target == node);
+
+    /// <summary>The Ceph health status and the name of the failing check. HEALTH_OK unless a fault is active.</summary>
+    public (string Health, string? Check) CephHealth =>
+        OfKind("ceph-warn").FirstOrDefault() is { } fault
+            ? (
+                fault.Parameters.GetValueOrDefault("health", "HEALTH_WARN"),
+                fault.Parameters.GetValueOrDefault("check", "OSD_NEARFULL")
+            )
+            : ("HEALTH_OK", null);
+
+    private Fault? FindGuestFault(string kind, VirtualGuest guest) =>
+        OfKind(kind).FirstOrDefault(f => FaultKind.FindGuest(cluster, f.Target) == guest);
 }

@@ -7,7 +7,7 @@ using Jarvis.Simulator.Engine.Storage;
 namespace Jarvis.Simulator.Scenarios;
 
 /// <summary>Builds a cluster's objects from a scenario.</summary>
-internal sealed partial class ScenarioLoader(VirtualCluster cluster, Scenario scenario)
+internal sealed class ScenarioLoader(VirtualCluster cluster, Scenario scenario)
 {
     private readonly DateTimeOffset now = cluster.Now;
 
@@ -34,7 +34,7 @@ internal sealed partial class ScenarioLoader(VirtualCluster cluster, Scenario sc
         }
 
         AddJobs();
-        AddHistory();
+        new HistoryGenerator(cluster, scenario).Generate();
     }
 
     private ulong Key(string text) => Noise.Key(cluster.Seed, text);
@@ -267,4 +267,43 @@ internal sealed partial class ScenarioLoader(VirtualCluster cluster, Scenario sc
             guest.Created,
             guest.Load.DiskFill
         );
+
+    private void AddJobs()
+    {
+        foreach (var spec in scenario.BackupJobs)
+        {
+            cluster.BackupJobs.Seed(
+                new BackupJob
+                {
+                    Id = spec.Id,
+                    Storage = spec.Storage,
+                    Schedule = spec.Schedule,
+                    All = spec.All,
+                    Guests = [.. spec.Guests],
+                    Exclude = [.. spec.Exclude],
+                    Node = spec.Node,
+                    Mode = spec.Mode,
+                    Prune = spec.Prune,
+                    Comment = spec.Comment,
+                    Enabled = spec.Enabled,
+                }
+            );
+        }
+
+        foreach (var spec in scenario.Replication)
+        {
+            cluster.Replication.Seed(
+                new ReplicationJob
+                {
+                    Id = spec.Id,
+                    Target = spec.Target,
+                    Schedule = spec.Schedule,
+                    Comment = spec.Comment,
+                    LastSync = now - TimeSpan.FromMinutes(6),
+                    LastTry = now - TimeSpan.FromMinutes(6),
+                    Duration = 3.4,
+                }
+            );
+        }
+    }
 }

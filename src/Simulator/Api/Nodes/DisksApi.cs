@@ -33,7 +33,7 @@ internal static class DisksApi
             json.WriteString("health"u8, call.GetFlag("skipsmart") ? "UNKNOWN" : disk.Health);
             WriteWear(
                 json,
-                call.GetFlag("skipsmart") || disk.Health == FaultInjector.SmartDisabled ? null : disk.Wearout
+                call.GetFlag("skipsmart") || disk.Health == HealthCheckFaults.SmartDisabled ? null : disk.Wearout
             );
         });
     }
@@ -45,7 +45,7 @@ internal static class DisksApi
             ?? throw PveException.Failed($"unable to find disk '{path}'");
         json.WriteStartObject();
         json.WriteString("health"u8, disk.Health);
-        if (call.GetFlag("healthonly") || disk.Health == FaultInjector.SmartDisabled)
+        if (call.GetFlag("healthonly") || disk.Health == HealthCheckFaults.SmartDisabled)
         {
             json.WriteEndObject();
             return;

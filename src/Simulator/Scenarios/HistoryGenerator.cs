@@ -11,48 +11,11 @@ namespace Jarvis.Simulator.Scenarios;
 /// Generates the task history of a new cluster: nightly backups, daily package list updates and occasional manual
 /// actions.
 /// </summary>
-internal sealed partial class ScenarioLoader
+internal sealed class HistoryGenerator(VirtualCluster cluster, Scenario scenario)
 {
-    private void AddJobs()
-    {
-        foreach (var spec in scenario.BackupJobs)
-        {
-            cluster.BackupJobs.Seed(
-                new BackupJob
-                {
-                    Id = spec.Id,
-                    Storage = spec.Storage,
-                    Schedule = spec.Schedule,
-                    All = spec.All,
-                    Guests = [.. spec.Guests],
-                    Exclude = [.. spec.Exclude],
-                    Node = spec.Node,
-                    Mode = spec.Mode,
-                    Prune = spec.Prune,
-                    Comment = spec.Comment,
-                    Enabled = spec.Enabled,
-                }
-            );
-        }
+    private readonly DateTimeOffset now = cluster.Now;
 
-        foreach (var spec in scenario.Replication)
-        {
-            cluster.Replication.Seed(
-                new ReplicationJob
-                {
-                    Id = spec.Id,
-                    Target = spec.Target,
-                    Schedule = spec.Schedule,
-                    Comment = spec.Comment,
-                    LastSync = now - TimeSpan.FromMinutes(6),
-                    LastTry = now - TimeSpan.FromMinutes(6),
-                    Duration = 3.4,
-                }
-            );
-        }
-    }
-
-    private void AddHistory()
+    public void Generate()
     {
         for (var day = scenario.HistoryDays; day >= 1; day--)
         {
@@ -255,4 +218,6 @@ internal sealed partial class ScenarioLoader
 
         task.End(at + duration < now ? at + duration : now, error);
     }
+
+    private ulong Key(string text) => Noise.Key(cluster.Seed, text);
 }

@@ -5,95 +5,13 @@ using Jarvis.Simulator.Engine.Storage;
 
 namespace Jarvis.Simulator.Faults;
 
-internal sealed partial class FaultInjector
+/// <summary>Changes the cluster when a fault is injected, and reverts the change when it is cleared.</summary>
+internal sealed class FaultEffects(VirtualCluster cluster)
 {
     private static readonly TimeSpan OomCycle = TimeSpan.FromMinutes(3);
-    private static readonly TimeSpan RenewedCertificateLifetime = TimeSpan.FromDays(365);
+    private readonly HealthCheckFaults healthChecks = new(cluster);
 
-    /// <summary>
-    /// Repairs the damage that remains on a node after a fault is cleared: disks, ZFS pools, certificates and services.
-    /// </summary>
-    public void RepairNode(string name)
-    {
-        using var scope = cluster.Enter();
-        if (!cluster.Nodes.TryGetValue(name, out var node))
-        {
-            throw new ArgumentException(
-                $"unknown node '{name}'; valid nodes: {string.Join(", ", cluster.Nodes.Keys)}",
-                nameof(name)
-            );
-        }
-
-        active.RemoveAll(f =>
-            f.Target == name
-            && f.Kind is "smart-fail" or "zfs-degraded" or "zfs-errors" or "cert-expiring" or "service-fail"
-        );
-        foreach (var disk in node.Disks.Where(d => d.IsMissing || d.Health == "FAILED!" || d.PendingSectors > 0))
-        {
-            (disk.IsMissing, disk.Health, disk.ReallocatedSectors, disk.PendingSectors) = (false, "PASSED", 0, 0);
-        }
-
-        foreach (var disk in node.Disks.Where(d => d.Health == SmartDisabled || d.Wearout == WornLifeLeft))
-        {
-            disk.Health = "PASSED";
-            disk.Wearout = disk.Type == "hdd" ? null : 100;
-        }
-
-        foreach (var pool in node.Zpools)
-        {
-            (pool.Health, pool.FaultedDevice) = ("ONLINE", null);
-            pool.ChecksumErrors = 0;
-            pool.DataErrors = 0;
-        }
-
-        foreach (var leaf in node.Certificates.Where(c => c.NotAfter < cluster.Now + RenewedCertificateLifetime))
-        {
-            leaf.NotAfter = cluster.Now + RenewedCertificateLifetime;
-        }
-
-        foreach (var service in node.Services.Where(s => s.ActiveState == "failed"))
-        {
-            (service.State, service.ActiveState) = ("running", "active");
-        }
-    }
-
-    internal void OnGuestStarted(VirtualGuest guest)
-    {
-        if (FindGuestFault("guest-hang", guest) is not null)
-        {
-            guest.HungSince = cluster.Now;
-        }
-
-        if (FindGuestFault("guest-oom-loop", guest) is { } leak)
-        {
-            StartMemoryLeak(guest, leak);
-        }
-    }
-
-    /// <summary>Returns the error with which the guest's backup fails, or null if no fault applies.</summary>
-    internal string? GetBackupError(VirtualGuest guest) =>
-        OfKind("backup-fail").FirstOrDefault(f => f.Target == "*" || FaultKind.FindGuest(cluster, f.Target) == guest)
-            is { } fault
-            ? fault.Parameters.GetValueOrDefault("error", "vma_queue_write: write error - No space left on device")
-            : null;
-
-    /// <summary>Whether the node's consoles reject API tokens.</summary>
-    internal bool ConsolesRejectTokens(string node) =>
-        cluster.Release.Major < 8 || OfKind("old-consoles").Any(f => f.Target == "*" || f.Target == node);
-
-    /// <summary>The Ceph health status and the name of the failing check. HEALTH_OK unless a fault is active.</summary>
-    public (string Health, string? Check) CephHealth =>
-        OfKind("ceph-warn").FirstOrDefault() is { } fault
-            ? (
-                fault.Parameters.GetValueOrDefault("health", "HEALTH_WARN"),
-                fault.Parameters.GetValueOrDefault("check", "OSD_NEARFULL")
-            )
-            : ("HEALTH_OK", null);
-
-    private Fault? FindGuestFault(string kind, VirtualGuest guest) =>
-        OfKind(kind).FirstOrDefault(f => FaultKind.FindGuest(cluster, f.Target) == guest);
-
-    private void Apply(Fault fault)
+    public void Apply(Fault fault)
     {
         if (fault.Kind.StartsWith("guest-", StringComparison.Ordinal) || fault.Kind == "stale-lock")
         {
@@ -101,7 +19,7 @@ internal sealed partial class FaultInjector
         }
         else if (fault.Kind == "replication-disabled")
         {
-            DisableReplication(fault);
+            healthChecks.DisableReplication(fault);
         }
         else if (cluster.Nodes.TryGetValue(fault.Target, out var node))
         {
@@ -166,14 +84,14 @@ internal sealed partial class FaultInjector
         }
     }
 
-    private void StartMemoryLeak(VirtualGuest guest, Fault fault)
+    public void StartMemoryLeak(VirtualGuest guest, Fault fault)
     {
         guest.LeakSince = cluster.Now;
         guest.LeakTime = TimeSpan.FromSeconds(FaultKind.GetNumber(fault, "seconds", OomCycle.TotalSeconds));
         var startedAt = guest.StartedAt;
         cluster.ScheduleAfter(guest.LeakTime, () =>
         {
-            if (active.Contains(fault) && guest.StartedAt == startedAt && guest.Running)
+            if (cluster.Faults.Active.Contains(fault) && guest.StartedAt == startedAt && guest.Running)
             {
                 cluster.Journal.Write(
                     cluster.Nodes[guest.Node],
@@ -197,7 +115,7 @@ internal sealed partial class FaultInjector
                 node.LoadOverride = GetLoadOverride(fault);
                 break;
             case "node-reboot":
-                active.Remove(fault);
+                cluster.Faults.Discard(fault);
                 cluster.NodeLifecycle.ShutDown(
                     node,
                     true,
@@ -228,10 +146,10 @@ internal sealed partial class FaultInjector
                 DegradePool(node, fault);
                 break;
             case "zfs-errors":
-                AddPoolErrors(node, fault);
+                HealthCheckFaults.AddPoolErrors(node, fault);
                 break;
             case "cert-expiring":
-                ExpireCertificate(node, fault);
+                healthChecks.ExpireCertificate(node, fault);
                 break;
             case "clock-jump":
                 node.ClockOffset = TimeSpan.FromSeconds(FaultKind.GetNumber(fault, "seconds", 600));
@@ -240,7 +158,7 @@ internal sealed partial class FaultInjector
     }
 
     private LoadOverride? GetLoadOverride(Fault fault) =>
-        LoadOverride.FromFaults(OfKind(fault.Kind).Where(f => f.Target == fault.Target));
+        LoadOverride.FromFaults(cluster.Faults.OfKind(fault.Kind).Where(f => f.Target == fault.Target));
 
     private void BreakDisk(VirtualNode node, Fault fault)
     {
@@ -258,10 +176,10 @@ internal sealed partial class FaultInjector
                 disk.IsMissing = true;
                 break;
             case "worn":
-                disk.Wearout = WornLifeLeft;
+                disk.Wearout = HealthCheckFaults.WornLifeLeft;
                 return;
             case "disabled":
-                disk.Health = SmartDisabled;
+                disk.Health = HealthCheckFaults.SmartDisabled;
                 return;
             case "pending":
                 disk.PendingSectors = 24;
@@ -307,7 +225,7 @@ internal sealed partial class FaultInjector
         }
         else if (fault.Kind == "backups-stored")
         {
-            ReplaceBackups(storage, fault);
+            healthChecks.ReplaceBackups(storage, fault);
         }
         else if (fault.Kind == "disk-fill")
         {
@@ -339,7 +257,7 @@ internal sealed partial class FaultInjector
             }
         });
 
-    private void Revert(Fault fault)
+    public void Revert(Fault fault)
     {
         var guest = FaultKind.FindGuest(cluster, fault.Target);
         switch (fault.Kind)

@@ -9,13 +9,13 @@ namespace Jarvis.Simulator.Faults;
 /// <summary>
 /// Faults that only affect the responses about ZFS pools, disks, certificates, backups and replication.
 /// </summary>
-internal sealed partial class FaultInjector
+internal sealed class HealthCheckFaults(VirtualCluster cluster)
 {
-    internal const string SmartDisabled = "SMART Disabled";
-    private const int WornLifeLeft = 3;
+    public const string SmartDisabled = "SMART Disabled";
+    public const int WornLifeLeft = 3;
     private const string CustomCertificateFile = "pveproxy-ssl.pem";
 
-    private static void AddPoolErrors(VirtualNode node, Fault fault)
+    public static void AddPoolErrors(VirtualNode node, Fault fault)
     {
         var pool = fault.Parameters.TryGetValue("pool", out var name)
             ? node.Zpools.Find(z => z.Name == name)
@@ -27,7 +27,7 @@ internal sealed partial class FaultInjector
         }
     }
 
-    private void ExpireCertificate(VirtualNode node, Fault fault)
+    public void ExpireCertificate(VirtualNode node, Fault fault)
     {
         var notAfter = cluster.Now + TimeSpan.FromDays(FaultKind.GetNumber(fault, "days", 5));
         var kind = fault.Parameters.GetValueOrDefault("certificate", "custom");
@@ -58,7 +58,7 @@ internal sealed partial class FaultInjector
     }
 
     /// <summary>The guest need not exist: another host may write to the same storage.</summary>
-    private void ReplaceBackups(VirtualStorage storage, Fault fault)
+    public void ReplaceBackups(VirtualStorage storage, Fault fault)
     {
         var vmid = (int)FaultKind.GetNumber(fault, "vmid", 100);
         var existing = cluster.FindGuest(vmid);
@@ -95,7 +95,7 @@ internal sealed partial class FaultInjector
         }
     }
 
-    private void DisableReplication(Fault fault)
+    public void DisableReplication(Fault fault)
     {
         var vmid = FaultKind.FindGuest(cluster, fault.Target)?.VmId;
         foreach (var job in cluster.Replication.All.Values.Where(j => j.VmId == vmid))
