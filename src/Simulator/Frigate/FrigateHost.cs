@@ -44,7 +44,7 @@ public sealed class FrigateHost : IAsyncDisposable
     /// <exception cref="ArgumentException">The version is not simulated.</exception>
     /// <exception cref="IOException">The port is in use.</exception>
     public static async Task<FrigateHost> StartAsync(
-        NvrOptions options,
+        FrigateHostOptions options,
         TimeProvider clock,
         CancellationToken cancellationToken
     )

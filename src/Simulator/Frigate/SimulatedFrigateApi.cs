@@ -10,7 +10,7 @@ namespace Jarvis.Simulator.Frigate;
 /// <summary>The part of Frigate's HTTP API that integrations use, with each version's response format.</summary>
 internal sealed class SimulatedFrigateApi(
     VirtualFrigate frigate,
-    NvrOptions options,
+    FrigateHostOptions options,
     TimeProvider clock,
     ConcurrentDictionary<string, int> streamCounts,
     ConcurrentDictionary<string, int> requestCounts,

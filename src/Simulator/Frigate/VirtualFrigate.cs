@@ -7,7 +7,7 @@ namespace Jarvis.Simulator.Frigate;
 /// The state of the simulated cameras. Tracked objects are generated from the seed and the time of day, and tests can
 /// add more.
 /// </summary>
-internal sealed class VirtualFrigate(NvrOptions options, TimeProvider clock)
+internal sealed class VirtualFrigate(FrigateHostOptions options, TimeProvider clock)
 {
     private const int SlotSeconds = 420;
     private const int RetainedSlots = 24 * 3600 / SlotSeconds;
@@ -29,7 +29,7 @@ internal sealed class VirtualFrigate(NvrOptions options, TimeProvider clock)
     {
         var now = Now;
         var slot = now.ToUnixTimeSeconds() / SlotSeconds;
-        var generated = options.Deserted
+        var generated = options.DisableGeneratedVisitors
             ? []
             : Enumerable
                 .Range(0, RetainedSlots)

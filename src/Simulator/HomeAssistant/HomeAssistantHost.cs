@@ -18,7 +18,7 @@ public sealed class HomeAssistantHost : IAsyncDisposable
     {
         Token = options.Token ?? $"{Noise.Hash((ulong)options.Seed):x16}{Guid.NewGuid():N}";
         home = new VirtualHome(clock, options.Seed, options.Sensors);
-        sessions = new SimulatedHomeWebSocketApi(home, Token, options.SendsLists);
+        sessions = new SimulatedHomeWebSocketApi(home, Token, options.BatchMessages);
         api = new SimulatedHomeRestApi(home, Token, sessions);
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
         builder

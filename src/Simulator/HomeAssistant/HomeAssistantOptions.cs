@@ -16,5 +16,5 @@ public sealed record HomeAssistantOptions
     public string? Token { get; init; }
 
     /// <summary>Sends queued messages as one JSON array, as the 2022 releases did by default.</summary>
-    public bool SendsLists { get; init; }
+    public bool BatchMessages { get; init; }
 }

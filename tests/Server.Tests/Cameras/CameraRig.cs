@@ -31,7 +31,7 @@ internal sealed class CameraRig : IAsyncDisposable
     /// <param name="data">A data folder that outlives the server; a temporary one if null.</param>
     /// <param name="settings">Server settings, as on the command line.</param>
     public static async Task<CameraRig> StartAsync(
-        NvrOptions? options = null,
+        FrigateHostOptions? options = null,
         TimeProvider? clock = null,
         object? connection = null,
         Action<WebApplicationBuilder>? adjust = null,
@@ -40,7 +40,7 @@ internal sealed class CameraRig : IAsyncDisposable
     )
     {
         var time = new TestClock(new(2026, 6, 1, 12, 0, 0, TimeSpan.Zero));
-        var nvr = await FrigateHost.StartAsync(options ?? new() { Deserted = true }, clock ?? time, Stop);
+        var nvr = await FrigateHost.StartAsync(options ?? new() { DisableGeneratedVisitors = true }, clock ?? time, Stop);
         var rig = new CameraRig
         {
             Server = await TestServer.StartAsync(settings, data: data, time: time, configure: adjust),

@@ -28,7 +28,7 @@ public sealed class CamerasTests
         await using var rig = await CameraRig.StartAsync(
             new()
             {
-                Deserted = true,
+                DisableGeneratedVisitors = true,
                 Version = version,
                 User = account.user,
                 Password = account.password,
@@ -208,7 +208,7 @@ public sealed class CamerasTests
         await using var rig = await CameraRig.StartAsync(
             new()
             {
-                Deserted = true,
+                DisableGeneratedVisitors = true,
                 User = "admin",
                 Password = "right",
             },
@@ -246,7 +246,7 @@ public sealed class CamerasTests
         );
 
         await using var restarted = await FrigateHost.StartAsync(
-            new() { Deserted = true, Listen = new(IPAddress.Loopback, port) },
+            new() { DisableGeneratedVisitors = true, Listen = new(IPAddress.Loopback, port) },
             rig.Server.Time,
             TestContext.Current.CancellationToken
         );
@@ -311,7 +311,7 @@ public sealed class CamerasTests
         Assert.Equal((1, 1, 7), await RulesAsync());
 
         await using var other = await FrigateHost.StartAsync(
-            new() { Deserted = true },
+            new() { DisableGeneratedVisitors = true },
             rig.Server.Time,
             TestContext.Current.CancellationToken
         );

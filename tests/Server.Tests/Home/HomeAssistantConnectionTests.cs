@@ -16,7 +16,7 @@ public sealed class HomeAssistantConnectionTests
     [InlineData(true)]
     public async Task Five_thousand_entities_are_mirrored_and_every_change_arrives(bool batched)
     {
-        await using var rig = await HomeRig.StartAsync(new() { Sensors = 5_000, SendsLists = batched });
+        await using var rig = await HomeRig.StartAsync(new() { Sensors = 5_000, BatchMessages = batched });
 
         Assert.True(rig.Snapshot.Entities.Count > 5_000, $"{rig.Snapshot.Entities.Count}");
         for (var i = 0; i < 5_000; i += 100)

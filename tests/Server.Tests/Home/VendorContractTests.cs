@@ -11,13 +11,13 @@ public sealed class VendorContractTests
     [InlineData(true, null)]
     public async Task Frigate_lists_known_people_for_admins_and_viewers(bool isViewer, int? pictures)
     {
-        var options = new NvrOptions
+        var options = new FrigateHostOptions
         {
             Version = "0.17",
             User = "jarvis",
             Password = "a secret of frigate",
             IsViewer = isViewer,
-            Deserted = true,
+            DisableGeneratedVisitors = true,
         };
         await using var frigate = await FrigateHost.StartAsync(options, TimeProvider.System, ToolRig.Cancellation);
         using var client = new FrigateClient(new(frigate.Address, options.User, null, null), options.Password);

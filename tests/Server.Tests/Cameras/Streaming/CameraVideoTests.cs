@@ -99,7 +99,7 @@ public sealed class CameraVideoTests
         await using var rig = await CameraRig.StartAsync(
             new()
             {
-                Deserted = true,
+                DisableGeneratedVisitors = true,
                 Version = version,
                 User = account.user,
                 Password = account.password,

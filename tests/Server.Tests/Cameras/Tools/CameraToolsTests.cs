@@ -254,7 +254,7 @@ public sealed class CameraToolsTests
     private static async Task<FrigateHost> AddNvrAsync(ToolRig rig)
     {
         var nvr = await FrigateHost.StartAsync(
-            new() { Deserted = true },
+            new() { DisableGeneratedVisitors = true },
             rig.Cluster.Server.Time,
             ToolRig.Cancellation
         );

@@ -3,7 +3,7 @@ using System.Net;
 namespace Jarvis.Simulator.Frigate;
 
 /// <summary>Settings of the simulated Frigate.</summary>
-public sealed record NvrOptions
+public sealed record FrigateHostOptions
 {
     /// <summary>The version whose response formats are used: 0.13, 0.14, 0.15, 0.16 or 0.17.</summary>
     public string Version { get; init; } = "0.17";
@@ -21,5 +21,5 @@ public sealed record NvrOptions
     public int Seed { get; init; } = 1;
 
     /// <summary>Disables the generated visitors, so that only explicitly added objects appear.</summary>
-    public bool Deserted { get; init; }
+    public bool DisableGeneratedVisitors { get; init; }
 }
