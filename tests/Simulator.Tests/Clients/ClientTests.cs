@@ -31,7 +31,7 @@ public sealed class ClientTests
             (GetString(result, "started"), GetString(result, "snapshot"), GetString(result, "removed"))
         );
         Assert.Contains("by-python", GetStrings(result, "names"));
-        Assert.Equal("hello there\n", GetString(result, "said"));
+        Assert.Equal("hello there\n", GetString(result, "output"));
         Assert.Contains(
             "Configuration file 'nodes/pve1/qemu-server/4711.conf' does not exist",
             GetString(result, "missing"),

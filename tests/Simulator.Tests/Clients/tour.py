@@ -32,7 +32,7 @@ names = [s["name"] for s in proxmox.nodes("pve2").qemu(102).snapshot.get()]
 removed = finish(proxmox.nodes("pve2").qemu(102).snapshot("by-python").delete())
 pid = proxmox.nodes("pve2").qemu(102).agent.exec.post(command=["echo", "hello there"])["pid"]
 time.sleep(0.2)
-said = proxmox.nodes("pve2").qemu(102).agent("exec-status").get(pid=pid).get("out-data")
+output = proxmox.nodes("pve2").qemu(102).agent("exec-status").get(pid=pid).get("out-data")
 try:
     proxmox.nodes("pve1").qemu(4711).config.get()
     missing = None
@@ -45,5 +45,5 @@ except ResourceException as e:
     errors = e.content
 print(json.dumps({
     "nodes": nodes, "guests": guests, "version": version, "started": started, "snapshot": snapshot,
-    "names": names, "removed": removed, "said": said, "missing": missing, "errors": errors,
+    "names": names, "removed": removed, "output": output, "missing": missing, "errors": errors,
 }))
