@@ -14,13 +14,14 @@ internal static class HostApi
         );
 
     public static void RefreshUpdates(ApiCall call, Utf8JsonWriter json) =>
-        json.WriteStringValue(call.Cluster.RefreshUpdates(call.Node, call.User));
+        json.WriteStringValue(call.Cluster.Hosts.RefreshUpdates(call.Node, call.User));
 
     public static void Packages(ApiCall call, Utf8JsonWriter json)
     {
         var node = call.LiveNode;
         json.WriteStartArray();
-        WriteInstalled(json, "proxmox-ve", "9.1.0", "The Proxmox Virtual Environment", ("RunningKernel", node.Kernel));
+        var version = GetMetaPackageVersion(call.Cluster.Release);
+        WriteInstalled(json, "proxmox-ve", version, "The Proxmox Virtual Environment", ("RunningKernel", node.Kernel));
         WriteInstalled(
             json,
             "pve-manager",
@@ -42,7 +43,7 @@ internal static class HostApi
     public static void Time(ApiCall call, Utf8JsonWriter json)
     {
         var node = call.LiveNode;
-        var now = call.Cluster.GetNodeTime(node);
+        var now = call.Cluster.Hosts.GetNodeTime(node);
         var zone = TimeZoneInfo.TryFindSystemTimeZoneById(node.TimeZone, out var timeZone)
             ? timeZone
             : TimeZoneInfo.Utc;
@@ -112,7 +113,7 @@ internal static class HostApi
     }
 
     public static void UpdateConfig(ApiCall call, Utf8JsonWriter json) =>
-        call.Cluster.UpdateNode(
+        call.Cluster.Hosts.UpdateNode(
             call.Node,
             call.GetList("delete").Contains("description")
                 ? null
@@ -125,7 +126,9 @@ internal static class HostApi
         call.Delay = TimeSpan.FromSeconds(1);
         var text = new StringBuilder("==== general system info ====\n\n# hostname\n")
             .Append(node.Name)
-            .Append("\n\n# pveversion --verbose\nproxmox-ve: 9.1.0 (running kernel: ")
+            .Append("\n\n# pveversion --verbose\nproxmox-ve: ")
+            .Append(GetMetaPackageVersion(call.Cluster.Release))
+            .Append(" (running kernel: ")
             .Append(node.Kernel)
             .Append(")\npve-manager: ")
             .Append(node.PveVersion)
@@ -141,7 +144,7 @@ internal static class HostApi
     public static void Journal(ApiCall call, Utf8JsonWriter json)
     {
         var node = call.LiveNode;
-        var lines = call.Cluster.ReadJournal(
+        var lines = call.Cluster.Journal.Read(
             node,
             call.GetInt("lastentries") ?? 500,
             null,
@@ -162,7 +165,7 @@ internal static class HostApi
     public static void Syslog(ApiCall call, Utf8JsonWriter json)
     {
         var node = call.LiveNode;
-        var lines = call.Cluster.ReadJournal(
+        var lines = call.Cluster.Journal.Read(
             node,
             5000,
             GetSystemdUnit(call),
@@ -202,10 +205,19 @@ internal static class HostApi
     private static DateTimeOffset? ReadUnixTime(ApiCall call, string name) =>
         call.GetInt(name) is { } seconds ? DateTimeOffset.FromUnixTimeSeconds(seconds) : null;
 
-    private static DateTimeOffset? ReadDateTime(ApiCall call, string name) =>
-        call.GetOptional(name) is not { } text ? null
-        : DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var at) ? at
-        : throw PveException.InvalidParameter(name, "value does not match the regex pattern");
+    private static DateTimeOffset? ReadDateTime(ApiCall call, string name)
+    {
+        if (call.GetOptional(name) is not { } text)
+        {
+            return null;
+        }
+
+        return DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var at)
+            ? at
+            : throw PveException.InvalidParameter(name, "value does not match the regex pattern");
+    }
+
+    private static string GetMetaPackageVersion(Version release) => release.Major == 7 ? $"{release}-1" : $"{release}.0";
 
     private static void WriteInstalled(
         Utf8JsonWriter json,

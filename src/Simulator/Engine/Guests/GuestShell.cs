@@ -30,28 +30,32 @@ internal sealed class GuestShell(VirtualCluster cluster, VirtualGuest guest)
             "cat" when words.Length == 1 => input,
             "cat" when words[1] == "/etc/hostname" => guest.Name + "\n",
             "cat" when words[1] == "/etc/os-release" =>
-                $"PRETTY_NAME=\"{VirtualCluster.GetGuestOs(guest).PrettyName}\"\nID={VirtualCluster.GetGuestOs(guest).Id}\n",
+                $"PRETTY_NAME=\"{GuestAgentService.GetGuestOs(guest).PrettyName}\"\nID={GuestAgentService.GetGuestOs(guest).Id}\n",
             "hostname" => guest.Name + "\n",
             "whoami" => "root\n",
             "id" => "uid=0(root) gid=0(root) groups=0(root)\n",
-            "uname" => $"Linux {guest.Name} {VirtualCluster.GetGuestOs(guest).Kernel} x86_64 GNU/Linux\n",
+            "uname" => $"Linux {guest.Name} {GuestAgentService.GetGuestOs(guest).Kernel} x86_64 GNU/Linux\n",
             "date" => cluster.Now.UtcDateTime.ToString("ddd MMM d HH:mm:ss 'UTC' yyyy", CultureInfo.InvariantCulture)
                 + "\n",
             "uptime" => string.Create(
                 CultureInfo.InvariantCulture,
-                $" up {sample.Uptime / 86400} days, load average: {sample.Cpu * guest.Cpus:F2}, {sample.Cpu * guest.Cpus:F2}, {sample.Cpu * guest.Cpus * .9:F2}\n"
+                $" up {sample.Uptime / 86400} days, load average: {sample.Cpu * guest.Cpus:F2}, "
+                    + $"{sample.Cpu * guest.Cpus:F2}, {sample.Cpu * guest.Cpus * .9:F2}\n"
             ),
             "free" => string.Create(
                 CultureInfo.InvariantCulture,
-                $"               total        used        free\nMem:  {guest.MaxMemory / 1024, 16}{sample.Memory / 1024, 12}{(guest.MaxMemory - sample.Memory) / 1024, 12}\n"
+                $"               total        used        free\n"
+                    + $"Mem:  {guest.MaxMemory / 1024, 16}{sample.Memory / 1024, 12}"
+                    + $"{(guest.MaxMemory - sample.Memory) / 1024, 12}\n"
             ),
             "df" => string.Concat(
                 cluster
-                    .GetGuestFileSystems(guest)
+                    .Agent.GetGuestFileSystems(guest)
                     .Select(f =>
                         string.Create(
                             CultureInfo.InvariantCulture,
-                            $"{f.Device}\t{f.Total / 1024}\t{f.Used / 1024}\t{(f.Total - f.Used) / 1024}\t{f.Used * 100 / Math.Max(1, f.Total)}%\t{f.MountPoint}\n"
+                            $"{f.Device}\t{f.Total / 1024}\t{f.Used / 1024}\t{(f.Total - f.Used) / 1024}\t"
+                                + $"{f.Used * 100 / Math.Max(1, f.Total)}%\t{f.MountPoint}\n"
                         )
                     )
             ),
@@ -62,8 +66,12 @@ internal sealed class GuestShell(VirtualCluster cluster, VirtualGuest guest)
             "ls" => "bin\nboot\ndev\netc\nhome\nopt\nroot\nsrv\ntmp\nusr\nvar\n",
             _ => null,
         };
-        return name == "false" ? (1, "", "")
-            : output is null ? (127, "", $"sh: 1: {words[0]}: not found\n")
+        if (name == "false")
+        {
+            return (1, "", "");
+        }
+
+        return output is null ? (127, "", $"sh: 1: {words[0]}: not found\n")
             : (0, output, "");
     }
 }
