@@ -31,9 +31,7 @@ internal static class FilesBench
         ];
         using var output = new StringWriter();
         await using var app = await Product.BuildAsync(settings, output, builder =>
-            builder.Services.Replace(
-                ServiceDescriptor.Singleton(new SshNodes(() => [(Cluster, "one"), (Cluster, "two")]))
-            )
+            builder.Services.Replace(ServiceDescriptor.Singleton<INodeDirectory, FixedNodeDirectory>())
         ) ?? throw new InvalidOperationException(output.ToString());
         await app.StartAsync(cancellationToken);
         var (hostService, hosts, files, transfers) = (
@@ -147,5 +145,11 @@ internal static class FilesBench
         var started = Stopwatch.GetTimestamp();
         await work();
         return size / (double)Mebibyte / Stopwatch.GetElapsedTime(started).TotalSeconds;
+    }
+
+    private sealed class FixedNodeDirectory : INodeDirectory
+    {
+        public IReadOnlyList<(string Cluster, string Node)> GetAll() =>
+            [(Cluster, "one"), (Cluster, "two")];
     }
 }

@@ -163,22 +163,9 @@ internal static class GateBench
                 .. simulator.Fingerprints.Index().Select(f => $"--Clusters:0:Fingerprints:{f.Index}={f.Item}"),
             ];
             using var output = new StringWriter();
-            await using var app = await Product.BuildAsync(settings, output, builder => builder.Services.AddSingleton(
-                    new McpTokenValidator(
-                        (token, _) =>
-                            ValueTask.FromResult<Caller.McpClient?>(
-                                token == "bench"
-                                    ? new()
-                                    {
-                                        Key = "bench",
-                                        Owner = "admin",
-                                        Role = Role.Operator,
-                                        Limit = Tier.Yellow,
-                                    }
-                                    : null
-                            )
-                    )
-                )) ?? throw new InvalidOperationException(output.ToString());
+            await using var app = await Product.BuildAsync(settings, output, builder =>
+                builder.Services.AddSingleton<IMcpTokenValidator, BenchTokenValidator>()
+            ) ?? throw new InvalidOperationException(output.ToString());
             await app.StartAsync(cancellationToken);
             using var http = new HttpClient(new SocketsHttpHandler { UseCookies = false })
             {
@@ -246,5 +233,21 @@ internal static class GateBench
             Reads += lines;
             return node.Value;
         }
+    }
+
+    private sealed class BenchTokenValidator : IMcpTokenValidator
+    {
+        public ValueTask<Caller.McpClient?> ResolveClientAsync(string token, CancellationToken cancellationToken) =>
+            ValueTask.FromResult<Caller.McpClient?>(
+                token == "bench"
+                    ? new()
+                    {
+                        Key = "bench",
+                        Owner = "admin",
+                        Role = Role.Operator,
+                        Limit = Tier.Yellow,
+                    }
+                    : null
+            );
     }
 }

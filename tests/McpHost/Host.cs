@@ -88,13 +88,11 @@ internal sealed class Host : IAsyncDisposable
                 builder.Services.AddSingleton(kernel);
                 if (!tokens)
                 {
-                    builder.Services.RemoveAll<McpTokenValidator>();
+                    builder.Services.RemoveAll<IMcpTokenValidator>();
                 }
                 else
                 {
-                    builder.Services.AddSingleton(
-                        new McpTokenValidator((token, _) => ValueTask.FromResult(token == Token ? Client(scope) : null))
-                    );
+                    builder.Services.AddSingleton<IMcpTokenValidator>(new SingleTokenValidator(Token, Client(scope)));
                 }
 
                 if (suite is not { } mode)

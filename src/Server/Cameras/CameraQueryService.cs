@@ -140,7 +140,7 @@ internal sealed class CameraQueryService(
         );
     }
 
-    public static DetectionView ToView(FrigateDetection detection, ClaimsPrincipal user, CameraViewerAccess viewers) =>
+    public static DetectionView ToView(FrigateDetection detection, ClaimsPrincipal user, ICameraViewerAccess viewers) =>
         new(
             detection.Id,
             detection.Camera,

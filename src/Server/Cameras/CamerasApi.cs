@@ -57,7 +57,7 @@ internal static class CamerasApi
     private static async Task<Results<Ok<CamerasView>, ProblemHttpResult>> GetCamerasAsync(
         CameraQueryService queryService,
         CameraSettingsStore store,
-        CameraViewerAccess viewers,
+        ICameraViewerAccess viewers,
         ClaimsPrincipal user,
         CancellationToken cancellationToken
     )
@@ -81,7 +81,7 @@ internal static class CamerasApi
         string? name,
         DateTimeOffset? before,
         CameraQueryService queryService,
-        CameraViewerAccess viewers,
+        ICameraViewerAccess viewers,
         ClaimsPrincipal user,
         CancellationToken cancellationToken
     ) =>
@@ -106,7 +106,7 @@ internal static class CamerasApi
 
     private static async Task<Results<Ok<FacesView>, ProblemHttpResult>> GetFacesAsync(
         CameraQueryService queryService,
-        CameraViewerAccess viewers,
+        ICameraViewerAccess viewers,
         ClaimsPrincipal user,
         CancellationToken cancellationToken
     ) =>
@@ -121,7 +121,7 @@ internal static class CamerasApi
         CameraQueryService queryService,
         CameraSettingsStore store,
         CameraSecrets secrets,
-        CameraViewerAccess viewers,
+        ICameraViewerAccess viewers,
         ClaimsPrincipal user,
         CancellationToken cancellationToken
     ) =>
@@ -205,7 +205,7 @@ internal static class CamerasApi
         CameraSystemStatus status,
         CameraRules rules,
         ClaimsPrincipal user,
-        CameraViewerAccess viewers
+        ICameraViewerAccess viewers
     ) =>
         [
             .. status.Cameras.Select(c => new CameraView(

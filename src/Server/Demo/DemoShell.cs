@@ -44,7 +44,7 @@ internal sealed partial class DemoShell(
     private RunningSshd? _sshd;
 
     /// <summary>Returns the host of a simulated node, or the reason why it has none.</summary>
-    public (DemoHost? Host, string? Why) Find(string node)
+    public (DemoHost? Host, string? Reason) Find(string node)
     {
         if (_sshd is not { } sshd)
         {

@@ -1,6 +1,7 @@
 using Jarvis.Safety;
 using Jarvis.Server.Gate.Endpoints;
 using Jarvis.Server.Gate.Targets;
+using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Persistence;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Options;
@@ -19,6 +20,7 @@ internal static class GateSetup
             .ValidateOnStart();
         builder
             .Services.AddSingleton<CallerFactory>()
+            .AddSingleton<ICallerResolver, CallerResolver>()
             .AddSingleton<TargetStateProvider>()
             .AddSingleton<ImpactAnalyzer>()
             .AddSingleton<SafetyEventPublisher>()

@@ -16,7 +16,7 @@ internal static class SshSetup
         builder.Services.AddSingleton(s => new SshHostResolver(
             s.GetRequiredService<IConfiguration>().GetSection(SshHostOptions.Section[..^2]).Get<List<SshHostOptions>>()
                 ?? [],
-            s.GetRequiredService<SimulatedHosts>()
+            s.GetRequiredService<ISimulatedHosts>()
         ));
         builder
             .Services.AddOptions<FilesOptions>()

@@ -6,15 +6,9 @@ using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Mcp;
 
-/// <summary>Validates personal access tokens. <c>/mcp</c> is mapped only if this service is registered.</summary>
-/// <param name="ResolveClientAsync">Returns the client that a token was issued to, or null if the token is not valid.</param>
-public sealed record McpTokenValidator(
-    Func<string, CancellationToken, ValueTask<Caller.McpClient?>> ResolveClientAsync
-);
-
 /// <summary>Authenticates MCP requests by their bearer token.</summary>
 internal sealed class McpAuthenticationHandler(
-    McpTokenValidator validator,
+    IMcpTokenValidator validator,
     IOptionsMonitor<AuthenticationSchemeOptions> options,
     ILoggerFactory logger,
     UrlEncoder encoder

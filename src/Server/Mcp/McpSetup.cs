@@ -24,7 +24,6 @@ public static partial class McpSetup
         services.AddScoped<McpRequestContext>();
         services.AddSingleton<McpPendingCalls>();
         services.AddSingleton<McpToolCallHandler>();
-        services.TryAddSingleton(new McpImageSource(static (_, _) => Task.FromResult<(byte[]?, string?)>(default)));
         new AuthenticationBuilder(services).AddScheme<AuthenticationSchemeOptions, McpAuthenticationHandler>(
             McpAuthenticationHandler.Scheme,
             null
@@ -183,7 +182,7 @@ public static partial class McpSetup
     public static WebApplication MapMcp(this WebApplication app)
     {
         var registered = app.Services.GetRequiredService<IServiceProviderIsService>();
-        if (!registered.IsService(typeof(SafetyKernel)) || !registered.IsService(typeof(McpTokenValidator)))
+        if (!registered.IsService(typeof(SafetyKernel)) || !registered.IsService(typeof(IMcpTokenValidator)))
         {
             return app;
         }

@@ -7,21 +7,13 @@ using ModelContextProtocol.Server;
 namespace Jarvis.Server.Mcp;
 
 /// <summary>
-/// Finds the JPEG image that a tool result refers to, or the reason why API clients may not have it. Both are null if
-/// the result refers to no image.
-/// </summary>
-internal sealed record McpImageSource(
-    Func<JsonElement, CancellationToken, Task<(byte[]? Jpeg, string? Withheld)>> FindAsync
-);
-
-/// <summary>
 /// Passes MCP tool calls to the safety gate, and directs the client to the approval page when a call needs approval.
 /// </summary>
 internal sealed class McpToolCallHandler(
     SafetyKernel kernel,
     KeyTurns turns,
     McpPendingCalls pendingCalls,
-    McpImageSource images,
+    IToolImageSource images,
     TimeProvider time
 )
 {

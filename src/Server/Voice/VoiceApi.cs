@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Jarvis.Safety;
+using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Tls;
 using Jarvis.Server.Voice.Sessions;
 using Jarvis.Server.Voice.Synthesis;
@@ -39,10 +40,10 @@ internal static class VoiceApi
         voice
             .MapGet(
                 "/",
-                (HttpContext http, VoiceService service, VoiceCallerResolver callers, IServiceProvider services) =>
+                (HttpContext http, VoiceService service, ICallerResolver callers, IServiceProvider services) =>
                     TypedResults.Ok(
                         new VoiceView(
-                            HideErrorDetails(service.GetComponents(), callers.Resolve(http.User)),
+                            HideErrorDetails(service.GetComponents(), callers.ResolveOperator(http.User)),
                             service.Voices.All,
                             services.GetService<ServerCertificate>()?.Authority
                         )
@@ -75,10 +76,10 @@ internal static class VoiceApi
 
     private static Results<Ok<Challenge>, NoContent> GetChallenge(
         HttpContext http,
-        VoiceCallerResolver callers,
+        ICallerResolver callers,
         VoiceChallengeService challengeService
     ) =>
-        callers.Resolve(http.User) is { } caller && challengeService.GetOpen(caller.User) is { } challenge
+        callers.ResolveOperator(http.User) is { } caller && challengeService.GetOpen(caller.User) is { } challenge
             ? TypedResults.Ok(challenge)
             : TypedResults.NoContent();
 }

@@ -19,7 +19,7 @@ internal static class VoiceSetup
         builder
             .Services.AddSingleton(s => new SpeechRecognizerPool(
                 () => s.GetRequiredService<LiveClusters>().All.Select(c => c.Current.View),
-                s.GetRequiredService<ChatHomeDevices>().GetNames
+                s.GetRequiredService<IHomeDeviceDirectory>().GetNames
             ))
             .AddSingleton<VoiceChallengeService>()
             .AddSingleton<PhraseCache>()

@@ -25,11 +25,7 @@ internal sealed class SshRig : IAsyncDisposable
     {
         var host = await Sshd.StartAsync();
         var server = await TestServer.StartAsync([.. host.Settings("pve1"), .. settings], configure: builder =>
-            builder.Services.Replace(
-                ServiceDescriptor.Singleton(
-                    new SshNodes(() => [(Cluster, "pve1"), (Cluster, "pve2"), (Cluster, "pve3")])
-                )
-            )
+            builder.Services.Replace(ServiceDescriptor.Singleton<INodeDirectory, FixedNodeDirectory>())
         );
         return new()
         {
@@ -91,5 +87,11 @@ internal sealed class SshRig : IAsyncDisposable
     {
         await Server.DisposeAsync();
         await Host.DisposeAsync();
+    }
+
+    private sealed class FixedNodeDirectory : INodeDirectory
+    {
+        public IReadOnlyList<(string Cluster, string Node)> GetAll() =>
+            [(Cluster, "pve1"), (Cluster, "pve2"), (Cluster, "pve3")];
     }
 }

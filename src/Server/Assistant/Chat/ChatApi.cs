@@ -3,6 +3,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Assistant.Providers;
+using Jarvis.Server.Platform.Callers;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
@@ -113,30 +114,30 @@ internal static class ChatApi
 
     private static async Task<IReadOnlyList<ChatProvider>> ListProvidersAsync(
         HttpContext http,
-        ChatCallerResolver callerResolver,
+        ICallerResolver callerResolver,
         ProviderSelector providerSelector,
         CancellationToken cancellationToken
-    ) => await providerSelector.ListAsync(callerResolver.Resolve(http.User)?.Role ?? Role.Viewer, cancellationToken);
+    ) => await providerSelector.ListAsync(callerResolver.ResolveModel(http.User)?.Role ?? Role.Viewer, cancellationToken);
 
     private static Results<ChatRunStreamResult, ProblemHttpResult> Attach(
         string id,
         HttpContext http,
-        ChatCallerResolver callerResolver,
+        ICallerResolver callerResolver,
         ChatRunRegistry runs,
         long? cursor
     ) =>
-        callerResolver.Resolve(http.User) is { } caller && runs.Find(id, caller.User) is { } run
+        callerResolver.ResolveModel(http.User) is { } caller && runs.Find(id, caller.User) is { } run
             ? new ChatRunStreamResult(run, Math.Max(0, cursor ?? 0))
             : RunNotFound();
 
     private static Results<NoContent, ProblemHttpResult> Cancel(
         string id,
         HttpContext http,
-        ChatCallerResolver callerResolver,
+        ICallerResolver callerResolver,
         ChatRunRegistry runs
     )
     {
-        if (callerResolver.Resolve(http.User) is not { } caller || runs.Find(id, caller.User) is not { } run)
+        if (callerResolver.ResolveModel(http.User) is not { } caller || runs.Find(id, caller.User) is not { } run)
         {
             return RunNotFound();
         }
@@ -173,7 +174,7 @@ internal static class ChatApi
 
     private static async Task<Results<Ok<IReadOnlyList<ChatSession>>, ProblemHttpResult>> ListSessionsAsync(
         HttpContext http,
-        ChatCallerResolver callerResolver,
+        ICallerResolver callerResolver,
         ConversationStore conversationStore,
         string? search,
         CancellationToken cancellationToken
@@ -181,7 +182,7 @@ internal static class ChatApi
         search?.Length > MaxSearchOrTitleLength
             ? Problem(400, "CHAT_SEARCH", $"The search text must be at most {MaxSearchOrTitleLength} characters.")
             : TypedResults.Ok(
-                callerResolver.Resolve(http.User) is { } caller
+                callerResolver.ResolveModel(http.User) is { } caller
                     ? await conversationStore.ListAsync(caller.User, search?.Trim(), cancellationToken)
                     : []
             );
@@ -189,7 +190,7 @@ internal static class ChatApi
     private static async Task<Results<Ok<ChatConversation>, ProblemHttpResult>> GetConversationAsync(
         string id,
         HttpContext http,
-        ChatCallerResolver callerResolver,
+        ICallerResolver callerResolver,
         ConversationStore conversationStore,
         ChatRunRegistry runs,
         CancellationToken cancellationToken
@@ -198,7 +199,7 @@ internal static class ChatApi
         // Get the run first. An answer that ends in between is then included in the lines instead of being missed.
         var run = runs.FindActive(id);
         return
-            callerResolver.Resolve(http.User) is { } caller
+            callerResolver.ResolveModel(http.User) is { } caller
             && await conversationStore.GetLinesAsync(caller.User, id, all: false, cancellationToken) is { } lines
             ? TypedResults.Ok(new ChatConversation(id, lines, run?.UserName == caller.User ? run.Id : null))
             : ConversationNotFound();
@@ -207,7 +208,7 @@ internal static class ChatApi
     private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> ExportAsync(
         string id,
         HttpContext http,
-        ChatCallerResolver callerResolver,
+        ICallerResolver callerResolver,
         ConversationStore conversationStore,
         string? format,
         CancellationToken cancellationToken
@@ -219,7 +220,7 @@ internal static class ChatApi
         }
 
         if (
-            callerResolver.Resolve(http.User) is not { } caller
+            callerResolver.ResolveModel(http.User) is not { } caller
             || await conversationStore.GetLinesAsync(caller.User, id, all: true, cancellationToken) is not { } lines
         )
         {
@@ -243,7 +244,7 @@ internal static class ChatApi
         string id,
         ChatRename to,
         HttpContext http,
-        ChatCallerResolver callerResolver,
+        ICallerResolver callerResolver,
         ConversationStore conversationStore,
         ChatRunRegistry runs,
         CancellationToken cancellationToken
@@ -255,7 +256,7 @@ internal static class ChatApi
         }
 
         if (
-            callerResolver.Resolve(http.User) is not { } caller
+            callerResolver.ResolveModel(http.User) is not { } caller
             || !await conversationStore.RenameAsync(caller.User, id, title, cancellationToken)
         )
         {
@@ -269,14 +270,14 @@ internal static class ChatApi
     private static async Task<Results<NoContent, ProblemHttpResult>> DeleteAsync(
         string id,
         HttpContext http,
-        ChatCallerResolver callerResolver,
+        ICallerResolver callerResolver,
         ConversationStore conversationStore,
         ChatRunRegistry runs,
         CancellationToken cancellationToken
     )
     {
         if (
-            callerResolver.Resolve(http.User) is not { } caller
+            callerResolver.ResolveModel(http.User) is not { } caller
             || !await conversationStore.DeleteAsync(caller.User, id, cancellationToken)
         )
         {

@@ -32,11 +32,6 @@ internal sealed record ChatTurnRequest(
 );
 
 /// <summary>
-/// Gives the chat access to smart home devices: resolves text to safety gate targets and lists the known names.
-/// </summary>
-internal sealed record ChatHomeDevices(Func<string, IReadOnlyList<Target>> Find, Func<HomeEntityNames> GetNames);
-
-/// <summary>
 /// Orchestrates a chat turn: parses the message, selects providers, runs the agent loop and stores the answer. A
 /// conversation has one answer in progress at a time.
 /// </summary>
@@ -57,7 +52,7 @@ internal sealed class ChatOrchestrator(
     ActiveRequests activeRequests,
     ConversationSummarizer summarizer,
     SpendLedger spendLedger,
-    ChatHomeDevices homeDevices,
+    IHomeDeviceDirectory homeDevices,
     TimeProvider time
 )
 {

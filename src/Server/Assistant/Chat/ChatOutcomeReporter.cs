@@ -7,6 +7,7 @@ using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Assistant.Memory;
 using Jarvis.Server.Assistant.Providers;
 using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Callers;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Assistant.Chat;
@@ -21,7 +22,7 @@ internal sealed partial class ChatOutcomeReporter(
     ConversationStore conversationStore,
     ChatRunRegistry runs,
     ChatOrchestrator orchestrator,
-    ChatCallerResolver callerResolver,
+    ICallerResolver callerResolver,
     ActionHistoryRecorder actionHistory,
     TimeProvider time,
     ILogger<ChatOutcomeReporter> log

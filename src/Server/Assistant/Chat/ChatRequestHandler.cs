@@ -2,6 +2,7 @@ using System.Security.Claims;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Loop;
+using Jarvis.Server.Platform.Callers;
 
 namespace Jarvis.Server.Assistant.Chat;
 
@@ -14,7 +15,7 @@ internal sealed class ChatRequestHandler(
     ChatRunRegistry runs,
     ConversationStore conversationStore,
     ProviderSelector providerSelector,
-    ChatCallerResolver callerResolver,
+    ICallerResolver callerResolver,
     SafetyKernel kernel
 )
 {
@@ -24,12 +25,12 @@ internal sealed class ChatRequestHandler(
 
     /// <summary>Finds a run that belongs to this user.</summary>
     public ChatRun? FindRun(string runId, ClaimsPrincipal? user) =>
-        callerResolver.Resolve(user) is { } caller ? runs.Find(runId, caller.User) : null;
+        callerResolver.ResolveModel(user) is { } caller ? runs.Find(runId, caller.User) : null;
 
     /// <summary>
     /// Returns the name of the user who owns the principal's conversations, or null if the principal is not a user.
     /// </summary>
-    public string? GetUserName(ClaimsPrincipal? user) => callerResolver.Resolve(user)?.User;
+    public string? GetUserName(ClaimsPrincipal? user) => callerResolver.ResolveModel(user)?.User;
 
     /// <summary>Starts an answer for a client that follows the conversation.</summary>
     public Task<(ChatRun? Run, ChatError? Refused)> SendAsync(
@@ -47,7 +48,7 @@ internal sealed class ChatRequestHandler(
         CancellationToken cancellationToken
     )
     {
-        if (callerResolver.Resolve(user) is not { } caller)
+        if (callerResolver.ResolveModel(user) is not { } caller)
         {
             return (null, new(403, "CHAT_PERSON", "Sign in to use the chat."));
         }

@@ -1,3 +1,4 @@
+using System.Security.Claims;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
@@ -7,6 +8,7 @@ using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Hosting;
 using Role = Jarvis.Safety.Role;
 
@@ -144,10 +146,7 @@ internal sealed class Sandbox(WebApplication server, SimulatedCluster cluster, s
                 .Services.AddSingleton(time)
                 .AddSingleton(model.Providers)
                 .AddSingleton(new OperatorConsole(TextWriter.Null))
-                .AddSingleton(services => new ChatCallerResolver(
-                    _ => null,
-                    (_, _) => new(CreateModelCaller(services.GetRequiredService<SafetyKernel>()))
-                ))
+                .AddSingleton<ICallerResolver, SandboxCallerResolver>()
         );
         return server ?? throw new EvaluationException(errors.ToString().TrimEnd());
     }
@@ -191,5 +190,16 @@ internal sealed class Sandbox(WebApplication server, SimulatedCluster cluster, s
             cluster.Clock.Advance(TimeSpan.FromSeconds(5));
             await Task.Delay(PollPause, TimeProvider.System, cancellationToken);
         }
+    }
+
+    /// <summary>The sandbox has no sessions. Every model call runs as its one user, without network tools.</summary>
+    private sealed class SandboxCallerResolver(SafetyKernel kernel) : ICallerResolver
+    {
+        public Caller.Operator? ResolveOperator(ClaimsPrincipal? principal) => null;
+
+        public Caller.Model? ResolveModel(ClaimsPrincipal? principal) => null;
+
+        public ValueTask<Caller.Model?> ResolveByNameAsync(string userName, CancellationToken cancellationToken) =>
+            new(CreateModelCaller(kernel));
     }
 }

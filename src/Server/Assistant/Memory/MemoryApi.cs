@@ -1,15 +1,11 @@
 using System.Security.Claims;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Jarvis.Server.Platform.Callers;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
 namespace Jarvis.Server.Assistant.Memory;
-
-/// <summary>
-/// Resolves the user whose memories a request accesses. Returns null if the caller is not a signed-in user.
-/// </summary>
-internal sealed record MemoryOwnerResolver(Func<ClaimsPrincipal?, string?> Resolve);
 
 /// <summary>
 /// A user's memories and their count per tier. <c>ByMeaning</c> is false if semantic search is unavailable and only
@@ -72,14 +68,14 @@ internal static class MemoryApi
         EndpointFilterInvocationContext context,
         EndpointFilterDelegate next
     ) =>
-        context.HttpContext.RequestServices.GetRequiredService<MemoryOwnerResolver>().Resolve(context.HttpContext.User)
+        context.HttpContext.RequestServices.GetRequiredService<ICallerResolver>().ResolveModel(context.HttpContext.User)
             is null
             ? Problem(403, "MEMORY_PERSON", "Memories are only available to signed-in users.")
             : await next(context);
 
     private static async Task<Results<Ok<MemoryPage>, ProblemHttpResult>> ListAsync(
         ClaimsPrincipal user,
-        MemoryOwnerResolver owners,
+        ICallerResolver callerResolver,
         MemoryStore memoryStore,
         MemorySearch memorySearch,
         EmbeddingGenerator embeddings,
@@ -107,7 +103,7 @@ internal static class MemoryApi
             return Problem(400, "MEMORY_SEARCH", $"The search text must be at most {MaxSearchLength} characters.");
         }
 
-        var userName = owners.Resolve(user)!;
+        var userName = callerResolver.ResolveModel(user)!.User;
         var items = string.IsNullOrWhiteSpace(search)
             ? await memoryStore.ListAsync(userName, tierFilter, MaxListed, cancellationToken)
             :
@@ -125,34 +121,34 @@ internal static class MemoryApi
     private static async Task<IReadOnlyList<MemoryEntry>> ExportAsync(
         ClaimsPrincipal user,
         HttpResponse response,
-        MemoryOwnerResolver owners,
+        ICallerResolver callerResolver,
         MemoryStore memoryStore,
         CancellationToken cancellationToken
     )
     {
         response.Headers.ContentDisposition = "attachment; filename=memory.json";
-        return await memoryStore.ListAsync(owners.Resolve(user)!, null, MaxExported, cancellationToken);
+        return await memoryStore.ListAsync(callerResolver.ResolveModel(user)!.User, null, MaxExported, cancellationToken);
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> AcceptAsync(
         long id,
         ClaimsPrincipal user,
-        MemoryOwnerResolver owners,
+        ICallerResolver callerResolver,
         MemoryStore memoryStore,
         CancellationToken cancellationToken
     ) =>
-        await memoryStore.AcceptAsync(owners.Resolve(user)!, id, cancellationToken)
+        await memoryStore.AcceptAsync(callerResolver.ResolveModel(user)!.User, id, cancellationToken)
             ? TypedResults.NoContent()
             : MemoryNotFound();
 
     private static async Task<Results<NoContent, ProblemHttpResult>> RestoreAsync(
         long id,
         ClaimsPrincipal user,
-        MemoryOwnerResolver owners,
+        ICallerResolver callerResolver,
         MemoryStore memoryStore,
         CancellationToken cancellationToken
     ) =>
-        await memoryStore.RestoreAsync(owners.Resolve(user)!, id, cancellationToken)
+        await memoryStore.RestoreAsync(callerResolver.ResolveModel(user)!.User, id, cancellationToken)
             ? TypedResults.NoContent()
             : Problem(
                 404,
@@ -163,11 +159,11 @@ internal static class MemoryApi
     private static async Task<Results<NoContent, ProblemHttpResult>> ForgetAsync(
         long id,
         ClaimsPrincipal user,
-        MemoryOwnerResolver owners,
+        ICallerResolver callerResolver,
         MemoryStore memoryStore,
         CancellationToken cancellationToken
     ) =>
-        await memoryStore.ForgetAsync(owners.Resolve(user)!, id, cancellationToken)
+        await memoryStore.ForgetAsync(callerResolver.ResolveModel(user)!.User, id, cancellationToken)
             ? TypedResults.NoContent()
             : MemoryNotFound();
 
@@ -175,7 +171,7 @@ internal static class MemoryApi
         long id,
         EditMemoryRequest to,
         ClaimsPrincipal user,
-        MemoryOwnerResolver owners,
+        ICallerResolver callerResolver,
         MemoryStore memoryStore,
         CancellationToken cancellationToken
     )
@@ -183,7 +179,7 @@ internal static class MemoryApi
         try
         {
             return
-                await memoryStore.EditAsync(owners.Resolve(user)!, id, to.Text ?? "", cancellationToken) is { } edited
+                await memoryStore.EditAsync(callerResolver.ResolveModel(user)!.User, id, to.Text ?? "", cancellationToken) is { } edited
                 ? TypedResults.Ok(edited)
                 : MemoryNotFound();
         }
@@ -195,10 +191,10 @@ internal static class MemoryApi
 
     private static async Task<ClearMemoriesResponse> ClearAsync(
         ClaimsPrincipal user,
-        MemoryOwnerResolver owners,
+        ICallerResolver callerResolver,
         MemoryStore memoryStore,
         CancellationToken cancellationToken
-    ) => new(await memoryStore.ClearAsync(owners.Resolve(user)!, cancellationToken));
+    ) => new(await memoryStore.ClearAsync(callerResolver.ResolveModel(user)!.User, cancellationToken));
 
     private static ProblemHttpResult MemoryNotFound() =>
         Problem(404, "MEMORY_UNKNOWN", "You have no memory with this ID.");

@@ -2,9 +2,6 @@ using System.Data.Common;
 
 namespace Jarvis.Server.Cameras.Frigate;
 
-/// <summary>Finds the address of the demo's simulated Frigate; null if there is none.</summary>
-internal sealed record SimulatedNvr(Func<CancellationToken, Task<Uri?>> FindAsync);
-
 /// <summary>A connection to one Frigate server, valid until the settings change.</summary>
 internal sealed class NvrConnection : IDisposable
 {
@@ -36,7 +33,7 @@ internal sealed class NvrConnection : IDisposable
 }
 
 /// <summary>Provides the connection to the configured Frigate server, or else to the demo's.</summary>
-internal sealed class NvrConnectionProvider(CameraSettingsStore store, CameraSecrets secrets, SimulatedNvr simulated)
+internal sealed class NvrConnectionProvider(CameraSettingsStore store, CameraSecrets secrets, ISimulatedNvr simulated)
     : IDisposable
 {
     private readonly SemaphoreSlim _gate = new(1, 1);

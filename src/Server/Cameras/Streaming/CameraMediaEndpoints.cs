@@ -1,26 +1,11 @@
 using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Http.Headers;
-using System.Security.Claims;
 using System.Text;
 using Jarvis.Server.Cameras.Frigate;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Jarvis.Server.Cameras.Streaming;
-
-/// <summary>The authentication services that the camera endpoints need.</summary>
-/// <param name="Sign">
-/// Turns a local path into a signed URL that a browser can fetch without a token for a few minutes.
-/// </param>
-/// <param name="SignWithSameExpiry">Signs a path with the same expiry as the current request's URL.</param>
-/// <param name="GetSessionEndTokenAsync">
-/// Returns a token that is cancelled when the user's session ends, which also ends the session's streams.
-/// </param>
-internal sealed record CameraViewerAccess(
-    Func<ClaimsPrincipal, string, string> Sign,
-    Func<HttpContext, string, string> SignWithSameExpiry,
-    Func<ClaimsPrincipal, CancellationToken, Task<CancellationToken>> GetSessionEndTokenAsync
-);
 
 /// <summary>
 /// Serves camera images and video. Clients get them only through this server, never directly from Frigate.
@@ -32,7 +17,7 @@ internal sealed class CameraMediaEndpoints(
     HlsStreamRegistry streams,
     CameraImageStore imageStore,
     ClipCache clips,
-    CameraViewerAccess viewers,
+    ICameraViewerAccess viewers,
     IHostApplicationLifetime lifetime,
     TimeProvider time
 )

@@ -31,16 +31,8 @@ public sealed record SshHost(
 /// </param>
 internal sealed record DemoHostInfo(HostKey Key, string Account, string? TerminalOnlyReason);
 
-/// <summary>Provides the hosts for simulated nodes.</summary>
-/// <param name="IsSimulated">Whether a cluster's nodes are simulated.</param>
-/// <param name="Find">Returns the host for a cluster and node, or the reason why there is none.</param>
-internal sealed record SimulatedHosts(
-    Func<string, bool> IsSimulated,
-    Func<string, string, (SshHost? Host, string? Why)> Find
-);
-
 /// <summary>Resolves nodes to their SSH settings.</summary>
-internal sealed class SshHostResolver(IReadOnlyList<SshHostOptions> configured, SimulatedHosts simulated)
+internal sealed class SshHostResolver(IReadOnlyList<SshHostOptions> configured, ISimulatedHosts simulated)
 {
     /// <summary>
     /// Returns null if SSH is not configured for the node. A simulated node never uses the configuration, because a
@@ -78,7 +70,7 @@ internal sealed class SshHostResolver(IReadOnlyList<SshHostOptions> configured, 
         Find(cluster, node)
         ?? throw new SshFailedException(
             SshErrorKind.NotSetUp,
-            IsSimulated(cluster) && simulated.Find(cluster, node).Why is { } reason
+            IsSimulated(cluster) && simulated.Find(cluster, node).Reason is { } reason
                 ? reason
                 : $"SSH is not set up for the node {node}, so no commands can run there. "
                     + $"An administrator must configure a key (Ssh:Hosts:0:KeyFile) and then follow the steps in "

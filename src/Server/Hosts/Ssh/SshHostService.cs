@@ -5,9 +5,6 @@ using Jarvis.Server.Hosts.Commands;
 
 namespace Jarvis.Server.Hosts.Ssh;
 
-/// <summary>Lists the known nodes by cluster, which is all that the SSH feature needs from the clusters.</summary>
-public sealed record SshNodes(Func<IReadOnlyList<(string Cluster, string Node)>> All);
-
 /// <summary>
 /// A node's SSH status: not configured, key awaiting verification, key changed, ready, failed, or not tested yet.
 /// </summary>
@@ -55,13 +52,13 @@ internal sealed class SshHostService(
     HostKeyStore keys,
     SshConnectionPool pool,
     SshCommandRunner commands,
-    SshNodes nodes
+    INodeDirectory nodes
 )
 {
     public async Task<IReadOnlyList<SshHostView>> ListAsync(CancellationToken cancellationToken)
     {
         List<SshHostView> views = [];
-        foreach (var (cluster, node) in nodes.All())
+        foreach (var (cluster, node) in nodes.GetAll())
         {
             views.Add(await CreateViewAsync(cluster, node, cancellationToken));
         }
@@ -72,7 +69,7 @@ internal sealed class SshHostService(
     /// <summary>Reconnects and runs a harmless command. Returns null if the node does not exist.</summary>
     public async Task<SshHostView?> TestAsync(string cluster, string node, CancellationToken cancellationToken)
     {
-        if (!nodes.All().Contains((cluster, node)))
+        if (!nodes.GetAll().Contains((cluster, node)))
         {
             return null;
         }
@@ -97,7 +94,7 @@ internal sealed class SshHostService(
         CancellationToken cancellationToken
     )
     {
-        if (!nodes.All().Contains((cluster, node)) || hosts.Find(cluster, node) is not { } host)
+        if (!nodes.GetAll().Contains((cluster, node)) || hosts.Find(cluster, node) is not { } host)
         {
             return false;
         }

@@ -6,15 +6,13 @@ using Jarvis.Server.Events;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Monitoring.Storage;
+using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Persistence;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
 namespace Jarvis.Server.Monitoring.Incidents;
-
-/// <summary>Maps a principal to the safety gate's caller, or to null if the principal is not a user.</summary>
-internal sealed record MonitoringCallerResolver(Func<ClaimsPrincipal?, Caller.Operator?> Resolve);
 
 /// <summary>
 /// A page of incidents, newest first, without their evidence. Pass <c>Next</c> as <c>before</c> to get the next page.
@@ -141,12 +139,12 @@ internal static class IncidentsApi
         IncidentStore incidentStore,
         AlertStore alerts,
         ClaimsPrincipal user,
-        MonitoringCallerResolver callerResolver,
+        ICallerResolver callerResolver,
         CancellationToken cancellationToken
     ) =>
         await IncidentActions.AcknowledgeAsync(
             id,
-            callerResolver.Resolve(user)!.User,
+            callerResolver.ResolveOperator(user)!.User,
             incidentStore,
             alerts,
             cancellationToken
@@ -161,12 +159,12 @@ internal static class IncidentsApi
         IncidentStore incidentStore,
         TimeProvider time,
         ClaimsPrincipal user,
-        MonitoringCallerResolver callerResolver,
+        ICallerResolver callerResolver,
         CancellationToken cancellationToken
     )
     {
         var (userName, until) = (
-            callerResolver.Resolve(user)!.User,
+            callerResolver.ResolveOperator(user)!.User,
             request.Minutes is { } minutes ? time.GetUtcNow().AddMinutes(minutes) : (DateTimeOffset?)null
         );
         return await IncidentActions.SilenceAsync(id, until, userName, incidentStore, cancellationToken) is { } updated
@@ -178,11 +176,11 @@ internal static class IncidentsApi
         string id,
         FixProposalService proposalService,
         ClaimsPrincipal user,
-        MonitoringCallerResolver callerResolver,
+        ICallerResolver callerResolver,
         CancellationToken cancellationToken
     )
     {
-        var planned = await proposalService.PlanAsync(id, callerResolver.Resolve(user)!.User, cancellationToken);
+        var planned = await proposalService.PlanAsync(id, callerResolver.ResolveOperator(user)!.User, cancellationToken);
         return planned.Value is { } approval
             ? TypedResults.Ok(new PlannedFix(approval.Id, approval.ExpiresAt, approval.Plan.Summary))
             : planned.Error!.ToProblem();

@@ -8,6 +8,7 @@ using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
@@ -147,7 +148,7 @@ internal static partial class MonitorApi
         RunbookResolver runbookResolver,
         RemediationEngine remediationEngine,
         ClaimsPrincipal user,
-        MonitoringCallerResolver callerResolver,
+        ICallerResolver callerResolver,
         CancellationToken cancellationToken
     )
     {
@@ -187,7 +188,7 @@ internal static partial class MonitorApi
                 .ToProblem();
         }
 
-        var userName = callerResolver.Resolve(user)!.User;
+        var userName = callerResolver.ResolveOperator(user)!.User;
         var level = request.Level;
         var scope = request.Runbook ?? (request.Tag is null ? null : $"guests tagged {request.Tag}");
         var updated = await rules.UpdateRulesAsync(
@@ -211,7 +212,7 @@ internal static partial class MonitorApi
         RemediationRuleStore rules,
         TimeProvider time,
         ClaimsPrincipal user,
-        MonitoringCallerResolver callerResolver,
+        ICallerResolver callerResolver,
         CancellationToken cancellationToken
     )
     {
@@ -264,7 +265,7 @@ internal static partial class MonitorApi
                 From = from,
                 Until = request.Until,
                 Reason = string.IsNullOrWhiteSpace(request.Reason) ? null : request.Reason.Trim(),
-                By = callerResolver.Resolve(user)!.User,
+                By = callerResolver.ResolveOperator(user)!.User,
             },
             cancellationToken
         );
@@ -282,10 +283,10 @@ internal static partial class MonitorApi
         string id,
         RemediationRuleStore rules,
         ClaimsPrincipal user,
-        MonitoringCallerResolver callerResolver,
+        ICallerResolver callerResolver,
         CancellationToken cancellationToken
     ) =>
-        await rules.EndWindowAsync(id, callerResolver.Resolve(user)!.User, cancellationToken) is null
+        await rules.EndWindowAsync(id, callerResolver.ResolveOperator(user)!.User, cancellationToken) is null
             ? ApiError.NotFound("WINDOW_UNKNOWN", "No active or scheduled maintenance window has this ID.").ToProblem()
             : TypedResults.NoContent();
 

@@ -8,6 +8,7 @@ using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Remediation;
+using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
@@ -175,7 +176,7 @@ internal static class RunbooksApi
         RemediationRuleStore rules,
         RemediationEngine remediationEngine,
         ClaimsPrincipal user,
-        MonitoringCallerResolver callerResolver,
+        ICallerResolver callerResolver,
         CancellationToken cancellationToken
     )
     {
@@ -190,7 +191,7 @@ internal static class RunbooksApi
             return MonitorApi.UnknownRunbook(runbookResolver, name).ToProblem();
         }
 
-        var userName = callerResolver.Resolve(user)!.User;
+        var userName = callerResolver.ResolveOperator(user)!.User;
         await rules.UpdateRulesAsync(
             liveCluster.Key,
             current =>
@@ -213,7 +214,7 @@ internal static class RunbooksApi
         LiveClusters clusters,
         RunbookToolInvoker calls,
         ClaimsPrincipal user,
-        MonitoringCallerResolver callerResolver,
+        ICallerResolver callerResolver,
         CancellationToken cancellationToken
     )
     {
@@ -232,7 +233,7 @@ internal static class RunbooksApi
 
         var plan = (RemediationPlan.Call)preparedRunbook.Plan;
         var call = RunbookToolInvoker.CreateCall(preparedRunbook.Runbook, plan, preparedRunbook.Cluster);
-        var preview = await calls.PreviewAsync(call, callerResolver.Resolve(user)!, "", cancellationToken);
+        var preview = await calls.PreviewAsync(call, callerResolver.ResolveOperator(user)!, "", cancellationToken);
         return TypedResults.Ok(
             new RunbookPlan(null, call, preview.Verdict.Name, preview.Verdict.Why, preview.Plan, plan.Evidence)
         );
@@ -245,7 +246,7 @@ internal static class RunbooksApi
         LiveClusters clusters,
         RunbookToolInvoker calls,
         ClaimsPrincipal user,
-        MonitoringCallerResolver callerResolver,
+        ICallerResolver callerResolver,
         CancellationToken cancellationToken
     )
     {
@@ -266,7 +267,7 @@ internal static class RunbooksApi
                 (RemediationPlan.Call)preparedRunbook.Plan,
                 preparedRunbook.Cluster
             ),
-            callerResolver.Resolve(user)!,
+            callerResolver.ResolveOperator(user)!,
             "",
             cancellationToken
         );

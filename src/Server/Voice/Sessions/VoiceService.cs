@@ -4,6 +4,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Assistant.Spending;
 using Jarvis.Server.Notifications.Outbox;
+using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Voice.Audio;
 using Jarvis.Server.Voice.Recognition;
 using Jarvis.Server.Voice.Synthesis;
@@ -18,9 +19,6 @@ internal sealed record VoiceUser(ClaimsPrincipal Principal, Caller.Operator Call
     public bool HasScreen => !Principal.IsInRole("device");
 }
 
-/// <summary>Maps a principal to a safety gate caller; null if the principal is not a user.</summary>
-internal sealed record VoiceCallerResolver(Func<ClaimsPrincipal?, Caller.Operator?> Resolve);
-
 /// <summary>
 /// Creates voice sessions, holds the speech components that they share, and tracks each device's conversation.
 /// </summary>
@@ -32,7 +30,7 @@ internal sealed partial class VoiceService : IDisposable
     private readonly SpeechRecognizerPool _recognizers;
     private readonly PhraseCache _cache;
     private readonly ChatRequestHandler _chat;
-    private readonly VoiceCallerResolver _callers;
+    private readonly ICallerResolver _callers;
     private readonly ILogger<VoiceService> _log;
     private readonly RemoteTranscriber? _transcriber;
     private readonly RemoteTextToSpeech? _speech;
@@ -45,7 +43,7 @@ internal sealed partial class VoiceService : IDisposable
     public VoiceService(
         SpeechRecognizerPool recognizers,
         ChatRequestHandler chat,
-        VoiceCallerResolver callers,
+        ICallerResolver callers,
         VoiceChallengeService challengeService,
         NotificationEventConsumer notifications,
         ChatOutcomeReporter outcomes,
@@ -147,7 +145,7 @@ internal sealed partial class VoiceService : IDisposable
     /// <summary>Returns null if the principal is not a user or the session limit is reached.</summary>
     public VoiceSession? OpenSession(ClaimsPrincipal? principal)
     {
-        if (principal is null || _callers.Resolve(principal) is not { } caller)
+        if (principal is null || _callers.ResolveOperator(principal) is not { } caller)
         {
             return null;
         }

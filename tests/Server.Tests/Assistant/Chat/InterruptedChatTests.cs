@@ -1,8 +1,11 @@
 using System.Net;
+using System.Security.Claims;
 using System.Text.Json;
+using Jarvis.Safety;
 using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Gate;
+using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Tests.Assistant.Support;
 using Jarvis.Server.Tests.Clusters;
 using Jarvis.Server.Tests.Operations;
@@ -67,17 +70,7 @@ public sealed class InterruptedChatTests
     {
         var llm = await FakeLlm.StartAsync();
         var cluster = await ClusterRig.StartAsync([1], await LlmRig.CreateSettingsAsync(llm), b =>
-            b.Services.Replace(
-                ServiceDescriptor.Singleton(
-                    new ChatCallerResolver(
-                        static p =>
-                            Jarvis.Server.Auth.CurrentUser.From(p) is { } user
-                                ? CallerFactory.CreateModelCaller(user)
-                                : null,
-                        static (_, _) => throw new InvalidOperationException("scripted")
-                    )
-                )
-            )
+            b.Services.Replace(ServiceDescriptor.Singleton<ICallerResolver, FailingCallerResolver>())
         );
         await using var rig = new LlmRig
         {
@@ -296,5 +289,18 @@ public sealed class InterruptedChatTests
             Assert.True(i < 400, "No tool run started.");
             await Task.Delay(TimeSpan.FromMilliseconds(25), TimeProvider.System, ToolRig.Cancellation);
         }
+    }
+
+    private sealed class FailingCallerResolver(CallerFactory callerFactory, SafetyKernel kernel)
+        : ICallerResolver
+    {
+        private readonly CallerResolver _inner = new(callerFactory, kernel);
+
+        public Caller.Operator? ResolveOperator(ClaimsPrincipal? principal) => _inner.ResolveOperator(principal);
+
+        public Caller.Model? ResolveModel(ClaimsPrincipal? principal) => _inner.ResolveModel(principal);
+
+        public ValueTask<Caller.Model?> ResolveByNameAsync(string userName, CancellationToken cancellationToken) =>
+            throw new InvalidOperationException("scripted");
     }
 }

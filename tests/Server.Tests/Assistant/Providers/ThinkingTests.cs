@@ -2,6 +2,7 @@ using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Assistant.Prompting;
 using Jarvis.Server.Assistant.Providers;
 using Jarvis.Server.Assistant.Providers.Middleware;
+using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Tests.Assistant.Chat;
 using Jarvis.Server.Tests.Assistant.Support;
 using Microsoft.Extensions.AI;
@@ -163,7 +164,7 @@ public sealed class ThinkingTests
         Assert.Null(rig.Llm.Requests.Last().Body["thinking"]);
 
         var orchestrator = rig.Tools.Cluster.Server.Services.GetRequiredService<ChatOrchestrator>();
-        var callerResolver = rig.Tools.Cluster.Server.Services.GetRequiredService<ChatCallerResolver>();
+        var callerResolver = rig.Tools.Cluster.Server.Services.GetRequiredService<ICallerResolver>();
         var caller = await callerResolver.ResolveByNameAsync("admin", TestContext.Current.CancellationToken);
         var run = await orchestrator.StartAnswerAsync(
             new(caller!, "voice", "tell me a tale", null, "Claude", null),

@@ -410,11 +410,7 @@ public sealed class CaseRig : IAsyncLifetime
         // A fault that a case plants would open an incident, whose evidence is read through the gate at any later
         // moment. The cases assert on every new audit row.
         TestServices.RemoveMonitor(builder);
-        builder.Services.Replace(
-            ServiceDescriptor.Singleton(
-                new McpTokenValidator((token, _) => ValueTask.FromResult(_tokens.GetValueOrDefault(token)))
-            )
-        );
+        builder.Services.Replace(ServiceDescriptor.Singleton<IMcpTokenValidator>(new CaseTokenValidator(this)));
         var toolsets = typeof(Product)
             .Assembly.GetTypes()
             .Where(t =>
@@ -431,5 +427,11 @@ public sealed class CaseRig : IAsyncLifetime
     private sealed class RestoreOnDispose(Action restore) : IDisposable
     {
         public void Dispose() => restore();
+    }
+
+    private sealed class CaseTokenValidator(CaseRig rig) : IMcpTokenValidator
+    {
+        public ValueTask<Caller.McpClient?> ResolveClientAsync(string token, CancellationToken cancellationToken) =>
+            ValueTask.FromResult(rig._tokens.GetValueOrDefault(token));
     }
 }

@@ -5,7 +5,7 @@ using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Monitoring.Storage;
 using Jarvis.Server.Platform.Http;
 
-namespace Jarvis.Server;
+namespace Jarvis.Server.Composition;
 
 /// <summary>Connects the approvals API to monitoring. The two features may not depend on each other.</summary>
 internal sealed class ProposedFixSource(

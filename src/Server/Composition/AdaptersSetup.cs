@@ -1,0 +1,26 @@
+using Jarvis.Server.Assistant.Chat;
+using Jarvis.Server.Cameras.Frigate;
+using Jarvis.Server.Cameras.Streaming;
+using Jarvis.Server.Gate;
+using Jarvis.Server.Hosts.Ssh;
+using Jarvis.Server.Mcp;
+
+namespace Jarvis.Server.Composition;
+
+/// <summary>
+/// Registers the adapters between features that may not depend on each other. The consuming feature declares the
+/// interface, and the adapter in this folder implements it.
+/// </summary>
+internal static class AdaptersSetup
+{
+    public static void AddAdapters(this IHostApplicationBuilder builder) =>
+        builder
+            .Services.AddSingleton<IHomeDeviceDirectory, HomeDeviceDirectory>()
+            .AddSingleton<IToolImageSource, CameraToolImageSource>()
+            .AddSingleton<IMcpTokenValidator, ApiKeyMcpTokenValidator>()
+            .AddSingleton<INodeDirectory, ClusterNodeDirectory>()
+            .AddSingleton<ISimulatedHosts, SimulatedHosts>()
+            .AddSingleton<ISimulatedNvr, SimulatedNvr>()
+            .AddSingleton<ICameraViewerAccess, CameraViewerAccess>()
+            .AddSingleton<IProposedFixSource, ProposedFixSource>();
+}

@@ -1,0 +1,16 @@
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Hosts.Ssh;
+
+namespace Jarvis.Server.Composition;
+
+/// <summary>Lists the nodes of the monitored clusters for the SSH feature.</summary>
+internal sealed class ClusterNodeDirectory(LiveClusters clusters) : INodeDirectory
+{
+    public IReadOnlyList<(string Cluster, string Node)> GetAll() =>
+        [
+            .. from cluster in clusters.All
+            from node in cluster.Current.View.Nodes
+            where !node.Missing
+            select (cluster.Key, node.Name),
+        ];
+}

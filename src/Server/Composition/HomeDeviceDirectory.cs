@@ -1,0 +1,23 @@
+using Jarvis.Safety;
+using Jarvis.Server.Assistant.Chat;
+using Jarvis.Server.Assistant.Intents.Parsing;
+using Jarvis.Server.Cameras;
+using Jarvis.Server.Home;
+
+namespace Jarvis.Server.Composition;
+
+/// <summary>Connects the chat to the smart home and the cameras.</summary>
+internal sealed class HomeDeviceDirectory(
+    HomeDeviceController devices,
+    HomeSettingsStore homeSettings,
+    CameraQueryService cameras
+) : IHomeDeviceDirectory
+{
+    public IReadOnlyList<Target> Find(string text) => [.. devices.Find(text).Select(device => device.Target)];
+
+    public HomeEntityNames GetNames() =>
+        new(
+            [.. cameras.Status.Cameras.Select(camera => new HomeEntityName(camera.Name, camera.Title))],
+            [.. homeSettings.Settings.Entities.Select(entity => new HomeEntityName(entity.Id, entity.Name))]
+        );
+}
