@@ -4,6 +4,7 @@ using System.Text.Json.Serialization;
 using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Auth.Sessions;
 using Jarvis.Server.Auth.WallDisplays;
+using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
@@ -310,12 +311,7 @@ internal static class AuthApi
         context.Connection.RemoteIpAddress?.ToString() ?? "unknown";
 
     internal static ProblemHttpResult Problem(int status, string code, string title, string detail) =>
-        TypedResults.Problem(
-            detail,
-            statusCode: status,
-            title: title,
-            extensions: new Dictionary<string, object?> { ["code"] = code }
-        );
+        new ApiError(status, code, detail) { Title = title }.ToProblem();
 }
 
 public sealed record LoginRequest

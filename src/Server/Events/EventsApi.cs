@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Jarvis.Server.Events;
@@ -72,7 +73,7 @@ public static class EventsApi
     {
         if (filter.ToQuery(out var query) is { } error)
         {
-            return Problem(StatusCodes.Status400BadRequest, "EVENTS_FILTER", error);
+            return ApiError.BadRequest("EVENTS_FILTER", error).ToProblem();
         }
 
         try
@@ -101,14 +102,10 @@ public static class EventsApi
     }
 
     private static ProblemHttpResult Unavailable() =>
-        Problem(
-            StatusCodes.Status503ServiceUnavailable,
+        ApiError.Unavailable(
             "EVENTS_UNAVAILABLE",
             "The event log cannot be read. See the server log for the cause."
-        );
-
-    private static ProblemHttpResult Problem(int status, string code, string detail) =>
-        TypedResults.Problem(detail, statusCode: status, extensions: [new("code", code)]);
+        ).ToProblem();
 }
 
 /// <summary>The query string of <c>GET /api/events</c>.</summary>

@@ -4,6 +4,7 @@ using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Assistant.Providers;
 using Jarvis.Server.Platform.Callers;
+using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
@@ -101,7 +102,7 @@ internal static class ChatApi
         var (run, error) = await handler.SendAsync(http.User, request, "chat", !wantsStream, cancellationToken);
         if (run is null)
         {
-            return Problem(error!.Status, error.Code, error.Message);
+            return error!.ToProblem();
         }
 
         if (wantsStream)
@@ -180,7 +181,7 @@ internal static class ChatApi
         CancellationToken cancellationToken
     ) =>
         search?.Length > MaxSearchOrTitleLength
-            ? Problem(400, "CHAT_SEARCH", $"The search text must be at most {MaxSearchOrTitleLength} characters.")
+            ? ApiError.BadRequest("CHAT_SEARCH", $"The search text must be at most {MaxSearchOrTitleLength} characters.").ToProblem()
             : TypedResults.Ok(
                 callerResolver.ResolveModel(http.User) is { } caller
                     ? await conversationStore.ListAsync(caller.User, search?.Trim(), cancellationToken)
@@ -216,7 +217,7 @@ internal static class ChatApi
     {
         if (format is not (null or "markdown" or "json"))
         {
-            return Problem(400, "CHAT_FORMAT", "format must be markdown or json.");
+            return ApiError.BadRequest("CHAT_FORMAT", "format must be markdown or json.").ToProblem();
         }
 
         if (
@@ -252,7 +253,7 @@ internal static class ChatApi
     {
         if (to.Title?.Trim() is not { Length: > 0 and <= MaxSearchOrTitleLength } title)
         {
-            return Problem(400, "CHAT_TITLE", $"The title must be 1 to {MaxSearchOrTitleLength} characters.");
+            return ApiError.BadRequest("CHAT_TITLE", $"The title must be 1 to {MaxSearchOrTitleLength} characters.").ToProblem();
         }
 
         if (
@@ -290,11 +291,8 @@ internal static class ChatApi
     }
 
     private static ProblemHttpResult RunNotFound() =>
-        Problem(404, "CHAT_RUN", "The answer was not found or has expired.");
+        ApiError.NotFound("CHAT_RUN", "The answer was not found or has expired.").ToProblem();
 
     private static ProblemHttpResult ConversationNotFound() =>
-        Problem(404, "CHAT_UNKNOWN", "The conversation was not found.");
-
-    private static ProblemHttpResult Problem(int status, string code, string detail) =>
-        TypedResults.Problem(detail, statusCode: status, extensions: [new("code", code)]);
+        ApiError.NotFound("CHAT_UNKNOWN", "The conversation was not found.").ToProblem();
 }

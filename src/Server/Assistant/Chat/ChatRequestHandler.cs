@@ -3,11 +3,9 @@ using Jarvis.Safety;
 using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Platform.Callers;
+using Jarvis.Server.Platform.Http;
 
 namespace Jarvis.Server.Assistant.Chat;
-
-/// <summary>The reason why a message was rejected.</summary>
-internal sealed record ChatError(int Status, string Code, string Message);
 
 /// <summary>Validates chat messages from every transport and starts their answers.</summary>
 internal sealed class ChatRequestHandler(
@@ -33,14 +31,14 @@ internal sealed class ChatRequestHandler(
     public string? GetUserName(ClaimsPrincipal? user) => callerResolver.ResolveModel(user)?.User;
 
     /// <summary>Starts an answer for a client that follows the conversation.</summary>
-    public Task<(ChatRun? Run, ChatError? Refused)> SendAsync(
+    public Task<(ChatRun? Run, ApiError? Refused)> SendAsync(
         ClaimsPrincipal? user,
         ChatRequest request,
         string channel,
         CancellationToken cancellationToken
     ) => SendAsync(user, request, channel, singleResponse: false, cancellationToken);
 
-    public async Task<(ChatRun? Run, ChatError? Refused)> SendAsync(
+    public async Task<(ChatRun? Run, ApiError? Refused)> SendAsync(
         ClaimsPrincipal? user,
         ChatRequest request,
         string channel,

@@ -41,7 +41,7 @@ internal sealed class ChatHub(ChatRequestHandler handler, ChatBroadcaster broadc
         }
 
         var (run, error) = await handler.SendAsync(Context.User, request, "chat", Context.ConnectionAborted);
-        return new(run?.Session, run?.Id, error?.Message);
+        return new(run?.Session, run?.Id, error?.Detail);
     }
 
     public async Task<bool> Attach(string runId, long cursor)

@@ -2,6 +2,7 @@ using System.Security.Claims;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Jarvis.Server.Platform.Callers;
+using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
@@ -70,7 +71,7 @@ internal static class MemoryApi
     ) =>
         context.HttpContext.RequestServices.GetRequiredService<ICallerResolver>().ResolveModel(context.HttpContext.User)
             is null
-            ? Problem(403, "MEMORY_PERSON", "Memories are only available to signed-in users.")
+            ? ApiError.Forbidden("MEMORY_PERSON", "Memories are only available to signed-in users.").ToProblem()
             : await next(context);
 
     private static async Task<Results<Ok<MemoryPage>, ProblemHttpResult>> ListAsync(
@@ -95,12 +96,12 @@ internal static class MemoryApi
                 is null
         )
         {
-            return Problem(400, "MEMORY_TIER", "tier must be conversation, episodic or semantic.");
+            return ApiError.BadRequest("MEMORY_TIER", "tier must be conversation, episodic or semantic.").ToProblem();
         }
 
         if (search?.Length > MaxSearchLength)
         {
-            return Problem(400, "MEMORY_SEARCH", $"The search text must be at most {MaxSearchLength} characters.");
+            return ApiError.BadRequest("MEMORY_SEARCH", $"The search text must be at most {MaxSearchLength} characters.").ToProblem();
         }
 
         var userName = callerResolver.ResolveModel(user)!.User;
@@ -150,11 +151,10 @@ internal static class MemoryApi
     ) =>
         await memoryStore.RestoreAsync(callerResolver.ResolveModel(user)!.User, id, cancellationToken)
             ? TypedResults.NoContent()
-            : Problem(
-                404,
+            : ApiError.NotFound(
                 "MEMORY_GONE",
                 "Cannot restore this memory: you have not deleted a memory with this ID within the last day."
-            );
+            ).ToProblem();
 
     private static async Task<Results<NoContent, ProblemHttpResult>> ForgetAsync(
         long id,
@@ -185,7 +185,7 @@ internal static class MemoryApi
         }
         catch (MemoryRefusedException e)
         {
-            return Problem(400, "MEMORY_TEXT", e.Message);
+            return ApiError.BadRequest("MEMORY_TEXT", e.Message).ToProblem();
         }
     }
 
@@ -197,10 +197,7 @@ internal static class MemoryApi
     ) => new(await memoryStore.ClearAsync(callerResolver.ResolveModel(user)!.User, cancellationToken));
 
     private static ProblemHttpResult MemoryNotFound() =>
-        Problem(404, "MEMORY_UNKNOWN", "You have no memory with this ID.");
-
-    private static ProblemHttpResult Problem(int status, string code, string detail) =>
-        TypedResults.Problem(detail, statusCode: status, extensions: [new("code", code)]);
+        ApiError.NotFound("MEMORY_UNKNOWN", "You have no memory with this ID.").ToProblem();
 }
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web, UseStringEnumConverter = true)]

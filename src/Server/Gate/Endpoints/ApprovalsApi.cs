@@ -1,6 +1,7 @@
 using System.Text;
 using Jarvis.Safety;
 using Jarvis.Server.Auth;
+using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Jarvis.Server.Gate.Endpoints;
@@ -63,11 +64,10 @@ internal static class ApprovalsApi
 
         return (kernel.Approvals.Find(fix?.ApprovalId ?? id) ?? fixes.FindLatestRequest(id)) is { } approval
             ? TypedResults.Ok(ApprovalView.From(approval))
-            : TypedResults.Problem(
-                "The approval request was not found.",
-                statusCode: StatusCodes.Status404NotFound,
-                extensions: [new("code", "APPROVAL_UNKNOWN")]
-            );
+            : ApiError.NotFound(
+                "APPROVAL_UNKNOWN",
+                "The approval request was not found."
+            ).ToProblem();
     }
 
     private static async Task<

@@ -2,6 +2,7 @@ using System.ComponentModel.DataAnnotations;
 using Jarvis.Safety;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.ApiKeys;
+using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.ToolSchemas;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
@@ -235,11 +236,10 @@ internal static class ToolsApi
         await GetCallerAsync(http, kernel, callerFactory, false, cancellationToken) is { } caller
         && kernel.Invoker.More(handle, caller, offset ?? 0, MaxOutputChunkLength) is { } chunk
             ? TypedResults.Text(chunk)
-            : TypedResults.Problem(
-                "The result has expired or belongs to another caller.",
-                statusCode: StatusCodes.Status404NotFound,
-                extensions: [new("code", "OUTPUT_UNKNOWN")]
-            );
+            : ApiError.NotFound(
+                "OUTPUT_UNKNOWN",
+                "The result has expired or belongs to another caller."
+            ).ToProblem();
 
     /// <summary>Returns the signed-in user or the API key caller. Null if the key's owner no longer exists.</summary>
     private static async ValueTask<Caller?> GetCallerAsync(
@@ -270,11 +270,10 @@ internal static class ToolsApi
         VerdictResults.Problem(new(VerdictCode.DenyRole, "The account that owns this API key no longer exists."), null);
 
     private static ProblemHttpResult RunNotFound() =>
-        TypedResults.Problem(
-            "The run was not found or belongs to another caller.",
-            statusCode: StatusCodes.Status404NotFound,
-            extensions: [new("code", "RUN_UNKNOWN")]
-        );
+        ApiError.NotFound(
+            "RUN_UNKNOWN",
+            "The run was not found or belongs to another caller."
+        ).ToProblem();
 }
 
 /// <summary>

@@ -1,4 +1,5 @@
 using Jarvis.Safety;
+using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Jarvis.Server.Gate.Endpoints;
@@ -39,11 +40,10 @@ internal static class VerdictResults
         }
         catch (StoreUnavailableException e)
         {
-            return TypedResults.Problem(
-                e.Message,
-                statusCode: StatusCodes.Status503ServiceUnavailable,
-                extensions: [new("code", "SAFETY_UNAVAILABLE")]
-            );
+            return ApiError.Unavailable(
+                "SAFETY_UNAVAILABLE",
+                e.Message
+            ).ToProblem();
         }
     }
 

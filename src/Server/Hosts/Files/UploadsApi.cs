@@ -1,4 +1,5 @@
 using System.Security.Claims;
+using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
@@ -34,9 +35,8 @@ internal static class UploadsApi
     ) =>
         await uploadBroker.ProvideAsync(user.Identity?.Name ?? "", id, request.Body)
             ? TypedResults.NoContent()
-            : TypedResults.Problem(
-                "No tool is waiting for this file. Send it after upload_file has been approved and is running.",
-                statusCode: StatusCodes.Status404NotFound,
-                extensions: [new("code", "UPLOAD_NOT_WANTED")]
-            );
+            : ApiError.NotFound(
+                "UPLOAD_NOT_WANTED",
+                "No tool is waiting for this file. Send it after upload_file has been approved and is running."
+            ).ToProblem();
 }

@@ -1,5 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 using System.Security.Claims;
+using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
@@ -52,14 +53,16 @@ internal static class SshApi
             !await service.AcceptAsync(cluster, node, request.Fingerprint, user.Identity?.Name ?? "", cancellationToken)
         )
         {
-            return TypedResults.Problem(
+            return new ApiError(
+                StatusCodes.Status409Conflict,
+                "HOST_KEY_OTHER",
                 $"{node} does not currently present that key, or is unreachable. "
                     + $"Test the connection, compare the key with the output of ssh-keygen -l on the node, and then "
-                    + $"accept it.",
-                statusCode: StatusCodes.Status409Conflict,
-                title: "The key was not accepted",
-                extensions: new Dictionary<string, object?> { ["code"] = "HOST_KEY_OTHER" }
-            );
+                    + $"accept it."
+            )
+            {
+                Title = "The key was not accepted",
+            }.ToProblem();
         }
 
         return await service.TestAsync(cluster, node, cancellationToken) is { } view
@@ -68,11 +71,10 @@ internal static class SshApi
     }
 
     private static ProblemHttpResult NodeNotFound(string cluster, string node) =>
-        TypedResults.Problem(
-            $"There is no node {node} in {cluster}; GET /api/ssh/hosts lists them.",
-            statusCode: StatusCodes.Status404NotFound,
-            extensions: new Dictionary<string, object?> { ["code"] = "NODE_UNKNOWN" }
-        );
+        ApiError.NotFound(
+            "NODE_UNKNOWN",
+            $"There is no node {node} in {cluster}; GET /api/ssh/hosts lists them."
+        ).ToProblem();
 }
 
 public sealed record AcceptKeyRequest

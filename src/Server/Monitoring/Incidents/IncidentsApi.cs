@@ -207,11 +207,10 @@ internal static class IncidentsApi
                         or StoreUnavailableException
             )
         {
-            return TypedResults.Problem(
-                $"Nothing was changed: incident data is unavailable. {StorageFailure.Describe(e) ?? e.Message}",
-                statusCode: StatusCodes.Status503ServiceUnavailable,
-                extensions: [new("code", "MONITORING_UNAVAILABLE")]
-            );
+            return ApiError.Unavailable(
+                "MONITORING_UNAVAILABLE",
+                $"Nothing was changed: incident data is unavailable. {StorageFailure.Describe(e) ?? e.Message}"
+            ).ToProblem();
         }
     }
 }

@@ -8,6 +8,14 @@ namespace Jarvis.Server.Platform.Http;
 /// </summary>
 internal sealed record ApiError(int Status, string Code, string Detail, IReadOnlyList<string>? FixCommands = null)
 {
+    /// <summary>A heading for the message. Null uses the standard title of the status.</summary>
+    public string? Title { get; init; }
+
+    public static ApiError Forbidden(string code, string detail) => new(StatusCodes.Status403Forbidden, code, detail);
+
+    public static ApiError Unavailable(string code, string detail) =>
+        new(StatusCodes.Status503ServiceUnavailable, code, detail);
+
     public static ApiError Unprocessable(string code, string detail) =>
         new(StatusCodes.Status422UnprocessableEntity, code, detail);
 
@@ -25,7 +33,7 @@ internal sealed record ApiError(int Status, string Code, string Detail, IReadOnl
             extensions["cure"] = FixCommands;
         }
 
-        return TypedResults.Problem(Detail, statusCode: Status, extensions: extensions);
+        return TypedResults.Problem(Detail, statusCode: Status, title: Title, extensions: extensions);
     }
 }
 

@@ -5,6 +5,7 @@ using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Assistant.Spending;
 using Jarvis.Server.Notifications.Outbox;
 using Jarvis.Server.Platform.Callers;
+using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Voice.Audio;
 using Jarvis.Server.Voice.Recognition;
 using Jarvis.Server.Voice.Synthesis;
@@ -219,7 +220,7 @@ internal sealed partial class VoiceService : IDisposable
     public ChatRun? FindRun(VoiceUser user, string runId) => _chat.FindRun(runId, user.Principal);
 
     /// <summary>Sends a message to the assistant in this device's conversation.</summary>
-    public async Task<(ChatRun? Run, ChatError? Refused)> AskAsync(
+    public async Task<(ChatRun? Run, ApiError? Refused)> AskAsync(
         VoiceUser user,
         string text,
         CancellationToken cancellationToken

@@ -140,7 +140,7 @@ internal sealed partial class VoiceSession
 
         if (run is null)
         {
-            await SendAsync(new VoiceEvent.Failed(refusal!.Code, refusal.Message));
+            await SendAsync(new VoiceEvent.Failed(refusal!.Code, refusal.Detail));
             return;
         }
 
