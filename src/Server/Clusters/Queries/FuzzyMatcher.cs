@@ -1,3 +1,5 @@
+using Jarvis.Server.Platform.Inputs;
+
 namespace Jarvis.Server.Clusters.Queries;
 
 /// <summary>
@@ -22,7 +24,7 @@ internal static class FuzzyMatcher
     /// does not count, because it often forms another word.
     /// </summary>
     public static bool IsTypo(string a, string b) =>
-        EditDistance(a, b, 1) == 1 && (a.Length != b.Length || a.Sum(c => c) == b.Sum(c => c));
+        EditDistance.WithTranspositions(a, b, 1) == 1 && (a.Length != b.Length || a.Sum(c => c) == b.Sum(c => c));
 
     /// <summary>Converts to lower case and removes everything except letters and digits.</summary>
     public static string Normalize(string text)
@@ -79,61 +81,13 @@ internal static class FuzzyMatcher
             return 70;
         }
 
-        var maxDistance =
-            a.Length < 3 ? 0
-            : a.Length < 6 ? 1
-            : 2;
-        var distance = EditDistance(a, b, maxDistance);
+        var maxDistance = a.Length switch
+        {
+            < 3 => 0,
+            < 6 => 1,
+            _ => 2,
+        };
+        var distance = EditDistance.WithTranspositions(a, b, maxDistance);
         return distance <= maxDistance ? 60 - (10 * distance) : 0;
-    }
-
-    /// <summary>
-    /// Counts insertions, deletions, substitutions and transpositions. May stop early once the distance exceeds the
-    /// limit.
-    /// </summary>
-    private static int EditDistance(ReadOnlySpan<char> a, ReadOnlySpan<char> b, int limit)
-    {
-        if (Math.Abs(a.Length - b.Length) > limit)
-        {
-            return limit + 1;
-        }
-
-        var width = b.Length + 1;
-        Span<int> rows = width <= MaxStackLength ? stackalloc int[3 * width] : new int[3 * width];
-        // Offsets of the current row and the two rows before it.
-        var (twoRowsBack, previousRow, currentRow) = (0, width, 2 * width);
-        for (var j = 0; j < width; j++)
-        {
-            rows[previousRow + j] = j;
-        }
-
-        for (var i = 1; i <= a.Length; i++)
-        {
-            var rowMinimum = rows[currentRow] = i;
-            for (var j = 1; j < width; j++)
-            {
-                var cost = Math.Min(
-                    Math.Min(rows[previousRow + j] + 1, rows[currentRow + j - 1] + 1),
-                    rows[previousRow + j - 1] + (a[i - 1] == b[j - 1] ? 0 : 1)
-                );
-                if (i > 1 && j > 1 && a[i - 1] == b[j - 2] && a[i - 2] == b[j - 1])
-                {
-                    cost = Math.Min(cost, rows[twoRowsBack + j - 2] + 1);
-                }
-
-                rows[currentRow + j] = cost;
-                rowMinimum = Math.Min(rowMinimum, cost);
-            }
-
-            // A transposition looks back one more row, so allow one extra edit before stopping.
-            if (rowMinimum > limit + 1)
-            {
-                return limit + 1;
-            }
-
-            (twoRowsBack, previousRow, currentRow) = (previousRow, currentRow, twoRowsBack);
-        }
-
-        return rows[previousRow + b.Length];
     }
 }

@@ -1,4 +1,5 @@
 using System.Reflection;
+using Jarvis.Server.Platform.Inputs;
 
 namespace Jarvis.Server.Platform.Configuration;
 
@@ -61,28 +62,10 @@ internal sealed class SettingsCatalog
 
         // A short name is within a few edits of many keys.
         var allowedTypos = Math.Min(MaxTypos, letters.Length / 4);
-        var nearest = _settings.MinBy(s => Distance(Letters(s.Pattern), letters));
-        return nearest is not null && Distance(Letters(nearest.Pattern), letters) <= allowedTypos
+        var nearest = _settings.MinBy(s => EditDistance.IgnoringCase(Letters(s.Pattern), letters));
+        return nearest is not null && EditDistance.IgnoringCase(Letters(nearest.Pattern), letters) <= allowedTypos
             ? nearest.Pattern
             : null;
-    }
-
-    /// <summary>The Levenshtein distance, ignoring case.</summary>
-    public static int Distance(string a, string b)
-    {
-        var row = Enumerable.Range(0, b.Length + 1).ToArray();
-        for (var i = 1; i <= a.Length; i++)
-        {
-            var diagonal = row[0]++;
-            for (var j = 1; j <= b.Length; j++)
-            {
-                var cost = char.ToLowerInvariant(a[i - 1]) == char.ToLowerInvariant(b[j - 1]) ? diagonal : diagonal + 1;
-                diagonal = row[j];
-                row[j] = Math.Min(cost, Math.Min(row[j], row[j - 1]) + 1);
-            }
-        }
-
-        return row[b.Length];
     }
 
     private static string Letters(string key) => string.Concat(key.Where(char.IsLetter).Select(char.ToLowerInvariant));

@@ -1,3 +1,5 @@
+using Jarvis.Server.Platform.Inputs;
+
 namespace Jarvis.Server.Platform.Configuration;
 
 /// <summary>Finds keys and environment variables that look like settings but have no effect.</summary>
@@ -73,14 +75,14 @@ internal sealed class UnknownSettings(SettingsCatalog catalog)
             ConfigurationLoader.KeyOfVariable(name) is not null
             || Variables.Contains(name, StringComparer.OrdinalIgnoreCase)
             || name.Split(['_', '.'], StringSplitOptions.RemoveEmptyEntries) is not [var prefix, var section, ..]
-            || SettingsCatalog.Distance(prefix, "jarvis") > 2
+            || EditDistance.IgnoringCase(prefix, "jarvis") > 2
         )
         {
             return null;
         }
 
         var variable = Variables.FirstOrDefault(v =>
-            SettingsCatalog.Distance(v, name) <= 2 || SettingsCatalog.Distance(v + "_FILE", name) == 0
+            EditDistance.IgnoringCase(v, name) <= 2 || name.Equals(v + "_FILE", StringComparison.OrdinalIgnoreCase)
         );
         if (variable is not null || name.StartsWith("JARVIS_ADMIN_", StringComparison.OrdinalIgnoreCase))
         {
