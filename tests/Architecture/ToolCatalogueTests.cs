@@ -3,6 +3,7 @@ using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Text;
 using Jarvis.Safety;
+using Jarvis.Server.Operations;
 
 namespace Jarvis.Architecture;
 
@@ -39,16 +40,22 @@ public sealed class ToolCatalogueTests
             select $"{tool.Name} has no plan"
         );
 
+    [Fact]
+    public void The_server_discovers_every_tool_class() => Assert.Equal(FindToolClasses(), ToolDiscovery.ToolClasses);
+
     /// <summary>Builds the catalogue from uninitialized tool objects, so the tools cannot run.</summary>
     private static ToolCatalogue Catalogue() =>
-        ToolCatalogue.Of(
-            from type in Assemblies.Server.GetTypes()
-            where
+        ToolCatalogue.Of(FindToolClasses().Select(RuntimeHelpers.GetUninitializedObject));
+
+    /// <summary>Searches the whole assembly, whereas the server searches only the tool folders.</summary>
+    private static IEnumerable<Type> FindToolClasses() =>
+        Assemblies
+            .Server.GetTypes()
+            .Where(type =>
                 type.GetMethods(BindingFlags.Public | BindingFlags.Instance)
                     .Any(m => m.IsDefined(typeof(ToolAttribute)))
-            orderby type.FullName
-            select RuntimeHelpers.GetUninitializedObject(type)
-        );
+            )
+            .OrderBy(type => type.FullName, StringComparer.Ordinal);
 
     private static string RenderGolden(ToolCatalogue catalogue)
     {
