@@ -1,15 +1,20 @@
 using Jarvis.Server.Assistant;
+using Jarvis.Server.Assistant.Hubs;
 using Jarvis.Server.Assistant.Memory;
 using Jarvis.Server.Assistant.Providers;
 using Jarvis.Server.Assistant.Spending;
 using Jarvis.Server.Auth;
+using Jarvis.Server.Auth.Hubs;
 using Jarvis.Server.Clusters;
+using Jarvis.Server.Clusters.Hubs;
 using Jarvis.Server.Composition;
 using Jarvis.Server.Demo;
 using Jarvis.Server.Events;
+using Jarvis.Server.Events.Hubs;
 using Jarvis.Server.Gate;
 using Jarvis.Server.Home;
 using Jarvis.Server.Hosts;
+using Jarvis.Server.Hosts.Hubs;
 using Jarvis.Server.Mcp;
 using Jarvis.Server.Monitoring;
 using Jarvis.Server.Notifications;
@@ -19,6 +24,7 @@ using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Realtime;
 using Jarvis.Server.Setup;
 using Jarvis.Server.Voice;
+using Jarvis.Server.Voice.Hubs;
 
 namespace Jarvis.Server;
 
@@ -77,7 +83,11 @@ internal static class Product
         app.MapSmartHome();
         app.MapSetup();
         app.MapVoice();
-        app.MapHubs();
+        app.MapClusterHub();
+        app.MapEventsHub();
+        app.MapChatHub();
+        app.MapTerminalHub();
+        app.MapVoiceHub();
         app.MapMcp();
         app.MapSpend();
         return app;
@@ -102,7 +112,13 @@ internal static class Product
         builder.AddSmartHome();
         builder.AddSetup();
         builder.AddVoice();
-        builder.AddHubs();
+        builder.AddHubs(HubJson.Configure);
+        builder.AddHubSessions();
+        builder.AddClusterHub();
+        builder.AddEventsHub();
+        builder.AddChatHub();
+        builder.AddTerminalHub();
+        builder.AddVoiceHub();
         builder.AddMcp();
         builder.AddProviders();
         builder.Services.AddHealthChecks().AddCheck<StorageHealth>("storage", tags: ["ready"]);

@@ -1,9 +1,12 @@
+using Jarvis.Server.Platform.Realtime;
+
 namespace Jarvis.Server.Clusters.State;
 
 /// <summary>
 /// The difference between two cluster views: changed rows in full, changed guest metrics by column, and the keys of
 /// removed rows.
 /// </summary>
+[SerializeOnce]
 public sealed record ClusterDelta
 {
     public ClusterHeader? Header { get; init; }

@@ -1,9 +1,12 @@
+using Jarvis.Server.Platform.Realtime;
+
 namespace Jarvis.Server.Clusters.State;
 
 /// <summary>
 /// The state of a cluster as sent to the dashboard. Sizes are in bytes, rates in bytes per second, and CPU is a
 /// fraction. Null means unknown and must never be shown as zero or as healthy.
 /// </summary>
+[SerializeOnce]
 public sealed record ClusterView
 {
     public required string Key { get; init; }

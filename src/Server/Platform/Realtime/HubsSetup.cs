@@ -1,21 +1,26 @@
 using System.Text.Json;
-using Jarvis.Server.Assistant.Hubs;
-using Jarvis.Server.Auth;
-using Jarvis.Server.Clusters.Hubs;
-using Jarvis.Server.Events.Hubs;
-using Jarvis.Server.Hosts.Hubs;
-using Jarvis.Server.Voice.Hubs;
+using Jarvis.Server.Platform.Http;
 using MessagePack;
 using Microsoft.AspNetCore.Http.Connections;
 using Microsoft.AspNetCore.SignalR;
 
 namespace Jarvis.Server.Platform.Realtime;
 
+/// <summary>The SignalR settings that all hubs share. Each feature registers and maps its own hub.</summary>
 internal static class HubsSetup
 {
     private const int MaxClientMessageBytes = 32 * 1024;
+    private static readonly ApiError Stopping = ApiError.Unavailable("STOPPING", "Reconnect when it is back.") with
+    {
+        Title = "The server is stopping",
+    };
 
-    public static WebApplicationBuilder AddHubs(this WebApplicationBuilder builder)
+    /// <param name="builder">The application builder.</param>
+    /// <param name="configureJson">Adds the contracts of all hub messages. They also apply to MessagePack.</param>
+    public static WebApplicationBuilder AddHubs(
+        this WebApplicationBuilder builder,
+        Func<JsonSerializerOptions, JsonSerializerOptions> configureJson
+    )
     {
         builder
             .Services.AddOptions<HubsOptions>()
@@ -29,38 +34,24 @@ internal static class HubsSetup
                 o.MaximumParallelInvocationsPerClient = 1;
                 o.KeepAliveInterval = TimeSpan.FromSeconds(10);
                 o.ClientTimeoutInterval = TimeSpan.FromSeconds(30);
-                o.AddFilter<SessionLifetimeHubFilter>();
             })
-            .AddJsonProtocol(o => HubJson.Configure(o.PayloadSerializerOptions))
+            .AddJsonProtocol(o => configureJson(o.PayloadSerializerOptions))
             .AddMessagePackProtocol(o =>
                 o.SerializerOptions = MessagePackSerializerOptions
                     .Standard.WithResolver(
-                        new JsonContractFormatterResolver(HubJson.Configure(new JsonSerializerOptions()))
+                        new JsonContractFormatterResolver(configureJson(new JsonSerializerOptions()))
                     )
                     .WithSecurity(MessagePackSecurity.UntrustedData)
             );
         builder.Services.AddSingleton<HubMetrics>();
-        builder
-            .Services.AddSingleton<ClusterBroadcaster>()
-            .AddHostedService(s => s.GetRequiredService<ClusterBroadcaster>());
-        builder
-            .Services.AddSingleton<EventBroadcaster>()
-            .AddHostedService(s => s.GetRequiredService<EventBroadcaster>());
-        builder
-            .Services.AddSingleton<SessionLifetimeHubFilter>()
-            .AddSingleton<ChatBroadcaster>()
-            .AddSingleton<TerminalOutputForwarder>()
-            .AddSingleton<VoiceEventForwarder>();
         return builder;
     }
 
-    public static void MapHubs(this WebApplication app)
+    /// <summary>Maps a hub that accepts only WebSockets and rejects new connections during shutdown.</summary>
+    public static void MapWebSocketHub<THub>(this WebApplication app, string path)
+        where THub : Hub
     {
-        app.MapHub<ClusterHub>("/hubs/cluster", UseWebSocketsOnly).Add(RejectDuringShutdown);
-        app.MapHub<EventsHub>("/hubs/events", UseWebSocketsOnly).Add(RejectDuringShutdown);
-        app.MapHub<ChatHub>("/hubs/chat", UseWebSocketsOnly).Add(RejectDuringShutdown);
-        app.MapHub<TerminalHub>("/hubs/terminal", UseWebSocketsOnly).Add(RejectDuringShutdown);
-        app.MapHub<VoiceHub>("/hubs/voice", UseWebSocketsOnly).Add(RejectDuringShutdown);
+        app.MapHub<THub>(path, UseWebSocketsOnly).Add(RejectDuringShutdown);
 
         // A disconnected client reconnects immediately. Nothing would close that new connection, so shutdown would wait
         // until its timeout.
@@ -69,9 +60,7 @@ internal static class HubsSetup
             var inner = endpoint.RequestDelegate!;
             endpoint.RequestDelegate = context =>
                 app.Lifetime.ApplicationStopping.IsCancellationRequested
-                    ? AuthApi
-                        .Problem(503, "STOPPING", "The server is stopping", "Reconnect when it is back.")
-                        .ExecuteAsync(context)
+                    ? Stopping.ToProblem().ExecuteAsync(context)
                     : inner(context);
         }
     }

@@ -4,7 +4,6 @@ using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
-using Jarvis.Server.Clusters.State;
 using MessagePack;
 using MessagePack.Formatters;
 using MessagePack.Resolvers;
@@ -86,7 +85,7 @@ internal sealed class JsonContractFormatterResolver(JsonSerializerOptions json) 
     private sealed class MapFormatter<T> : IMessagePackFormatter<T?>
     {
         private readonly ConditionalWeakTable<object, byte[]>? _encoded =
-            typeof(T) == typeof(ClusterDelta) || typeof(T) == typeof(ClusterView) ? new() : null;
+            typeof(T).IsDefined(typeof(SerializeOnceAttribute), false) ? new() : null;
         private readonly JsonSerializerOptions _json;
         private readonly Field[] _fields;
         private readonly JsonPolymorphismOptions? _polymorphism;

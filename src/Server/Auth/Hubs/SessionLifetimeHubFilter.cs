@@ -1,8 +1,7 @@
-using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Sessions;
 using Microsoft.AspNetCore.SignalR;
 
-namespace Jarvis.Server.Platform.Realtime;
+namespace Jarvis.Server.Auth.Hubs;
 
 /// <summary>
 /// Ties each connection to the session that opened it. The connection outlives access tokens and closes when the

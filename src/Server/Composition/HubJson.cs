@@ -7,10 +7,10 @@ using Jarvis.Server.Events;
 using Jarvis.Server.Events.Hubs;
 using Jarvis.Server.Voice.Sessions;
 
-namespace Jarvis.Server.Platform.Realtime;
+namespace Jarvis.Server.Composition;
 
 /// <summary>
-/// The serializer context for all hub messages, used for JSON and, through <see cref="JsonContractFormatterResolver"/>, for MessagePack.
+/// The serializer context for all hub messages. The MessagePack protocol derives its format from the same contracts.
 /// </summary>
 [JsonSourceGenerationOptions(
     JsonSerializerDefaults.Web,

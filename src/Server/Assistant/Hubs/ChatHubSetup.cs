@@ -1,0 +1,11 @@
+using Jarvis.Server.Platform.Realtime;
+
+namespace Jarvis.Server.Assistant.Hubs;
+
+internal static class ChatHubSetup
+{
+    public static void AddChatHub(this IHostApplicationBuilder builder) =>
+        builder.Services.AddSingleton<ChatBroadcaster>();
+
+    public static void MapChatHub(this WebApplication app) => app.MapWebSocketHub<ChatHub>("/hubs/chat");
+}

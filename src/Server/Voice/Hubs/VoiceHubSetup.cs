@@ -1,0 +1,11 @@
+using Jarvis.Server.Platform.Realtime;
+
+namespace Jarvis.Server.Voice.Hubs;
+
+internal static class VoiceHubSetup
+{
+    public static void AddVoiceHub(this IHostApplicationBuilder builder) =>
+        builder.Services.AddSingleton<VoiceEventForwarder>();
+
+    public static void MapVoiceHub(this WebApplication app) => app.MapWebSocketHub<VoiceHub>("/hubs/voice");
+}
