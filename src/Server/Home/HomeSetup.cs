@@ -10,6 +10,7 @@ internal static class HomeSetup
     public static IHostApplicationBuilder AddHome(this IHostApplicationBuilder builder)
     {
         builder.AddSchema("home", HomeSettingsStore.Tables, HomeSettingsStore.AddPresenceColumn);
+        HomeAssistantClient.AddHttpClient(builder.Services);
         builder
             .Services.AddSingleton<HomeSecrets>()
             .AddSingleton<HomeSettingsStore>()

@@ -21,6 +21,7 @@ internal static class NotificationsSetup
             builder.Services.AddSingleton(typeof(NotificationChannel), channel);
         }
 
+        ChannelHttpClient.AddHttpClient(builder.Services);
         builder
             .Services.AddSingleton<ChannelHttpClient>()
             .AddSingleton<ChannelSecrets>()

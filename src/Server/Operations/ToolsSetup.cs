@@ -20,6 +20,7 @@ internal static class ToolsSetup
             .BindConfiguration(EgressOptions.Section)
             .ValidateDataAnnotations()
             .ValidateOnStart();
+        PublicWebClient.AddHttpClient(builder.Services);
         builder.Services.AddSingleton(HostResolver.Default).AddSingleton<PublicWebClient>();
         builder
             .Services.AddSingleton<TargetResolver>()

@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.Json.Nodes;
 using Jarvis.Server.Assistant.Providers;
 using Jarvis.Server.Assistant.Spending;
+using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Voice.Sessions;
 
 namespace Jarvis.Server.Voice;
@@ -21,6 +22,7 @@ internal sealed record SpeechResponse(byte[] Body, string? MediaType);
 
 /// <summary>HTTP client for a speech-to-text or text-to-speech server.</summary>
 internal sealed partial class SpeechServerClient(
+    IHttpClientFactory httpClients,
     Uri address,
     string keyFile,
     string model,
@@ -29,20 +31,7 @@ internal sealed partial class SpeechServerClient(
 ) : IDisposable
 {
     private const int MaxResponseBytes = 16 * 1024 * 1024;
-    private readonly HttpClient _http = new(
-        new SocketsHttpHandler
-        {
-            AllowAutoRedirect = false,
-            UseCookies = false,
-            ConnectTimeout = TimeSpan.FromSeconds(3),
-            PooledConnectionLifetime = TimeSpan.FromMinutes(5),
-        }
-    )
-    {
-        BaseAddress = new(address.AbsoluteUri.TrimEnd('/') + "/"),
-        Timeout = TimeSpan.FromSeconds(20),
-        MaxResponseContentBufferSize = MaxResponseBytes,
-    };
+    private readonly HttpClient _http = CreateHttpClient(httpClients, address);
 
     /// <summary>The index of the request form that last worked, or -1.</summary>
     private volatile int _knownForm = -1;
@@ -50,6 +39,16 @@ internal sealed partial class SpeechServerClient(
 
     /// <summary>Why the latest request failed. Null before the first request and after a success.</summary>
     public string? LastError => _lastError;
+
+    /// <summary>Registers the named HTTP client that this class uses.</summary>
+    public static void AddHttpClient(IServiceCollection services) =>
+        services.AddNamedHttpClient(nameof(SpeechServerClient), _ => new()
+        {
+            AllowAutoRedirect = false,
+            UseCookies = false,
+            ConnectTimeout = TimeSpan.FromSeconds(3),
+            PooledConnectionLifetime = TimeSpan.FromMinutes(5),
+        });
 
     /// <summary>Sends the first form that the server supports, within the spending caps. The price is in millionths of a US dollar.</summary>
     /// <exception cref="HttpRequestException">The server cannot be reached, refuses, or would cost too much.</exception>
@@ -89,6 +88,15 @@ internal sealed partial class SpeechServerClient(
     }
 
     public void Dispose() => _http.Dispose();
+
+    private static HttpClient CreateHttpClient(IHttpClientFactory httpClients, Uri address)
+    {
+        var http = httpClients.CreateClient(nameof(SpeechServerClient));
+        http.BaseAddress = new(address.AbsoluteUri.TrimEnd('/') + "/");
+        http.Timeout = TimeSpan.FromSeconds(20);
+        http.MaxResponseContentBufferSize = MaxResponseBytes;
+        return http;
+    }
 
     private async Task<T> SendWithinBudgetAsync<T>(
         decimal micros,

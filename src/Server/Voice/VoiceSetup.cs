@@ -24,6 +24,7 @@ internal static class VoiceSetup
             .AddSingleton<VoiceChallengeService>()
             .AddSingleton<PhraseCache>()
             .AddSingleton<VoiceService>();
+        SpeechServerClient.AddHttpClient(builder.Services);
         builder.Services.ConfigureHttpJsonOptions(o =>
             o.SerializerOptions.TypeInfoResolverChain.Insert(0, VoiceJson.Default)
         );

@@ -20,7 +20,7 @@ public sealed class NtfyTests
         var config = folder.File("server.yml");
         await File.WriteAllTextAsync(config, $"listen-http: \"127.0.0.1:{port}\"\n", Cancellation);
         await using var server = await ExternalProgram.StartServerAsync(program, port, "serve", "--config", config);
-        using var http = new ChannelHttpClient();
+        using var http = new ChannelHttpClient(TestHttpClients.Factory);
         var url = $"http://127.0.0.1:{port}";
         var values = new ChannelValues(new Dictionary<string, string> { ["url"] = url, ["topic"] = "lab" });
         var ntfyChannel = new NtfyChannel(http);

@@ -113,7 +113,7 @@ public sealed class SpeechContractTests
                     ? Results.Text($$"""{"text":"{{returned}}"}""", "application/json")
                     : Results.NotFound()
         );
-        using var transcriber = new RemoteTranscriber(new() { TranscriptionUrl = new(server.Urls.Single()) });
+        using var transcriber = new RemoteTranscriber(TestHttpClients.Factory, new() { TranscriptionUrl = new(server.Urls.Single()) });
 
         var result = await transcriber.TranscribeAsync(new(new short[160], PcmAudio.MicrophoneRate), Stop);
 

@@ -41,6 +41,7 @@ public sealed class SpeechServerTests
         await using var server = await FakeSpeechServer.StartAsync(behavior);
         using var key = await WriteKeyFileAsync();
         using var transcriber = new RemoteTranscriber(
+            TestHttpClients.Factory,
             new()
             {
                 TranscriptionUrl = server.Address,
@@ -78,6 +79,7 @@ public sealed class SpeechServerTests
         await using var server = await FakeSpeechServer.StartAsync(behavior, contract);
         using var key = await WriteKeyFileAsync();
         using var remote = new RemoteTextToSpeech(
+            TestHttpClients.Factory,
             new()
             {
                 SpeechUrl = server.Address,
@@ -112,7 +114,7 @@ public sealed class SpeechServerTests
     public async Task The_error_gives_the_reason_when_no_engine_works()
     {
         await using var server = await FakeSpeechServer.StartAsync(SpeechServerBehavior.Failing);
-        using var remote = new RemoteTextToSpeech(new() { SpeechUrl = server.Address });
+        using var remote = new RemoteTextToSpeech(TestHttpClients.Factory, new() { SpeechUrl = server.Address });
 
         var failure = await Assert.ThrowsAsync<VoiceUnavailableException>(() =>
             new FailoverSpeechSynthesizer([remote, remote], TimeProvider.System)
@@ -131,6 +133,7 @@ public sealed class SpeechServerTests
         using var key = await WriteKeyFileAsync();
         var spendLedger = jarvis.Services.GetRequiredService<SpendLedger>();
         using var remote = new RemoteTextToSpeech(
+            TestHttpClients.Factory,
             new()
             {
                 SpeechUrl = server.Address,
@@ -140,6 +143,7 @@ public sealed class SpeechServerTests
             spendLedger
         );
         using var transcriber = new RemoteTranscriber(
+            TestHttpClients.Factory,
             new()
             {
                 TranscriptionUrl = server.Address,

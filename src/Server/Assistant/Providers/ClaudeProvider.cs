@@ -10,7 +10,7 @@ internal sealed class ClaudeProvider(
     ClaudeOptions options,
     ApiKeySource key,
     PriceTable prices,
-    AgentOptions limits,
+    IHttpMessageHandlerFactory httpHandlers,
     TimeProvider time
 ) : ModelProvider, IDisposable
 {
@@ -23,7 +23,7 @@ internal sealed class ClaudeProvider(
     ];
 
     private readonly Lazy<ProviderHttpHandler> _http = new(() =>
-        ProviderHttpHandler.Create("Claude", () => key.Location, limits)
+        ProviderHttpHandler.Create("Claude", () => key.Location, httpHandlers)
     );
 
     private readonly ParameterSupport _support = new(

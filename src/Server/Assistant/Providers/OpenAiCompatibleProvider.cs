@@ -11,7 +11,7 @@ internal sealed class OpenAiCompatibleProvider(
     OpenAiCompatibleOptions options,
     ApiKeySource key,
     PriceTable prices,
-    AgentOptions limits,
+    IHttpMessageHandlerFactory httpHandlers,
     TimeProvider time
 ) : ModelProvider, IDisposable
 {
@@ -19,7 +19,7 @@ internal sealed class OpenAiCompatibleProvider(
     private static readonly TimeSpan OllamaTimeout = TimeSpan.FromSeconds(2);
 
     private readonly Lazy<ProviderHttpHandler> _http = new(() =>
-        ProviderHttpHandler.Create(options.Name, () => key.Location, limits)
+        ProviderHttpHandler.Create(options.Name, () => key.Location, httpHandlers)
     );
 
     private readonly Uri _endpoint = options.Endpoint

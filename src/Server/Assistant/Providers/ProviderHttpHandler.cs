@@ -1,5 +1,7 @@
 using System.Net;
 using System.Text.Json;
+using Jarvis.Server.Platform.Http;
+using Microsoft.Extensions.Options;
 using static Jarvis.Server.Assistant.Providers.JsonFields;
 
 namespace Jarvis.Server.Assistant.Providers;
@@ -15,20 +17,25 @@ internal sealed class ProviderHttpHandler(string provider, Func<string> getKeyLo
     private const int MaxErrorBytes = 64 * 1024;
     private const int MaxErrorTextLength = 300;
 
-    public static ProviderHttpHandler Create(string provider, Func<string> getKeyLocation, AgentOptions limits) =>
-        new(
-            provider,
-            getKeyLocation,
-            new SocketsHttpHandler
-            {
-                ConnectTimeout = TimeSpan.FromSeconds(limits.ConnectSeconds),
-                PooledConnectionLifetime = TimeSpan.FromMinutes(5),
-                AllowAutoRedirect = false,
-                UseCookies = false,
-                AutomaticDecompression = DecompressionMethods.All,
-                ActivityHeadersPropagator = null,
-            }
-        );
+    /// <summary>Registers the connection pool that all providers share.</summary>
+    public static void AddHttpClient(IServiceCollection services) =>
+        services.AddNamedHttpClient(nameof(ProviderHttpHandler), s => new()
+        {
+            ConnectTimeout = TimeSpan.FromSeconds(
+                s.GetRequiredService<IOptions<AgentOptions>>().Value.ConnectSeconds
+            ),
+            PooledConnectionLifetime = TimeSpan.FromMinutes(5),
+            AllowAutoRedirect = false,
+            UseCookies = false,
+            AutomaticDecompression = DecompressionMethods.All,
+            ActivityHeadersPropagator = null,
+        });
+
+    public static ProviderHttpHandler Create(
+        string provider,
+        Func<string> getKeyLocation,
+        IHttpMessageHandlerFactory httpHandlers
+    ) => new(provider, getKeyLocation, httpHandlers.CreateHandler(nameof(ProviderHttpHandler)));
 
     protected override async Task<HttpResponseMessage> SendAsync(
         HttpRequestMessage request,

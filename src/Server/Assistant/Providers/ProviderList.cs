@@ -15,7 +15,7 @@ internal sealed class ProviderList(
     ModelKeyFiles keys,
     PriceTable prices,
     IOptionsMonitor<ClaudeOptions> claude,
-    IOptions<AgentOptions> limits,
+    IHttpMessageHandlerFactory httpHandlers,
     TimeProvider time
 ) : IDisposable
 {
@@ -84,7 +84,7 @@ internal sealed class ProviderList(
                 },
                 source,
                 prices,
-                limits.Value,
+                httpHandlers,
                 time
             )
             : new OpenAiCompatibleProvider(
@@ -104,7 +104,7 @@ internal sealed class ProviderList(
                 },
                 source,
                 prices,
-                limits.Value,
+                httpHandlers,
                 time
             );
     }

@@ -59,13 +59,14 @@ internal static class ProvidersSetup
         services
             .AddSingleton(s => ActivatorUtilities.CreateInstance<ProviderList>(s, CreateConfiguredProviders(s)))
             .AddSingleton<ProviderChain>();
+        ProviderHttpHandler.AddHttpClient(services);
         return builder;
     }
 
     private static IReadOnlyList<ModelProvider> CreateConfiguredProviders(IServiceProvider services)
     {
-        var (limits, prices, time) = (
-            services.GetRequiredService<IOptions<AgentOptions>>().Value,
+        var (httpHandlers, prices, time) = (
+            services.GetRequiredService<IHttpMessageHandlerFactory>(),
             services.GetRequiredService<PriceTable>(),
             services.GetRequiredService<TimeProvider>()
         );
@@ -77,7 +78,7 @@ internal static class ProvidersSetup
         [
             // Without a key, Claude counts as not configured and can be added in Settings.
             .. claude.KeyFile.Length > 0 || key.TryRead(out _, out _)
-                ? [new ClaudeProvider(claude, key, prices, limits, time)]
+                ? [new ClaudeProvider(claude, key, prices, httpHandlers, time)]
                 : Array.Empty<ModelProvider>(),
             .. services
                 .GetRequiredService<IOptions<ConfiguredProviders>>()
@@ -85,7 +86,7 @@ internal static class ProvidersSetup
                     options,
                     CreateKeySource(options.KeyFile, options.KeyVariable),
                     prices,
-                    limits,
+                    httpHandlers,
                     time
                 )),
         ];

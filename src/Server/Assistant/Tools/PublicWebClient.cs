@@ -5,6 +5,7 @@ using System.Net.NetworkInformation;
 using System.Net.Sockets;
 using Jarvis.Safety;
 using Jarvis.Server.Operations;
+using Jarvis.Server.Platform.Http;
 using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Assistant.Tools;
@@ -44,24 +45,34 @@ internal sealed class PublicWebClient : IDisposable
     private const int MaxRedirects = 5;
     private const int MaxPageBytes = 4 * 1024 * 1024;
     private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(15);
-    private readonly HostResolver _hostResolver;
     private readonly TimeProvider _time;
     private readonly UrlPolicy _policy;
     private readonly HttpClient _http;
 
-    public PublicWebClient(IOptions<EgressOptions> options, HostResolver hostResolver, TimeProvider time)
+    public PublicWebClient(IOptions<EgressOptions> options, IHttpClientFactory httpClients, TimeProvider time)
     {
-        (_hostResolver, _time, _policy, MaxDownloadBytes) = (
-            hostResolver,
-            time,
-            new(options.Value.Internal),
-            (long)options.Value.MostMib << 20
-        );
-        // No proxy, because it would resolve hosts itself. No cookies, so that requests cannot be linked.
-        _http = new(
-            new SocketsHttpHandler
+        _time = time;
+        _policy = new(options.Value.Internal);
+        MaxDownloadBytes = (long)options.Value.MostMib << 20;
+        _http = httpClients.CreateClient(nameof(PublicWebClient));
+        _http.Timeout = Timeout.InfiniteTimeSpan;
+        _http.DefaultRequestHeaders.UserAgent.Add(new("Jarvis", null));
+    }
+
+    /// <summary>The maximum size of a download, in bytes.</summary>
+    public long MaxDownloadBytes { get; }
+
+    /// <summary>Registers the named HTTP client that this class uses.</summary>
+    public static void AddHttpClient(IServiceCollection services) =>
+        services.AddNamedHttpClient(nameof(PublicWebClient), provider =>
+        {
+            var hostResolver = provider.GetRequiredService<HostResolver>();
+            var policy = new UrlPolicy(provider.GetRequiredService<IOptions<EgressOptions>>().Value.Internal);
+            // No proxy, because it would resolve hosts itself. No cookies, so that requests cannot be linked.
+            return new()
             {
-                ConnectCallback = ConnectAsync,
+                ConnectCallback = (context, cancellationToken) =>
+                    ConnectAsync(hostResolver, policy, context, cancellationToken),
                 ConnectTimeout = ConnectTimeout,
                 UseProxy = false,
                 UseCookies = false,
@@ -70,16 +81,8 @@ internal sealed class PublicWebClient : IDisposable
                 PooledConnectionLifetime = TimeSpan.FromMinutes(2),
                 MaxResponseHeadersLength = 64,
                 ActivityHeadersPropagator = null,
-            }
-        )
-        {
-            Timeout = Timeout.InfiniteTimeSpan,
-        };
-        _http.DefaultRequestHeaders.UserAgent.Add(new("Jarvis", null));
-    }
-
-    /// <summary>The maximum size of a download, in bytes.</summary>
-    public long MaxDownloadBytes { get; }
+            };
+        });
 
     /// <summary>Checks a URL against the policy without any network traffic, not even a DNS lookup.</summary>
     /// <exception cref="UrlRefusedException">The URL is not allowed.</exception>
@@ -266,17 +269,19 @@ internal sealed class PublicWebClient : IDisposable
         }
     }
 
-    private async ValueTask<Stream> ConnectAsync(
+    private static async ValueTask<Stream> ConnectAsync(
+        HostResolver hostResolver,
+        UrlPolicy policy,
         SocketsHttpConnectionContext context,
         CancellationToken cancellationToken
     )
     {
         var (host, port) = (context.DnsEndPoint.Host, context.DnsEndPoint.Port);
-        var addresses = await _hostResolver.Resolve(host, cancellationToken);
-        _policy.Judge(host, port, addresses);
+        var addresses = await hostResolver.Resolve(host, cancellationToken);
+        policy.Judge(host, port, addresses);
         if (
-            addresses.FirstOrDefault(_hostResolver.IsLocal) is { } localAddress
-            && !_policy.Judge(new UriBuilder(port == 443 ? Uri.UriSchemeHttps : Uri.UriSchemeHttp, host, port).Uri)
+            addresses.FirstOrDefault(hostResolver.IsLocal) is { } localAddress
+            && !policy.Judge(new UriBuilder(port == 443 ? Uri.UriSchemeHttps : Uri.UriSchemeHttp, host, port).Uri)
         )
         {
             throw new UrlRefusedException(

@@ -53,6 +53,8 @@ internal sealed class FrigateClient : IDisposable
     {
         _certificate = new(settings.Fingerprint);
         _account = settings.User is { } user ? (user, password ?? "") : null;
+        // Not from IHttpClientFactory: a shared handler would carry one server's session cookie and pinned certificate
+        // over to the next settings.
         _http = new(
             new SocketsHttpHandler
             {

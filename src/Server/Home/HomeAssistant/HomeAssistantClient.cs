@@ -2,6 +2,7 @@ using System.Net;
 using System.Text;
 using System.Text.Json;
 using Jarvis.Safety;
+using Jarvis.Server.Platform.Http;
 
 namespace Jarvis.Server.Home.HomeAssistant;
 
@@ -24,7 +25,7 @@ internal sealed record HomeAssistantConfig(string Name, string Version, string U
 /// Client for the Home Assistant REST API. Verifies certificates, does not follow redirects and limits the response
 /// size.
 /// </summary>
-internal sealed class HomeAssistantClient : IDisposable
+internal sealed class HomeAssistantClient(IHttpClientFactory httpClients) : IDisposable
 {
     public const string TokenRejectedMessage =
         "Home Assistant rejected the token. Create a new long-lived access token in Home Assistant "
@@ -32,20 +33,18 @@ internal sealed class HomeAssistantClient : IDisposable
     private const int MaxResponseBytes = 1024 * 1024;
     private const int MaxErrorLength = 300;
 
-    private readonly HttpClient _http = new(
-        new SocketsHttpHandler
+    private readonly HttpClient _http = CreateHttpClient(httpClients);
+
+    /// <summary>Registers the named HTTP client that this class uses.</summary>
+    public static void AddHttpClient(IServiceCollection services) =>
+        services.AddNamedHttpClient(nameof(HomeAssistantClient), _ => new()
         {
             ConnectTimeout = TimeSpan.FromSeconds(5),
             PooledConnectionLifetime = TimeSpan.FromMinutes(5),
             AllowAutoRedirect = false,
             UseCookies = false,
             ActivityHeadersPropagator = null,
-        }
-    )
-    {
-        Timeout = TimeSpan.FromSeconds(15),
-        MaxResponseContentBufferSize = MaxResponseBytes,
-    };
+        });
 
     /// <exception cref="HomeException">The server is unreachable or is not Home Assistant.</exception>
     public async Task<HomeAssistantConfig> GetConfigAsync(HomeAccess access, CancellationToken cancellationToken)
@@ -125,5 +124,13 @@ internal sealed class HomeAssistantClient : IDisposable
         {
             throw new HomeException($"{access.Address.Authority} did not respond in time.");
         }
+    }
+
+    private static HttpClient CreateHttpClient(IHttpClientFactory httpClients)
+    {
+        var http = httpClients.CreateClient(nameof(HomeAssistantClient));
+        http.Timeout = TimeSpan.FromSeconds(15);
+        http.MaxResponseContentBufferSize = MaxResponseBytes;
+        return http;
     }
 }

@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
+using Jarvis.Server.Platform.Http;
 
 namespace Jarvis.Server.Notifications.Channels;
 
@@ -10,7 +11,7 @@ namespace Jarvis.Server.Notifications.Channels;
 /// The HTTP client for the servers that an administrator configured. It verifies certificates, does not follow
 /// redirects, limits the response size, and includes the server's response in errors.
 /// </summary>
-internal sealed class ChannelHttpClient : IDisposable
+internal sealed class ChannelHttpClient(IHttpClientFactory httpClients) : IDisposable
 {
     private const int MaxResponseBytes = 64 * 1024;
     private const int MaxDetailLength = 300;
@@ -24,22 +25,19 @@ internal sealed class ChannelHttpClient : IDisposable
         "detail",
     ];
 
-    // No propagator also means no tracing, which would record the tokens in request paths.
-    public HttpClient Client { get; } =
-        new(
-            new SocketsHttpHandler
-            {
-                ConnectTimeout = TimeSpan.FromSeconds(10),
-                PooledConnectionLifetime = TimeSpan.FromMinutes(5),
-                AllowAutoRedirect = false,
-                UseCookies = false,
-                ActivityHeadersPropagator = null,
-            }
-        )
+    public HttpClient Client { get; } = CreateHttpClient(httpClients);
+
+    /// <summary>Registers the named HTTP client that this class uses.</summary>
+    public static void AddHttpClient(IServiceCollection services) =>
+        services.AddNamedHttpClient(nameof(ChannelHttpClient), _ => new()
         {
-            Timeout = TimeSpan.FromSeconds(20),
-            MaxResponseContentBufferSize = MaxResponseBytes,
-        };
+            ConnectTimeout = TimeSpan.FromSeconds(10),
+            PooledConnectionLifetime = TimeSpan.FromMinutes(5),
+            AllowAutoRedirect = false,
+            UseCookies = false,
+            // No propagator also means no tracing, which would record the tokens in request paths.
+            ActivityHeadersPropagator = null,
+        });
 
     public void Dispose() => Client.Dispose();
 
@@ -140,5 +138,13 @@ internal sealed class ChannelHttpClient : IDisposable
             new SecretRedactor(secrets).Redact(detail.Trim().ReplaceLineEndings(" ")),
             MaxDetailLength
         );
+    }
+
+    private static HttpClient CreateHttpClient(IHttpClientFactory httpClients)
+    {
+        var http = httpClients.CreateClient(nameof(ChannelHttpClient));
+        http.Timeout = TimeSpan.FromSeconds(20);
+        http.MaxResponseContentBufferSize = MaxResponseBytes;
+        return http;
     }
 }

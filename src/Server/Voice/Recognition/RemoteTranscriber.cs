@@ -5,14 +5,19 @@ using Jarvis.Server.Voice.Audio;
 namespace Jarvis.Server.Voice.Recognition;
 
 /// <summary>Speech-to-text by an HTTP server, such as Whisper.</summary>
-internal sealed class RemoteTranscriber(VoiceOptions options, SpendLedger? spendLedger = null, ILogger? log = null)
-    : IDisposable
+internal sealed class RemoteTranscriber(
+    IHttpClientFactory httpClients,
+    VoiceOptions options,
+    SpendLedger? spendLedger = null,
+    ILogger? log = null
+) : IDisposable
 {
     private const int MaxTextLength = 2_000;
 
     /// <summary>whisper.cpp's transcript of silence.</summary>
     private const string BlankAudio = "[BLANK_AUDIO]";
     private readonly SpeechServerClient _server = new(
+        httpClients,
         options.TranscriptionUrl!,
         options.TranscriptionKeyFile,
         options.TranscriptionModel,

@@ -50,6 +50,7 @@ internal sealed partial class VoiceService : IDisposable
         ChatOutcomeReporter outcomes,
         SpendLedger spendLedger,
         PhraseCache cache,
+        IHttpClientFactory httpClients,
         IOptions<VoiceOptions> options,
         TimeProvider time,
         ILogger<VoiceService> log
@@ -66,8 +67,8 @@ internal sealed partial class VoiceService : IDisposable
             time,
             log
         );
-        _transcriber = options.Value.TranscriptionUrl is null ? null : new(options.Value, spendLedger, log);
-        _speech = options.Value.SpeechUrl is null ? null : new(options.Value, spendLedger, log);
+        _transcriber = options.Value.TranscriptionUrl is null ? null : new(httpClients, options.Value, spendLedger, log);
+        _speech = options.Value.SpeechUrl is null ? null : new(httpClients, options.Value, spendLedger, log);
         _wake = options.Value.WakeUrl is { } wake ? new(wake) : null;
         _engines =
         [

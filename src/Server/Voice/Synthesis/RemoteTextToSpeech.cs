@@ -9,11 +9,16 @@ using Jarvis.Server.Voice.Audio;
 namespace Jarvis.Server.Voice.Synthesis;
 
 /// <summary>Text-to-speech by an HTTP server.</summary>
-internal sealed class RemoteTextToSpeech(VoiceOptions options, SpendLedger? spendLedger = null, ILogger? log = null)
-    : ITextToSpeech,
+internal sealed class RemoteTextToSpeech(
+    IHttpClientFactory httpClients,
+    VoiceOptions options,
+    SpendLedger? spendLedger = null,
+    ILogger? log = null
+) : ITextToSpeech,
         IDisposable
 {
     private readonly SpeechServerClient _server = new(
+        httpClients,
         options.SpeechUrl!,
         options.SpeechKeyFile,
         options.SpeechModel,

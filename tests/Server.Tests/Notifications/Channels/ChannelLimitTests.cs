@@ -32,7 +32,7 @@ public sealed class ChannelLimitTests
     public async Task Discord_gets_its_user_agent_and_at_most_2000_characters_with_the_link(string character)
     {
         await using var discord = await FakeWebhookServer.StartAsync();
-        using var http = new ChannelHttpClient();
+        using var http = new ChannelHttpClient(TestHttpClients.Factory);
         var message = CreateLongMessage(character);
 
         await new DiscordChannel(http).SendAsync(message, CreateValues("url", $"{discord.Address}hook"), Cancellation);
@@ -49,7 +49,7 @@ public sealed class ChannelLimitTests
     public async Task Discord_posts_and_edits_in_a_thread()
     {
         await using var discord = await FakeWebhookServer.StartAsync();
-        using var http = new ChannelHttpClient();
+        using var http = new ChannelHttpClient(TestHttpClients.Factory);
         var channel = new DiscordChannel(http);
         var values = CreateValues("url", $"{discord.Address}hook?thread_id=42");
         Assert.Null(channel.Validate(values));
@@ -77,7 +77,7 @@ public sealed class ChannelLimitTests
     {
         await using var push = await ExternalReceiver.StartAsync("push");
         using var folder = new TestFolder();
-        using var http = new ChannelHttpClient();
+        using var http = new ChannelHttpClient(TestHttpClients.Factory);
         var channel = new BrowserPushChannel(http, new(new(new DataFolder(folder.File("data")))));
         var values = new Dictionary<string, string>
         {

@@ -1,0 +1,23 @@
+namespace Jarvis.Server.Platform.Http;
+
+/// <summary>Registers the server's outgoing HTTP clients with <see cref="IHttpClientFactory"/>.</summary>
+internal static class HttpClientSetup
+{
+    /// <summary>
+    /// Registers a named client that logs no requests. Singletons may keep the client: its handler is never rotated, so
+    /// set <see cref="SocketsHttpHandler.PooledConnectionLifetime"/> to pick up DNS changes.
+    /// </summary>
+    public static void AddNamedHttpClient(
+        this IServiceCollection services,
+        string name,
+        Func<IServiceProvider, SocketsHttpHandler> createHandler
+    )
+    {
+        // URLs and headers can contain secrets. As a default, this also covers the clients that libraries request.
+        services.ConfigureHttpClientDefaults(client => client.RemoveAllLoggers());
+        services
+            .AddHttpClient(name)
+            .ConfigurePrimaryHttpMessageHandler(provider => createHandler(provider))
+            .SetHandlerLifetime(Timeout.InfiniteTimeSpan);
+    }
+}
