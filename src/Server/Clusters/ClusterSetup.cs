@@ -74,7 +74,12 @@ internal static class ClusterSetup
         builder
             .Services.AddSingleton<TemperaturePoller>()
             .AddHostedService(s => s.GetRequiredService<TemperaturePoller>());
-        builder.Services.AddSingleton<ClusterRegistry>().AddHostedService(s => s.GetRequiredService<ClusterRegistry>());
+        builder
+            .Services.AddSingleton<ClusterRepository>()
+            .AddSingleton<ClusterActivator>()
+            .AddSingleton<ConnectionChangeVerifier>()
+            .AddSingleton<ClusterRegistry>()
+            .AddHostedService<ClusterLoader>();
         builder.Services.AddHealthChecks().AddCheck<ClusterHealthCheck>("clusters");
         builder.Services.ConfigureHttpJsonOptions(o =>
         {

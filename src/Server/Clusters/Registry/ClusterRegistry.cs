@@ -1,90 +1,31 @@
-using System.Data.Common;
 using Jarvis.Server.Clusters.Polling;
-using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Demo;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.Persistence;
-using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Clusters.Registry;
 
-/// <summary>
-/// Manages the monitored clusters: those in the configuration, and those that users add, change, pause and remove.
-/// Changes are serialized.
-/// </summary>
-internal sealed partial class ClusterRegistry(
-    IReadOnlyList<ClusterOptions> configured,
+/// <summary>Adds, changes, pauses and removes clusters at a user's request. Changes are serialized.</summary>
+internal sealed class ClusterRegistry(
     LiveClusters live,
-    ClusterClients clients,
-    PollerSupervisor pollers,
-    ClusterStore store,
-    TokenFiles tokens,
+    ClusterRepository repository,
+    ClusterActivator activator,
     ClusterConnectionTester connectionTester,
-    LookupService lookupService,
-    DemoSimulator demo,
-    IOptions<DemoOptions> demoOptions,
-    DataFolder folder,
+    ConnectionChangeVerifier changeVerifier,
+    TokenFiles tokens,
     ChangeRecorder recorder,
-    EventLog events,
-    TimeProvider clock,
-    ILogger<ClusterRegistry> log
-) : BackgroundService
+    EventLog events
+)
 {
     internal const int MaxClusters = 32;
-    private static readonly TimeSpan LoadRetryInterval = TimeSpan.FromSeconds(5);
-
-    private readonly SemaphoreSlim _lock = new(1, 1);
-    private readonly Dictionary<string, StoredCluster> _stored = new(StringComparer.Ordinal);
-    private bool _loaded;
-
-    public override async Task StartAsync(CancellationToken cancellationToken)
-    {
-        await WithLockAsync(
-            async () =>
-            {
-                await TryLoadAsync(cancellationToken);
-                if (!_loaded)
-                {
-                    foreach (var options in configured)
-                    {
-                        Register(options, ClusterOrigin.Configuration, paused: false);
-                    }
-                }
-
-                return 0;
-            },
-            cancellationToken
-        );
-        await base.StartAsync(cancellationToken);
-    }
-
-    public override async Task StopAsync(CancellationToken cancellationToken)
-    {
-        await base.StopAsync(cancellationToken);
-        await WithLockAsync(
-            async () =>
-            {
-                await pollers.StopAllAsync();
-                return 0;
-            },
-            cancellationToken
-        );
-    }
-
-    public override void Dispose()
-    {
-        base.Dispose();
-        _lock.Dispose();
-    }
 
     public Task<ApiResult<LiveCluster>> AddAsync(
         AddClusterRequest request,
         string actor,
         CancellationToken cancellationToken
     ) =>
-        WithLockAsync<ApiResult<LiveCluster>>(
+        repository.WithLockAsync<ApiResult<LiveCluster>>(
             async () =>
             {
                 if (ValidateAdd(request.Key) is { } error)
@@ -115,17 +56,11 @@ internal sealed partial class ClusterRegistry(
                 try
                 {
                     // From here on, the change completes even if the request is cancelled.
-                    using var changeLock = await folder.LockForChangeAsync(CancellationToken.None);
-                    using var token = tokens.Replace(
-                        cluster.Key,
-                        ClusterConnectionTester.NormalizeToken(request.Token)
-                    );
-                    await store.SaveAsync(cluster, CancellationToken.None);
-                    token.Commit();
+                    await repository.AddAsync(cluster, request.Token);
                 }
-                catch (Exception e) when (IsStorageException(e))
+                catch (Exception e) when (ClusterRepository.IsStorageException(e))
                 {
-                    return StorageError(e);
+                    return repository.ToApiError(e);
                 }
 
                 return CompleteAdd(cluster, cluster.ToOptions(tokens), actor);
@@ -137,7 +72,38 @@ internal sealed partial class ClusterRegistry(
         string scenario,
         string actor,
         CancellationToken cancellationToken
-    ) => WithLockAsync(() => AddDemoCoreAsync(scenario, actor, cancellationToken), cancellationToken);
+    ) => repository.WithLockAsync(() => AddDemoUnderLockAsync(scenario, actor, cancellationToken), cancellationToken);
+
+    /// <summary>Like <see cref="AddDemoAsync"/>, for a caller that already holds the repository's lock.</summary>
+    public async Task<ApiResult<LiveCluster>> AddDemoUnderLockAsync(
+        string scenario,
+        string actor,
+        CancellationToken cancellationToken
+    )
+    {
+        if (ValidateAdd(DemoSimulator.Key) is { } error)
+        {
+            return error;
+        }
+
+        var cluster = new StoredCluster
+        {
+            Key = DemoSimulator.Key,
+            Name = DemoSimulator.GetClusterName(scenario),
+            Scenario = scenario,
+        };
+        try
+        {
+            var options = await activator.StartDemoAsync(cluster, cancellationToken);
+            await repository.SaveAsync(cluster);
+            return CompleteAdd(cluster, options, actor);
+        }
+        catch (Exception e) when (ClusterRepository.IsStorageException(e))
+        {
+            await activator.StopDemoAsync();
+            return repository.ToApiError(e);
+        }
+    }
 
     public Task<ApiResult<LiveCluster>> ChangeAsync(
         string key,
@@ -145,7 +111,7 @@ internal sealed partial class ClusterRegistry(
         string actor,
         CancellationToken cancellationToken
     ) =>
-        WithLockAsync<ApiResult<LiveCluster>>(
+        repository.WithLockAsync<ApiResult<LiveCluster>>(
             async () =>
             {
                 if (live.Find(key) is not { } cluster)
@@ -153,12 +119,12 @@ internal sealed partial class ClusterRegistry(
                     return UnknownClusterError(key);
                 }
 
-                if (change.ChangesSettings && !_stored.ContainsKey(key))
+                if (change.ChangesSettings && repository.Find(key) is null)
                 {
                     return ConfiguredClusterError(key);
                 }
 
-                if (change.ChangesConnection && _stored[key].Scenario is not null)
+                if (change.ChangesConnection && repository.Find(key)!.Scenario is not null)
                 {
                     return ApiError.Conflict(
                         "CLUSTER_DEMO",
@@ -170,9 +136,9 @@ internal sealed partial class ClusterRegistry(
                 {
                     return await ApplyChangeAsync(cluster, change, actor, cancellationToken);
                 }
-                catch (Exception e) when (IsStorageException(e))
+                catch (Exception e) when (ClusterRepository.IsStorageException(e))
                 {
-                    return StorageError(e);
+                    return repository.ToApiError(e);
                 }
             },
             cancellationToken
@@ -180,7 +146,7 @@ internal sealed partial class ClusterRegistry(
 
     /// <summary>Returns null on success.</summary>
     public Task<ApiError?> RemoveAsync(string key, string actor, CancellationToken cancellationToken) =>
-        WithLockAsync<ApiError?>(
+        repository.WithLockAsync<ApiError?>(
             async () =>
             {
                 if (live.Find(key) is not { } cluster)
@@ -188,34 +154,25 @@ internal sealed partial class ClusterRegistry(
                     return UnknownClusterError(key);
                 }
 
-                if (!_stored.TryGetValue(key, out var stored))
+                if (repository.Find(key) is not { } stored)
                 {
                     return ConfiguredClusterError(key);
                 }
 
                 try
                 {
-                    using var changeLock = await folder.LockForChangeAsync(CancellationToken.None);
-                    await store.RemoveAsync(key, CancellationToken.None);
-                    _stored.Remove(key);
-                    await pollers.StopAsync(cluster);
-                    if (stored.Scenario is null)
-                    {
-                        DeleteToken(key);
-                    }
+                    await repository.RemoveAsync(stored, () => activator.StopPollingAsync(cluster));
                 }
-                catch (Exception e) when (IsStorageException(e))
+                catch (Exception e) when (ClusterRepository.IsStorageException(e))
                 {
-                    return StorageError(e);
+                    return repository.ToApiError(e);
                 }
 
-                live.Replace([.. live.All.Where(c => c != cluster)]);
-                clients.Close(cluster);
-                lookupService.Invalidate(cluster);
+                activator.Unregister(cluster);
                 recorder.RemoveCluster(key);
                 if (stored.Scenario is not null)
                 {
-                    await demo.StopAsync();
+                    await activator.StopDemoAsync();
                 }
 
                 PostEvent("cluster.removed", cluster, actor, $"Removed cluster {cluster.Entry.Name}.");
@@ -224,103 +181,142 @@ internal sealed partial class ClusterRegistry(
             cancellationToken
         );
 
-    /// <summary>Retries loading the stored clusters until the database is readable.</summary>
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    private ApiError? ValidateAdd(string key)
     {
-        await Task.Yield();
-        using var timer = new PeriodicTimer(LoadRetryInterval, clock);
-        while (!_loaded && await timer.WaitForNextTickAsync(stoppingToken))
+        if (repository.UnavailableError is { } error)
         {
-            await WithLockAsync(
-                async () =>
-                {
-                    await TryLoadAsync(stoppingToken);
-                    return 0;
-                },
-                stoppingToken
+            return error;
+        }
+
+        if (live.Find(key) is { } cluster)
+        {
+            return ApiError.Conflict(
+                "CLUSTER_EXISTS",
+                $"{cluster.Entry.Name} already uses the key '{key}'. Choose another key, or remove that cluster first."
             );
         }
+
+        if (live.All.Count >= MaxClusters)
+        {
+            return ApiError.Conflict(
+                "TOO_MANY_CLUSTERS",
+                $"At most {MaxClusters} clusters can be monitored. Remove one first."
+            );
+        }
+
+        return null;
     }
 
-    private async Task TryLoadAsync(CancellationToken cancellationToken)
+    private ApiResult<LiveCluster> CompleteAdd(StoredCluster stored, ClusterOptions options, string actor)
     {
-        if (store.UnavailableReason is not null)
-        {
-            return;
-        }
-
-        try
-        {
-            var (added, paused) = await store.ReadAsync(cancellationToken);
-            tokens.DeleteTempFiles();
-            foreach (var options in configured)
-            {
-                var cluster = Register(options, ClusterOrigin.Configuration, paused.Contains(options.Key));
-                if (paused.Contains(options.Key) && !cluster.Entry.Paused)
-                {
-                    await ReconfigureAsync(cluster, cluster.Entry with { Paused = true }, null);
-                }
-            }
-
-            foreach (var cluster in added)
-            {
-                if (live.Find(cluster.Key) is not null)
-                {
-                    LogOverriddenByConfiguration(cluster.Key);
-                    continue;
-                }
-
-                _stored[cluster.Key] = cluster;
-                try
-                {
-                    if (cluster.LoadError is { } damage)
-                    {
-                        throw new InvalidDataException(damage);
-                    }
-
-                    var options = cluster.Scenario is null
-                        ? cluster.ToOptions(tokens)
-                        : await StartDemoAsync(cluster, cancellationToken);
-                    Register(options, GetOrigin(cluster), cluster.Paused);
-                }
-                catch (Exception e) when (e is not OperationCanceledException)
-                {
-                    LogNotStarted(cluster.Key, e.Message);
-                    RegisterUnusable(cluster, e.Message);
-                }
-            }
-
-            _loaded = true;
-            if (demoOptions.Value.First is { Length: > 0 } scenario && live.All.Count == 0)
-            {
-                await AddDemoCoreAsync(scenario, "system", cancellationToken);
-            }
-        }
-        catch (DbException)
-        {
-            // The database reports its own errors. Loading is retried.
-        }
+        // Removal also deletes the history, but if the server was killed at that moment, the new cluster would inherit
+        // the old metrics.
+        recorder.RemoveCluster(stored.Key);
+        var cluster = activator.Register(stored, options);
+        PostEvent("cluster.added", cluster, actor, $"Added cluster {stored.Name}.");
+        return cluster;
     }
 
-    private async Task<T> WithLockAsync<T>(Func<Task<T>> action, CancellationToken cancellationToken)
+    /// <summary>
+    /// Applies a change atomically: tests the new settings, stores them in one step, and only then uses them.
+    /// </summary>
+    private async Task<ApiResult<LiveCluster>> ApplyChangeAsync(
+        LiveCluster cluster,
+        ChangeClusterRequest change,
+        string actor,
+        CancellationToken cancellationToken
+    )
     {
-        await _lock.WaitAsync(cancellationToken);
-        try
+        var before = repository.Find(cluster.Key);
+        var next = before;
+        if (change.ChangesConnection)
         {
-            return await action();
+            var tested = await changeVerifier.VerifyAsync(cluster, before!, change, cancellationToken);
+            if (tested.Error is { } error)
+            {
+                return error;
+            }
+
+            next = tested.Value!;
         }
-        finally
+
+        if (change.Name is not null)
         {
-            _lock.Release();
+            next = next! with { Name = NameOrDefault(change.Name, cluster.Key) };
         }
+
+        // Saving only the name would overwrite the readable rest of the damaged row.
+        if (next?.LoadError is { } damage && change.ChangesSettings)
+        {
+            return ApiError.Conflict(
+                "CLUSTER_DAMAGED",
+                $"The settings of {cluster.Entry.Name} are damaged. "
+                    + $"Enter a new address, or remove the cluster. Cause: {damage}."
+            );
+        }
+
+        bool? paused = change.Paused is { } requested && requested != cluster.Entry.Paused ? requested : null;
+        await repository.SaveChangeAsync(cluster.Key, next == before ? null : next, change.Token, paused);
+
+        var entry = cluster.Entry with
+        {
+            Name = next?.Name ?? cluster.Entry.Name,
+            Paused = paused ?? cluster.Entry.Paused,
+        };
+        if (change.ChangesConnection || entry != cluster.Entry)
+        {
+            await activator.ReconfigureAsync(cluster, entry, change.ChangesConnection ? next : null);
+        }
+
+        if (change.ChangesSettings)
+        {
+            PostEvent(
+                "cluster.changed",
+                cluster,
+                actor,
+                change.ChangesConnection
+                    ? $"Changed the connection settings of {entry.Name}."
+                    : $"Renamed {cluster.Key} to {entry.Name}."
+            );
+        }
+
+        if (paused is true)
+        {
+            PostEvent("cluster.paused", cluster, actor, $"Paused monitoring of {entry.Name}.");
+        }
+        else if (paused is false)
+        {
+            PostEvent("cluster.resumed", cluster, actor, $"Resumed monitoring of {entry.Name}.");
+        }
+
+        return cluster;
     }
 
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "Cluster {Cluster} was added in the dashboard and is also in the configuration; using the configuration"
-    )]
-    private partial void LogOverriddenByConfiguration(string cluster);
+    private void PostEvent(string type, LiveCluster cluster, string actor, string summary) =>
+        events.TryPost(
+            new()
+            {
+                Type = type,
+                Severity = Severity.Info,
+                Source = Source.User,
+                Actor = actor,
+                Cluster = cluster.Key,
+                Summary = summary,
+            }
+        );
 
-    [LoggerMessage(Level = LogLevel.Error, Message = "Cluster {Cluster} cannot be monitored: {Reason}")]
-    private partial void LogNotStarted(string cluster, string reason);
+    private ApiError UnknownClusterError(string key) =>
+        ApiError.NotFound(
+            "CLUSTER_UNKNOWN",
+            $"No cluster has the key '{key}'. Available keys: {string.Join(", ", live.All.Select(c => c.Key))}."
+        );
+
+    private static ApiError ConfiguredClusterError(string key) =>
+        ApiError.Conflict(
+            "CLUSTER_CONFIGURED",
+            $"'{key}' is defined in the server configuration. Change or remove it there; here it can only be paused."
+        );
+
+    private static string NameOrDefault(string? requested, string fallback) =>
+        requested?.Trim() is { Length: > 0 } name ? name : fallback;
 }

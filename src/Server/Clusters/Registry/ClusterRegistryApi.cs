@@ -2,6 +2,7 @@ using System.Security.Claims;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Http;
+using Jarvis.Server.Platform.Inputs;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
@@ -32,21 +33,21 @@ internal static class ClusterRegistryApi
 
     private static async Task<Results<Ok<ProbeResponse>, ProblemHttpResult>> ProbeAsync(
         ProbeRequest request,
-        ClusterConnectionTester contact,
+        ClusterConnectionTester tester,
         CancellationToken cancellationToken
     )
     {
-        var probed = await contact.ProbeAsync(request.Address, cancellationToken);
+        var probed = await tester.ProbeAsync(request.Address, cancellationToken);
         return probed.Value is { } response ? TypedResults.Ok(response) : probed.Error!.ToProblem();
     }
 
     private static async Task<Results<Ok<ConnectionTestResponse>, ProblemHttpResult>> TestAsync(
         ConnectionTestRequest request,
-        ClusterConnectionTester contact,
+        ClusterConnectionTester tester,
         CancellationToken cancellationToken
     )
     {
-        var tested = await contact.TestAsync(
+        var tested = await tester.TestAsync(
             request.Address,
             request.Fingerprint is { } fingerprint ? [fingerprint] : [],
             request.Token,
@@ -57,43 +58,44 @@ internal static class ClusterRegistryApi
 
     private static async Task<Results<Created<ClusterListing>, ProblemHttpResult>> AddAsync(
         AddClusterRequest request,
-        ClusterRegistry roster,
+        ClusterRegistry registry,
         ClaimsPrincipal user,
         CancellationToken cancellationToken
-    ) => ToCreatedResult(await roster.AddAsync(request, GetUserName(user), cancellationToken));
+    ) => ToCreatedResult(await registry.AddAsync(request, GetUserName(user), cancellationToken));
 
     private static async Task<Results<Created<ClusterListing>, ProblemHttpResult>> AddDemoAsync(
         DemoRequest request,
-        ClusterRegistry roster,
+        ClusterRegistry registry,
         ClaimsPrincipal user,
         CancellationToken cancellationToken
-    ) => ToCreatedResult(await roster.AddDemoAsync(request.Scenario, GetUserName(user), cancellationToken));
+    ) => ToCreatedResult(await registry.AddDemoAsync(request.Scenario, GetUserName(user), cancellationToken));
 
     private static Results<Ok<ClusterSettings>, ProblemHttpResult> GetSettings(
         string key,
         LiveClusters clusters,
-        ClusterRegistry roster
-    ) => clusters.Find(key) is { } cluster ? TypedResults.Ok(roster.GetSettings(cluster)) : UnknownCluster(key);
+        ClusterClients clients
+    ) => clusters.Find(key) is { } cluster ? TypedResults.Ok(ToSettings(cluster, clients)) : UnknownCluster(key);
 
     private static async Task<Results<Ok<ClusterSettings>, ProblemHttpResult>> ChangeAsync(
         string key,
         ChangeClusterRequest request,
-        ClusterRegistry roster,
+        ClusterRegistry registry,
+        ClusterClients clients,
         ClaimsPrincipal user,
         CancellationToken cancellationToken
     )
     {
-        var changed = await roster.ChangeAsync(key, request, GetUserName(user), cancellationToken);
-        return changed.Value is { } cluster ? TypedResults.Ok(roster.GetSettings(cluster)) : changed.Error!.ToProblem();
+        var changed = await registry.ChangeAsync(key, request, GetUserName(user), cancellationToken);
+        return changed.Value is { } cluster ? TypedResults.Ok(ToSettings(cluster, clients)) : changed.Error!.ToProblem();
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> RemoveAsync(
         string key,
-        ClusterRegistry roster,
+        ClusterRegistry registry,
         ClaimsPrincipal user,
         CancellationToken cancellationToken
     ) =>
-        await roster.RemoveAsync(key, GetUserName(user), cancellationToken) is { } error
+        await registry.RemoveAsync(key, GetUserName(user), cancellationToken) is { } error
             ? error.ToProblem()
             : TypedResults.NoContent();
 
@@ -101,6 +103,32 @@ internal static class ClusterRegistryApi
         added.Value is { } cluster
             ? TypedResults.Created($"/api/clusters/{cluster.Key}", ClusterListing.From(cluster))
             : added.Error!.ToProblem();
+
+    /// <summary>Returns a cluster's current settings, including learned addresses and fingerprints.</summary>
+    private static ClusterSettings ToSettings(LiveCluster cluster, ClusterClients clients)
+    {
+        var (key, name, paused, origin) = cluster.Entry;
+        if (clients.Find(cluster) is not { Options: var options, Client: var client })
+        {
+            return new(key, name, origin, paused, [], [], null, cluster.Current.View.Header.CadenceSeconds);
+        }
+
+        return new(
+            key,
+            name,
+            origin,
+            paused,
+            [.. client.Statistics.Endpoints.Select(e => e.Endpoint.GetLeftPart(UriPartial.Authority))],
+            [
+                .. options
+                    .Fingerprints.Select(CertificateFingerprint.Normalize)
+                    .Concat(client.LearnedFingerprints)
+                    .Distinct(StringComparer.Ordinal),
+            ],
+            options.TokenId is var id and not ClusterOptions.UnknownToken ? id : null,
+            options.CadenceSeconds
+        );
+    }
 
     private static ProblemHttpResult UnknownCluster(string key) =>
         ApiError.NotFound("CLUSTER_UNKNOWN", $"No cluster has the key '{key}'.").ToProblem();
