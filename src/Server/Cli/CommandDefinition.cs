@@ -13,7 +13,7 @@ internal sealed record CommandDefinition(
     string Name,
     string Usage,
     string Description,
-    IReadOnlyList<(string Flag, string Meaning)> Flags,
+    IReadOnlyList<(string Flag, string Description)> Flags,
     int PositionalCount,
     Func<ParsedArguments, CancellationToken, Task<int>> Run
 )

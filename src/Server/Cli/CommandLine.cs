@@ -21,7 +21,7 @@ internal static class CommandLine
     }.ToFrozenDictionary(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>Returns the parsed arguments, or an error message.</summary>
-    public static (ParsedArguments? Given, string? Refusal) Parse(
+    public static (ParsedArguments? Arguments, string? Error) Parse(
         CommandDefinition definition,
         IReadOnlyList<string> args,
         CommandConsole commandConsole

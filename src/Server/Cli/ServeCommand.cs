@@ -68,9 +68,12 @@ internal static class ServeCommand
         }
 
         var host = text[..separator];
-        return host.StartsWith('[') && host.EndsWith(']') && IsAddress(host[1..^1]) ? [Address(host[1..^1]), Port(port)]
-            : !host.Contains(':', StringComparison.Ordinal) && IsAddress(host) ? [Address(host), Port(port)]
-            : null;
+        if (host.StartsWith('[') && host.EndsWith(']') && IsAddress(host[1..^1]))
+        {
+            return [Address(host[1..^1]), Port(port)];
+        }
+
+        return !host.Contains(':', StringComparison.Ordinal) && IsAddress(host) ? [Address(host), Port(port)] : null;
 
         static string Address(string address) => $"--Server:Address={address}";
         static string Port(ushort port) => string.Create(CultureInfo.InvariantCulture, $"--Server:Port={port}");

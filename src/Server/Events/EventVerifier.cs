@@ -59,7 +59,7 @@ internal sealed class EventVerifier(SqliteConnection connection)
 
         if (VerifyThrough(end.Value, cancellationToken) is { } failure)
         {
-            return CreateResult(checkpoint?.Through ?? 0, failure.Id, failure.Why);
+            return CreateResult(checkpoint?.Through ?? 0, failure.Id, failure.Reason);
         }
 
         if (last > end)
@@ -83,7 +83,7 @@ internal sealed class EventVerifier(SqliteConnection connection)
             Why = reason,
         };
 
-    private (long Id, string Why)? VerifyThrough(long end, CancellationToken cancellationToken)
+    private (long Id, string Reason)? VerifyThrough(long end, CancellationToken cancellationToken)
     {
         while (_lastId < end)
         {
@@ -104,7 +104,7 @@ internal sealed class EventVerifier(SqliteConnection connection)
         return null;
     }
 
-    private (long Id, string Why)? VerifyPage(long end)
+    private (long Id, string Reason)? VerifyPage(long end)
     {
         using var command = CreateCommand(
             """
@@ -202,7 +202,7 @@ internal sealed class EventVerifier(SqliteConnection connection)
             : (reader.GetInt64(0), (byte[])reader[1], (byte[])reader[2], reader.GetInt64(3));
     }
 
-    private static (long Id, string Why) Missing(long id) => (id, Invariant($"Row {id} is missing."));
+    private static (long Id, string Reason) Missing(long id) => (id, Invariant($"Row {id} is missing."));
 
     private static string Invariant(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
 

@@ -97,9 +97,12 @@ internal static class NetworkChecks
             var expiresAt = certificate.NotAfter.ToUniversalTime();
             var remaining = expiresAt - TimeProvider.System.GetUtcNow();
             var text = $"Certificate {file}: valid until {expiresAt:u}";
-            return remaining > warningPeriod ? new(CheckStatus.Ok, text)
-                : remaining > TimeSpan.Zero ? new(CheckStatus.Warn, text, fix)
-                : new(CheckStatus.Fail, $"Certificate {file}: expired {expiresAt:u}", fix);
+            if (remaining <= TimeSpan.Zero)
+            {
+                return new(CheckStatus.Fail, $"Certificate {file}: expired {expiresAt:u}", fix);
+            }
+
+            return remaining > warningPeriod ? new(CheckStatus.Ok, text) : new(CheckStatus.Warn, text, fix);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or CryptographicException)
         {

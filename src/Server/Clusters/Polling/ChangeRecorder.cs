@@ -18,7 +18,7 @@ internal sealed class ChangeRecorder(
 {
     private static readonly TimeSpan FailureReportInterval = TimeSpan.FromMinutes(5);
 
-    private readonly Dictionary<(string Cluster, string What), FailureStreak> _failures = [];
+    private readonly Dictionary<(string Cluster, string Subject), FailureStreak> _failures = [];
     private readonly HistorySampleBuilder _samples = new();
     private readonly Lock _lock = new();
 

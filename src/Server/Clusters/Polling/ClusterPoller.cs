@@ -338,7 +338,7 @@ internal sealed partial class ClusterPoller(
         );
     }
 
-    private async Task<(T? Value, ProxmoxException? Trouble)> TryReadAsync<T>(
+    private async Task<(T? Value, ProxmoxException? Error)> TryReadAsync<T>(
         string subject,
         Func<CancellationToken, Task<T>> read,
         CancellationToken cancellationToken
@@ -504,10 +504,16 @@ internal sealed partial class ClusterPoller(
     private static IReadOnlyDictionary<string, Jarvis.Proxmox.Wire.NodeStatus> NoDetails { get; } =
         new Dictionary<string, Jarvis.Proxmox.Wire.NodeStatus>();
 
-    private static bool? GetQuorate(IReadOnlyList<ClusterStatusRow> rows) =>
-        rows.FirstOrDefault(r => r.Type == "cluster") is { } row ? row.Quorate
-        : rows.Any(r => r.Type == "node") ? true
-        : null;
+    /// <summary>A standalone node always has quorum. Null if the status lists neither a cluster nor a node.</summary>
+    internal static bool? GetQuorate(IReadOnlyList<ClusterStatusRow> rows)
+    {
+        if (rows.FirstOrDefault(r => r.Type == "cluster") is { } row)
+        {
+            return row.Quorate;
+        }
+
+        return rows.Any(r => r.Type == "node") ? true : null;
+    }
 
     private static bool AreEqual(AccessView a, AccessView b) =>
         a with { Missing = b.Missing, Cure = b.Cure } == b

@@ -21,7 +21,7 @@ internal sealed class NodeDetailScheduler(TimeProvider clock)
     public IReadOnlyList<NodeDetailRequest> Next(ClusterView view, int spareCalls)
     {
         var nodes = view.Nodes.Where(n => n.Status is NodeStatus.Online).ToList();
-        List<(NodeDetailRequest What, int Weight)> candidates =
+        List<(NodeDetailRequest Request, int Weight)> candidates =
         [
             .. nodes.Select(n => (new NodeDetailRequest(n.Name, IsArcSize: false), 1)),
             .. nodes
@@ -38,10 +38,10 @@ internal sealed class NodeDetailScheduler(TimeProvider clock)
         List<NodeDetailRequest> due =
         [
             .. candidates
-                .Where(d => !_inFlight.Contains(d.What))
-                .OrderByDescending(d => GetWaitTime(d.What) * d.Weight)
+                .Where(d => !_inFlight.Contains(d.Request))
+                .OrderByDescending(d => GetWaitTime(d.Request) * d.Weight)
                 .Take(count)
-                .Select(d => d.What),
+                .Select(d => d.Request),
         ];
         foreach (var request in due)
         {

@@ -245,6 +245,17 @@ internal sealed class SnapshotBuilder
         return [.. next];
     }
 
+    /// <summary>Reuses the previous string while the name is unchanged or missing.</summary>
+    private static string GetGuestName(string? name, string? previousName, int vmid)
+    {
+        if (string.IsNullOrEmpty(name) || name == previousName)
+        {
+            return previousName ?? $"{vmid}";
+        }
+
+        return name;
+    }
+
     private GuestView BuildGuest(GuestView? old, ClusterResource row, int vmid, string node, DateTimeOffset at)
     {
         var type = row.Type == "lxc" ? GuestType.Container : GuestType.Vm;
@@ -256,11 +267,7 @@ internal sealed class SnapshotBuilder
         return new()
         {
             Vmid = vmid,
-            Name = row.Name is { Length: > 0 } name
-                ? previous?.Name == name
-                    ? previous.Name
-                    : name
-                : previous?.Name ?? $"{vmid}",
+            Name = GetGuestName(row.Name, previous?.Name, vmid),
             Node = Intern(node),
             Type = type,
             Status = status,

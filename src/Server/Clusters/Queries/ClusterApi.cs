@@ -222,18 +222,27 @@ internal static class ClusterApi
     internal static LiveCluster? Find(LiveClusters clusters, string? key, out ProblemHttpResult? problem)
     {
         var cluster = key is null ? clusters.Only : clusters.Find(key);
-        var keys = string.Join(", ", clusters.All.Select(c => c.Key));
-        problem =
-            cluster is not null ? null
-            : key is not null ? NotFound("CLUSTER_UNKNOWN", $"No cluster has the key '{key}'. Available keys: {keys}.")
-            : clusters.All.Count == 0 ? NotFound("NO_CLUSTER", "No cluster is connected.")
-            : ApiError
-                .BadRequest(
-                    "CLUSTER_REQUIRED",
-                    $"Several clusters are connected. Use /api/clusters/KEY/… with one of these keys: {keys}."
-                )
-                .ToProblem();
+        problem = cluster is null ? DescribeMissingCluster(clusters, key).ToProblem() : null;
         return cluster;
+    }
+
+    private static ApiError DescribeMissingCluster(LiveClusters clusters, string? key)
+    {
+        var keys = string.Join(", ", clusters.All.Select(c => c.Key));
+        if (key is not null)
+        {
+            return ApiError.NotFound("CLUSTER_UNKNOWN", $"No cluster has the key '{key}'. Available keys: {keys}.");
+        }
+
+        if (clusters.All.Count == 0)
+        {
+            return ApiError.NotFound("NO_CLUSTER", "No cluster is connected.");
+        }
+
+        return ApiError.BadRequest(
+            "CLUSTER_REQUIRED",
+            $"Several clusters are connected. Use /api/clusters/KEY/… with one of these keys: {keys}."
+        );
     }
 
     private static ProblemHttpResult ClusterRemoved(LiveCluster cluster) =>

@@ -38,10 +38,18 @@ internal sealed record LocalMachine(
                     .Distinct(),
             ],
             ReadFirstLine("/sys/class/dmi/id/product_uuid"),
-            ReadFirstLine("/run/systemd/container") == "lxc" ? GuestType.Container
-                : ReadFirstLine("/sys/class/dmi/id/sys_vendor") == "QEMU" ? GuestType.Vm
-                : null
+            DetectGuestType()
         );
+    }
+
+    private static GuestType? DetectGuestType()
+    {
+        if (ReadFirstLine("/run/systemd/container") == "lxc")
+        {
+            return GuestType.Container;
+        }
+
+        return ReadFirstLine("/sys/class/dmi/id/sys_vendor") == "QEMU" ? GuestType.Vm : null;
     }
 
     private static string? ReadFirstLine(string file)

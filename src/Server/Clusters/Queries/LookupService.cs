@@ -18,7 +18,7 @@ internal sealed class LookupService(ClusterClients clients, TimeProvider clock)
     private const int MaxCacheEntries = 128;
     private static readonly TimeSpan BudgetRetryDelay = TimeSpan.FromSeconds(10);
 
-    private readonly Dictionary<(LiveCluster Cluster, string What), (Task Answer, Freshness Age)> _cache = [];
+    private readonly Dictionary<(LiveCluster Cluster, string Query), (Task Response, Freshness Age)> _cache = [];
     private readonly Lock _lock = new();
 
     /// <param name="cluster">The cluster to query.</param>
@@ -89,10 +89,10 @@ internal sealed class LookupService(ClusterClients clients, TimeProvider clock)
         {
             if (
                 _cache.TryGetValue((cluster, cacheKey), out var cached)
-                && (!cached.Answer.IsCompleted || cached.Answer.IsCompletedSuccessfully && cached.Age.IsWithin(maxAge))
+                && (!cached.Response.IsCompleted || cached.Response.IsCompletedSuccessfully && cached.Age.IsWithin(maxAge))
             )
             {
-                pending = (Task<T>)cached.Answer;
+                pending = (Task<T>)cached.Response;
             }
             else if (cluster.Entry.Paused)
             {
@@ -208,7 +208,7 @@ internal sealed class LookupService(ClusterClients clients, TimeProvider clock)
 
     private void EvictCompleted()
     {
-        foreach (var key in _cache.Where(k => k.Value.Answer.IsCompleted).Select(k => k.Key).ToList())
+        foreach (var key in _cache.Where(k => k.Value.Response.IsCompleted).Select(k => k.Key).ToList())
         {
             _cache.Remove(key);
         }

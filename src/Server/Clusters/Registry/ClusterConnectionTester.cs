@@ -3,6 +3,7 @@ using System.Net.Sockets;
 using System.Threading.RateLimiting;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
+using Jarvis.Server.Clusters.Polling;
 using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Inputs;
@@ -204,9 +205,7 @@ internal sealed class ClusterConnectionTester(TimeProvider clock) : IDisposable
                 cluster?.Name ?? (nodes is [var only] ? only.Node : GetFallbackName(address)),
                 version.Version,
                 tokenId,
-                cluster is not null ? cluster.Quorate
-                    : members.Count > 0 ? true
-                    : null,
+                ClusterPoller.GetQuorate(status),
                 [
                     .. nodes
                         .OrderBy(n => n.Node, StringComparer.Ordinal)

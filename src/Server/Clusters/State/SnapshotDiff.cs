@@ -124,10 +124,12 @@ internal static class SnapshotDiff
         var (i, j) = (0, 0);
         while (i < before.Count || j < after.Count)
         {
-            var comparison =
-                i == before.Count ? 1
-                : j == after.Count ? -1
-                : order.Compare(key(before[i]), key(after[j]));
+            var comparison = (i == before.Count, j == after.Count) switch
+            {
+                (true, _) => 1,
+                (_, true) => -1,
+                _ => order.Compare(key(before[i]), key(after[j])),
+            };
             switch (comparison)
             {
                 case < 0:

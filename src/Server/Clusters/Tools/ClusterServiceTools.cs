@@ -28,9 +28,12 @@ internal sealed class ClusterServiceTools(FanOutQuery fanOut, TargetResolver res
             3,
             async (client, target) => [await ReadCephAsync(client, target, node)],
             r =>
-                r.Health is "HEALTH_ERR" ? 0
-                : r.Health is "HEALTH_WARN" ? 1
-                : 2,
+                r.Health switch
+                {
+                    "HEALTH_ERR" => 0,
+                    "HEALTH_WARN" => 1,
+                    _ => 2,
+                },
             cancellationToken
         );
 

@@ -152,12 +152,14 @@ public sealed record MetricSummary(
         var (slope, rSquared) = FitLine(points);
         var mean = sorted.Average();
         var change = slope * (points[^1].At - points[0].At);
-        var trend =
-            points.Count < 3 ? "unclear"
-            : Math.Abs(change) < MinRelativeChange * Math.Abs(mean) ? "steady"
-            : rSquared < MinRSquared ? "unclear"
-            : change > 0 ? "rising"
-            : "falling";
+        var trend = change switch
+        {
+            _ when points.Count < 3 => "unclear",
+            _ when Math.Abs(change) < MinRelativeChange * Math.Abs(mean) => "steady",
+            _ when rSquared < MinRSquared => "unclear",
+            > 0 => "rising",
+            _ => "falling",
+        };
         return new(
             history.Cluster,
             target,

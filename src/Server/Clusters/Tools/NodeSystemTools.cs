@@ -95,9 +95,12 @@ internal sealed partial class NodeSystemTools(FanOutQuery fanOut, TimeProvider t
                     ];
             },
             s =>
-                s is { ActiveState: "failed" } or { State: "failed" } ? 0
-                : s is { UnitState: "enabled", ActiveState: not "active" } ? 1
-                : 2,
+                s switch
+                {
+                    { ActiveState: "failed" } or { State: "failed" } => 0,
+                    { UnitState: "enabled", ActiveState: not "active" } => 1,
+                    _ => 2,
+                },
             cancellationToken
         );
 

@@ -53,13 +53,16 @@ public sealed class ServerOptions : IValidatableObject
     /// Parses an IP address or <c>localhost</c>. Returns null for anything else, including short forms such as 1 for
     /// 0.0.0.1, and bracketed addresses, whose port would be ignored.
     /// </summary>
-    internal static IPAddress? Parse(string text) =>
-        text == "localhost" ? IPAddress.Loopback
-        : (text.Count(c => c == '.') == 3 || text.Contains(':', StringComparison.Ordinal))
-        && !text.StartsWith('[')
-        && IPAddress.TryParse(text, out var address)
-            ? address
-        : null;
+    internal static IPAddress? Parse(string text)
+    {
+        if (text == "localhost")
+        {
+            return IPAddress.Loopback;
+        }
+
+        var isFullForm = text.Count(c => c == '.') == 3 || text.Contains(':', StringComparison.Ordinal);
+        return isFullForm && !text.StartsWith('[') && IPAddress.TryParse(text, out var address) ? address : null;
+    }
 
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
     {

@@ -16,16 +16,26 @@ internal static class ExternalAddress
     ];
 
     /// <summary>Returns the validation error of an HTTP URL, or null if it is valid.</summary>
-    public static string? GetError(string text, bool sendsSecret) =>
-        !Uri.TryCreate(text, UriKind.Absolute, out var address)
-        || address.Scheme is not ("https" or "http")
-        || address.UserInfo.Length > 0
-        || address.Fragment.Length > 0
-            ? "The address must begin with https:// or http:// and must not contain a user name or password."
-        : sendsSecret && address.Scheme is "http" && !IsPrivateHost(address.Host)
-            ? "The address must begin with https://, because a secret is sent to it. "
-                + "http:// is only allowed on a private network."
-        : null;
+    public static string? GetError(string text, bool sendsSecret)
+    {
+        if (
+            !Uri.TryCreate(text, UriKind.Absolute, out var address)
+            || address.Scheme is not ("https" or "http")
+            || address.UserInfo.Length > 0
+            || address.Fragment.Length > 0
+        )
+        {
+            return "The address must begin with https:// or http:// and must not contain a user name or password.";
+        }
+
+        if (sendsSecret && address.Scheme is "http" && !IsPrivateHost(address.Host))
+        {
+            return "The address must begin with https://, because a secret is sent to it. "
+                + "http:// is only allowed on a private network.";
+        }
+
+        return null;
+    }
 
     /// <summary>
     /// Whether the host is this machine or on a private network. Only such hosts may receive a password unencrypted.

@@ -75,11 +75,11 @@ internal sealed class HubMetrics
 
     private static Measurement<long>[] CreateMeasurements(
         string tag,
-        (string Is, long Value) first,
-        (string Is, long Value) second
+        (string Label, long Value) first,
+        (string Label, long Value) second
     ) =>
         [
-            new(first.Value, new KeyValuePair<string, object?>(tag, first.Is)),
-            new(second.Value, new KeyValuePair<string, object?>(tag, second.Is)),
+            new(first.Value, new KeyValuePair<string, object?>(tag, first.Label)),
+            new(second.Value, new KeyValuePair<string, object?>(tag, second.Label)),
         ];
 }

@@ -141,13 +141,25 @@ internal sealed class BackupLister(LookupService lookupService)
         }
     }
 
-    private static string DescribeUnavailable(StorageView backupStorage, ClusterView view) =>
-        backupStorage.Missing ? "Proxmox no longer lists the storage."
-        : backupStorage.Node is { } nodeName
-        && view.Nodes.FirstOrDefault(n => n.Name == nodeName) is not { Status: NodeStatus.Online }
-            ? $"Node {nodeName} is not online."
-        : backupStorage.Status is StorageStatus.Unavailable ? "Proxmox reports the storage as unavailable."
-        : "Proxmox reports the storage's status as unknown.";
+    private static string DescribeUnavailable(StorageView backupStorage, ClusterView view)
+    {
+        if (backupStorage.Missing)
+        {
+            return "Proxmox no longer lists the storage.";
+        }
+
+        if (
+            backupStorage.Node is { } nodeName
+            && view.Nodes.FirstOrDefault(n => n.Name == nodeName) is not { Status: NodeStatus.Online }
+        )
+        {
+            return $"Node {nodeName} is not online.";
+        }
+
+        return backupStorage.Status is StorageStatus.Unavailable
+            ? "Proxmox reports the storage as unavailable."
+            : "Proxmox reports the storage's status as unknown.";
+    }
 
     private static ApiError NoReadableStorageError(IEnumerable<UnreadableStorage> unreadable) =>
         new(

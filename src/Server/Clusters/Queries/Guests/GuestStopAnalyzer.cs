@@ -230,7 +230,7 @@ internal sealed partial class GuestStopAnalyzer(
     /// Finds the line where the guest's systemd scope ended, and looks for signs of a crash near it. Without them, the
     /// guest shut itself down.
     /// </summary>
-    internal static (GuestStopCause How, string? Proof) AnalyzeJournal(IReadOnlyList<string> lines, int vmid)
+    internal static (GuestStopCause Cause, string? Evidence) AnalyzeJournal(IReadOnlyList<string> lines, int vmid)
     {
         var guest = vmid.ToString(CultureInfo.InvariantCulture);
         var stopIndex = LastIndex(lines, l => MatchesGuest(StopLine(), l, guest));
