@@ -75,7 +75,7 @@ public sealed partial class DocumentTests
             : verb is null ? "no such command"
             : CommandLine
                 .Parse(verb, words[verb.Name.Split(' ').Length..], new(() => null, TextWriter.Null, TextWriter.Null))
-                .Refusal
+                .Error
             where error is not null
             select $"{document}: {command.Value}: {error}"
         );

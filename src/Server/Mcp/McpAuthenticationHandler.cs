@@ -1,6 +1,5 @@
 using System.Security.Claims;
 using System.Text.Encodings.Web;
-using Jarvis.Safety;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.Extensions.Options;
 

@@ -159,7 +159,7 @@ public sealed class SpeechContractTests
         SpeechContract contract,
         string model = "tts-1"
     ) =>
-        new(
+        new(TestHttpClients.Factory,
             new()
             {
                 SpeechUrl = new(server.Urls.Single()),

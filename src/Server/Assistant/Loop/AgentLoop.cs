@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Assistant.Intents.Responses;
 using Jarvis.Server.Assistant.Prompting;
 using Jarvis.Server.Assistant.Providers;

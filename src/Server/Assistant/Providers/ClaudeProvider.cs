@@ -10,6 +10,7 @@ internal sealed class ClaudeProvider(
     ClaudeOptions options,
     ApiKeySource key,
     PriceTable prices,
+    AgentOptions limits,
     IHttpMessageHandlerFactory httpHandlers,
     TimeProvider time
 ) : ModelProvider, IDisposable

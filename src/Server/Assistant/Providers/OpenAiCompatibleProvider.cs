@@ -11,6 +11,7 @@ internal sealed class OpenAiCompatibleProvider(
     OpenAiCompatibleOptions options,
     ApiKeySource key,
     PriceTable prices,
+    AgentOptions limits,
     IHttpMessageHandlerFactory httpHandlers,
     TimeProvider time
 ) : ModelProvider, IDisposable

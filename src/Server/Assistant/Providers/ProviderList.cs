@@ -15,6 +15,7 @@ internal sealed class ProviderList(
     ModelKeyFiles keys,
     PriceTable prices,
     IOptionsMonitor<ClaudeOptions> claude,
+    IOptions<AgentOptions> limits,
     IHttpMessageHandlerFactory httpHandlers,
     TimeProvider time
 ) : IDisposable
@@ -84,6 +85,7 @@ internal sealed class ProviderList(
                 },
                 source,
                 prices,
+                limits.Value,
                 httpHandlers,
                 time
             )
@@ -104,6 +106,7 @@ internal sealed class ProviderList(
                 },
                 source,
                 prices,
+                limits.Value,
                 httpHandlers,
                 time
             );

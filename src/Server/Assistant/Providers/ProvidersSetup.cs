@@ -65,8 +65,9 @@ internal static class ProvidersSetup
 
     private static IReadOnlyList<ModelProvider> CreateConfiguredProviders(IServiceProvider services)
     {
-        var (httpHandlers, prices, time) = (
-            services.GetRequiredService<IHttpMessageHandlerFactory>(),
+        var httpHandlers = services.GetRequiredService<IHttpMessageHandlerFactory>();
+        var (limits, prices, time) = (
+            services.GetRequiredService<IOptions<AgentOptions>>().Value,
             services.GetRequiredService<PriceTable>(),
             services.GetRequiredService<TimeProvider>()
         );
@@ -78,7 +79,7 @@ internal static class ProvidersSetup
         [
             // Without a key, Claude counts as not configured and can be added in Settings.
             .. claude.KeyFile.Length > 0 || key.TryRead(out _, out _)
-                ? [new ClaudeProvider(claude, key, prices, httpHandlers, time)]
+                ? [new ClaudeProvider(claude, key, prices, limits, httpHandlers, time)]
                 : Array.Empty<ModelProvider>(),
             .. services
                 .GetRequiredService<IOptions<ConfiguredProviders>>()
@@ -86,6 +87,7 @@ internal static class ProvidersSetup
                     options,
                     CreateKeySource(options.KeyFile, options.KeyVariable),
                     prices,
+                    limits,
                     httpHandlers,
                     time
                 )),

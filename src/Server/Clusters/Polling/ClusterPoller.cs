@@ -543,6 +543,6 @@ internal sealed partial class ClusterPoller(
         public sealed record MetadataResult(AccessView? Access, string? Version) : PollerMessage;
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Cluster {Cluster}: reading {What} failed ({Kind}): {Message}")]
-    private partial void LogReadFailed(string cluster, string what, ProxmoxFailure kind, string message);
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Cluster {Cluster}: reading {Subject} failed ({Kind}): {Message}")]
+    private partial void LogReadFailed(string cluster, string subject, ProxmoxFailure kind, string message);
 }

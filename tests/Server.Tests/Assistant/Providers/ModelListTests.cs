@@ -88,6 +88,7 @@ public sealed class ModelListTests
             new() { Model = "claude-sonnet-4-5" },
             new("", "KEY", _ => FakeLlm.Key),
             rig.Services.GetRequiredService<PriceTable>(),
+            new(),
             rig.Services.GetRequiredService<IHttpMessageHandlerFactory>(),
             rig.Time
         );

@@ -52,5 +52,5 @@ public sealed class GuestStopCauseTests
     )]
     [InlineData(GuestStopCause.Unknown)]
     public void The_node_journal_shows_why_a_guest_stopped(GuestStopCause expected, params string[] lines) =>
-        Assert.Equal(expected, GuestStopAnalyzer.AnalyzeJournal(lines, 104).How);
+        Assert.Equal(expected, GuestStopAnalyzer.AnalyzeJournal(lines, 104).Cause);
 }
