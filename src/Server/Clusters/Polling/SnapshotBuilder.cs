@@ -22,7 +22,6 @@ internal sealed class SnapshotBuilder
     private const int MaxTasks = 200;
 
     private const long MaxUptimeSeconds = 100L * 365 * 86_400;
-    private const long MaxUnixSecondsExclusive = 253_402_300_800;
     private static readonly TimeSpan ProxmoxLag = TimeSpan.FromSeconds(30);
 
     private readonly GuestRateCalculator _rates = new();
@@ -415,7 +414,7 @@ internal sealed class SnapshotBuilder
             upid.Id,
             Intern(upid.User),
             upid.StartTime,
-            row.EndTime is { } end and >= 0 and < MaxUnixSecondsExclusive
+            row.EndTime is { } end and >= 0 and <= UnixTime.MaxSeconds
                 ? DateTimeOffset.FromUnixTimeSeconds(end)
                 : null,
             state,

@@ -5,9 +5,8 @@ namespace Jarvis.Server.Clusters.Queries.Backups;
 /// <summary>The backups on all storages that could be listed, and the storages that could not.</summary>
 internal sealed class BackupInventory(IReadOnlyList<BackupFile> files, IReadOnlyList<StorageView> unreadableStorages)
 {
-    private const long MaxUnixSeconds = 253_402_300_799;
     private readonly ILookup<int?, BackupFile> _byVmid = files
-        .Where(f => f.Volume.CTime is > 0 and <= MaxUnixSeconds)
+        .Where(f => f.Volume.CTime is > 0 and <= UnixTime.MaxSeconds)
         .OrderByDescending(f => f.Volume.CTime)
         .ToLookup(f => f.Volume.VmId);
 

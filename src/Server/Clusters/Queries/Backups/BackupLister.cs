@@ -21,7 +21,9 @@ internal sealed record BackupFile(string Storage, StorageVolume Volume)
     public string VolumeId => Volume.VolId;
 
     public DateTimeOffset? CreatedAt =>
-        Volume.CTime is { } seconds ? DateTimeOffset.FromUnixTimeSeconds(seconds) : null;
+        Volume.CTime is { } seconds && seconds is >= 0 and <= UnixTime.MaxSeconds
+            ? DateTimeOffset.FromUnixTimeSeconds(seconds)
+            : null;
 }
 
 /// <summary>The backups that were listed, and the unreadable storages that may contain more.</summary>

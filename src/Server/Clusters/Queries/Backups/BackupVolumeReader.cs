@@ -21,8 +21,6 @@ internal sealed record BackupVolume(
 /// <summary>Reads backup volumes directly from the storages, without caching.</summary>
 internal sealed class BackupVolumeReader(LiveStateReader guestReader, LookupService lookupService)
 {
-    private const long MaxUnixSecondsExclusive = 253_402_300_800;
-
     /// <summary>
     /// Finds the backups with a volume ID. There can be one per node if several nodes have a local storage of that
     /// name.
@@ -122,7 +120,7 @@ internal sealed class BackupVolumeReader(LiveStateReader guestReader, LookupServ
                 node,
                 BackupOwner.GetGuestType(r),
                 r.VmId,
-                r.CTime is > 0 and < MaxUnixSecondsExclusive ? DateTimeOffset.FromUnixTimeSeconds(r.CTime.Value) : null,
+                r.CTime is > 0 and <= UnixTime.MaxSeconds ? DateTimeOffset.FromUnixTimeSeconds(r.CTime.Value) : null,
                 r.Size,
                 r.Protected is true
             )),

@@ -12,7 +12,6 @@ internal sealed record ScheduledBackup(
     BackupSelection Selection
 )
 {
-    private const long MaxUnixSeconds = 253_402_300_799;
     private const long MaxUtcOffsetSeconds = 14 * 3600;
 
     public bool Enabled { get; init; } = true;
@@ -68,7 +67,7 @@ internal sealed record ScheduledBackup(
             Enabled = job.Enabled is not false,
             Node = string.IsNullOrEmpty(job.Node) ? null : job.Node,
             Storage = job.Storage,
-            NextRun = job.NextRun is > 0 and <= MaxUnixSeconds
+            NextRun = job.NextRun is > 0 and <= UnixTime.MaxSeconds
                 ? DateTimeOffset.FromUnixTimeSeconds(job.NextRun.Value)
                 : null,
         };
