@@ -23,7 +23,8 @@ internal static class ResetKeywordCommand
             }
 
             var file = data.File(KeywordResetWatcher.SignalFileName);
-            await File.WriteAllBytesAsync(file, [], cancellationToken);
+            cancellationToken.ThrowIfCancellationRequested();
+            await File.WriteAllBytesAsync(file, [], CancellationToken.None);
             if (!data.IsInUse())
             {
                 await args.Console.Output.WriteLineAsync(
@@ -41,7 +42,14 @@ internal static class ResetKeywordCommand
                     .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             }
 
-            cancellationToken.ThrowIfCancellationRequested();
+            if (cancellationToken.IsCancellationRequested && File.Exists(file))
+            {
+                await args.Console.Error.WriteLineAsync(
+                    "jarvis: interrupted; the server will still remove the approval keyword."
+                );
+                return CliCommands.Interrupted;
+            }
+
             if (File.Exists(file))
             {
                 return await FailAsync(

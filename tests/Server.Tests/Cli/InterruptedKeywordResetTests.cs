@@ -1,0 +1,38 @@
+using Jarvis.Server.Cli;
+using Jarvis.Server.Gate;
+using Jarvis.Server.Platform.Persistence;
+
+namespace Jarvis.Server.Tests.Cli;
+
+public sealed class InterruptedKeywordResetTests : IDisposable
+{
+    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("jarvis-keyword-");
+
+    [Fact]
+    public async Task An_interrupted_reset_reports_that_the_request_is_still_pending()
+    {
+        var testToken = TestContext.Current.CancellationToken;
+        var data = new DataFolder(_folder.FullName);
+        await File.WriteAllBytesAsync(data.File("safety.db"), [], testToken);
+        using var serverLock = data.AcquireLock();
+        using var interrupt = new CancellationTokenSource();
+        await using var errors = new StringWriter();
+
+        var run = CliCommands.RunAsync(
+            ["keyword", "reset", "--data", data.Path],
+            new(() => null, TextWriter.Null, errors),
+            interrupt.Token
+        );
+        while (!run.IsCompleted && !File.Exists(data.File(KeywordResetWatcher.SignalFileName)))
+        {
+            await Task.Delay(TimeSpan.FromMilliseconds(1), TimeProvider.System, testToken);
+        }
+
+        await interrupt.CancelAsync();
+
+        Assert.Equal(CliCommands.Interrupted, await run);
+        Assert.Contains("will still remove the approval keyword", errors.ToString(), StringComparison.Ordinal);
+    }
+
+    public void Dispose() => _folder.Delete(recursive: true);
+}
