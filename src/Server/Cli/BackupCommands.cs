@@ -1,3 +1,4 @@
+using Jarvis.Server.Cli.Diagnostics;
 using Jarvis.Server.Clusters;
 using Jarvis.Server.Platform.Persistence;
 
@@ -95,7 +96,7 @@ internal static class BackupCommands
         [
             (
                 "Auth:AdminPasswordFile",
-                configuration["JARVIS_ADMIN_PASSWORD_FILE"] ?? configuration["Auth:AdminPasswordFile"]
+                PasswordFileCheck.GetPath(configuration)
             ),
             ("Tls:CertificateFile", configuration["Tls:CertificateFile"]),
             ("Tls:KeyFile", configuration["Tls:KeyFile"]),

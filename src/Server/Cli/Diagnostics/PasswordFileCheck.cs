@@ -5,11 +5,15 @@ namespace Jarvis.Server.Cli.Diagnostics;
 /// <summary>Reports an administrator password file that is unusable or may not contain the intended password.</summary>
 internal static class PasswordFileCheck
 {
-    public static IEnumerable<CheckResult> Run(IConfiguration configuration)
-    {
-        var file = configuration["JARVIS_ADMIN_PASSWORD_FILE"] is { Length: > 0 } variable
+    /// <summary>Returns the configured password file. An empty environment variable counts as not set.</summary>
+    public static string? GetPath(IConfiguration configuration) =>
+        configuration["JARVIS_ADMIN_PASSWORD_FILE"] is { Length: > 0 } variable
             ? variable
             : configuration["Auth:AdminPasswordFile"];
+
+    public static IEnumerable<CheckResult> Run(IConfiguration configuration)
+    {
+        var file = GetPath(configuration);
         if (string.IsNullOrEmpty(file))
         {
             yield break;

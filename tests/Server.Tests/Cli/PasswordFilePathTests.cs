@@ -1,0 +1,19 @@
+using Jarvis.Server.Cli.Diagnostics;
+using Microsoft.Extensions.Configuration;
+
+namespace Jarvis.Server.Tests.Cli;
+
+public sealed class PasswordFilePathTests
+{
+    [Theory]
+    [InlineData("", "setting")]
+    [InlineData("variable", "variable")]
+    public void The_variable_overrides_the_setting_unless_it_is_empty(string variable, string expected)
+    {
+        using var configuration = new ConfigurationManager();
+        configuration["JARVIS_ADMIN_PASSWORD_FILE"] = variable;
+        configuration["Auth:AdminPasswordFile"] = "setting";
+
+        Assert.Equal(expected, PasswordFileCheck.GetPath(configuration));
+    }
+}
