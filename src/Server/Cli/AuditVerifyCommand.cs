@@ -26,7 +26,8 @@ internal static class AuditVerifyCommand
                 await args.Console.Output.WriteLineAsync(
                     string.Create(
                         CultureInfo.InvariantCulture,
-                        $"The audit log is intact: {result.Rows} rows, {result.Removed} with deleted text."
+                        $"The audit log is intact: {result.Rows} {(result.Rows == 1 ? "row" : "rows")}, "
+                            + $"{result.Removed} with deleted text."
                     )
                 );
                 return 0;

@@ -23,7 +23,7 @@ public sealed class AuditVerifyTests : IDisposable
             response.EnsureSuccessStatusCode();
             var running = await CliRun.ExecuteWithInputAsync("", "audit", "verify", "--data", _folder.Path);
             Assert.Equal(
-                (0, "The audit log is intact: 1 rows, 0 with deleted text.\n"),
+                (0, "The audit log is intact: 1 row, 0 with deleted text.\n"),
                 (running.Code, running.Output)
             );
         }
