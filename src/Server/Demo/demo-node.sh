@@ -1,19 +1,19 @@
 #!/bin/sh
 # The inner shells expand the single-quoted expressions.
 # shellcheck disable=SC2016
-# A node of the simulated cluster: a corner of this machine with files, processes and a network of its own, which sees nothing else of the
-# machine than the programs in /usr, and cannot change those.
+# Provides a simulated node: a sandbox with its own mount, PID and network namespaces. It sees only the host's
+# programs in /usr, read-only.
 #
-#   make NAME     makes the corner, says which process is its first, and keeps it until the input ends
-#   become NAME   the part of that which runs inside
-#   enter NAME    leads a session of sshd there, and makes it for the first one
-#   shell         where there can be no such corner: a shell of this machine itself, for people alone
+#   make NAME     creates the sandbox, prints the PID of its init process, and keeps it until standard input closes
+#   become NAME   the part of "make" that runs inside the namespaces
+#   enter NAME    moves an SSH session into the sandbox, creating it for the first session
+#   shell         fallback without namespaces: an interactive shell on the host, not available to tools
 set -eu
-# Whoever is not root is not led to all of these by sshd.
+# The PATH that sshd gives a non-root user lacks some of these folders.
 PATH=/usr/sbin:/usr/bin:/sbin:/bin
 export PATH
 
-# Goes on as a program that is not root: in the corner root would still own the machine's files. Nobody has that account.
+# Continues as an unused non-root account, because root would still own the host's files inside the sandbox.
 unprivileged() {
   [ "$(id -u)" != 0 ] || set -- setpriv --reuid 65533 --regid 65533 --clear-groups --inh-caps=-all -- "$@"
   exec "$@"
@@ -21,7 +21,7 @@ unprivileged() {
 
 become() {
   umask 022
-  # By the machine's own count, while that can be seen.
+  # The PID in the host's namespace, read while the host's /proc is still visible.
   read -r process _ </proc/self/stat
   mount --make-rprivate /
   mount -t tmpfs -o "size=256m,nr_inodes=50000,mode=755" "$1" /tmp
@@ -50,7 +50,7 @@ become() {
   printf 'auto lo\niface lo inet loopback\n' >etc/network/interfaces
   printf 'root:x:0:0:root:/root:/bin/bash\nnobody:x:65534:65534:nobody:/nonexistent:/usr/sbin/nologin\n' >etc/passwd
   printf 'root:x:0:\nnogroup:x:65534:\n' >etc/group
-  # shellcheck disable=SC2016  # for the shells there
+  # shellcheck disable=SC2016  # expanded by the shells in the sandbox
   echo 'PS1='\''\u@\h:\w\$ '\' >etc/profile
   cat >etc/motd <<END
 $1 is simulated. This is a corner of the machine that runs Jarvis, with
@@ -68,7 +68,7 @@ exit 1
 END
   chmod 755 usr/local/sbin/pct
   for name in apt apt-get pvesh qm; do ln -s pct "usr/local/sbin/$name"; done
-  # What leads a session in runs before its rights are gone: nothing that it loads may be of the node's own making.
+  # The programs that enter the sandbox run before privileges are dropped, so the node must not control what they load.
   : >etc/ld.so.preload
   : >>etc/ld.so.cache
   for folder in etc home mnt opt root run srv tmp var dev/shm; do mount --bind "$folder" "$folder"; done
@@ -83,7 +83,7 @@ END
   umount -l machine
   rmdir machine
   mount -o remount,bind,ro /
-  # Nobody there gets what is given up on the way in by making another corner.
+  # Prevents regaining the dropped capabilities through a nested user namespace.
   echo 0 >/proc/sys/user/max_user_namespaces
   exec env -i PATH=/usr/sbin:/usr/bin sh -c 'echo "$1"; exec >/dev/null 2>&1; until cat; do :; done' init "$process"
 }
