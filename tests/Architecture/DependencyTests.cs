@@ -1,159 +1,88 @@
 using System.Text.RegularExpressions;
+using static Jarvis.Architecture.DependencyRules;
 
 namespace Jarvis.Architecture;
 
-/// <summary>Enforces the dependency rules of ARCHITECTURE.md.</summary>
+/// <summary>Enforces the dependency rules of ARCHITECTURE.md, which are listed in <see cref="DependencyRules"/>.</summary>
 public sealed partial class DependencyTests
 {
-    // Feature => the features that it may use. Every feature may use the platform.
-    private static readonly Dictionary<string, string[]> AllowedDependencies = new()
-    {
-        ["Hubs"] = ["Agent", "Auth", "Cluster", "Events", "Terminal", "Voice"],
-        ["Voice"] = ["Agent", "Cluster", "Events", "Notifications", "Persistence"],
-        ["Terminal"] = ["Auth", "Cluster", "Events", "Persistence", "Ssh"],
-        ["Tools"] = ["Agent", "Cluster", "Events", "Memory", "Monitoring", "Notifications", "SmartHome", "Ssh"],
-        ["Gate"] = ["Auth", "Cluster", "Events", "Persistence", "SmartHome", "ToolSchemas"],
-        ["Mcp"] = ["Cluster", "Events", "ToolSchemas"],
-        ["Agent"] = ["Cluster", "Events", "Memory", "Persistence", "ToolSchemas"],
-        ["ToolSchemas"] = [],
-        ["Memory"] = ["Persistence"],
-        ["Monitoring"] = ["Agent", "Cluster", "Events", "Persistence"],
-        ["Notifications"] = ["Cluster", "Events", "Persistence"],
-        ["SmartHome"] = ["Cluster", "Events", "Persistence", "Ssh"],
-        ["Cluster"] = ["Events", "Persistence", "Ssh"],
-        ["Setup"] = ["Agent", "Auth", "Cluster", "Events", "Gate", "Monitoring", "Persistence"],
-        ["Auth"] = ["Events", "Persistence"],
-        ["Ssh"] = ["Events", "Persistence"],
-        ["Events"] = ["Persistence"],
-        ["Persistence"] = [],
-        ["Hosting"] = [],
-        ["Evaluation"] = ["Agent", "Auth", "Cluster", "Persistence"],
-        ["Cli"] =
-        [
-            "Agent",
-            "Auth",
-            "Cluster",
-            "Evaluation",
-            "Events",
-            "Gate",
-            "Memory",
-            "Monitoring",
-            "Persistence",
-            "Voice",
-        ],
-    };
-
-    // External namespace => the features that may use it.
-    private static readonly Dictionary<string, string[]> LibraryUsers = new()
-    {
-        ["Jarvis.Proxmox"] = ["Cluster", "Terminal", "Tools"],
-        ["Jarvis.Safety"] =
-        [
-            "Agent",
-            "Cli",
-            "Evaluation",
-            "Gate",
-            "Mcp",
-            "Memory",
-            "Monitoring",
-            "Notifications",
-            "SmartHome",
-            "Ssh",
-            "Tools",
-            "Voice",
-        ],
-        ["Jarvis.Simulator"] = ["Hosting"],
-        ["Microsoft.AspNetCore.SignalR"] = ["Hubs"],
-        ["MessagePack"] = ["Hubs"],
-        ["ModelContextProtocol"] = ["Mcp"],
-        ["Microsoft.Extensions.AI"] = ["Agent", "Mcp"],
-        ["Microsoft.Data.Sqlite"] =
-        [
-            "Agent",
-            "Auth",
-            "Cli",
-            "Cluster",
-            "Events",
-            "Memory",
-            "Monitoring",
-            "Notifications",
-            "Persistence",
-            "Setup",
-            "SmartHome",
-            "Ssh",
-        ],
-        ["Renci.SshNet"] = ["Ssh"],
-        ["Microsoft.EntityFrameworkCore"] = [],
-    };
-
-    // Vendor client library => the only type that may use it. MQTT has one publisher and one subscriber.
-    private static readonly Dictionary<string, string[]> VendorClientUsers = new()
-    {
-        ["Anthropic"] = ["Jarvis.Server.Assistant.Providers.ClaudeMessagesClient"],
-        ["OpenAI"] = ["Jarvis.Server.Assistant.Providers.ChatCompletionsClient"],
-        ["MailKit"] = ["Jarvis.Server.Notifications.Channels.EmailChannel"],
-        ["MimeKit"] = ["Jarvis.Server.Notifications.Channels.EmailChannel"],
-        ["MQTTnet"] =
-        [
-            "Jarvis.Server.Cameras.Frigate.FrigateMqttSubscriber",
-            "Jarvis.Server.Notifications.Channels.MqttChannel",
-        ],
-        ["Lib.Net.Http.WebPush"] = ["Jarvis.Server.Notifications.Channels.BrowserPushChannel"],
-    };
+    private const string Root = "Jarvis.Server.";
 
     private static readonly IReadOnlyList<Dependency> Dependencies = CodeGraph.Read(Assemblies.Server);
 
+    private static readonly IReadOnlyList<(string Source, string Target, Dependency Dependency)> ModuleDependencies =
+    [
+        .. from dependency in Dependencies
+        where dependency.Target.StartsWith(Root, StringComparison.Ordinal)
+        let source = GetModule(dependency.Source)
+        let target = GetModule(dependency.Target)
+        where source is not null && target is not null && source != target
+        select (source, target, dependency),
+    ];
+
     [Fact]
-    public void Every_server_folder_has_a_dependency_rule() =>
+    public void Every_server_namespace_has_a_dependency_rule() =>
         Expect.None(
-            from folder in Directory.EnumerateDirectories(Repository.FullPath("src/Server")).Select(Path.GetFileName)
-            where
-                folder is not ("bin" or "obj" or "Properties" or "wwwroot") && !AllowedDependencies.ContainsKey(folder!)
-            select $"src/Server/{folder} is not in DependencyTests.AllowedDependencies"
+            from module in Assemblies.Server.GetTypes().Select(t => GetModule($"{t.Namespace}.Type")).Distinct()
+            where module is not null && !AllowedDependencies.ContainsKey(module)
+            select $"{module} is not in DependencyRules.AllowedDependencies"
         );
 
     [Fact]
-    public void Features_use_only_their_allowed_dependencies() =>
+    public void Modules_use_only_their_allowed_dependencies() =>
         Expect.None(
-            from dependency in Dependencies
-            let source = GetFeature(dependency.Source)
-            let target = GetFeature(dependency.Target)
-            where source is not null && target is not null && source != target && target != "Hosting"
-            where !AllowedDependencies.GetValueOrDefault(source, []).Contains(target)
-            select $"{dependency.Source} -> {dependency.Target}"
+            from use in ModuleDependencies
+            where !SharedModules.Contains(use.Target)
+            where !AllowedDependencies.GetValueOrDefault(use.Source, []).Contains(use.Target)
+            select Describe(use.Dependency)
         );
 
     [Fact]
-    public void External_libraries_are_used_only_by_the_allowed_features() =>
+    public void No_module_uses_the_upper_layer() =>
+        Expect.None(from use in ModuleDependencies where UpperLayer.Contains(use.Target) select Describe(use.Dependency));
+
+    [Fact]
+    public void External_libraries_are_used_only_by_the_allowed_modules() =>
         Expect.None(
-            from dependency in Dependencies
-            let source = GetFeature(dependency.Source)
-            where source is not null
             from rule in LibraryUsers
-            where IsInNamespace(dependency.Target, rule.Key) && !rule.Value.Contains(source)
-            select $"{dependency.Source} -> {dependency.Target}"
+            from dependency in FindUses(rule.Key)
+            let source = GetModule(dependency.Source)
+            where source is not null && !rule.Value.Contains(source)
+            select Describe(dependency)
+        );
+
+    [Fact]
+    public void Only_persistence_and_the_stores_use_EF_Core() =>
+        Expect.None(
+            from dependency in FindUses("Microsoft.EntityFrameworkCore")
+            where !IsListed(dependency.Source, EntityFrameworkUsers)
+            where !dependency.Source.Split('`')[0].EndsWith("Store", StringComparison.Ordinal)
+            select Describe(dependency)
+        );
+
+    [Fact]
+    public void Only_the_storage_classes_use_SQLite() =>
+        Expect.None(
+            from dependency in FindUses("Microsoft.Data.Sqlite").Concat(FindUses("SQLitePCL"))
+            where !IsListed(dependency.Source, SqliteUsers)
+            select Describe(dependency)
         );
 
     [Fact]
     public void Each_vendor_client_is_used_only_by_its_adapter() =>
         Assert.All(VendorClientUsers, rule =>
             Assert.Equal(
-                rule.Value,
-                Dependencies
-                    .Where(d => IsInNamespace(d.Target, rule.Key))
-                    .Select(d => d.Source)
-                    .Distinct()
-                    .Order(StringComparer.Ordinal)
+                rule.Value.Select(type => Root + type),
+                FindUses(rule.Key).Select(d => d.Source).Distinct().Order(StringComparer.Ordinal)
             )
         );
 
     [Fact]
     public void Only_the_demo_references_the_simulator() =>
         Expect.None(
-            from dependency in Dependencies
-            where IsInNamespace(dependency.Target, "Jarvis.Simulator")
-            where !dependency.Source.StartsWith("Jarvis.Server.Demo.", StringComparison.Ordinal)
-            select $"{dependency.Source} -> {dependency.Target}"
+            from dependency in FindUses("Jarvis.Simulator")
+            where GetModule(dependency.Source) != "Demo"
+            select Describe(dependency)
         );
 
     [Theory]
@@ -171,11 +100,21 @@ public sealed partial class DependencyTests
                 .Lines(file)
                 .FirstOrDefault(line => line.StartsWith("namespace ", StringComparison.Ordinal))
             where declared is not null
-            let folders = Path.GetDirectoryName(file)!.Split('/')
-            let expected = $"namespace Jarvis.{string.Join('.', folders.Skip(folders[0] == "bench" ? 0 : 1)).Replace("bench", "Bench", StringComparison.Ordinal)};"
+            let expected = $"namespace {GetExpectedNamespace(file)};"
             where declared != expected
             select $"{file}: {declared} should be {expected}"
         );
+
+    [Theory]
+    [InlineData("Jarvis.Server.Product", null)]
+    [InlineData("Jarvis.Server.Hosts.Ssh.Example", "Hosts")]
+    [InlineData("Jarvis.Server.Hosts.Terminals.Example", "Hosts.Terminals")]
+    [InlineData("Jarvis.Server.Hosts.Hubs.Example", "Hubs")]
+    [InlineData("Jarvis.Server.Hosts.Tools.Example", "Tools")]
+    [InlineData("Jarvis.Server.Operations.Power.Example", "Tools")]
+    [InlineData("Jarvis.Server.Unlisted.Example", "Unlisted")]
+    public void A_type_belongs_to_the_module_of_its_namespace(string type, string? expected) =>
+        Assert.Equal(expected, GetModule(type));
 
     [Theory]
     [InlineData(typeof(Uri))]
@@ -189,13 +128,51 @@ public sealed partial class DependencyTests
             CodeGraph.Read(typeof(CodeGraphProbe).Assembly)
         );
 
-    private static string? GetFeature(string type)
+    /// <summary>Returns null for the composition root and for types outside the server.</summary>
+    private static string? GetModule(string type)
     {
-        const string root = "Jarvis.Server.";
-        return type.StartsWith(root, StringComparison.Ordinal) && type.IndexOf('.', root.Length) is var dot and > 0
-            ? type[root.Length..dot]
-            : null;
+        if (!type.StartsWith(Root, StringComparison.Ordinal))
+        {
+            return null;
+        }
+
+        var name = type[Root.Length..];
+        if (ModuleOverrides.TryGetValue(name, out var module))
+        {
+            return module;
+        }
+
+        var folders = name.Split('.')[..^1];
+        return folders switch
+        {
+            [] => null,
+            ["Operations", ..] or [_, "Tools", ..] => "Tools",
+            [_, "Hubs", ..] => "Hubs",
+            _ => AllowedDependencies.Keys.Where(key => IsInNamespace(name, key)).MaxBy(key => key.Length) ?? folders[0],
+        };
     }
+
+    private static string GetExpectedNamespace(string file)
+    {
+        var fixedPath = FixedNamespaces
+            .Keys.Where(path => file == path || file.StartsWith(path + "/", StringComparison.Ordinal))
+            .MaxBy(path => path.Length);
+        if (fixedPath is not null)
+        {
+            return FixedNamespaces[fixedPath];
+        }
+
+        var folders = Path.GetDirectoryName(file)!.Split('/');
+        return string.Join('.', folders.Skip(1).Prepend(folders[0] == "bench" ? "Jarvis.Bench" : "Jarvis"));
+    }
+
+    private static IEnumerable<Dependency> FindUses(string targetNamespace) =>
+        Dependencies.Where(dependency => IsInNamespace(dependency.Target, targetNamespace));
+
+    private static bool IsListed(string type, string[] namespacesAndTypes) =>
+        Array.Exists(namespacesAndTypes, name => IsInNamespace(type, Root + name));
+
+    private static string Describe(Dependency dependency) => $"{dependency.Source} -> {dependency.Target}";
 
     private static bool IsInNamespace(string type, string targetNamespace) =>
         type.StartsWith(targetNamespace, StringComparison.Ordinal)

@@ -1,0 +1,179 @@
+namespace Jarvis.Architecture;
+
+/// <summary>The tables that <see cref="DependencyTests"/> enforces. Names are relative to <c>Jarvis.Server</c>.</summary>
+internal static class DependencyRules
+{
+    /// <summary>
+    /// Module => the modules that it may use. A type belongs to the module with the longest matching namespace.
+    /// <c>Tools</c> is every feature's Tools folder plus Operations, and <c>Hubs</c> is every feature's Hubs folder.
+    /// </summary>
+    public static readonly Dictionary<string, string[]> AllowedDependencies = new()
+    {
+        // The upper layer.
+        ["Hubs"] = ["Assistant", "Auth", "Clusters", "Events", "Hosts.Terminals", "Platform.Realtime", "Voice"],
+        ["Tools"] =
+        [
+            "Assistant",
+            "Assistant.Memory",
+            "Cameras",
+            "Clusters",
+            "Events",
+            "Home",
+            "Hosts",
+            "Monitoring",
+            "Notifications",
+        ],
+        ["Composition"] =
+        [
+            "Assistant",
+            "Auth",
+            "Cameras",
+            "Clusters",
+            "Demo",
+            "Events",
+            "Gate",
+            "Home",
+            "Hosts",
+            "Mcp",
+            "Monitoring",
+        ],
+        ["Cli"] =
+        [
+            "Assistant",
+            "Assistant.Evaluation",
+            "Assistant.Memory",
+            "Auth",
+            "Clusters",
+            "Demo",
+            "Events",
+            "Gate",
+            "Monitoring",
+            "Platform.Persistence",
+            "Voice",
+        ],
+        // Features.
+        ["Assistant"] = ["Assistant.Memory", "Clusters", "Events", "Platform.Persistence", "Platform.ToolSchemas"],
+        ["Assistant.Evaluation"] = ["Assistant", "Auth", "Clusters", "Demo", "Platform.Persistence"],
+        ["Assistant.Memory"] = ["Platform.Persistence"],
+        ["Auth"] = ["Events", "Platform.Persistence"],
+        ["Cameras"] = ["Events", "Home", "Platform.Persistence"],
+        ["Clusters"] = ["Demo", "Events", "Hosts", "Platform.Persistence", "Platform.Realtime"],
+        ["Demo"] = [],
+        ["Events"] = ["Platform.Persistence"],
+        ["Gate"] = ["Auth", "Clusters", "Events", "Home", "Platform.Persistence", "Platform.ToolSchemas"],
+        ["Home"] = ["Cameras", "Clusters", "Demo", "Events", "Hosts", "Platform.Persistence"],
+        ["Hosts"] = ["Events", "Platform.Persistence"],
+        ["Hosts.Terminals"] = ["Auth", "Clusters", "Events", "Hosts", "Platform.Persistence"],
+        ["Mcp"] = ["Clusters", "Events", "Platform.ToolSchemas"],
+        ["Monitoring"] = ["Assistant", "Clusters", "Events", "Platform.Persistence"],
+        ["Notifications"] = ["Clusters", "Events", "Platform.Persistence"],
+        ["Setup"] = ["Assistant", "Auth", "Clusters", "Events", "Gate", "Monitoring", "Platform.Persistence"],
+        ["Voice"] = ["Assistant", "Clusters", "Events", "Notifications", "Platform.Persistence"],
+        // The platform, which uses no feature.
+        ["Migrations"] = ["Platform.Persistence"],
+        ["Platform"] = [],
+        ["Platform.Callers"] = [],
+        ["Platform.Persistence"] = [],
+        ["Platform.Realtime"] = [],
+        ["Platform.ToolSchemas"] = [],
+    };
+
+    /// <summary>The modules that every module may use.</summary>
+    public static readonly string[] SharedModules = ["Platform", "Platform.Callers"];
+
+    /// <summary>The modules that only the composition root in <c>Product</c> may use.</summary>
+    public static readonly string[] UpperLayer = ["Composition", "Hubs", "Tools"];
+
+    /// <summary>Type => its module, for the types that follow other rules than their folder.</summary>
+    public static readonly Dictionary<string, string> ModuleOverrides = new()
+    {
+        // These write the assistant's conversations and actions to memory. The memory store itself knows neither.
+        ["Assistant.Memory.ActionHistoryRecorder"] = "Assistant",
+        ["Assistant.Memory.IncidentMemoryWorker"] = "Assistant",
+        ["Assistant.Memory.MemoryExtractionWorker"] = "Assistant",
+        ["Composition.HubJson"] = "Hubs",
+        ["Hosts.TerminalOptions"] = "Hosts.Terminals",
+        ["Hosts.TerminalSetup"] = "Hosts.Terminals",
+    };
+
+    /// <summary>External namespace => the modules that may use it.</summary>
+    public static readonly Dictionary<string, string[]> LibraryUsers = new()
+    {
+        ["Jarvis.Proxmox"] = ["Clusters", "Hosts.Terminals", "Tools"],
+        ["Jarvis.Safety"] =
+        [
+            "Assistant",
+            "Assistant.Evaluation",
+            "Assistant.Memory",
+            "Cameras",
+            "Cli",
+            "Composition",
+            "Gate",
+            "Home",
+            "Hosts",
+            "Mcp",
+            "Monitoring",
+            "Notifications",
+            "Platform.Callers",
+            "Tools",
+            "Voice",
+        ],
+        ["Jarvis.Simulator"] = ["Demo"],
+        ["Microsoft.AspNetCore.SignalR"] = ["Hubs", "Platform.Realtime"],
+        ["MessagePack"] = ["Platform.Realtime"],
+        ["ModelContextProtocol"] = ["Mcp"],
+        ["Microsoft.Extensions.AI"] = ["Assistant", "Assistant.Memory", "Mcp"],
+        ["Renci.SshNet"] = ["Hosts"],
+    };
+
+    /// <summary>
+    /// The namespaces and types that may use EF Core, in addition to the classes whose names end in <c>Store</c>.
+    /// </summary>
+    public static readonly string[] EntityFrameworkUsers =
+    [
+        "Migrations",
+        "Platform.Persistence",
+        "Assistant.Spending.SpendLedger",
+        "Clusters.History.ClusterStateHistory",
+        "Monitoring.Storage",
+        "Notifications.Outbox.NotificationOutbox",
+    ];
+
+    /// <summary>
+    /// The namespaces and types that may use SQLite directly: the storage classes of <c>events.db</c>,
+    /// <c>history.db</c>, backup and <c>doctor</c>.
+    /// </summary>
+    public static readonly string[] SqliteUsers =
+    [
+        "Platform.Persistence",
+        "Clusters.History.HistoryReader",
+        "Clusters.History.HistoryStore",
+        "Events.EventReader",
+        "Events.EventStore",
+        "Events.EventVerifier",
+    ];
+
+    /// <summary>Folder or file => its namespace. The libraries keep their public namespaces in sub-folders.</summary>
+    public static readonly Dictionary<string, string> FixedNamespaces = new()
+    {
+        ["src/Proxmox"] = "Jarvis.Proxmox",
+        ["src/Proxmox/Wire"] = "Jarvis.Proxmox.Wire",
+        ["src/Safety"] = "Jarvis.Safety",
+        ["src/Safety/Storage/SafetySettingsTable.cs"] = "Jarvis.Safety.Ledger",
+    };
+
+    /// <summary>Vendor library => the only type that may use it. MQTT has one publisher and one subscriber.</summary>
+    public static readonly Dictionary<string, string[]> VendorClientUsers = new()
+    {
+        ["Anthropic"] = ["Assistant.Providers.ClaudeMessagesClient"],
+        ["OpenAI"] = ["Assistant.Providers.ChatCompletionsClient"],
+        ["MailKit"] = ["Notifications.Channels.EmailChannel"],
+        ["MimeKit"] = ["Notifications.Channels.EmailChannel"],
+        ["MQTTnet"] =
+        [
+            "Cameras.Frigate.FrigateMqttSubscriber",
+            "Notifications.Channels.MqttChannel",
+        ],
+        ["Lib.Net.Http.WebPush"] = ["Notifications.Channels.BrowserPushChannel"],
+    };
+}
