@@ -91,7 +91,13 @@ internal static class DependencyRules
         ["Assistant.Memory.ActionHistoryRecorder"] = "Assistant",
         ["Assistant.Memory.IncidentMemoryWorker"] = "Assistant",
         ["Assistant.Memory.MemoryExtractionWorker"] = "Assistant",
+        // Lists the messages of all hubs.
         ["Composition.HubJson"] = "Hubs",
+        // The SSH side of a terminal, which uses the SSH library and knows nothing about terminal sessions.
+        ["Hosts.Terminals.RemoteShell"] = "Hosts",
+        ["Hosts.Terminals.ShellExitStatus"] = "Hosts",
+        ["Hosts.Terminals.WindowLimitedShellStream"] = "Hosts",
+        // Registration of the terminals.
         ["Hosts.TerminalOptions"] = "Hosts.Terminals",
         ["Hosts.TerminalSetup"] = "Hosts.Terminals",
     };
@@ -126,9 +132,10 @@ internal static class DependencyRules
         ["Renci.SshNet"] = ["Hosts"],
     };
 
-    /// <summary>
-    /// The namespaces and types that may use EF Core, in addition to the classes whose names end in <c>Store</c>.
-    /// </summary>
+    /// <summary>The name endings of the stores and their table mappings, which may use EF Core.</summary>
+    public static readonly string[] StoreSuffixes = ["Store", "Entity", "EntityConfiguration"];
+
+    /// <summary>The other namespaces and types that may use EF Core.</summary>
     public static readonly string[] EntityFrameworkUsers =
     [
         "Migrations",

@@ -56,7 +56,8 @@ public sealed partial class DependencyTests
         Expect.None(
             from dependency in FindUses("Microsoft.EntityFrameworkCore")
             where !IsListed(dependency.Source, EntityFrameworkUsers)
-            where !dependency.Source.Split('`')[0].EndsWith("Store", StringComparison.Ordinal)
+            let name = dependency.Source.Split('`')[0]
+            where !StoreSuffixes.Any(suffix => name.EndsWith(suffix, StringComparison.Ordinal))
             select Describe(dependency)
         );
 

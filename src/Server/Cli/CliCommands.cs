@@ -9,7 +9,7 @@ internal static class CliCommands
 {
     internal const int UsageError = 64;
     internal const int Failed = 1;
-    public const int Interrupted = 130;
+    internal const int Interrupted = 130;
 
     private static readonly (string, string) DataOption = ("--data=", "the data folder (default ./data)");
 

@@ -132,14 +132,7 @@ public sealed partial class EventLog(
 
     /// <summary>Verifies the whole hash chain. Takes about a second for 300,000 rows.</summary>
     public Task<VerifyResult> VerifyAsync(CancellationToken cancellationToken) =>
-        RunReadAsync(
-            () =>
-            {
-                using var connection = _file.OpenReader();
-                return new EventVerifier(connection).Verify(ChainKey.Load(KeyPath), cancellationToken);
-            },
-            cancellationToken
-        );
+        RunReadAsync(() => new EventReader(_file).Verify(KeyPath, cancellationToken), cancellationToken);
 
     /// <summary>Completes once the events that had expired at startup have been deleted.</summary>
     internal Task WaitForFirstRetentionAsync(CancellationToken cancellationToken) =>

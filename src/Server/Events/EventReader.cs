@@ -11,6 +11,13 @@ internal sealed class EventReader(SqliteFile file)
     private const string Columns =
         "e.id, e.at, e.type, e.severity, e.source, e.actor, e.cluster, e.node, e.target, e.correlation, t.summary, t.data";
 
+    /// <summary>Verifies the whole hash chain with the key in the given file.</summary>
+    public VerifyResult Verify(string keyPath, CancellationToken cancellationToken)
+    {
+        using var connection = file.OpenReader();
+        return new EventVerifier(connection).Verify(ChainKey.Load(keyPath), cancellationToken);
+    }
+
     public List<EventRow> ReadAfter(long id, int limit)
     {
         using var connection = file.OpenReader();
