@@ -32,7 +32,8 @@ internal static class ChangeEventFactory
                 CreateEvent(
                     "cluster.observed",
                     Severity.Info,
-                    $"Monitoring {view.Header.Name}: {Pluralize(view.Nodes.Count, "node")}, {Pluralize(view.Guests.Count, "guest")}, {Pluralize(view.Storages.Count, "storage")}."
+                    $"Monitoring {view.Header.Name}: {Pluralize(view.Nodes.Count, "node")}, "
+                        + $"{Pluralize(view.Guests.Count, "guest")}, {Pluralize(view.Storages.Count, "storage")}."
                 ) with
                 {
                     Data = StateBaseline.Serialize(view),

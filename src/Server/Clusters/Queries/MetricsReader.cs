@@ -207,7 +207,10 @@ internal sealed class MetricsReader(MetricHistory history, LookupService lookupS
         }
     }
 
-    /// <summary>Before version 9, Proxmox returns 70 points whatever the range: 35 hours for a day. Measured from the last point, as clocks may differ.</summary>
+    /// <summary>
+    /// Before version 9, Proxmox returns 70 points whatever the range: 35 hours for a day. Measured from the last
+    /// point, as clocks may differ.
+    /// </summary>
     internal static IReadOnlyList<RrdPoint> TrimToRange(IReadOnlyList<RrdPoint> points, TimeSpan range) =>
         [.. points.Where(p => points[^1].Time - p.Time <= range.TotalSeconds)];
 

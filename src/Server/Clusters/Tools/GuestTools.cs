@@ -237,7 +237,10 @@ public sealed record GuestStatusReport(
     IReadOnlyList<FileSystemRow> FileSystems
 )
 {
-    /// <summary>The VM has no working balloon driver, so <c>MemoryBytes</c> is what the host spends on it. That is often above 100 % and says nothing about memory pressure in the guest.</summary>
+    /// <summary>
+    /// The VM has no working balloon driver, so <c>MemoryBytes</c> is what the host spends on it. That is often above
+    /// 100 % and says nothing about memory pressure in the guest.
+    /// </summary>
     public bool MemoryIsHostUsage { get; init; }
 }
 
