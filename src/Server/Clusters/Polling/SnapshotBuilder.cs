@@ -414,7 +414,7 @@ internal sealed class SnapshotBuilder
             upid.Id,
             Intern(upid.User),
             upid.StartTime,
-            row.EndTime is { } end and >= 0 and <= UnixTime.MaxSeconds
+            row.EndTime is { } end and >= 0 and <= TimestampLimits.MaxUnixSeconds
                 ? DateTimeOffset.FromUnixTimeSeconds(end)
                 : null,
             state,

@@ -326,5 +326,5 @@ internal static class LookupApi
     }
 
     private static DateTimeOffset? FromUnixTime(long? seconds) =>
-        seconds is > 0 and <= UnixTime.MaxSeconds ? DateTimeOffset.FromUnixTimeSeconds(seconds.Value) : null;
+        seconds is > 0 and <= TimestampLimits.MaxUnixSeconds ? DateTimeOffset.FromUnixTimeSeconds(seconds.Value) : null;
 }

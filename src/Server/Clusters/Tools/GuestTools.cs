@@ -197,7 +197,7 @@ internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
                 .Select(r => new SnapshotRow(
                     r.Name,
                     r.Description?.Trim(),
-                    r.SnapTime is > 0 and <= UnixTime.MaxSeconds
+                    r.SnapTime is > 0 and <= TimestampLimits.MaxUnixSeconds
                         ? DateTimeOffset.FromUnixTimeSeconds(r.SnapTime.Value)
                         : null,
                     r.Parent,

@@ -239,7 +239,7 @@ internal static class UnixTime
 {
     /// <summary>Returns null if the value is missing or out of range.</summary>
     public static DateTimeOffset? FromSeconds(long? seconds) =>
-        seconds is > 0 and <= UnixTime.MaxSeconds ? DateTimeOffset.FromUnixTimeSeconds(seconds.Value) : null;
+        seconds is > 0 and <= TimestampLimits.MaxUnixSeconds ? DateTimeOffset.FromUnixTimeSeconds(seconds.Value) : null;
 }
 
 /// <summary>A disk. <c>LifeLeftPercent</c> is the remaining write endurance that an SSD reports, or null.</summary>

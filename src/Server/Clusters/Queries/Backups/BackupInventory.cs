@@ -6,7 +6,7 @@ namespace Jarvis.Server.Clusters.Queries.Backups;
 internal sealed class BackupInventory(IReadOnlyList<BackupFile> files, IReadOnlyList<StorageView> unreadableStorages)
 {
     private readonly ILookup<int?, BackupFile> _byVmid = files
-        .Where(f => f.Volume.CTime is > 0 and <= UnixTime.MaxSeconds)
+        .Where(f => f.Volume.CTime is > 0 and <= TimestampLimits.MaxUnixSeconds)
         .OrderByDescending(f => f.Volume.CTime)
         .ToLookup(f => f.Volume.VmId);
 

@@ -21,7 +21,7 @@ internal sealed record BackupFile(string Storage, StorageVolume Volume)
     public string VolumeId => Volume.VolId;
 
     public DateTimeOffset? CreatedAt =>
-        Volume.CTime is { } seconds && seconds is >= 0 and <= UnixTime.MaxSeconds
+        Volume.CTime is { } seconds && seconds is >= 0 and <= TimestampLimits.MaxUnixSeconds
             ? DateTimeOffset.FromUnixTimeSeconds(seconds)
             : null;
 }

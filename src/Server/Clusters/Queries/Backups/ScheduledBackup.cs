@@ -67,7 +67,7 @@ internal sealed record ScheduledBackup(
             Enabled = job.Enabled is not false,
             Node = string.IsNullOrEmpty(job.Node) ? null : job.Node,
             Storage = job.Storage,
-            NextRun = job.NextRun is > 0 and <= UnixTime.MaxSeconds
+            NextRun = job.NextRun is > 0 and <= TimestampLimits.MaxUnixSeconds
                 ? DateTimeOffset.FromUnixTimeSeconds(job.NextRun.Value)
                 : null,
         };

@@ -353,7 +353,7 @@ internal sealed partial class HealthDataReader(
             async client =>
                 [
                     .. (await client.GetCertificatesAsync(node, CancellationToken.None))
-                        .Where(c => c.NotAfter is > 0 and <= UnixTime.MaxSeconds)
+                        .Where(c => c.NotAfter is > 0 and <= TimestampLimits.MaxUnixSeconds)
                         .Select(c => new NodeCertificate(
                             c.FileName ?? "certificate",
                             DateTimeOffset.FromUnixTimeSeconds(c.NotAfter!.Value),
@@ -578,7 +578,7 @@ internal sealed partial class HealthDataReader(
                             CancellationToken.None
                         )
                     )
-                        .Where(s => s is { SnapTime: > 0 and <= UnixTime.MaxSeconds } && s.Name != "current")
+                        .Where(s => s is { SnapTime: > 0 and <= TimestampLimits.MaxUnixSeconds } && s.Name != "current")
                         .Select(s => new ExistingSnapshot(
                             s.Name,
                             DateTimeOffset.FromUnixTimeSeconds(s.SnapTime!.Value)
