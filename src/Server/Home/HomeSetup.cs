@@ -12,6 +12,7 @@ internal static class HomeSetup
     {
         builder.AddSchema("home", HomeSettingsStore.Tables, HomeSettingsStore.AddPresenceColumn);
         builder.Services.Configure<EventsOptions>(o => o.PersonalEventTypes.Add("home.presence"));
+        HomeAssistantClient.AddHttpClient(builder.Services);
         builder
             .Services.AddSingleton<HomeSecrets>()
             .AddSingleton<HomeSettingsStore>()

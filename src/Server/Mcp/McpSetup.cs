@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Jarvis.Safety;
 using Microsoft.AspNetCore.Authentication;
-using Microsoft.Extensions.DependencyInjection.Extensions;
 using ModelContextProtocol;
 using ModelContextProtocol.AspNetCore;
 using ModelContextProtocol.Protocol;
@@ -24,7 +23,6 @@ public static partial class McpSetup
         services.AddScoped<McpRequestContext>();
         services.AddSingleton<McpPendingCalls>();
         services.AddSingleton<McpToolCallHandler>();
-        services.TryAddSingleton(new McpImageSource(static (_, _) => Task.FromResult<(byte[]?, string?)>(default)));
         new AuthenticationBuilder(services).AddScheme<AuthenticationSchemeOptions, McpAuthenticationHandler>(
             McpAuthenticationHandler.Scheme,
             null
@@ -183,7 +181,7 @@ public static partial class McpSetup
     public static WebApplication MapMcp(this WebApplication app)
     {
         var registered = app.Services.GetRequiredService<IServiceProviderIsService>();
-        if (!registered.IsService(typeof(SafetyKernel)) || !registered.IsService(typeof(McpTokenValidator)))
+        if (!registered.IsService(typeof(SafetyKernel)) || !registered.IsService(typeof(IMcpTokenValidator)))
         {
             return app;
         }

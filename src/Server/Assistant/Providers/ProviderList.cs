@@ -16,6 +16,7 @@ internal sealed class ProviderList(
     PriceTable prices,
     IOptionsMonitor<ClaudeOptions> claude,
     IOptions<AgentOptions> limits,
+    IHttpMessageHandlerFactory httpHandlers,
     TimeProvider time
 ) : IDisposable
 {
@@ -85,6 +86,7 @@ internal sealed class ProviderList(
                 source,
                 prices,
                 limits.Value,
+                httpHandlers,
                 time
             )
             : new OpenAiCompatibleProvider(
@@ -105,6 +107,7 @@ internal sealed class ProviderList(
                 source,
                 prices,
                 limits.Value,
+                httpHandlers,
                 time
             );
     }

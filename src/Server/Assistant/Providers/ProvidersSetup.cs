@@ -59,11 +59,13 @@ internal static class ProvidersSetup
         services
             .AddSingleton(s => ActivatorUtilities.CreateInstance<ProviderList>(s, CreateConfiguredProviders(s)))
             .AddSingleton<ProviderChain>();
+        ProviderHttpHandler.AddHttpClient(services);
         return builder;
     }
 
     private static IReadOnlyList<ModelProvider> CreateConfiguredProviders(IServiceProvider services)
     {
+        var httpHandlers = services.GetRequiredService<IHttpMessageHandlerFactory>();
         var (limits, prices, time) = (
             services.GetRequiredService<IOptions<AgentOptions>>().Value,
             services.GetRequiredService<PriceTable>(),
@@ -77,7 +79,7 @@ internal static class ProvidersSetup
         [
             // Without a key, Claude counts as not configured and can be added in Settings.
             .. claude.KeyFile.Length > 0 || key.TryRead(out _, out _)
-                ? [new ClaudeProvider(claude, key, prices, limits, time)]
+                ? [new ClaudeProvider(claude, key, prices, limits, httpHandlers, time)]
                 : Array.Empty<ModelProvider>(),
             .. services
                 .GetRequiredService<IOptions<ConfiguredProviders>>()
@@ -86,6 +88,7 @@ internal static class ProvidersSetup
                     CreateKeySource(options.KeyFile, options.KeyVariable),
                     prices,
                     limits,
+                    httpHandlers,
                     time
                 )),
         ];

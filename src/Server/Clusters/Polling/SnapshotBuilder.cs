@@ -22,7 +22,6 @@ internal sealed class SnapshotBuilder
     private const int MaxTasks = 200;
 
     private const long MaxUptimeSeconds = 100L * 365 * 86_400;
-    private const long MaxUnixSecondsExclusive = 253_402_300_800;
     private static readonly TimeSpan ProxmoxLag = TimeSpan.FromSeconds(30);
 
     private readonly GuestRateCalculator _rates = new();
@@ -245,6 +244,17 @@ internal sealed class SnapshotBuilder
         return [.. next];
     }
 
+    /// <summary>Reuses the previous string while the name is unchanged or missing.</summary>
+    private static string GetGuestName(string? name, string? previousName, int vmid)
+    {
+        if (string.IsNullOrEmpty(name) || name == previousName)
+        {
+            return previousName ?? $"{vmid}";
+        }
+
+        return name;
+    }
+
     private GuestView BuildGuest(GuestView? old, ClusterResource row, int vmid, string node, DateTimeOffset at)
     {
         var type = row.Type == "lxc" ? GuestType.Container : GuestType.Vm;
@@ -256,11 +266,7 @@ internal sealed class SnapshotBuilder
         return new()
         {
             Vmid = vmid,
-            Name = row.Name is { Length: > 0 } name
-                ? previous?.Name == name
-                    ? previous.Name
-                    : name
-                : previous?.Name ?? $"{vmid}",
+            Name = GetGuestName(row.Name, previous?.Name, vmid),
             Node = Intern(node),
             Type = type,
             Status = status,
@@ -408,7 +414,7 @@ internal sealed class SnapshotBuilder
             upid.Id,
             Intern(upid.User),
             upid.StartTime,
-            row.EndTime is { } end and >= 0 and < MaxUnixSecondsExclusive
+            row.EndTime is { } end and >= 0 and <= TimestampLimits.MaxUnixSeconds
                 ? DateTimeOffset.FromUnixTimeSeconds(end)
                 : null,
             state,

@@ -197,7 +197,7 @@ internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
                 .Select(r => new SnapshotRow(
                     r.Name,
                     r.Description?.Trim(),
-                    r.SnapTime is > 0 and < 253_402_300_800
+                    r.SnapTime is > 0 and <= TimestampLimits.MaxUnixSeconds
                         ? DateTimeOffset.FromUnixTimeSeconds(r.SnapTime.Value)
                         : null,
                     r.Parent,
@@ -237,7 +237,10 @@ public sealed record GuestStatusReport(
     IReadOnlyList<FileSystemRow> FileSystems
 )
 {
-    /// <summary>The VM has no working balloon driver, so <c>MemoryBytes</c> is what the host spends on it. That is often above 100 % and says nothing about memory pressure in the guest.</summary>
+    /// <summary>
+    /// The VM has no working balloon driver, so <c>MemoryBytes</c> is what the host spends on it. That is often above
+    /// 100 % and says nothing about memory pressure in the guest.
+    /// </summary>
     public bool MemoryIsHostUsage { get; init; }
 }
 

@@ -4,6 +4,8 @@ using Jarvis.Safety;
 using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Assistant.Spending;
 using Jarvis.Server.Notifications.Outbox;
+using Jarvis.Server.Platform.Callers;
+using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Voice.Audio;
 using Jarvis.Server.Voice.Recognition;
 using Jarvis.Server.Voice.Synthesis;
@@ -18,9 +20,6 @@ internal sealed record VoiceUser(ClaimsPrincipal Principal, Caller.Operator Call
     public bool HasScreen => !Principal.IsInRole("device");
 }
 
-/// <summary>Maps a principal to a safety gate caller; null if the principal is not a user.</summary>
-internal sealed record VoiceCallerResolver(Func<ClaimsPrincipal?, Caller.Operator?> Resolve);
-
 /// <summary>
 /// Creates voice sessions, holds the speech components that they share, and tracks each device's conversation.
 /// </summary>
@@ -32,7 +31,7 @@ internal sealed partial class VoiceService : IDisposable
     private readonly SpeechRecognizerPool _recognizers;
     private readonly PhraseCache _cache;
     private readonly ChatRequestHandler _chat;
-    private readonly VoiceCallerResolver _callers;
+    private readonly ICallerResolver _callers;
     private readonly ILogger<VoiceService> _log;
     private readonly RemoteTranscriber? _transcriber;
     private readonly RemoteTextToSpeech? _speech;
@@ -45,12 +44,13 @@ internal sealed partial class VoiceService : IDisposable
     public VoiceService(
         SpeechRecognizerPool recognizers,
         ChatRequestHandler chat,
-        VoiceCallerResolver callers,
+        ICallerResolver callers,
         VoiceChallengeService challengeService,
         NotificationEventConsumer notifications,
         ChatOutcomeReporter outcomes,
         SpendLedger spendLedger,
         PhraseCache cache,
+        IHttpClientFactory httpClients,
         IOptions<VoiceOptions> options,
         TimeProvider time,
         ILogger<VoiceService> log
@@ -67,8 +67,8 @@ internal sealed partial class VoiceService : IDisposable
             time,
             log
         );
-        _transcriber = options.Value.TranscriptionUrl is null ? null : new(options.Value, spendLedger, log);
-        _speech = options.Value.SpeechUrl is null ? null : new(options.Value, spendLedger, log);
+        _transcriber = options.Value.TranscriptionUrl is null ? null : new(httpClients, options.Value, spendLedger, log);
+        _speech = options.Value.SpeechUrl is null ? null : new(httpClients, options.Value, spendLedger, log);
         _wake = options.Value.WakeUrl is { } wake ? new(wake) : null;
         _engines =
         [
@@ -144,7 +144,7 @@ internal sealed partial class VoiceService : IDisposable
     /// <summary>Returns null if the principal is not a user or the session limit is reached.</summary>
     public VoiceSession? OpenSession(ClaimsPrincipal? principal)
     {
-        if (principal is null || _callers.Resolve(principal) is not { } caller)
+        if (principal is null || _callers.ResolveOperator(principal) is not { } caller)
         {
             return null;
         }
@@ -221,7 +221,7 @@ internal sealed partial class VoiceService : IDisposable
     public ChatRun? FindRun(VoiceUser user, string runId) => _chat.FindRun(runId, user.Principal);
 
     /// <summary>Sends a message to the assistant in this device's conversation.</summary>
-    public async Task<(ChatRun? Run, ChatError? Refused)> AskAsync(
+    public async Task<(ChatRun? Run, ApiError? Refused)> AskAsync(
         VoiceUser user,
         string text,
         CancellationToken cancellationToken

@@ -89,6 +89,7 @@ public sealed class ModelListTests
             new("", "KEY", _ => FakeLlm.Key),
             rig.Services.GetRequiredService<PriceTable>(),
             new(),
+            rig.Services.GetRequiredService<IHttpMessageHandlerFactory>(),
             rig.Time
         );
 
