@@ -1,6 +1,5 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Jarvis.Safety.Ledger;
 
 namespace Jarvis.Safety;
 

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
+using Jarvis.Safety.Ledger;
 
-namespace Jarvis.Safety.Ledger;
+namespace Jarvis.Safety;
 
 /// <summary>Stores the kill switch, the approval keyword and the policy.</summary>
 internal sealed class SafetySettingsTable(StatementCache sql)
@@ -81,15 +82,19 @@ internal sealed class SafetySettingsTable(StatementCache sql)
 
     public KeywordCheckResult CheckKeyword(string? keyword, DateTimeOffset now)
     {
-        var row = sql.QueryFirst("SELECT salt, rounds, hash, wrong, locked_until FROM keyword", r =>
-            Tuple.Create((byte[])r[0], r.GetInt32(1), (byte[])r[2], r.GetInt32(3), r.GetInt64(4))
-        );
+        var row = sql.QueryFirst("SELECT salt, rounds, hash, wrong, locked_until FROM keyword", r => new StoredKeyword(
+            (byte[])r[0],
+            r.GetInt32(1),
+            (byte[])r[2],
+            r.GetInt32(3),
+            r.GetInt64(4)
+        ));
         if (row is null)
         {
             return KeywordCheckResult.NotSet;
         }
 
-        var lockedUntil = DateTimeOffset.FromUnixTimeMilliseconds(row.Item5);
+        var lockedUntil = DateTimeOffset.FromUnixTimeMilliseconds(row.LockedUntil);
         if (lockedUntil > now)
         {
             return KeywordCheckResult.Locked;
@@ -97,14 +102,14 @@ internal sealed class SafetySettingsTable(StatementCache sql)
 
         if (
             keyword is { Length: > 0 and <= ApprovalKeyword.Longest }
-            && CryptographicOperations.FixedTimeEquals(Hash(keyword, row.Item1, row.Item2), row.Item3)
+            && CryptographicOperations.FixedTimeEquals(Hash(keyword, row.Salt, row.Iterations), row.Hash)
         )
         {
             sql.Execute("UPDATE keyword SET wrong = 0, locked_until = 0");
             return KeywordCheckResult.Correct;
         }
 
-        var failedAttempts = row.Item4 + 1;
+        var failedAttempts = row.FailedAttempts + 1;
         var limitReached = failedAttempts >= MaxFailedAttempts;
         sql.Execute(
             "UPDATE keyword SET wrong = $0, locked_until = $1",
@@ -116,6 +121,8 @@ internal sealed class SafetySettingsTable(StatementCache sql)
 
     private static byte[] Hash(string keyword, byte[] salt, int iterations) =>
         Rfc2898DeriveBytes.Pbkdf2(keyword, salt, iterations, HashAlgorithmName.SHA512, HashBytes);
+
+    private sealed record StoredKeyword(byte[] Salt, int Iterations, byte[] Hash, int FailedAttempts, long LockedUntil);
 }
 
 /// <summary>The stored policy as JSON, with the user who set it and when.</summary>
@@ -127,12 +134,4 @@ internal enum KeywordCheckResult
     Incorrect,
     Locked,
     NotSet,
-}
-
-/// <summary>The state of the kill switch, with the user who last changed it and when.</summary>
-public sealed record KillState(bool Active, string By, DateTimeOffset At)
-{
-    internal static KillState Unreadable { get; } = new(true, "unreadable", default);
-
-    internal static KillState Off { get; } = new(false, "", default);
 }

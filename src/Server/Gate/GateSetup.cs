@@ -2,7 +2,6 @@ using Jarvis.Safety;
 using Jarvis.Server.Gate.Endpoints;
 using Jarvis.Server.Gate.Targets;
 using Jarvis.Server.Platform.Persistence;
-using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Gate;
@@ -94,49 +93,4 @@ internal static class GateSetup
         app.MapPolicyApi();
         app.MapConfigurationWarningsApi();
     }
-}
-
-/// <summary>Periodically determines the outcome of runs whose completion was not observed.</summary>
-internal sealed partial class RunReconciliationWorker(
-    SafetyKernel kernel,
-    TimeProvider time,
-    ILogger<RunReconciliationWorker> log
-) : BackgroundService
-{
-    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(30);
-
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        using var timer = new PeriodicTimer(Interval, time);
-        while (await timer.WaitForNextTickAsync(stoppingToken))
-        {
-            try
-            {
-                await kernel.ReconcileAsync(stoppingToken);
-            }
-            catch (Exception e) when (!stoppingToken.IsCancellationRequested)
-            {
-                LogFailed(e.Message);
-            }
-        }
-    }
-
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Could not determine the outcome of unfinished runs: {Reason}")]
-    private partial void LogFailed(string reason);
-}
-
-/// <summary>Reports whether the audit log is writable and intact, and whether the kill switch is on.</summary>
-internal sealed class GateHealthCheck(SafetyKernel kernel) : IHealthCheck
-{
-    public Task<HealthCheckResult> CheckHealthAsync(
-        HealthCheckContext context,
-        CancellationToken cancellationToken = default
-    ) =>
-        Task.FromResult(
-            kernel.Audit.Trouble is { } problem
-                ? HealthCheckResult.Degraded($"Changes are blocked because safety.db is unavailable: {problem}")
-            : kernel.Audit.Damage is not null ? HealthCheckResult.Degraded("The audit log is damaged; verify it.")
-            : kernel.KillSwitch.State.Active ? HealthCheckResult.Healthy("the kill switch is on")
-            : HealthCheckResult.Healthy()
-        );
 }

@@ -1,0 +1,48 @@
+namespace Jarvis.Safety;
+
+/// <summary>All inputs of a gate decision.</summary>
+internal sealed record GateInput
+{
+    public required Tool Tool { get; init; }
+
+    /// <summary>The tool's tier, or the tier to which its arguments escalated it.</summary>
+    public required Tier Tier { get; init; }
+
+    /// <summary>The reason why the arguments escalated the tier.</summary>
+    public string? EscalationReason { get; init; }
+    public required Caller Caller { get; init; }
+    public required IReadOnlyList<Touched> Targets { get; init; }
+    public required IReadOnlyList<Consequence> Consequences { get; init; }
+
+    /// <summary>The reason why the target's current state does not allow the call.</summary>
+    public string? StateError { get; init; }
+    public required bool Tainted { get; init; }
+
+    /// <summary>Whether the user explicitly requested this tool on these targets.</summary>
+    public required bool RequestedByUser { get; init; }
+    public required bool IsQuestion { get; init; }
+
+    /// <summary>Whether a two-person rule matches a target.</summary>
+    public required bool RequiresTwoPersons { get; init; }
+    public required bool KillSwitchOn { get; init; }
+
+    /// <summary>
+    /// The error that makes the kill switch unreadable, if that is the only reason why it counts as on.
+    /// </summary>
+    public string? StoreProblem { get; init; }
+    public required bool KeywordSet { get; init; }
+
+    /// <summary>The writes left in the caller's budget before this call.</summary>
+    public required int BudgetLeft { get; init; }
+
+    /// <summary>The approval requests that the caller has left in the current minute.</summary>
+    public required int RequestsLeft { get; init; }
+
+    /// <summary>When a call that a user denied can be requested again.</summary>
+    public required DateTimeOffset? DeniedUntil { get; init; }
+    public required DateTimeOffset Now { get; init; }
+
+    public int BudgetUnits => Math.Max(1, Targets.Count);
+
+    public bool CountsAgainstBudget => Tier > Tier.Green && Caller is not Caller.Operator;
+}

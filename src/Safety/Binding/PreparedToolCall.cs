@@ -1,0 +1,50 @@
+using System.Security.Cryptography;
+using System.Text;
+
+namespace Jarvis.Safety;
+
+/// <summary>A call whose arguments are bound and whose targets are resolved, but which is not yet authorized.</summary>
+internal sealed record PreparedToolCall
+{
+    public required Tool Tool { get; init; }
+    public required object?[] Values { get; init; }
+
+    /// <summary>The arguments as canonical JSON, with guest names resolved to VMIDs.</summary>
+    public required string CanonicalArguments { get; init; }
+
+    /// <summary>A hash of the tool name, the arguments and the catalog version.</summary>
+    public required string Digest { get; init; }
+    public required Tier Tier { get; init; }
+    public required string? EscalationReason { get; init; }
+    public required IReadOnlyList<Touched> Targets { get; init; }
+    public required IReadOnlyList<Consequence> Consequences { get; init; }
+    public required Plan? Plan { get; init; }
+
+    /// <summary>The reason why the target's current state does not allow the call, or null.</summary>
+    public string? StateError { get; init; }
+
+    public string Cluster => Targets.FirstOrDefault(t => t.State.Target.Cluster.Length > 0)?.State.Target.Cluster ?? "";
+
+    /// <summary>
+    /// A hash of the state of all targets, the names of their dependents, and the values that the plan binds.
+    /// </summary>
+    public string Fingerprint =>
+        Hash(
+            string.Join(
+                '\n',
+                [
+                    .. Targets.Select(t =>
+                        $"{t.State.Target}|{t.Effect}|{t.State.Fingerprint}|{string.Join(',', t.State.Holds.Select(h => h.Target.ToString()).Order(StringComparer.Ordinal))}"
+                    ),
+                    .. Plan?.Binds ?? [],
+                ]
+            )
+        );
+
+    /// <summary>Identifies what a user saw in the preview: this call on these targets in this state.</summary>
+    public string PreviewDigest => Hash($"{Digest}\n{Fingerprint}");
+
+    public string TargetsText => string.Join(", ", Targets.Select(t => t.State.Target.ToString()));
+
+    public static string Hash(string text) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
+}

@@ -1,0 +1,20 @@
+using Jarvis.Safety;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
+
+namespace Jarvis.Server.Gate;
+
+/// <summary>Reports whether the audit log is writable and intact, and whether the kill switch is on.</summary>
+internal sealed class GateHealthCheck(SafetyKernel kernel) : IHealthCheck
+{
+    public Task<HealthCheckResult> CheckHealthAsync(
+        HealthCheckContext context,
+        CancellationToken cancellationToken = default
+    ) =>
+        Task.FromResult(
+            kernel.Audit.Trouble is { } problem
+                ? HealthCheckResult.Degraded($"Changes are blocked because safety.db is unavailable: {problem}")
+            : kernel.Audit.Damage is not null ? HealthCheckResult.Degraded("The audit log is damaged; verify it.")
+            : kernel.KillSwitch.State.Active ? HealthCheckResult.Healthy("the kill switch is on")
+            : HealthCheckResult.Healthy()
+        );
+}
