@@ -60,8 +60,8 @@ public sealed class SafetyKernel : IDisposable
     /// </summary>
     public SafetyOptions Options
     {
-        get => _context.Configured;
-        set => _context.Configured = value;
+        get => _context.Rules.Configured;
+        set => _context.Rules.Configured = value;
     }
 
     /// <summary>
@@ -70,12 +70,12 @@ public sealed class SafetyKernel : IDisposable
     /// </summary>
     public IReadOnlyList<TargetRule> Own
     {
-        get => _context.SelfProtection;
-        set => _context.SelfProtection = value;
+        get => _context.Rules.SelfProtection;
+        set => _context.Rules.SelfProtection = value;
     }
 
     /// <summary>Returns the text with known and suspected secrets redacted.</summary>
-    public string Redacted(string text) => _context.Output.Redact(text);
+    public string Redacted(string text) => _context.Rules.Output.Redact(text);
 
     internal Action<FaultPoint> InjectFault
     {
@@ -106,21 +106,24 @@ public sealed class SafetyKernel : IDisposable
             User = by.User,
             Session = by.Session,
             Reason = reason.Trim(),
-            Until = _context.Clock.Now + _context.Options.BreakGlassLives,
+            Until = _context.Clock.Now + _context.Rules.Options.BreakGlassLives,
         };
         try
         {
             _context.Store.Write(transaction =>
                 transaction.Audit.Append(
-                    KernelContext.CreateAuditEntry(
-                        _context.NewAuditId(),
+                    AuditEntryFactory.Create(
+                        _context.AuditEntries.NewId(),
                         AuditPart.Decision,
                         by,
                         new Turn("break-glass", ""),
                         "",
                         Tier.Black,
                         "BREAK_GLASS",
-                        new JsonObject { ["reason"] = PlainText.Shown(_context.Output.Redact(breakGlass.Reason), 500) }
+                        new JsonObject
+                        {
+                            ["reason"] = PlainText.Shown(_context.Rules.Output.Redact(breakGlass.Reason), 500),
+                        }
                     )
                 )
             );
@@ -162,8 +165,8 @@ public sealed class SafetyKernel : IDisposable
         _context.Host.Tell(new Notice(NoticeKind.BreakGlass, null, $"{by.User} ended break-glass mode."));
         _context.Store.Write(transaction =>
             transaction.Audit.Append(
-                KernelContext.CreateAuditEntry(
-                    _context.NewAuditId(),
+                AuditEntryFactory.Create(
+                    _context.AuditEntries.NewId(),
                     AuditPart.Decision,
                     by,
                     new Turn("break-glass", ""),
@@ -205,7 +208,7 @@ public sealed class SafetyKernel : IDisposable
                 result.State is RunState.Failed && run.Text is { Length: > 0 } reason && reason != InterruptedMessage
                     ? $"{reason} "
                     : "";
-            var text = PlainText.Shown(prefix + _context.Output.Clean(result.Text), 2000);
+            var text = PlainText.Shown(prefix + _context.Rules.Output.Clean(result.Text), 2000);
             FinishRun(run, result.State, AuditPart.Reconciled, text, ApprovalState.Consumed);
             _context.Host.Tell(new Notice(NoticeKind.RunEnded, run.AuditId, $"{run.Tool}: {result.State}. {text}"));
             resolvedCount++;

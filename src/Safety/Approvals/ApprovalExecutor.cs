@@ -21,7 +21,7 @@ internal sealed class ApprovalExecutor(KernelContext context, CallAuthorizer aut
         CancellationToken cancellationToken
     )
     {
-        var id = context.NewAuditId();
+        var id = context.AuditEntries.NewId();
         Approval? approval;
         try
         {
@@ -63,7 +63,7 @@ internal sealed class ApprovalExecutor(KernelContext context, CallAuthorizer aut
     public async Task<ToolOutcome> ExecuteAsync(Approval approval, bool answerAtOnce, Turn? repeatingTurn = null)
     {
         var cancellationToken = CancellationToken.None;
-        var id = context.NewAuditId();
+        var id = context.AuditEntries.NewId();
         var turn = new Turn(approval.Channel, approval.Conversation) { AnswerAtOnce = answerAtOnce };
         var caller = JsonSerializer.Deserialize(approval.Caller, SafetyJson.Default.Caller)!;
         var activeRun = context.Executor.Register(id, caller, writes: true);
@@ -142,7 +142,7 @@ internal sealed class ApprovalExecutor(KernelContext context, CallAuthorizer aut
             return (null, refusal);
         }
 
-        if (approval.Policy != context.PolicyVersion || context.Catalogue.Find(approval.Tool) is not { } tool)
+        if (approval.Policy != context.Rules.Version || context.Catalogue.Find(approval.Tool) is not { } tool)
         {
             return (null, Outdated("the safety rules have changed"));
         }
@@ -203,12 +203,12 @@ internal sealed class ApprovalExecutor(KernelContext context, CallAuthorizer aut
                     return AlreadyUsed;
                 }
 
-                var verdict = context.Gate.Evaluate(
+                var verdict = context.Rules.Gate.Evaluate(
                     authorizer.CreateGateInput(
                         call,
                         caller,
                         turn,
-                        authorizer.GetKillState(transaction),
+                        context.KillSwitch.Read(transaction),
                         keywordSet: true,
                         budgetLeft: int.MaxValue,
                         requestsLeft: int.MaxValue,
@@ -239,10 +239,10 @@ internal sealed class ApprovalExecutor(KernelContext context, CallAuthorizer aut
                 transaction.Runs.Insert(
                     authorizer.CreateRun(call, caller, turn, id, allowed, approval.Id, context.Time.GetUtcNow())
                 );
-                var payload = context.CreateAuditPayload(call, allowed, caller);
+                var payload = context.AuditEntries.CreatePayload(call, allowed, caller);
                 payload["approvedBy"] = PlainText.Shown(approval.DecidedBy ?? "", 100);
                 transaction.Audit.Append(
-                    KernelContext.CreateAuditEntry(
+                    AuditEntryFactory.Create(
                         id,
                         AuditPart.Intent,
                         caller,
@@ -310,7 +310,7 @@ internal sealed class ApprovalExecutor(KernelContext context, CallAuthorizer aut
     {
         var tier = context.Catalogue.Find(tool)?.Tier ?? Tier.Black;
         context.Store.Enqueue(
-            KernelContext.CreateAuditEntry(
+            AuditEntryFactory.Create(
                 id,
                 AuditPart.Whole,
                 caller,
@@ -318,7 +318,7 @@ internal sealed class ApprovalExecutor(KernelContext context, CallAuthorizer aut
                 tool,
                 tier,
                 verdict.Name,
-                context.CreateAuditPayload(null, verdict, caller),
+                context.AuditEntries.CreatePayload(null, verdict, caller),
                 approval
             )
         );
@@ -343,7 +343,7 @@ internal sealed class ApprovalExecutor(KernelContext context, CallAuthorizer aut
     private Verdict TargetsUnreadable(Exception e) =>
         new(
             VerdictCode.DenyState,
-            $"Cannot read the targets of the call: {PlainText.Shown(context.Output.Clean(e.Message), 1000)}"
+            $"Cannot read the targets of the call: {PlainText.Shown(context.Rules.Output.Clean(e.Message), 1000)}"
         );
 
     private static Verdict Outdated(string reason) =>

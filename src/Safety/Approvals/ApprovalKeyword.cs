@@ -34,7 +34,7 @@ public sealed class ApprovalKeyword
             transaction.Audit.Append(
                 new AuditEntry
                 {
-                    Id = _context.NewAuditId(),
+                    Id = _context.AuditEntries.NewId(),
                     Part = AuditPart.Decision,
                     Kind = "host",
                     Actor = "host",
@@ -84,12 +84,12 @@ public sealed class ApprovalKeyword
                 }
                 else
                 {
-                    transaction.Settings.SetKeyword(keyword, _context.Options.KeywordRounds);
+                    transaction.Settings.SetKeyword(keyword, _context.Rules.Options.KeywordRounds);
                 }
 
                 transaction.Audit.Append(
-                    KernelContext.CreateAuditEntry(
-                        _context.NewAuditId(),
+                    AuditEntryFactory.Create(
+                        _context.AuditEntries.NewId(),
                         AuditPart.Decision,
                         by,
                         new Turn("settings", ""),

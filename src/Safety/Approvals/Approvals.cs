@@ -39,7 +39,7 @@ public sealed class Approvals
         CancellationToken cancellationToken
     )
     {
-        var auditId = _context.NewAuditId();
+        var auditId = _context.AuditEntries.NewId();
         if (await AuthorizeApproverAsync(by, cancellationToken) is { } refusal)
         {
             return Refuse(auditId, by, "", refusal);
@@ -92,7 +92,7 @@ public sealed class Approvals
                 return refusal;
             }
 
-            transaction.Approvals.Extend(id, _context.Clock.Now + _context.Options.ApprovalLives);
+            transaction.Approvals.Extend(id, _context.Clock.Now + _context.Rules.Options.ApprovalLives);
             return Success("The approval request was extended.");
         });
 
@@ -106,7 +106,7 @@ public sealed class Approvals
                 return new Verdict(VerdictCode.DenyState, "This request has no active denial.");
             }
 
-            AppendAudit(transaction, _context.NewAuditId(), by, id, "", "UNDENIED", null);
+            AppendAudit(transaction, _context.AuditEntries.NewId(), by, id, "", "UNDENIED", null);
             return Success("The call can be requested again.");
         });
 
@@ -122,7 +122,7 @@ public sealed class Approvals
             {
                 AppendAudit(
                     transaction,
-                    _context.NewAuditId(),
+                    _context.AuditEntries.NewId(),
                     by,
                     id,
                     transaction.Approvals.Find(id)!.Tool,
@@ -169,7 +169,15 @@ public sealed class Approvals
                 WithdrawnReason,
                 _context.Clock.Now
             );
-            AppendAudit(transaction, _context.NewAuditId(), requester, id, approval.Tool, "DENIED", WithdrawnReason);
+            AppendAudit(
+                transaction,
+                _context.AuditEntries.NewId(),
+                requester,
+                id,
+                approval.Tool,
+                "DENIED",
+                WithdrawnReason
+            );
             return true;
         });
         if (withdrawn)
@@ -200,7 +208,7 @@ public sealed class Approvals
             }
 
             var reason = (decision as Decision.Deny)?.Reason is { } text
-                ? PlainText.Shown(_context.Output.Redact(text), 500)
+                ? PlainText.Shown(_context.Rules.Output.Redact(text), 500)
                 : null;
             var approved = decision is Decision.Approve;
             transaction.Approvals.Decide(
@@ -214,7 +222,7 @@ public sealed class Approvals
             {
                 transaction.Limits.AddDenial(
                     $"{approval!.Person ?? approval.Actor}|{approval.Digest}",
-                    now + _context.Options.DenialLives,
+                    now + _context.Rules.Options.DenialLives,
                     id
                 );
             }
@@ -237,7 +245,7 @@ public sealed class Approvals
         DateTimeOffset now
     )
     {
-        if (_authorizer.GetKillState(transaction).Active)
+        if (_context.KillSwitch.Read(transaction).Active)
         {
             return new(VerdictCode.DenyKill, "The kill switch is on.");
         }
@@ -307,7 +315,7 @@ public sealed class Approvals
                 id,
                 new Verdict(
                     VerdictCode.DenyState,
-                    $"Cannot read the targets of the call: {PlainText.Shown(_context.Output.Clean(e.Message), 1000)}"
+                    $"Cannot read the targets of the call: {PlainText.Shown(_context.Rules.Output.Clean(e.Message), 1000)}"
                 )
             );
         }
@@ -323,12 +331,12 @@ public sealed class Approvals
         return _context.Store.Write<ToolOutcome>(transaction =>
         {
             var verdict = CheckPending(transaction, id)
-                ?? _context.Gate.Evaluate(
+                ?? _context.Rules.Gate.Evaluate(
                     _authorizer.CreateGateInput(
                         call,
                         caller,
                         turn,
-                        _authorizer.GetKillState(transaction),
+                        _context.KillSwitch.Read(transaction),
                         transaction.Settings.IsKeywordSet,
                         int.MaxValue,
                         int.MaxValue,
@@ -400,14 +408,14 @@ public sealed class Approvals
         PreparedToolCall? call = null
     )
     {
-        var payload = call is null ? [] : _context.CreateAuditPayload(call, Success("Edited."), by);
+        var payload = call is null ? [] : _context.AuditEntries.CreatePayload(call, Success("Edited."), by);
         if (reason is not null)
         {
             payload["reason"] = reason;
         }
 
         transaction.Audit.Append(
-            KernelContext.CreateAuditEntry(
+            AuditEntryFactory.Create(
                 auditId,
                 AuditPart.Decision,
                 by,
@@ -424,9 +432,9 @@ public sealed class Approvals
 
     private ToolOutcome.Refused Refuse(string auditId, Caller by, string approval, Verdict verdict)
     {
-        var payload = new JsonObject { ["why"] = _context.Output.Redact(PlainText.Shown(verdict.Why, 1000)) };
+        var payload = new JsonObject { ["why"] = _context.Rules.Output.Redact(PlainText.Shown(verdict.Why, 1000)) };
         _context.Store.Enqueue(
-            KernelContext.CreateAuditEntry(
+            AuditEntryFactory.Create(
                 auditId,
                 AuditPart.Decision,
                 by,

@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using System.Text.Json;
 using Jarvis.Safety.Ledger;
 
@@ -30,7 +31,7 @@ internal sealed class CallAuthorizer(KernelContext context)
     public Verdict AuthorizeRead(PreparedToolCall call, Caller caller, Turn turn, string id)
     {
         context.InjectFault(FaultPoint.Judge);
-        var verdict = context.Gate.Evaluate(
+        var verdict = context.Rules.Gate.Evaluate(
             CreateGateInput(
                 call,
                 caller,
@@ -44,7 +45,7 @@ internal sealed class CallAuthorizer(KernelContext context)
         );
         context.InjectFault(FaultPoint.Record);
         context.Store.Enqueue(
-            KernelContext.CreateAuditEntry(
+            AuditEntryFactory.Create(
                 id,
                 verdict.Allows ? AuditPart.Intent : AuditPart.Whole,
                 caller,
@@ -52,7 +53,7 @@ internal sealed class CallAuthorizer(KernelContext context)
                 call.Tool.Name,
                 call.Tier,
                 verdict.Name,
-                context.CreateAuditPayload(call, verdict, caller),
+                context.AuditEntries.CreatePayload(call, verdict, caller),
                 digest: call.Digest
             )
         );
@@ -103,14 +104,14 @@ internal sealed class CallAuthorizer(KernelContext context)
                 call,
                 caller,
                 turn,
-                GetKillState(transaction),
+                context.KillSwitch.Read(transaction),
                 transaction.Settings.IsKeywordSet,
                 budgetLeft,
-                context.Options.RequestsPerMinute
+                context.Rules.Options.RequestsPerMinute
                     - transaction.Approvals.CountRequestsSince(caller.Actor, now - Minute),
                 transaction.Limits.DeniedUntil(DenialKey(call, caller))
             );
-            var verdict = context.Gate.Evaluate(input);
+            var verdict = context.Rules.Gate.Evaluate(input);
             context.InjectFault(FaultPoint.Record);
             if (!verdict.Allows && !verdict.Waits)
             {
@@ -157,7 +158,7 @@ internal sealed class CallAuthorizer(KernelContext context)
             }
 
             transaction.Audit.Append(
-                KernelContext.CreateAuditEntry(
+                AuditEntryFactory.Create(
                     id,
                     verdict.Allows ? AuditPart.Intent : AuditPart.Whole,
                     caller,
@@ -165,7 +166,7 @@ internal sealed class CallAuthorizer(KernelContext context)
                     call.Tool.Name,
                     call.Tier,
                     verdict.Name,
-                    context.CreateAuditPayload(call, verdict, caller),
+                    context.AuditEntries.CreatePayload(call, verdict, caller),
                     approval?.Id ?? "",
                     call.Digest
                 )
@@ -192,7 +193,7 @@ internal sealed class CallAuthorizer(KernelContext context)
             Targets = call.Targets,
             Consequences = call.Consequences,
             StateError =
-                call.StateError is { } stateError ? PlainText.Shown(context.Output.Clean(stateError), 500)
+                call.StateError is { } stateError ? PlainText.Shown(context.Rules.Output.Clean(stateError), 500)
                 : turn.Seen is { } reviewedDigest && reviewedDigest != call.PreviewDigest
                     ? "The targets have changed since the plan was shown. Review the plan again."
                 : null,
@@ -201,16 +202,13 @@ internal sealed class CallAuthorizer(KernelContext context)
             IsQuestion = turn.IsQuestion,
             RequiresTwoPersons = RequiresTwoPersons(call),
             KillSwitchOn = kill.Active,
-            StoreProblem = kill == KillState.Unreadable && !context.KillSwitchOverride ? context.Store.Error : null,
+            StoreProblem = kill == KillState.Unreadable && !context.KillSwitch.ForcedOn ? context.Store.Error : null,
             KeywordSet = keywordSet,
             BudgetLeft = budgetLeft,
             RequestsLeft = requestsLeft,
             DeniedUntil = deniedUntil,
             Now = context.Clock.Now,
         };
-
-    public KillState GetKillState(SafetyTransaction transaction) =>
-        context.KillSwitchOverride ? KillState.Unreadable : transaction.Settings.GetKillState();
 
     public StoredRun CreateRun(
         PreparedToolCall call,
@@ -226,7 +224,7 @@ internal sealed class CallAuthorizer(KernelContext context)
             AuditId = id,
             State = RunState.Running,
             Tool = call.Tool.Name,
-            Arguments = context.Output.RedactArguments(call.CanonicalArguments),
+            Arguments = context.Rules.Output.RedactArguments(call.CanonicalArguments),
             Targets = SerializeTargets(call),
             Kind = caller.Kind,
             Actor = caller.Actor,
@@ -247,10 +245,10 @@ internal sealed class CallAuthorizer(KernelContext context)
         DateTimeOffset now
     )
     {
-        var plan = context.PlanRenderer.Render(call, caller, turn);
+        var plan = context.Rules.PlanRenderer.Render(call, caller, turn);
         return new Approval
         {
-            Id = KernelContext.NewApprovalId(),
+            Id = RandomNumberGenerator.GetHexString(40, lowercase: true),
             State = verdict.Waits ? ApprovalState.Requested : ApprovalState.Consumed,
             Consent = verdict.Waits ? Consent.Approval : verdict.Consent,
             Tool = call.Tool.Name,
@@ -265,16 +263,16 @@ internal sealed class CallAuthorizer(KernelContext context)
             Plan = plan,
             Seen = PlanRenderer.ComputeDigest(plan),
             AskedAt = now,
-            ExpiresAt = now + context.Options.ApprovalLives,
+            ExpiresAt = now + context.Rules.Options.ApprovalLives,
             DecidedAt = verdict.Waits ? null : now,
             DecidedBy = verdict.Waits ? null : caller.Person,
             AuditId = id,
             Run = verdict.Waits ? null : id,
             Arguments = verdict.Waits
                 ? call.CanonicalArguments
-                : context.Output.RedactArguments(call.CanonicalArguments),
+                : context.Rules.Output.RedactArguments(call.CanonicalArguments),
             Digest = call.Digest,
-            Policy = context.PolicyVersion,
+            Policy = context.Rules.Version,
             Fingerprint = call.Fingerprint,
             Caller = JsonSerializer.Serialize(caller, SafetyJson.Default.Caller),
             Targets = SerializeTargets(call),
@@ -284,7 +282,7 @@ internal sealed class CallAuthorizer(KernelContext context)
     // Interrupting or removing a target also affects its dependents, such as a node's guests.
     private bool RequiresTwoPersons(PreparedToolCall call) =>
         call.Targets.Any(t =>
-            context.Options.TwoPersons.Any(rule =>
+            context.Rules.Options.TwoPersons.Any(rule =>
                 rule.Fits(t.State) || t.Effect >= Effect.Interrupts && t.State.Holds.Any(rule.Fits)
             )
         );
@@ -306,7 +304,7 @@ internal sealed class CallAuthorizer(KernelContext context)
     )
     {
         transaction.Audit.Append(
-            KernelContext.CreateAuditEntry(
+            AuditEntryFactory.Create(
                 id,
                 AuditPart.Whole,
                 caller,
@@ -314,7 +312,7 @@ internal sealed class CallAuthorizer(KernelContext context)
                 call.Tool.Name,
                 call.Tier,
                 verdict.Name,
-                context.CreateAuditPayload(call, verdict, caller),
+                context.AuditEntries.CreatePayload(call, verdict, caller),
                 digest: call.Digest
             )
         );
@@ -324,10 +322,10 @@ internal sealed class CallAuthorizer(KernelContext context)
     private (string Owner, int Most) GetBudget(Caller caller) =>
         caller switch
         {
-            Caller.Runbook runbook => ($"incident:{runbook.Incident}", context.Options.WritesPerIncident),
+            Caller.Runbook runbook => ($"incident:{runbook.Incident}", context.Rules.Options.WritesPerIncident),
             // An API key has a single budget, shared by REST and MCP.
-            Caller.McpClient client => ($"key:{client.Key}", context.Options.WritesPerHour),
-            _ => (caller.Actor, context.Options.WritesPerHour),
+            Caller.McpClient client => ($"key:{client.Key}", context.Rules.Options.WritesPerHour),
+            _ => (caller.Actor, context.Rules.Options.WritesPerHour),
         };
 
     private static string SerializeTargets(PreparedToolCall call) =>

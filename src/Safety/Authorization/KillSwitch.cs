@@ -12,7 +12,7 @@ public sealed class KillSwitch
 
     /// <summary>The current state. The switch counts as on if its state cannot be read.</summary>
     public KillState State =>
-        _context.KillSwitchOverride
+        _context.KillSwitch.ForcedOn
             ? KillState.Unreadable with
             {
                 By = "turned on while the safety store was unavailable",
@@ -39,7 +39,7 @@ public sealed class KillSwitch
 
         if (active)
         {
-            _context.KillSwitchOverride = true;
+            _context.KillSwitch.ForcedOn = true;
         }
 
         var verdict = Save(active, by);
@@ -50,7 +50,7 @@ public sealed class KillSwitch
 
         if (verdict.Allows)
         {
-            _context.KillSwitchOverride = false;
+            _context.KillSwitch.ForcedOn = false;
             _context.Host.Tell(
                 new Notice(
                     NoticeKind.KillSwitch,
@@ -82,8 +82,8 @@ public sealed class KillSwitch
                     ? transaction.Approvals.DenyAll(by.Person!, "the kill switch was turned on", _context.Clock.Now)
                     : [];
                 transaction.Audit.Append(
-                    KernelContext.CreateAuditEntry(
-                        _context.NewAuditId(),
+                    AuditEntryFactory.Create(
+                        _context.AuditEntries.NewId(),
                         AuditPart.Decision,
                         by,
                         new Turn("switch", ""),

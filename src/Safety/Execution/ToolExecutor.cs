@@ -85,7 +85,7 @@ internal sealed class ToolExecutor(KernelContext context)
     {
         try
         {
-            return await run.WaitAsync(context.Options.AnswerWithin, context.Time, cancellationToken);
+            return await run.WaitAsync(context.Rules.Options.AnswerWithin, context.Time, cancellationToken);
         }
         catch (TimeoutException)
         {
@@ -269,7 +269,7 @@ internal sealed class ToolExecutor(KernelContext context)
             payload["text"] = PlainText.Shown(text, MaxTextLength);
         }
 
-        var entry = KernelContext.CreateAuditEntry(
+        var entry = AuditEntryFactory.Create(
             outcome.AuditId,
             AuditPart.Outcome,
             caller,
@@ -305,7 +305,7 @@ internal sealed class ToolExecutor(KernelContext context)
                     transaction.Approvals.Finish(
                         outcome.AuditId,
                         state == RunState.Unknown ? ApprovalState.Unknown : ApprovalState.Consumed,
-                        context.Output.RedactArguments(call.CanonicalArguments)
+                        context.Rules.Output.RedactArguments(call.CanonicalArguments)
                     );
                     transaction.Audit.Append(entry);
                 });
@@ -366,7 +366,7 @@ internal sealed class ToolExecutor(KernelContext context)
     {
         try
         {
-            return context.Output.CreateOutput(result, caller.Actor);
+            return context.Rules.Output.CreateOutput(result, caller.Actor);
         }
         catch (Exception e) when (e is not OperationCanceledException)
         {
@@ -393,9 +393,9 @@ internal sealed class ToolExecutor(KernelContext context)
 
     private void ReportProgress(ActiveRun activeRun, Turn turn, string text, double? fraction)
     {
-        activeRun.Progress = new(PlainText.Shown(context.Output.Clean(text), 300), fraction);
+        activeRun.Progress = new(PlainText.Shown(context.Rules.Output.Clean(text), 300), fraction);
         turn.Progress?.Invoke(activeRun.Progress.Text, fraction);
     }
 
-    private string Sanitize(string message) => PlainText.Shown(context.Output.Clean(message), MaxTextLength);
+    private string Sanitize(string message) => PlainText.Shown(context.Rules.Output.Clean(message), MaxTextLength);
 }

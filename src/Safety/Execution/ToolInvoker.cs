@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Jarvis.Safety.Ledger;
 
 namespace Jarvis.Safety;
 
@@ -28,7 +27,7 @@ public sealed class ToolInvoker
         CancellationToken cancellationToken
     )
     {
-        var id = _context.NewAuditId();
+        var id = _context.AuditEntries.NewId();
         if (_context.Catalogue.Find(tool) is not { } definition)
         {
             return Refuse(
@@ -100,7 +99,15 @@ public sealed class ToolInvoker
         Caller caller,
         Turn turn,
         VerdictCode code = VerdictCode.DenyArgs
-    ) => Refuse(_context.NewAuditId(), tool, _context.Catalogue.Find(tool), caller, turn, new Verdict(code, why));
+    ) =>
+        Refuse(
+            _context.AuditEntries.NewId(),
+            tool,
+            _context.Catalogue.Find(tool),
+            caller,
+            turn,
+            new Verdict(code, why)
+        );
 
     /// <summary>
     /// Returns the verdict and plan of a call without running it, requesting approval or using any budget.
@@ -127,19 +134,19 @@ public sealed class ToolInvoker
             return new(refusal!, null);
         }
 
-        var verdict = _context.Gate.Evaluate(
+        var verdict = _context.Rules.Gate.Evaluate(
             _authorizer.CreateGateInput(
                 call,
                 caller,
                 turn,
-                GetKillState(),
+                _context.KillSwitch.Read(),
                 keywordSet: true,
                 budgetLeft: int.MaxValue,
                 requestsLeft: int.MaxValue,
                 deniedUntil: null
             )
         );
-        return new(verdict, _context.PlanRenderer.Render(call, caller, turn), call.PreviewDigest);
+        return new(verdict, _context.Rules.PlanRenderer.Render(call, caller, turn), call.PreviewDigest);
     }
 
     /// <summary>
@@ -286,7 +293,7 @@ public sealed class ToolInvoker
                 null,
                 new Verdict(
                     VerdictCode.DenyState,
-                    $"Cannot read the targets of the call: {PlainText.Shown(_context.Output.Clean(e.Message), 1000)}"
+                    $"Cannot read the targets of the call: {PlainText.Shown(_context.Rules.Output.Clean(e.Message), 1000)}"
                 )
             );
         }
@@ -338,12 +345,12 @@ public sealed class ToolInvoker
             return refusal;
         }
 
-        var verdict = _context.Gate.Evaluate(
+        var verdict = _context.Rules.Gate.Evaluate(
             _authorizer.CreateGateInput(
                 call,
                 caller,
                 turn,
-                GetKillState(),
+                _context.KillSwitch.Read(),
                 keywordSet: false,
                 budgetLeft: int.MaxValue,
                 requestsLeft: int.MaxValue,
@@ -368,9 +375,6 @@ public sealed class ToolInvoker
 
         return verdict;
     }
-
-    private KillState GetKillState() =>
-        _context.KillSwitchOverride ? KillState.Unreadable : _context.Store.ReadKillState();
 
     private ToolOutcome.Waiting NotifyApprovalRequested(string id, AuthorizationResult authorization)
     {
@@ -469,7 +473,7 @@ public sealed class ToolInvoker
     private ToolOutcome.Refused Refuse(string id, string name, Tool? tool, Caller caller, Turn turn, Verdict verdict)
     {
         _context.Store.Enqueue(
-            KernelContext.CreateAuditEntry(
+            AuditEntryFactory.Create(
                 id,
                 AuditPart.Whole,
                 caller,
@@ -477,7 +481,7 @@ public sealed class ToolInvoker
                 name,
                 tool?.Tier ?? Tier.Black,
                 verdict.Name,
-                _context.CreateAuditPayload(null, verdict, caller)
+                _context.AuditEntries.CreatePayload(null, verdict, caller)
             )
         );
         return new ToolOutcome.Refused { AuditId = id, Verdict = verdict };

@@ -14,13 +14,13 @@ public sealed class PolicyDesk
     internal PolicyDesk(KernelContext context) => _context = context;
 
     /// <summary>The stored policy, or null if none was set and only the configuration applies.</summary>
-    public PolicyState? State => _context.Policy;
+    public PolicyState? State => _context.Rules.Policy;
 
     /// <summary>The stored policy, or the default derived from the configuration.</summary>
-    public Policy Current => _context.Policy?.Policy ?? Policy.FromOptions(_context.Configured);
+    public Policy Current => _context.Rules.Policy?.Policy ?? Policy.FromOptions(_context.Rules.Configured);
 
     /// <summary>A hash that changes with any tool, tier or rule.</summary>
-    public string Version => _context.PolicyVersion;
+    public string Version => _context.Rules.Version;
 
     public async Task<Verdict> SetAsync(Policy policy, Caller by, CancellationToken cancellationToken)
     {
@@ -55,8 +55,8 @@ public sealed class PolicyDesk
                 };
                 transaction.Settings.SetPolicy(stored);
                 transaction.Audit.Append(
-                    KernelContext.CreateAuditEntry(
-                        _context.NewAuditId(),
+                    AuditEntryFactory.Create(
+                        _context.AuditEntries.NewId(),
                         AuditPart.Decision,
                         by,
                         new Turn("settings", ""),
@@ -70,7 +70,7 @@ public sealed class PolicyDesk
             // Reload under the store's lock, so that the last of two concurrent updates wins.
             _context.Store.Write(transaction =>
             {
-                _context.Policy = Deserialize(transaction.Settings.GetPolicy());
+                _context.Rules.Policy = Deserialize(transaction.Settings.GetPolicy());
             });
         }
         catch (StoreUnavailableException e)
