@@ -44,7 +44,7 @@ internal sealed class ApprovalExecutor(KernelContext context, CallAuthorizer aut
         }
         catch (Exception e) when (e is not OperationCanceledException || !cancellationToken.IsCancellationRequested)
         {
-            return Refuse(id, tool, caller, turn, TargetsUnreadable(e));
+            return Refuse(id, tool, caller, turn, ToolCallPreparer.TargetsUnreadable(e, context.Rules.Output));
         }
 
         return approval.State == ApprovalState.Requested && approval.ExpiresAt > context.Clock.Now
@@ -131,7 +131,7 @@ internal sealed class ApprovalExecutor(KernelContext context, CallAuthorizer aut
     }
 
     /// <summary>Prepares the call again, or returns the reason why it no longer matches the approved call.</summary>
-    private async Task<(PreparedToolCall? Call, Verdict? Wrong)> RevalidateAsync(
+    private async Task<(PreparedToolCall? Call, Verdict? Refusal)> RevalidateAsync(
         Approval approval,
         Caller caller,
         CancellationToken cancellationToken
@@ -181,7 +181,7 @@ internal sealed class ApprovalExecutor(KernelContext context, CallAuthorizer aut
         }
         catch (Exception e) when (e is not OperationCanceledException || !cancellationToken.IsCancellationRequested)
         {
-            return (null, TargetsUnreadable(e));
+            return (null, ToolCallPreparer.TargetsUnreadable(e, context.Rules.Output));
         }
     }
 
@@ -203,17 +203,12 @@ internal sealed class ApprovalExecutor(KernelContext context, CallAuthorizer aut
                     return AlreadyUsed;
                 }
 
-                var verdict = context.Rules.Gate.Evaluate(
-                    authorizer.CreateGateInput(
-                        call,
-                        caller,
-                        turn,
-                        context.KillSwitch.Read(transaction),
-                        keywordSet: true,
-                        budgetLeft: int.MaxValue,
-                        requestsLeft: int.MaxValue,
-                        deniedUntil: null
-                    )
+                var verdict = authorizer.EvaluateWithoutLimits(
+                    call,
+                    caller,
+                    turn,
+                    context.KillSwitch.Read(transaction),
+                    keywordSet: true
                 );
                 if (verdict is { Allows: false, Waits: false })
                 {
@@ -339,12 +334,6 @@ internal sealed class ApprovalExecutor(KernelContext context, CallAuthorizer aut
             ApprovalState.Denied => new(VerdictCode.DenyReplay, "The request was denied."),
             _ => AlreadyUsed,
         };
-
-    private Verdict TargetsUnreadable(Exception e) =>
-        new(
-            VerdictCode.DenyState,
-            $"Cannot read the targets of the call: {PlainText.Shown(context.Rules.Output.Clean(e.Message), 1000)}"
-        );
 
     private static Verdict Outdated(string reason) =>
         new(VerdictCode.DenyState, $"The approval is no longer valid: {reason}.");

@@ -221,7 +221,7 @@ public sealed class Approvals
             if (!approved)
             {
                 transaction.Limits.AddDenial(
-                    $"{approval!.Person ?? approval.Actor}|{approval.Digest}",
+                    CallAuthorizer.DenialKey(approval!.Person, approval.Actor, approval.Digest),
                     now + _context.Rules.Options.DenialLives,
                     id
                 );
@@ -309,15 +309,7 @@ public sealed class Approvals
         }
         catch (Exception e) when (e is not OperationCanceledException || !cancellationToken.IsCancellationRequested)
         {
-            return Refuse(
-                auditId,
-                by,
-                id,
-                new Verdict(
-                    VerdictCode.DenyState,
-                    $"Cannot read the targets of the call: {PlainText.Shown(_context.Rules.Output.Clean(e.Message), 1000)}"
-                )
-            );
+            return Refuse(auditId, by, id, ToolCallPreparer.TargetsUnreadable(e, _context.Rules.Output));
         }
 
         var caller = JsonSerializer.Deserialize(original.Caller, SafetyJson.Default.Caller)!;
@@ -331,17 +323,12 @@ public sealed class Approvals
         return _context.Store.Write<ToolOutcome>(transaction =>
         {
             var verdict = CheckPending(transaction, id)
-                ?? _context.Rules.Gate.Evaluate(
-                    _authorizer.CreateGateInput(
-                        call,
-                        caller,
-                        turn,
-                        _context.KillSwitch.Read(transaction),
-                        transaction.Settings.IsKeywordSet,
-                        int.MaxValue,
-                        int.MaxValue,
-                        null
-                    )
+                ?? _authorizer.EvaluateWithoutLimits(
+                    call,
+                    caller,
+                    turn,
+                    _context.KillSwitch.Read(transaction),
+                    transaction.Settings.IsKeywordSet
                 );
             if (!verdict.Allows && !verdict.Waits)
             {

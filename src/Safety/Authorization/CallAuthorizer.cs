@@ -31,18 +31,7 @@ internal sealed class CallAuthorizer(KernelContext context)
     public Verdict AuthorizeRead(PreparedToolCall call, Caller caller, Turn turn, string id)
     {
         context.InjectFault(FaultPoint.Judge);
-        var verdict = context.Rules.Gate.Evaluate(
-            CreateGateInput(
-                call,
-                caller,
-                turn,
-                KillState.Off,
-                keywordSet: false,
-                budgetLeft: int.MaxValue,
-                requestsLeft: int.MaxValue,
-                deniedUntil: null
-            )
-        );
+        var verdict = EvaluateWithoutLimits(call, caller, turn, KillState.Off, keywordSet: false);
         context.InjectFault(FaultPoint.Record);
         context.Store.Enqueue(
             AuditEntryFactory.Create(
@@ -109,7 +98,7 @@ internal sealed class CallAuthorizer(KernelContext context)
                 budgetLeft,
                 context.Rules.Options.RequestsPerMinute
                     - transaction.Approvals.CountRequestsSince(caller.Actor, now - Minute),
-                transaction.Limits.DeniedUntil(DenialKey(call, caller))
+                transaction.Limits.DeniedUntil(DenialKey(caller.Person, caller.Actor, call.Digest))
             );
             var verdict = context.Rules.Gate.Evaluate(input);
             context.InjectFault(FaultPoint.Record);
@@ -174,7 +163,28 @@ internal sealed class CallAuthorizer(KernelContext context)
             return new AuthorizationResult(verdict, approval);
         });
 
-    public GateInput CreateGateInput(
+    /// <summary>Evaluates a call without applying the write budget, the request rate limit or earlier denials.</summary>
+    public Verdict EvaluateWithoutLimits(
+        PreparedToolCall call,
+        Caller caller,
+        Turn turn,
+        KillState kill,
+        bool keywordSet
+    ) =>
+        context.Rules.Gate.Evaluate(
+            CreateGateInput(
+                call,
+                caller,
+                turn,
+                kill,
+                keywordSet,
+                budgetLeft: int.MaxValue,
+                requestsLeft: int.MaxValue,
+                deniedUntil: null
+            )
+        );
+
+    private GateInput CreateGateInput(
         PreparedToolCall call,
         Caller caller,
         Turn turn,
@@ -291,8 +301,7 @@ internal sealed class CallAuthorizer(KernelContext context)
         turn.IdempotencyKey is { } key ? PreparedToolCall.Hash(key) : null;
 
     /// <summary>A denial applies to every caller that acts for the same user, on any channel.</summary>
-    public static string DenialKey(PreparedToolCall call, Caller caller) =>
-        $"{caller.Person ?? caller.Actor}|{call.Digest}";
+    public static string DenialKey(string? person, string actor, string digest) => $"{person ?? actor}|{digest}";
 
     private AuthorizationResult RecordRefusal(
         SafetyTransaction transaction,
@@ -319,7 +328,7 @@ internal sealed class CallAuthorizer(KernelContext context)
         return new AuthorizationResult(verdict);
     }
 
-    private (string Owner, int Most) GetBudget(Caller caller) =>
+    private (string Owner, int MaxWrites) GetBudget(Caller caller) =>
         caller switch
         {
             Caller.Runbook runbook => ($"incident:{runbook.Incident}", context.Rules.Options.WritesPerIncident),

@@ -32,6 +32,13 @@ internal sealed class ToolCallPreparer(ToolCatalogue catalogue, HostDelegates ho
         }
     }
 
+    /// <summary>The refusal of a call whose preparation failed for a reason other than its arguments.</summary>
+    public static Verdict TargetsUnreadable(Exception error, OutputPolicy output) =>
+        new(
+            VerdictCode.DenyState,
+            $"Cannot read the targets of the call: {PlainText.Shown(output.Clean(error.Message), 1000)}"
+        );
+
     private async Task<PreparedToolCall> PrepareCoreAsync(
         Tool tool,
         ReadOnlyMemory<byte> json,

@@ -134,17 +134,12 @@ public sealed class ToolInvoker
             return new(refusal!, null);
         }
 
-        var verdict = _context.Rules.Gate.Evaluate(
-            _authorizer.CreateGateInput(
-                call,
-                caller,
-                turn,
-                _context.KillSwitch.Read(),
-                keywordSet: true,
-                budgetLeft: int.MaxValue,
-                requestsLeft: int.MaxValue,
-                deniedUntil: null
-            )
+        var verdict = _authorizer.EvaluateWithoutLimits(
+            call,
+            caller,
+            turn,
+            _context.KillSwitch.Read(),
+            keywordSet: true
         );
         return new(verdict, _context.Rules.PlanRenderer.Render(call, caller, turn), call.PreviewDigest);
     }
@@ -268,7 +263,7 @@ public sealed class ToolInvoker
     public string? More(string handle, Caller caller, int offset, int length) =>
         _context.OutputCache.Read(handle, caller.Actor, offset, length);
 
-    private async Task<(PreparedToolCall? Call, Verdict? Wrong)> PrepareAsync(
+    private async Task<(PreparedToolCall? Call, Verdict? Refusal)> PrepareAsync(
         Tool tool,
         ReadOnlyMemory<byte> json,
         CancellationToken cancellationToken
@@ -289,17 +284,11 @@ public sealed class ToolInvoker
         }
         catch (Exception e)
         {
-            return (
-                null,
-                new Verdict(
-                    VerdictCode.DenyState,
-                    $"Cannot read the targets of the call: {PlainText.Shown(_context.Rules.Output.Clean(e.Message), 1000)}"
-                )
-            );
+            return (null, ToolCallPreparer.TargetsUnreadable(e, _context.Rules.Output));
         }
     }
 
-    private (AuthorizationResult Judged, bool Recorded) Authorize(
+    private (AuthorizationResult Authorization, bool Recorded) Authorize(
         PreparedToolCall call,
         Caller caller,
         Turn turn,
@@ -345,17 +334,12 @@ public sealed class ToolInvoker
             return refusal;
         }
 
-        var verdict = _context.Rules.Gate.Evaluate(
-            _authorizer.CreateGateInput(
-                call,
-                caller,
-                turn,
-                _context.KillSwitch.Read(),
-                keywordSet: false,
-                budgetLeft: int.MaxValue,
-                requestsLeft: int.MaxValue,
-                deniedUntil: null
-            )
+        var verdict = _authorizer.EvaluateWithoutLimits(
+            call,
+            caller,
+            turn,
+            _context.KillSwitch.Read(),
+            keywordSet: false
         );
         if (verdict.Waits)
         {
