@@ -33,9 +33,10 @@ public sealed class SafetyKernel : IDisposable
     {
         _context = new KernelContext(catalogue, host, options, folder, time);
         var authorizer = new CallAuthorizer(_context);
-        var approvalExecutor = new ApprovalExecutor(_context, authorizer);
+        var approvalValidator = new ApprovalValidator(_context, authorizer);
+        var approvalExecutor = new ApprovalExecutor(_context, authorizer, approvalValidator);
         Invoker = new ToolInvoker(_context, authorizer, approvalExecutor);
-        Approvals = new Approvals(_context, authorizer, approvalExecutor);
+        Approvals = new Approvals(_context, authorizer, approvalValidator, approvalExecutor);
         KillSwitch = new KillSwitch(_context);
         Keyword = new ApprovalKeyword(_context);
         Audit = new AuditTrail(_context);

@@ -11,6 +11,7 @@ public enum ApprovalState
 }
 
 /// <summary>An approval request for one tool call. It is requested, approved or denied, and can be used once.</summary>
+/// <remarks><see cref="ApprovalValidator"/> checks an approval before it is granted and before it is used.</remarks>
 public sealed record Approval
 {
     public required string Id { get; init; }

@@ -1,13 +1,11 @@
-using System.Text;
 using System.Text.Json;
 
 namespace Jarvis.Safety;
 
 /// <summary>
-/// Runs an approved call. An approval is used once, only for the call it was given for, and only if nothing has changed
-/// since.
+/// Consumes an approval and runs the approved call, if <see cref="ApprovalValidator"/> accepts the approval.
 /// </summary>
-internal sealed class ApprovalExecutor(KernelContext context, CallAuthorizer authorizer)
+internal sealed class ApprovalExecutor(KernelContext context, CallAuthorizer authorizer, ApprovalValidator validator)
 {
     /// <summary>
     /// Handles a caller repeating a call that needed approval. The stored, approved arguments are the ones that run.
@@ -28,9 +26,7 @@ internal sealed class ApprovalExecutor(KernelContext context, CallAuthorizer aut
             approval = context.Store.Write(transaction => transaction.Approvals.Find(approvalId));
             if (
                 approval is null
-                || approval.Actor != caller.Actor
-                || approval.Conversation != turn.Conversation
-                || !await IsSameCallAsync(approval, tool, json, cancellationToken)
+                || !await validator.MatchesCallAsync(approval, tool, json, caller, turn, cancellationToken)
             )
             {
                 return Refuse(
@@ -70,7 +66,7 @@ internal sealed class ApprovalExecutor(KernelContext context, CallAuthorizer aut
         var started = false;
         try
         {
-            var (call, verdict) = await RevalidateAsync(approval, caller, cancellationToken);
+            var (call, verdict) = await validator.RevalidateAsync(approval, caller, cancellationToken);
             if (call is not null && verdict is null)
             {
                 verdict = Consume(approval, call, caller, turn, id);
@@ -108,83 +104,6 @@ internal sealed class ApprovalExecutor(KernelContext context, CallAuthorizer aut
         }
     }
 
-    private async Task<bool> IsSameCallAsync(
-        Approval approval,
-        string tool,
-        ReadOnlyMemory<byte> json,
-        CancellationToken cancellationToken
-    )
-    {
-        if (tool != approval.Tool || context.Catalogue.Find(tool) is not { } definition)
-        {
-            return false;
-        }
-
-        try
-        {
-            return (await context.Preparer.PrepareAsync(definition, json, cancellationToken)).Digest == approval.Digest;
-        }
-        catch (InvalidArgumentsException)
-        {
-            return false;
-        }
-    }
-
-    /// <summary>Prepares the call again, or returns the reason why it no longer matches the approved call.</summary>
-    private async Task<(PreparedToolCall? Call, Verdict? Refusal)> RevalidateAsync(
-        Approval approval,
-        Caller caller,
-        CancellationToken cancellationToken
-    )
-    {
-        if (CheckUsable(approval) is { } refusal)
-        {
-            return (null, refusal);
-        }
-
-        if (approval.Policy != context.Rules.Version || context.Catalogue.Find(approval.Tool) is not { } tool)
-        {
-            return (null, Outdated("the safety rules have changed"));
-        }
-
-        try
-        {
-            context.InjectFault(FaultPoint.Redeem);
-            var call = await context.Preparer.PrepareAsync(
-                tool,
-                Encoding.UTF8.GetBytes(approval.Arguments),
-                cancellationToken
-            );
-            if (call.Digest != approval.Digest || call.Fingerprint != approval.Fingerprint)
-            {
-                return (null, Outdated("the targets have changed since the plan was shown"));
-            }
-
-            if (await GetRoleAsync(approval.DecidedBy, cancellationToken) < Role.Operator)
-            {
-                return (null, new(VerdictCode.DenyRole, "The approver no longer has permission to approve calls."));
-            }
-
-            if (caller.Person is not null && await GetRoleAsync(caller.Person, cancellationToken) < Role.Operator)
-            {
-                return (
-                    null,
-                    new(VerdictCode.DenyRole, "The requesting user no longer has permission to make changes.")
-                );
-            }
-
-            return (call, null);
-        }
-        catch (InvalidArgumentsException e)
-        {
-            return (null, Outdated(e.Message));
-        }
-        catch (Exception e) when (e is not OperationCanceledException || !cancellationToken.IsCancellationRequested)
-        {
-            return (null, ToolCallPreparer.TargetsUnreadable(e, context.Rules.Output));
-        }
-    }
-
     private Verdict Consume(Approval original, PreparedToolCall call, Caller caller, Turn turn, string id)
     {
         try
@@ -193,37 +112,20 @@ internal sealed class ApprovalExecutor(KernelContext context, CallAuthorizer aut
             {
                 context.InjectFault(FaultPoint.Judge);
                 var approval = transaction.Approvals.Find(original.Id);
-                if (approval is null || CheckUsable(approval) is not null)
+                if (approval is null)
                 {
-                    return approval is null ? AlreadyUsed : CheckUsable(approval)!;
+                    return ApprovalValidator.AlreadyUsed;
                 }
 
-                if (approval.Digest != call.Digest)
+                if (validator.CheckBeforeUse(transaction, approval, call, caller, turn) is { } refusal)
                 {
-                    return AlreadyUsed;
-                }
-
-                var verdict = authorizer.EvaluateWithoutLimits(
-                    call,
-                    caller,
-                    turn,
-                    context.KillSwitch.Read(transaction),
-                    keywordSet: true
-                );
-                if (verdict is { Allows: false, Waits: false })
-                {
-                    return verdict;
-                }
-
-                if (verdict.Code == VerdictCode.NeedsFactor && approval.Verdict != VerdictCode.NeedsFactor)
-                {
-                    return Outdated("the call now requires the approval keyword");
+                    return refusal;
                 }
 
                 context.InjectFault(FaultPoint.Record);
                 if (!transaction.Approvals.Consume(approval.Id, id))
                 {
-                    return AlreadyUsed;
+                    return ApprovalValidator.AlreadyUsed;
                 }
 
                 var allowed = new Verdict(
@@ -319,27 +221,4 @@ internal sealed class ApprovalExecutor(KernelContext context, CallAuthorizer aut
         );
         return new ToolOutcome.Refused { AuditId = id, Verdict = verdict };
     }
-
-    private async ValueTask<Role> GetRoleAsync(string? user, CancellationToken cancellationToken) =>
-        user is not null && await context.Host.RoleOf(user, cancellationToken) is { } role ? role : (Role)(-1);
-
-    /// <summary>Returns the reason why the approval's state prevents its use, or null.</summary>
-    private Verdict? CheckUsable(Approval approval) =>
-        approval.State switch
-        {
-            ApprovalState.Expired => Expired,
-            ApprovalState.Requested or ApprovalState.Approved when approval.ExpiresAt <= context.Clock.Now => Expired,
-            ApprovalState.Approved => null,
-            ApprovalState.Requested => new(VerdictCode.DenyReplay, "The request has not been approved yet."),
-            ApprovalState.Denied => new(VerdictCode.DenyReplay, "The request was denied."),
-            _ => AlreadyUsed,
-        };
-
-    private static Verdict Outdated(string reason) =>
-        new(VerdictCode.DenyState, $"The approval is no longer valid: {reason}.");
-
-    private static Verdict Expired { get; } =
-        new(VerdictCode.DenyExpired, "The approval has expired. Request it again.");
-
-    private static Verdict AlreadyUsed { get; } = new(VerdictCode.DenyReplay, "The approval has already been used.");
 }

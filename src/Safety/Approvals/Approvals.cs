@@ -4,6 +4,7 @@ using System.Text.Json.Nodes;
 namespace Jarvis.Safety;
 
 /// <summary>Lists approval requests and records users' decisions on them.</summary>
+/// <remarks>The checks are in <see cref="ApprovalValidator"/>.</remarks>
 public sealed class Approvals
 {
     /// <summary>The <see cref="Approval.Reason"/> of a request that <see cref="WithdrawOwn"/> closed.</summary>
@@ -12,10 +13,15 @@ public sealed class Approvals
     private const int MaxListed = 500;
     private readonly KernelContext _context;
     private readonly CallAuthorizer _authorizer;
+    private readonly ApprovalValidator _validator;
     private readonly ApprovalExecutor _approvalExecutor;
 
-    internal Approvals(KernelContext context, CallAuthorizer authorizer, ApprovalExecutor approvalExecutor) =>
-        (_context, _authorizer, _approvalExecutor) = (context, authorizer, approvalExecutor);
+    internal Approvals(
+        KernelContext context,
+        CallAuthorizer authorizer,
+        ApprovalValidator validator,
+        ApprovalExecutor approvalExecutor
+    ) => (_context, _authorizer, _validator, _approvalExecutor) = (context, authorizer, validator, approvalExecutor);
 
     /// <summary>Lists the open requests, or all requests, newest first.</summary>
     public IReadOnlyList<Approval> List(bool openOnly = true, int limit = 100) =>
@@ -40,7 +46,7 @@ public sealed class Approvals
     )
     {
         var auditId = _context.AuditEntries.NewId();
-        if (await AuthorizeApproverAsync(by, cancellationToken) is { } refusal)
+        if (await _validator.AuthorizeApproverAsync(by, cancellationToken) is { } refusal)
         {
             return Refuse(auditId, by, "", refusal);
         }
@@ -84,10 +90,10 @@ public sealed class Approvals
 
     /// <summary>Restarts the expiry period of a pending request.</summary>
     public async Task<Verdict> ExtendAsync(string id, Caller by, CancellationToken cancellationToken) =>
-        await AuthorizeApproverAsync(by, cancellationToken)
+        await _validator.AuthorizeApproverAsync(by, cancellationToken)
         ?? _context.Store.Write(transaction =>
         {
-            if (CheckPending(transaction, id) is { } refusal)
+            if (_validator.CheckPending(transaction, id) is { } refusal)
             {
                 return refusal;
             }
@@ -98,7 +104,7 @@ public sealed class Approvals
 
     /// <summary>Lifts a denial, so that the same call can be requested again.</summary>
     public async Task<Verdict> UndoDenialAsync(string id, Caller by, CancellationToken cancellationToken) =>
-        await AuthorizeApproverAsync(by, cancellationToken)
+        await _validator.AuthorizeApproverAsync(by, cancellationToken)
         ?? _context.Store.Write(transaction =>
         {
             if (!transaction.Limits.RemoveDenial(id))
@@ -154,7 +160,7 @@ public sealed class Approvals
         var withdrawn = _context.Store.Write(transaction =>
         {
             if (
-                CheckPending(transaction, id) is not null
+                _validator.CheckPending(transaction, id) is not null
                 || transaction.Approvals.Find(id) is not { } approval
                 || approval.Actor != requester.Actor
             )
@@ -195,10 +201,10 @@ public sealed class Approvals
         {
             var now = _context.Clock.Now;
             var approval = transaction.Approvals.Find(id);
-            var verdict = CheckPending(transaction, id)
+            var verdict = _validator.CheckPending(transaction, id)
                 ?? (
                     decision is Decision.Approve approve
-                        ? ValidateApproval(transaction, approval!, approve, by, now)
+                        ? _validator.CheckCanApprove(transaction, approval!, approve, by, now)
                         : null
                 );
             if (verdict is not null)
@@ -237,46 +243,6 @@ public sealed class Approvals
             );
         });
 
-    private Verdict? ValidateApproval(
-        SafetyTransaction transaction,
-        Approval approval,
-        Decision.Approve approve,
-        Caller by,
-        DateTimeOffset now
-    )
-    {
-        if (_context.KillSwitch.Read(transaction).Active)
-        {
-            return new(VerdictCode.DenyKill, "The kill switch is on.");
-        }
-
-        if (approval.TwoPersons && (approval.DecidedBy ?? approval.Person) == by.Person)
-        {
-            return new(VerdictCode.DenyRole, "You cannot approve your own request. Another user must approve it.");
-        }
-
-        if (approve.Seen is { } seen && seen != approval.Seen)
-        {
-            return new(VerdictCode.DenyState, "The plan has changed since you viewed it. Review it again.");
-        }
-
-        return !approval.KeywordRequired
-            ? null
-            : transaction.Settings.CheckKeyword(approve.Keyword, now) switch
-            {
-                KeywordCheckResult.Correct => null,
-                KeywordCheckResult.Incorrect => new(VerdictCode.NeedsFactor, "The approval keyword is incorrect."),
-                KeywordCheckResult.Locked => new(
-                    VerdictCode.NeedsFactor,
-                    "The approval keyword is locked for 15 minutes after five failed attempts."
-                ),
-                _ => new(
-                    VerdictCode.DenyState,
-                    "No approval keyword is set. An administrator can set one in Settings."
-                ),
-            };
-    }
-
     private async Task<ToolOutcome> EditAsync(
         string id,
         Decision.Edit edit,
@@ -286,7 +252,7 @@ public sealed class Approvals
     )
     {
         var original = _context.Store.Write(transaction =>
-            CheckPending(transaction, id) is null ? transaction.Approvals.Find(id) : null
+            _validator.CheckPending(transaction, id) is null ? transaction.Approvals.Find(id) : null
         );
         if (original is null || _context.Catalogue.Find(original.Tool) is not { } tool)
         {
@@ -322,7 +288,7 @@ public sealed class Approvals
 
         return _context.Store.Write<ToolOutcome>(transaction =>
         {
-            var verdict = CheckPending(transaction, id)
+            var verdict = _validator.CheckPending(transaction, id)
                 ?? _authorizer.EvaluateWithoutLimits(
                     call,
                     caller,
@@ -352,37 +318,6 @@ public sealed class Approvals
             return ToWaitingOutcome(transaction.Approvals.Find(id)!);
         });
     }
-
-    /// <summary>
-    /// Only a signed-in user who still has the operator role can decide. Returns the refusal, or null.
-    /// </summary>
-    private async Task<Verdict?> AuthorizeApproverAsync(Caller by, CancellationToken cancellationToken)
-    {
-        if (by is not Caller.Operator { Role: >= Role.Operator } user)
-        {
-            return new(
-                VerdictCode.DenyRole,
-                "Only a signed-in user with the operator role can approve or deny requests."
-            );
-        }
-
-        return await _context.Host.RoleOf(user.User, cancellationToken) is >= Role.Operator
-            ? null
-            : new(VerdictCode.DenyRole, "This account can no longer approve or deny requests.");
-    }
-
-    private Verdict? CheckPending(SafetyTransaction transaction, string id) =>
-        transaction.Approvals.Find(id) switch
-        {
-            null => new(VerdictCode.DenyReplay, "The approval request was not found."),
-            { State: ApprovalState.Expired } => new(VerdictCode.DenyExpired, "The approval request has expired."),
-            { State: ApprovalState.Requested } approval => approval.ExpiresAt > _context.Clock.Now
-                ? null
-                : new(VerdictCode.DenyExpired, "The approval request has expired."),
-            { State: ApprovalState.Approved } => new(VerdictCode.DenyReplay, "The request has already been approved."),
-            { State: ApprovalState.Denied } => new(VerdictCode.DenyReplay, "The request was denied."),
-            _ => new(VerdictCode.DenyReplay, "The approval has already been used."),
-        };
 
     private void AppendAudit(
         SafetyTransaction transaction,

@@ -1,0 +1,235 @@
+using System.Text;
+
+namespace Jarvis.Safety;
+
+/// <summary>
+/// Checks approvals, both when a user approves a request and when the approved call runs. An approval can be used once,
+/// only for the call it was given for, and only if the targets, the rules and the users' roles have not changed.
+/// Each check that returns a verdict returns the refusal, or null if the check passes.
+/// </summary>
+/// <remarks>
+/// <see cref="SafetyGate"/> decides whether a call needs approval, <see cref="Approvals"/> records the user's decision,
+/// and <see cref="ApprovalExecutor"/> consumes the approval and runs the call.
+/// </remarks>
+internal sealed class ApprovalValidator(KernelContext context, CallAuthorizer authorizer)
+{
+    /// <summary>
+    /// Only a signed-in user who still has the operator role can decide. Returns the refusal, or null.
+    /// </summary>
+    public async Task<Verdict?> AuthorizeApproverAsync(Caller by, CancellationToken cancellationToken)
+    {
+        if (by is not Caller.Operator { Role: >= Role.Operator } user)
+        {
+            return new(
+                VerdictCode.DenyRole,
+                "Only a signed-in user with the operator role can approve or deny requests."
+            );
+        }
+
+        return await context.Host.RoleOf(user.User, cancellationToken) is >= Role.Operator
+            ? null
+            : new(VerdictCode.DenyRole, "This account can no longer approve or deny requests.");
+    }
+
+    /// <summary>Checks that a request still awaits a decision.</summary>
+    public Verdict? CheckPending(SafetyTransaction transaction, string id) =>
+        transaction.Approvals.Find(id) switch
+        {
+            null => new(VerdictCode.DenyReplay, "The approval request was not found."),
+            { State: ApprovalState.Expired } => new(VerdictCode.DenyExpired, "The approval request has expired."),
+            { State: ApprovalState.Requested } approval => approval.ExpiresAt > context.Clock.Now
+                ? null
+                : new(VerdictCode.DenyExpired, "The approval request has expired."),
+            { State: ApprovalState.Approved } => new(VerdictCode.DenyReplay, "The request has already been approved."),
+            { State: ApprovalState.Denied } => new(VerdictCode.DenyReplay, "The request was denied."),
+            _ => new(VerdictCode.DenyReplay, "The approval has already been used."),
+        };
+
+    /// <summary>Checks the kill switch, the two-person rule, the reviewed plan and the keyword.</summary>
+    public Verdict? CheckCanApprove(
+        SafetyTransaction transaction,
+        Approval approval,
+        Decision.Approve approve,
+        Caller by,
+        DateTimeOffset now
+    )
+    {
+        if (context.KillSwitch.Read(transaction).Active)
+        {
+            return new(VerdictCode.DenyKill, "The kill switch is on.");
+        }
+
+        if (approval.TwoPersons && (approval.DecidedBy ?? approval.Person) == by.Person)
+        {
+            return new(VerdictCode.DenyRole, "You cannot approve your own request. Another user must approve it.");
+        }
+
+        if (approve.Seen is { } seen && seen != approval.Seen)
+        {
+            return new(VerdictCode.DenyState, "The plan has changed since you viewed it. Review it again.");
+        }
+
+        if (!approval.KeywordRequired)
+        {
+            return null;
+        }
+
+        return transaction.Settings.CheckKeyword(approve.Keyword, now) switch
+        {
+            KeywordCheckResult.Correct => null,
+            KeywordCheckResult.Incorrect => new(VerdictCode.NeedsFactor, "The approval keyword is incorrect."),
+            KeywordCheckResult.Locked => new(
+                VerdictCode.NeedsFactor,
+                "The approval keyword is locked for 15 minutes after five failed attempts."
+            ),
+            _ => new(VerdictCode.DenyState, "No approval keyword is set. An administrator can set one in Settings."),
+        };
+    }
+
+    /// <summary>Whether a repeated call has the approval's caller, conversation, tool and arguments.</summary>
+    public async Task<bool> MatchesCallAsync(
+        Approval approval,
+        string tool,
+        ReadOnlyMemory<byte> json,
+        Caller caller,
+        Turn turn,
+        CancellationToken cancellationToken
+    )
+    {
+        if (approval.Actor != caller.Actor || approval.Conversation != turn.Conversation)
+        {
+            return false;
+        }
+
+        if (tool != approval.Tool || context.Catalogue.Find(tool) is not { } definition)
+        {
+            return false;
+        }
+
+        try
+        {
+            return (await context.Preparer.PrepareAsync(definition, json, cancellationToken)).Digest == approval.Digest;
+        }
+        catch (InvalidArgumentsException)
+        {
+            return false;
+        }
+    }
+
+    /// <summary>Prepares the call again, or returns the reason why it no longer matches the approved call.</summary>
+    public async Task<(PreparedToolCall? Call, Verdict? Refusal)> RevalidateAsync(
+        Approval approval,
+        Caller caller,
+        CancellationToken cancellationToken
+    )
+    {
+        if (CheckUsable(approval) is { } refusal)
+        {
+            return (null, refusal);
+        }
+
+        if (approval.Policy != context.Rules.Version || context.Catalogue.Find(approval.Tool) is not { } tool)
+        {
+            return (null, Outdated("the safety rules have changed"));
+        }
+
+        try
+        {
+            context.InjectFault(FaultPoint.Redeem);
+            var call = await context.Preparer.PrepareAsync(
+                tool,
+                Encoding.UTF8.GetBytes(approval.Arguments),
+                cancellationToken
+            );
+            if (call.Digest != approval.Digest || call.Fingerprint != approval.Fingerprint)
+            {
+                return (null, Outdated("the targets have changed since the plan was shown"));
+            }
+
+            if (await GetRoleAsync(approval.DecidedBy, cancellationToken) < Role.Operator)
+            {
+                return (null, new(VerdictCode.DenyRole, "The approver no longer has permission to approve calls."));
+            }
+
+            if (caller.Person is not null && await GetRoleAsync(caller.Person, cancellationToken) < Role.Operator)
+            {
+                return (
+                    null,
+                    new(VerdictCode.DenyRole, "The requesting user no longer has permission to make changes.")
+                );
+            }
+
+            return (call, null);
+        }
+        catch (InvalidArgumentsException e)
+        {
+            return (null, Outdated(e.Message));
+        }
+        catch (Exception e) when (e is not OperationCanceledException || !cancellationToken.IsCancellationRequested)
+        {
+            return (null, ToolCallPreparer.TargetsUnreadable(e, context.Rules.Output));
+        }
+    }
+
+    /// <summary>The final check. It must run in the transaction that consumes the approval.</summary>
+    public Verdict? CheckBeforeUse(
+        SafetyTransaction transaction,
+        Approval approval,
+        PreparedToolCall call,
+        Caller caller,
+        Turn turn
+    )
+    {
+        if (CheckUsable(approval) is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (approval.Digest != call.Digest)
+        {
+            return AlreadyUsed;
+        }
+
+        var verdict = authorizer.EvaluateWithoutLimits(
+            call,
+            caller,
+            turn,
+            context.KillSwitch.Read(transaction),
+            keywordSet: true
+        );
+        if (verdict is { Allows: false, Waits: false })
+        {
+            return verdict;
+        }
+
+        if (verdict.Code == VerdictCode.NeedsFactor && approval.Verdict != VerdictCode.NeedsFactor)
+        {
+            return Outdated("the call now requires the approval keyword");
+        }
+
+        return null;
+    }
+
+    private async ValueTask<Role> GetRoleAsync(string? user, CancellationToken cancellationToken) =>
+        user is not null && await context.Host.RoleOf(user, cancellationToken) is { } role ? role : (Role)(-1);
+
+    /// <summary>Returns the reason why the approval's state prevents its use, or null.</summary>
+    private Verdict? CheckUsable(Approval approval) =>
+        approval.State switch
+        {
+            ApprovalState.Expired => Expired,
+            ApprovalState.Requested or ApprovalState.Approved when approval.ExpiresAt <= context.Clock.Now => Expired,
+            ApprovalState.Approved => null,
+            ApprovalState.Requested => new(VerdictCode.DenyReplay, "The request has not been approved yet."),
+            ApprovalState.Denied => new(VerdictCode.DenyReplay, "The request was denied."),
+            _ => AlreadyUsed,
+        };
+
+    private static Verdict Outdated(string reason) =>
+        new(VerdictCode.DenyState, $"The approval is no longer valid: {reason}.");
+
+    private static Verdict Expired { get; } =
+        new(VerdictCode.DenyExpired, "The approval has expired. Request it again.");
+
+    public static Verdict AlreadyUsed { get; } = new(VerdictCode.DenyReplay, "The approval has already been used.");
+}
