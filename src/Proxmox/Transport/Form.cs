@@ -26,14 +26,12 @@ internal sealed class Form
     }
 
     public Form Add(string name, bool? value) =>
-        Add(
-            name,
-            value is { } flag
-                ? flag
-                    ? "1"
-                    : "0"
-                : null
-        );
+        value switch
+        {
+            true => Add(name, "1"),
+            false => Add(name, "0"),
+            null => this,
+        };
 
     public Form Add(string name, long? value) => Add(name, value?.ToString(CultureInfo.InvariantCulture));
 

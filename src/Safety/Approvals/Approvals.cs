@@ -68,15 +68,20 @@ public sealed class Approvals
             _context.Host.Tell(
                 new Notice(NoticeKind.ApprovalDecided, id, $"{approval.Tool}: {approval.State} by {approval.DecidedBy}")
             );
-            return decision is Decision.Approve { Run: true } approve
-                    ? await _approvalExecutor.ExecuteAsync(approval, approve.AnswerAtOnce)
-                : decision is Decision.Approve ? ToWaitingOutcome(approval)
-                : new ToolOutcome.Refused
+            return decision switch
+            {
+                Decision.Approve { Run: true } approve => await _approvalExecutor.ExecuteAsync(
+                    approval,
+                    approve.AnswerAtOnce
+                ),
+                Decision.Approve => ToWaitingOutcome(approval),
+                _ => new ToolOutcome.Refused
                 {
                     AuditId = auditId,
                     Verdict = verdict,
                     Denied = true,
-                };
+                },
+            };
         }
         catch (StoreUnavailableException e)
         {
@@ -234,13 +239,11 @@ public sealed class Approvals
             }
 
             AppendAudit(transaction, auditId, by, id, approval!.Tool, approved ? "APPROVED" : "DENIED", reason);
-            return (
-                new Verdict(
-                    approved ? VerdictCode.AllowLogged : VerdictCode.DenyReplay,
-                    approved ? "Approved." : $"Denied by {by.Person}{(reason is null ? "" : $": {reason}")}."
-                ),
-                transaction.Approvals.Find(id)
-            );
+            var reasonSuffix = reason is null ? "" : $": {reason}";
+            var result = approved
+                ? Success("Approved.")
+                : new Verdict(VerdictCode.DenyReplay, $"Denied by {by.Person}{reasonSuffix}.");
+            return (result, transaction.Approvals.Find(id));
         });
 
     private async Task<ToolOutcome> EditAsync(

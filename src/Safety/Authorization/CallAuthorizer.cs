@@ -202,11 +202,7 @@ internal sealed class CallAuthorizer(KernelContext context)
             Caller = caller,
             Targets = call.Targets,
             Consequences = call.Consequences,
-            StateError =
-                call.StateError is { } stateError ? PlainText.Shown(context.Rules.Output.Clean(stateError), 500)
-                : turn.Seen is { } reviewedDigest && reviewedDigest != call.PreviewDigest
-                    ? "The targets have changed since the plan was shown. Review the plan again."
-                : null,
+            StateError = GetStateError(call, turn),
             Tainted = turn.Tainted,
             RequestedByUser = turn.WasRequested(call.Tool.Name, call.Targets),
             IsQuestion = turn.IsQuestion,
@@ -219,6 +215,18 @@ internal sealed class CallAuthorizer(KernelContext context)
             DeniedUntil = deniedUntil,
             Now = context.Clock.Now,
         };
+
+    private string? GetStateError(PreparedToolCall call, Turn turn)
+    {
+        if (call.StateError is { } stateError)
+        {
+            return PlainText.Shown(context.Rules.Output.Clean(stateError), 500);
+        }
+
+        return turn.Seen is { } reviewedDigest && reviewedDigest != call.PreviewDigest
+            ? "The targets have changed since the plan was shown. Review the plan again."
+            : null;
+    }
 
     public StoredRun CreateRun(
         PreparedToolCall call,

@@ -29,17 +29,7 @@ internal sealed record PreparedToolCall
     /// A hash of the state of all targets, the names of their dependents, and the values that the plan binds.
     /// </summary>
     public string Fingerprint =>
-        Hash(
-            string.Join(
-                '\n',
-                [
-                    .. Targets.Select(t =>
-                        $"{t.State.Target}|{t.Effect}|{t.State.Fingerprint}|{string.Join(',', t.State.Holds.Select(h => h.Target.ToString()).Order(StringComparer.Ordinal))}"
-                    ),
-                    .. Plan?.Binds ?? [],
-                ]
-            )
-        );
+        Hash(string.Join('\n', [.. Targets.Select(DescribeForFingerprint), .. Plan?.Binds ?? []]));
 
     /// <summary>Identifies what a user saw in the preview: this call on these targets in this state.</summary>
     public string PreviewDigest => Hash($"{Digest}\n{Fingerprint}");
@@ -47,4 +37,10 @@ internal sealed record PreparedToolCall
     public string TargetsText => string.Join(", ", Targets.Select(t => t.State.Target.ToString()));
 
     public static string Hash(string text) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
+
+    private static string DescribeForFingerprint(Touched target)
+    {
+        var dependents = target.State.Holds.Select(h => h.Target.ToString()).Order(StringComparer.Ordinal);
+        return $"{target.State.Target}|{target.Effect}|{target.State.Fingerprint}|{string.Join(',', dependents)}";
+    }
 }

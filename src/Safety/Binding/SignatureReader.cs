@@ -147,11 +147,17 @@ internal sealed class SignatureReader(string location, ICollection<string> probl
         );
     }
 
-    private static Type? GetElementType(Type type) =>
-        type.IsArray ? type.GetElementType()
-        : type.IsGenericType && type.GetGenericTypeDefinition() == typeof(IReadOnlyList<>)
+    private static Type? GetElementType(Type type)
+    {
+        if (type.IsArray)
+        {
+            return type.GetElementType();
+        }
+
+        return type.IsGenericType && type.GetGenericTypeDefinition() == typeof(IReadOnlyList<>)
             ? type.GetGenericArguments()[0]
-        : null;
+            : null;
+    }
 
     private static bool CanIdentify(Kind kind, Type type) =>
         kind switch

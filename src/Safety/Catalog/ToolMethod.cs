@@ -79,10 +79,15 @@ internal sealed class ToolMethod
         return _invoker.Invoke(_owner, arguments.AsSpan());
     }
 
-    private static int GetArgumentSource(ParameterInfo parameter, IReadOnlyList<Parameter> members) =>
-        parameter.ParameterType == typeof(CancellationToken) ? CancellationTokenArgument
-        : parameter.ParameterType == typeof(ToolRun) ? ToolRunArgument
-        : IndexOf(parameter, members);
+    private static int GetArgumentSource(ParameterInfo parameter, IReadOnlyList<Parameter> members)
+    {
+        if (parameter.ParameterType == typeof(CancellationToken))
+        {
+            return CancellationTokenArgument;
+        }
+
+        return parameter.ParameterType == typeof(ToolRun) ? ToolRunArgument : IndexOf(parameter, members);
+    }
 
     private static int IndexOf(ParameterInfo parameter, IReadOnlyList<Parameter> members)
     {

@@ -25,11 +25,15 @@ internal sealed class ToolExecutor(KernelContext context)
     /// <summary>
     /// Finds a read-only call that was reported as still running. Such calls are not stored in the database.
     /// </summary>
-    public (string Actor, ToolOutcome Outcome)? FindRead(string id) =>
-        Find(id) is { Writes: false, Verdict: { } verdict } activeRun
-            ? (activeRun.Actor, new ToolOutcome.Running(activeRun.Progress) { AuditId = id, Verdict = verdict })
-        : _completedReads.FirstOrDefault(r => r.Outcome.AuditId == id) is { Outcome: not null } read ? read
-        : null;
+    public (string Actor, ToolOutcome Outcome)? FindRead(string id)
+    {
+        if (Find(id) is { Writes: false, Verdict: { } verdict } activeRun)
+        {
+            return (activeRun.Actor, new ToolOutcome.Running(activeRun.Progress) { AuditId = id, Verdict = verdict });
+        }
+
+        return _completedReads.FirstOrDefault(r => r.Outcome.AuditId == id) is { Outcome: not null } read ? read : null;
+    }
 
     public void StopWrites(string reason)
     {
@@ -70,10 +74,17 @@ internal sealed class ToolExecutor(KernelContext context)
             recorded,
             call.Tier == Tier.Green ? cancellationToken : CancellationToken.None
         );
-        return run.IsCompleted ? await run
-            : turn.AnswerAtOnce && call.Tier > Tier.Green
-                ? new ToolOutcome.Running(activeRun.Progress) { AuditId = activeRun.Id, Verdict = verdict }
-            : await WaitForOutcomeAsync(run, activeRun.Id, verdict, cancellationToken);
+        if (run.IsCompleted)
+        {
+            return await run;
+        }
+
+        if (turn.AnswerAtOnce && call.Tier > Tier.Green)
+        {
+            return new ToolOutcome.Running(activeRun.Progress) { AuditId = activeRun.Id, Verdict = verdict };
+        }
+
+        return await WaitForOutcomeAsync(run, activeRun.Id, verdict, cancellationToken);
     }
 
     public async Task<ToolOutcome> WaitForOutcomeAsync(

@@ -411,18 +411,25 @@ public sealed class ToolInvoker
             run = _context.Store.Write(transaction => transaction.Runs.Find(runId));
         }
 
-        return run is not null ? ToOutcome(run)
-            : approval is { State: ApprovalState.Requested or ApprovalState.Approved }
-                ? new ToolOutcome.Waiting(approval)
-                {
-                    AuditId = original.AuditId,
-                    Verdict = new Verdict(approval.Verdict, approval.Why),
-                }
-            : new ToolOutcome.Refused
+        if (run is not null)
+        {
+            return ToOutcome(run);
+        }
+
+        if (approval is { State: ApprovalState.Requested or ApprovalState.Approved })
+        {
+            return new ToolOutcome.Waiting(approval)
             {
                 AuditId = original.AuditId,
-                Verdict = new Verdict(VerdictCode.DenyReplay, "The same call was sent earlier and was not approved."),
+                Verdict = new Verdict(approval.Verdict, approval.Why),
             };
+        }
+
+        return new ToolOutcome.Refused
+        {
+            AuditId = original.AuditId,
+            Verdict = new Verdict(VerdictCode.DenyReplay, "The same call was sent earlier and was not approved."),
+        };
     }
 
     private ToolOutcome ToOutcome(StoredRun run) =>

@@ -256,17 +256,18 @@ public static partial class CommandPolicy
                 return;
             }
 
+            var effect = Effect.Changes;
             if (arguments[0] == "delete" && rest.Length == 0)
             {
                 ForbiddenReason ??= "it destroys a guest";
+                effect = Effect.Removes;
+            }
+            else if (rest is ["status", not ("start" or "resume")])
+            {
+                effect = Effect.Interrupts;
             }
 
-            AddGuestTarget(
-                guest.All(char.IsAsciiDigit) ? guest : null,
-                arguments[0] == "delete" && rest.Length == 0 ? Effect.Removes
-                    : rest is ["status", not ("start" or "resume")] ? Effect.Interrupts
-                    : Effect.Changes
-            );
+            AddGuestTarget(guest.All(char.IsAsciiDigit) ? guest : null, effect);
         }
 
         /// <summary>

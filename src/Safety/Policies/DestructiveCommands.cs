@@ -66,14 +66,8 @@ internal static partial class DestructiveCommands
             or "tee"
             or "cp"
             or "cat"
-            or "shred"
-                when arguments.Any(w =>
-                    IsBlockDevice(
-                        w.StartsWith("of=", StringComparison.Ordinal) ? w[3..]
-                        : program is "dd" or "cat" ? ""
-                        : w
-                    )
-                ) => "it writes directly to a disk",
+            or "shred" when arguments.Any(w => IsBlockDevice(GetOutputPath(program, w))) =>
+                "it writes directly to a disk",
             "wipefs" or "blkdiscard" or "mke2fs" or "pvremove" or "vgremove" or "lvremove" =>
                 "it destroys the data on a disk",
             _ when program.StartsWith("mkfs", StringComparison.Ordinal) => "it destroys the data on a disk",
@@ -110,6 +104,17 @@ internal static partial class DestructiveCommands
 
     /// <summary>Whether the path is a disk or partition, as opposed to a pseudo-device such as /dev/null.</summary>
     public static bool IsBlockDevice(string path) => BlockDevicePattern().IsMatch(path);
+
+    /// <summary>Returns the path that an argument may write to, or an empty string if the program only reads it.</summary>
+    private static string GetOutputPath(string program, string argument)
+    {
+        if (argument.StartsWith("of=", StringComparison.Ordinal))
+        {
+            return argument[3..];
+        }
+
+        return program is "dd" or "cat" ? "" : argument;
+    }
 
     private static bool IsRecursive(IReadOnlyList<string> arguments) =>
         arguments.Any(w =>

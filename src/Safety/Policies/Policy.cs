@@ -1,3 +1,5 @@
+using System.Globalization;
+
 namespace Jarvis.Safety;
 
 /// <summary>
@@ -50,33 +52,50 @@ public sealed record Policy
 
     /// <summary>Returns a validation error, or null if the policy is valid.</summary>
     internal string? Validate() =>
-        WritesPerHour is < 1 or > 10_000 ? "writesPerHour must be 1 to 10000."
-        : WritesPerIncident is < 1 or > 100 ? "writesPerIncident must be 1 to 100."
-        : RequestsPerMinute is < 1 or > 1_000 ? "requestsPerMinute must be 1 to 1000."
-        : ApprovalMinutes is < 1 or > 60 ? "approvalMinutes must be 1 to 60."
-        : Protected is null || Protected.Count > MaxRules ? $"protected can have at most {MaxRules} rules."
-        : TwoPersons is null || TwoPersons.Count > MaxRules ? $"twoPersons can have at most {MaxRules} rules."
-        : Protected.Concat(TwoPersons).Select(Validate).FirstOrDefault(w => w is not null);
+        this switch
+        {
+            { WritesPerHour: < 1 or > 10_000 } => "writesPerHour must be 1 to 10000.",
+            { WritesPerIncident: < 1 or > 100 } => "writesPerIncident must be 1 to 100.",
+            { RequestsPerMinute: < 1 or > 1_000 } => "requestsPerMinute must be 1 to 1000.",
+            { ApprovalMinutes: < 1 or > 60 } => "approvalMinutes must be 1 to 60.",
+            { Protected: null or { Count: > MaxRules } } => $"protected can have at most {MaxRules} rules.",
+            { TwoPersons: null or { Count: > MaxRules } } => $"twoPersons can have at most {MaxRules} rules.",
+            _ => Protected.Concat(TwoPersons).Select(Validate).FirstOrDefault(error => error is not null),
+        };
 
-    private static string? Validate(TargetRule? rule) =>
-        rule is not { Kind: Kind.Guest or Kind.Node or Kind.Storage }
-            ? "The kind of a rule must be guest, node or storage."
-        : (rule.Id ?? rule.Name ?? rule.Tag ?? rule.Pool) is null
-            ? "A rule must specify at least one of id, name, tag and pool."
-        : rule.Kind != Kind.Guest && (rule.Tag ?? rule.Pool) is not null
-            ? "Only guest rules can specify a tag or a pool."
-        : rule is { Kind: Kind.Guest, Id: { } id }
-        && !(
-            long.TryParse(id, System.Globalization.NumberStyles.None, null, out var number)
-            && VmId.TryCreate(number, out _)
-            && id[0] != '0'
-        )
-            ? "The id of a guest must be a VMID from 100 to 999999999."
-        : new[] { rule.Cluster, rule.Id, rule.Name, rule.Tag, rule.Pool, rule.Why }.Any(t =>
-            t is not null && (t.Length is 0 or > MaxTextLength || t.Any(char.IsControl))
-        )
+    private static string? Validate(TargetRule? rule)
+    {
+        if (rule is not { Kind: Kind.Guest or Kind.Node or Kind.Storage })
+        {
+            return "The kind of a rule must be guest, node or storage.";
+        }
+
+        if ((rule.Id ?? rule.Name ?? rule.Tag ?? rule.Pool) is null)
+        {
+            return "A rule must specify at least one of id, name, tag and pool.";
+        }
+
+        if (rule.Kind != Kind.Guest && (rule.Tag ?? rule.Pool) is not null)
+        {
+            return "Only guest rules can specify a tag or a pool.";
+        }
+
+        if (rule is { Kind: Kind.Guest, Id: { } id } && !IsVmId(id))
+        {
+            return "The id of a guest must be a VMID from 100 to 999999999.";
+        }
+
+        string?[] fields = [rule.Cluster, rule.Id, rule.Name, rule.Tag, rule.Pool, rule.Why];
+        return fields.Any(IsInvalidText)
             ? $"Each text field of a rule must be 1 to {MaxTextLength} characters long, without control characters."
-        : null;
+            : null;
+    }
+
+    private static bool IsVmId(string id) =>
+        long.TryParse(id, NumberStyles.None, null, out var number) && VmId.TryCreate(number, out _) && id[0] != '0';
+
+    private static bool IsInvalidText(string? text) =>
+        text is not null && (text.Length is 0 or > MaxTextLength || text.Any(char.IsControl));
 }
 
 /// <summary>The active policy, with the user who set it and when.</summary>

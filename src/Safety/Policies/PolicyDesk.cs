@@ -86,12 +86,17 @@ public sealed class PolicyDesk
     /// </exception>
     internal static PolicyState? Deserialize(StoredPolicy? stored)
     {
+        if (stored is null)
+        {
+            return null;
+        }
+
         try
         {
-            return stored is null ? null
-                : JsonSerializer.Deserialize(stored.Text, SafetyJson.Default.Policy) is { } policy
+            return
+                JsonSerializer.Deserialize(stored.Text, SafetyJson.Default.Policy) is { } policy
                 && policy.Validate() is null
-                    ? new(policy, stored.By, stored.At, PreparedToolCall.Hash(stored.Text))
+                ? new(policy, stored.By, stored.At, PreparedToolCall.Hash(stored.Text))
                 : throw new InvalidDataException("The stored policy is invalid.");
         }
         catch (JsonException e)

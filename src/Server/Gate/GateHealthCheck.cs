@@ -10,11 +10,20 @@ internal sealed class GateHealthCheck(SafetyKernel kernel) : IHealthCheck
         HealthCheckContext context,
         CancellationToken cancellationToken = default
     ) =>
-        Task.FromResult(
-            kernel.Audit.Trouble is { } problem
-                ? HealthCheckResult.Degraded($"Changes are blocked because safety.db is unavailable: {problem}")
-            : kernel.Audit.Damage is not null ? HealthCheckResult.Degraded("The audit log is damaged; verify it.")
-            : kernel.KillSwitch.State.Active ? HealthCheckResult.Healthy("the kill switch is on")
-            : HealthCheckResult.Healthy()
-        );
+        Task.FromResult(Check());
+
+private HealthCheckResult Check()
+{
+if (kernel.Audit.Trouble is { } problem)
+{
+return HealthCheckResult.Degraded($"Changes are blocked because safety.db is unavailable: {problem}");
+}
+
+if (kernel.Audit.Damage is not null)
+{
+return HealthCheckResult.Degraded("The audit log is damaged; verify it.");
+}
+
+return kernel.KillSwitch.State.Active ? HealthCheckResult.Healthy("the kill switch is on") : HealthCheckResult.Healthy();
+}
 }

@@ -32,11 +32,12 @@ internal sealed partial class SafetyEventPublisher(EventLog events, ILogger<Safe
             new()
             {
                 Type = type,
-                Severity =
-                    notice.Kind is NoticeKind.StoreLost ? Severity.Critical
-                    : notice.Kind is NoticeKind.KillSwitch or NoticeKind.BreakGlass or NoticeKind.Unrecorded
-                        ? Severity.Warning
-                    : Severity.Info,
+                Severity = notice.Kind switch
+{
+NoticeKind.StoreLost => Severity.Critical,
+NoticeKind.KillSwitch or NoticeKind.BreakGlass or NoticeKind.Unrecorded => Severity.Warning,
+_ => Severity.Info,
+},
                 Source = Source.System,
                 Summary = notice.Text,
                 Correlation = notice.Id,

@@ -17,12 +17,15 @@ internal sealed class IntegerType(long min, long max, bool isInt64) : ParameterT
             ["maximum"] = max,
         };
 
-    public override object Read(ref Utf8JsonReader reader, string path) =>
-        TryReadInteger(reader, out var number) && number >= min && number <= max
-            ? isInt64
-                ? number
-                : (object)(int)number
-            : throw InvalidValue(path, DescribeToken(reader));
+    public override object Read(ref Utf8JsonReader reader, string path)
+    {
+        if (!TryReadInteger(reader, out var number) || number < min || number > max)
+        {
+            throw InvalidValue(path, DescribeToken(reader));
+        }
+
+        return isInt64 ? number : (object)(int)number;
+    }
 
     public override void Write(Utf8JsonWriter writer, object value) =>
         writer.WriteNumberValue(Convert.ToInt64(value, CultureInfo.InvariantCulture));

@@ -51,12 +51,16 @@ internal sealed class ObjectType : ParameterType
             present[index] = true;
             reader.Read();
             var member = _members[index];
-            values[index] =
-                reader.TokenType != JsonTokenType.Null ? member.ParameterType.Read(ref reader, MemberPath(path, index))
-                : member.AllowsNull ? null
-                : throw new InvalidArgumentsException(
+            if (reader.TokenType != JsonTokenType.Null)
+            {
+                values[index] = member.ParameterType.Read(ref reader, MemberPath(path, index));
+            }
+            else if (!member.AllowsNull)
+            {
+                throw new InvalidArgumentsException(
                     $"{MemberPath(path, index)} must be {member.ParameterType.ExpectedFormat}; it is null."
                 );
+            }
         }
 
         for (var i = 0; i < _members.Length; i++)

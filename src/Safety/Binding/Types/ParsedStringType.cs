@@ -12,10 +12,20 @@ internal sealed class ParsedStringType(string expectedFormat, Func<string, objec
 
     public override JsonObject Schema() => new() { ["type"] = "string", ["description"] = expectedFormat };
 
-    public override object Read(ref Utf8JsonReader reader, string path) =>
-        reader.TokenType != JsonTokenType.String ? throw InvalidValue(path, DescribeToken(reader))
-        : reader.ValueSpan.Length > MaxBytes ? throw InvalidValue(path, "longer")
-        : parse(ReadText(ref reader, path));
+    public override object Read(ref Utf8JsonReader reader, string path)
+    {
+        if (reader.TokenType != JsonTokenType.String)
+        {
+            throw InvalidValue(path, DescribeToken(reader));
+        }
+
+        if (reader.ValueSpan.Length > MaxBytes)
+        {
+            throw InvalidValue(path, "longer");
+        }
+
+        return parse(ReadText(ref reader, path));
+    }
 
     public override void Write(Utf8JsonWriter writer, object value) => writer.WriteStringValue(value.ToString());
 }

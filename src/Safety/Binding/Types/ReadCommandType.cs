@@ -17,10 +17,20 @@ internal sealed class ReadCommandType(PathPolicy pathPolicy) : ParameterType
             ["description"] = ReadCommand.Legal,
         };
 
-    public override object Read(ref Utf8JsonReader reader, string path) =>
-        reader.TokenType != JsonTokenType.String ? throw InvalidValue(path, DescribeToken(reader))
-        : reader.ValueSpan.Length > MaxLength ? throw InvalidValue(path, "longer")
-        : ReadCommand.Parse(ReadText(ref reader, path), path, pathPolicy);
+    public override object Read(ref Utf8JsonReader reader, string path)
+    {
+        if (reader.TokenType != JsonTokenType.String)
+        {
+            throw InvalidValue(path, DescribeToken(reader));
+        }
+
+        if (reader.ValueSpan.Length > MaxLength)
+        {
+            throw InvalidValue(path, "longer");
+        }
+
+        return ReadCommand.Parse(ReadText(ref reader, path), path, pathPolicy);
+    }
 
     public override void Write(Utf8JsonWriter writer, object value) =>
         writer.WriteStringValue(((ReadCommand)value).Text);

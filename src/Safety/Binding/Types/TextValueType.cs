@@ -12,12 +12,15 @@ internal sealed class TextValueType<T> : ParameterType
 
     public override JsonObject Schema() => new() { ["type"] = "string", ["description"] = T.Legal };
 
-    public override object Read(ref Utf8JsonReader reader, string path) =>
-        reader.TokenType == JsonTokenType.String && reader.ValueSpan.Length <= MaxBytes
-            ? T.TryParse(ReadText(ref reader, path), out var value)
-                ? value
-                : throw InvalidValue(path)
-            : throw InvalidValue(path, DescribeToken(reader));
+    public override object Read(ref Utf8JsonReader reader, string path)
+    {
+        if (reader.TokenType != JsonTokenType.String || reader.ValueSpan.Length > MaxBytes)
+        {
+            throw InvalidValue(path, DescribeToken(reader));
+        }
+
+        return T.TryParse(ReadText(ref reader, path), out var value) ? value : throw InvalidValue(path);
+    }
 
     public override void Write(Utf8JsonWriter writer, object value) => writer.WriteStringValue(((T)value).Value);
 }

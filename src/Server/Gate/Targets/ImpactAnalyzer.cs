@@ -90,11 +90,12 @@ internal sealed class ImpactAnalyzer(
         }
 
         var unit = votes.Expected == nodes ? "nodes" : "votes";
+        var shortfall = $"{votes.Remaining} of {votes.Expected} {unit} would remain, but {votes.Needed} are needed";
         return
         [
             new(
                 ConsequenceKind.LosesQuorum,
-                $"{cluster.Entry.Name} would lose quorum: {votes.Remaining} of {votes.Expected} {unit} would remain, but {votes.Needed} are needed. {votes.Note}".TrimEnd()
+                $"{cluster.Entry.Name} would lose quorum: {shortfall}. {votes.Note}".TrimEnd()
             ),
         ];
     }
