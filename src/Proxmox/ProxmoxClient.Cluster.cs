@@ -144,12 +144,7 @@ public sealed partial class ProxmoxClient
             return await ReadAsync<CephStatus>(path, options.StorageAge, cancellationToken);
         }
         catch (ProxmoxException failure)
-            when (failure is { Kind: ProxmoxFailure.ServerError, Reason: { } reason }
-                && (
-                    reason.Contains("not installed", StringComparison.Ordinal)
-                    || reason.Contains("not initialized", StringComparison.Ordinal)
-                )
-            )
+            when (IsNodeWithoutCeph(failure))
         {
             return null;
         }

@@ -25,28 +25,11 @@ public sealed partial class ProxmoxClient
         };
 
     private static ProxmoxException ToOutcomeUnknown(ProxmoxException failure) =>
-        new(ProxmoxFailure.OutcomeUnknown, $"It is unknown whether the request took effect: {failure.Message}", failure)
-        {
-            Endpoint = failure.Endpoint,
-            Method = failure.Method,
-            Path = failure.Path,
-            Status = failure.Status,
-            Reason = failure.Reason,
-            Excerpt = failure.Excerpt,
-        };
+        failure.Wrap(ProxmoxFailure.OutcomeUnknown, $"It is unknown whether the request took effect: {failure.Message}");
 
     private ProxmoxException ApplyErrorDescription(ProxmoxException failure) =>
         options.DescribeError?.Invoke(failure) is { } message
-            ? new ProxmoxException(failure.Kind, message, failure)
-            {
-                Endpoint = failure.Endpoint,
-                Method = failure.Method,
-                Path = failure.Path,
-                Status = failure.Status,
-                Reason = failure.Reason,
-                Excerpt = failure.Excerpt,
-                Errors = failure.Errors,
-            }
+            ? failure.Wrap(failure.Kind, message)
             : failure;
 
     /// <summary>Returns the most informative failure, with the messages of all failures joined.</summary>
@@ -58,20 +41,7 @@ public sealed partial class ProxmoxClient
             .First();
         return failures.Count == 1
             ? primary
-            : new ProxmoxException(
-                primary.Kind,
-                string.Join(" | ", failures.Select(failure => failure.Message)),
-                primary
-            )
-            {
-                Endpoint = primary.Endpoint,
-                Method = primary.Method,
-                Path = primary.Path,
-                Status = primary.Status,
-                Reason = primary.Reason,
-                Excerpt = primary.Excerpt,
-                PresentedFingerprint = primary.PresentedFingerprint,
-            };
+            : primary.Wrap(primary.Kind, string.Join(" | ", failures.Select(failure => failure.Message)));
     }
 
     private TimeoutSource CreateTimeout(TimeSpan timeout, TimeSpan remaining, params CancellationToken[] tokens) =>

@@ -68,6 +68,20 @@ public sealed partial class ProxmoxException(ProxmoxFailure kind, string message
 
     private static readonly IReadOnlyDictionary<string, string> EmptyErrors = new Dictionary<string, string>();
 
+    /// <summary>Returns an exception with the same details, and with this exception as its cause.</summary>
+    internal ProxmoxException Wrap(ProxmoxFailure newKind, string newMessage) =>
+        new(newKind, newMessage, this)
+        {
+            Endpoint = Endpoint,
+            Method = Method,
+            Path = Path,
+            Status = Status,
+            Reason = Reason,
+            Excerpt = Excerpt,
+            Errors = Errors,
+            PresentedFingerprint = PresentedFingerprint,
+        };
+
     private Match? MatchPermissionError() =>
         Kind == ProxmoxFailure.Forbidden && Reason is not null ? PermissionErrorPattern().Match(Reason) : null;
 

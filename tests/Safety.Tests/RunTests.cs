@@ -17,7 +17,6 @@ public sealed class RunTests : IDisposable
         _rig.Time.Advance(TimeSpan.FromSeconds(15));
         var running = Assert.IsType<ToolOutcome.Running>(await call);
         Assert.IsType<ToolOutcome.Running>(_rig.Kernel.Invoker.Find(running.AuditId));
-        var ended = new TaskCompletionSource();
         _rig.Cluster.Release.SetResult();
         while (_rig.Kernel.Invoker.Find(running.AuditId) is not ToolOutcome.Completed)
         {

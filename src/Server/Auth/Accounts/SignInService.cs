@@ -47,7 +47,7 @@ public sealed partial class SignInService(
                 // Do not log an unknown name: it may be a password typed into the wrong field.
                 var loggedName = accountExists ? name : "an unknown account";
                 LogRefused(loggedName, client.Address);
-                RecordEvent(
+                events.PostUserEvent(
                     "session.refused",
                     Severity.Warning,
                     accountExists ? name : null,
@@ -86,7 +86,7 @@ public sealed partial class SignInService(
                     : new SignInOutcome.InvalidCredentials();
             case PasswordCheckResult.InvalidCredentials:
                 LogRefused(user.Name, client.Address);
-                RecordEvent(
+                events.PostUserEvent(
                     "password.refused",
                     Severity.Warning,
                     user.Name,
@@ -124,7 +124,7 @@ public sealed partial class SignInService(
                 return null;
             case PasswordCheckResult.InvalidCredentials:
                 LogRefused(user.Name, client.Address);
-                RecordEvent(
+                events.PostUserEvent(
                     "password.refused",
                     Severity.Warning,
                     user.Name,
@@ -152,7 +152,7 @@ public sealed partial class SignInService(
         var result = await sessionService.RenewAsync(refreshToken, cancellationToken);
         if (result is RefreshResult.Reused(var user))
         {
-            RecordEvent(
+            events.PostUserEvent(
                 "session.token-reused",
                 Severity.Error,
                 user,
@@ -184,7 +184,7 @@ public sealed partial class SignInService(
         }
 
         await sessionService.EndAsync(id, "signed out");
-        RecordEvent("session.ended", Severity.Info, active.User, $"{active.User} signed out");
+        events.PostUserEvent("session.ended", Severity.Info, active.User, $"{active.User} signed out");
     }
 
     private async Task<SignInOutcome> StartSessionAsync(
@@ -215,7 +215,7 @@ public sealed partial class SignInService(
             LogSignedIn(verified.User, client.Address);
         }
 
-        RecordEvent(
+        events.PostUserEvent(
             verified.Emergency ? "session.emergency" : "session.started",
             verified.Emergency ? Severity.Warning : Severity.Info,
             verified.User,
@@ -224,18 +224,6 @@ public sealed partial class SignInService(
         );
         return new SignInOutcome.Success(session);
     }
-
-    private void RecordEvent(string type, Severity severity, string? actor, string summary) =>
-        events.TryPost(
-            new()
-            {
-                Type = type,
-                Severity = severity,
-                Source = Source.User,
-                Actor = actor,
-                Summary = summary,
-            }
-        );
 
     [LoggerMessage(Level = LogLevel.Information, Message = "{User} signed in from {Address}")]
     private partial void LogSignedIn(string user, string address);

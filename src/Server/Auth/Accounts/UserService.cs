@@ -45,7 +45,7 @@ public sealed class UserService(
             return UserChangeResult.NameTaken;
         }
 
-        RecordEvent(
+        events.PostUserEvent(
             "user.added",
             Severity.Warning,
             actor,
@@ -70,7 +70,7 @@ public sealed class UserService(
             return false;
         }
 
-        RecordEvent(
+        events.PostUserEvent(
             "user.added",
             Severity.Warning,
             name,
@@ -111,7 +111,7 @@ public sealed class UserService(
             return await GetFailureReasonAsync(name, cancellationToken);
         }
 
-        RecordEvent(
+        events.PostUserEvent(
             "user.changed",
             Severity.Warning,
             actor,
@@ -134,7 +134,7 @@ public sealed class UserService(
             return await GetFailureReasonAsync(name, cancellationToken);
         }
 
-        RecordEvent("user.removed", Severity.Warning, actor, $"{actor} removed the account {name}");
+        events.PostUserEvent("user.removed", Severity.Warning, actor, $"{actor} removed the account {name}");
         await sessionService.EndAllForUserAsync(name, "the account was removed");
         return UserChangeResult.Success;
     }
@@ -168,7 +168,7 @@ public sealed class UserService(
             return UserChangeResult.NotFound;
         }
 
-        RecordEvent("password.changed", Severity.Info, currentUser.Name, $"{currentUser.Name} changed their password");
+        events.PostUserEvent("password.changed", Severity.Info, currentUser.Name, $"{currentUser.Name} changed their password");
         await sessionService.EndWhereAsync(
             s => s.User == currentUser.Name && !s.IsWall && s.Id != currentUser.Session,
             "the password was changed"
@@ -209,18 +209,6 @@ public sealed class UserService(
             account.Name == currentUser.Name && !currentUser.Wall
         );
     }
-
-    private void RecordEvent(string type, Severity severity, string actor, string summary) =>
-        events.TryPost(
-            new()
-            {
-                Type = type,
-                Severity = severity,
-                Source = Source.User,
-                Actor = actor,
-                Summary = summary,
-            }
-        );
 }
 
 public enum UserChangeResult

@@ -51,7 +51,7 @@ public sealed class ApiKeyService(AuthStore store, EventLog events, TimeProvider
             return null;
         }
 
-        RecordEvent("key.added", owner, $"{owner} added the API key {name}");
+        events.PostUserEvent("key.added", Severity.Warning, owner, $"{owner} added the API key {name}");
         return (key, secret);
     }
 
@@ -65,7 +65,7 @@ public sealed class ApiKeyService(AuthStore store, EventLog events, TimeProvider
         }
 
         _lastUsedUpdates.TryRemove(id, out _);
-        RecordEvent("key.removed", actor, $"{actor} revoked the API key {key.Name}");
+        events.PostUserEvent("key.removed", Severity.Warning, actor, $"{actor} revoked the API key {key.Name}");
         return key;
     }
 
@@ -103,18 +103,6 @@ public sealed class ApiKeyService(AuthStore store, EventLog events, TimeProvider
     }
 
     private static byte[] Hash(string secret) => SHA256.HashData(Encoding.UTF8.GetBytes(secret));
-
-    private void RecordEvent(string type, string actor, string summary) =>
-        events.TryPost(
-            new()
-            {
-                Type = type,
-                Severity = Severity.Warning,
-                Source = Source.User,
-                Actor = actor,
-                Summary = summary,
-            }
-        );
 }
 
 /// <summary>An API key without its secret.</summary>

@@ -60,7 +60,7 @@ internal static class SessionsApi
         }
 
         await sessionService.EndAsync(id, $"revoked by {user.Name}");
-        RecordEvent(events, user, $"{user.Name} ended a session of {session.User} from {session.Row.Address}");
+        events.PostUserEvent("session.revoked", Severity.Warning, user.Name, $"{user.Name} ended a session of {session.User} from {session.Row.Address}");
         if (id == user.Session)
         {
             cookies.Clear(context);
@@ -81,7 +81,7 @@ internal static class SessionsApi
         );
         if (ended > 0)
         {
-            RecordEvent(events, user, $"{user.Name} ended all their other sessions ({ended})");
+            events.PostUserEvent("session.revoked", Severity.Warning, user.Name, $"{user.Name} ended all their other sessions ({ended})");
         }
 
         return TypedResults.NoContent();
@@ -89,18 +89,6 @@ internal static class SessionsApi
 
     private static bool IsOwn(ActiveSession session, CurrentUser user) =>
         session.Id == user.Session || session.User == user.Name && !session.IsWall && !user.Wall;
-
-    private static void RecordEvent(EventLog events, CurrentUser user, string summary) =>
-        events.TryPost(
-            new()
-            {
-                Type = "session.revoked",
-                Severity = Severity.Warning,
-                Source = Source.User,
-                Actor = user.Name,
-                Summary = summary,
-            }
-        );
 }
 
 /// <summary>An active session.</summary>

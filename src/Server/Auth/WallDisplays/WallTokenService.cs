@@ -42,7 +42,7 @@ public sealed class WallTokenService(
             return null;
         }
 
-        RecordEvent("wall.added", Severity.Warning, actor, $"{actor} added the wall token {name}");
+        events.PostUserEvent("wall.added", Severity.Warning, actor, $"{actor} added the wall token {name}");
         return new(row.Id, name, token);
     }
 
@@ -55,7 +55,7 @@ public sealed class WallTokenService(
             return false;
         }
 
-        RecordEvent("wall.removed", Severity.Warning, actor, $"{actor} removed the wall token {name}");
+        events.PostUserEvent("wall.removed", Severity.Warning, actor, $"{actor} removed the wall token {name}");
         await sessionService.EndWhereAsync(s => s.Row.Wall?.Id == id, "the wall token was removed");
         return true;
     }
@@ -72,7 +72,7 @@ public sealed class WallTokenService(
                 return new SignInOutcome.Throttled(wait);
             }
 
-            RecordEvent(
+            events.PostUserEvent(
                 "session.refused",
                 Severity.Warning,
                 null,
@@ -93,7 +93,7 @@ public sealed class WallTokenService(
             return new SignInOutcome.InvalidCredentials();
         }
 
-        RecordEvent(
+        events.PostUserEvent(
             "session.started",
             Severity.Info,
             session.User,
@@ -109,18 +109,6 @@ public sealed class WallTokenService(
             : null;
 
     private static byte[] Hash(string token) => SHA256.HashData(Encoding.UTF8.GetBytes(token));
-
-    private void RecordEvent(string type, Severity severity, string? actor, string summary) =>
-        events.TryPost(
-            new()
-            {
-                Type = type,
-                Severity = severity,
-                Source = Source.User,
-                Actor = actor,
-                Summary = summary,
-            }
-        );
 }
 
 /// <summary>A wall token without its secret.</summary>

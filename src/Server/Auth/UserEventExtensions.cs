@@ -1,0 +1,25 @@
+using Jarvis.Server.Events;
+
+namespace Jarvis.Server.Auth;
+
+internal static class UserEventExtensions
+{
+    /// <summary>Records a user's action, such as a sign-in or the creation of an API key, in the event log.</summary>
+    public static void PostUserEvent(
+        this EventLog events,
+        string type,
+        Severity severity,
+        string? actor,
+        string summary
+    ) =>
+        events.TryPost(
+            new()
+            {
+                Type = type,
+                Severity = severity,
+                Source = Source.User,
+                Actor = actor,
+                Summary = summary,
+            }
+        );
+}
