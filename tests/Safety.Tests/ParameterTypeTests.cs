@@ -54,14 +54,14 @@ public sealed class ParameterTypeTests
     [InlineData("""{"wide":-6}""", "wide must be an integer from -5 to 5; it is a different number.")]
     [InlineData("""{"wide":null}""", "wide must be an integer from -5 to 5; it is null.")]
     [InlineData("""{"flag":true}""", null)]
-    [InlineData("""{"flag":1}""", "flag must be true or false; it is a different number.")]
+    [InlineData("""{"flag":1}""", "flag must be true or false; it is a number.")]
     [InlineData("""{"flag":{}}""", "flag must be true or false; it is an object.")]
     [InlineData("""{"mode":"stop"}""", null)]
-    [InlineData("""{"mode":2}""", "mode must be one of snapshot, suspend, stop; it is a different number.")]
+    [InlineData("""{"mode":2}""", "mode must be one of snapshot, suspend, stop; it is a number.")]
     [InlineData("""{"word":"ab"}""", null)]
     [InlineData("""{"word":"abc"}""", null)]
     [InlineData("""{"word":null}""", null)]
-    [InlineData("""{"word":"a"}""", "word must be text of 2 to 3 characters; it is 1 characters long.")]
+    [InlineData("""{"word":"a"}""", "word must be text of 2 to 3 characters; it is 1 character long.")]
     [InlineData("""{"word":"abcd"}""", "word must be text of 2 to 3 characters; it is 4 characters long.")]
     [InlineData("""{"word":true}""", "word must be text of 2 to 3 characters; it is a boolean.")]
     [InlineData("""{"word":["ab"]}""", "word must be text of 2 to 3 characters; it is a list.")]
@@ -69,7 +69,7 @@ public sealed class ParameterTypeTests
     [InlineData("""{"node":"pve 1"}""", "node must be a node name: letters, digits and dashes, at most 63 characters.")]
     [InlineData(
         """{"node":1}""",
-        "node must be a node name: letters, digits and dashes, at most 63 characters; it is a different number."
+        "node must be a node name: letters, digits and dashes, at most 63 characters; it is a number."
     )]
     [InlineData("""{"vmid":100}""", null)]
     [InlineData("""{"vmid":999999999}""", null)]
@@ -99,11 +99,11 @@ public sealed class ParameterTypeTests
     )]
     [InlineData(
         """{"parts":[3]}""",
-        "parts[0] must be an object with code, weight (optional); it is a different number."
+        "parts[0] must be an object with code, weight (optional); it is a number."
     )]
     [InlineData(
         """{"parts":[{"code":"ab"},{"code":"a"}]}""",
-        "parts[1].code must be text of 2 to 4 characters; it is 1 characters long."
+        "parts[1].code must be text of 2 to 4 characters; it is 1 character long."
     )]
     [InlineData("""{"parts":[{"weight":1}]}""", "parts[0].code is missing; it must be text of 2 to 4 characters.")]
     [InlineData(

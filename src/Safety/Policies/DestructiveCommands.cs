@@ -105,7 +105,7 @@ internal static partial class DestructiveCommands
     /// <summary>Whether the path is a disk or partition, as opposed to a pseudo-device such as /dev/null.</summary>
     public static bool IsBlockDevice(string path) => BlockDevicePattern().IsMatch(path);
 
-    /// <summary>Returns the path that an argument may write to, or an empty string if the program only reads it.</summary>
+    /// <summary>Returns the path that an argument may write to, or an empty string if it is only read.</summary>
     private static string GetOutputPath(string program, string argument)
     {
         if (argument.StartsWith("of=", StringComparison.Ordinal))

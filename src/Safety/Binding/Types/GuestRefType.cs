@@ -9,6 +9,8 @@ internal sealed class GuestRefType : ParameterType
 
     public override string ExpectedFormat => GuestRef.Legal;
 
+    protected override bool AcceptsNumbers => true;
+
     public override JsonObject Schema() =>
         new()
         {

@@ -9,6 +9,8 @@ internal sealed class IntegerType(long min, long max, bool isInt64) : ParameterT
     public override string ExpectedFormat =>
         $"an integer from {min.ToString(CultureInfo.InvariantCulture)} to {max.ToString(CultureInfo.InvariantCulture)}";
 
+    protected override bool AcceptsNumbers => true;
+
     public override JsonObject Schema() =>
         new()
         {

@@ -9,6 +9,8 @@ internal sealed class NumberType(double min, double max) : ParameterType
     public override string ExpectedFormat =>
         string.Create(CultureInfo.InvariantCulture, $"a number from {min} to {max}");
 
+    protected override bool AcceptsNumbers => true;
+
     public override JsonObject Schema() =>
         new()
         {

@@ -11,6 +11,9 @@ internal abstract class ParameterType
     /// <summary>Describes the valid values, for error messages.</summary>
     public abstract string ExpectedFormat { get; }
 
+    /// <summary>Whether some JSON numbers are valid values of this type.</summary>
+    protected virtual bool AcceptsNumbers => false;
+
     public abstract JsonObject Schema();
 
     /// <summary>Reads the value at the reader's current position.</summary>
@@ -23,11 +26,11 @@ internal abstract class ParameterType
     protected InvalidArgumentsException InvalidValue(string path, string actual) =>
         new($"{path} must be {ExpectedFormat}; it is {actual}.");
 
-    protected static string DescribeToken(in Utf8JsonReader reader) =>
+    protected string DescribeToken(in Utf8JsonReader reader) =>
         reader.TokenType switch
         {
             JsonTokenType.String => "a string",
-            JsonTokenType.Number => "a different number",
+            JsonTokenType.Number => AcceptsNumbers ? "a different number" : "a number",
             JsonTokenType.True or JsonTokenType.False => "a boolean",
             JsonTokenType.StartArray => "a list",
             JsonTokenType.StartObject => "an object",

@@ -35,8 +35,11 @@ internal sealed class StringType(int minLength, int maxLength) : ParameterType
         var text = ReadText(ref reader, path);
         return text.Length >= minLength && text.Length <= maxLength
             ? text
-            : throw InvalidValue(path, $"{text.Length} characters long");
+            : throw InvalidValue(path, DescribeLength(text));
     }
 
     public override void Write(Utf8JsonWriter writer, object value) => writer.WriteStringValue((string)value);
+
+    private static string DescribeLength(string text) =>
+        text.Length == 1 ? "1 character long" : $"{text.Length} characters long";
 }

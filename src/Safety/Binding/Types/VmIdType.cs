@@ -7,6 +7,8 @@ internal sealed class VmIdType : ParameterType
 {
     public override string ExpectedFormat => VmId.Legal;
 
+    protected override bool AcceptsNumbers => true;
+
     public override JsonObject Schema() =>
         new()
         {
