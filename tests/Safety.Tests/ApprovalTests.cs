@@ -347,6 +347,16 @@ public sealed class ApprovalTests : IDisposable
     }
 
     [Fact]
+    public async Task Approving_a_call_on_a_deleted_guest_explains_the_refusal()
+    {
+        var approval = await _rig.RequestApproval("stop_vm", Guest101, Rig.Model);
+        _rig.Cluster.Guests.TryRemove(101, out _);
+        var refused = Assert.IsType<ToolOutcome.Refused>(await _rig.Approve(approval));
+        Assert.Matches(@"\AThe approval is no longer valid: There is no guest 101[^.]*\.\z", refused.Verdict.Why);
+        AssertNothingRan();
+    }
+
+    [Fact]
     public async Task C14_approval_is_invalid_for_a_guest_recreated_with_the_same_vmid()
     {
         var approval = await _rig.RequestApproval("stop_vm", Guest101, Rig.Model);

@@ -163,7 +163,7 @@ internal sealed class ApprovalValidator(KernelContext context, CallAuthorizer au
         }
         catch (InvalidArgumentsException e)
         {
-            return (null, Outdated(e.Message));
+            return (null, Outdated(e.Message.TrimEnd('.')));
         }
         catch (Exception e) when (e is not OperationCanceledException || !cancellationToken.IsCancellationRequested)
         {
