@@ -96,6 +96,7 @@ public sealed partial class ProxmoxClient
         RequestContext requestContext,
         int status,
         LimitedResponseStream? response,
+        TimeSpan timeout,
         Exception failure
     ) =>
         failure switch
@@ -137,7 +138,7 @@ public sealed partial class ProxmoxClient
             ),
             OperationCanceledException timedOut => requestContext.CreateException(
                 ProxmoxFailure.Timeout,
-                $"no complete response within {ReadTimeout(requestContext.Path).TotalSeconds:0.#} s",
+                $"no complete response within {timeout.TotalSeconds:0.#} s",
                 timedOut,
                 status == 0 ? null : status
             ),
@@ -156,7 +157,7 @@ public sealed partial class ProxmoxClient
         Endpoint endpoint,
         string user,
         string password,
-        CancellationToken timeoutToken,
+        TimeoutSource timeout,
         CancellationToken cancellationToken
     )
     {
@@ -170,7 +171,7 @@ public sealed partial class ProxmoxClient
             ApiPath.Create(TicketPath),
             body,
             null,
-            timeoutToken,
+            timeout,
             cancellationToken
         );
         return response.Data;

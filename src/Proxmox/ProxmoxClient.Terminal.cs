@@ -48,7 +48,7 @@ public sealed partial class ProxmoxClient
         var socket = new ClientWebSocket();
         try
         {
-            await ConnectAsync(socket, endpoint, path, timeout.Token, cancellationToken);
+            await ConnectAsync(socket, endpoint, path, timeout, cancellationToken);
             await socket.SendAsync(
                 Encoding.UTF8.GetBytes($"{ticket.User}:{ticket.Ticket}\n"),
                 WebSocketMessageType.Binary,
@@ -115,15 +115,15 @@ public sealed partial class ProxmoxClient
         ClientWebSocket socket,
         Endpoint endpoint,
         ApiPath path,
-        CancellationToken timeoutToken,
+        TimeoutSource timeout,
         CancellationToken cancellationToken
     )
     {
         using var request = new HttpRequestMessage(HttpMethod.Get, endpoint.Address);
         await session.AuthenticateAsync(
             request,
-            (user, password) => LogInAsync(endpoint, user, password, timeoutToken, cancellationToken),
-            timeoutToken
+            (user, password) => LogInAsync(endpoint, user, password, timeout, cancellationToken),
+            timeout.Token
         );
         foreach (var (name, values) in request.Headers.NonValidated)
         {
@@ -143,6 +143,6 @@ public sealed partial class ProxmoxClient
         {
             Scheme = Uri.UriSchemeWss,
         };
-        await socket.ConnectAsync(address.Uri, endpoint.Terminals, timeoutToken);
+        await socket.ConnectAsync(address.Uri, endpoint.Terminals, timeout.Token);
     }
 }

@@ -131,7 +131,7 @@ public sealed partial class ProxmoxClient : IDisposable
                     path,
                     null,
                     used => credentials = used,
-                    timeout.Token,
+                    timeout,
                     cancellationToken
                 );
             }
@@ -194,7 +194,7 @@ public sealed partial class ProxmoxClient : IDisposable
                         target,
                         body,
                         used => credentials = used,
-                        timeout.Token,
+                    timeout,
                         cancellationToken
                     );
                     endpoints.MarkSucceeded(endpoint);
@@ -241,7 +241,7 @@ public sealed partial class ProxmoxClient : IDisposable
         ApiPath path,
         TrackedFormContent? body,
         Action<RequestCredentials>? onAuthenticated,
-        CancellationToken timeoutToken,
+        TimeoutSource timeout,
         CancellationToken cancellationToken
     )
     {
@@ -258,8 +258,8 @@ public sealed partial class ProxmoxClient : IDisposable
             {
                 var credentials = await session.AuthenticateAsync(
                     request,
-                    (user, password) => LogInAsync(endpoint, user, password, timeoutToken, cancellationToken),
-                    timeoutToken
+                    (user, password) => LogInAsync(endpoint, user, password, timeout, cancellationToken),
+                    timeout.Token
                 );
                 onAuthenticated?.Invoke(credentials);
             }
@@ -278,7 +278,7 @@ public sealed partial class ProxmoxClient : IDisposable
             requestContext,
             request,
             body is null ? endpoint.Reads : endpoint.Writes,
-            timeoutToken,
+            timeout,
             cancellationToken
         );
     }
@@ -287,10 +287,11 @@ public sealed partial class ProxmoxClient : IDisposable
         RequestContext requestContext,
         HttpRequestMessage request,
         HttpMessageInvoker connection,
-        CancellationToken timeoutToken,
+        TimeoutSource timeout,
         CancellationToken cancellationToken
     )
     {
+        var timeoutToken = timeout.Token;
         var started = Stopwatch.GetTimestamp();
         var status = 0;
         LimitedResponseStream? body = null;
@@ -318,7 +319,7 @@ public sealed partial class ProxmoxClient : IDisposable
         }
         catch (Exception failure)
             when (!cancellationToken.IsCancellationRequested
-                && TranslateException(requestContext, status, body, failure) is { } known
+                && TranslateException(requestContext, status, body, timeout.Duration, failure) is { } known
             )
         {
             failureKind = known.Kind;

@@ -337,6 +337,21 @@ public sealed class MalformedResponseTests
     }
 
     [Fact]
+    public async Task A_timeout_after_failover_reports_the_time_that_was_left()
+    {
+        var clock = new FakeTimeProvider();
+        await using var first = ScriptedServer.Unresponsive(clock, TimeSpan.FromSeconds(17));
+        await using var second = ScriptedServer.Unresponsive(clock, TimeSpan.FromSeconds(3));
+        using var client = Clients.WithTimeoutClock(clock, TimeSpan.FromSeconds(10), first, second);
+        var failure = await Assert.ThrowsAsync<ProxmoxException>(() =>
+            client.GetVersionAsync(Cancellation).WaitAsync(TestTimeout.Hang, Cancellation)
+        );
+
+        Assert.Contains("within 10 s", failure.Message, StringComparison.Ordinal);
+        Assert.Contains("within 3 s", failure.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_connection_closed_during_the_body_is_reported_as_unreachable()
     {
         await using var server = ScriptedServer.SendingRaw(

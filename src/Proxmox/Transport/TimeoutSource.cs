@@ -8,7 +8,13 @@ internal sealed class TimeoutSource : CancellationTokenSource
     private readonly CancellationTokenRegistration[] registrations;
 
     public TimeoutSource(TimeSpan timeout, TimeProvider clock, params CancellationToken[] linkedTokens)
-        : base(timeout, clock) => registrations = [.. linkedTokens.Select(token => token.Register(Cancel))];
+        : base(timeout, clock)
+    {
+        Duration = timeout;
+        registrations = [.. linkedTokens.Select(token => token.Register(Cancel))];
+    }
+
+    public TimeSpan Duration { get; }
 
     protected override void Dispose(bool disposing)
     {
