@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Takes one check out of the safety gate at a time, in a copy of it, and sees that its tests notice.
-# Each of tests/Safety.Tests/Patches says in its first line what it drops, which cases of the gate that breaks, and which
-# test classes are to find out. Ends with one line: N caught, N not caught.
+# Mutation test of the safety gate: removes one check at a time from a copy of src/Safety and verifies that a test fails.
+# The first line of each file in tests/Safety.Tests/Patches names the removed check, the safety cases that this breaks
+# and the test classes that must catch it. The last line of the output is "N caught, N not caught".
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 cd "$root"
@@ -10,9 +10,9 @@ usage() {
   cat <<'USAGE'
 Usage: tests/patches.sh [--check] [NAME...]
 
-  --check      only see that each still applies
-  NAME         those whose file names begin so; all of them when none is given
-  -h, --help   this text
+  --check      only check that each patch still applies
+  NAME         select the patches whose file names start with NAME (default: all)
+  -h, --help   show this help
 USAGE
 }
 
@@ -39,31 +39,31 @@ folder=tests/Safety.Tests/Patches
 patches=()
 for name in "${names[@]:-}"; do
   for file in "$folder/$name"*.patch; do
-    [[ -e $file ]] || { echo "patches.sh: no patch in $folder begins with $name" >&2; exit 2; }
+    [[ -e $file ]] || { echo "patches.sh: no patch in $folder starts with $name" >&2; exit 2; }
     patches+=("$root/$file")
   done
 done
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-# not a part of whatever repository it may lie in
+# Keep git from treating the temporary folder as part of an enclosing repository.
 export GIT_CEILING_DIRECTORIES=$work
 
-# copy FOLDER: what is built of the gate
+# copy FOLDER: copies the files needed to build the gate
 copy() {
   mkdir -p "$1/src"
   cp -r Directory.Build.props Directory.Packages.props global.json .editorconfig eng "$1"
   cp -r src/Safety "$1/src"
 }
 
-copy "$work/whole"
+copy "$work/baseline"
 
 if [[ -n $check ]]; then
   stale=0
-  cd "$work/whole"
+  cd "$work/baseline"
   for patch in "${patches[@]}"; do
     git apply --check "$patch" 2>/dev/null || {
-      echo "$(basename "$patch" .patch) no longer applies; mend it, or take it away with what it dropped"
+      echo "$(basename "$patch" .patch) no longer applies; update it, or delete it if its check was removed"
       stale=$((stale + 1))
     }
   done
@@ -72,35 +72,35 @@ if [[ -n $check ]]; then
   exit
 fi
 
-# ── the gate as it is passes its tests ────────────────────────────────────────────────────────────────────────────
+# The unpatched gate must pass its tests.
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 MSBUILDDISABLENODEREUSE=1
-# the samples of the ordinary run are enough to notice
+# The sample sizes of the default test run are enough to catch every patch.
 unset JARVIS_LONG
-mkdir "$work/whole/tests"
-cp -r tests/Directory.Build.props tests/Testing tests/Safety.Tests "$work/whole/tests"
+mkdir "$work/baseline/tests"
+cp -r tests/Directory.Build.props tests/Testing tests/Safety.Tests "$work/baseline/tests"
 
-# build LOG PROJECT…: what a patch leaves unused, or unread, is no reason not to build it
+# build LOG PROJECT…: ignores warnings, because a patch may leave code unused
 build() {
   local log=$1
   shift
   dotnet build -v quiet -nologo "$@" -p:RunAnalyzers=false -p:EnforceCodeStyleInBuild=false -p:TreatWarningsAsErrors=false \
     -p:GenerateDocumentationFile=false </dev/null >"$log" 2>&1
 }
-# The limit is above TestTimeout.Hang, because a test may notice a patch only by waiting that long.
+# The timeout exceeds TestTimeout.Hang, because some tests catch a patch only by waiting that long.
 run() {
-  timeout --kill-after=5 300 "$work/whole/artifacts/bin/Safety.Tests/debug/Jarvis.Safety.Tests" -noColor -noLogo "$@" </dev/null >"$work/run.log" 2>&1
+  timeout --kill-after=5 300 "$work/baseline/artifacts/bin/Safety.Tests/debug/Jarvis.Safety.Tests" -noColor -noLogo "$@" </dev/null >"$work/run.log" 2>&1
 }
 
-build "$work/whole.log" "$work/whole/tests/Safety.Tests" || { tail -20 "$work/whole.log"; echo "patches.sh: the gate itself does not build" >&2; exit 1; }
-run || { tail -60 "$work/run.log"; echo "patches.sh: the gate itself does not pass its tests" >&2; exit 1; }
+build "$work/baseline.log" "$work/baseline/tests/Safety.Tests" || { tail -20 "$work/baseline.log"; echo "patches.sh: the unpatched gate does not build" >&2; exit 1; }
+run || { tail -60 "$work/run.log"; echo "patches.sh: the unpatched gate does not pass its tests" >&2; exit 1; }
 
-# ── every patched gate, built in one go ───────────────────────────────────────────────────────────────────────────
+# Build all patched copies in one MSBuild run.
 for patch in "${patches[@]}"; do
   to="$work/patched/$(basename "$patch" .patch)"
   copy "$to"
-  # what was restored for the gate as it is
+  # Reuse the package restore of the unpatched gate.
   mkdir -p "$to/artifacts/obj"
-  cp -r "$work/whole/artifacts/obj/Safety" "$to/artifacts/obj"
+  cp -r "$work/baseline/artifacts/obj/Safety" "$to/artifacts/obj"
   (cd "$to" && git apply "$patch") 2>"$to/apply.log" || touch "$to/stale"
 done
 cat >"$work/patched/all.proj" <<'XML'
@@ -115,11 +115,11 @@ cat >"$work/patched/all.proj" <<'XML'
 XML
 build "$work/patched.log" "$work/patched/all.proj" --no-restore -m:2 || true
 
-# ── their tests ───────────────────────────────────────────────────────────────────────────────────────────────────
+# Run the named test classes against each patched copy.
 caught=0 missed=0
 
-# told WHAT NAME WHY
-told() {
+# report RESULT NAME DETAIL
+report() {
   printf '%-10s %s: %s\n' "$@"
   if [[ $1 == caught ]]; then caught=$((caught + 1)); else missed=$((missed + 1)); fi
 }
@@ -131,15 +131,15 @@ for patch in "${patches[@]}"; do
   read -ra named < <(sed -n '1s/.*Caught by \(.*\)\.$/\1/p' "$patch") || true
   classes=()
   for class in "${named[@]}"; do classes+=(-class "Jarvis.Safety.Tests.$class"); done
-  if [[ -e $from/stale ]]; then told stale "$name" "$(head -1 "$from/apply.log")"
-  elif [[ ! -e $built ]]; then told unbuilt "$name" "$(sed -n "s|^$from/\(.*: error [^[]*\).*|\1|p" "$work/patched.log" | head -1)"
-  elif ((${#classes[@]} == 0)); then told unclear "$name" "its first line names no test class"
+  if [[ -e $from/stale ]]; then report stale "$name" "$(head -1 "$from/apply.log")"
+  elif [[ ! -e $built ]]; then report unbuilt "$name" "$(sed -n "s|^$from/\(.*: error [^[]*\).*|\1|p" "$work/patched.log" | head -1)"
+  elif ((${#classes[@]} == 0)); then report unclear "$name" "its first line names no test class"
   else
-    cp "$built" "$work/whole/artifacts/bin/Safety.Tests/debug"
-    if run -stopOnFail "${classes[@]}"; then told "NOT CAUGHT" "$name" "$(head -1 "$patch")"
+    cp "$built" "$work/baseline/artifacts/bin/Safety.Tests/debug"
+    if run -stopOnFail "${classes[@]}"; then report "NOT CAUGHT" "$name" "$(head -1 "$patch")"
     else
       first=$(sed -n 's/^ *Jarvis\.Safety\.Tests\.\(.*\) \[FAIL\]$/\1/p' "$work/run.log" | head -1)
-      if [[ -n $first ]]; then told caught "$name" "$first"; else told broke "$name" "no test failed, but they did not end well"; fi
+      if [[ -n $first ]]; then report caught "$name" "$first"; else report crashed "$name" "no test failed, but the test run exited with an error"; fi
     fi
   fi
 done
