@@ -45,6 +45,6 @@ public sealed partial class PatchTests
         Assert.Equal($"{Patches.Count} apply, 0 do not\n", output);
     }
 
-    [GeneratedRegex(@"\ADrops .+\. Breaks (?:[A-J][0-9]{2}(?:, )?)+\. Caught by (?:(?<class>[A-Za-z]+)\x20?)+\.\z")]
+    [GeneratedRegex(@"\ARemoves .+\. Breaks (?:[A-J][0-9]{2}(?:, )?)+\. Caught by (?:(?<class>[A-Za-z]+)\x20?)+\.\z")]
     private static partial Regex HeaderPattern { get; }
 }
