@@ -90,7 +90,7 @@ public sealed class ChainTests : IDisposable
 
         Assert.True(_rig.Kernel.EndBreakGlass(Rig.Otto));
         Assert.Empty(_rig.Kernel.BreakGlasses);
-        Assert.Contains(_rig.Cluster.Notices, n => n.Text == "otto ended break-glass.");
+        Assert.Contains(_rig.Cluster.Notices, n => n.Text == "otto ended break-glass mode.");
         var row = _rig.Kernel.Audit.Read(limit: 1)[0];
         Assert.Equal(("BREAK_GLASS_ENDED", "{\"of\":\"anna, anna\"}"), (row.Verdict, row.Text));
         Assert.False(_rig.Kernel.EndBreakGlass(Rig.Otto));
