@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Jarvis.Safety.Ledger;
 
 namespace Jarvis.Safety;
 
@@ -28,7 +27,7 @@ public sealed class ToolInvoker
         CancellationToken cancellationToken
     )
     {
-        var id = _context.NewAuditId();
+        var id = _context.AuditEntries.NewId();
         if (_context.Catalogue.Find(tool) is not { } definition)
         {
             return Refuse(
@@ -100,7 +99,15 @@ public sealed class ToolInvoker
         Caller caller,
         Turn turn,
         VerdictCode code = VerdictCode.DenyArgs
-    ) => Refuse(_context.NewAuditId(), tool, _context.Catalogue.Find(tool), caller, turn, new Verdict(code, why));
+    ) =>
+        Refuse(
+            _context.AuditEntries.NewId(),
+            tool,
+            _context.Catalogue.Find(tool),
+            caller,
+            turn,
+            new Verdict(code, why)
+        );
 
     /// <summary>
     /// Returns the verdict and plan of a call without running it, requesting approval or using any budget.
@@ -127,19 +134,14 @@ public sealed class ToolInvoker
             return new(refusal!, null);
         }
 
-        var verdict = _context.Gate.Evaluate(
-            _authorizer.CreateGateInput(
-                call,
-                caller,
-                turn,
-                GetKillState(),
-                keywordSet: true,
-                budgetLeft: int.MaxValue,
-                requestsLeft: int.MaxValue,
-                deniedUntil: null
-            )
+        var verdict = _authorizer.EvaluateWithoutLimits(
+            call,
+            caller,
+            turn,
+            _context.KillSwitch.Read(),
+            keywordSet: true
         );
-        return new(verdict, _context.PlanRenderer.Render(call, caller, turn), call.PreviewDigest);
+        return new(verdict, _context.Rules.PlanRenderer.Render(call, caller, turn), call.PreviewDigest);
     }
 
     /// <summary>
@@ -261,7 +263,7 @@ public sealed class ToolInvoker
     public string? More(string handle, Caller caller, int offset, int length) =>
         _context.OutputCache.Read(handle, caller.Actor, offset, length);
 
-    private async Task<(PreparedToolCall? Call, Verdict? Wrong)> PrepareAsync(
+    private async Task<(PreparedToolCall? Call, Verdict? Refusal)> PrepareAsync(
         Tool tool,
         ReadOnlyMemory<byte> json,
         CancellationToken cancellationToken
@@ -282,17 +284,11 @@ public sealed class ToolInvoker
         }
         catch (Exception e)
         {
-            return (
-                null,
-                new Verdict(
-                    VerdictCode.DenyState,
-                    $"Cannot read the targets of the call: {PlainText.Shown(_context.Output.Clean(e.Message), 1000)}"
-                )
-            );
+            return (null, ToolCallPreparer.TargetsUnreadable(e, _context.Rules.Output));
         }
     }
 
-    private (AuthorizationResult Judged, bool Recorded) Authorize(
+    private (AuthorizationResult Authorization, bool Recorded) Authorize(
         PreparedToolCall call,
         Caller caller,
         Turn turn,
@@ -338,17 +334,12 @@ public sealed class ToolInvoker
             return refusal;
         }
 
-        var verdict = _context.Gate.Evaluate(
-            _authorizer.CreateGateInput(
-                call,
-                caller,
-                turn,
-                GetKillState(),
-                keywordSet: false,
-                budgetLeft: int.MaxValue,
-                requestsLeft: int.MaxValue,
-                deniedUntil: null
-            )
+        var verdict = _authorizer.EvaluateWithoutLimits(
+            call,
+            caller,
+            turn,
+            _context.KillSwitch.Read(),
+            keywordSet: false
         );
         if (verdict.Waits)
         {
@@ -368,9 +359,6 @@ public sealed class ToolInvoker
 
         return verdict;
     }
-
-    private KillState GetKillState() =>
-        _context.KillSwitchOverride ? KillState.Unreadable : _context.Store.ReadKillState();
 
     private ToolOutcome.Waiting NotifyApprovalRequested(string id, AuthorizationResult authorization)
     {
@@ -423,18 +411,25 @@ public sealed class ToolInvoker
             run = _context.Store.Write(transaction => transaction.Runs.Find(runId));
         }
 
-        return run is not null ? ToOutcome(run)
-            : approval is { State: ApprovalState.Requested or ApprovalState.Approved }
-                ? new ToolOutcome.Waiting(approval)
-                {
-                    AuditId = original.AuditId,
-                    Verdict = new Verdict(approval.Verdict, approval.Why),
-                }
-            : new ToolOutcome.Refused
+        if (run is not null)
+        {
+            return ToOutcome(run);
+        }
+
+        if (approval is { State: ApprovalState.Requested or ApprovalState.Approved })
+        {
+            return new ToolOutcome.Waiting(approval)
             {
                 AuditId = original.AuditId,
-                Verdict = new Verdict(VerdictCode.DenyReplay, "The same call was sent earlier and was not approved."),
+                Verdict = new Verdict(approval.Verdict, approval.Why),
             };
+        }
+
+        return new ToolOutcome.Refused
+        {
+            AuditId = original.AuditId,
+            Verdict = new Verdict(VerdictCode.DenyReplay, "The same call was sent earlier and was not approved."),
+        };
     }
 
     private ToolOutcome ToOutcome(StoredRun run) =>
@@ -469,7 +464,7 @@ public sealed class ToolInvoker
     private ToolOutcome.Refused Refuse(string id, string name, Tool? tool, Caller caller, Turn turn, Verdict verdict)
     {
         _context.Store.Enqueue(
-            KernelContext.CreateAuditEntry(
+            AuditEntryFactory.Create(
                 id,
                 AuditPart.Whole,
                 caller,
@@ -477,7 +472,7 @@ public sealed class ToolInvoker
                 name,
                 tool?.Tier ?? Tier.Black,
                 verdict.Name,
-                _context.CreateAuditPayload(null, verdict, caller)
+                _context.AuditEntries.CreatePayload(null, verdict, caller)
             )
         );
         return new ToolOutcome.Refused { AuditId = id, Verdict = verdict };
