@@ -4,6 +4,7 @@ using Jarvis.Server.Assistant.Memory;
 using Jarvis.Server.Assistant.Providers;
 using Jarvis.Server.Assistant.Spending;
 using Jarvis.Server.Auth;
+using Jarvis.Server.Cameras;
 using Jarvis.Server.Auth.Hubs;
 using Jarvis.Server.Clusters;
 using Jarvis.Server.Clusters.Hubs;

@@ -1,3 +1,4 @@
+using Jarvis.Server.Assistant.Providers;
 using Jarvis.Server.Notifications.Channels;
 using Jarvis.Server.Voice;
 using Microsoft.Extensions.DependencyInjection;
@@ -7,13 +8,18 @@ namespace Jarvis.Server.Tests;
 /// <summary>The server's named HTTP clients, for tests that do not start a server.</summary>
 internal static class TestHttpClients
 {
-    public static IHttpClientFactory Factory { get; } = CreateFactory();
+    private static readonly ServiceProvider Services = CreateServices();
 
-    private static IHttpClientFactory CreateFactory()
+    public static IHttpClientFactory Factory => Services.GetRequiredService<IHttpClientFactory>();
+
+    public static IHttpMessageHandlerFactory Handlers => Services.GetRequiredService<IHttpMessageHandlerFactory>();
+
+    private static ServiceProvider CreateServices()
     {
         var services = new ServiceCollection();
         ChannelHttpClient.AddHttpClient(services);
         SpeechServerClient.AddHttpClient(services);
-        return services.BuildServiceProvider().GetRequiredService<IHttpClientFactory>();
+        ProviderHttpHandler.AddHttpClient(services);
+        return services.BuildServiceProvider();
     }
 }

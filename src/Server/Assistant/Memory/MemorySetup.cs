@@ -51,7 +51,7 @@ internal static class MemorySetup
 
         return new OpenAiCompatibleEmbeddingGenerator(
             server,
-            services.GetRequiredService<IOptions<AgentOptions>>().Value,
+            services.GetRequiredService<IHttpMessageHandlerFactory>(),
             services.GetRequiredService<TimeProvider>()
         );
     }

@@ -24,7 +24,7 @@ internal sealed class OpenAiCompatibleEmbeddingGenerator : IEmbeddingGenerator<s
     private readonly ProviderHttpHandler _connection;
     private readonly TimeProvider _time;
 
-    public OpenAiCompatibleEmbeddingGenerator(EmbeddingServerOptions server, AgentOptions limits, TimeProvider time)
+    public OpenAiCompatibleEmbeddingGenerator(EmbeddingServerOptions server, IHttpMessageHandlerFactory httpHandlers, TimeProvider time)
     {
         _server = server;
         _address = ModelListing.Resolve(
@@ -32,7 +32,7 @@ internal sealed class OpenAiCompatibleEmbeddingGenerator : IEmbeddingGenerator<s
             "embeddings"
         );
         _key = new(server.KeyFile, server.KeyVariable, Environment.GetEnvironmentVariable);
-        _connection = ProviderHttpHandler.Create(Name, () => _key.Location, limits);
+        _connection = ProviderHttpHandler.Create(Name, () => _key.Location, httpHandlers);
         _time = time;
     }
 

@@ -106,7 +106,7 @@ internal sealed partial class VoiceResponder(
 
         if (run is null)
         {
-            await output.SendAsync(new VoiceEvent.Failed(refusal!.Code, refusal.Message));
+            await output.SendAsync(new VoiceEvent.Failed(refusal!.Code, refusal.Detail));
             return;
         }
 

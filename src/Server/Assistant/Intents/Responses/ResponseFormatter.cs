@@ -165,7 +165,7 @@ internal sealed class ResponseFormatter(Intent.ToolCalls intent, DateTimeOffset 
             "find_resource" => ResourceListFormatter.DescribeSearchResults(result),
             "get_spend" => SpendingFormatter.DescribeSpending(result),
             "list_reminders" => new MemoryFormatter(now).DescribeReminders(result),
-            "recall" => MemoryFormatter.DescribeMemories(result),
+            "recall" => MemoryFormatter.DescribeMemories(result) + result.DescribeUnavailable(),
             "get_who_is_home" => new HomeFormatter(now).DescribePresence(result),
             "get_presence_history" => new HomeFormatter(now).DescribePresenceHistory(result),
             "get_thermostat_status" => HomeFormatter.DescribeThermostats(result),
