@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using System.Diagnostics.Metrics;
 using System.Net;
 using Jarvis.Server.Platform.Http;
 using Microsoft.Extensions.Options;
@@ -124,10 +125,13 @@ internal static class TelemetrySetup
         public MetricsPage(IServiceProvider services, IOptions<MetricsOptions> options) =>
             _exporter = new(() =>
             {
+                // Meters are process-wide. When another host in the process disposes its own, the exporter would stop
+                // reporting ours of the same name.
+                var ownMeters = services.GetRequiredService<IMeterFactory>();
                 var provider = Sdk.CreateMeterProviderBuilder()
                     .ConfigureResource(ConfigureServiceResource)
                     .AddMeter(Meters)
-                    .AddView(i => MetricViews.Create(i, options.Value.MaxSeries))
+                    .AddView(i => i.Meter.Scope is IMeterFactory scope && scope != ownMeters ? MetricStreamConfiguration.Drop : MetricViews.Create(i, options.Value.MaxSeries))
                     .AddPrometheusExporter()
                     .Build();
                 var page = new ApplicationBuilder(services).UseOpenTelemetryPrometheusScrapingEndpoint(
