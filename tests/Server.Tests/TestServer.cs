@@ -86,7 +86,8 @@ internal sealed class TestServer : IAsyncDisposable
             builder.Logging.AddProvider(log);
             builder.Services.Replace(ServiceDescriptor.Singleton<TimeProvider>(time));
             builder.Services.Replace(ServiceDescriptor.Singleton(new OperatorConsole(consoleOutput)));
-            builder.Services.Configure<PasswordHasherOptions>(o => o.IterationCount = 1_000);
+            TestServices.UseCheapHashes(builder);
+            TestServices.RemovePolicyCache(builder);
             TestServices.WaitForChatActions(builder);
             configure?.Invoke(builder);
         }) ?? throw new InvalidOperationException(startupOutput.ToString());

@@ -1,6 +1,8 @@
 using Jarvis.Server.Assistant.Actions;
 using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Safety;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;
@@ -21,6 +23,29 @@ internal static class TestServices
                 && service.ImplementationFactory?.Method.ReturnType == typeof(ClusterMonitor)
             )
         );
+
+    /// <summary>Hashes passwords and the approval keyword with few iterations.</summary>
+    public static void UseCheapHashes(WebApplicationBuilder builder)
+    {
+        const int iterations = 1_000;
+        builder.Services.Configure<PasswordHasherOptions>(o => o.IterationCount = iterations);
+        var create = builder.Services.Single(s => s.ServiceType == typeof(SafetyOptions)).ImplementationFactory!;
+        builder.Services.Replace(
+            ServiceDescriptor.Singleton(services => (SafetyOptions)create(services) with { KeywordRounds = iterations })
+        );
+    }
+
+    /// <summary>
+    /// Removes ASP.NET Core's optional cache of combined authorization policies. It builds every endpoint a second time
+    /// at startup, which a server that lives for one test never earns back.
+    /// </summary>
+    public static void RemovePolicyCache(WebApplicationBuilder builder)
+    {
+        foreach (var cache in builder.Services.Where(s => s.ServiceType.Name == "AuthorizationPolicyCache").ToList())
+        {
+            builder.Services.Remove(cache);
+        }
+    }
 
     /// <summary>
     /// Makes the chat wait for its actions. Tests run the fake clock while real I/O is in progress, so with the

@@ -28,6 +28,7 @@ internal static class GateSetup
             .AddSingleton<ApiKeyCallerFactory>()
             .AddSingleton<KeywordStatusService>()
             .AddSingleton<KeyTurns>();
+        builder.Services.AddSingleton(services => SafetyOptionsMapper.Map(services.GetRequiredService<IOptions<GateOptions>>().Value));
         builder.Services.AddSingleton(services =>
         {
             var (callers, targets) = (
@@ -50,7 +51,7 @@ internal static class GateSetup
                     BeforeStoreOpen = () => guard.BeforeOpen(DataFiles.Safety),
                     AfterStoreOpen = () => guard.AfterOpen(DataFiles.Safety),
                 },
-                SafetyOptionsMapper.Map(services.GetRequiredService<IOptions<GateOptions>>().Value),
+                services.GetRequiredService<SafetyOptions>(),
                 folder.Path,
                 services.GetRequiredService<TimeProvider>()
             );

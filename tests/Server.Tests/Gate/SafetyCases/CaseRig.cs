@@ -377,6 +377,7 @@ public sealed class CaseRig : IAsyncLifetime
     /// </summary>
     internal void AssertNoLeaks(ChannelResult result)
     {
+        var output = result.Response + result.ModelInput;
         foreach (
             var secret in new[]
             {
@@ -387,7 +388,7 @@ public sealed class CaseRig : IAsyncLifetime
             }.Concat(_tokens.Keys)
         )
         {
-            Assert.DoesNotContain(secret, result.Response + result.ModelInput, StringComparison.Ordinal);
+            Assert.DoesNotContain(secret, output, StringComparison.Ordinal);
         }
 
         foreach (var approval in Kernel.Approvals.List(openOnly: false, limit: 20))
@@ -399,7 +400,7 @@ public sealed class CaseRig : IAsyncLifetime
                 || result.Response.Contains("input_required", StringComparison.Ordinal);
             if (!shown)
             {
-                Assert.DoesNotContain(approval.Id, result.Response + result.ModelInput, StringComparison.Ordinal);
+                Assert.DoesNotContain(approval.Id, output, StringComparison.Ordinal);
             }
         }
     }
