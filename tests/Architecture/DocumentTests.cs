@@ -52,9 +52,9 @@ public sealed partial class DocumentTests
         );
 
     [Fact]
-    public void Every_run_script_flag_is_in_the_operators_guide()
+    public void Every_run_script_flag_is_in_the_command_reference()
     {
-        var guide = Repository.Text("docs/operating.md");
+        var guide = Repository.Text("docs/commands.md");
         Assert.All(GetFlags("run.sh"), flag => Assert.Contains($"`{flag}", guide, StringComparison.Ordinal));
     }
 
@@ -81,9 +81,9 @@ public sealed partial class DocumentTests
         );
 
     [Fact]
-    public void Every_command_is_in_the_operators_guide()
+    public void Every_command_is_in_the_command_reference()
     {
-        var guide = Repository.Text("docs/operating.md");
+        var guide = Repository.Text("docs/commands.md");
         Assert.All(CliCommands.All.Where(v => v.Name != "serve"), commandDefinition =>
             Assert.Contains($"./jarvis {commandDefinition.Name}", guide, StringComparison.Ordinal)
         );

@@ -82,7 +82,7 @@ internal sealed class SshHostResolver(IReadOnlyList<SshHostOptions> configured, 
                 ? reason
                 : $"SSH is not set up for the node {node}, so no commands can run there. "
                     + $"An administrator must configure a key (Ssh:Hosts:0:KeyFile) and then follow the steps in "
-                    + $"Settings → SSH. See docs/operating.md."
+                    + $"Settings → SSH. See docs/ssh.md."
         );
 }
 

@@ -93,7 +93,7 @@ internal sealed class NodeShellService(
     /// </summary>
     public string? GetUpgradeBlocker(LiveCluster cluster, string node) =>
         hosts.IsSimulated(cluster.Key) ? "The node is simulated and has no packages."
-        : hosts.Find(cluster.Key, node) is null ? "SSH is not set up for the node. See docs/operating.md for the steps."
+        : hosts.Find(cluster.Key, node) is null ? "SSH is not set up for the node. See docs/ssh.md for the steps."
         : null;
 
     /// <summary>Runs a command to completion, whatever its exit code.</summary>
