@@ -15,7 +15,7 @@ Prints a table of figures beside their bounds (bench/bounds.tsv) and fails beyon
   --quick         shorter: 40 s a cell instead of 2 min, three repetitions instead of five
   --soak          a day in ten minutes, with faults, instead of the figures
   --lighthouse    measure the screen instead: Lighthouse on every page, the main thread at 5 000 guests;
-                  writes docs/screen-performance.md
+                  writes docs/web-performance.md
   --phone         with --lighthouse: the first load as on a slow phone alone; writes nothing
   --minutes N     how long the soak lasts (default 10)
   --no-build      measure what was published last

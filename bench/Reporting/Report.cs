@@ -47,7 +47,7 @@ internal sealed class Report(IReadOnlyList<Bound> bounds, IReadOnlyList<Figure> 
 
             `bench/run.sh --check` measures every figure, writes this page and fails if a figure exceeds its bound in
             `bench/bounds.tsv`. `--only NAME` runs one scenario, and `--list` lists the names. Browser figures are in
-            [Web UI performance](screen-performance.md).
+            [Web UI performance](web-performance.md).
 
             ## Method
 

@@ -1,4 +1,4 @@
-// Looks at every page with Lighthouse, prints what falls short and writes docs/screen-performance.md.
+// Audits every page with Lighthouse, prints the results and writes docs/web-performance.md.
 import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { loadavg } from 'node:os'

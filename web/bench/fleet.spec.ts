@@ -65,7 +65,7 @@ async function passes(page: Page, meanwhile: () => Promise<unknown>): Promise<Pa
 }
 
 const longestTask = (what: string, { longest, held }: Passes) =>
-  figure(`${what}: longest task, processor time (by the clock)`, `${ms(longest)} (${ms(held)})`, '< 50 ms')
+  figure(`${what}: longest task, CPU time (wall time)`, `${ms(longest)} (${ms(held)})`, '< 50 ms')
 
 function expectNoLongTask({ longest, held }: Passes) {
   expect(longest).toBeLessThan(50)
@@ -93,7 +93,7 @@ test('5 000 guests scroll smoothly and few of them are in the page', async ({ pa
     )
   })
   figure(
-    'scrolling from the first guest to the last: median of the frames',
+    'scrolling from the first guest to the last: median frame time',
     ms(Math.min(...frames)),
     '< 34 ms',
   )
@@ -108,7 +108,7 @@ test('deltas of 5 000 guests keep the main thread almost idle', async ({ page })
   await seen(page)
   const work = await passes(page, () => page.waitForTimeout(WATCHED))
   figure(
-    `deltas every 10 s, watched for ${(PASSES * WATCHED) / 1_000} s: main thread at work`,
+    `deltas every 10 s, watched for ${(PASSES * WATCHED) / 1_000} s: main thread busy time`,
     `${(work.busy * 100).toFixed(1)} %`,
     '< 5 %',
   )
