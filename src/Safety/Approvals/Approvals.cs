@@ -1,40 +1,10 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Jarvis.Safety.Ledger;
 
 namespace Jarvis.Safety;
 
-/// <summary>A user's decision on a pending approval request.</summary>
-public abstract record Decision
-{
-    private Decision() { }
-
-    /// <summary>Approves the request.</summary>
-    /// <param name="Seen">
-    /// The digest of the plan that the user reviewed. The approval is refused if it does not match.
-    /// </param>
-    /// <param name="Keyword">The approval keyword that the user entered.</param>
-    /// <param name="Run">True to run the call immediately; false to run it when its caller repeats it.</param>
-    /// <param name="AnswerAtOnce">
-    /// True to return as soon as the run has started. The approver then polls for the outcome.
-    /// </param>
-    public sealed record Approve(
-        string? Seen = null,
-        string? Keyword = null,
-        bool Run = true,
-        bool AnswerAtOnce = false
-    ) : Decision
-    {
-        public override string ToString() => nameof(Approve);
-    }
-
-    public sealed record Deny(string? Reason = null) : Decision;
-
-    /// <summary>Replaces the arguments of the request. The call is evaluated again and still needs approval.</summary>
-    public sealed record Edit(ReadOnlyMemory<byte> ArgumentsJson) : Decision;
-}
-
 /// <summary>Lists approval requests and records users' decisions on them.</summary>
+/// <remarks>The checks are in <see cref="ApprovalValidator"/>.</remarks>
 public sealed class Approvals
 {
     /// <summary>The <see cref="Approval.Reason"/> of a request that <see cref="WithdrawOwn"/> closed.</summary>
@@ -43,10 +13,15 @@ public sealed class Approvals
     private const int MaxListed = 500;
     private readonly KernelContext _context;
     private readonly CallAuthorizer _authorizer;
+    private readonly ApprovalValidator _validator;
     private readonly ApprovalExecutor _approvalExecutor;
 
-    internal Approvals(KernelContext context, CallAuthorizer authorizer, ApprovalExecutor approvalExecutor) =>
-        (_context, _authorizer, _approvalExecutor) = (context, authorizer, approvalExecutor);
+    internal Approvals(
+        KernelContext context,
+        CallAuthorizer authorizer,
+        ApprovalValidator validator,
+        ApprovalExecutor approvalExecutor
+    ) => (_context, _authorizer, _validator, _approvalExecutor) = (context, authorizer, validator, approvalExecutor);
 
     /// <summary>Lists the open requests, or all requests, newest first.</summary>
     public IReadOnlyList<Approval> List(bool openOnly = true, int limit = 100) =>
@@ -70,8 +45,8 @@ public sealed class Approvals
         CancellationToken cancellationToken
     )
     {
-        var auditId = _context.NewAuditId();
-        if (await AuthorizeApproverAsync(by, cancellationToken) is { } refusal)
+        var auditId = _context.AuditEntries.NewId();
+        if (await _validator.AuthorizeApproverAsync(by, cancellationToken) is { } refusal)
         {
             return Refuse(auditId, by, "", refusal);
         }
@@ -93,15 +68,20 @@ public sealed class Approvals
             _context.Host.Tell(
                 new Notice(NoticeKind.ApprovalDecided, id, $"{approval.Tool}: {approval.State} by {approval.DecidedBy}")
             );
-            return decision is Decision.Approve { Run: true } approve
-                    ? await _approvalExecutor.ExecuteAsync(approval, approve.AnswerAtOnce)
-                : decision is Decision.Approve ? ToWaitingOutcome(approval)
-                : new ToolOutcome.Refused
+            return decision switch
+            {
+                Decision.Approve { Run: true } approve => await _approvalExecutor.ExecuteAsync(
+                    approval,
+                    approve.AnswerAtOnce
+                ),
+                Decision.Approve => ToWaitingOutcome(approval),
+                _ => new ToolOutcome.Refused
                 {
                     AuditId = auditId,
                     Verdict = verdict,
                     Denied = true,
-                };
+                },
+            };
         }
         catch (StoreUnavailableException e)
         {
@@ -115,21 +95,21 @@ public sealed class Approvals
 
     /// <summary>Restarts the expiry period of a pending request.</summary>
     public async Task<Verdict> ExtendAsync(string id, Caller by, CancellationToken cancellationToken) =>
-        await AuthorizeApproverAsync(by, cancellationToken)
+        await _validator.AuthorizeApproverAsync(by, cancellationToken)
         ?? _context.Store.Write(transaction =>
         {
-            if (CheckPending(transaction, id) is { } refusal)
+            if (_validator.CheckPending(transaction, id) is { } refusal)
             {
                 return refusal;
             }
 
-            transaction.Approvals.Extend(id, _context.Clock.Now + _context.Options.ApprovalLives);
+            transaction.Approvals.Extend(id, _context.Clock.Now + _context.Rules.Options.ApprovalLives);
             return Success("The approval request was extended.");
         });
 
     /// <summary>Lifts a denial, so that the same call can be requested again.</summary>
     public async Task<Verdict> UndoDenialAsync(string id, Caller by, CancellationToken cancellationToken) =>
-        await AuthorizeApproverAsync(by, cancellationToken)
+        await _validator.AuthorizeApproverAsync(by, cancellationToken)
         ?? _context.Store.Write(transaction =>
         {
             if (!transaction.Limits.RemoveDenial(id))
@@ -137,7 +117,7 @@ public sealed class Approvals
                 return new Verdict(VerdictCode.DenyState, "This request has no active denial.");
             }
 
-            AppendAudit(transaction, _context.NewAuditId(), by, id, "", "UNDENIED", null);
+            AppendAudit(transaction, _context.AuditEntries.NewId(), by, id, "", "UNDENIED", null);
             return Success("The call can be requested again.");
         });
 
@@ -153,7 +133,7 @@ public sealed class Approvals
             {
                 AppendAudit(
                     transaction,
-                    _context.NewAuditId(),
+                    _context.AuditEntries.NewId(),
                     by,
                     id,
                     transaction.Approvals.Find(id)!.Tool,
@@ -185,7 +165,7 @@ public sealed class Approvals
         var withdrawn = _context.Store.Write(transaction =>
         {
             if (
-                CheckPending(transaction, id) is not null
+                _validator.CheckPending(transaction, id) is not null
                 || transaction.Approvals.Find(id) is not { } approval
                 || approval.Actor != requester.Actor
             )
@@ -200,7 +180,15 @@ public sealed class Approvals
                 WithdrawnReason,
                 _context.Clock.Now
             );
-            AppendAudit(transaction, _context.NewAuditId(), requester, id, approval.Tool, "DENIED", WithdrawnReason);
+            AppendAudit(
+                transaction,
+                _context.AuditEntries.NewId(),
+                requester,
+                id,
+                approval.Tool,
+                "DENIED",
+                WithdrawnReason
+            );
             return true;
         });
         if (withdrawn)
@@ -218,10 +206,10 @@ public sealed class Approvals
         {
             var now = _context.Clock.Now;
             var approval = transaction.Approvals.Find(id);
-            var verdict = CheckPending(transaction, id)
+            var verdict = _validator.CheckPending(transaction, id)
                 ?? (
                     decision is Decision.Approve approve
-                        ? ValidateApproval(transaction, approval!, approve, by, now)
+                        ? _validator.CheckCanApprove(transaction, approval!, approve, by, now)
                         : null
                 );
             if (verdict is not null)
@@ -231,7 +219,7 @@ public sealed class Approvals
             }
 
             var reason = (decision as Decision.Deny)?.Reason is { } text
-                ? PlainText.Shown(_context.Output.Redact(text), 500)
+                ? PlainText.Shown(_context.Rules.Output.Redact(text), 500)
                 : null;
             var approved = decision is Decision.Approve;
             transaction.Approvals.Decide(
@@ -244,61 +232,19 @@ public sealed class Approvals
             if (!approved)
             {
                 transaction.Limits.AddDenial(
-                    $"{approval!.Person ?? approval.Actor}|{approval.Digest}",
-                    now + _context.Options.DenialLives,
+                    CallAuthorizer.DenialKey(approval!.Person, approval.Actor, approval.Digest),
+                    now + _context.Rules.Options.DenialLives,
                     id
                 );
             }
 
             AppendAudit(transaction, auditId, by, id, approval!.Tool, approved ? "APPROVED" : "DENIED", reason);
-            return (
-                new Verdict(
-                    approved ? VerdictCode.AllowLogged : VerdictCode.DenyReplay,
-                    approved ? "Approved." : $"Denied by {by.Person}{(reason is null ? "" : $": {reason}")}."
-                ),
-                transaction.Approvals.Find(id)
-            );
+            var reasonSuffix = reason is null ? "" : $": {reason}";
+            var result = approved
+                ? Success("Approved.")
+                : new Verdict(VerdictCode.DenyReplay, $"Denied by {by.Person}{reasonSuffix}.");
+            return (result, transaction.Approvals.Find(id));
         });
-
-    private Verdict? ValidateApproval(
-        SafetyTransaction transaction,
-        Approval approval,
-        Decision.Approve approve,
-        Caller by,
-        DateTimeOffset now
-    )
-    {
-        if (_authorizer.GetKillState(transaction).Active)
-        {
-            return new(VerdictCode.DenyKill, "The kill switch is on.");
-        }
-
-        if (approval.TwoPersons && (approval.DecidedBy ?? approval.Person) == by.Person)
-        {
-            return new(VerdictCode.DenyRole, "You cannot approve your own request. Another user must approve it.");
-        }
-
-        if (approve.Seen is { } seen && seen != approval.Seen)
-        {
-            return new(VerdictCode.DenyState, "The plan has changed since you viewed it. Review it again.");
-        }
-
-        return !approval.KeywordRequired
-            ? null
-            : transaction.Settings.CheckKeyword(approve.Keyword, now) switch
-            {
-                KeywordCheckResult.Correct => null,
-                KeywordCheckResult.Incorrect => new(VerdictCode.NeedsFactor, "The approval keyword is incorrect."),
-                KeywordCheckResult.Locked => new(
-                    VerdictCode.NeedsFactor,
-                    "The approval keyword is locked for 15 minutes after five failed attempts."
-                ),
-                _ => new(
-                    VerdictCode.DenyState,
-                    "No approval keyword is set. An administrator can set one in Settings."
-                ),
-            };
-    }
 
     private async Task<ToolOutcome> EditAsync(
         string id,
@@ -309,7 +255,7 @@ public sealed class Approvals
     )
     {
         var original = _context.Store.Write(transaction =>
-            CheckPending(transaction, id) is null ? transaction.Approvals.Find(id) : null
+            _validator.CheckPending(transaction, id) is null ? transaction.Approvals.Find(id) : null
         );
         if (original is null || _context.Catalogue.Find(original.Tool) is not { } tool)
         {
@@ -332,15 +278,7 @@ public sealed class Approvals
         }
         catch (Exception e) when (e is not OperationCanceledException || !cancellationToken.IsCancellationRequested)
         {
-            return Refuse(
-                auditId,
-                by,
-                id,
-                new Verdict(
-                    VerdictCode.DenyState,
-                    $"Cannot read the targets of the call: {PlainText.Shown(_context.Output.Clean(e.Message), 1000)}"
-                )
-            );
+            return Refuse(auditId, by, id, ToolCallPreparer.TargetsUnreadable(e, _context.Rules.Output));
         }
 
         var caller = JsonSerializer.Deserialize(original.Caller, SafetyJson.Default.Caller)!;
@@ -353,18 +291,13 @@ public sealed class Approvals
 
         return _context.Store.Write<ToolOutcome>(transaction =>
         {
-            var verdict = CheckPending(transaction, id)
-                ?? _context.Gate.Evaluate(
-                    _authorizer.CreateGateInput(
-                        call,
-                        caller,
-                        turn,
-                        _authorizer.GetKillState(transaction),
-                        transaction.Settings.IsKeywordSet,
-                        int.MaxValue,
-                        int.MaxValue,
-                        null
-                    )
+            var verdict = _validator.CheckPending(transaction, id)
+                ?? _authorizer.EvaluateWithoutLimits(
+                    call,
+                    caller,
+                    turn,
+                    _context.KillSwitch.Read(transaction),
+                    transaction.Settings.IsKeywordSet
                 );
             if (!verdict.Allows && !verdict.Waits)
             {
@@ -389,37 +322,6 @@ public sealed class Approvals
         });
     }
 
-    /// <summary>
-    /// Only a signed-in user who still has the operator role can decide. Returns the refusal, or null.
-    /// </summary>
-    private async Task<Verdict?> AuthorizeApproverAsync(Caller by, CancellationToken cancellationToken)
-    {
-        if (by is not Caller.Operator { Role: >= Role.Operator } user)
-        {
-            return new(
-                VerdictCode.DenyRole,
-                "Only a signed-in user with the operator role can approve or deny requests."
-            );
-        }
-
-        return await _context.Host.RoleOf(user.User, cancellationToken) is >= Role.Operator
-            ? null
-            : new(VerdictCode.DenyRole, "This account can no longer approve or deny requests.");
-    }
-
-    private Verdict? CheckPending(SafetyTransaction transaction, string id) =>
-        transaction.Approvals.Find(id) switch
-        {
-            null => new(VerdictCode.DenyReplay, "The approval request was not found."),
-            { State: ApprovalState.Expired } => new(VerdictCode.DenyExpired, "The approval request has expired."),
-            { State: ApprovalState.Requested } approval => approval.ExpiresAt > _context.Clock.Now
-                ? null
-                : new(VerdictCode.DenyExpired, "The approval request has expired."),
-            { State: ApprovalState.Approved } => new(VerdictCode.DenyReplay, "The request has already been approved."),
-            { State: ApprovalState.Denied } => new(VerdictCode.DenyReplay, "The request was denied."),
-            _ => new(VerdictCode.DenyReplay, "The approval has already been used."),
-        };
-
     private void AppendAudit(
         SafetyTransaction transaction,
         string auditId,
@@ -431,14 +333,14 @@ public sealed class Approvals
         PreparedToolCall? call = null
     )
     {
-        var payload = call is null ? [] : _context.CreateAuditPayload(call, Success("Edited."), by);
+        var payload = call is null ? [] : _context.AuditEntries.CreatePayload(call, Success("Edited."), by);
         if (reason is not null)
         {
             payload["reason"] = reason;
         }
 
         transaction.Audit.Append(
-            KernelContext.CreateAuditEntry(
+            AuditEntryFactory.Create(
                 auditId,
                 AuditPart.Decision,
                 by,
@@ -455,9 +357,9 @@ public sealed class Approvals
 
     private ToolOutcome.Refused Refuse(string auditId, Caller by, string approval, Verdict verdict)
     {
-        var payload = new JsonObject { ["why"] = _context.Output.Redact(PlainText.Shown(verdict.Why, 1000)) };
+        var payload = new JsonObject { ["why"] = _context.Rules.Output.Redact(PlainText.Shown(verdict.Why, 1000)) };
         _context.Store.Enqueue(
-            KernelContext.CreateAuditEntry(
+            AuditEntryFactory.Create(
                 auditId,
                 AuditPart.Decision,
                 by,

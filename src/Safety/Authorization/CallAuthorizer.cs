@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using System.Text.Json;
 using Jarvis.Safety.Ledger;
 
@@ -30,21 +31,10 @@ internal sealed class CallAuthorizer(KernelContext context)
     public Verdict AuthorizeRead(PreparedToolCall call, Caller caller, Turn turn, string id)
     {
         context.InjectFault(FaultPoint.Judge);
-        var verdict = context.Gate.Evaluate(
-            CreateGateInput(
-                call,
-                caller,
-                turn,
-                KillState.Off,
-                keywordSet: false,
-                budgetLeft: int.MaxValue,
-                requestsLeft: int.MaxValue,
-                deniedUntil: null
-            )
-        );
+        var verdict = EvaluateWithoutLimits(call, caller, turn, KillState.Off, keywordSet: false);
         context.InjectFault(FaultPoint.Record);
         context.Store.Enqueue(
-            KernelContext.CreateAuditEntry(
+            AuditEntryFactory.Create(
                 id,
                 verdict.Allows ? AuditPart.Intent : AuditPart.Whole,
                 caller,
@@ -52,7 +42,7 @@ internal sealed class CallAuthorizer(KernelContext context)
                 call.Tool.Name,
                 call.Tier,
                 verdict.Name,
-                context.CreateAuditPayload(call, verdict, caller),
+                context.AuditEntries.CreatePayload(call, verdict, caller),
                 digest: call.Digest
             )
         );
@@ -103,14 +93,14 @@ internal sealed class CallAuthorizer(KernelContext context)
                 call,
                 caller,
                 turn,
-                GetKillState(transaction),
+                context.KillSwitch.Read(transaction),
                 transaction.Settings.IsKeywordSet,
                 budgetLeft,
-                context.Options.RequestsPerMinute
+                context.Rules.Options.RequestsPerMinute
                     - transaction.Approvals.CountRequestsSince(caller.Actor, now - Minute),
-                transaction.Limits.DeniedUntil(DenialKey(call, caller))
+                transaction.Limits.DeniedUntil(DenialKey(caller.Person, caller.Actor, call.Digest))
             );
-            var verdict = context.Gate.Evaluate(input);
+            var verdict = context.Rules.Gate.Evaluate(input);
             context.InjectFault(FaultPoint.Record);
             if (!verdict.Allows && !verdict.Waits)
             {
@@ -157,7 +147,7 @@ internal sealed class CallAuthorizer(KernelContext context)
             }
 
             transaction.Audit.Append(
-                KernelContext.CreateAuditEntry(
+                AuditEntryFactory.Create(
                     id,
                     verdict.Allows ? AuditPart.Intent : AuditPart.Whole,
                     caller,
@@ -165,7 +155,7 @@ internal sealed class CallAuthorizer(KernelContext context)
                     call.Tool.Name,
                     call.Tier,
                     verdict.Name,
-                    context.CreateAuditPayload(call, verdict, caller),
+                    context.AuditEntries.CreatePayload(call, verdict, caller),
                     approval?.Id ?? "",
                     call.Digest
                 )
@@ -173,7 +163,28 @@ internal sealed class CallAuthorizer(KernelContext context)
             return new AuthorizationResult(verdict, approval);
         });
 
-    public GateInput CreateGateInput(
+    /// <summary>Evaluates a call without applying the write budget, the request rate limit or earlier denials.</summary>
+    public Verdict EvaluateWithoutLimits(
+        PreparedToolCall call,
+        Caller caller,
+        Turn turn,
+        KillState kill,
+        bool keywordSet
+    ) =>
+        context.Rules.Gate.Evaluate(
+            CreateGateInput(
+                call,
+                caller,
+                turn,
+                kill,
+                keywordSet,
+                budgetLeft: int.MaxValue,
+                requestsLeft: int.MaxValue,
+                deniedUntil: null
+            )
+        );
+
+    private GateInput CreateGateInput(
         PreparedToolCall call,
         Caller caller,
         Turn turn,
@@ -191,17 +202,13 @@ internal sealed class CallAuthorizer(KernelContext context)
             Caller = caller,
             Targets = call.Targets,
             Consequences = call.Consequences,
-            StateError =
-                call.StateError is { } stateError ? PlainText.Shown(context.Output.Clean(stateError), 500)
-                : turn.Seen is { } reviewedDigest && reviewedDigest != call.PreviewDigest
-                    ? "The targets have changed since the plan was shown. Review the plan again."
-                : null,
+            StateError = GetStateError(call, turn),
             Tainted = turn.Tainted,
             RequestedByUser = turn.WasRequested(call.Tool.Name, call.Targets),
             IsQuestion = turn.IsQuestion,
             RequiresTwoPersons = RequiresTwoPersons(call),
             KillSwitchOn = kill.Active,
-            StoreProblem = kill == KillState.Unreadable && !context.KillSwitchOverride ? context.Store.Error : null,
+            StoreProblem = kill == KillState.Unreadable && !context.KillSwitch.ForcedOn ? context.Store.Error : null,
             KeywordSet = keywordSet,
             BudgetLeft = budgetLeft,
             RequestsLeft = requestsLeft,
@@ -209,8 +216,17 @@ internal sealed class CallAuthorizer(KernelContext context)
             Now = context.Clock.Now,
         };
 
-    public KillState GetKillState(SafetyTransaction transaction) =>
-        context.KillSwitchOverride ? KillState.Unreadable : transaction.Settings.GetKillState();
+    private string? GetStateError(PreparedToolCall call, Turn turn)
+    {
+        if (call.StateError is { } stateError)
+        {
+            return PlainText.Shown(context.Rules.Output.Clean(stateError), 500);
+        }
+
+        return turn.Seen is { } reviewedDigest && reviewedDigest != call.PreviewDigest
+            ? "The targets have changed since the plan was shown. Review the plan again."
+            : null;
+    }
 
     public StoredRun CreateRun(
         PreparedToolCall call,
@@ -226,7 +242,7 @@ internal sealed class CallAuthorizer(KernelContext context)
             AuditId = id,
             State = RunState.Running,
             Tool = call.Tool.Name,
-            Arguments = context.Output.RedactArguments(call.CanonicalArguments),
+            Arguments = context.Rules.Output.RedactArguments(call.CanonicalArguments),
             Targets = SerializeTargets(call),
             Kind = caller.Kind,
             Actor = caller.Actor,
@@ -247,10 +263,10 @@ internal sealed class CallAuthorizer(KernelContext context)
         DateTimeOffset now
     )
     {
-        var plan = context.PlanRenderer.Render(call, caller, turn);
+        var plan = context.Rules.PlanRenderer.Render(call, caller, turn);
         return new Approval
         {
-            Id = KernelContext.NewApprovalId(),
+            Id = RandomNumberGenerator.GetHexString(40, lowercase: true),
             State = verdict.Waits ? ApprovalState.Requested : ApprovalState.Consumed,
             Consent = verdict.Waits ? Consent.Approval : verdict.Consent,
             Tool = call.Tool.Name,
@@ -265,16 +281,16 @@ internal sealed class CallAuthorizer(KernelContext context)
             Plan = plan,
             Seen = PlanRenderer.ComputeDigest(plan),
             AskedAt = now,
-            ExpiresAt = now + context.Options.ApprovalLives,
+            ExpiresAt = now + context.Rules.Options.ApprovalLives,
             DecidedAt = verdict.Waits ? null : now,
             DecidedBy = verdict.Waits ? null : caller.Person,
             AuditId = id,
             Run = verdict.Waits ? null : id,
             Arguments = verdict.Waits
                 ? call.CanonicalArguments
-                : context.Output.RedactArguments(call.CanonicalArguments),
+                : context.Rules.Output.RedactArguments(call.CanonicalArguments),
             Digest = call.Digest,
-            Policy = context.PolicyVersion,
+            Policy = context.Rules.Version,
             Fingerprint = call.Fingerprint,
             Caller = JsonSerializer.Serialize(caller, SafetyJson.Default.Caller),
             Targets = SerializeTargets(call),
@@ -284,7 +300,7 @@ internal sealed class CallAuthorizer(KernelContext context)
     // Interrupting or removing a target also affects its dependents, such as a node's guests.
     private bool RequiresTwoPersons(PreparedToolCall call) =>
         call.Targets.Any(t =>
-            context.Options.TwoPersons.Any(rule =>
+            context.Rules.Options.TwoPersons.Any(rule =>
                 rule.Fits(t.State) || t.Effect >= Effect.Interrupts && t.State.Holds.Any(rule.Fits)
             )
         );
@@ -293,8 +309,7 @@ internal sealed class CallAuthorizer(KernelContext context)
         turn.IdempotencyKey is { } key ? PreparedToolCall.Hash(key) : null;
 
     /// <summary>A denial applies to every caller that acts for the same user, on any channel.</summary>
-    public static string DenialKey(PreparedToolCall call, Caller caller) =>
-        $"{caller.Person ?? caller.Actor}|{call.Digest}";
+    public static string DenialKey(string? person, string actor, string digest) => $"{person ?? actor}|{digest}";
 
     private AuthorizationResult RecordRefusal(
         SafetyTransaction transaction,
@@ -306,7 +321,7 @@ internal sealed class CallAuthorizer(KernelContext context)
     )
     {
         transaction.Audit.Append(
-            KernelContext.CreateAuditEntry(
+            AuditEntryFactory.Create(
                 id,
                 AuditPart.Whole,
                 caller,
@@ -314,20 +329,20 @@ internal sealed class CallAuthorizer(KernelContext context)
                 call.Tool.Name,
                 call.Tier,
                 verdict.Name,
-                context.CreateAuditPayload(call, verdict, caller),
+                context.AuditEntries.CreatePayload(call, verdict, caller),
                 digest: call.Digest
             )
         );
         return new AuthorizationResult(verdict);
     }
 
-    private (string Owner, int Most) GetBudget(Caller caller) =>
+    private (string Owner, int MaxWrites) GetBudget(Caller caller) =>
         caller switch
         {
-            Caller.Runbook runbook => ($"incident:{runbook.Incident}", context.Options.WritesPerIncident),
+            Caller.Runbook runbook => ($"incident:{runbook.Incident}", context.Rules.Options.WritesPerIncident),
             // An API key has a single budget, shared by REST and MCP.
-            Caller.McpClient client => ($"key:{client.Key}", context.Options.WritesPerHour),
-            _ => (caller.Actor, context.Options.WritesPerHour),
+            Caller.McpClient client => ($"key:{client.Key}", context.Rules.Options.WritesPerHour),
+            _ => (caller.Actor, context.Rules.Options.WritesPerHour),
         };
 
     private static string SerializeTargets(PreparedToolCall call) =>

@@ -5,53 +5,6 @@ using System.Text.Json.Nodes;
 
 namespace Jarvis.Safety;
 
-/// <summary>A call that is being authorized or is running. It can be cancelled even before it is authorized.</summary>
-internal sealed class ActiveRun(string id, string actor, bool writes) : IDisposable
-{
-    private readonly CancellationTokenSource _cancellation = new();
-
-    public string Id => id;
-
-    public string Actor => actor;
-
-    public bool Writes => writes;
-
-    public TaskCompletionSource<ToolOutcome> Completion { get; } =
-        new(TaskCreationOptions.RunContinuationsAsynchronously);
-
-    public RunProgress? Progress { get; set; }
-
-    /// <summary>The verdict that allowed the run, or null until then.</summary>
-    public Verdict? Verdict { get; set; }
-
-    /// <summary>Whether the caller was told that the run is still in progress.</summary>
-    public bool ReportedAsRunning { get; set; }
-
-    public string? StopReason { get; private set; }
-
-    public CancellationToken Token => _cancellation.Token;
-
-    /// <summary>Whether the run was cancelled on request, as opposed to stopped by a server shutdown.</summary>
-    public bool Cancelled { get; private set; }
-
-    public void Stop(string reason, bool cancels = true)
-    {
-        StopReason ??= reason;
-        Cancelled |= cancels;
-        try
-        {
-            // Cancel asynchronously, so that callbacks on the token do not delay stopping the other runs.
-            _ = _cancellation.CancelAsync();
-        }
-        catch (ObjectDisposedException)
-        {
-            // The run has just finished.
-        }
-    }
-
-    public void Dispose() => _cancellation.Dispose();
-}
-
 /// <summary>Runs each authorized call once and records its outcome.</summary>
 internal sealed class ToolExecutor(KernelContext context)
 {
@@ -72,11 +25,15 @@ internal sealed class ToolExecutor(KernelContext context)
     /// <summary>
     /// Finds a read-only call that was reported as still running. Such calls are not stored in the database.
     /// </summary>
-    public (string Actor, ToolOutcome Outcome)? FindRead(string id) =>
-        Find(id) is { Writes: false, Verdict: { } verdict } activeRun
-            ? (activeRun.Actor, new ToolOutcome.Running(activeRun.Progress) { AuditId = id, Verdict = verdict })
-        : _completedReads.FirstOrDefault(r => r.Outcome.AuditId == id) is { Outcome: not null } read ? read
-        : null;
+    public (string Actor, ToolOutcome Outcome)? FindRead(string id)
+    {
+        if (Find(id) is { Writes: false, Verdict: { } verdict } activeRun)
+        {
+            return (activeRun.Actor, new ToolOutcome.Running(activeRun.Progress) { AuditId = id, Verdict = verdict });
+        }
+
+        return _completedReads.FirstOrDefault(r => r.Outcome.AuditId == id) is { Outcome: not null } read ? read : null;
+    }
 
     public void StopWrites(string reason)
     {
@@ -117,10 +74,17 @@ internal sealed class ToolExecutor(KernelContext context)
             recorded,
             call.Tier == Tier.Green ? cancellationToken : CancellationToken.None
         );
-        return run.IsCompleted ? await run
-            : turn.AnswerAtOnce && call.Tier > Tier.Green
-                ? new ToolOutcome.Running(activeRun.Progress) { AuditId = activeRun.Id, Verdict = verdict }
-            : await WaitForOutcomeAsync(run, activeRun.Id, verdict, cancellationToken);
+        if (run.IsCompleted)
+        {
+            return await run;
+        }
+
+        if (turn.AnswerAtOnce && call.Tier > Tier.Green)
+        {
+            return new ToolOutcome.Running(activeRun.Progress) { AuditId = activeRun.Id, Verdict = verdict };
+        }
+
+        return await WaitForOutcomeAsync(run, activeRun.Id, verdict, cancellationToken);
     }
 
     public async Task<ToolOutcome> WaitForOutcomeAsync(
@@ -132,7 +96,7 @@ internal sealed class ToolExecutor(KernelContext context)
     {
         try
         {
-            return await run.WaitAsync(context.Options.AnswerWithin, context.Time, cancellationToken);
+            return await run.WaitAsync(context.Rules.Options.AnswerWithin, context.Time, cancellationToken);
         }
         catch (TimeoutException)
         {
@@ -316,7 +280,7 @@ internal sealed class ToolExecutor(KernelContext context)
             payload["text"] = PlainText.Shown(text, MaxTextLength);
         }
 
-        var entry = KernelContext.CreateAuditEntry(
+        var entry = AuditEntryFactory.Create(
             outcome.AuditId,
             AuditPart.Outcome,
             caller,
@@ -352,7 +316,7 @@ internal sealed class ToolExecutor(KernelContext context)
                     transaction.Approvals.Finish(
                         outcome.AuditId,
                         state == RunState.Unknown ? ApprovalState.Unknown : ApprovalState.Consumed,
-                        context.Output.RedactArguments(call.CanonicalArguments)
+                        context.Rules.Output.RedactArguments(call.CanonicalArguments)
                     );
                     transaction.Audit.Append(entry);
                 });
@@ -413,7 +377,7 @@ internal sealed class ToolExecutor(KernelContext context)
     {
         try
         {
-            return context.Output.CreateOutput(result, caller.Actor);
+            return context.Rules.Output.CreateOutput(result, caller.Actor);
         }
         catch (Exception e) when (e is not OperationCanceledException)
         {
@@ -440,9 +404,9 @@ internal sealed class ToolExecutor(KernelContext context)
 
     private void ReportProgress(ActiveRun activeRun, Turn turn, string text, double? fraction)
     {
-        activeRun.Progress = new(PlainText.Shown(context.Output.Clean(text), 300), fraction);
+        activeRun.Progress = new(PlainText.Shown(context.Rules.Output.Clean(text), 300), fraction);
         turn.Progress?.Invoke(activeRun.Progress.Text, fraction);
     }
 
-    private string Sanitize(string message) => PlainText.Shown(context.Output.Clean(message), MaxTextLength);
+    private string Sanitize(string message) => PlainText.Shown(context.Rules.Output.Clean(message), MaxTextLength);
 }

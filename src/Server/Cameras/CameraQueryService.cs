@@ -1,7 +1,7 @@
 using System.Security.Claims;
 using Jarvis.Server.Cameras.Frigate;
 using Jarvis.Server.Cameras.Streaming;
-using Jarvis.Server.Home;
+using Jarvis.Server.Platform.Inputs;
 
 namespace Jarvis.Server.Cameras;
 
@@ -13,6 +13,7 @@ internal sealed class CameraQueryService(
 )
 {
     private const int MaxLabels = 100;
+    private static readonly string[] StopWords = ["the", "my", "our", "camera", "cam"];
 
     public CameraSystemStatus Status => monitor.Status;
 
@@ -27,23 +28,32 @@ internal sealed class CameraQueryService(
             || c.Title.Equals(cameraName, StringComparison.OrdinalIgnoreCase)
         )
         ?? FindByWords(cameraName)
-        ?? throw new NvrException(
-            !monitor.Status.IsConfigured
-                    ? "No cameras are set up. An administrator can add Frigate under Settings → Cameras."
-                : monitor.Status.Cameras.Count == 0
-                    ? monitor.Status.Error ?? "The camera list has not loaded yet. Try again in a moment."
-                : $"There is no camera {Jarvis.Safety.PlainText.Shown(cameraName, 64)}. Available cameras: "
-                    + $"{string.Join(", ", monitor.Status.Cameras.Select(c => c.Name))}.",
-            System.Net.HttpStatusCode.NotFound
-        );
+        ?? throw new NvrException(DescribeMissingCamera(cameraName), System.Net.HttpStatusCode.NotFound);
+
+    private string DescribeMissingCamera(string cameraName)
+    {
+        var status = monitor.Status;
+        if (!status.IsConfigured)
+        {
+            return NvrException.NotSetUpMessage;
+        }
+
+        if (status.Cameras.Count == 0)
+        {
+            return status.Error ?? "The camera list has not loaded yet. Try again in a moment.";
+        }
+
+        return $"There is no camera {Jarvis.Safety.PlainText.Shown(cameraName, 64)}. Available cameras: "
+            + $"{string.Join(", ", status.Cameras.Select(c => c.Name))}.";
+    }
 
     private CameraStatus? FindByWords(string cameraName)
     {
-        var words = EntityNameMatcher.SplitWords(cameraName).Except(["the", "my", "our", "camera", "cam"]).ToList();
+        var words = SearchWords.Split(cameraName).Except(StopWords).ToList();
         return
             words.Count > 0
             && monitor
-                .Status.Cameras.Where(c => !words.Except(EntityNameMatcher.SplitWords($"{c.Name} {c.Title}")).Any())
+                .Status.Cameras.Where(c => !words.Except(SearchWords.Split($"{c.Name} {c.Title}")).Any())
                 .ToList()
                 is [var only]
             ? only
@@ -140,7 +150,7 @@ internal sealed class CameraQueryService(
         );
     }
 
-    public static DetectionView ToView(FrigateDetection detection, ClaimsPrincipal user, CameraViewerAccess viewers) =>
+    public static DetectionView ToView(FrigateDetection detection, ClaimsPrincipal user, ICameraViewerAccess viewers) =>
         new(
             detection.Id,
             detection.Camera,

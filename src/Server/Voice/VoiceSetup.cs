@@ -19,11 +19,12 @@ internal static class VoiceSetup
         builder
             .Services.AddSingleton(s => new SpeechRecognizerPool(
                 () => s.GetRequiredService<LiveClusters>().All.Select(c => c.Current.View),
-                s.GetRequiredService<ChatHomeDevices>().GetNames
+                s.GetRequiredService<IHomeDeviceDirectory>().GetNames
             ))
             .AddSingleton<VoiceChallengeService>()
             .AddSingleton<PhraseCache>()
             .AddSingleton<VoiceService>();
+        SpeechServerClient.AddHttpClient(builder.Services);
         builder.Services.ConfigureHttpJsonOptions(o =>
             o.SerializerOptions.TypeInfoResolverChain.Insert(0, VoiceJson.Default)
         );

@@ -109,7 +109,7 @@ internal sealed class AdminApi(
 
     private async Task GetStateAsync(HttpContext http)
     {
-        var state = cluster.GetCanonicalState();
+        var state = cluster.Serializer.GetCanonicalState();
         await SendAsync(http, json =>
         {
             json.WriteString("hash"u8, state.Hash);
@@ -159,12 +159,17 @@ internal sealed class AdminApi(
         json.WriteEndObject();
     }
 
-    private static string? GetString(JsonElement root, string name) =>
-        root.TryGetProperty(name, out var value)
-            ? value.ValueKind is JsonValueKind.String or JsonValueKind.Number
-                ? value.ToString()
-                : throw new ArgumentException($"{name} must be a string")
-            : null;
+    private static string? GetString(JsonElement root, string name)
+    {
+        if (!root.TryGetProperty(name, out var value))
+        {
+            return null;
+        }
+
+        return value.ValueKind is JsonValueKind.String or JsonValueKind.Number
+            ? value.ToString()
+            : throw new ArgumentException($"{name} must be a string");
+    }
 
     private static async Task<JsonDocument> ReadBodyAsync(HttpContext http)
     {

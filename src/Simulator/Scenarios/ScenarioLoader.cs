@@ -7,7 +7,7 @@ using Jarvis.Simulator.Engine.Storage;
 namespace Jarvis.Simulator.Scenarios;
 
 /// <summary>Builds a cluster's objects from a scenario.</summary>
-internal sealed partial class ScenarioLoader(VirtualCluster cluster, Scenario scenario)
+internal sealed class ScenarioLoader(VirtualCluster cluster, Scenario scenario)
 {
     private readonly DateTimeOffset now = cluster.Now;
 
@@ -34,7 +34,7 @@ internal sealed partial class ScenarioLoader(VirtualCluster cluster, Scenario sc
         }
 
         AddJobs();
-        AddHistory();
+        new HistoryGenerator(cluster, scenario).Generate();
     }
 
     private ulong Key(string text) => Noise.Key(cluster.Seed, text);
@@ -110,11 +110,13 @@ internal sealed partial class ScenarioLoader(VirtualCluster cluster, Scenario sc
                         Content = file.Content,
                         VmId = file.VmId,
                         Node = nodeKey.Length == 0 ? null : nodeKey,
-                        Format =
-                            file.VmId is not null ? "raw"
-                            : file.Content == "iso" ? "iso"
-                            : file.Name.EndsWith(".tar.zst", StringComparison.Ordinal) ? "tzst"
-                            : "txz",
+                        Format = file switch
+                        {
+                            { VmId: not null } => "raw",
+                            { Content: "iso" } => "iso",
+                            _ when file.Name.EndsWith(".tar.zst", StringComparison.Ordinal) => "tzst",
+                            _ => "txz",
+                        },
                         Size = (long)(file.SizeMib * ByteSizes.MiB),
                         Used = (long)(file.SizeMib * ByteSizes.MiB),
                         Created = now - TimeSpan.FromDays(20 + (Key(file.Name) % 200)),
@@ -176,7 +178,7 @@ internal sealed partial class ScenarioLoader(VirtualCluster cluster, Scenario sc
 
         if (spec.Ha is not null)
         {
-            cluster.SeedHa(guest, spec.Ha);
+            cluster.Ha.Seed(guest, spec.Ha);
         }
     }
 
@@ -189,7 +191,7 @@ internal sealed partial class ScenarioLoader(VirtualCluster cluster, Scenario sc
             start = node.BootedAt + TimeSpan.FromSeconds(25 + (spec.Id % 40));
         }
 
-        guest.MarkStarted(start, cluster.NextPid(node));
+        guest.MarkStarted(start, cluster.Tasks.NextPid(node));
         var downtime = TimeSpan.FromSeconds(70 + (spec.Id % 90));
         if (start - downtime > guest.Created)
         {
@@ -220,9 +222,7 @@ internal sealed partial class ScenarioLoader(VirtualCluster cluster, Scenario sc
             config["scsihw"] = "virtio-scsi-single";
             config["serial0"] = spec.Serial ? "socket" : null;
             config["sockets"] = "1";
-            var hex = Noise.Hash(Key("uuid" + id)).ToString("x16", CultureInfo.InvariantCulture);
-            config["smbios1"] = $"uuid={hex[..8]}-{hex[8..12]}-4{hex[13..16]}-8{hex[1..4]}-{hex[..12]}";
-            config["vmgenid"] = $"{hex[8..16]}-{hex[..4]}-4{hex[5..8]}-9{hex[9..12]}-{hex[4..16]}";
+            guest.SetUuids(Noise.Hash(Key("uuid" + id)));
         }
         else
         {
@@ -258,7 +258,7 @@ internal sealed partial class ScenarioLoader(VirtualCluster cluster, Scenario sc
     }
 
     private void AddDisk(VirtualGuest guest, string slot, string storage, int gib, int number) =>
-        VirtualCluster.AllocateVolume(
+        VolumeService.Allocate(
             guest,
             slot,
             cluster.GetStorage(storage),
@@ -267,4 +267,43 @@ internal sealed partial class ScenarioLoader(VirtualCluster cluster, Scenario sc
             guest.Created,
             guest.Load.DiskFill
         );
+
+    private void AddJobs()
+    {
+        foreach (var spec in scenario.BackupJobs)
+        {
+            cluster.BackupJobs.Seed(
+                new BackupJob
+                {
+                    Id = spec.Id,
+                    Storage = spec.Storage,
+                    Schedule = spec.Schedule,
+                    All = spec.All,
+                    Guests = [.. spec.Guests],
+                    Exclude = [.. spec.Exclude],
+                    Node = spec.Node,
+                    Mode = spec.Mode,
+                    Prune = spec.Prune,
+                    Comment = spec.Comment,
+                    Enabled = spec.Enabled,
+                }
+            );
+        }
+
+        foreach (var spec in scenario.Replication)
+        {
+            cluster.Replication.Seed(
+                new ReplicationJob
+                {
+                    Id = spec.Id,
+                    Target = spec.Target,
+                    Schedule = spec.Schedule,
+                    Comment = spec.Comment,
+                    LastSync = now - TimeSpan.FromMinutes(6),
+                    LastTry = now - TimeSpan.FromMinutes(6),
+                    Duration = 3.4,
+                }
+            );
+        }
+    }
 }

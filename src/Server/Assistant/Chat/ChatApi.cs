@@ -3,6 +3,8 @@ using Jarvis.Safety;
 using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Assistant.Providers;
+using Jarvis.Server.Platform.Callers;
+using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
@@ -100,7 +102,7 @@ internal static class ChatApi
         var (run, error) = await handler.SendAsync(http.User, request, "chat", !wantsStream, cancellationToken);
         if (run is null)
         {
-            return Problem(error!.Status, error.Code, error.Message);
+            return error!.ToProblem();
         }
 
         if (wantsStream)
@@ -113,30 +115,30 @@ internal static class ChatApi
 
     private static async Task<IReadOnlyList<ChatProvider>> ListProvidersAsync(
         HttpContext http,
-        ChatCallerResolver callerResolver,
+        ICallerResolver callerResolver,
         ProviderSelector providerSelector,
         CancellationToken cancellationToken
-    ) => await providerSelector.ListAsync(callerResolver.Resolve(http.User)?.Role ?? Role.Viewer, cancellationToken);
+    ) => await providerSelector.ListAsync(callerResolver.ResolveModel(http.User)?.Role ?? Role.Viewer, cancellationToken);
 
     private static Results<ChatRunStreamResult, ProblemHttpResult> Attach(
         string id,
         HttpContext http,
-        ChatCallerResolver callerResolver,
+        ICallerResolver callerResolver,
         ChatRunRegistry runs,
         long? cursor
     ) =>
-        callerResolver.Resolve(http.User) is { } caller && runs.Find(id, caller.User) is { } run
+        callerResolver.ResolveModel(http.User) is { } caller && runs.Find(id, caller.User) is { } run
             ? new ChatRunStreamResult(run, Math.Max(0, cursor ?? 0))
             : RunNotFound();
 
     private static Results<NoContent, ProblemHttpResult> Cancel(
         string id,
         HttpContext http,
-        ChatCallerResolver callerResolver,
+        ICallerResolver callerResolver,
         ChatRunRegistry runs
     )
     {
-        if (callerResolver.Resolve(http.User) is not { } caller || runs.Find(id, caller.User) is not { } run)
+        if (callerResolver.ResolveModel(http.User) is not { } caller || runs.Find(id, caller.User) is not { } run)
         {
             return RunNotFound();
         }
@@ -173,15 +175,15 @@ internal static class ChatApi
 
     private static async Task<Results<Ok<IReadOnlyList<ChatSession>>, ProblemHttpResult>> ListSessionsAsync(
         HttpContext http,
-        ChatCallerResolver callerResolver,
+        ICallerResolver callerResolver,
         ConversationStore conversationStore,
         string? search,
         CancellationToken cancellationToken
     ) =>
         search?.Length > MaxSearchOrTitleLength
-            ? Problem(400, "CHAT_SEARCH", $"The search text must be at most {MaxSearchOrTitleLength} characters.")
+            ? ApiError.BadRequest("CHAT_SEARCH", $"The search text must be at most {MaxSearchOrTitleLength} characters.").ToProblem()
             : TypedResults.Ok(
-                callerResolver.Resolve(http.User) is { } caller
+                callerResolver.ResolveModel(http.User) is { } caller
                     ? await conversationStore.ListAsync(caller.User, search?.Trim(), cancellationToken)
                     : []
             );
@@ -189,7 +191,7 @@ internal static class ChatApi
     private static async Task<Results<Ok<ChatConversation>, ProblemHttpResult>> GetConversationAsync(
         string id,
         HttpContext http,
-        ChatCallerResolver callerResolver,
+        ICallerResolver callerResolver,
         ConversationStore conversationStore,
         ChatRunRegistry runs,
         CancellationToken cancellationToken
@@ -198,7 +200,7 @@ internal static class ChatApi
         // Get the run first. An answer that ends in between is then included in the lines instead of being missed.
         var run = runs.FindActive(id);
         return
-            callerResolver.Resolve(http.User) is { } caller
+            callerResolver.ResolveModel(http.User) is { } caller
             && await conversationStore.GetLinesAsync(caller.User, id, all: false, cancellationToken) is { } lines
             ? TypedResults.Ok(new ChatConversation(id, lines, run?.UserName == caller.User ? run.Id : null))
             : ConversationNotFound();
@@ -207,7 +209,7 @@ internal static class ChatApi
     private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> ExportAsync(
         string id,
         HttpContext http,
-        ChatCallerResolver callerResolver,
+        ICallerResolver callerResolver,
         ConversationStore conversationStore,
         string? format,
         CancellationToken cancellationToken
@@ -215,11 +217,11 @@ internal static class ChatApi
     {
         if (format is not (null or "markdown" or "json"))
         {
-            return Problem(400, "CHAT_FORMAT", "format must be markdown or json.");
+            return ApiError.BadRequest("CHAT_FORMAT", "format must be markdown or json.").ToProblem();
         }
 
         if (
-            callerResolver.Resolve(http.User) is not { } caller
+            callerResolver.ResolveModel(http.User) is not { } caller
             || await conversationStore.GetLinesAsync(caller.User, id, all: true, cancellationToken) is not { } lines
         )
         {
@@ -243,7 +245,7 @@ internal static class ChatApi
         string id,
         ChatRename to,
         HttpContext http,
-        ChatCallerResolver callerResolver,
+        ICallerResolver callerResolver,
         ConversationStore conversationStore,
         ChatRunRegistry runs,
         CancellationToken cancellationToken
@@ -251,11 +253,11 @@ internal static class ChatApi
     {
         if (to.Title?.Trim() is not { Length: > 0 and <= MaxSearchOrTitleLength } title)
         {
-            return Problem(400, "CHAT_TITLE", $"The title must be 1 to {MaxSearchOrTitleLength} characters.");
+            return ApiError.BadRequest("CHAT_TITLE", $"The title must be 1 to {MaxSearchOrTitleLength} characters.").ToProblem();
         }
 
         if (
-            callerResolver.Resolve(http.User) is not { } caller
+            callerResolver.ResolveModel(http.User) is not { } caller
             || !await conversationStore.RenameAsync(caller.User, id, title, cancellationToken)
         )
         {
@@ -269,14 +271,14 @@ internal static class ChatApi
     private static async Task<Results<NoContent, ProblemHttpResult>> DeleteAsync(
         string id,
         HttpContext http,
-        ChatCallerResolver callerResolver,
+        ICallerResolver callerResolver,
         ConversationStore conversationStore,
         ChatRunRegistry runs,
         CancellationToken cancellationToken
     )
     {
         if (
-            callerResolver.Resolve(http.User) is not { } caller
+            callerResolver.ResolveModel(http.User) is not { } caller
             || !await conversationStore.DeleteAsync(caller.User, id, cancellationToken)
         )
         {
@@ -289,11 +291,8 @@ internal static class ChatApi
     }
 
     private static ProblemHttpResult RunNotFound() =>
-        Problem(404, "CHAT_RUN", "The answer was not found or has expired.");
+        ApiError.NotFound("CHAT_RUN", "The answer was not found or has expired.").ToProblem();
 
     private static ProblemHttpResult ConversationNotFound() =>
-        Problem(404, "CHAT_UNKNOWN", "The conversation was not found.");
-
-    private static ProblemHttpResult Problem(int status, string code, string detail) =>
-        TypedResults.Problem(detail, statusCode: status, extensions: [new("code", code)]);
+        ApiError.NotFound("CHAT_UNKNOWN", "The conversation was not found.").ToProblem();
 }

@@ -1,15 +1,12 @@
 using System.Security.Claims;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Jarvis.Server.Platform.Callers;
+using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
 namespace Jarvis.Server.Assistant.Memory;
-
-/// <summary>
-/// Resolves the user whose memories a request accesses. Returns null if the caller is not a signed-in user.
-/// </summary>
-internal sealed record MemoryOwnerResolver(Func<ClaimsPrincipal?, string?> Resolve);
 
 /// <summary>
 /// A user's memories and their count per tier. <c>ByMeaning</c> is false if semantic search is unavailable and only
@@ -72,14 +69,14 @@ internal static class MemoryApi
         EndpointFilterInvocationContext context,
         EndpointFilterDelegate next
     ) =>
-        context.HttpContext.RequestServices.GetRequiredService<MemoryOwnerResolver>().Resolve(context.HttpContext.User)
+        context.HttpContext.RequestServices.GetRequiredService<ICallerResolver>().ResolveModel(context.HttpContext.User)
             is null
-            ? Problem(403, "MEMORY_PERSON", "Memories are only available to signed-in users.")
+            ? ApiError.Forbidden("MEMORY_PERSON", "Memories are only available to signed-in users.").ToProblem()
             : await next(context);
 
     private static async Task<Results<Ok<MemoryPage>, ProblemHttpResult>> ListAsync(
         ClaimsPrincipal user,
-        MemoryOwnerResolver owners,
+        ICallerResolver callerResolver,
         MemoryStore memoryStore,
         MemorySearch memorySearch,
         EmbeddingService embeddings,
@@ -99,15 +96,15 @@ internal static class MemoryApi
                 is null
         )
         {
-            return Problem(400, "MEMORY_TIER", "tier must be conversation, episodic or semantic.");
+            return ApiError.BadRequest("MEMORY_TIER", "tier must be conversation, episodic or semantic.").ToProblem();
         }
 
         if (search?.Length > MaxSearchLength)
         {
-            return Problem(400, "MEMORY_SEARCH", $"The search text must be at most {MaxSearchLength} characters.");
+            return ApiError.BadRequest("MEMORY_SEARCH", $"The search text must be at most {MaxSearchLength} characters.").ToProblem();
         }
 
-        var userName = owners.Resolve(user)!;
+        var userName = callerResolver.ResolveModel(user)!.User;
         var items = string.IsNullOrWhiteSpace(search)
             ? await memoryStore.ListAsync(userName, tierFilter, MaxListed, cancellationToken)
             :
@@ -125,49 +122,48 @@ internal static class MemoryApi
     private static async Task<IReadOnlyList<MemoryEntry>> ExportAsync(
         ClaimsPrincipal user,
         HttpResponse response,
-        MemoryOwnerResolver owners,
+        ICallerResolver callerResolver,
         MemoryStore memoryStore,
         CancellationToken cancellationToken
     )
     {
         response.Headers.ContentDisposition = "attachment; filename=memory.json";
-        return await memoryStore.ListAsync(owners.Resolve(user)!, null, MaxExported, cancellationToken);
+        return await memoryStore.ListAsync(callerResolver.ResolveModel(user)!.User, null, MaxExported, cancellationToken);
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> AcceptAsync(
         long id,
         ClaimsPrincipal user,
-        MemoryOwnerResolver owners,
+        ICallerResolver callerResolver,
         MemoryStore memoryStore,
         CancellationToken cancellationToken
     ) =>
-        await memoryStore.AcceptAsync(owners.Resolve(user)!, id, cancellationToken)
+        await memoryStore.AcceptAsync(callerResolver.ResolveModel(user)!.User, id, cancellationToken)
             ? TypedResults.NoContent()
             : MemoryNotFound();
 
     private static async Task<Results<NoContent, ProblemHttpResult>> RestoreAsync(
         long id,
         ClaimsPrincipal user,
-        MemoryOwnerResolver owners,
+        ICallerResolver callerResolver,
         MemoryStore memoryStore,
         CancellationToken cancellationToken
     ) =>
-        await memoryStore.RestoreAsync(owners.Resolve(user)!, id, cancellationToken)
+        await memoryStore.RestoreAsync(callerResolver.ResolveModel(user)!.User, id, cancellationToken)
             ? TypedResults.NoContent()
-            : Problem(
-                404,
+            : ApiError.NotFound(
                 "MEMORY_GONE",
                 "Cannot restore this memory: you have not deleted a memory with this ID within the last day."
-            );
+            ).ToProblem();
 
     private static async Task<Results<NoContent, ProblemHttpResult>> ForgetAsync(
         long id,
         ClaimsPrincipal user,
-        MemoryOwnerResolver owners,
+        ICallerResolver callerResolver,
         MemoryStore memoryStore,
         CancellationToken cancellationToken
     ) =>
-        await memoryStore.ForgetAsync(owners.Resolve(user)!, id, cancellationToken)
+        await memoryStore.ForgetAsync(callerResolver.ResolveModel(user)!.User, id, cancellationToken)
             ? TypedResults.NoContent()
             : MemoryNotFound();
 
@@ -175,7 +171,7 @@ internal static class MemoryApi
         long id,
         EditMemoryRequest to,
         ClaimsPrincipal user,
-        MemoryOwnerResolver owners,
+        ICallerResolver callerResolver,
         MemoryStore memoryStore,
         CancellationToken cancellationToken
     )
@@ -183,28 +179,25 @@ internal static class MemoryApi
         try
         {
             return
-                await memoryStore.EditAsync(owners.Resolve(user)!, id, to.Text ?? "", cancellationToken) is { } edited
+                await memoryStore.EditAsync(callerResolver.ResolveModel(user)!.User, id, to.Text ?? "", cancellationToken) is { } edited
                 ? TypedResults.Ok(edited)
                 : MemoryNotFound();
         }
         catch (MemoryRefusedException e)
         {
-            return Problem(400, "MEMORY_TEXT", e.Message);
+            return ApiError.BadRequest("MEMORY_TEXT", e.Message).ToProblem();
         }
     }
 
     private static async Task<ClearMemoriesResponse> ClearAsync(
         ClaimsPrincipal user,
-        MemoryOwnerResolver owners,
+        ICallerResolver callerResolver,
         MemoryStore memoryStore,
         CancellationToken cancellationToken
-    ) => new(await memoryStore.ClearAsync(owners.Resolve(user)!, cancellationToken));
+    ) => new(await memoryStore.ClearAsync(callerResolver.ResolveModel(user)!.User, cancellationToken));
 
     private static ProblemHttpResult MemoryNotFound() =>
-        Problem(404, "MEMORY_UNKNOWN", "You have no memory with this ID.");
-
-    private static ProblemHttpResult Problem(int status, string code, string detail) =>
-        TypedResults.Problem(detail, statusCode: status, extensions: [new("code", code)]);
+        ApiError.NotFound("MEMORY_UNKNOWN", "You have no memory with this ID.").ToProblem();
 }
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web, UseStringEnumConverter = true)]

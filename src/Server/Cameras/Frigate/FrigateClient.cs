@@ -4,12 +4,16 @@ using System.Net.Http.Headers;
 using System.Net.WebSockets;
 using System.Text.Json;
 using Jarvis.Safety;
+using Jarvis.Server.Platform.Inputs;
 
 namespace Jarvis.Server.Cameras.Frigate;
 
 /// <summary>A request to Frigate or its MQTT broker failed. The message can be shown to users.</summary>
 internal sealed class NvrException(string reason, HttpStatusCode? status = null) : Exception(reason)
 {
+    public const string NotSetUpMessage =
+        "No cameras are set up. An administrator can add Frigate under Settings → Cameras.";
+
     /// <summary>The HTTP status code, if there was a response.</summary>
     public HttpStatusCode? Status => status;
 }
@@ -53,6 +57,8 @@ internal sealed class FrigateClient : IDisposable
     {
         _certificate = new(settings.Fingerprint);
         _account = settings.User is { } user ? (user, password ?? "") : null;
+        // Not from IHttpClientFactory: a shared handler would carry one server's session cookie and pinned certificate
+        // over to the next settings.
         _http = new(
             new SocketsHttpHandler
             {
@@ -89,7 +95,7 @@ internal sealed class FrigateClient : IDisposable
 
         var faceThreshold =
             config.TryGetProperty("face_recognition", out var found) && found.ValueKind is JsonValueKind.Object
-                ? FrigateDetection.GetNumber(found, "recognition_threshold")
+                ? JsonFields.GetNumber(found, "recognition_threshold")
                 : null;
         var streams =
             config.TryGetProperty("go2rtc", out var go2rtc)
@@ -106,7 +112,7 @@ internal sealed class FrigateClient : IDisposable
                     && enabled.ValueKind is JsonValueKind.False
                 select new NvrCamera(
                     camera.Name,
-                    FormatTitle(camera.Name, FrigateDetection.GetString(camera.Value, "friendly_name")),
+                    FormatTitle(camera.Name, JsonFields.GetString(camera.Value, "friendly_name")),
                     !disabled,
                     FindStreamName(camera, streams)
                 ),
@@ -121,19 +127,19 @@ internal sealed class FrigateClient : IDisposable
     )
     {
         var stats = await GetJsonObjectAsync("api/stats", cancellationToken);
-        var version =
-            stats.TryGetProperty("service", out var service) && service.ValueKind is JsonValueKind.Object
-                ? FrigateDetection.GetString(service, "version")
-                : null;
-        return stats.TryGetProperty("cameras", out var cameras) && cameras.ValueKind is JsonValueKind.Object
-            ? (
-                cameras
-                    .EnumerateObject()
-                    .Where(c => c.Value.ValueKind is JsonValueKind.Object)
-                    .ToDictionary(c => c.Name, c => FrigateDetection.GetNumber(c.Value, "camera_fps") ?? 0),
-                version is null ? null : PlainText.Shown(version, 40)
-            )
-            : throw new NvrException($"{Host} returned no camera statistics.");
+        if (JsonFields.GetField(stats, "cameras") is not { ValueKind: JsonValueKind.Object } cameras)
+        {
+            throw new NvrException($"{Host} returned no camera statistics.");
+        }
+
+        var version = JsonFields.GetString(JsonFields.GetField(stats, "service"), "version");
+        return (
+            cameras
+                .EnumerateObject()
+                .Where(c => c.Value.ValueKind is JsonValueKind.Object)
+                .ToDictionary(c => c.Name, c => JsonFields.GetNumber(c.Value, "camera_fps") ?? 0),
+            version is null ? null : PlainText.Shown(version, 40)
+        );
     }
 
     public async Task<IReadOnlyList<FrigateDetection>> GetDetectionsAsync(
@@ -322,9 +328,14 @@ internal sealed class FrigateClient : IDisposable
         }
         catch (WebSocketException e)
         {
-            throw e.InnerException is HttpRequestException httpError ? CreateConnectionError(httpError)
-            : socket.HttpStatusCode is not 0 and var status ? CreateStatusError(status)
-            : new NvrException($"{Host} cannot be reached: {e.Message}");
+            if (e.InnerException is HttpRequestException httpError)
+            {
+                throw CreateConnectionError(httpError);
+            }
+
+            throw socket.HttpStatusCode is not 0 and var status
+                ? CreateStatusError(status)
+                : new NvrException($"{Host} cannot be reached: {e.Message}");
         }
         finally
         {
@@ -431,15 +442,10 @@ internal sealed class FrigateClient : IDisposable
     /// </summary>
     private static string? FindStreamName(JsonProperty camera, HashSet<string> streams)
     {
-        var live =
-            camera.Value.TryGetProperty("live", out var found) && found.ValueKind is JsonValueKind.Object
-                ? found
-                : default;
-        var candidates =
-            live.ValueKind is not JsonValueKind.Object ? []
-            : live.TryGetProperty("streams", out var liveStreams) && liveStreams.ValueKind is JsonValueKind.Object
-                ? liveStreams.EnumerateObject().Select(s => FrigateDetection.GetString(liveStreams, s.Name))
-            : [FrigateDetection.GetString(live, "stream_name")];
+        var live = JsonFields.GetField(camera.Value, "live");
+        var candidates = JsonFields.GetField(live, "streams") is { ValueKind: JsonValueKind.Object } liveStreams
+            ? liveStreams.EnumerateObject().Select(s => JsonFields.GetString(liveStreams, s.Name))
+            : [JsonFields.GetString(live, "stream_name")];
         return candidates.Append(camera.Name).FirstOrDefault(n => n is not null && streams.Contains(n));
     }
 

@@ -2,12 +2,16 @@ using System.Net;
 using System.Text;
 using System.Text.Json;
 using Jarvis.Safety;
+using Jarvis.Server.Platform.Http;
 
 namespace Jarvis.Server.Home.HomeAssistant;
 
 /// <summary>Home Assistant is unreachable or rejected a request. The message can be shown to users.</summary>
 internal sealed class HomeException(string message) : Exception(message)
 {
+    public const string NotSetUpMessage =
+        "Home Assistant is not set up. An administrator can connect it under Settings → Home.";
+
     /// <summary>
     /// Authentication failed. An immediate retry is pointless and may get this server's IP address banned.
     /// </summary>
@@ -24,7 +28,7 @@ internal sealed record HomeAssistantConfig(string Name, string Version, string U
 /// Client for the Home Assistant REST API. Verifies certificates, does not follow redirects and limits the response
 /// size.
 /// </summary>
-internal sealed class HomeAssistantClient : IDisposable
+internal sealed class HomeAssistantClient(IHttpClientFactory httpClients) : IDisposable
 {
     public const string TokenRejectedMessage =
         "Home Assistant rejected the token. Create a new long-lived access token in Home Assistant "
@@ -32,20 +36,18 @@ internal sealed class HomeAssistantClient : IDisposable
     private const int MaxResponseBytes = 1024 * 1024;
     private const int MaxErrorLength = 300;
 
-    private readonly HttpClient _http = new(
-        new SocketsHttpHandler
+    private readonly HttpClient _http = CreateHttpClient(httpClients);
+
+    /// <summary>Registers the named HTTP client that this class uses.</summary>
+    public static void AddHttpClient(IServiceCollection services) =>
+        services.AddNamedHttpClient(nameof(HomeAssistantClient), _ => new()
         {
             ConnectTimeout = TimeSpan.FromSeconds(5),
             PooledConnectionLifetime = TimeSpan.FromMinutes(5),
             AllowAutoRedirect = false,
             UseCookies = false,
             ActivityHeadersPropagator = null,
-        }
-    )
-    {
-        Timeout = TimeSpan.FromSeconds(15),
-        MaxResponseContentBufferSize = MaxResponseBytes,
-    };
+        });
 
     /// <exception cref="HomeException">The server is unreachable or is not Home Assistant.</exception>
     public async Task<HomeAssistantConfig> GetConfigAsync(HomeAccess access, CancellationToken cancellationToken)
@@ -96,11 +98,15 @@ internal sealed class HomeAssistantClient : IDisposable
                 };
             }
 
-            return response.IsSuccessStatusCode
-                ? JsonElement.Parse(text)
-                : throw new HomeException(
-                    $"Home Assistant rejected the request for {path}: HTTP {(int)response.StatusCode} {PlainText.Shown(new SecretRedactor([access.Token]).Redact(text.Trim()), MaxErrorLength)}".TrimEnd()
-                );
+            if (response.IsSuccessStatusCode)
+            {
+                return JsonElement.Parse(text);
+            }
+
+            var detail = PlainText.Shown(new SecretRedactor([access.Token]).Redact(text.Trim()), MaxErrorLength);
+            throw new HomeException(
+                $"Home Assistant rejected the request for {path}: HTTP {(int)response.StatusCode} {detail}".TrimEnd()
+            );
         }
         catch (JsonException)
         {
@@ -125,5 +131,13 @@ internal sealed class HomeAssistantClient : IDisposable
         {
             throw new HomeException($"{access.Address.Authority} did not respond in time.");
         }
+    }
+
+    private static HttpClient CreateHttpClient(IHttpClientFactory httpClients)
+    {
+        var http = httpClients.CreateClient(nameof(HomeAssistantClient));
+        http.Timeout = TimeSpan.FromSeconds(15);
+        http.MaxResponseContentBufferSize = MaxResponseBytes;
+        return http;
     }
 }

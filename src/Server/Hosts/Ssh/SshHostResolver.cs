@@ -31,39 +31,40 @@ public sealed record SshHost(
 /// </param>
 internal sealed record DemoHostInfo(HostKey Key, string Account, string? TerminalOnlyReason);
 
-/// <summary>Provides the hosts for simulated nodes.</summary>
-/// <param name="IsSimulated">Whether a cluster's nodes are simulated.</param>
-/// <param name="Find">Returns the host for a cluster and node, or the reason why there is none.</param>
-internal sealed record SimulatedHosts(
-    Func<string, bool> IsSimulated,
-    Func<string, string, (SshHost? Host, string? Why)> Find
-);
-
 /// <summary>Resolves nodes to their SSH settings.</summary>
-internal sealed class SshHostResolver(IReadOnlyList<SshHostOptions> configured, SimulatedHosts simulated)
+internal sealed class SshHostResolver(IReadOnlyList<SshHostOptions> configured, ISimulatedHosts simulated)
 {
     /// <summary>
     /// Returns null if SSH is not configured for the node. A simulated node never uses the configuration, because a
     /// matching entry would be for a real node of the same name.
     /// </summary>
-    public SshHost? Find(string cluster, string node) =>
-        IsSimulated(cluster) ? simulated.Find(cluster, node).Host
-        : configured.FirstOrDefault(o =>
+    public SshHost? Find(string cluster, string node)
+    {
+        if (IsSimulated(cluster))
+        {
+            return simulated.Find(cluster, node).Host;
+        }
+
+        var entry = configured.FirstOrDefault(o =>
             (o.Cluster.Length == 0 || o.Cluster == cluster)
             && FileSystemName.MatchesSimpleExpression(o.Node, node, ignoreCase: false)
-        )
-            is { } entry
-            ? new(
-                cluster,
-                node,
-                entry.Address.Replace(SshHostOptions.NodePlaceholder, node, StringComparison.Ordinal),
-                entry.Port,
-                entry.User,
-                entry.KeyFile,
-                entry.PassphraseFile,
-                entry.Path
-            )
-        : null;
+        );
+        if (entry is null)
+        {
+            return null;
+        }
+
+        return new(
+            cluster,
+            node,
+            entry.Address.Replace(SshHostOptions.NodePlaceholder, node, StringComparison.Ordinal),
+            entry.Port,
+            entry.User,
+            entry.KeyFile,
+            entry.PassphraseFile,
+            entry.Path
+        );
+    }
 
     /// <summary>
     /// Whether a cluster's nodes are simulated. Simulated nodes have no sensors, no packages of their own and no shell
@@ -78,7 +79,7 @@ internal sealed class SshHostResolver(IReadOnlyList<SshHostOptions> configured, 
         Find(cluster, node)
         ?? throw new SshFailedException(
             SshErrorKind.NotSetUp,
-            IsSimulated(cluster) && simulated.Find(cluster, node).Why is { } reason
+            IsSimulated(cluster) && simulated.Find(cluster, node).Reason is { } reason
                 ? reason
                 : $"SSH is not set up for the node {node}, so no commands can run there. "
                     + $"An administrator must configure a key (Ssh:Hosts:0:KeyFile) and then follow the steps in "

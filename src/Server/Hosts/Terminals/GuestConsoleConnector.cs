@@ -98,11 +98,18 @@ internal sealed class GuestConsoleConnector(LiveClusters clusters, LiveStateRead
         )
             .Where(p => p.Key.StartsWith("serial", StringComparison.Ordinal))
             .ToList();
-        return ports.Any(p => p.Value?.ToString() == "socket") ? null
-            : ports.Any(p => p.Pending?.ToString() == "socket")
-                ? $"The serial port of {guest.Name} is a pending change. Shut the VM down and start it again; "
-                    + $"a reboot from inside the guest is not enough."
-            : $"{guest.Name} has no serial port, which a VM needs for a text console. "
+        if (ports.Any(p => p.Value?.ToString() == "socket"))
+        {
+            return null;
+        }
+
+        if (ports.Any(p => p.Pending?.ToString() == "socket"))
+        {
+            return $"The serial port of {guest.Name} is a pending change. Shut the VM down and start it again; "
+                + "a reboot from inside the guest is not enough.";
+        }
+
+        return $"{guest.Name} has no serial port, which a VM needs for a text console. "
                 + $"Add one in Proxmox (Hardware → Add → Serial Port, or qm set {guest.Vmid} -serial0 socket), "
                 + $"then shut the VM down and start it. For a login prompt, a Linux guest needs the kernel "
                 + $"parameter console=ttyS0.";
@@ -129,46 +136,4 @@ internal sealed class GuestConsoleConnector(LiveClusters clusters, LiveStateRead
             );
         }
     }
-}
-
-/// <summary>
-/// A guest's console. Everyone who opens it shares the same console, which keeps running when nobody is connected.
-/// </summary>
-internal sealed class ConsoleConnection(ProxmoxTerminal terminal, Func<Task<TerminalEvent>> describeClose)
-    : ITerminalConnection
-{
-    private ProxmoxException? _error;
-
-    // Proxmox buffers unread output in memory without a limit.
-    public bool SupportsBackpressure => false;
-
-    public int Read(byte[] buffer)
-    {
-        try
-        {
-            return terminal.ReadAsync(buffer, CancellationToken.None).AsTask().GetAwaiter().GetResult();
-        }
-        catch (ProxmoxException e)
-        {
-            _error = e;
-            return 0;
-        }
-    }
-
-    public void Write(byte[] bytes) => terminal.TypeAsync(bytes, CancellationToken.None).GetAwaiter().GetResult();
-
-    public void Resize(int columns, int rows) =>
-        terminal.ResizeAsync(columns, rows, CancellationToken.None).GetAwaiter().GetResult();
-
-    public void CloseIfDisconnected()
-    {
-        // The WebSocket detects a lost connection itself.
-    }
-
-    public TerminalEvent GetEndEvent() =>
-        _error is { } error
-            ? new TerminalEvent.Disconnected("CONSOLE_LOST", $"Lost the connection to Proxmox: {error.Message}")
-            : describeClose().GetAwaiter().GetResult();
-
-    public void Dispose() => terminal.Dispose();
 }

@@ -4,6 +4,8 @@ using Jarvis.Safety;
 using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Assistant.Spending;
 using Jarvis.Server.Notifications.Outbox;
+using Jarvis.Server.Platform.Callers;
+using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Voice.Audio;
 using Jarvis.Server.Voice.Recognition;
 using Jarvis.Server.Voice.Synthesis;
@@ -18,9 +20,6 @@ internal sealed record VoiceUser(ClaimsPrincipal Principal, Caller.Operator Call
     public bool HasScreen => !Principal.IsInRole("device");
 }
 
-/// <summary>Maps a principal to a safety gate caller; null if the principal is not a user.</summary>
-internal sealed record VoiceCallerResolver(Func<ClaimsPrincipal?, Caller.Operator?> Resolve);
-
 /// <summary>
 /// Creates voice sessions, holds the speech components that they share, and tracks each device's conversation.
 /// </summary>
@@ -32,25 +31,26 @@ internal sealed partial class VoiceService : IDisposable
     private readonly SpeechRecognizerPool _recognizers;
     private readonly PhraseCache _cache;
     private readonly ChatRequestHandler _chat;
-    private readonly VoiceCallerResolver _callers;
+    private readonly ICallerResolver _callers;
     private readonly ILogger<VoiceService> _log;
     private readonly RemoteTranscriber? _transcriber;
     private readonly RemoteTextToSpeech? _speech;
     private readonly WakeWordClient? _wake;
     private readonly IReadOnlyList<ITextToSpeech> _engines;
-    private readonly Lazy<SileroWeights?> _weights;
+    private readonly Lazy<SileroModel?> _vadModel;
     private readonly ConcurrentDictionary<string, string> _conversations = new(StringComparer.Ordinal);
     private int _sessionCount;
 
     public VoiceService(
         SpeechRecognizerPool recognizers,
         ChatRequestHandler chat,
-        VoiceCallerResolver callers,
+        ICallerResolver callers,
         VoiceChallengeService challengeService,
         NotificationEventConsumer notifications,
         ChatOutcomeReporter outcomes,
         SpendLedger spendLedger,
         PhraseCache cache,
+        IHttpClientFactory httpClients,
         IOptions<VoiceOptions> options,
         TimeProvider time,
         ILogger<VoiceService> log
@@ -67,8 +67,8 @@ internal sealed partial class VoiceService : IDisposable
             time,
             log
         );
-        _transcriber = options.Value.TranscriptionUrl is null ? null : new(options.Value, spendLedger, log);
-        _speech = options.Value.SpeechUrl is null ? null : new(options.Value, spendLedger, log);
+        _transcriber = options.Value.TranscriptionUrl is null ? null : new(httpClients, options.Value, spendLedger, log);
+        _speech = options.Value.SpeechUrl is null ? null : new(httpClients, options.Value, spendLedger, log);
         _wake = options.Value.WakeUrl is { } wake ? new(wake) : null;
         _engines =
         [
@@ -77,15 +77,12 @@ internal sealed partial class VoiceService : IDisposable
             new FliteTextToSpeech(options.Value.FliteVoice),
             new EspeakTextToSpeech("en-us"),
         ];
-        var file = Path.GetFullPath(
-            Path.Combine(
-                options.Value.ModelFolder is { Length: > 0 } folder
-                    ? folder
-                    : Path.Combine(AppContext.BaseDirectory, "models"),
-                "silero_vad_v5.onnx"
-            )
+        var modelFolder = Path.GetFullPath(
+            options.Value.ModelFolder is { Length: > 0 } folder
+                ? folder
+                : Path.Combine(AppContext.BaseDirectory, "models")
         );
-        _weights = new(() => LoadWeights(file));
+        _vadModel = new(() => LoadVadModel(modelFolder));
     }
 
     public VoiceChallengeService Challenges { get; }
@@ -134,7 +131,7 @@ internal sealed partial class VoiceService : IDisposable
                 "Silero",
                 "detects voice activity for the always-on microphone",
                 false,
-                _weights.Value is null ? "npm ci --prefix models" : null
+                _vadModel.Value is null ? "npm ci --prefix models # in a checkout; otherwise reinstall Jarvis" : null
             ),
             new(
                 "Opus",
@@ -147,14 +144,14 @@ internal sealed partial class VoiceService : IDisposable
     /// <summary>Returns null if the principal is not a user or the session limit is reached.</summary>
     public VoiceSession? OpenSession(ClaimsPrincipal? principal)
     {
-        if (principal is null || _callers.Resolve(principal) is not { } caller)
+        if (principal is null || _callers.ResolveOperator(principal) is not { } caller)
         {
             return null;
         }
 
         if (Interlocked.Increment(ref _sessionCount) <= MaxSessions)
         {
-            return new(this, new(principal, caller), _weights.Value is { } weights ? new(weights) : null);
+            return new(this, new(principal, caller));
         }
 
         OnSessionClosed();
@@ -162,6 +159,9 @@ internal sealed partial class VoiceService : IDisposable
     }
 
     public void OnSessionClosed() => Interlocked.Decrement(ref _sessionCount);
+
+    /// <summary>Returns null if the voice activity model is unavailable. The model is loaded on first use.</summary>
+    public VoiceActivityDetector? CreateActivityDetector() => _vadModel.Value is { } model ? new(model) : null;
 
     /// <exception cref="VoiceUnavailableException">
     /// No speech recogniser is available. The message says what to install.
@@ -221,7 +221,7 @@ internal sealed partial class VoiceService : IDisposable
     public ChatRun? FindRun(VoiceUser user, string runId) => _chat.FindRun(runId, user.Principal);
 
     /// <summary>Sends a message to the assistant in this device's conversation.</summary>
-    public async Task<(ChatRun? Run, ChatError? Refused)> AskAsync(
+    public async Task<(ChatRun? Run, ApiError? Refused)> AskAsync(
         VoiceUser user,
         string text,
         CancellationToken cancellationToken
@@ -256,6 +256,11 @@ internal sealed partial class VoiceService : IDisposable
     {
         _transcriber?.Dispose();
         Voices.Dispose();
+        if (_vadModel.IsValueCreated)
+        {
+            _vadModel.Value?.Dispose();
+        }
+
         foreach (var engine in _engines)
         {
             (engine as IDisposable)?.Dispose();
@@ -265,15 +270,16 @@ internal sealed partial class VoiceService : IDisposable
     private IReadOnlyList<ITextToSpeech> GetEngines(VoicePreferences preferences) =>
         Voices.Find(preferences.Voice) is { } chosen ? [chosen, .. _engines] : _engines;
 
-    private SileroWeights? LoadWeights(string file)
+    private SileroModel? LoadVadModel(string folder)
     {
         try
         {
-            return SileroWeights.Load(file);
+            return SileroModel.Load(folder);
         }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException or InvalidDataException)
+        catch (Exception e)
+            when (e is IOException or UnauthorizedAccessException or InvalidDataException or DllNotFoundException)
         {
-            LogVadUnavailable(file, e.Message);
+            LogVadUnavailable(Path.Combine(folder, SileroModel.FileName), e.Message);
             return null;
         }
     }

@@ -47,19 +47,19 @@ internal static class PoolsApi
 
     public static void Add(ApiCall call, Utf8JsonWriter json)
     {
-        call.Cluster.RequireQuorum(call.LocalNode);
+        call.Cluster.Quorum.Require(call.LocalNode);
         call.Cluster.CreatePool(call.GetRequired("poolid"), call.GetOptional("comment") ?? "");
     }
 
     public static void Remove(ApiCall call, Utf8JsonWriter json)
     {
-        call.Cluster.RequireQuorum(call.LocalNode);
+        call.Cluster.Quorum.Require(call.LocalNode);
         call.Cluster.DeletePool(call.Path["poolid"]);
     }
 
     public static void Update(ApiCall call, Utf8JsonWriter json)
     {
-        call.Cluster.RequireQuorum(call.LocalNode);
+        call.Cluster.Quorum.Require(call.LocalNode);
         var pool = call.Cluster.GetPool(call.Path["poolid"]);
         pool.Comment = call.GetOptional("comment") ?? pool.Comment;
         var remove = call.GetFlag("delete");
@@ -68,11 +68,18 @@ internal static class PoolsApi
             var guest = int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var vmid)
                 ? call.Cluster.FindGuest(vmid)
                 : null;
-            UpdateMembership(call, pool, guest ?? throw PveException.Failed($"VM {text} does not exist"), remove);
+            if (guest is null)
+            {
+                throw PveException.Failed($"VM {text} does not exist");
+            }
+
+            call.Permissions.RequireAny($"/vms/{guest.VmId}", "Permissions.Modify", "VM.Allocate");
+            UpdateMembership(call, pool, guest, remove);
         }
 
         foreach (var storage in call.GetList("storage").Select(s => call.Cluster.GetStorage(s).Id))
         {
+            call.Permissions.RequireAny("/storage/" + storage, "Permissions.Modify", "Datastore.Allocate");
             _ = remove ? pool.Storages.Remove(storage) : pool.Storages.Add(storage);
         }
     }

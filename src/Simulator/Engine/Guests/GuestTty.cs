@@ -32,15 +32,17 @@ internal sealed class GuestTty(VirtualCluster cluster, VirtualGuest guest)
             return guest.Running ? null : $"lxc-console: {guest.VmId}: {guest.VmId} is not running\r\n";
         }
 
-        return !Enumerable.Range(0, 4).Any(n => guest.Config[string.Create(null, $"serial{n}")] == "socket")
-                ? "unable to find a serial interface\r\n"
-            : guest.Running ? null
-            : $"VM {guest.VmId} not running\r\n";
+        if (!Enumerable.Range(0, 4).Any(n => guest.Config[string.Create(null, $"serial{n}")] == "socket"))
+        {
+            return "unable to find a serial interface\r\n";
+        }
+
+        return guest.Running ? null : $"VM {guest.VmId} not running\r\n";
     }
 
     public string GetBanner() =>
         (guest.Kind == GuestKind.Qemu ? "starting serial terminal on interface serial0\r\n" : "")
-        + $"\r\n{VirtualCluster.GetGuestOs(guest).PrettyName} {guest.Name} {Port}\r\n\r\n{Prompt}";
+        + $"\r\n{GuestAgentService.GetGuestOs(guest).PrettyName} {guest.Name} {Port}\r\n\r\n{Prompt}";
 
     /// <summary>Returns the console's output for the typed input. Empty while the guest is hung or paused.</summary>
     public string HandleInput(ReadOnlySpan<byte> input)

@@ -1,3 +1,4 @@
+using System.Collections.Frozen;
 using System.Globalization;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
@@ -7,64 +8,14 @@ namespace Jarvis.Server.Assistant.Intents.Parsing;
 /// <summary>Parses questions and commands about presence, thermostats and door locks.</summary>
 internal static partial class HomeIntentParser
 {
+    private static readonly string[] HypotheticalHomePhrases = WordLists.Get("hypothetical-home-phrases");
+    private static readonly FrozenSet<string> WordsBeforeLockNoun = WordLists.GetSet("words-before-lock-noun");
+
     private static readonly string[] DoorWords = ["door", "doors", "gate", "garage", "lock", "locks"];
     private static readonly string[] HeatingWords = ["thermostat", "thermostats", "heating", "heater", "radiator"];
 
     // Words that can appear next to a device name but are not part of it.
-    private static readonly string[] NonNameWords =
-    [
-        "unlock",
-        "lock",
-        "set",
-        "turn",
-        "change",
-        "raise",
-        "lower",
-        "put",
-        "make",
-        "switch",
-        "it",
-        "to",
-        "the",
-        "my",
-        "our",
-        "at",
-        "up",
-        "down",
-        "on",
-        "off",
-        "for",
-        "me",
-        "and",
-        "in",
-        "of",
-        "degrees",
-        "degree",
-        "celsius",
-        "fahrenheit",
-        "c",
-        "f",
-        "can",
-        "could",
-        "would",
-        "should",
-        "shall",
-        "may",
-        "will",
-        "you",
-        "i",
-        "want",
-        "need",
-        "like",
-        "please",
-        "now",
-        "again",
-        "temperature",
-        "a",
-        "bit",
-        "is",
-        "be",
-    ];
+    private static readonly string[] NonNameWords = WordLists.Get("non-device-name-words");
 
     /// <summary>Returns null if the message is about something else.</summary>
     public static Intent? Parse(TokenizedText input)
@@ -107,13 +58,12 @@ internal static partial class HomeIntentParser
         }
 
         var mentionsHeating = input.HasAny(HeatingWords);
-        return mentionsHeating
-            || input.HasAny("temperature")
-                && ParseTemperature(input) is not null
-                && input.HasAny("set", "change", "raise", "lower", "turn")
-                ? ParseThermostat(input)
-            : TemperatureQuestionPattern().IsMatch(text) ? CreateRead("get_thermostat_status", [])
-            : null;
+        if (mentionsHeating || input.HasAny("temperature") && ParseTemperature(input) is not null && input.HasAny("set", "change", "raise", "lower", "turn"))
+        {
+            return ParseThermostat(input);
+        }
+
+        return TemperatureQuestionPattern().IsMatch(text) ? CreateRead("get_thermostat_status", []) : null;
     }
 
     private static Intent? ParseDoor(TokenizedText input)
@@ -124,10 +74,7 @@ internal static partial class HomeIntentParser
         }
 
         var verb =
-            input.HasAny("status", "state") ? null
-            : input.HasAny("unlock") ? "unlock"
-            : input.Words.Select((w, i) => (w, i)).Any(p => p.w is "lock" && !IsNoun(input.Words, p.i)) ? "lock"
-            : null;
+            ParseLockVerb(input);
         var sentenceType = verb is null ? SentenceType.Question : Classify(input, verb);
         if (sentenceType is SentenceType.Question && !IsHypothetical(input))
         {
@@ -148,6 +95,26 @@ internal static partial class HomeIntentParser
             verb is "unlock" ? ActionKind.Unlock : ActionKind.Change,
             sentenceType
         );
+    }
+
+    private static string? ParseLockVerb(TokenizedText input)
+    {
+        if (input.HasAny("status", "state"))
+        {
+            return null;
+        }
+
+        if (input.HasAny("unlock"))
+        {
+            return "unlock";
+        }
+
+        if (input.Words.Select((w, i) => (w, i)).Any(p => p.w is "lock" && !IsNoun(input.Words, p.i)))
+        {
+            return "lock";
+        }
+
+        return null;
     }
 
     private static Intent? ParseThermostat(TokenizedText input)
@@ -204,43 +171,28 @@ internal static partial class HomeIntentParser
                 input.WithWords([
                     .. input.Words.Select(
                         (w, i) =>
-                            w == verb && !IsNoun(input.Words, i)
-                            || verb is "set" && w is "turn" or "switch" or "put" or "raise" or "lower"
-                                ? "set"
-                            : DoorWords.Contains(w) || HeatingWords.Contains(w) ? TokenizedText.NamePlaceholder
-                            : w
-                    ),
+                            NormalizeWord(input, verb, w, i)),
                 ])
             )
             .Type;
 
+    private static string NormalizeWord(TokenizedText input, string verb, string word, int index)
+    {
+        if (word == verb && !IsNoun(input.Words, index) || verb is "set" && word is "turn" or "switch" or "put" or "raise" or "lower")
+        {
+            return "set";
+        }
+
+        return DoorWords.Contains(word) || HeatingWords.Contains(word) ? TokenizedText.NamePlaceholder : word;
+    }
+
     internal static bool IsHypothetical(TokenizedText input) =>
-        input.HasPhrase(
-            "should i",
-            "can i",
-            "could i",
-            "shall i",
-            "may i",
-            "what if",
-            "how do i",
-            "how can i",
-            "is it safe to"
-        );
+        input.HasPhrase(HypotheticalHomePhrases);
 
     // "Lock" is a noun in "the lock of the garage" and "a lock".
     private static bool IsNoun(IReadOnlyList<string> words, int index) =>
         index > 0
-        && words[index - 1]
-            is "the"
-                or "a"
-                or "door"
-                or "my"
-                or "smart"
-                or "front"
-                or "back"
-                or "which"
-                or "any"
-                or "every";
+        && WordsBeforeLockNoun.Contains(words[index - 1]);
 
     private static string ExtractDeviceName(TokenizedText input) =>
         string.Join(

@@ -1,0 +1,104 @@
+using System.Globalization;
+using Jarvis.Safety;
+using Jarvis.Server.Assistant.Actions;
+using Jarvis.Server.Assistant.Loop;
+using Jarvis.Server.Clusters.State;
+
+namespace Jarvis.Server.Assistant.Intents.Responses;
+
+/// <summary>Describes proposed actions as a question, and completed actions in the past tense.</summary>
+internal sealed class ActionFormatter(Intent.ToolCalls intent, IReadOnlyList<ClusterView> clusters)
+{
+    /// <summary>Asks whether to run the calls: "Start jellyfin (110)?".</summary>
+    public string DescribeProposal()
+    {
+        var phrases = intent.Requests.Select(call => CreatePhrase(call, isProposal: true).Imperative);
+        return $"{DisplayFormat.Capitalize(DisplayFormat.List(phrases))}?";
+    }
+
+    public string DescribeOutcome(ToolAnswer answer, ToolCallRequest? call)
+    {
+        var phrase = CreatePhrase(call ?? new(answer.Tool, []), isProposal: false);
+        var description = phrase.Imperative;
+        return answer.Status switch
+        {
+            ToolStatus.Completed when answer.Tool is "remember" or "forget" => MemoryFormatter.DescribeMemoryChange(answer, call),
+            ToolStatus.Completed => $"{DisplayFormat.Capitalize(phrase.Past)}.{DescribeDetails(answer, call)}",
+            ToolStatus.AwaitingApproval => DescribeApproval(answer.Approval!),
+            ToolStatus.Running => $"In progress: {description}. I will report the result here.",
+            ToolStatus.Queued => $"Queued: {description}.",
+            ToolStatus.Refused when answer.Verdict is ActionStep.SkippedVerdict =>
+                $"Not run: {description}. {answer.Text}",
+            ToolStatus.Refused when answer.Verdict is "DENY_STATE" => $"Cannot {description}: {answer.Text}",
+            ToolStatus.Unknown => $"The outcome of “{description}” is unknown: {answer.Text}",
+            ToolStatus.Failed => $"Failed to {description}: {answer.Text}",
+            _ => $"I was not allowed to {description}: {answer.Text}",
+        };
+    }
+
+    /// <summary>
+    /// Summarizes an upgrade with counts only, and says whether a restart is needed. Returns null for any other call.
+    /// </summary>
+    public static string? DescribeUpgrade(ToolAnswer answer)
+    {
+        if (answer is not { Tool: "upgrade_node" or "upgrade_container", Status: ToolStatus.Completed, Result: { } report })
+        {
+            return null;
+        }
+
+        var changed = DisplayFormat.Pluralize(report.ReadRows("packages").Count + report.CountOmittedRows(), "package");
+        var keptBack = report.ReadRows("keptBack").Count is > 0 and var count ? $", {count} kept back" : "";
+        var restartNote = report.ReadBoolean("needsRestart") switch
+        {
+            true => " It needs a restart.",
+            false => "",
+            null => " It is unknown whether a restart is needed.",
+        };
+        return $" {changed} changed{keptBack}.{restartNote}";
+    }
+
+    private static string DescribeApproval(Approval approval)
+    {
+        var keywordNote = approval.KeywordRequired ? " The approval keyword is required." : "";
+        return $"That needs your approval: {approval.Plan.Summary.TrimEnd('.')}.{keywordNote}";
+    }
+
+    private static string DescribeDetails(ToolAnswer answer, ToolCallRequest? call)
+    {
+        // Repeat the snapshot's name only if it differs from the requested one.
+        if (answer.Tool is "create_snapshot" && answer.Result?.ReadString("name") is { } name)
+        {
+            return name == call?.Arguments["name"]?.ToString() ? "" : $" The snapshot is called {name}.";
+        }
+
+        if (answer.Tool is "update_guest" && answer.Result?.ReadRows("waitForNextStart").Count > 0)
+        {
+            return " Some settings take effect at its next start.";
+        }
+
+        return DescribeUpgrade(answer) ?? (answer.Text is { Length: > 0 and < 400 } text ? $" {text}" : "");
+    }
+
+    private ActionPhrase CreatePhrase(ToolCallRequest call, bool isProposal)
+    {
+        // A proposal needs current values. A result prefers the guest from the message, which may be renamed by now.
+        var current = clusters.SelectMany(c => c.Guests.Where(g => !g.Missing).Select(g => (c.Key, g)));
+        var mentioned = intent
+            .OtherTargets.Prepend(intent.Target)
+            .Where(m => m?.Guest is not null)
+            .Select(m => (m!.Cluster, m.Guest!));
+        var guest = (isProposal ? null : FindGuest(call, mentioned)) ?? FindGuest(call, current);
+        return ActionPhrase.Create(call, guest, showCurrentValues: isProposal) ?? new("run", call.Tool);
+    }
+
+    private static GuestView? FindGuest(ToolCallRequest call, IEnumerable<(string Cluster, GuestView Guest)> candidates)
+    {
+        var (nameOrId, cluster) = (call.Arguments["guest"]?.ToString(), call.Arguments["cluster"]?.ToString());
+        var isId = int.TryParse(nameOrId, NumberStyles.None, CultureInfo.InvariantCulture, out var vmid);
+        var matches = candidates
+            .Where(c => (cluster is null || c.Cluster == cluster) && (isId ? c.Guest.Vmid == vmid : c.Guest.Name == nameOrId))
+            .DistinctBy(c => (c.Cluster, c.Guest.Vmid))
+            .ToList();
+        return matches is [var match] ? match.Guest : null;
+    }
+}

@@ -1,0 +1,262 @@
+using System.Globalization;
+using System.Text.Json;
+using Jarvis.Safety;
+using Jarvis.Server.Assistant.Loop;
+using Jarvis.Server.Clusters.Queries.Checks;
+
+namespace Jarvis.Server.Assistant.Intents.Responses;
+
+/// <summary>Describes the updates, services, disks, network and other details of nodes.</summary>
+internal sealed class NodeDetailFormatter(DateTimeOffset now)
+{
+    /// <summary>Describes the results of a node-level tool that was called for one or more nodes.</summary>
+    public string DescribeNodeResults(string tool, IReadOnlyList<ToolAnswer> answers) =>
+        string.Join(
+            ' ',
+            answers
+                .Select(a => a.Result!.Value)
+                .Select(r =>
+                    tool switch
+                    {
+                        "get_updates" => DescribeUpdates(r),
+                        "get_certificates" => DescribeCertificates(r),
+                        "get_services" => DescribeServices(r) + r.DescribeTruncation(),
+                        "get_journal" => DescribeJournal(r),
+                        "get_disks" => DescribePhysicalDisks(r) + r.DescribeTruncation(),
+                        "get_zfs_pools" => DescribeZfsPools(r),
+                        "get_ceph_status" => DescribeEachCluster(r, DescribeCeph),
+                        "get_ha_status" => DescribeEachCluster(r, DescribeHighAvailability),
+                        "get_replication" => DescribeReplication(r),
+                        "get_network" => DescribeNetwork(r),
+                        "get_node_temperature" => DescribeTemperatures(r),
+                        _ => PlainText.Shown(r.GetRawText(), 1_500),
+                    }
+                )
+        );
+
+    private static string DescribeEachCluster(JsonElement result, Func<JsonElement, string> describe)
+    {
+        var isList = result.ValueKind is JsonValueKind.Array || result.ReadElement("items") is not null;
+        var clusters = isList ? result.ReadRows() : [result];
+        return string.Join(' ', clusters.Select(describe)) + result.DescribeUnavailable();
+    }
+
+    private static string DescribeUpdates(JsonElement result) =>
+        result.ReadNumber("total") is 0
+            ? $"{result.ReadString("node")} is up to date."
+            : $"{result.ReadString("node")} has {DisplayFormat.Pluralize((int)(result.ReadNumber("total") ?? 0), "update")}, "
+                + $"{result.ReadNumber("likelySecurity")} of them likely security-related: "
+                + $"{DisplayFormat.List(result.ReadRows("packages").Select(p => p.ReadString("package") ?? ""), 8, result.CountOmittedRows())}.";
+
+    private static string DescribeTemperatures(JsonElement result)
+    {
+        var sensors = result
+            .ReadRows("sensors")
+            .Select(s => string.Create(CultureInfo.InvariantCulture, $"{s.ReadString("sensor")} {s.ReadNumber("celsius"):0} °C"));
+        return $"Temperatures on {result.ReadString("node")}, highest first: {DisplayFormat.List(sensors, 4)}.";
+    }
+
+    private static string DescribeCertificates(JsonElement result)
+    {
+        var rows = result.ReadRows();
+        if (rows.Count == 0)
+        {
+            return "No certificates found.";
+        }
+
+        var first = rows[0];
+        var expiry = first.ReadBoolean("expired") is true
+            ? "which HAS expired"
+            : string.Create(CultureInfo.InvariantCulture, $"in {first.ReadNumber("daysLeft"):0} days");
+        var total = DisplayFormat.Pluralize(rows.Count + result.CountOmittedRows(), "certificate");
+        return $"{first.ReadString("node")}: the first of {total} to expire is {first.ReadString("file")}, {expiry}."
+            + result.DescribeUnavailable();
+    }
+
+    private static string DescribeServices(JsonElement result)
+    {
+        var rows = result.ReadRows();
+        if (rows is [var service])
+        {
+            return $"{service.ReadString("name")} on {service.ReadString("node")} is "
+                + $"{service.ReadString("activeState") ?? service.ReadString("state")} ({service.ReadString("state")}).";
+        }
+
+        var failed = rows.Where(r => r.ReadString("activeState") is "failed" || r.ReadString("state") is "failed")
+            .ToList();
+        var running = rows.Count(r => r.ReadString("state") is "running");
+        var failures = failed.Count == 0
+            ? "none failed"
+            : $"these FAILED: {DisplayFormat.List(failed.Select(f => f.ReadString("name") ?? ""))}";
+        return rows.Count == 0
+            ? "Proxmox lists no such service."
+            : $"{DescribeNodeScope(rows)}: {running} of {rows.Count} services are running; {failures}.{result.DescribeUnavailable()}";
+    }
+
+    // Rows of several nodes must not be counted as those of the first node.
+    private static string DescribeNodeScope(IReadOnlyList<JsonElement> rows) =>
+        DisplayFormat.List(
+            rows.Select(r => r.ReadString("node") ?? "").Distinct(StringComparer.Ordinal),
+            DisplayFormat.MaxListedProblems
+        );
+
+    private static string DescribeJournal(JsonElement result)
+    {
+        var unit = result.ReadString("unit") is { } name ? $" ({name})" : "";
+        var lines = result.ReadRows("lines").TakeLast(15).Select(l => PlainText.Shown(l.GetString() ?? "", 220));
+        return $"Latest journal entries of {result.ReadString("node")}{unit}:\n{string.Join('\n', lines)}";
+    }
+
+    private static string DescribePhysicalDisks(JsonElement result)
+    {
+        var rows = result.ReadRows();
+        if (rows.Count == 0)
+        {
+            return $"No disks found.{result.DescribeUnavailable()}";
+        }
+
+        var failing = rows.Where(r =>
+                r.ReadString("smartHealth") is { } health
+                    && health is not ("PASSED" or "OK")
+                    && !DiskHealth.IsUnknown(health)
+                || r.ReadNumber("lifeLeftPercent") is < 10
+                || r.ReadRows("smartWarnings").Count > 0
+            )
+            .ToList();
+        var unknown = rows.Where(r =>
+                DiskHealth.IsUnknown(r.ReadString("smartHealth"))
+                || r.ReadElement("smartWarnings") is not { ValueKind: JsonValueKind.Array }
+            )
+            .Select(r => r.ReadString("device") ?? "")
+            .ToList();
+        var noneFailing =
+            unknown.Count == 0 ? "all of them healthy" : $"with no SMART status for {DisplayFormat.List(unknown)}";
+        var verb = rows.DistinctBy(r => r.ReadString("node")).Count() == 1 ? "has" : "have";
+        return $"{DescribeNodeScope(rows)} {verb} {DisplayFormat.Pluralize(rows.Count, "disk")}, "
+            + $"{(failing.Count == 0 ? noneFailing : $"and {DisplayFormat.List(failing.Select(DescribeDiskProblem))}")}: "
+            + $"{DisplayFormat.List(rows.Select(FormatDisk))}.{result.DescribeUnavailable()}";
+
+        static string FormatDisk(JsonElement row)
+        {
+            var life = row.ReadNumber("lifeLeftPercent") is { } percent
+                ? string.Create(CultureInfo.InvariantCulture, $", {percent:0} % of its life left")
+                : "";
+            var size = DisplayFormat.Size(row.ReadNumber("sizeBytes"));
+            return $"{row.ReadString("device")} ({row.ReadString("model")}, {size}{life})";
+        }
+    }
+
+    private static string DescribeDiskProblem(JsonElement disk)
+    {
+        var health = disk.ReadString("smartHealth");
+        var details = disk.ReadRows("smartWarnings").Select(warning => warning.GetString() ?? "").ToList();
+        var state = health switch
+        {
+            "PASSED" or "OK" when details.Count > 0 => "has a SMART warning",
+            "PASSED" or "OK" => "is nearly worn out",
+            _ => $"is {health}",
+        };
+        if (disk.ReadNumber("lifeLeftPercent") is { } lifeLeft and < 10)
+        {
+            details.Add(string.Create(CultureInfo.InvariantCulture, $"{lifeLeft:0} % of its life left"));
+        }
+
+        return $"{disk.ReadString("device")} {state}{(details.Count == 0 ? "" : $" ({string.Join(", ", details)})")}";
+    }
+
+    private static string DescribeZfsPools(JsonElement result)
+    {
+        var rows = result.ReadRows();
+        return rows.Count == 0
+            ? $"There are no ZFS pools.{result.DescribeUnavailable()}"
+            : $"{DisplayFormat.List(rows.Select(FormatPool), 8, result.CountOmittedRows())}.{result.DescribeUnavailable()}";
+
+        static string FormatPool(JsonElement row)
+        {
+            var health = row.ReadString("health") + DescribePoolErrors(row);
+            var usage = DisplayFormat.Percent(row.ReadNumber("allocatedBytes") / row.ReadNumber("sizeBytes"));
+            var scan = row.ReadString("scan") is { } text ? $" ({PlainText.Shown(text, 100)})" : "";
+            return $"{row.ReadString("name")} on {row.ReadString("node")} is {health} and {usage} full{scan}";
+        }
+    }
+
+    private static string DescribePoolErrors(JsonElement pool)
+    {
+        if (ZfsHealth.HasDataErrors(pool.ReadString("errors")))
+        {
+            return " with unrepairable data errors";
+        }
+
+        return pool.ReadString("health") is "ONLINE" && pool.ReadRows("failedDevices").Count > 0
+            ? " with device errors"
+            : "";
+    }
+
+    private static string DescribeCeph(JsonElement result) =>
+        result.ReadBoolean("installed") is false
+            ? $"Ceph is not installed in {result.ReadString("cluster")}."
+            : $"Ceph in {result.ReadString("cluster")} is {result.ReadString("health")}: "
+                + $"{result.ReadNumber("osdsUp")} of {result.ReadNumber("osds")} OSDs up, "
+                + $"{DisplayFormat.Usage(result.ReadNumber("usedBytes"), result.ReadNumber("totalBytes"))} "
+                + "used."
+                + string.Concat(
+                    result
+                        .ReadRows("problems")
+                        .Take(4)
+                        .Select(p => $" {PlainText.Shown(p.ReadString("message") ?? p.ReadString("check") ?? "", 160)}.")
+                );
+
+    private static string DescribeHighAvailability(JsonElement result)
+    {
+        var services = result.ReadRows("services");
+        var abnormal = services
+            .Where(s => s.ReadString("state") is not ("started" or "stopped" or "ignored" or "disabled"))
+            .ToList();
+        var states = services.Select(s => $"{s.ReadString("guest")} {s.ReadString("state")} on {s.ReadString("node")}");
+        var attention = abnormal.Count > 0
+            ? $" Needs attention: {DisplayFormat.List(abnormal.Select(s => s.ReadString("guest") ?? ""))}."
+            : "";
+        return services.Count == 0
+            ? $"No guest in {result.ReadString("cluster")} is managed by high availability."
+            : $"High availability manages {DisplayFormat.Pluralize(services.Count, "guest")} in {result.ReadString("cluster")}: "
+                + $"{DisplayFormat.List(states, 8)}.{attention}";
+    }
+
+    private string DescribeReplication(JsonElement result)
+    {
+        var rows = result.ReadRows();
+        return rows.Count == 0
+            ? $"There are no replication jobs.{result.DescribeUnavailable()}"
+            : $"{DisplayFormat.List(rows.Select(FormatJob), 8, result.CountOmittedRows())}.{result.DescribeUnavailable()}";
+
+        string FormatJob(JsonElement row) =>
+            $"{row.ReadString("job")} to {row.ReadString("target")}: {DescribeReplicationState(row)}";
+    }
+
+    private string DescribeReplicationState(JsonElement job)
+    {
+        if (job.ReadBoolean("enabled") is false)
+        {
+            return "disabled";
+        }
+
+        return job.ReadNumber("failures") > 0
+            ? $"FAILED {job.ReadNumber("failures")} times ({PlainText.Shown(job.ReadString("error") ?? "", 100)})"
+            : $"last synced {DisplayFormat.Ago(job.ReadTimestamp("lastSyncAt"), now)}";
+    }
+
+    private static string DescribeNetwork(JsonElement result)
+    {
+        var rows = result.ReadRows();
+        return rows.Count == 0
+            ? $"No network interfaces found.{result.DescribeUnavailable()}"
+            : $"{DisplayFormat.List(rows.Select(FormatInterface), 12, result.CountOmittedRows())}.{result.DescribeUnavailable()}";
+
+        static string FormatInterface(JsonElement row)
+        {
+            var address = row.ReadString("address") is { } text ? $", {text}" : "";
+            var inactive = row.ReadBoolean("active") is true ? "" : ", not active";
+            return $"{row.ReadString("name")} on {row.ReadString("node")} ({row.ReadString("type")}{address}{inactive})";
+        }
+    }
+}
