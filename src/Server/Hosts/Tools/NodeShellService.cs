@@ -99,7 +99,7 @@ internal sealed class NodeShellService(
         }
 
         return hosts.Find(cluster.Key, node) is null
-            ? "SSH is not set up for the node. See docs/operating.md for the steps."
+            ? "SSH is not set up for the node. See docs/ssh.md for the steps."
             : null;
     }
 
