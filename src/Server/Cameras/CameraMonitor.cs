@@ -143,17 +143,7 @@ internal sealed partial class CameraMonitor(
 
                 _faceThreshold = configuration.FaceThreshold;
                 var (rates, version) = await connection.Client.GetStatsAsync(cancellationToken);
-                await UpdateAvailabilityAsync("", "Frigate", isOnline: true, null);
-                foreach (var camera in configuration.Cameras.Where(c => c.Enabled))
-                {
-                    await UpdateAvailabilityAsync(
-                        camera.Name,
-                        camera.Title,
-                        rates.GetValueOrDefault(camera.Name) > 0,
-                        "no frames are being received"
-                    );
-                }
-
+                // The status changes first, because clients read it when they receive the event.
                 UpdateStatus(status =>
                     status with
                     {
@@ -171,10 +161,19 @@ internal sealed partial class CameraMonitor(
                         ],
                     }
                 );
+                await UpdateAvailabilityAsync("", "Frigate", isOnline: true, null);
+                foreach (var camera in configuration.Cameras.Where(c => c.Enabled))
+                {
+                    await UpdateAvailabilityAsync(
+                        camera.Name,
+                        camera.Title,
+                        rates.GetValueOrDefault(camera.Name) > 0,
+                        "no frames are being received"
+                    );
+                }
             }
             catch (NvrException e)
             {
-                await UpdateAvailabilityAsync("", "Frigate", isOnline: false, e.Message);
                 UpdateStatus(status =>
                     status with
                     {
@@ -182,6 +181,7 @@ internal sealed partial class CameraMonitor(
                         Cameras = [.. status.Cameras.Select(c => c with { Online = null })],
                     }
                 );
+                await UpdateAvailabilityAsync("", "Frigate", isOnline: false, e.Message);
             }
 
             await Task.Delay(StatusCheckInterval, time, cancellationToken);

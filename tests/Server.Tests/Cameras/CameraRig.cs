@@ -94,6 +94,7 @@ internal sealed class CameraRig : IAsyncDisposable
                 TimeProvider.System.GetElapsedTime(startedAt) < WaitTimeout,
                 "Timed out waiting for the condition."
             );
+            await Server.Time.WaitUntilIdleAsync();
             Server.Time.Advance(TimeSpan.FromSeconds(1));
             await Task.Delay(PollDelay, TimeProvider.System, Stop);
         }
