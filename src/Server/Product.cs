@@ -43,7 +43,11 @@ internal static class Product
         string[] args,
         TextWriter output,
         Action<WebApplicationBuilder>? configure = null
-    ) => BuildAsync(HostingSetup.CreateBuilder(args), output, configure);
+    )
+    {
+        AppDbContext.StartWarmUp();
+        return BuildAsync(HostingSetup.CreateBuilder(args), output, configure);
+    }
 
     /// <summary>Builds the application from a builder whose configuration sources are already set up.</summary>
     public static async Task<WebApplication?> BuildAsync(

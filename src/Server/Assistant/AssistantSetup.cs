@@ -15,14 +15,7 @@ internal static class AssistantSetup
 {
     public static IHostApplicationBuilder AddAssistant(this IHostApplicationBuilder builder)
     {
-        builder
-            .AddSchema(
-                "agent",
-                ConversationStore.CreateTablesSql,
-                ConversationStore.AddDetailsColumnsSql,
-                ConversationStore.AddNotedColumnSql
-            )
-            .AddPersonalTable("chats");
+        builder.AddPersonalTable<ConversationEntity>();
         builder
             .Services.AddSingleton<ConversationStore>()
             .AddSingleton<AgentLoop>()

@@ -28,7 +28,6 @@ public static class AuthSetup
                 : fromEnvironment,
             s.GetRequiredService<IOptions<AuthOptions>>().Value.AdminUser
         ));
-        builder.AddSchema("auth", AuthStore.Tables, AuthStore.WallTables, AuthStore.FileTables, AuthStore.KeyTables);
         services.TryAddSingleton(TimeProvider.System);
         services.AddSingleton(s => SigningKey.LoadOrCreate(s.GetRequiredService<DataFolder>().File("signing.key")));
         services

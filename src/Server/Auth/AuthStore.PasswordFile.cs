@@ -1,4 +1,6 @@
 using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Platform.Persistence;
+using Microsoft.EntityFrameworkCore;
 
 namespace Jarvis.Server.Auth;
 
@@ -11,40 +13,33 @@ public sealed partial class AuthStore
     /// <summary>Returns the hashes of the password file's contents that were last applied to an account.</summary>
     internal Task<IReadOnlyList<string>> GetAppliedFileHashesAsync(string user, CancellationToken cancellationToken) =>
         db.ReadAsync<IReadOnlyList<string>>(
-            connection =>
-            {
-                using var command = Command(
-                    connection,
-                    "SELECT hash FROM password_file WHERE user = $user",
-                    ("$user", user)
-                );
-                using var row = command.ExecuteReader();
-                List<string> hashes = [];
-                while (row.Read())
-                {
-                    hashes.Add(row.GetString(0));
-                }
-
-                return hashes;
-            },
+            context =>
+                context.Set<AppliedPasswordEntity>().Where(e => e.UserName == user).Select(e => e.Hash).ToList(),
             cancellationToken
         );
 
     /// <summary>Stores one hash as the applied password and deletes the others.</summary>
     internal Task SetAppliedFileHashAsync(string user, string hash, CancellationToken cancellationToken) =>
-        db.WriteAsync(Statement(SetAppliedFileHashSql, ("$name", user), ("$hash", hash)), cancellationToken);
+        db.WriteAsync(
+            context =>
+                SetAppliedFileHash(context, user, hash),
+            cancellationToken
+        );
 
     /// <summary>Creates or updates the account from the password file.</summary>
     internal Task SaveFromFileAsync(Account account, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            connection =>
+            context =>
             {
-                Statement(UpsertAccountSql, ToParameters(account))(connection);
-                Statement(SetAppliedFileHashSql, ("$name", account.Name), ("$hash", account.PasswordHash))(connection);
+                Upsert(context, account);
+                SetAppliedFileHash(context, account.Name, account.PasswordHash);
             },
             cancellationToken
         );
 
-    private const string SetAppliedFileHashSql =
-        "DELETE FROM password_file WHERE user = $name; INSERT INTO password_file VALUES ($name, $hash)";
+    private static void SetAppliedFileHash(AppDbContext context, string user, string hash)
+    {
+        context.Set<AppliedPasswordEntity>().Where(e => e.UserName == user).ExecuteDelete();
+        context.Insert(new AppliedPasswordEntity { UserName = user, Hash = hash });
+    }
 }

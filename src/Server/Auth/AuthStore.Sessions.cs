@@ -1,6 +1,8 @@
 using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Auth.Sessions;
-using Microsoft.Data.Sqlite;
+using Jarvis.Server.Auth.WallDisplays;
+using Jarvis.Server.Platform.Persistence;
+using Microsoft.EntityFrameworkCore;
 
 namespace Jarvis.Server.Auth;
 
@@ -13,7 +15,8 @@ public sealed partial class AuthStore
     )
     {
         await db.WriteAsync(
-            Statement("DELETE FROM sessions WHERE expires_at <= $at", ("$at", ToUnixMilliseconds(now))),
+            context =>
+                context.Set<SessionEntity>().Where(e => e.ExpiresAt <= now).ExecuteDelete(),
             cancellationToken
         );
         return await ListSessionsAsync(cancellationToken);
@@ -26,94 +29,80 @@ public sealed partial class AuthStore
 
     public Task AddSessionAsync(StoredSession session, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            Statement(
-                """
-                INSERT INTO sessions (id, user, wall, seed, created_at, address, agent, generation, rotated_at, expires_at)
-                VALUES ($id, $user, $wall, $seed, $created, $address, $agent, $generation, $rotated, $expires);
-                UPDATE accounts SET seen_at = $rotated WHERE name = $user;
-                UPDATE wall_tokens SET used_at = $rotated WHERE id = $wall
-                """,
-                ("$id", ToBlob(session.Id)),
-                ("$user", session.Wall is null ? session.User : DBNull.Value),
-                ("$wall", session.Wall is { } wall ? ToBlob(wall.Id) : DBNull.Value),
-                ("$seed", session.Seed),
-                ("$created", ToUnixMilliseconds(session.CreatedAt)),
-                ("$address", session.Address),
-                ("$agent", session.UserAgent),
-                ("$generation", session.Generation),
-                ("$rotated", ToUnixMilliseconds(session.RotatedAt)),
-                ("$expires", ToUnixMilliseconds(session.ExpiresAt))
-            ),
+            context =>
+            {
+                var row = new SessionEntity { Id = session.Id, UserName = session.Wall is null ? session.User : null, WallTokenId = session.Wall?.Id, Seed = session.Seed, CreatedAt = session.CreatedAt, Address = session.Address, UserAgent = session.UserAgent, Generation = session.Generation, RotatedAt = session.RotatedAt, ExpiresAt = session.ExpiresAt };
+                context.Insert(row);
+                RecordActivity(context, row);
+            },
             cancellationToken
         );
 
     /// <summary>Stores the values that change when a session is renewed.</summary>
     public Task UpdateSessionAsync(StoredSession session, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            Statement(
-                """
-                UPDATE sessions SET generation = $generation, rotated_at = $rotated, expires_at = $expires WHERE id = $id;
-                UPDATE accounts SET seen_at = $rotated WHERE name = (SELECT user FROM sessions WHERE id = $id);
-                UPDATE wall_tokens SET used_at = $rotated WHERE id = (SELECT wall FROM sessions WHERE id = $id)
-                """,
-                ("$id", ToBlob(session.Id)),
-                ("$generation", session.Generation),
-                ("$rotated", ToUnixMilliseconds(session.RotatedAt)),
-                ("$expires", ToUnixMilliseconds(session.ExpiresAt))
-            ),
+            context =>
+            {
+                if (context.Find<SessionEntity>(session.Id) is not { } row)
+                {
+                    return;
+                }
+
+                row.Generation = session.Generation;
+                row.RotatedAt = session.RotatedAt;
+                row.ExpiresAt = session.ExpiresAt;
+                context.Save(row);
+                RecordActivity(context, row);
+            },
             cancellationToken
         );
 
     public Task RemoveSessionsAsync(IReadOnlyCollection<Guid> sessions, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            connection =>
+            context =>
             {
-                using var command = Command(
-                    connection,
-                    "DELETE FROM sessions WHERE id = $id",
-                    ("$id", Array.Empty<byte>())
-                );
                 foreach (var id in sessions)
                 {
-                    command.Parameters[0].Value = ToBlob(id);
-                    command.ExecuteNonQuery();
+                    context.Set<SessionEntity>().Where(e => e.Id == id).ExecuteDelete();
                 }
             },
             cancellationToken
         );
 
-    private static IReadOnlyList<(StoredSession Session, Role Role)> ReadSessions(SqliteConnection connection)
+    private static void RecordActivity(AppDbContext context, SessionEntity session)
     {
-        using var command = Command(
-            connection,
-            """
-            SELECT s.id, coalesce(s.user, 'wall:' || w.name), s.seed, s.created_at, s.address, s.agent, s.generation, s.rotated_at, s.expires_at,
-                coalesce(a.role, 'Viewer'), w.id, w.expires_at
-            FROM sessions s LEFT JOIN accounts a ON a.name = s.user LEFT JOIN wall_tokens w ON w.id = s.wall
-            """
-        );
-        using var row = command.ExecuteReader();
-        List<(StoredSession, Role)> sessions = [];
-        while (row.Read())
+        if (session.WallTokenId is { } tokenId)
         {
-            var session = new StoredSession
-            {
-                Id = new Guid(row.GetFieldValue<byte[]>(0)),
-                User = row.GetString(1),
-                Seed = row.GetFieldValue<byte[]>(2),
-                CreatedAt = ReadTimestamp(row, 3),
-                Address = row.GetString(4),
-                UserAgent = row.GetString(5),
-                Generation = row.GetInt32(6),
-                RotatedAt = ReadTimestamp(row, 7),
-                ExpiresAt = ReadTimestamp(row, 8),
-                Wall = row.IsDBNull(10)
-                    ? null
-                    : new(new Guid(row.GetFieldValue<byte[]>(10)), ReadNullableTimestamp(row, 11)),
-            };
-            sessions.Add((session, Enum.Parse<Role>(row.GetString(9))));
+            context.Set<WallTokenEntity>().Where(e => e.Id == tokenId).ExecuteUpdate(s => s.SetProperty(e => e.LastUsedAt, session.RotatedAt));
         }
-
-        return sessions;
+        else
+        {
+            context.Set<AccountEntity>().Where(e => e.Name == session.UserName).ExecuteUpdate(s => s.SetProperty(e => e.LastSeenAt, session.RotatedAt));
+        }
     }
+
+    private static IReadOnlyList<(StoredSession Session, Role Role)> ReadSessions(AppDbContext context)
+    {
+        var rows =
+            from session in context.Set<SessionEntity>()
+            from account in context.Set<AccountEntity>().Where(e => e.Name == session.UserName).DefaultIfEmpty()
+            from wall in context.Set<WallTokenEntity>().Where(e => e.Id == session.WallTokenId).DefaultIfEmpty()
+            select new { Session = session, Role = (Role?)account.Role, Wall = wall };
+        return [.. rows.AsEnumerable().Select(row => (ToSession(row.Session, row.Wall), row.Role ?? Role.Viewer))];
+    }
+
+    private static StoredSession ToSession(SessionEntity row, WallTokenEntity? wall) =>
+        new()
+        {
+            Id = row.Id,
+            User = row.UserName ?? $"wall:{wall!.Name}",
+            Seed = row.Seed,
+            CreatedAt = row.CreatedAt,
+            Address = row.Address,
+            UserAgent = row.UserAgent,
+            Generation = row.Generation,
+            RotatedAt = row.RotatedAt,
+            ExpiresAt = row.ExpiresAt,
+            Wall = wall is null ? null : new(wall.Id, wall.ExpiresAt),
+        };
 }

@@ -2,6 +2,7 @@ using System.Data.Common;
 using System.Text.Json;
 using Jarvis.Server.Cameras.Frigate;
 using Jarvis.Server.Platform.Persistence;
+using Microsoft.EntityFrameworkCore;
 
 namespace Jarvis.Server.Cameras;
 
@@ -16,8 +17,6 @@ internal sealed partial class CameraImageStore(
     ILogger<CameraImageStore> log
 ) : BackgroundService
 {
-    internal const string Table =
-        "CREATE TABLE camera_pictures (id TEXT PRIMARY KEY, at INTEGER NOT NULL, jpeg BLOB NOT NULL) WITHOUT ROWID";
     private const string Root = "/api/cameras/pictures/";
     private const string Extension = ".jpg";
     private const int MaxImages = 500;
@@ -29,19 +28,10 @@ internal sealed partial class CameraImageStore(
     public async Task<string> SaveAsync(string id, byte[] jpeg, CancellationToken cancellationToken)
     {
         await db.WriteAsync(
-            connection =>
+            context =>
             {
-                connection.Run(
-                    "INSERT OR REPLACE INTO camera_pictures VALUES ($0, $1, $2)",
-                    id,
-                    time.GetUtcNow().ToUnixTimeMilliseconds(),
-                    jpeg
-                );
-                connection.Run(
-                    "DELETE FROM camera_pictures WHERE id IN (SELECT id FROM camera_pictures ORDER BY at DESC "
-                        + "LIMIT -1 OFFSET $0)",
-                    MaxImages
-                );
+                context.Upsert(new CameraImageEntity { Id = id, At = time.GetUtcNow(), Jpeg = jpeg });
+                context.Set<CameraImageEntity>().OrderByDescending(e => e.At).Skip(MaxImages).ExecuteDelete();
             },
             cancellationToken
         );
@@ -51,11 +41,8 @@ internal sealed partial class CameraImageStore(
     /// <exception cref="DbException">The database cannot be read.</exception>
     public Task<byte[]?> FindAsync(string id, CancellationToken cancellationToken) =>
         db.ReadAsync(
-            connection =>
-            {
-                using var command = connection.Command("SELECT jpeg FROM camera_pictures WHERE id = $0", id);
-                return command.ExecuteScalar() as byte[];
-            },
+            context =>
+                context.Find<CameraImageEntity>(id)?.Jpeg,
             cancellationToken
         );
 
@@ -103,12 +90,10 @@ internal sealed partial class CameraImageStore(
         {
             try
             {
+                var cutoff = time.GetUtcNow() - Retention;
                 await db.WriteAsync(
-                    connection =>
-                        connection.Run(
-                            "DELETE FROM camera_pictures WHERE at < $0",
-                            (time.GetUtcNow() - Retention).ToUnixTimeMilliseconds()
-                        ),
+                    context =>
+                        context.Set<CameraImageEntity>().Where(e => e.At < cutoff).ExecuteDelete(),
                     stoppingToken
                 );
             }

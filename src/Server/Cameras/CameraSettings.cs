@@ -1,9 +1,10 @@
 using System.ComponentModel.DataAnnotations;
+using System.Data.Common;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Jarvis.Server.Platform.Inputs;
 using Jarvis.Server.Platform.Persistence;
-using Microsoft.Data.Sqlite;
+using Microsoft.EntityFrameworkCore;
 
 namespace Jarvis.Server.Cameras;
 
@@ -85,20 +86,18 @@ internal sealed class CameraSecrets(DataFolder folder) : SecretFiles(folder, "ca
 }
 
 /// <summary>
-/// Stores the camera settings. Every method throws <see cref="SqliteException"/> if the database is unavailable.
+/// Stores the camera settings. Every method throws <see cref="DbException"/> if the database is unavailable.
 /// </summary>
 internal sealed class CameraSettingsStore(AppDb db)
 {
-    internal const string Tables =
-        "CREATE TABLE camera_settings (part TEXT PRIMARY KEY, settings TEXT NOT NULL) WITHOUT ROWID";
     private const string ConnectionKey = "place";
     private const string RulesKey = "rules";
     private volatile CameraRules? _rules;
 
     public Task<NvrSettings?> GetConnectionAsync(CancellationToken cancellationToken) =>
         db.ReadAsync(
-            connection =>
-                Read(connection, ConnectionKey) is { } text
+            context =>
+                Read(context, ConnectionKey) is { } text
                     ? JsonSerializer.Deserialize(text, CamerasJson.Default.NvrSettings)
                     : null,
             cancellationToken
@@ -120,16 +119,16 @@ internal sealed class CameraSettingsStore(AppDb db)
         }
 
         await db.WriteAsync(
-            connection =>
+            context =>
             {
                 if (settings is null)
                 {
-                    connection.Run("DELETE FROM camera_settings WHERE part = $0", ConnectionKey);
+                    context.Set<CameraSettingsEntity>().Where(e => e.Section == ConnectionKey).ExecuteDelete();
                 }
                 else
                 {
                     Write(
-                        connection,
+                        context,
                         ConnectionKey,
                         JsonSerializer.Serialize(settings, CamerasJson.Default.NvrSettings)
                     );
@@ -137,7 +136,7 @@ internal sealed class CameraSettingsStore(AppDb db)
 
                 if (serverChanged)
                 {
-                    Write(connection, RulesKey, JsonSerializer.Serialize(rules, CamerasJson.Default.CameraRules));
+                    Write(context, RulesKey, JsonSerializer.Serialize(rules, CamerasJson.Default.CameraRules));
                 }
             },
             cancellationToken
@@ -147,8 +146,8 @@ internal sealed class CameraSettingsStore(AppDb db)
 
     public async ValueTask<CameraRules> GetRulesAsync(CancellationToken cancellationToken) =>
         _rules ??= await db.ReadAsync(
-            connection =>
-                Read(connection, RulesKey) is { } text
+            context =>
+                Read(context, RulesKey) is { } text
                     ? JsonSerializer.Deserialize(text, CamerasJson.Default.CameraRules)!
                     : new(),
             cancellationToken
@@ -157,22 +156,14 @@ internal sealed class CameraSettingsStore(AppDb db)
     public async Task SaveAsync(CameraRules rules, CancellationToken cancellationToken)
     {
         await db.WriteAsync(
-            connection => Write(connection, RulesKey, JsonSerializer.Serialize(rules, CamerasJson.Default.CameraRules)),
+            context => Write(context, RulesKey, JsonSerializer.Serialize(rules, CamerasJson.Default.CameraRules)),
             cancellationToken
         );
         _rules = rules;
     }
 
-    private static string? Read(SqliteConnection connection, string part)
-    {
-        using var command = connection.Command("SELECT settings FROM camera_settings WHERE part = $0", part);
-        return command.ExecuteScalar() as string;
-    }
+    private static string? Read(AppDbContext context, string section) => context.Find<CameraSettingsEntity>(section)?.Json;
 
-    private static void Write(SqliteConnection connection, string part, string settings) =>
-        connection.Run(
-            "INSERT INTO camera_settings VALUES ($0, $1) ON CONFLICT (part) DO UPDATE SET settings = $1",
-            part,
-            settings
-        );
+    private static void Write(AppDbContext context, string section, string json) =>
+        context.Upsert(new CameraSettingsEntity { Section = section, Json = json });
 }

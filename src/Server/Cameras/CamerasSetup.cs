@@ -1,7 +1,6 @@
 using Jarvis.Server.Cameras.Frigate;
 using Jarvis.Server.Cameras.Streaming;
 using Jarvis.Server.Cameras.Visitors;
-using Jarvis.Server.Platform.Persistence;
 
 namespace Jarvis.Server.Cameras;
 
@@ -10,7 +9,6 @@ internal static class CamerasSetup
 {
     public static IHostApplicationBuilder AddCameras(this IHostApplicationBuilder builder)
     {
-        builder.AddSchema("cameras", CameraSettingsStore.Tables, CameraImageStore.Table);
         builder
             .Services.AddSingleton<CameraSettingsStore>()
             .AddSingleton<CameraSecrets>()

@@ -57,7 +57,7 @@ internal static class BackupCommands
         {
             var (manifest, previousDataFolder) = await new DataFolderRestore(
                 data,
-                CommandSettings.GetSchemas(args),
+                CommandSettings.GetSchemas(),
                 TimeProvider.System
             ).RunAsync(args.Positionals[0], args.Flags.ContainsKey("--replace"), cancellationToken);
             await args.Console.Output.WriteLineAsync(

@@ -17,18 +17,13 @@ internal static class CommandSettings
             ? throw new ConfigurationException("Data:Folder is empty. Name a folder, or remove the setting.")
             : new DataFolder(configuration["Data:Folder"] ?? "data");
 
-    /// <summary>Returns the database schemas of all features in this release.</summary>
-    public static IReadOnlyList<Schema> GetSchemas(ParsedArguments args)
-    {
-        var builder = HostingSetup.CreateBuilder(args.Settings);
-        builder.AddFeatures();
-        return
+    /// <summary>Returns the database schemas of this release.</summary>
+    public static IReadOnlyList<Schema> GetSchemas() =>
         [
-            .. builder.Services.Select(s => s.ImplementationInstance).OfType<Schema>(),
+            .. AppDbMigrator.Versions,
             EventSchema.Schema,
             HistoryStore.Schema,
             // The safety kernel runs its own migrations, so only the number of versions matters here.
             new Schema("safety", [.. Enumerable.Repeat("", SafetyKernel.StoreVersion)]),
         ];
-    }
 }

@@ -1,7 +1,6 @@
 using System.Data.Common;
 using System.Globalization;
 using Jarvis.Server.Events;
-using Jarvis.Server.Monitoring;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.HealthChecks;
 using Jarvis.Server.Monitoring.Incidents;
@@ -37,25 +36,21 @@ internal static class RebuildCommand
             }
 
             // Only the server migrates, because it takes a backup first.
-            var schema = CommandSettings.GetSchemas(args).Single(s => s.Owner == MonitoringSetup.Owner);
-            if (
-                DataFiles.Inspect(data, AppDb.Name) is { Error: null } state
-                && state.Versions.GetValueOrDefault(schema.Owner) < schema.Steps.Count
-            )
+            if (OfflineAppDb.NeedsMigration(data))
             {
                 return await FailAsync("jarvis.db needs a migration; start and stop the server once, then try again.");
             }
 
             var events = new EventReader(new(data.File("events.db"), TimeProvider.System));
-            using var connection = new SqliteFile(data.File(AppDb.Name), TimeProvider.System, schema).OpenWriter();
-            using var transaction = connection.BeginTransaction(deferred: false);
-            List<string> summary =
-            [
-                RebuildProjection(AlertStore.Projection, "alerts"),
-                RebuildProjection(IncidentStore.Projection, "incidents"),
-                RebuildProjection(HealthScanWorker.Projection, "findings"),
-            ];
-            transaction.Commit();
+            var summary = OfflineAppDb.Write<string[]>(
+                data,
+                context =>
+                    [
+                        RebuildProjection(context, AlertStore.Projection, "alerts"),
+                        RebuildProjection(context, IncidentStore.Projection, "incidents"),
+                        RebuildProjection(context, HealthScanWorker.Projection, "findings"),
+                    ]
+            );
             foreach (var line in summary)
             {
                 await args.Console.Output.WriteLineAsync(line);
@@ -63,10 +58,10 @@ internal static class RebuildCommand
 
             return 0;
 
-            string RebuildProjection<T>(Projection<T> projection, string label)
+            string RebuildProjection<T>(AppDbContext context, Projection<T> projection, string label)
                 where T : class, IProjectedEntry<T>
             {
-                var (eventCount, entryCount, correctedCount) = projection.Rebuild(connection, after =>
+                var (eventCount, entryCount, correctedCount) = projection.Rebuild(context, after =>
                 {
                     cancellationToken.ThrowIfCancellationRequested();
                     return events.ReadAfter(after, projection.Family, EventQuery.MaxLimit);

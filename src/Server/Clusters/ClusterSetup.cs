@@ -39,7 +39,6 @@ internal static class ClusterSetup
             s.GetRequiredService<IOptions<ConfiguredClusters>>().Value.Clusters
         );
         builder.Services.AddOptions<DemoOptions>().BindConfiguration("Demo");
-        builder.AddSchema(ClusterStore.Owner, ClusterStore.Tables).AddSchema("past", ClusterStateHistory.Tables);
         builder
             .Services.AddSingleton<LiveClusters>()
             .AddSingleton<ClusterStore>()

@@ -18,17 +18,6 @@ internal sealed class HomeSecrets(DataFolder folder) : SecretFiles(folder, "home
 /// </summary>
 internal sealed class HomeSettingsStore(AppDb db, DataFolder folder, HomeSecrets secrets, DemoSimulator demo)
 {
-    internal const string Tables = """
-        CREATE TABLE home_settings (id INTEGER PRIMARY KEY CHECK (id = 1), address TEXT, settings TEXT NOT NULL);
-        CREATE TABLE home_presence (id INTEGER PRIMARY KEY, person TEXT NOT NULL, home INTEGER NOT NULL, moved INTEGER NOT NULL, at INTEGER NOT NULL);
-        CREATE INDEX home_presence_of ON home_presence (person, at);
-        """;
-
-    /// <summary>
-    /// Stores the residents while no Home Assistant is connected, because settings without an address belong to the
-    /// demo.
-    /// </summary>
-    internal const string AddPresenceColumn = "ALTER TABLE home_settings ADD COLUMN presence TEXT";
     private const string TokenKey = "home-assistant";
     private volatile StoredSettings? _stored;
 
@@ -54,39 +43,23 @@ internal sealed class HomeSettingsStore(AppDb db, DataFolder folder, HomeSecrets
             return;
         }
 
-        _stored = await db.ReadAsync(
-            connection =>
-            {
-                using var command = connection.Command("SELECT address, settings, presence FROM home_settings");
-                using var row = command.ExecuteReader();
-                return !row.Read()
-                    ? new StoredSettings(null, null)
-                    : new(
-                        row.IsDBNull(0) ? null : new(row.GetString(0)),
-                        JsonSerializer.Deserialize(row.GetString(1), HomeJson.Default.HomeSettings),
-                        row.IsDBNull(2)
-                            ? null
-                            : JsonSerializer.Deserialize(row.GetString(2), HomeJson.Default.PresenceSettings)
-                    );
-            },
-            cancellationToken
-        );
+        var row = await db.ReadAsync(context => context.Set<HomeSettingsEntity>().SingleOrDefault(), cancellationToken);
+        _stored = row is null ? new(null, null) : ToSettings(row);
     }
 
     /// <summary>Returns null if Home Assistant is not set up.</summary>
     /// <exception cref="IOException">The token cannot be read.</exception>
     /// <exception cref="UnauthorizedAccessException">The token cannot be read.</exception>
-    public async Task<HomeAccess?> GetAccessAsync(CancellationToken cancellationToken) =>
-        _stored?.Address is { } address
-            ? new(
-                address,
-                PastedText.Clean(
-                    TextFile.Decode(await File.ReadAllBytesAsync(secrets.GetPath(TokenKey), cancellationToken))
-                ),
-                Simulated: false
-            )
-        : demo.Home is { } demoHome ? new(demoHome.Address, demoHome.Token, Simulated: true)
-        : null;
+    public async Task<HomeAccess?> GetAccessAsync(CancellationToken cancellationToken)
+    {
+        if (_stored?.Address is { } address)
+        {
+            var token = TextFile.Decode(await File.ReadAllBytesAsync(secrets.GetPath(TokenKey), cancellationToken));
+            return new(address, PastedText.Clean(token), Simulated: false);
+        }
+
+        return demo.Home is { } demoHome ? new(demoHome.Address, demoHome.Token, Simulated: true) : null;
+    }
 
     /// <summary>
     /// Returns the initial settings for a connection. A different instance has no exposed entities but keeps the
@@ -144,21 +117,22 @@ internal sealed class HomeSettingsStore(AppDb db, DataFolder folder, HomeSecrets
 
     private async Task SaveAsync(StoredSettings storedSettings)
     {
-        await db.WriteAsync(
-            connection =>
-                connection.Run(
-                    "INSERT INTO home_settings (id, address, settings, presence) VALUES (1, $0, $1, $2) ON "
-                        + "CONFLICT (id) DO UPDATE SET address = $0, settings = $1, presence = $2",
-                    storedSettings.Address?.ToString(),
-                    JsonSerializer.Serialize(storedSettings.Settings!, HomeJson.Default.HomeSettings),
-                    storedSettings.Presence is null
-                        ? null
-                        : JsonSerializer.Serialize(storedSettings.Presence, HomeJson.Default.PresenceSettings)
-                ),
-            CancellationToken.None
-        );
+        var row = new HomeSettingsEntity
+        {
+            Address = storedSettings.Address?.ToString(),
+            SettingsJson = JsonSerializer.Serialize(storedSettings.Settings!, HomeJson.Default.HomeSettings),
+            PresenceJson = storedSettings.Presence is null ? null : JsonSerializer.Serialize(storedSettings.Presence, HomeJson.Default.PresenceSettings),
+        };
+        await db.WriteAsync(context => context.Upsert(row), CancellationToken.None);
         _stored = storedSettings;
     }
+
+    private static StoredSettings ToSettings(HomeSettingsEntity row) =>
+        new(
+            row.Address is null ? null : new(row.Address),
+            JsonSerializer.Deserialize(row.SettingsJson, HomeJson.Default.HomeSettings),
+            row.PresenceJson is null ? null : JsonSerializer.Deserialize(row.PresenceJson, HomeJson.Default.PresenceSettings)
+        );
 
     private static HomeSettings FromDemo(DemoHome demoHome) =>
         new()

@@ -1,6 +1,5 @@
 using Jarvis.Server.Home.HomeAssistant;
 using Jarvis.Server.Home.Presence;
-using Jarvis.Server.Platform.Persistence;
 
 namespace Jarvis.Server.Home;
 
@@ -9,7 +8,6 @@ internal static class HomeSetup
 {
     public static IHostApplicationBuilder AddHome(this IHostApplicationBuilder builder)
     {
-        builder.AddSchema("home", HomeSettingsStore.Tables, HomeSettingsStore.AddPresenceColumn);
         builder
             .Services.AddSingleton<HomeSecrets>()
             .AddSingleton<HomeSettingsStore>()

@@ -2,7 +2,6 @@ using Jarvis.Safety;
 using Jarvis.Server.Hosts.Commands;
 using Jarvis.Server.Hosts.Files;
 using Jarvis.Server.Hosts.Ssh;
-using Jarvis.Server.Platform.Persistence;
 using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Hosts;
@@ -12,7 +11,6 @@ internal static class SshSetup
 {
     public static IHostApplicationBuilder AddSsh(this IHostApplicationBuilder builder)
     {
-        builder.AddSchema("ssh", HostKeyStore.Tables);
         builder.Services.AddSingleton(s => new SshHostResolver(
             s.GetRequiredService<IConfiguration>().GetSection(SshHostOptions.Section[..^2]).Get<List<SshHostOptions>>()
                 ?? [],

@@ -6,7 +6,6 @@ using Jarvis.Server.Monitoring.HealthChecks;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Monitoring.Runbooks;
-using Jarvis.Server.Monitoring.Storage;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Telemetry;
 
@@ -15,8 +14,6 @@ namespace Jarvis.Server.Monitoring;
 /// <summary>Registers the services and endpoints for alerts, incidents, remediation and health checks.</summary>
 internal static class MonitoringSetup
 {
-    internal const string Owner = "monitoring";
-
     public static IHostApplicationBuilder AddMonitoring(this IHostApplicationBuilder builder)
     {
         builder
@@ -24,7 +21,6 @@ internal static class MonitoringSetup
             .BindConfiguration(MonitoringOptions.Section)
             .ValidateDataAnnotations()
             .ValidateOnStart();
-        builder.AddSchema(Owner, ProjectionTable.Tables).AddSchema("monitor-settings", MonitorSettingsStore.Tables);
         builder.Services.AddSingleton(s => new MonitorSettingsStore(
             s.GetRequiredService<AppDb>(),
             s.GetRequiredService<EventLog>(),

@@ -2,7 +2,6 @@ using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Monitoring.Runbooks;
-using Jarvis.Server.Platform.Persistence;
 
 namespace Jarvis.Server.Monitoring;
 
@@ -11,7 +10,6 @@ internal static class RemediationSetup
 {
     public static IHostApplicationBuilder AddRemediation(this IHostApplicationBuilder builder)
     {
-        builder.AddSchema(RemediationRuleStore.Owner, RemediationRuleStore.Tables);
         foreach (
             var runbook in typeof(Runbook)
                 .Assembly.GetTypes()

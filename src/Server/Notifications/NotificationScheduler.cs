@@ -6,7 +6,6 @@ using Jarvis.Server.Notifications.Channels;
 using Jarvis.Server.Notifications.Outbox;
 using Jarvis.Server.Notifications.Routing;
 using Jarvis.Server.Platform.Inputs;
-using Jarvis.Server.Platform.Persistence;
 
 namespace Jarvis.Server.Notifications;
 
@@ -19,7 +18,6 @@ internal sealed partial class NotificationScheduler(
     ReminderStore reminderStore,
     EventLog events,
     EventsOptions eventOptions,
-    AppDb db,
     LiveClusters clusters,
     IHealthSource health,
     TimeProvider time,
@@ -98,7 +96,7 @@ internal sealed partial class NotificationScheduler(
             await ReadLastDayAsync("incident.resolved"),
             await ReadLastDayAsync("incident.escalated")
         );
-        var open = await ListOpenAsync(cancellationToken);
+        var open = await outbox.ListOpenThreadsAsync(MaxListed, cancellationToken);
         var findings = await events.ReadAsync(
             new()
             {
@@ -137,7 +135,7 @@ internal sealed partial class NotificationScheduler(
 
         var states = clusters.All.Where(c => !c.Entry.Paused).Select(c => health.GetHealth(c).State).ToList();
         lines.AddRange(states.Where(s => s.Level is not HealthLevel.Healthy).Select(s => $"{s.Cluster}: {s.Summary}"));
-        var summary = $"Daily digest: {GetDigestHeadline(await CountOpenAsync(cancellationToken), states)}";
+        var summary = $"Daily digest: {GetDigestHeadline(await outbox.CountOpenThreadsAsync(cancellationToken), states)}";
         await events.AppendAsync(
             new()
             {
@@ -192,36 +190,6 @@ internal sealed partial class NotificationScheduler(
 
         return states.All(state => state.Level is HealthLevel.Healthy) ? "all is well" : "health is unknown";
     }
-
-    private Task<int> CountOpenAsync(CancellationToken cancellationToken) =>
-        db.ReadAsync(
-            connection =>
-            {
-                using var command = connection.Command("SELECT COUNT(*) FROM notification_threads WHERE open = 1");
-                return Convert.ToInt32(command.ExecuteScalar(), CultureInfo.InvariantCulture);
-            },
-            cancellationToken
-        );
-
-    private Task<IReadOnlyList<Notification>> ListOpenAsync(CancellationToken cancellationToken) =>
-        db.ReadAsync(
-            connection =>
-            {
-                using var command = connection.Command(
-                    "SELECT notice FROM notification_threads WHERE open = 1 ORDER BY told_at LIMIT $0",
-                    MaxListed
-                );
-                using var row = command.ExecuteReader();
-                List<Notification> open = [];
-                while (row.Read())
-                {
-                    open.Add(JsonSerializer.Deserialize(row.GetString(0), NotificationsJson.Default.Notification)!);
-                }
-
-                return (IReadOnlyList<Notification>)open;
-            },
-            cancellationToken
-        );
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Reminders and the digest are delayed: {Reason}")]
     private partial void LogFailed(string reason);

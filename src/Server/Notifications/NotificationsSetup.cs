@@ -1,6 +1,5 @@
 using Jarvis.Server.Notifications.Channels;
 using Jarvis.Server.Notifications.Outbox;
-using Jarvis.Server.Platform.Persistence;
 
 namespace Jarvis.Server.Notifications;
 
@@ -9,9 +8,6 @@ internal static class NotificationsSetup
 {
     public static IHostApplicationBuilder AddNotifications(this IHostApplicationBuilder builder)
     {
-        builder
-            .AddSchema("notifications", ChannelStore.Tables, NotificationOutbox.Tables)
-            .AddSchema("reminders", ReminderStore.Tables);
         foreach (
             var channel in typeof(NotificationChannel)
                 .Assembly.GetTypes()

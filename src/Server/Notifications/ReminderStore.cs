@@ -1,5 +1,6 @@
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Persistence;
+using Microsoft.EntityFrameworkCore;
 
 namespace Jarvis.Server.Notifications;
 
@@ -9,69 +10,44 @@ public sealed record Reminder(long Id, DateTimeOffset At, string Text, string By
 /// <summary>Stores reminders and publishes each as an event when it is due.</summary>
 internal sealed class ReminderStore(AppDb db, EventLog events, TimeProvider time)
 {
-    internal const string Tables =
-        "CREATE TABLE reminders (id INTEGER PRIMARY KEY AUTOINCREMENT, at INTEGER NOT NULL, text TEXT "
-        + "NOT NULL, by TEXT NOT NULL)";
     internal const int MaxReminders = 200;
 
     /// <summary>Returns null if the limit of reminders has been reached.</summary>
-    public async Task<Reminder?> AddAsync(
+    public Task<Reminder?> AddAsync(
         string text,
         DateTimeOffset at,
         string user,
         CancellationToken cancellationToken
-    )
-    {
-        Reminder? added = null;
-        await db.WriteAsync(
-            connection =>
+    ) =>
+        db.WriteAsync(
+            context =>
             {
-                using var count = connection.Command("SELECT COUNT(*) FROM reminders");
-                if (count.ExecuteScalar() is >= (long)MaxReminders)
+                if (context.Set<ReminderEntity>().Count() >= MaxReminders)
                 {
-                    return;
+                    return null;
                 }
 
-                using var insert = connection.Command(
-                    "INSERT INTO reminders (at, text, by) VALUES ($0, $1, $2) RETURNING id",
-                    at.ToUnixTimeMilliseconds(),
-                    text,
-                    user
-                );
-                added = new((long)insert.ExecuteScalar()!, at, text, user);
+                var row = new ReminderEntity { At = at, Text = text, CreatedBy = user };
+                context.Insert(row);
+                return new Reminder(row.Id, at, text, user);
             },
             cancellationToken
         );
-        return added;
-    }
 
     /// <summary>Returns the reminders, earliest first.</summary>
     public Task<IReadOnlyList<Reminder>> ListAsync(CancellationToken cancellationToken) =>
         db.ReadAsync<IReadOnlyList<Reminder>>(
-            connection =>
-            {
-                using var command = connection.Command("SELECT id, at, text, by FROM reminders ORDER BY at, id");
-                using var row = command.ExecuteReader();
-                List<Reminder> reminders = [];
-                while (row.Read())
-                {
-                    reminders.Add(
-                        new(
-                            row.GetInt64(0),
-                            DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(1)),
-                            row.GetString(2),
-                            row.GetString(3)
-                        )
-                    );
-                }
-
-                return reminders;
-            },
+            context =>
+                context.Set<ReminderEntity>().OrderBy(e => e.At).ThenBy(e => e.Id).Select(e => new Reminder(e.Id, e.At, e.Text, e.CreatedBy)).ToList(),
             cancellationToken
         );
 
     public Task RemoveAsync(long id, CancellationToken cancellationToken) =>
-        db.WriteAsync(connection => connection.Run("DELETE FROM reminders WHERE id = $0", id), cancellationToken);
+        db.WriteAsync(
+            context =>
+                context.Set<ReminderEntity>().Where(e => e.Id == id).ExecuteDelete(),
+            cancellationToken
+        );
 
     /// <summary>
     /// Publishes the due reminders at least once: a server stop in between causes a duplicate, not a loss.

@@ -1,5 +1,3 @@
-using Jarvis.Server.Platform.Persistence;
-
 namespace Jarvis.Server.Setup;
 
 public static class WizardSetup
@@ -8,7 +6,6 @@ public static class WizardSetup
     {
         var services = builder.Services;
         services.AddOptions<SetupOptions>().BindConfiguration("Setup");
-        builder.AddSchema("setup", SetupStore.CreateTablesSql);
         services.AddSingleton<SetupStore>().AddSingleton<SetupWizard>();
         services.AddSingleton<SetupLink>().AddHostedService(s => s.GetRequiredService<SetupLink>());
         foreach (

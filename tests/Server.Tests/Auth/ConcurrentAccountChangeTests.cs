@@ -158,7 +158,7 @@ public sealed class ConcurrentAccountChangeTests
         var aborted = new CancellationTokenSource();
         await server
             .Services.GetRequiredService<AppDb>()
-            .WriteAsync(
+            .WriteSqlAsync(
                 connection =>
                 {
                     connection.CreateFunction("leave", () =>

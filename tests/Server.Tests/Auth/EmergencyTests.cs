@@ -145,7 +145,7 @@ public sealed partial class EmergencyTests
         await server.SignInAsync();
         await server
             .Services.GetRequiredService<AppDb>()
-            .WriteAsync(
+            .WriteSqlAsync(
                 connection =>
                 {
                     using var command = connection.CreateCommand();

@@ -18,7 +18,7 @@ public sealed class MigrationTests
             var connection = new SqliteFile(
                 data.File("jarvis.db"),
                 TimeProvider.System,
-                new Schema("auth", AuthStore.Tables)
+                new Schema("auth", AppDbMigrator.Baseline.Single(schema => schema.Owner == "auth").Steps[0])
             ).OpenWriter()
         )
         await using (var command = connection.CreateCommand())

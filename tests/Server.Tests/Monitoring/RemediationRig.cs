@@ -6,6 +6,7 @@ using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Storage;
+using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Tests.Cli;
 using Jarvis.Server.Tests.Clusters;
 using Jarvis.Server.Tests.Hosts;
@@ -346,6 +347,7 @@ internal sealed class RemediationRig : IAsyncDisposable
         )
         {
             connection.Open();
+            using var context = new AppDbContext(connection);
             Assert.Equal(
                 SerializeOpenEntries(alertStore, AlertStore.Projection),
                 ReadOpenRows(AlertStore.Projection.Family)
@@ -357,8 +359,8 @@ internal sealed class RemediationRig : IAsyncDisposable
 
             IEnumerable<string> ReadOpenRows(string family) =>
                 ProjectionTable
-                    .ReadAll(connection, family)
-                    .Where(r => r.Value.Open == 1)
+                    .ReadAll(context, family)
+                    .Where(r => r.Value.Open)
                     .Select(r => r.Value.Data)
                     .Order(StringComparer.Ordinal);
         }

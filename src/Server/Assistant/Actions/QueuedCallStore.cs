@@ -1,8 +1,9 @@
 using System.Text.Json;
 using Jarvis.Server.Assistant.Chat;
+using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Platform.Persistence;
-using Microsoft.Data.Sqlite;
+using Microsoft.EntityFrameworkCore;
 
 namespace Jarvis.Server.Assistant.Actions;
 
@@ -16,46 +17,41 @@ internal sealed class QueuedCallStore(AppDb db)
 
     /// <summary>The queued calls of one conversation, or of all conversations if the session is null. Newest answer first.</summary>
     public Task<List<QueuedCall>> ListAsync(string? session, CancellationToken cancellationToken) =>
-        db.ReadAsync(connection => List(connection, session), cancellationToken);
+        db.ReadAsync(
+            context =>
+                List(context, session),
+            cancellationToken
+        );
 
     /// <summary>Replaces the call with the same id. Returns false if its answer has been deleted.</summary>
-    public async Task<bool> UpdateAsync(QueuedCall queued, CancellationToken cancellationToken)
+    public Task<bool> UpdateAsync(QueuedCall queued, CancellationToken cancellationToken) =>
+        db.WriteAsync(
+            context =>
+                Update(context, queued),
+            cancellationToken
+        );
+
+    private static List<QueuedCall> List(AppDbContext context, string? session)
     {
-        var found = false;
-        await db.WriteAsync(connection => found = Update(connection, queued), cancellationToken);
-        return found;
+        var lines =
+            from chat in context.Set<ConversationEntity>()
+            join line in context.Set<ChatLineEntity>() on chat.Id equals line.ConversationId
+            where (session == null || chat.Id == session) && line.Role == "assistant" && line.ToolsJson!.Contains("\"Queued\"")
+            orderby line.At descending, line.Number descending
+            select new { chat.Id, chat.UserName, line.Number, line.ToolsJson };
+        return
+        [
+            .. from line in lines.Take(MaxLines).AsEnumerable()
+            from call in Parse(line.ToolsJson!)
+            where call.Status is ToolStatus.Queued
+            select new QueuedCall(line.Id, line.UserName, line.Number, call),
+        ];
     }
 
-    private static List<QueuedCall> List(SqliteConnection connection, string? session)
+    private static bool Update(AppDbContext context, QueuedCall queued)
     {
-        using var command = connection.CreateCommand();
-        command.CommandText = """
-            SELECT id, person, number, tools FROM chats JOIN chat_lines ON chat = id
-            WHERE id = coalesce($session, id) AND role = 'assistant' AND instr(tools, '"Queued"') > 0
-            ORDER BY at DESC, number DESC LIMIT $limit
-            """;
-        command.Parameters.AddWithValue("$session", session ?? (object)DBNull.Value);
-        command.Parameters.AddWithValue("$limit", MaxLines);
-        using var reader = command.ExecuteReader();
-        List<QueuedCall> queued = [];
-        while (reader.Read())
-        {
-            foreach (var call in Parse(reader.GetString(3)).Where(c => c.Status is ToolStatus.Queued))
-            {
-                queued.Add(new(reader.GetString(0), reader.GetString(1), reader.GetInt32(2), call));
-            }
-        }
-
-        return queued;
-    }
-
-    private static bool Update(SqliteConnection connection, QueuedCall queued)
-    {
-        using var command = connection.CreateCommand();
-        command.CommandText = "SELECT tools FROM chat_lines WHERE chat = $session AND number = $number";
-        command.Parameters.AddWithValue("$session", queued.Session);
-        command.Parameters.AddWithValue("$number", queued.LineNumber);
-        List<ChatToolLine> calls = command.ExecuteScalar() is string json ? [.. Parse(json)] : [];
+        var line = context.Set<ChatLineEntity>().Where(e => e.ConversationId == queued.Session && e.Number == queued.LineNumber);
+        List<ChatToolLine> calls = line.Select(e => e.ToolsJson).SingleOrDefault() is { } json ? [.. Parse(json)] : [];
         var index = calls.FindIndex(c => c.CallId == queued.Call.CallId);
         if (index < 0)
         {
@@ -63,12 +59,8 @@ internal sealed class QueuedCallStore(AppDb db)
         }
 
         calls[index] = queued.Call;
-        command.CommandText = "UPDATE chat_lines SET tools = $tools WHERE chat = $session AND number = $number";
-        command.Parameters.AddWithValue(
-            "$tools",
-            JsonSerializer.Serialize(calls, AgentJson.Default.IReadOnlyListChatToolLine)
-        );
-        command.ExecuteNonQuery();
+        var updatedJson = JsonSerializer.Serialize(calls, AgentJson.Default.IReadOnlyListChatToolLine);
+        line.ExecuteUpdate(s => s.SetProperty(e => e.ToolsJson, updatedJson));
         return true;
     }
 

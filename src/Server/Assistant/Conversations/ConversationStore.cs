@@ -1,9 +1,8 @@
-using System.Globalization;
 using System.Text.Json;
 using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Platform.Persistence;
-using Microsoft.Data.Sqlite;
+using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Assistant.Conversations;
@@ -63,25 +62,22 @@ internal sealed record UnprocessedConversation(string Id, string UserName, bool 
 /// <summary>Stores conversations. Each is visible only to its owner.</summary>
 internal sealed class ConversationStore(AppDb db, TimeProvider time)
 {
-    internal const string CreateTablesSql =
-        "CREATE TABLE chats (id TEXT PRIMARY KEY, person TEXT NOT NULL, title TEXT NOT NULL, "
-        + "started_at INTEGER NOT NULL, used_at INTEGER NOT NULL) WITHOUT ROWID;"
-        + "CREATE INDEX chats_of ON chats (person, used_at);"
-        + "CREATE TABLE chat_lines (chat TEXT NOT NULL REFERENCES chats (id) ON DELETE CASCADE, number "
-        + "INTEGER NOT NULL, role TEXT NOT NULL, text TEXT NOT NULL, at INTEGER NOT NULL, provider TEXT, "
-        + "tools TEXT, messages TEXT NOT NULL, PRIMARY KEY (chat, number)) WITHOUT ROWID";
-
-    internal const string AddDetailsColumnsSql =
-        "ALTER TABLE chat_lines ADD COLUMN details TEXT; ALTER TABLE chats ADD COLUMN summary TEXT; "
-        + "ALTER TABLE chats ADD COLUMN summary_line INTEGER NOT NULL DEFAULT 0; "
-        + "ALTER TABLE chats ADD COLUMN tainted INTEGER NOT NULL DEFAULT 0";
-
-    internal const string AddNotedColumnSql = "ALTER TABLE chats ADD COLUMN noted INTEGER NOT NULL DEFAULT 0";
-
     public const int MaxConversationsPerUser = 200;
     private const int MaxTitleLength = 80;
     private const int MaxLines = 200;
+    private const int MaxUnprocessed = 20;
     private const int MaxExportedLines = 10_000;
+
+    // These queries run before the first token of every answer.
+    private static readonly Func<AppDbContext, string, ConversationEntity?> FindQuery = EF.CompileQuery(
+        (AppDbContext context, string id) => context.Set<ConversationEntity>().SingleOrDefault(e => e.Id == id)
+    );
+    private static readonly Func<AppDbContext, string, int, IEnumerable<HistoryLine>> HistoryQuery = EF.CompileQuery(
+        (AppDbContext context, string id, int after) => context.Set<ChatLineEntity>().Where(e => e.ConversationId == id && e.Number > after).OrderByDescending(e => e.Number).Take(MaxLines).Select(e => new HistoryLine(e.Number, e.Role, e.Provider, ParseMessages(e.MessagesJson)))
+    );
+    private static readonly Func<AppDbContext, string, int?> LastLineQuery = EF.CompileQuery(
+        (AppDbContext context, string id) => context.Set<ChatLineEntity>().Where(e => e.ConversationId == id).Max(e => (int?)e.Number)
+    );
 
     /// <summary>
     /// Lists a user's conversations, newest first. With search text, lists only those that contain it.
@@ -92,33 +88,16 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
         CancellationToken cancellationToken
     ) =>
         db.ReadAsync<IReadOnlyList<ChatSession>>(
-            connection =>
+            context =>
             {
-                using var command = CreateCommand(
-                    connection,
-                    "SELECT id, title, started_at, used_at FROM chats WHERE person = $person AND ($words = '' OR "
-                        + "title LIKE $like ESCAPE '\\' OR EXISTS (SELECT 1 FROM chat_lines WHERE chat = chats.id AND "
-                        + "text LIKE $like ESCAPE '\\')) ORDER BY used_at DESC LIMIT $most",
-                    ("$person", userName),
-                    ("$words", searchText ?? ""),
-                    ("$like", $"%{EscapeLike(searchText ?? "")}%"),
-                    ("$most", MaxConversationsPerUser)
-                );
-                using var reader = command.ExecuteReader();
-                var all = new List<ChatSession>();
-                while (reader.Read())
+                var chats = context.Set<ConversationEntity>().Where(e => e.UserName == userName);
+                if (!string.IsNullOrEmpty(searchText))
                 {
-                    all.Add(
-                        new(
-                            reader.GetString(0),
-                            reader.GetString(1),
-                            FromUnixMilliseconds(reader.GetInt64(2)),
-                            FromUnixMilliseconds(reader.GetInt64(3))
-                        )
-                    );
+                    var pattern = $"%{EscapeLike(searchText)}%";
+                    chats = chats.Where(chat => EF.Functions.Like(chat.Title, pattern, "\\") || context.Set<ChatLineEntity>().Any(line => line.ConversationId == chat.Id && EF.Functions.Like(line.Text, pattern, "\\")));
                 }
 
-                return all;
+                return chats.OrderByDescending(e => e.UsedAt).ThenByDescending(e => e.Id).Take(MaxConversationsPerUser).Select(e => new ChatSession(e.Id, e.Title, e.StartedAt, e.UsedAt)).ToList();
             },
             cancellationToken
         );
@@ -133,44 +112,14 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
         CancellationToken cancellationToken
     ) =>
         db.ReadAsync<IReadOnlyList<ChatLine>?>(
-            connection =>
+            context =>
             {
-                if (!IsOwnedBy(connection, userName, id))
+                if (!IsOwnedBy(context, userName, id))
                 {
                     return null;
                 }
 
-                using var command = CreateCommand(
-                    connection,
-                    "SELECT number, role, text, at, provider, tools, details FROM chat_lines WHERE chat = $id "
-                        + "ORDER BY number DESC LIMIT $most",
-                    ("$id", id),
-                    ("$most", all ? MaxExportedLines : MaxLines)
-                );
-                using var reader = command.ExecuteReader();
-                var lines = new List<ChatLine>();
-                while (reader.Read())
-                {
-                    lines.Add(
-                        new(
-                            reader.GetInt32(0),
-                            reader.GetString(1),
-                            reader.GetString(2),
-                            FromUnixMilliseconds(reader.GetInt64(3)),
-                            reader.IsDBNull(4) ? null : reader.GetString(4),
-                            reader.IsDBNull(5)
-                                ? []
-                                : JsonSerializer.Deserialize(
-                                    reader.GetString(5),
-                                    AgentJson.Default.IReadOnlyListChatToolLine
-                                )!,
-                            reader.IsDBNull(6)
-                                ? null
-                                : JsonSerializer.Deserialize(reader.GetString(6), AgentJson.Default.ChatDetails)
-                        )
-                    );
-                }
-
+                var lines = Lines(context, id).OrderByDescending(e => e.Number).Take(all ? MaxExportedLines : MaxLines).Select(e => new ChatLine(e.Number, e.Role, e.Text, e.At, e.Provider, ParseTools(e.ToolsJson), ParseDetails(e.DetailsJson))).ToList();
                 lines.Reverse();
                 return lines;
             },
@@ -184,52 +133,14 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
         CancellationToken cancellationToken
     ) =>
         db.ReadAsync<ConversationHistory?>(
-            connection =>
+            context =>
             {
-                using var chat = CreateCommand(
-                    connection,
-                    "SELECT summary, summary_line, tainted FROM chats WHERE id = $id AND person = $person",
-                    ("$id", id),
-                    ("$person", userName)
-                );
-                using var chatReader = chat.ExecuteReader();
-                if (!chatReader.Read())
+                if (FindQuery(context, id) is not { } chat || chat.UserName != userName)
                 {
                     return null;
                 }
 
-                var (summary, line, tainted) = (
-                    chatReader.IsDBNull(0) ? null : chatReader.GetString(0),
-                    chatReader.GetInt32(1),
-                    chatReader.GetBoolean(2)
-                );
-                using var command = CreateCommand(
-                    connection,
-                    "SELECT number, role, provider, messages FROM chat_lines WHERE chat = $id AND number > $line "
-                        + "ORDER BY number DESC LIMIT $most",
-                    ("$id", id),
-                    ("$line", line),
-                    ("$most", MaxLines)
-                );
-                using var reader = command.ExecuteReader();
-                var lines = new List<HistoryLine>();
-                while (reader.Read())
-                {
-                    lines.Add(
-                        new(
-                            reader.GetInt32(0),
-                            reader.GetString(1),
-                            reader.IsDBNull(2) ? null : reader.GetString(2),
-                            JsonSerializer.Deserialize<List<ChatMessage>>(
-                                reader.GetSpan(3),
-                                AIJsonUtilities.DefaultOptions
-                            )!
-                        )
-                    );
-                }
-
-                lines.Reverse();
-                return new(summary, lines, tainted);
+                return new(chat.Summary, [.. HistoryQuery(context, id, chat.SummaryLine).Reverse()], chat.Tainted);
             },
             cancellationToken
         );
@@ -240,14 +151,8 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
     /// </summary>
     public Task SaveSummaryAsync(string id, int line, string summary, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            connection =>
-                Execute(
-                    connection,
-                    "UPDATE chats SET summary = $summary, summary_line = $line WHERE id = $id AND summary_line < $line",
-                    ("$summary", summary),
-                    ("$line", line),
-                    ("$id", id)
-                ),
+            context =>
+                context.Set<ConversationEntity>().Where(e => e.Id == id && e.SummaryLine < line).ExecuteUpdate(s => s.SetProperty(e => e.Summary, summary).SetProperty(e => e.SummaryLine, line)),
             cancellationToken
         );
 
@@ -260,36 +165,32 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
         CancellationToken cancellationToken
     ) =>
         db.ReadAsync<IReadOnlyList<(string, string, ChatToolLine)>>(
-            connection =>
+            context =>
             {
-                using var command = CreateCommand(
-                    connection,
-                    "SELECT id, person, tools FROM chat_lines JOIN chats ON id = chat WHERE role = 'assistant' "
-                        + "AND at >= $since AND (tools LIKE '%\"Running\"%' OR tools LIKE '%\"AwaitingApproval\"%') "
-                        + "ORDER BY at DESC LIMIT $most",
-                    ("$since", since.ToUnixTimeMilliseconds()),
-                    ("$most", MaxLines)
-                );
-                using var reader = command.ExecuteReader();
-                var all = new List<(string Id, string Person, ChatToolLine Call)>();
-                while (reader.Read())
-                {
-                    all.AddRange(
-                        JsonSerializer
-                            .Deserialize(reader.GetString(2), AgentJson.Default.IReadOnlyListChatToolLine)!
-                            .Where(c => c.IsOpen)
-                            .Select(c => (reader.GetString(0), reader.GetString(1), c))
-                    );
-                }
-
-                return [.. all.Where(o => !HasOutcome(connection, o.Id, o.Call.ApprovalId ?? o.Call.AuditId!))];
+                var lines =
+                    from line in context.Set<ChatLineEntity>()
+                    join chat in context.Set<ConversationEntity>() on line.ConversationId equals chat.Id
+                    where line.Role == "assistant" && line.At >= since && (line.ToolsJson!.Contains("\"Running\"") || line.ToolsJson.Contains("\"AwaitingApproval\""))
+                    orderby line.At descending
+                    select new { chat.Id, chat.UserName, line.ToolsJson };
+                return
+                [
+                    .. from line in lines.Take(MaxLines).ToList()
+                    from call in ParseTools(line.ToolsJson)
+                    where call.IsOpen && !HasOutcome(context, line.Id, call.ApprovalId ?? call.AuditId!)
+                    select (line.Id, line.UserName, call),
+                ];
             },
             cancellationToken
         );
 
     /// <summary>Whether the outcome of this call or approval has been posted to the conversation.</summary>
     public Task<bool> HasOutcomeAsync(string id, string call, CancellationToken cancellationToken) =>
-        db.ReadAsync(connection => HasOutcome(connection, id, call), cancellationToken);
+        db.ReadAsync(
+            context =>
+                HasOutcome(context, id, call),
+            cancellationToken
+        );
 
     /// <summary>
     /// Returns conversations with unprocessed lines that are idle or have reached the line threshold.
@@ -300,24 +201,15 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
         CancellationToken cancellationToken
     ) =>
         db.ReadAsync<IReadOnlyList<UnprocessedConversation>>(
-            connection =>
+            context =>
             {
-                using var command = CreateCommand(
-                    connection,
-                    "SELECT id, person, tainted, noted, (SELECT MAX(number) FROM chat_lines WHERE chat = "
-                        + "chats.id) AS last FROM chats WHERE last > noted AND (used_at <= $quiet OR last - noted >= "
-                        + "$many) ORDER BY used_at DESC LIMIT 20",
-                    ("$quiet", idleSince.ToUnixTimeMilliseconds()),
-                    ("$many", lineThreshold)
-                );
-                using var reader = command.ExecuteReader();
-                var all = new List<UnprocessedConversation>();
-                while (reader.Read())
-                {
-                    all.Add(new(reader.GetString(0), reader.GetString(1), reader.GetBoolean(2), reader.GetInt32(4)));
-                }
-
-                return all;
+                var unprocessed =
+                    from chat in context.Set<ConversationEntity>()
+                    let last = context.Set<ChatLineEntity>().Where(e => e.ConversationId == chat.Id).Max(e => (int?)e.Number) ?? 0
+                    where last > chat.ProcessedLine && (chat.UsedAt <= idleSince || last - chat.ProcessedLine >= lineThreshold)
+                    orderby chat.UsedAt descending
+                    select new UnprocessedConversation(chat.Id, chat.UserName, chat.Tainted, last);
+                return unprocessed.Take(MaxUnprocessed).ToList();
             },
             cancellationToken
         );
@@ -325,15 +217,16 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
     /// <summary>Records that memory extraction has processed the conversation up to this line.</summary>
     public Task MarkProcessedAsync(string id, int line, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            connection =>
-                Execute(connection, "UPDATE chats SET noted = $line WHERE id = $id", ("$line", line), ("$id", id)),
+            context =>
+                context.Set<ConversationEntity>().Where(e => e.Id == id).ExecuteUpdate(s => s.SetProperty(e => e.ProcessedLine, line)),
             cancellationToken
         );
 
     /// <summary>Permanently marks the conversation as containing untrusted text.</summary>
     public Task MarkTaintedAsync(string id, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            connection => Execute(connection, "UPDATE chats SET tainted = 1 WHERE id = $id", ("$id", id)),
+            context =>
+                context.Set<ConversationEntity>().Where(e => e.Id == id).ExecuteUpdate(s => s.SetProperty(e => e.Tainted, true)),
             cancellationToken
         );
 
@@ -342,7 +235,8 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
     /// </summary>
     public Task<int?> GetLastUserLineAsync(string userName, string id, CancellationToken cancellationToken) =>
         db.ReadAsync<int?>(
-            connection => IsOwnedBy(connection, userName, id) ? GetLastUserLine(connection, id) : null,
+            context =>
+                IsOwnedBy(context, userName, id) ? GetLastUserLine(context, id) : null,
             cancellationToken
         );
 
@@ -350,93 +244,50 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
     /// Deletes the last user message and all later lines. Returns false and deletes nothing if this line is no longer
     /// the last user message.
     /// </summary>
-    public async Task<bool> TruncateAsync(string userName, string id, int line, CancellationToken cancellationToken)
-    {
-        var found = false;
-        await db.WriteAsync(
-            connection =>
+    public Task<bool> TruncateAsync(string userName, string id, int line, CancellationToken cancellationToken) =>
+        db.WriteAsync(
+            context =>
             {
-                found = IsOwnedBy(connection, userName, id) && GetLastUserLine(connection, id) == line;
-                if (!found)
+                if (FindQuery(context, id) is not { } chat || chat.UserName != userName || GetLastUserLine(context, id) != line)
                 {
-                    return;
+                    return false;
                 }
 
-                Execute(
-                    connection,
-                    "DELETE FROM chat_lines WHERE chat = $id AND number >= $line",
-                    ("$id", id),
-                    ("$line", line)
-                );
-                Execute(
-                    connection,
-                    "UPDATE chats SET noted = MIN(noted, $line - 1) WHERE id = $id",
-                    ("$id", id),
-                    ("$line", line)
-                );
-                Execute(
-                    connection,
-                    "UPDATE chats SET summary = NULL, summary_line = 0 WHERE id = $id AND summary_line >= $line",
-                    ("$id", id),
-                    ("$line", line)
-                );
+                Lines(context, id).Where(e => e.Number >= line).ExecuteDelete();
+                chat.ProcessedLine = Math.Min(chat.ProcessedLine, line - 1);
+                if (chat.SummaryLine >= line)
+                {
+                    chat.Summary = null;
+                    chat.SummaryLine = 0;
+                }
+
+                context.Save(chat);
+                return true;
             },
             cancellationToken
         );
-        return found;
-    }
 
     /// <summary>Returns false if the user has no such conversation.</summary>
-    public async Task<bool> RenameAsync(string userName, string id, string title, CancellationToken cancellationToken)
-    {
-        var found = false;
-        await db.WriteAsync(
-            connection =>
-            {
-                using var command = CreateCommand(
-                    connection,
-                    "UPDATE chats SET title = $title WHERE id = $id AND person = $person",
-                    ("$title", ToTitle(title)),
-                    ("$id", id),
-                    ("$person", userName)
-                );
-                found = command.ExecuteNonQuery() > 0;
-            },
+    public Task<bool> RenameAsync(string userName, string id, string title, CancellationToken cancellationToken) =>
+        db.WriteAsync(
+            context =>
+                context.Set<ConversationEntity>().Where(e => e.Id == id && e.UserName == userName).ExecuteUpdate(s => s.SetProperty(e => e.Title, ToTitle(title))) > 0,
             cancellationToken
         );
-        return found;
-    }
 
     /// <summary>Returns the owner's user name, or null if the conversation does not exist.</summary>
     public Task<string?> GetOwnerAsync(string id, CancellationToken cancellationToken) =>
         db.ReadAsync(
-            connection =>
-            {
-                using var command = CreateCommand(connection, "SELECT person FROM chats WHERE id = $id", ("$id", id));
-                return command.ExecuteScalar() as string;
-            },
+            context =>
+                FindQuery(context, id)?.UserName,
             cancellationToken
         );
 
     /// <summary>Returns the users who have chatted since a given time.</summary>
     public Task<IReadOnlyList<string>> GetActiveUsersAsync(DateTimeOffset since, CancellationToken cancellationToken) =>
         db.ReadAsync<IReadOnlyList<string>>(
-            connection =>
-            {
-                using var command = CreateCommand(
-                    connection,
-                    "SELECT DISTINCT person FROM chats WHERE used_at >= $since",
-                    ("$since", since.ToUnixTimeMilliseconds())
-                );
-                using var reader = command.ExecuteReader();
-                var all = new List<string>();
-                while (reader.Read())
-                {
-                    all.Add(reader.GetString(0));
-                }
-
-                return all;
-            },
+            context =>
+                context.Set<ConversationEntity>().Where(e => e.UsedAt >= since).Select(e => e.UserName).Distinct().ToList(),
             cancellationToken
         );
 
@@ -444,111 +295,56 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
     /// Creates a conversation titled with the start of its first message. Deletes the user's oldest conversation if the
     /// limit is reached.
     /// </summary>
-    public async Task<string> CreateAsync(string userName, string text, CancellationToken cancellationToken)
+    public Task<string> CreateAsync(string userName, string text, CancellationToken cancellationToken)
     {
-        var id = Guid.CreateVersion7(time.GetUtcNow()).ToString("N");
-        var title = ToTitle(text);
-        var now = time.GetUtcNow().ToUnixTimeMilliseconds();
-        await db.WriteAsync(
-            connection =>
+        var now = time.GetUtcNow();
+        var chat = new ConversationEntity { Id = Guid.CreateVersion7(now).ToString("N"), UserName = userName, Title = ToTitle(text), StartedAt = now, UsedAt = now };
+        return db.WriteAsync(
+            context =>
             {
-                Execute(
-                    connection,
-                    "INSERT INTO chats (id, person, title, started_at, used_at) VALUES ($id, $person, $title, $now, $now)",
-                    ("$id", id),
-                    ("$person", userName),
-                    ("$title", title),
-                    ("$now", now)
-                );
-                Execute(
-                    connection,
-                    "DELETE FROM chat_lines WHERE chat IN (SELECT id FROM chats WHERE person = $person AND id <> "
-                        + "$id ORDER BY used_at DESC LIMIT -1 OFFSET $most)",
-                    ("$person", userName),
-                    ("$id", id),
-                    ("$most", MaxConversationsPerUser - 1)
-                );
-                Execute(
-                    connection,
-                    "DELETE FROM chats WHERE id IN (SELECT id FROM chats WHERE person = $person AND id <> $id "
-                        + "ORDER BY used_at DESC LIMIT -1 OFFSET $most)",
-                    ("$person", userName),
-                    ("$id", id),
-                    ("$most", MaxConversationsPerUser - 1)
-                );
+                // The database deletes their lines.
+                context.Set<ConversationEntity>().Where(e => e.UserName == userName).OrderByDescending(e => e.UsedAt).ThenByDescending(e => e.Id).Skip(MaxConversationsPerUser - 1).ExecuteDelete();
+                context.Insert(chat);
+                return chat.Id;
             },
             cancellationToken
         );
-        return id;
     }
 
     /// <summary>Appends lines in one transaction.</summary>
     public Task AddAsync(string id, IReadOnlyList<NewChatLine> lines, CancellationToken cancellationToken)
     {
         // Serialize outside the transaction, which blocks other writers.
-        var rows = lines
-            .Select(line =>
-                (
-                    Line: line,
-                    Tools: line.Tools.Count == 0
-                        ? (object)DBNull.Value
-                        : JsonSerializer.Serialize(line.Tools, AgentJson.Default.IReadOnlyListChatToolLine),
-                    Messages: JsonSerializer.Serialize(line.Messages, AIJsonUtilities.DefaultOptions),
-                    Details: line.Details is null
-                        ? (object)DBNull.Value
-                        : JsonSerializer.Serialize(line.Details, AgentJson.Default.ChatDetails)
-                )
-            )
-            .ToList();
+        var rows = lines.Select(line => ToEntity(id, line)).ToList();
         return db.WriteAsync(
-            connection =>
+            context =>
             {
-                var now = time.GetUtcNow().ToUnixTimeMilliseconds();
-                foreach (var (line, tools, messages, details) in rows)
+                if (FindQuery(context, id) is not { } chat)
                 {
-                    Execute(
-                        connection,
-                        "INSERT INTO chat_lines (chat, number, role, text, at, provider, tools, messages, details) "
-                            + "SELECT $id, COALESCE((SELECT MAX(number) FROM chat_lines WHERE chat = $id), 0) + 1, $role, "
-                            + "$text, $now, $provider, $tools, $messages, $details WHERE EXISTS (SELECT 1 FROM chats WHERE "
-                            + "id = $id)",
-                        ("$id", id),
-                        ("$role", line.Role),
-                        ("$text", line.Text),
-                        ("$now", now),
-                        ("$provider", line.Provider ?? (object)DBNull.Value),
-                        ("$tools", tools),
-                        ("$messages", messages),
-                        ("$details", details)
-                    );
+                    return;
                 }
 
-                Execute(connection, "UPDATE chats SET used_at = $now WHERE id = $id", ("$id", id), ("$now", now));
+                chat.UsedAt = time.GetUtcNow();
+                context.Save(chat);
+                var number = LastLineQuery(context, id) ?? 0;
+                foreach (var row in rows)
+                {
+                    row.Number = ++number;
+                    row.At = chat.UsedAt;
+                    context.Insert(row);
+                }
             },
             cancellationToken
         );
     }
 
     /// <summary>Returns false if the user has no such conversation.</summary>
-    public async Task<bool> DeleteAsync(string userName, string id, CancellationToken cancellationToken)
-    {
-        var found = false;
-        await db.WriteAsync(
-            connection =>
-            {
-                found = IsOwnedBy(connection, userName, id);
-                if (!found)
-                {
-                    return;
-                }
-
-                Execute(connection, "DELETE FROM chat_lines WHERE chat = $id", ("$id", id));
-                Execute(connection, "DELETE FROM chats WHERE id = $id", ("$id", id));
-            },
+    public Task<bool> DeleteAsync(string userName, string id, CancellationToken cancellationToken) =>
+        db.WriteAsync(
+            context =>
+                context.Set<ConversationEntity>().Where(e => e.Id == id && e.UserName == userName).ExecuteDelete() > 0,
             cancellationToken
         );
-        return found;
-    }
 
     private static string ToTitle(string text) =>
         Jarvis.Safety.PlainText.Shown(text.ReplaceLineEndings(" ").Trim(), MaxTitleLength);
@@ -559,66 +355,41 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
             .Replace("%", "\\%", StringComparison.Ordinal)
             .Replace("_", "\\_", StringComparison.Ordinal);
 
-    private static bool IsOwnedBy(SqliteConnection connection, string userName, string id)
+    private static bool IsOwnedBy(AppDbContext context, string userName, string id) =>
+        FindQuery(context, id)?.UserName == userName;
+
+    private static int GetLastUserLine(AppDbContext context, string id) =>
+        Lines(context, id).Where(e => e.Role == "user").Max(e => (int?)e.Number) ?? 0;
+
+    private static bool HasOutcome(AppDbContext context, string id, string call)
     {
-        using var command = CreateCommand(
-            connection,
-            "SELECT 1 FROM chats WHERE id = $id AND person = $person",
-            ("$id", id),
-            ("$person", userName)
-        );
-        return command.ExecuteScalar() is not null;
+        var quotedCall = $"\"{call}\"";
+        return Lines(context, id).Any(e => e.Role == "outcome" && e.ToolsJson!.Contains(quotedCall));
     }
 
-    private static int GetLastUserLine(SqliteConnection connection, string id)
-    {
-        using var command = CreateCommand(
-            connection,
-            "SELECT COALESCE(MAX(number), 0) FROM chat_lines WHERE chat = $id AND role = 'user'",
-            ("$id", id)
-        );
-        return Convert.ToInt32(command.ExecuteScalar(), CultureInfo.InvariantCulture);
-    }
+    private static IQueryable<ChatLineEntity> Lines(AppDbContext context, string id) =>
+        context.Set<ChatLineEntity>().Where(e => e.ConversationId == id);
 
-    private static bool HasOutcome(SqliteConnection connection, string id, string call)
-    {
-        using var command = CreateCommand(
-            connection,
-            "SELECT 1 FROM chat_lines WHERE chat = $id AND role = 'outcome' AND instr(tools, $call) > 0",
-            ("$id", id),
-            ("$call", $"\"{call}\"")
-        );
-        return command.ExecuteScalar() is not null;
-    }
-
-    private static void Execute(
-        SqliteConnection connection,
-        string sql,
-        params ReadOnlySpan<(string Name, object Value)> values
-    )
-    {
-        using var command = CreateCommand(connection, sql, values);
-        command.ExecuteNonQuery();
-    }
-
-    private static SqliteCommand CreateCommand(
-        SqliteConnection connection,
-        string sql,
-        params ReadOnlySpan<(string Name, object Value)> values
-    )
-    {
-        var command = connection.CreateCommand();
-        command.CommandText = sql;
-        foreach (var (name, value) in values)
+    private static ChatLineEntity ToEntity(string id, NewChatLine line) =>
+        new()
         {
-            command.Parameters.AddWithValue(name, value);
-        }
+            ConversationId = id,
+            Role = line.Role,
+            Text = line.Text,
+            Provider = line.Provider,
+            ToolsJson = line.Tools.Count == 0 ? null : JsonSerializer.Serialize(line.Tools, AgentJson.Default.IReadOnlyListChatToolLine),
+            MessagesJson = JsonSerializer.Serialize(line.Messages, AIJsonUtilities.DefaultOptions),
+            DetailsJson = line.Details is null ? null : JsonSerializer.Serialize(line.Details, AgentJson.Default.ChatDetails),
+        };
 
-        return command;
-    }
+    private static IReadOnlyList<ChatToolLine> ParseTools(string? json) =>
+        json is null ? [] : JsonSerializer.Deserialize(json, AgentJson.Default.IReadOnlyListChatToolLine)!;
 
-    private static DateTimeOffset FromUnixMilliseconds(long milliseconds) =>
-        DateTimeOffset.FromUnixTimeMilliseconds(milliseconds);
+    private static ChatDetails? ParseDetails(string? json) =>
+        json is null ? null : JsonSerializer.Deserialize(json, AgentJson.Default.ChatDetails);
+
+    private static List<ChatMessage> ParseMessages(string json) =>
+        JsonSerializer.Deserialize<List<ChatMessage>>(json, AIJsonUtilities.DefaultOptions)!;
 }
 
 /// <summary>A line to store, with the messages that represent it in a model's history.</summary>

@@ -12,14 +12,7 @@ internal static class MemorySetup
             .BindConfiguration(MemoryOptions.Section)
             .ValidateDataAnnotations()
             .ValidateOnStart();
-        builder
-            .AddSchema(
-                "memory",
-                MemoryStore.CreateTablesSql,
-                MemoryStore.CreateChangeCounterSql,
-                MemoryStore.ConfigureIndexMergeSql
-            )
-            .AddPersonalTable("memories");
+        builder.AddPersonalTable<MemoryEntity>();
         builder
             .Services.AddSingleton<MemoryStore>()
             .AddSingleton<EmbeddingGenerator>()

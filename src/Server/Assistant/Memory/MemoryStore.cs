@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using System.Runtime.InteropServices;
 using Jarvis.Safety;
 using Jarvis.Server.Platform.Persistence;
-using Microsoft.Data.Sqlite;
+using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Assistant.Memory;
@@ -10,53 +10,18 @@ namespace Jarvis.Server.Assistant.Memory;
 /// <summary>Stores the assistant's memories. Each memory is private to one user.</summary>
 public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeProvider time)
 {
-    internal const string CreateTablesSql = """
-        CREATE TABLE memories (
-            id INTEGER PRIMARY KEY AUTOINCREMENT, person TEXT NOT NULL, tier INTEGER NOT NULL, text TEXT NOT NULL, source TEXT NOT NULL, confidence REAL NOT NULL, tainted INTEGER NOT NULL,
-            proposed INTEGER NOT NULL, about TEXT, at INTEGER NOT NULL, expires_at INTEGER, forgotten_at INTEGER, vector BLOB);
-        CREATE INDEX memories_of ON memories (person, tier, id);
-        CREATE INDEX memories_unmeasured ON memories (id) WHERE vector IS NULL;
-        CREATE VIRTUAL TABLE memory_words USING fts5 (text, content = 'memories', content_rowid = 'id', tokenize = 'porter unicode61 remove_diacritics 2');
-        CREATE TRIGGER memories_added AFTER INSERT ON memories BEGIN INSERT INTO memory_words (rowid, text) VALUES (new.id, new.text); END;
-        CREATE TRIGGER memories_gone AFTER DELETE ON memories BEGIN INSERT INTO memory_words (memory_words, rowid, text) VALUES ('delete', old.id, old.text); END;
-        CREATE TRIGGER memories_changed AFTER UPDATE OF text ON memories BEGIN
-            INSERT INTO memory_words (memory_words, rowid, text) VALUES ('delete', old.id, old.text);
-            INSERT INTO memory_words (rowid, text) VALUES (new.id, new.text);
-        END;
-        """;
-
-    /// <summary>
-    /// Triggers count every change, including changes that bypass this class, such as the deletion of an account's
-    /// rows.
-    /// </summary>
-    internal const string CreateChangeCounterSql = """
-        CREATE TABLE memory_changes (count INTEGER NOT NULL);
-        INSERT INTO memory_changes VALUES (0);
-        CREATE TRIGGER memories_count_added AFTER INSERT ON memories BEGIN UPDATE memory_changes SET count = count + 1; END;
-        CREATE TRIGGER memories_count_changed AFTER UPDATE ON memories BEGIN UPDATE memory_changes SET count = count + 1; END;
-        CREATE TRIGGER memories_count_gone AFTER DELETE ON memories BEGIN UPDATE memory_changes SET count = count + 1; END;
-        """;
-
-    /// <summary>
-    /// A search looks up each word in every index segment, and writes are rare, so segments are merged as soon as there
-    /// are two.
-    /// </summary>
-    internal const string ConfigureIndexMergeSql =
-        "INSERT INTO memory_words (memory_words, rank) VALUES ('crisismerge', 2)";
-
     public const int MaxTextLength = 500;
     public const int MaxSummaryLength = 2_000;
     public const int MaxPerTier = 1_000;
     private const int MaxProposed = 50;
     private const int MaxCachedRows = 3 * MaxPerTier;
-    private const string AcceptAssignments =
-        "proposed = 0, expires_at = CASE tier WHEN 2 THEN NULL ELSE expires_at END";
-    private const string Columns = "id, tier, text, source, confidence, tainted, proposed, at, expires_at";
-    private const string ActiveCondition =
-        "person = $person AND forgotten_at IS NULL AND (expires_at IS NULL OR expires_at > $now)";
 
     /// <summary>How long a memory that the user deleted can be restored.</summary>
     public static readonly TimeSpan RestoreWindow = TimeSpan.FromDays(1);
+
+    private static readonly Func<AppDbContext, long> ChangeCountQuery = EF.CompileQuery(
+        (AppDbContext context) => context.Set<MemoryChangeCountEntity>().Select(e => e.Count).Single()
+    );
 
     /// <summary>
     /// Each user's rows with the change count at which they were read. Loading the rows takes longer than searching
@@ -88,66 +53,35 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
         var text = ValidateText(memory.Text, memory.Tier);
         var now = time.GetUtcNow();
         var proposed = memory.Proposed && !options.Value.AcceptProposals;
-        DateTimeOffset? expires =
-            memory.Tier is MemoryTier.Conversation ? now.AddDays(options.Value.ConversationDays)
-            : memory.Tier is MemoryTier.Episodic || proposed ? now.AddDays(options.Value.EpisodicDays)
-            : null;
-        MemoryEntry? saved = null;
-        await db.WriteAsync(
-            connection =>
+        return await db.WriteAsync(
+            context =>
             {
                 if (memory.ReplacementKey is { } key)
                 {
-                    Execute(
-                        connection,
-                        "DELETE FROM memories WHERE person = $person AND tier = $tier AND about = $about",
-                        ("$person", memory.UserName),
-                        ("$tier", (int)memory.Tier),
-                        ("$about", key)
-                    );
+                    context.Set<MemoryEntity>().Where(e => e.UserName == memory.UserName && e.Tier == memory.Tier && e.ReplacementKey == key).ExecuteDelete();
                 }
-                else if (FindDuplicate(connection, memory, text, now) is { } duplicate)
+                else if (FindDuplicate(context, memory, text, now) is { } duplicate)
                 {
                     // If the user states a proposed fact, the proposal is accepted.
                     if (duplicate.Proposed && !proposed)
                     {
-                        Execute(
-                            connection,
-                            $"UPDATE memories SET {AcceptAssignments}, tainted = $tainted, source = $source, confidence = "
-                                + $"$confidence WHERE id = $id",
-                            ("$id", duplicate.Id),
-                            ("$tainted", memory.Tainted),
-                            ("$source", memory.Source),
-                            ("$confidence", memory.Confidence)
-                        );
+                        Accept(duplicate);
+                        duplicate.Tainted = memory.Tainted;
+                        duplicate.Source = memory.Source;
+                        duplicate.Confidence = memory.Confidence;
+                        context.Save(duplicate);
                     }
 
-                    saved = Find(connection, memory.UserName, duplicate.Id, now);
-                    return;
+                    return ToEntry(duplicate);
                 }
 
-                EnforceLimit(connection, memory, proposed, now);
-                using var command = CreateCommand(
-                    connection,
-                    "INSERT INTO memories (person, tier, text, source, confidence, tainted, proposed, about, at, "
-                        + "expires_at) VALUES ($person, $tier, $text, $source, $confidence, $tainted, $proposed, $about, "
-                        + "$now, $expires) RETURNING id",
-                    ("$person", memory.UserName),
-                    ("$tier", (int)memory.Tier),
-                    ("$text", text),
-                    ("$source", PlainText.Shown(memory.Source, 200)),
-                    ("$confidence", Math.Clamp(memory.Confidence, 0, 1)),
-                    ("$tainted", memory.Tainted),
-                    ("$proposed", proposed),
-                    ("$about", memory.ReplacementKey ?? (object)DBNull.Value),
-                    ("$now", ToUnixMilliseconds(now)),
-                    ("$expires", expires is { } at ? ToUnixMilliseconds(at) : DBNull.Value)
-                );
-                saved = Find(connection, memory.UserName, (long)command.ExecuteScalar()!, now);
+                EnforceLimit(context, memory, proposed, now);
+                var row = new MemoryEntity { UserName = memory.UserName, Tier = memory.Tier, Text = text, Source = PlainText.Shown(memory.Source, 200), Confidence = Math.Clamp(memory.Confidence, 0, 1), Tainted = memory.Tainted, Proposed = proposed, ReplacementKey = memory.ReplacementKey, At = now, ExpiresAt = now + GetLifetime(memory.Tier, proposed) };
+                context.Insert(row);
+                return Reload(context, row);
             },
             cancellationToken
         );
-        return saved!;
     }
 
     /// <summary>Lists a user's memories: proposals first, then newest first.</summary>
@@ -158,19 +92,8 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
         CancellationToken cancellationToken
     ) =>
         db.ReadAsync<IReadOnlyList<MemoryEntry>>(
-            connection =>
-            {
-                using var command = CreateCommand(
-                    connection,
-                    $"SELECT {Columns} FROM memories WHERE {ActiveCondition} AND ($tier IS NULL OR tier = $tier) ORDER BY "
-                        + $"proposed DESC, at DESC, id DESC LIMIT $most",
-                    ("$person", userName),
-                    ("$now", Now),
-                    ("$tier", tier is { } tierFilter ? (int)tierFilter : DBNull.Value),
-                    ("$most", limit)
-                );
-                return ReadEntries(command);
-            },
+            context =>
+                Active(context, userName, time.GetUtcNow()).Where(e => tier == null || e.Tier == tier).OrderByDescending(e => e.Proposed).ThenByDescending(e => e.At).ThenByDescending(e => e.Id).Take(limit).Select(e => new MemoryEntry(e.Id, e.Tier, e.Text, e.Source, e.Confidence, e.Tainted, e.Proposed, e.At, e.ExpiresAt)).ToList(),
             cancellationToken
         );
 
@@ -180,22 +103,10 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
         CancellationToken cancellationToken
     ) =>
         db.ReadAsync<IReadOnlyDictionary<MemoryTier, int>>(
-            connection =>
+            context =>
             {
-                using var command = CreateCommand(
-                    connection,
-                    $"SELECT tier, count(*) FROM memories WHERE {ActiveCondition} GROUP BY tier",
-                    ("$person", userName),
-                    ("$now", Now)
-                );
-                using var reader = command.ExecuteReader();
-                var counts = Enum.GetValues<MemoryTier>().ToDictionary(t => t, _ => 0);
-                while (reader.Read())
-                {
-                    counts[(MemoryTier)reader.GetInt32(0)] = reader.GetInt32(1);
-                }
-
-                return counts;
+                var counts = Active(context, userName, time.GetUtcNow()).GroupBy(e => e.Tier).Select(rows => new { Tier = rows.Key, Count = rows.Count() }).ToDictionary(group => group.Tier, group => group.Count);
+                return Enum.GetValues<MemoryTier>().ToDictionary(tier => tier, tier => counts.GetValueOrDefault(tier));
             },
             cancellationToken
         );
@@ -205,86 +116,87 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
     /// content.
     /// </summary>
     /// <exception cref="MemoryRefusedException">The text contains a secret or is too long.</exception>
-    public async Task<MemoryEntry?> EditAsync(
+    public Task<MemoryEntry?> EditAsync(
         string userName,
         long id,
         string text,
         CancellationToken cancellationToken
-    )
-    {
-        MemoryEntry? edited = null;
-        await db.WriteAsync(
-            connection =>
+    ) =>
+        db.WriteAsync(
+            context =>
             {
-                if (Find(connection, userName, id, time.GetUtcNow()) is not { } existing)
+                if (Active(context, userName, time.GetUtcNow()).SingleOrDefault(e => e.Id == id) is not { } row)
                 {
-                    return;
+                    return null;
                 }
 
-                Execute(
-                    connection,
-                    $"UPDATE memories SET text = $text, vector = NULL, at = $now, confidence = 1, {AcceptAssignments} WHERE id = $id",
-                    ("$id", id),
-                    ("$text", ValidateText(text, existing.Tier)),
-                    ("$now", Now)
-                );
-                edited = Find(connection, userName, id, time.GetUtcNow());
+                row.Text = ValidateText(text, row.Tier);
+                row.Embedding = null;
+                row.At = time.GetUtcNow();
+                row.Confidence = 1;
+                Accept(row);
+                context.Save(row);
+                return Reload(context, row);
             },
             cancellationToken
         );
-        return edited;
-    }
 
     /// <summary>Accepts a proposed memory. Returns false if the user has no memory with this ID.</summary>
     public Task<bool> AcceptAsync(string userName, long id, CancellationToken cancellationToken) =>
-        UpdateAsync(
-            $"UPDATE memories SET {AcceptAssignments} WHERE id = $id AND {ActiveCondition}",
-            userName,
-            id,
+        db.WriteAsync(
+            context =>
+            {
+                if (Active(context, userName, time.GetUtcNow()).SingleOrDefault(e => e.Id == id) is not { } row)
+                {
+                    return false;
+                }
+
+                Accept(row);
+                context.Save(row);
+                return true;
+            },
             cancellationToken
         );
 
     /// <summary>Soft-deletes a memory. It can be restored for one day.</summary>
     public Task<bool> ForgetAsync(string userName, long id, CancellationToken cancellationToken) =>
-        UpdateAsync(
-            $"UPDATE memories SET forgotten_at = $now WHERE id = $id AND {ActiveCondition}",
-            userName,
-            id,
+        db.WriteAsync(
+            context =>
+            {
+                var now = time.GetUtcNow();
+                return Active(context, userName, now).Where(e => e.Id == id).ExecuteUpdate(s => s.SetProperty(e => e.DeletedAt, now)) > 0;
+            },
             cancellationToken
         );
 
     /// <summary>Restores a soft-deleted memory.</summary>
     public Task<bool> RestoreAsync(string userName, long id, CancellationToken cancellationToken) =>
-        UpdateAsync(
-            "UPDATE memories SET forgotten_at = NULL WHERE id = $id AND person = $person AND forgotten_at "
-                + "> $now - $undo",
-            userName,
-            id,
+        db.WriteAsync(
+            context =>
+            {
+                var cutoff = time.GetUtcNow() - RestoreWindow;
+                return context.Set<MemoryEntity>().Where(e => e.Id == id && e.UserName == userName && e.DeletedAt > cutoff).ExecuteUpdate(s => s.SetProperty(e => e.DeletedAt, (DateTimeOffset?)null)) > 0;
+            },
             cancellationToken
         );
 
     /// <summary>Permanently deletes all memories of a user and returns their count.</summary>
-    public async Task<int> ClearAsync(string userName, CancellationToken cancellationToken)
-    {
-        var count = 0;
-        await db.WriteAsync(
-            connection =>
-                count = Execute(connection, "DELETE FROM memories WHERE person = $person", ("$person", userName)),
+    public Task<int> ClearAsync(string userName, CancellationToken cancellationToken) =>
+        db.WriteAsync(
+            context =>
+                context.Set<MemoryEntity>().Where(e => e.UserName == userName).ExecuteDelete(),
             cancellationToken
         );
-        return count;
-    }
 
     /// <summary>Deletes expired memories, and soft-deleted memories that can no longer be restored.</summary>
     public Task ExpireAsync(CancellationToken cancellationToken) =>
         db.WriteAsync(
-            connection =>
-                Execute(
-                    connection,
-                    "DELETE FROM memories WHERE expires_at <= $now OR forgotten_at <= $now - $undo",
-                    ("$now", Now),
-                    ("$undo", (long)RestoreWindow.TotalMilliseconds)
-                ),
+            context =>
+            {
+                var now = time.GetUtcNow();
+                var cutoff = now - RestoreWindow;
+                context.Set<MemoryEntity>().Where(e => e.ExpiresAt <= now || e.DeletedAt <= cutoff).ExecuteDelete();
+            },
             cancellationToken
         );
 
@@ -294,35 +206,18 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
         CancellationToken cancellationToken
     ) =>
         db.ReadAsync<IReadOnlyList<EmbeddedMemory>>(
-            connection =>
+            context =>
             {
                 // The counter is read before the rows, so that a change in between causes a reload instead of being
                 // missed.
-                using var countCommand = CreateCommand(connection, "SELECT count FROM memory_changes");
-                var (changes, now) = ((long)countCommand.ExecuteScalar()!, time.GetUtcNow());
+                var changes = ChangeCountQuery(context);
+                var now = time.GetUtcNow();
                 if (_cache.TryGetValue(userName, out var cached) && cached.Changes == changes)
                 {
                     return cached.Rows.FindAll(r => !(r.Memory.ExpiresAt <= now));
                 }
 
-                using var command = CreateCommand(
-                    connection,
-                    $"SELECT {Columns}, vector FROM memories WHERE {ActiveCondition} AND proposed = 0",
-                    ("$person", userName),
-                    ("$now", ToUnixMilliseconds(now))
-                );
-                using var reader = command.ExecuteReader();
-                var rows = new List<EmbeddedMemory>();
-                while (reader.Read())
-                {
-                    rows.Add(
-                        new(
-                            ReadEntry(reader),
-                            reader.IsDBNull(9) ? null : MemoryMarshal.Cast<byte, float>(reader.GetSpan(9)).ToArray()
-                        )
-                    );
-                }
-
+                var rows = Active(context, userName, now).Where(e => !e.Proposed).AsEnumerable().Select(ToEmbeddedMemory).ToList();
                 if (
                     _cache.Any(h => h.Value.Changes < changes)
                     || _cache.Sum(h => h.Value.Rows.Count) + rows.Count > MaxCachedRows
@@ -341,7 +236,12 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
     internal Task<List<List<long>>> SearchIndexAsync(
         IEnumerable<string> expressions,
         CancellationToken cancellationToken
-    ) => db.ReadAsync(connection => SearchIndex(connection, expressions), cancellationToken);
+    ) =>
+        db.ReadAsync(
+            context =>
+                expressions.Select(expression => SearchIndex(context, expression)).ToList(),
+            cancellationToken
+        );
 
     /// <summary>Returns rows that have no embedding yet.</summary>
     internal Task<IReadOnlyList<(long Id, string Text)>> GetWithoutEmbeddingAsync(
@@ -349,22 +249,8 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
         CancellationToken cancellationToken
     ) =>
         db.ReadAsync<IReadOnlyList<(long, string)>>(
-            connection =>
-            {
-                using var command = CreateCommand(
-                    connection,
-                    "SELECT id, text FROM memories WHERE vector IS NULL LIMIT $most",
-                    ("$most", limit)
-                );
-                using var reader = command.ExecuteReader();
-                var results = new List<(long, string)>();
-                while (reader.Read())
-                {
-                    results.Add((reader.GetInt64(0), reader.GetString(1)));
-                }
-
-                return results;
-            },
+            context =>
+                context.Set<MemoryEntity>().Where(e => e.Embedding == null).OrderBy(e => e.Id).Take(limit).ToList().ConvertAll(row => (row.Id, row.Text)),
             cancellationToken
         );
 
@@ -374,23 +260,16 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
         CancellationToken cancellationToken
     ) =>
         db.WriteAsync(
-            connection =>
+            context =>
             {
                 foreach (var (id, text, vector) in rows)
                 {
-                    Execute(
-                        connection,
-                        "UPDATE memories SET vector = $vector WHERE id = $id AND text = $text",
-                        ("$id", id),
-                        ("$text", text),
-                        ("$vector", MemoryMarshal.AsBytes(vector.AsSpan()).ToArray())
-                    );
+                    var bytes = MemoryMarshal.AsBytes(vector.AsSpan()).ToArray();
+                    context.Set<MemoryEntity>().Where(e => e.Id == id && e.Text == text).ExecuteUpdate(s => s.SetProperty(e => e.Embedding, bytes));
                 }
             },
             cancellationToken
         );
-
-    private long Now => ToUnixMilliseconds(time.GetUtcNow());
 
     private static string ValidateText(string input, MemoryTier tier)
     {
@@ -416,39 +295,39 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
     private static int GetMaxLength(MemoryTier tier) =>
         tier is MemoryTier.Conversation ? MaxSummaryLength : MaxTextLength;
 
-    private static MemoryEntry? FindDuplicate(
-        SqliteConnection connection,
-        NewMemory memory,
-        string text,
-        DateTimeOffset now
-    )
+    private TimeSpan? GetLifetime(MemoryTier tier, bool proposed)
     {
-        using var command = CreateCommand(
-            connection,
-            $"SELECT {Columns} FROM memories WHERE {ActiveCondition} AND tier = $tier AND text = $text COLLATE NOCASE LIMIT 1",
-            ("$person", memory.UserName),
-            ("$now", ToUnixMilliseconds(now)),
-            ("$tier", (int)memory.Tier),
-            ("$text", text)
-        );
-        return memory.Tier is MemoryTier.Semantic && ReadEntries(command) is [var duplicate] ? duplicate : null;
+        if (tier is MemoryTier.Conversation)
+        {
+            return TimeSpan.FromDays(options.Value.ConversationDays);
+        }
+
+        return tier is MemoryTier.Episodic || proposed ? TimeSpan.FromDays(options.Value.EpisodicDays) : null;
+    }
+
+    private static IQueryable<MemoryEntity> Active(AppDbContext context, string userName, DateTimeOffset now) =>
+        context.Set<MemoryEntity>().Where(e => e.UserName == userName && e.DeletedAt == null && (e.ExpiresAt == null || e.ExpiresAt > now));
+
+    private static MemoryEntity? FindDuplicate(AppDbContext context, NewMemory memory, string text, DateTimeOffset now) =>
+        memory.Tier is MemoryTier.Semantic
+            ? Active(context, memory.UserName, now).OrderBy(e => e.Id).FirstOrDefault(e => e.Tier == MemoryTier.Semantic && EF.Functions.Collate(e.Text, "NOCASE") == text)
+            : null;
+
+    private static void Accept(MemoryEntity row)
+    {
+        row.Proposed = false;
+        if (row.Tier is MemoryTier.Semantic)
+        {
+            row.ExpiresAt = null;
+        }
     }
 
     // Facts are never evicted automatically. For entries that expire anyway, the oldest is evicted.
-    private static void EnforceLimit(SqliteConnection connection, NewMemory memory, bool proposed, DateTimeOffset now)
+    private static void EnforceLimit(AppDbContext context, NewMemory memory, bool proposed, DateTimeOffset now)
     {
-        const string condition = $"{ActiveCondition} AND tier = $tier AND proposed = $proposed";
         var limit = proposed ? MaxProposed : MaxPerTier;
-        (string, object)[] values =
-        [
-            ("$person", memory.UserName),
-            ("$now", ToUnixMilliseconds(now)),
-            ("$tier", (int)memory.Tier),
-            ("$proposed", proposed),
-            ("$most", limit - 1),
-        ];
-        using var command = CreateCommand(connection, $"SELECT count(*) FROM memories WHERE {condition}", values);
-        if ((long)command.ExecuteScalar()! < limit)
+        var rows = Active(context, memory.UserName, now).Where(e => e.Tier == memory.Tier && e.Proposed == proposed);
+        if (rows.Count() < limit)
         {
             return;
         }
@@ -460,119 +339,21 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
             );
         }
 
-        Execute(
-            connection,
-            $"DELETE FROM memories WHERE id IN (SELECT id FROM memories WHERE {condition} ORDER BY id DESC "
-                + $"LIMIT -1 OFFSET $most)",
-            values
-        );
+        rows.OrderByDescending(e => e.Id).Skip(limit - 1).ExecuteDelete();
     }
 
-    private static MemoryEntry? Find(SqliteConnection connection, string userName, long id, DateTimeOffset now)
-    {
-        using var command = CreateCommand(
-            connection,
-            $"SELECT {Columns} FROM memories WHERE {ActiveCondition} AND id = $id",
-            ("$person", userName),
-            ("$now", ToUnixMilliseconds(now)),
-            ("$id", id)
-        );
-        return ReadEntries(command) is [var row] ? row : null;
-    }
+    // EF Core cannot translate a full-text match.
+    private static List<long> SearchIndex(AppDbContext context, string expression) =>
+        [.. context.Database.SqlQuery<long>($"SELECT rowid AS Value FROM memory_words WHERE memory_words MATCH {expression}")];
 
-    private async Task<bool> UpdateAsync(string sql, string userName, long id, CancellationToken cancellationToken)
-    {
-        var changed = false;
-        await db.WriteAsync(
-            connection =>
-                changed =
-                    Execute(
-                        connection,
-                        sql,
-                        ("$person", userName),
-                        ("$id", id),
-                        ("$now", Now),
-                        ("$undo", (long)RestoreWindow.TotalMilliseconds)
-                    ) > 0,
-            cancellationToken
-        );
-        return changed;
-    }
+    /// <summary>Returns a saved memory as later reads do, with its times truncated to milliseconds.</summary>
+    private static MemoryEntry Reload(AppDbContext context, MemoryEntity row) => ToEntry(context.Find<MemoryEntity>(row.Id)!);
 
-    private static List<List<long>> SearchIndex(SqliteConnection connection, IEnumerable<string> expressions)
-    {
-        using var command = CreateCommand(
-            connection,
-            "SELECT rowid FROM memory_words WHERE memory_words MATCH $words",
-            ("$words", "")
-        );
-        var found = new List<List<long>>();
-        foreach (var expression in expressions)
-        {
-            command.Parameters[0].Value = expression;
-            using var reader = command.ExecuteReader();
-            found.Add([]);
-            while (reader.Read())
-            {
-                found[^1].Add(reader.GetInt64(0));
-            }
-        }
+    private static MemoryEntry ToEntry(MemoryEntity row) =>
+        new(row.Id, row.Tier, row.Text, row.Source, row.Confidence, row.Tainted, row.Proposed, row.At, row.ExpiresAt);
 
-        return found;
-    }
-
-    private static List<MemoryEntry> ReadEntries(SqliteCommand command)
-    {
-        using var reader = command.ExecuteReader();
-        var results = new List<MemoryEntry>();
-        while (reader.Read())
-        {
-            results.Add(ReadEntry(reader));
-        }
-
-        return results;
-    }
-
-    private static MemoryEntry ReadEntry(SqliteDataReader reader) =>
-        new(
-            reader.GetInt64(0),
-            (MemoryTier)reader.GetInt32(1),
-            reader.GetString(2),
-            reader.GetString(3),
-            reader.GetDouble(4),
-            reader.GetBoolean(5),
-            reader.GetBoolean(6),
-            DateTimeOffset.FromUnixTimeMilliseconds(reader.GetInt64(7)),
-            reader.IsDBNull(8) ? null : DateTimeOffset.FromUnixTimeMilliseconds(reader.GetInt64(8))
-        );
-
-    private static long ToUnixMilliseconds(DateTimeOffset at) => at.ToUnixTimeMilliseconds();
-
-    private static int Execute(
-        SqliteConnection connection,
-        string sql,
-        params ReadOnlySpan<(string Name, object Value)> values
-    )
-    {
-        using var command = CreateCommand(connection, sql, values);
-        return command.ExecuteNonQuery();
-    }
-
-    private static SqliteCommand CreateCommand(
-        SqliteConnection connection,
-        string sql,
-        params ReadOnlySpan<(string Name, object Value)> values
-    )
-    {
-        var command = connection.CreateCommand();
-        command.CommandText = sql;
-        foreach (var (name, value) in values)
-        {
-            command.Parameters.AddWithValue(name, value);
-        }
-
-        return command;
-    }
+    private static EmbeddedMemory ToEmbeddedMemory(MemoryEntity row) =>
+        new(ToEntry(row), row.Embedding is null ? null : MemoryMarshal.Cast<byte, float>(row.Embedding).ToArray());
 }
 
 /// <summary>A memory with its embedding, which is null until it has been computed.</summary>

@@ -2,7 +2,6 @@ using Jarvis.Server.Assistant.Models;
 using Jarvis.Server.Assistant.Providers.Middleware;
 using Jarvis.Server.Assistant.Providers.Pseudonymization;
 using Jarvis.Server.Assistant.Spending;
-using Jarvis.Server.Platform.Persistence;
 using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Assistant.Providers;
@@ -42,10 +41,6 @@ internal static class ProvidersSetup
                 "Agent:OpenAiCompatible: each entry needs a unique Name other than Claude."
             )
             .ValidateOnStart();
-        builder
-            .AddSchema("spend", SpendLedger.CreateTablesSql, SpendLedger.CreateCapsTableSql)
-            .AddSchema("models", ModelStore.CreateTablesSql, ModelStore.AddThinkingAndTokenCapSql)
-            .AddSchema("pseudonyms", PseudonymStore.CreateTablesSql);
         services.ConfigureHttpJsonOptions(o => o.SerializerOptions.TypeInfoResolverChain.Insert(0, SpendJson.Default));
         services
             .AddSingleton(s => GetFixedCaps(s.GetRequiredService<IConfiguration>()))

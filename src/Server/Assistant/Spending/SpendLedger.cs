@@ -1,7 +1,8 @@
+using System.Data.Common;
 using System.Globalization;
 using Jarvis.Server.Assistant.Providers;
 using Jarvis.Server.Platform.Persistence;
-using Microsoft.Data.Sqlite;
+using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Assistant.Spending;
@@ -41,21 +42,19 @@ public sealed record SpendLine(
 /// </summary>
 internal sealed class SpendLedger(AppDb db, IOptions<AgentOptions> options, FixedCaps fixedCaps, TimeProvider time)
 {
-    internal const string CreateTablesSql = """
-        CREATE TABLE spend (
-            id INTEGER PRIMARY KEY, at INTEGER NOT NULL, day TEXT NOT NULL, session TEXT NOT NULL, provider TEXT NOT NULL, model TEXT NOT NULL,
-            micros INTEGER NOT NULL CHECK (micros >= 0), input INTEGER NOT NULL DEFAULT 0, cache_read INTEGER NOT NULL DEFAULT 0,
-            cache_write INTEGER NOT NULL DEFAULT 0, output INTEGER NOT NULL DEFAULT 0, settled INTEGER NOT NULL DEFAULT 0);
-        CREATE INDEX spend_day ON spend (day, micros);
-        """;
-
-    internal const string CreateCapsTableSql =
-        "CREATE TABLE spend_caps (one INTEGER PRIMARY KEY CHECK (one = 1), daily INTEGER, monthly INTEGER)";
-
     private const string SettingsLocation = "set in Settings, Models";
+    private const int MaxLines = 10_000;
     private const string DayFormat = "yyyy-MM-dd";
     private const string MonthFormat = "yyyy-MM";
     private static readonly TimeSpan Retention = TimeSpan.FromDays(400);
+
+    // These queries run before the first token of every answer.
+    private static readonly Func<AppDbContext, SpendCapsEntity?> CapsQuery = EF.CompileQuery(
+        (AppDbContext context) => context.Set<SpendCapsEntity>().SingleOrDefault()
+    );
+    private static readonly Func<AppDbContext, string, string, long> TotalQuery = EF.CompileQuery(
+        (AppDbContext context, string firstDay, string lastDay) => context.Set<SpendEntity>().Where(e => e.Day.CompareTo(firstDay) >= 0 && e.Day.CompareTo(lastDay) <= 0).Sum(e => e.Micros)
+    );
 
     /// <summary>The retention cutoff of the last cleanup. Only accessed inside a write transaction.</summary>
     private string? _oldestRetainedDay;
@@ -74,38 +73,35 @@ internal sealed class SpendLedger(AppDb db, IOptions<AgentOptions> options, Fixe
         CancellationToken cancellationToken
     )
     {
-        var id = 0L;
         try
         {
-            await db.WriteAsync(
-                connection =>
+            return await db.WriteAsync(
+                context =>
                 {
-                    var state = ReadState(connection);
+                    var state = ReadState(context);
                     if (maxCost > state.Remaining && maxCost > 0)
                     {
                         throw CreateCapError(charge.Provider, state);
                     }
-
+            
                     if (tokens is not null)
                     {
-                        CheckTokenCap(connection, charge.Provider, tokens);
+                        CheckTokenCap(context, charge.Provider, tokens);
                     }
-
-                    if (FormatDay(time.GetUtcNow() - Retention) is var oldestDay && oldestDay != _oldestRetainedDay)
+            
+                    var oldestDay = FormatDay(time.GetUtcNow() - Retention);
+                    if (oldestDay != _oldestRetainedDay)
                     {
-                        Execute(
-                            connection,
-                            "DELETE FROM spend WHERE day < $day",
-                            ("$day", _oldestRetainedDay = oldestDay)
-                        );
+                        context.Set<SpendEntity>().Where(e => e.Day.CompareTo(oldestDay) < 0).ExecuteDelete();
+                        _oldestRetainedDay = oldestDay;
                     }
-
-                    id = Insert(connection, charge, maxCost, tokens);
+            
+                    return Insert(context, charge, maxCost, tokens);
                 },
                 cancellationToken
             );
         }
-        catch (SqliteException e)
+        catch (DbException e)
         {
             throw new ProviderException(
                 charge.Provider,
@@ -113,8 +109,6 @@ internal sealed class SpendLedger(AppDb db, IOptions<AgentOptions> options, Fixe
                 $"{charge.Provider} was skipped: its cost cannot be recorded ({e.Message})."
             );
         }
-
-        return id;
     }
 
     /// <summary>
@@ -145,25 +139,16 @@ internal sealed class SpendLedger(AppDb db, IOptions<AgentOptions> options, Fixe
     /// <summary>Replaces a reservation with the actual cost.</summary>
     public Task SettleAsync(long id, TokenCounts tokenCounts, long micros) =>
         db.WriteAsync(
-            connection =>
-                Execute(
-                    connection,
-                    "UPDATE spend SET micros = $micros, input = $input, cache_read = $read, cache_write = $write, "
-                        + "output = $output, settled = 1 WHERE id = $id",
-                    ("$id", id),
-                    ("$micros", micros),
-                    ("$input", tokenCounts.Input),
-                    ("$read", tokenCounts.CacheRead),
-                    ("$write", tokenCounts.CacheWrite),
-                    ("$output", tokenCounts.Output)
-                ),
+            context =>
+                context.Set<SpendEntity>().Where(e => e.Id == id).ExecuteUpdate(s => s.SetProperty(e => e.Micros, micros).SetProperty(e => e.Input, tokenCounts.Input).SetProperty(e => e.CacheRead, tokenCounts.CacheRead).SetProperty(e => e.CacheWrite, tokenCounts.CacheWrite).SetProperty(e => e.Output, tokenCounts.Output).SetProperty(e => e.Settled, true)),
             CancellationToken.None
         );
 
     /// <summary>Releases the reservation of a rejected request.</summary>
     public Task ReleaseAsync(long id) =>
         db.WriteAsync(
-            connection => Execute(connection, "DELETE FROM spend WHERE id = $id", ("$id", id)),
+            context =>
+                context.Set<SpendEntity>().Where(e => e.Id == id).ExecuteDelete(),
             CancellationToken.None
         );
 
@@ -175,14 +160,13 @@ internal sealed class SpendLedger(AppDb db, IOptions<AgentOptions> options, Fixe
     /// </summary>
     public Task SetCapsAsync(decimal? dailyUsd, decimal? monthlyUsd, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            connection =>
-                Execute(
-                    connection,
-                    "INSERT INTO spend_caps VALUES (1, $daily, $monthly) ON CONFLICT (one) DO UPDATE SET daily = "
-                        + "coalesce($daily, daily), monthly = coalesce($monthly, monthly)",
-                    ("$daily", dailyUsd is { } day ? ToMicros(day) : DBNull.Value),
-                    ("$monthly", monthlyUsd is { } month ? ToMicros(month) : DBNull.Value)
-                ),
+            context =>
+            {
+                var caps = CapsQuery(context) ?? new();
+                caps.Daily = dailyUsd is { } daily ? ToMicros(daily) : caps.Daily;
+                caps.Monthly = monthlyUsd is { } monthly ? ToMicros(monthly) : caps.Monthly;
+                context.Upsert(caps);
+            },
             cancellationToken
         );
 
@@ -193,36 +177,11 @@ internal sealed class SpendLedger(AppDb db, IOptions<AgentOptions> options, Fixe
         CancellationToken cancellationToken
     ) =>
         db.ReadAsync<IReadOnlyList<SpendLine>>(
-            connection =>
+            context =>
             {
-                using var command = connection.CreateCommand();
-                command.CommandText = """
-                    SELECT day, session, provider, model, count(*), sum(micros), sum(input), sum(cache_read), sum(cache_write), sum(output)
-                    FROM spend WHERE day BETWEEN $from AND $to GROUP BY day, session, provider, model ORDER BY day DESC, max(id) DESC LIMIT 10000
-                    """;
-                command.Parameters.AddWithValue("$from", from.ToString(DayFormat, CultureInfo.InvariantCulture));
-                command.Parameters.AddWithValue("$to", to.ToString(DayFormat, CultureInfo.InvariantCulture));
-                using var reader = command.ExecuteReader();
-                var lines = new List<SpendLine>();
-                while (reader.Read())
-                {
-                    lines.Add(
-                        new(
-                            DateOnly.ParseExact(reader.GetString(0), DayFormat, CultureInfo.InvariantCulture),
-                            reader.GetString(1),
-                            reader.GetString(2),
-                            reader.GetString(3),
-                            reader.GetInt64(4),
-                            reader.GetInt64(5),
-                            reader.GetInt64(6),
-                            reader.GetInt64(7),
-                            reader.GetInt64(8),
-                            reader.GetInt64(9)
-                        )
-                    );
-                }
-
-                return lines;
+                var first = from.ToString(DayFormat, CultureInfo.InvariantCulture);
+                var last = to.ToString(DayFormat, CultureInfo.InvariantCulture);
+                return context.Set<SpendEntity>().Where(e => e.Day.CompareTo(first) >= 0 && e.Day.CompareTo(last) <= 0).GroupBy(e => new { e.Day, e.Session, e.Provider, e.Model }).OrderByDescending(rows => rows.Key.Day).ThenByDescending(rows => rows.Max(e => e.Id)).Select(rows => new SpendLine(ParseDay(rows.Key.Day), rows.Key.Session, rows.Key.Provider, rows.Key.Model, rows.LongCount(), rows.Sum(e => e.Micros), rows.Sum(e => e.Input), rows.Sum(e => e.CacheRead), rows.Sum(e => e.CacheWrite), rows.Sum(e => e.Output))).Take(MaxLines).ToList();
             },
             cancellationToken
         );
@@ -251,39 +210,29 @@ internal sealed class SpendLedger(AppDb db, IOptions<AgentOptions> options, Fixe
     private static string FormatDay(DateTimeOffset at) =>
         at.UtcDateTime.ToString(DayFormat, CultureInfo.InvariantCulture);
 
+    private static DateOnly ParseDay(string day) => DateOnly.ParseExact(day, DayFormat, CultureInfo.InvariantCulture);
+
     private static long ToMicros(decimal usd) => (long)(usd * 1_000_000);
 
-    private SpendState ReadState(SqliteConnection connection)
+    private SpendState ReadState(AppDbContext context)
     {
         var now = time.GetUtcNow();
+        var today = FormatDay(now);
         var month = now.UtcDateTime.ToString(MonthFormat, CultureInfo.InvariantCulture);
-        using var command = connection.CreateCommand();
-        command.CommandText = """
-            SELECT coalesce(sum(micros) FILTER (WHERE day = $day), 0), coalesce(sum(micros), 0), (SELECT daily FROM spend_caps), (SELECT monthly FROM spend_caps)
-            FROM spend WHERE day BETWEEN $first AND $last
-            """;
-        command.Parameters.AddWithValue("$day", FormatDay(now));
-        command.Parameters.AddWithValue("$first", $"{month}-01");
-        command.Parameters.AddWithValue("$last", $"{month}-31");
-        using var reader = command.ExecuteReader();
-        reader.Read();
+        var caps = CapsQuery(context);
         return new(
-            reader.GetInt64(0),
-            reader.GetInt64(1),
-            fixedCaps.Daily || reader.IsDBNull(2) ? ToMicros(options.Value.DailyUsd) : reader.GetInt64(2),
-            fixedCaps.Monthly || reader.IsDBNull(3) ? ToMicros(options.Value.MonthlyUsd) : reader.GetInt64(3),
+            TotalQuery(context, today, today),
+            TotalQuery(context, $"{month}-01", $"{month}-31"),
+            !fixedCaps.Daily && caps?.Daily is { } daily ? daily : ToMicros(options.Value.DailyUsd),
+            !fixedCaps.Monthly && caps?.Monthly is { } monthly ? monthly : ToMicros(options.Value.MonthlyUsd),
             fixedCaps
         );
     }
 
-    private void CheckTokenCap(SqliteConnection connection, string provider, TokenReservation tokens)
+    private void CheckTokenCap(AppDbContext context, string provider, TokenReservation tokens)
     {
-        using var command = connection.CreateCommand();
-        command.CommandText =
-            "SELECT coalesce(sum(input + output), 0) FROM spend WHERE day = $day AND provider = $provider";
-        command.Parameters.AddWithValue("$day", FormatDay(time.GetUtcNow()));
-        command.Parameters.AddWithValue("$provider", provider);
-        var used = (long)command.ExecuteScalar()!;
+        var today = FormatDay(time.GetUtcNow());
+        var used = context.Set<SpendEntity>().Where(e => e.Day == today && e.Provider == provider).Sum(e => e.Input + e.Output);
         var needed = tokens.Input + tokens.Output;
         if (used + needed > tokens.DailyCap)
         {
@@ -299,37 +248,11 @@ internal sealed class SpendLedger(AppDb db, IOptions<AgentOptions> options, Fixe
         }
     }
 
-    private long Insert(SqliteConnection connection, SpendCharge charge, long micros, TokenReservation? tokens)
+    private long Insert(AppDbContext context, SpendCharge charge, long micros, TokenReservation? tokens)
     {
         var now = time.GetUtcNow();
-        using var command = connection.CreateCommand();
-        command.CommandText =
-            "INSERT INTO spend (at, day, session, provider, model, micros, input, output) VALUES ($at, "
-            + "$day, $session, $provider, $model, $micros, $input, $output) RETURNING id";
-        command.Parameters.AddWithValue("$at", now.ToUnixTimeMilliseconds());
-        command.Parameters.AddWithValue("$day", FormatDay(now));
-        command.Parameters.AddWithValue("$session", charge.Session);
-        command.Parameters.AddWithValue("$provider", charge.Provider);
-        command.Parameters.AddWithValue("$model", charge.Model);
-        command.Parameters.AddWithValue("$micros", micros);
-        command.Parameters.AddWithValue("$input", tokens?.Input ?? 0);
-        command.Parameters.AddWithValue("$output", tokens?.Output ?? 0);
-        return (long)command.ExecuteScalar()!;
-    }
-
-    private static void Execute(
-        SqliteConnection connection,
-        string sql,
-        params ReadOnlySpan<(string Name, object Value)> values
-    )
-    {
-        using var command = connection.CreateCommand();
-        command.CommandText = sql;
-        foreach (var (name, value) in values)
-        {
-            command.Parameters.AddWithValue(name, value);
-        }
-
-        command.ExecuteNonQuery();
+        var row = new SpendEntity { At = now, Day = FormatDay(now), Session = charge.Session, Provider = charge.Provider, Model = charge.Model, Micros = micros, Input = tokens?.Input ?? 0, Output = tokens?.Output ?? 0 };
+        context.Insert(row);
+        return row.Id;
     }
 }

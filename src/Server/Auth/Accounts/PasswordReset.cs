@@ -2,6 +2,7 @@ using System.Data.Common;
 using Jarvis.Server.Auth.Sessions;
 using Jarvis.Server.Platform.Persistence;
 using Microsoft.AspNetCore.Identity;
+using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Auth.Accounts;
@@ -29,41 +30,40 @@ internal static class PasswordReset
             PasswordChangedAt = now,
         };
         using var folderLock = TryLockFolder(folder);
-        if (!System.IO.File.Exists(folder.File("jarvis.db")))
+        if (!System.IO.File.Exists(folder.File(AppDb.Name)))
         {
             return false;
         }
 
-        // No schema migration is run, because a server of another version may be using these tables.
-        using var connection = new SqliteFile(folder.File("jarvis.db"), time).OpenWriter(cacheKiB: 512);
-        using var transaction = connection.BeginTransaction(deferred: false);
-        using var command = connection.CreateCommand();
-        command.CommandText = "UPDATE accounts SET password_hash = $hash, password_at = $at WHERE name = $name";
-        command.Parameters.AddWithValue("$hash", hasher.HashPassword(account, password));
-        command.Parameters.AddWithValue("$at", now.ToUnixTimeMilliseconds());
-        command.Parameters.AddWithValue("$name", user);
-        if (command.ExecuteNonQuery() == 0)
+        // No migration is run, because a server of another version may be using these tables.
+        var hash = hasher.HashPassword(account, password);
+        if (!OfflineAppDb.Write(folder, context => SavePassword(context, user, hash, now)))
         {
             return false;
         }
 
-        command.CommandText = "DELETE FROM sessions WHERE user = $name";
-        command.ExecuteNonQuery();
-        // An applied password file contains the old password or, if the caller can update it, the new one. The next
-        // startup must recognize both.
-        command.CommandText = "SELECT EXISTS (SELECT 1 FROM sqlite_master WHERE name = 'password_file')";
-        if (command.ExecuteScalar() is 1L)
-        {
-            command.CommandText =
-                "INSERT INTO password_file SELECT $name, $hash WHERE EXISTS (SELECT 1 FROM password_file "
-                + "WHERE user = $name)";
-            command.ExecuteNonQuery();
-        }
-
-        transaction.Commit();
         if (folderLock is null)
         {
             TryNotifyServer(folder, user);
+        }
+
+        return true;
+    }
+
+    private static bool SavePassword(AppDbContext context, string user, string hash, DateTimeOffset now)
+    {
+        var updated = context.Set<AccountEntity>().Where(e => e.Name == user).ExecuteUpdate(s => s.SetProperty(e => e.PasswordHash, hash).SetProperty(e => e.PasswordChangedAt, now));
+        if (updated == 0)
+        {
+            return false;
+        }
+
+        context.Set<SessionEntity>().Where(e => e.UserName == user).ExecuteDelete();
+        // An applied password file contains the old password or, if the caller can update it, the new one. The next
+        // startup must recognize both.
+        if (context.HasTable<AppliedPasswordEntity>() && context.Set<AppliedPasswordEntity>().Any(e => e.UserName == user))
+        {
+            context.Insert(new AppliedPasswordEntity { UserName = user, Hash = hash });
         }
 
         return true;

@@ -29,7 +29,7 @@ internal static class DoctorCommand
             var data = CommandSettings.GetDataFolder(builder.Configuration);
             var running = data.IsInUse();
             findings.AddRange(FileChecks.CheckFolder(data));
-            findings.AddRange(FileChecks.CheckDatabases(data, CommandSettings.GetSchemas(args)));
+            findings.AddRange(FileChecks.CheckDatabases(data, CommandSettings.GetSchemas()));
             findings.Add(FileChecks.CheckEventChain(data, cancellationToken));
             findings.AddRange(PasswordFileCheck.Run(builder.Configuration));
             findings.AddRange(NetworkChecks.Run(builder.Configuration, data, running));

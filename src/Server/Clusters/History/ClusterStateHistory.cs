@@ -1,10 +1,11 @@
+using System.Data.Common;
 using System.Globalization;
 using System.IO.Compression;
 using System.Text.Json;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Persistence;
-using Microsoft.Data.Sqlite;
+using Microsoft.EntityFrameworkCore;
 
 namespace Jarvis.Server.Clusters.History;
 
@@ -18,11 +19,6 @@ internal sealed partial class ClusterStateHistory(
     ILogger<ClusterStateHistory> log
 )
 {
-    internal const string Tables = """
-        CREATE TABLE cluster_snapshots (cluster TEXT NOT NULL, event INTEGER NOT NULL, at INTEGER NOT NULL, state BLOB NOT NULL, PRIMARY KEY (cluster, event)) WITHOUT ROWID;
-        CREATE INDEX cluster_snapshots_at ON cluster_snapshots (cluster, at);
-        """;
-
     private const int MaxEventPages = 20;
     private static readonly TimeSpan SnapshotInterval = TimeSpan.FromHours(1);
     private readonly Dictionary<string, (string Instance, long Taken)> _lastSnapshots = new(StringComparer.Ordinal);
@@ -197,12 +193,8 @@ internal sealed partial class ClusterStateHistory(
     /// <summary>Deletes the snapshots that are older than the given time.</summary>
     public Task DeleteOlderThanAsync(DateTimeOffset cutoff, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            connection =>
-                Execute(
-                    connection,
-                    "DELETE FROM cluster_snapshots WHERE at < $at",
-                    ("$at", cutoff.ToUnixTimeMilliseconds())
-                ),
+            context =>
+                context.Set<ClusterSnapshotEntity>().Where(e => e.At < cutoff).ExecuteDelete(),
             cancellationToken
         );
 
@@ -213,19 +205,12 @@ internal sealed partial class ClusterStateHistory(
             var eventId = await appendEvent;
             var state = Compress(StateBaseline.Serialize(view));
             await db.WriteAsync(
-                connection =>
-                    Execute(
-                        connection,
-                        "INSERT OR REPLACE INTO cluster_snapshots VALUES ($cluster, $event, $at, $state)",
-                        ("$cluster", view.Key),
-                        ("$event", eventId),
-                        ("$at", clock.GetUtcNow().ToUnixTimeMilliseconds()),
-                        ("$state", state)
-                    ),
+                context =>
+                    context.Upsert(new ClusterSnapshotEntity { Cluster = view.Key, EventId = eventId, At = clock.GetUtcNow(), State = state }),
                 CancellationToken.None
             );
         }
-        catch (Exception e) when (e is EventLogUnavailableException or SqliteException or ObjectDisposedException)
+        catch (Exception e) when (e is EventLogUnavailableException or DbException or ObjectDisposedException)
         {
             LogSnapshotNotSaved(view.Key, e.Message);
             lock (_lock)
@@ -243,29 +228,14 @@ internal sealed partial class ClusterStateHistory(
     {
         try
         {
-            return await db.ReadAsync<(long, DateTimeOffset, StateBaseline)?>(
-                connection =>
-                {
-                    using var command = CreateCommand(
-                        connection,
-                        "SELECT event, at, state FROM cluster_snapshots WHERE cluster = $cluster AND at <= $at ORDER "
-                            + "BY at DESC LIMIT 1",
-                        ("$cluster", cluster),
-                        ("$at", at.ToUnixTimeMilliseconds())
-                    );
-                    using var row = command.ExecuteReader();
-                    return row.Read()
-                        ? (
-                            row.GetInt64(0),
-                            DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(1)),
-                            Decompress((byte[])row[2])
-                        )
-                        : null;
-                },
+            var row = await db.ReadAsync(
+                context =>
+                    context.Set<ClusterSnapshotEntity>().Where(e => e.Cluster == cluster && e.At <= at).OrderByDescending(e => e.At).ThenByDescending(e => e.EventId).FirstOrDefault(),
                 cancellationToken
             );
+            return row is null ? null : (row.EventId, row.At, Decompress(row.State));
         }
-        catch (SqliteException)
+        catch (DbException)
         {
             // The state can also be reconstructed from the events since the first poll.
             return null;
@@ -372,32 +342,6 @@ internal sealed partial class ClusterStateHistory(
     {
         using var brotli = new BrotliStream(new MemoryStream(state), CompressionMode.Decompress);
         return JsonSerializer.Deserialize(brotli, StateJson.Default.StateBaseline)!;
-    }
-
-    private static void Execute(
-        SqliteConnection connection,
-        string sql,
-        params ReadOnlySpan<(string Name, object Value)> values
-    )
-    {
-        using var command = CreateCommand(connection, sql, values);
-        command.ExecuteNonQuery();
-    }
-
-    private static SqliteCommand CreateCommand(
-        SqliteConnection connection,
-        string sql,
-        params ReadOnlySpan<(string Name, object Value)> values
-    )
-    {
-        var command = connection.CreateCommand();
-        command.CommandText = sql;
-        foreach (var (name, value) in values)
-        {
-            command.Parameters.AddWithValue(name, value);
-        }
-
-        return command;
     }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Could not save a state snapshot of {Cluster}: {Reason}")]

@@ -1,5 +1,6 @@
+using System.Data.Common;
 using Jarvis.Server.Platform.Persistence;
-using Microsoft.Data.Sqlite;
+using Microsoft.EntityFrameworkCore;
 
 namespace Jarvis.Server.Clusters.Registry;
 
@@ -42,19 +43,11 @@ internal sealed record StoredCluster
 }
 
 /// <summary>
-/// Stores added clusters and the paused state of all clusters. Every method throws <see cref="SqliteException"/> while
+/// Stores added clusters and the paused state of all clusters. Every method throws <see cref="DbException"/> while
 /// the database is unavailable.
 /// </summary>
 internal sealed class ClusterStore(AppDb db, TimeProvider clock)
 {
-    internal const string Owner = "cluster";
-    internal const string Tables = """
-        CREATE TABLE clusters (
-            key TEXT PRIMARY KEY, name TEXT NOT NULL, scenario TEXT, address TEXT, fingerprint TEXT,
-            learned_endpoints TEXT NOT NULL, learned_fingerprints TEXT NOT NULL, added_at INTEGER NOT NULL) WITHOUT ROWID;
-        CREATE TABLE paused_clusters (key TEXT PRIMARY KEY) WITHOUT ROWID;
-        """;
-
     /// <summary>Why the database is unavailable; null if it is available.</summary>
     public string? UnavailableReason => db.UnavailableReason;
 
@@ -67,38 +60,41 @@ internal sealed class ClusterStore(AppDb db, TimeProvider clock)
     /// Like <see cref="ReadAsync"/>, for use outside the server, which may be running. Empty if no cluster was ever
     /// added.
     /// </summary>
-    /// <exception cref="SqliteException">The file cannot be read.</exception>
+    /// <exception cref="DbException">The file cannot be read.</exception>
     public static (IReadOnlyList<StoredCluster> Added, IReadOnlySet<string> Paused) ReadFrom(DataFolder folder)
     {
-        var file = folder.File(AppDb.Name);
-        return File.Exists(file) && DatabaseInspector.ReadVersions(file).ContainsKey(Owner)
-            ? DatabaseInspector.Read(file, ReadAll)
-            : ([], new HashSet<string>());
+        (IReadOnlyList<StoredCluster>, IReadOnlySet<string>) none = ([], new HashSet<string>());
+        if (!File.Exists(folder.File(AppDb.Name)))
+        {
+            return none;
+        }
+
+        return OfflineAppDb.Read(folder, context => context.HasTable<ClusterEntity>() ? ReadAll(context) : none);
     }
 
     /// <summary>Inserts or updates the cluster.</summary>
     public Task SaveAsync(StoredCluster cluster, CancellationToken cancellationToken) =>
-        db.WriteAsync(connection => Save(connection, cluster), cancellationToken);
+        db.WriteAsync(context => Save(context, cluster), cancellationToken);
 
     /// <summary>
     /// Updates a cluster's settings and paused state in one transaction. A null argument leaves that part unchanged.
     /// </summary>
     public Task ChangeAsync(string key, StoredCluster? cluster, bool? paused, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            connection =>
+            context =>
             {
                 if (cluster is not null)
                 {
-                    Save(connection, cluster);
+                    Save(context, cluster);
                 }
 
                 if (paused is true)
                 {
-                    Execute(connection, "INSERT OR IGNORE INTO paused_clusters VALUES ($key)", ("$key", key));
+                    context.Upsert(new PausedClusterEntity { Key = key });
                 }
                 else if (paused is false)
                 {
-                    Execute(connection, "DELETE FROM paused_clusters WHERE key = $key", ("$key", key));
+                    context.Set<PausedClusterEntity>().Where(e => e.Key == key).ExecuteDelete();
                 }
             },
             cancellationToken
@@ -106,84 +102,46 @@ internal sealed class ClusterStore(AppDb db, TimeProvider clock)
 
     public Task RemoveAsync(string key, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            connection =>
+            context =>
             {
-                Execute(connection, "DELETE FROM clusters WHERE key = $key", ("$key", key));
-                Execute(connection, "DELETE FROM paused_clusters WHERE key = $key", ("$key", key));
+                context.Set<ClusterEntity>().Where(e => e.Key == key).ExecuteDelete();
+                context.Set<PausedClusterEntity>().Where(e => e.Key == key).ExecuteDelete();
             },
             cancellationToken
         );
 
-    private void Save(SqliteConnection connection, StoredCluster cluster) =>
-        Execute(
-            connection,
-            """
-            INSERT INTO clusters VALUES ($key, $name, $scenario, $address, $fingerprint, $endpoints, $fingerprints, $at)
-            ON CONFLICT (key) DO UPDATE SET name = $name, scenario = $scenario, address = $address, fingerprint = $fingerprint,
-                learned_endpoints = $endpoints, learned_fingerprints = $fingerprints
-            """,
-            ("$key", cluster.Key),
-            ("$name", cluster.Name),
-            ("$scenario", cluster.Scenario),
-            ("$address", cluster.Address?.ToString()),
-            ("$fingerprint", cluster.Fingerprint),
-            ("$endpoints", string.Join('\n', cluster.LearnedEndpoints)),
-            ("$fingerprints", string.Join('\n', cluster.LearnedFingerprints)),
-            ("$at", clock.GetUtcNow().ToUnixTimeMilliseconds())
-        );
+    private void Save(AppDbContext context, StoredCluster cluster) =>
+        context.Upsert(new ClusterEntity { Key = cluster.Key, Name = cluster.Name, Scenario = cluster.Scenario, Address = cluster.Address?.ToString(), Fingerprint = cluster.Fingerprint, LearnedEndpoints = string.Join('\n', cluster.LearnedEndpoints), LearnedFingerprints = string.Join('\n', cluster.LearnedFingerprints), AddedAt = context.Find<ClusterEntity>(cluster.Key)?.AddedAt ?? clock.GetUtcNow() });
 
-    private static (IReadOnlyList<StoredCluster> Added, IReadOnlySet<string> Paused) ReadAll(
-        SqliteConnection connection
-    )
+    private static (IReadOnlyList<StoredCluster> Added, IReadOnlySet<string> Paused) ReadAll(AppDbContext context)
     {
-        var paused = new HashSet<string>(StringComparer.Ordinal);
-        using (var command = CreateCommand(connection, "SELECT key FROM paused_clusters"))
-        using (var row = command.ExecuteReader())
-        {
-            while (row.Read())
-            {
-                paused.Add(row.GetString(0));
-            }
-        }
-
-        List<StoredCluster> added = [];
-        using (
-            var command = CreateCommand(
-                connection,
-                "SELECT key, name, scenario, address, fingerprint, learned_endpoints, learned_fingerprints FROM clusters ORDER BY added_at, key"
-            )
-        )
-        using (var row = command.ExecuteReader())
-        {
-            while (row.Read())
-            {
-                added.Add(Read(row) with { Paused = paused.Contains(row.GetString(0)) });
-            }
-        }
-
-        return (added, paused);
+        var paused = context.Set<PausedClusterEntity>().Select(e => e.Key).ToHashSet(StringComparer.Ordinal);
+        var rows = context.Set<ClusterEntity>().OrderBy(e => e.AddedAt).ThenBy(e => e.Key).ToList();
+        return (rows.ConvertAll(row => ToCluster(row) with { Paused = paused.Contains(row.Key) }), paused);
     }
 
     // An invalid row affects only its own cluster.
-    private static StoredCluster Read(SqliteDataReader row)
+    private static StoredCluster ToCluster(ClusterEntity row)
     {
         var cluster = new StoredCluster
         {
-            Key = row.GetString(0),
-            Name = row.GetString(1),
-            Scenario = GetNullableString(row, 2),
-            Fingerprint = GetNullableString(row, 4),
-            LearnedFingerprints = GetLines(row, 6),
+            Key = row.Key,
+            Name = row.Name,
+            Scenario = row.Scenario,
+            Fingerprint = row.Fingerprint,
+            LearnedFingerprints = SplitLines(row.LearnedFingerprints),
         };
         try
         {
+            if (row is { Address: null, Scenario: null })
+            {
+                throw new UriFormatException("the address is missing");
+            }
+
             return cluster with
             {
-                Address =
-                    GetNullableString(row, 3) is { } address ? ParseAddress(address)
-                    : cluster.Scenario is null ? throw new UriFormatException("the address is missing")
-                    : null,
-                LearnedEndpoints = [.. GetLines(row, 5).Select(ParseAddress)],
+                Address = row.Address is null ? null : ParseAddress(row.Address),
+                LearnedEndpoints = [.. SplitLines(row.LearnedEndpoints).Select(ParseAddress)],
             };
         }
         catch (UriFormatException e)
@@ -197,31 +155,5 @@ internal sealed class ClusterStore(AppDb db, TimeProvider clock)
             ? address
             : throw new UriFormatException($"'{text}' is not https://HOST:PORT");
 
-    private static string? GetNullableString(SqliteDataReader row, int column) =>
-        row.IsDBNull(column) ? null : row.GetString(column);
-
-    private static string[] GetLines(SqliteDataReader row, int column) =>
-        row.GetString(column).Split('\n', StringSplitOptions.RemoveEmptyEntries);
-
-    private static void Execute(
-        SqliteConnection connection,
-        string sql,
-        params ReadOnlySpan<(string Name, object? Value)> values
-    )
-    {
-        using var command = CreateCommand(connection, sql);
-        foreach (var (name, value) in values)
-        {
-            command.Parameters.AddWithValue(name, value ?? DBNull.Value);
-        }
-
-        command.ExecuteNonQuery();
-    }
-
-    private static SqliteCommand CreateCommand(SqliteConnection connection, string sql)
-    {
-        var command = connection.CreateCommand();
-        command.CommandText = sql;
-        return command;
-    }
+    private static string[] SplitLines(string text) => text.Split('\n', StringSplitOptions.RemoveEmptyEntries);
 }

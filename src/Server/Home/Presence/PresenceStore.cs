@@ -1,10 +1,11 @@
+using System.Data.Common;
 using Jarvis.Server.Platform.Persistence;
-using Microsoft.Data.Sqlite;
+using Microsoft.EntityFrameworkCore;
 
 namespace Jarvis.Server.Home.Presence;
 
 /// <summary>
-/// Stores arrivals and departures. Every method throws <see cref="SqliteException"/> if the database is unavailable.
+/// Stores arrivals and departures. Every method throws <see cref="DbException"/> if the database is unavailable.
 /// </summary>
 internal sealed class PresenceStore(AppDb db)
 {
@@ -13,37 +14,15 @@ internal sealed class PresenceStore(AppDb db)
     /// <summary>Returns each person's latest status.</summary>
     public Task<Dictionary<string, PresenceStatus>> GetLatestAsync(CancellationToken cancellationToken) =>
         db.ReadAsync(
-            connection =>
-            {
-                using var command = connection.Command(
-                    "SELECT person, home, moved, max(at) FROM home_presence GROUP BY person"
-                );
-                using var row = command.ExecuteReader();
-                var latest = new Dictionary<string, PresenceStatus>(StringComparer.Ordinal);
-                while (row.Read())
-                {
-                    latest[row.GetString(0)] = new(
-                        row.GetBoolean(1),
-                        DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(3)),
-                        row.GetBoolean(2)
-                    );
-                }
-
-                return latest;
-            },
+            context =>
+                ReadLatest(context).ToDictionary(row => row.Person, row => new PresenceStatus(row.IsHome, row.At, row.IsTransition), StringComparer.Ordinal),
             cancellationToken
         );
 
     public Task AddAsync(string person, PresenceStatus status, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            connection =>
-                connection.Run(
-                    "INSERT INTO home_presence (person, home, moved, at) VALUES ($0, $1, $2, $3)",
-                    person,
-                    status.IsHome ? 1 : 0,
-                    status.IsTransition ? 1 : 0,
-                    status.Since.ToUnixTimeMilliseconds()
-                ),
+            context =>
+                context.Insert(new PresenceEntity { Person = person, IsHome = status.IsHome, IsTransition = status.IsTransition, At = status.Since }),
             cancellationToken
         );
 
@@ -53,69 +32,30 @@ internal sealed class PresenceStore(AppDb db)
         DateTimeOffset from,
         CancellationToken cancellationToken
     ) =>
-        db.ReadAsync(
-            connection =>
-            {
-                using var command = connection.Command(
-                    "SELECT person, home, at FROM home_presence WHERE at >= $0 AND ($1 IS NULL OR person = $1) "
-                        + "ORDER BY at DESC, id DESC LIMIT $2",
-                    from.ToUnixTimeMilliseconds(),
-                    person,
-                    MaxRows
-                );
-                using var row = command.ExecuteReader();
-                List<PresenceRow> rows = [];
-                while (row.Read())
-                {
-                    rows.Add(
-                        new(
-                            row.GetString(0),
-                            row.GetBoolean(1),
-                            DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(2))
-                        )
-                    );
-                }
-
-                return (IReadOnlyList<PresenceRow>)rows;
-            },
+        db.ReadAsync<IReadOnlyList<PresenceRow>>(
+            context =>
+                context.Set<PresenceEntity>().Where(e => e.At >= from && (person == null || e.Person == person)).OrderByDescending(e => e.At).ThenByDescending(e => e.Id).Take(MaxRows).Select(e => new PresenceRow(e.Person, e.IsHome, e.At)).ToList(),
             cancellationToken
         );
 
     /// <summary>Deletes older rows, except the latest row of each current resident.</summary>
     public Task PruneAsync(DateTimeOffset before, IReadOnlyList<string> people, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            connection =>
+            context =>
             {
-                connection.Run(
-                    "DELETE FROM home_presence WHERE at < $0 AND id NOT IN (SELECT id FROM (SELECT id, max(at) "
-                        + "FROM home_presence GROUP BY person))",
-                    before.ToUnixTimeMilliseconds()
-                );
-                foreach (var formerResident in ReadPeople(connection).Except(people, StringComparer.Ordinal))
-                {
-                    connection.Run(
-                        "DELETE FROM home_presence WHERE person = $0 AND at < $1",
-                        formerResident,
-                        before.ToUnixTimeMilliseconds()
-                    );
-                }
+                var keptIds = ReadLatest(context).Where(row => people.Contains(row.Person)).Select(row => row.Id).ToList();
+                context.Set<PresenceEntity>().Where(e => e.At < before && !keptIds.Contains(e.Id)).ExecuteDelete();
             },
             cancellationToken
         );
 
     public Task ClearAsync(CancellationToken cancellationToken) =>
-        db.WriteAsync(connection => connection.Run("DELETE FROM home_presence"), cancellationToken);
+        db.WriteAsync(
+            context =>
+                context.Set<PresenceEntity>().ExecuteDelete(),
+            cancellationToken
+        );
 
-    private static List<string> ReadPeople(SqliteConnection connection)
-    {
-        using var command = connection.Command("SELECT DISTINCT person FROM home_presence");
-        using var row = command.ExecuteReader();
-        List<string> people = [];
-        while (row.Read())
-        {
-            people.Add(row.GetString(0));
-        }
-
-        return people;
-    }
+    private static List<PresenceEntity> ReadLatest(AppDbContext context) =>
+        [.. context.Set<PresenceEntity>().GroupBy(e => e.Person).Select(rows => rows.OrderByDescending(e => e.At).ThenByDescending(e => e.Id).First())];
 }

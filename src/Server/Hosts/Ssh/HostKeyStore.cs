@@ -15,34 +15,14 @@ internal sealed record PinnedKey(HostKey Key, string By, DateTimeOffset At);
 /// </summary>
 internal sealed class HostKeyStore(AppDb db, EventLog events, TimeProvider time)
 {
-    internal const string Tables = """
-        CREATE TABLE ssh_host_keys (
-          cluster TEXT NOT NULL, node TEXT NOT NULL, kind TEXT NOT NULL, fingerprint TEXT NOT NULL, by TEXT NOT NULL, at INTEGER NOT NULL,
-          PRIMARY KEY (cluster, node)) WITHOUT ROWID
-        """;
-
     private readonly ConcurrentDictionary<(string Cluster, string Node), HostKey> _offered = new();
 
     public Task<PinnedKey?> FindAsync(SshHost host, CancellationToken cancellationToken) =>
         host.Demo is { } demoHost
             ? Task.FromResult<PinnedKey?>(new(demoHost.Key, "the demo", time.GetUtcNow()))
             : db.ReadAsync(
-                connection =>
-                {
-                    using var command = connection.CreateCommand();
-                    command.CommandText =
-                        "SELECT kind, fingerprint, by, at FROM ssh_host_keys WHERE cluster = $cluster AND node = $node";
-                    command.Parameters.AddWithValue("$cluster", host.Cluster);
-                    command.Parameters.AddWithValue("$node", host.Node);
-                    using var row = command.ExecuteReader();
-                    return row.Read()
-                        ? new PinnedKey(
-                            new(row.GetString(0), row.GetString(1)),
-                            row.GetString(2),
-                            DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(3))
-                        )
-                        : null;
-                },
+                context =>
+                    context.Find<HostKeyEntity>(host.Cluster, host.Node) is { } row ? new PinnedKey(new(row.Algorithm, row.Fingerprint), row.AcceptedBy, row.AcceptedAt) : null,
                 cancellationToken
             );
 
@@ -89,19 +69,8 @@ internal sealed class HostKeyStore(AppDb db, EventLog events, TimeProvider time)
     public async Task AcceptAsync(SshHost host, HostKey key, string userName, CancellationToken cancellationToken)
     {
         await db.WriteAsync(
-            connection =>
-            {
-                using var command = connection.CreateCommand();
-                command.CommandText =
-                    "INSERT OR REPLACE INTO ssh_host_keys VALUES ($cluster, $node, $kind, $fingerprint, $by, $at)";
-                command.Parameters.AddWithValue("$cluster", host.Cluster);
-                command.Parameters.AddWithValue("$node", host.Node);
-                command.Parameters.AddWithValue("$kind", key.Kind);
-                command.Parameters.AddWithValue("$fingerprint", key.Fingerprint);
-                command.Parameters.AddWithValue("$by", userName);
-                command.Parameters.AddWithValue("$at", time.GetUtcNow().ToUnixTimeMilliseconds());
-                command.ExecuteNonQuery();
-            },
+            context =>
+                context.Upsert(new HostKeyEntity { Cluster = host.Cluster, Node = host.Node, Algorithm = key.Kind, Fingerprint = key.Fingerprint, AcceptedBy = userName, AcceptedAt = time.GetUtcNow() }),
             cancellationToken
         );
         _offered.TryRemove((host.Cluster, host.Node), out _);

@@ -8,8 +8,6 @@ namespace Jarvis.Server.Monitoring.Alerts;
 /// <summary>Stores the alert thresholds that users set. They take precedence over the configured ones.</summary>
 internal sealed class MonitorSettingsStore(AppDb db, EventLog events, IReadOnlyList<LimitOptions> configured)
 {
-    internal const string Tables =
-        "CREATE TABLE monitor_settings (one INTEGER PRIMARY KEY CHECK (one = 1), settings TEXT NOT NULL)";
     private volatile MonitorSettings? _cached;
 
     /// <summary>Returns the current settings, or the configured ones if the database cannot be read.</summary>
@@ -22,17 +20,12 @@ internal sealed class MonitorSettingsStore(AppDb db, EventLog events, IReadOnlyL
 
         try
         {
-            return _cached = await db.ReadAsync(
-                connection =>
-                {
-                    using var command = connection.CreateCommand();
-                    command.CommandText = "SELECT settings FROM monitor_settings";
-                    return command.ExecuteScalar() is string json
-                        ? JsonSerializer.Deserialize(json, MonitoringJson.Default.MonitorSettings)!
-                        : FromConfiguration();
-                },
+            var row = await db.ReadAsync(
+                context =>
+                    context.Set<MonitorSettingsEntity>().SingleOrDefault(),
                 cancellationToken
             );
+            return _cached = row is null ? FromConfiguration() : JsonSerializer.Deserialize(row.Json, MonitoringJson.Default.MonitorSettings)!;
         }
         catch (DbException)
         {
@@ -43,20 +36,8 @@ internal sealed class MonitorSettingsStore(AppDb db, EventLog events, IReadOnlyL
     /// <exception cref="DbException">The settings could not be stored and are unchanged.</exception>
     public async Task SaveAsync(MonitorSettings settings, string user, CancellationToken cancellationToken)
     {
-        await db.WriteAsync(
-            connection =>
-            {
-                using var command = connection.CreateCommand();
-                command.CommandText =
-                    "INSERT INTO monitor_settings VALUES (1, $settings) ON CONFLICT (one) DO UPDATE SET settings = $settings";
-                command.Parameters.AddWithValue(
-                    "$settings",
-                    JsonSerializer.Serialize(settings, MonitoringJson.Default.MonitorSettings)
-                );
-                command.ExecuteNonQuery();
-            },
-            cancellationToken
-        );
+        var json = JsonSerializer.Serialize(settings, MonitoringJson.Default.MonitorSettings);
+        await db.WriteAsync(context => context.Upsert(new MonitorSettingsEntity { Json = json }), cancellationToken);
         _cached = settings;
         events.TryPost(
             new()

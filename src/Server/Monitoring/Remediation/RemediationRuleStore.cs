@@ -1,33 +1,28 @@
+using System.Data.Common;
 using System.Security.Cryptography;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Persistence;
-using Microsoft.Data.Sqlite;
+using Microsoft.EntityFrameworkCore;
 
 namespace Jarvis.Server.Monitoring.Remediation;
 
 /// <summary>Stores autonomy rules and maintenance windows. Each change is also posted as an event.</summary>
 internal sealed class RemediationRuleStore(AppDb db, EventLog events, TimeProvider time)
 {
-    internal const string Owner = "autonomy";
     internal const int MaxWindows = 500;
-
-    internal const string Tables = """
-        CREATE TABLE autonomy (cluster TEXT PRIMARY KEY, rules TEXT NOT NULL) WITHOUT ROWID;
-        CREATE TABLE maintenance_windows (id TEXT PRIMARY KEY, until INTEGER, body TEXT NOT NULL) WITHOUT ROWID;
-        """;
 
     /// <summary>Ended windows are kept for a while, so that users can look up why an alert was suppressed.</summary>
     private static readonly TimeSpan EndedWindowRetention = TimeSpan.FromDays(30);
     private volatile IReadOnlyList<MaintenanceWindow> _cachedWindows = [];
 
-    /// <exception cref="SqliteException">The database cannot be read.</exception>
+    /// <exception cref="DbException">The database cannot be read.</exception>
     public Task<AutonomyRules> GetRulesAsync(string cluster, CancellationToken cancellationToken) =>
-        db.ReadAsync(connection => ReadRules(connection, cluster), cancellationToken);
+        db.ReadAsync(context => ReadRules(context, cluster), cancellationToken);
 
     /// <summary>Updates the rules of a cluster atomically.</summary>
-    /// <exception cref="SqliteException">The database cannot be written.</exception>
+    /// <exception cref="DbException">The database cannot be written.</exception>
     public async Task<AutonomyRules> UpdateRulesAsync(
         string cluster,
         Func<AutonomyRules, AutonomyRules> change,
@@ -36,17 +31,13 @@ internal sealed class RemediationRuleStore(AppDb db, EventLog events, TimeProvid
         CancellationToken cancellationToken
     )
     {
-        var updated = new AutonomyRules();
-        await db.WriteAsync(
-            connection =>
+        var updated = await db.WriteAsync(
+            context =>
             {
-                updated = change(ReadRules(connection, cluster));
-                Execute(
-                    connection,
-                    "INSERT INTO autonomy VALUES ($a, $b) ON CONFLICT (cluster) DO UPDATE SET rules = $b",
-                    cluster,
-                    JsonSerializer.Serialize(updated, RemediationRuleJson.Default.AutonomyRules)
-                );
+                var rules = change(ReadRules(context, cluster));
+                var json = JsonSerializer.Serialize(rules, RemediationRuleJson.Default.AutonomyRules);
+                context.Upsert(new AutonomyRulesEntity { Cluster = cluster, Json = json });
+                return rules;
             },
             cancellationToken
         );
@@ -62,24 +53,11 @@ internal sealed class RemediationRuleStore(AppDb db, EventLog events, TimeProvid
     }
 
     /// <summary>Returns the active, scheduled and recently ended windows, newest first.</summary>
-    /// <exception cref="SqliteException">The database cannot be read.</exception>
+    /// <exception cref="DbException">The database cannot be read.</exception>
     public Task<IReadOnlyList<MaintenanceWindow>> GetWindowsAsync(CancellationToken cancellationToken) =>
         db.ReadAsync<IReadOnlyList<MaintenanceWindow>>(
-            connection =>
-            {
-                using var command = connection.CreateCommand();
-                command.CommandText = "SELECT body FROM maintenance_windows";
-                using var rows = command.ExecuteReader();
-                List<MaintenanceWindow> windows = [];
-                while (rows.Read())
-                {
-                    windows.Add(
-                        JsonSerializer.Deserialize(rows.GetString(0), RemediationRuleJson.Default.MaintenanceWindow)!
-                    );
-                }
-
-                return [.. windows.OrderByDescending(w => w.From).ThenBy(w => w.Id, StringComparer.Ordinal)];
-            },
+            context =>
+                context.Set<MaintenanceWindowEntity>().Select(e => e.Json).AsEnumerable().Select(json => JsonSerializer.Deserialize(json, RemediationRuleJson.Default.MaintenanceWindow)!).OrderByDescending(w => w.From).ThenBy(w => w.Id, StringComparer.Ordinal).ToList(),
             cancellationToken
         );
 
@@ -90,34 +68,28 @@ internal sealed class RemediationRuleStore(AppDb db, EventLog events, TimeProvid
         {
             return _cachedWindows = await GetWindowsAsync(cancellationToken);
         }
-        catch (SqliteException)
+        catch (DbException)
         {
             return _cachedWindows;
         }
     }
 
     /// <summary>Adds a window. Returns null if there are too many.</summary>
-    /// <exception cref="SqliteException">The database cannot be written.</exception>
+    /// <exception cref="DbException">The database cannot be written.</exception>
     public async Task<MaintenanceWindow?> AddWindowAsync(MaintenanceWindow window, CancellationToken cancellationToken)
     {
-        var added = false;
-        await db.WriteAsync(
-            connection =>
+        var added = await db.WriteAsync(
+            context =>
             {
-                Execute(
-                    connection,
-                    "DELETE FROM maintenance_windows WHERE until < $a",
-                    (time.GetUtcNow() - EndedWindowRetention).ToUnixTimeMilliseconds()
-                );
-                using var count = connection.CreateCommand();
-                count.CommandText = "SELECT COUNT(*) FROM maintenance_windows";
-                if (count.ExecuteScalar() is >= (long)MaxWindows)
+                var cutoff = time.GetUtcNow() - EndedWindowRetention;
+                context.Set<MaintenanceWindowEntity>().Where(e => e.Until < cutoff).ExecuteDelete();
+                if (context.Set<MaintenanceWindowEntity>().Count() >= MaxWindows)
                 {
-                    return;
+                    return false;
                 }
-
-                SaveWindow(connection, window);
-                added = true;
+        
+                SaveWindow(context, window);
+                return true;
             },
             cancellationToken
         );
@@ -138,7 +110,7 @@ internal sealed class RemediationRuleStore(AppDb db, EventLog events, TimeProvid
     }
 
     /// <summary>Ends a window now. Returns null if it does not exist or has already ended.</summary>
-    /// <exception cref="SqliteException">The database cannot be written.</exception>
+    /// <exception cref="DbException">The database cannot be written.</exception>
     public async Task<MaintenanceWindow?> EndWindowAsync(string id, string user, CancellationToken cancellationToken)
     {
         var now = time.GetUtcNow();
@@ -152,7 +124,7 @@ internal sealed class RemediationRuleStore(AppDb db, EventLog events, TimeProvid
 
         // A window that has not started yet ends up with zero length.
         var ended = window with { Until = now, From = window.From < now ? window.From : now };
-        await db.WriteAsync(connection => SaveWindow(connection, ended), cancellationToken);
+        await db.WriteAsync(context => SaveWindow(context, ended), cancellationToken);
         PostEvent(
             "monitor.window",
             ended.Cluster,
@@ -166,36 +138,11 @@ internal sealed class RemediationRuleStore(AppDb db, EventLog events, TimeProvid
 
     public static string NewId() => RandomNumberGenerator.GetHexString(16, lowercase: true);
 
-    private static AutonomyRules ReadRules(SqliteConnection connection, string cluster)
-    {
-        using var command = connection.CreateCommand();
-        command.CommandText = "SELECT rules FROM autonomy WHERE cluster = $a";
-        command.Parameters.AddWithValue("$a", cluster);
-        return command.ExecuteScalar() is string rules
-            ? JsonSerializer.Deserialize(rules, RemediationRuleJson.Default.AutonomyRules)!
-            : new();
-    }
+    private static AutonomyRules ReadRules(AppDbContext context, string cluster) =>
+        context.Find<AutonomyRulesEntity>(cluster) is { } row ? JsonSerializer.Deserialize(row.Json, RemediationRuleJson.Default.AutonomyRules)! : new();
 
-    private static void SaveWindow(SqliteConnection connection, MaintenanceWindow window) =>
-        Execute(
-            connection,
-            "INSERT INTO maintenance_windows VALUES ($a, $b, $c) ON CONFLICT (id) DO UPDATE SET until = $b, body = $c",
-            window.Id,
-            (object?)window.Until?.ToUnixTimeMilliseconds() ?? DBNull.Value,
-            JsonSerializer.Serialize(window, RemediationRuleJson.Default.MaintenanceWindow)
-        );
-
-    private static void Execute(SqliteConnection connection, string sql, params ReadOnlySpan<object> values)
-    {
-        using var command = connection.CreateCommand();
-        command.CommandText = sql;
-        for (var i = 0; i < values.Length; i++)
-        {
-            command.Parameters.AddWithValue($"${(char)('a' + i)}", values[i]);
-        }
-
-        command.ExecuteNonQuery();
-    }
+    private static void SaveWindow(AppDbContext context, MaintenanceWindow window) =>
+        context.Upsert(new MaintenanceWindowEntity { Id = window.Id, Until = window.Until, Json = JsonSerializer.Serialize(window, RemediationRuleJson.Default.MaintenanceWindow) });
 
     private void PostEvent(
         string type,

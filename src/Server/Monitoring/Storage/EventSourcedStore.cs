@@ -87,9 +87,9 @@ internal sealed class EventSourcedStore<T>(Projection<T> projection, AppDb db, E
     {
         await WaitForWritesAsync(cancellationToken);
         return await db.ReadAsync<IReadOnlyList<T>>(
-            connection =>
+            context =>
                 ProjectionTable
-                    .List(connection, projection.Family, cluster, open, before, limit)
+                    .List(context, projection.Family, cluster, open, before, limit)
                     .ConvertAll(projection.Parse),
             cancellationToken
         );
@@ -100,8 +100,8 @@ internal sealed class EventSourcedStore<T>(Projection<T> projection, AppDb db, E
     {
         await WaitForWritesAsync(cancellationToken);
         return await db.ReadAsync(
-            connection =>
-                ProjectionTable.Find(connection, projection.Family, id) is { } data ? projection.Parse(data) : null,
+            context =>
+                ProjectionTable.Find(context, projection.Family, id) is { } data ? projection.Parse(data) : null,
             cancellationToken
         );
     }
@@ -129,7 +129,7 @@ internal sealed class EventSourcedStore<T>(Projection<T> projection, AppDb db, E
         }
 
         await db.WriteAsync(
-            connection => ProjectionTable.DeleteExpired(connection, projection.Family, oldestEvent.Id),
+            context => ProjectionTable.DeleteExpired(context, projection.Family, oldestEvent.Id),
             cancellationToken
         );
         if (now - oldestEvent.At < MinLogSpan)
@@ -138,9 +138,9 @@ internal sealed class EventSourcedStore<T>(Projection<T> projection, AppDb db, E
         }
 
         var expiringIds = await db.ReadAsync(
-            connection =>
+            context =>
                 ProjectionTable.GetOpenIdsBefore(
-                    connection,
+                    context,
                     projection.Family,
                     oldestEvent.Id + ((events.Health.LastId - oldestEvent.Id) / 4)
                 ),
@@ -225,7 +225,7 @@ internal sealed class EventSourcedStore<T>(Projection<T> projection, AppDb db, E
 
         try
         {
-            await db.WriteAsync(connection => projection.Save(connection, id, entry, data), CancellationToken.None);
+            await db.WriteAsync(context => projection.Save(context, id, entry, data), CancellationToken.None);
         }
         catch (DbException)
         {
@@ -256,13 +256,13 @@ internal sealed class EventSourcedStore<T>(Projection<T> projection, AppDb db, E
     private async Task ApplyNewEventsAsync(CancellationToken cancellationToken)
     {
         var lastEventId = await db.ReadAsync(
-            connection => ProjectionTable.GetCursor(connection, projection.Family),
+            context => ProjectionTable.GetCursor(context, projection.Family),
             cancellationToken
         );
         if ((await events.ReadAsync(new() { Limit = 1 }, cancellationToken)).Newest < lastEventId)
         {
             // The event log was replaced with a different one, so rebuild from its start.
-            await db.WriteAsync(connection => ProjectionTable.Clear(connection, projection.Family), cancellationToken);
+            await db.WriteAsync(context => ProjectionTable.Clear(context, projection.Family), cancellationToken);
             lastEventId = 0;
         }
 
@@ -271,15 +271,15 @@ internal sealed class EventSourcedStore<T>(Projection<T> projection, AppDb db, E
                 is { Count: > 0 } rows
         )
         {
-            await db.WriteAsync(connection => projection.Apply(connection, rows), cancellationToken);
+            await db.WriteAsync(context => projection.Apply(context, rows), cancellationToken);
             lastEventId = rows[^1].Id;
         }
 
         _open = await db.ReadAsync<IReadOnlyList<T>>(
-            connection =>
+            context =>
                 [
                     .. ProjectionTable
-                        .List(connection, projection.Family, null, open: true, null, int.MaxValue)
+                        .List(context, projection.Family, null, open: true, null, int.MaxValue)
                         .ConvertAll(projection.Parse)
                         .AsEnumerable()
                         .Reverse(),

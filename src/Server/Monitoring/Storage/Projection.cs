@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using Jarvis.Server.Events;
-using Microsoft.Data.Sqlite;
+using Jarvis.Server.Platform.Persistence;
 
 namespace Jarvis.Server.Monitoring.Storage;
 
@@ -30,21 +30,21 @@ internal sealed record Projection<T>(string Family, JsonTypeInfo<T> TypeInfo)
     where T : class, IProjectedEntry<T>
 {
     /// <summary>Applies events, which must be ordered oldest first.</summary>
-    public void Apply(SqliteConnection connection, IReadOnlyList<EventRow> rows)
+    public void Apply(AppDbContext context, IReadOnlyList<EventRow> rows)
     {
         foreach (var row in rows)
         {
             if (row.Event.Data?.GetRawText() is { } data && TryParse(data) is { } entry)
             {
-                Save(connection, row.Id, entry, data);
+                Save(context, row.Id, entry, data);
             }
         }
 
-        ProjectionTable.SetCursor(connection, Family, rows[^1].Id);
+        ProjectionTable.SetCursor(context, Family, rows[^1].Id);
     }
 
-    public void Save(SqliteConnection connection, long eventId, T entry, string data) =>
-        ProjectionTable.Upsert(connection, Family, eventId, entry.Id, entry.Cluster, entry.IsOpen, data);
+    public void Save(AppDbContext context, long eventId, T entry, string data) =>
+        ProjectionTable.Upsert(context, Family, eventId, entry.Id, entry.Cluster, entry.IsOpen, data);
 
     public T Parse(string data) => JsonSerializer.Deserialize(data, TypeInfo)!;
 
@@ -53,20 +53,20 @@ internal sealed record Projection<T>(string Family, JsonTypeInfo<T> TypeInfo)
     /// the stored ones.
     /// </summary>
     public (int Events, int Entries, int Wrong) Rebuild(
-        SqliteConnection connection,
+        AppDbContext context,
         Func<long, IReadOnlyList<EventRow>> readEventsAfter
     )
     {
-        var before = ProjectionTable.ReadAll(connection, Family);
-        ProjectionTable.Clear(connection, Family);
+        var before = ProjectionTable.ReadAll(context, Family);
+        ProjectionTable.Clear(context, Family);
         var events = 0;
         for (var last = 0L; readEventsAfter(last) is { Count: > 0 } rows; last = rows[^1].Id)
         {
-            Apply(connection, rows);
+            Apply(context, rows);
             events += rows.Count;
         }
 
-        var after = ProjectionTable.ReadAll(connection, Family);
+        var after = ProjectionTable.ReadAll(context, Family);
         return (
             events,
             after.Count,

@@ -1,4 +1,5 @@
-using Microsoft.Data.Sqlite;
+using Jarvis.Server.Platform.Persistence;
+using Microsoft.EntityFrameworkCore;
 
 namespace Jarvis.Server.Monitoring.Storage;
 
@@ -8,26 +9,11 @@ namespace Jarvis.Server.Monitoring.Storage;
 /// </summary>
 internal static class ProjectionTable
 {
-    internal const string Tables = """
-        CREATE TABLE monitor_entries (
-            family TEXT NOT NULL, id TEXT NOT NULL, cluster TEXT NOT NULL, open INTEGER NOT NULL, event INTEGER NOT NULL, data TEXT NOT NULL,
-            PRIMARY KEY (family, id));
-        CREATE INDEX monitor_open ON monitor_entries (family, id) WHERE open = 1;
-        CREATE TABLE monitor_followed (family TEXT PRIMARY KEY, event INTEGER NOT NULL) WITHOUT ROWID;
-        """;
-
-    public static long GetCursor(SqliteConnection connection, string family)
-    {
-        using var command = CreateCommand(
-            connection,
-            "SELECT event FROM monitor_followed WHERE family = $family",
-            ("$family", family)
-        );
-        return command.ExecuteScalar() as long? ?? 0;
-    }
+    public static long GetCursor(AppDbContext context, string family) =>
+        context.Find<ProjectionCursorEntity>(family)?.EventId ?? 0;
 
     public static void Upsert(
-        SqliteConnection connection,
+        AppDbContext context,
         string family,
         long eventId,
         string id,
@@ -36,115 +22,40 @@ internal static class ProjectionTable
         string data
     )
     {
-        using var command = CreateCommand(
-            connection,
-            """
-            INSERT INTO monitor_entries VALUES ($family, $id, $cluster, $open, $event, $data)
-            ON CONFLICT (family, id) DO UPDATE SET cluster = $cluster, open = $open, event = $event, data = $data
-            """,
-            ("$family", family),
-            ("$id", id),
-            ("$cluster", cluster),
-            ("$open", open),
-            ("$event", eventId),
-            ("$data", data)
-        );
-        command.ExecuteNonQuery();
-        SetCursor(connection, family, eventId);
+        context.Upsert(new ProjectedRecordEntity { Family = family, Id = id, Cluster = cluster, IsOpen = open, EventId = eventId, Json = data });
+        SetCursor(context, family, eventId);
     }
 
-    public static void SetCursor(SqliteConnection connection, string family, long eventId)
-    {
-        using var command = CreateCommand(
-            connection,
-            "INSERT INTO monitor_followed VALUES ($family, $event) ON CONFLICT (family) DO UPDATE SET event = $event",
-            ("$family", family),
-            ("$event", eventId)
-        );
-        command.ExecuteNonQuery();
-    }
+    public static void SetCursor(AppDbContext context, string family, long eventId) =>
+        context.Upsert(new ProjectionCursorEntity { Family = family, EventId = eventId });
 
     /// <summary>Deletes closed records whose last event is no longer in the log.</summary>
-    public static void DeleteExpired(SqliteConnection connection, string family, long firstEvent)
-    {
-        using var command = CreateCommand(
-            connection,
-            "DELETE FROM monitor_entries WHERE family = $family AND open = 0 AND event < $first",
-            ("$family", family),
-            ("$first", firstEvent)
-        );
-        command.ExecuteNonQuery();
-    }
+    public static void DeleteExpired(AppDbContext context, string family, long firstEvent) =>
+        Records(context, family).Where(e => !e.IsOpen && e.EventId < firstEvent).ExecuteDelete();
 
     /// <summary>Returns the IDs of open records whose last event is older than the given event.</summary>
-    public static List<string> GetOpenIdsBefore(SqliteConnection connection, string family, long eventId)
-    {
-        using var command = CreateCommand(
-            connection,
-            "SELECT id FROM monitor_entries WHERE family = $family AND open = 1 AND event < $event ORDER BY event",
-            ("$family", family),
-            ("$event", eventId)
-        );
-        using var reader = command.ExecuteReader();
-        var results = new List<string>();
-        while (reader.Read())
-        {
-            results.Add(reader.GetString(0));
-        }
+    public static List<string> GetOpenIdsBefore(AppDbContext context, string family, long eventId) =>
+        [.. Records(context, family).Where(e => e.IsOpen && e.EventId < eventId).OrderBy(e => e.EventId).Select(e => e.Id)];
 
-        return results;
-    }
-
-    public static void Clear(SqliteConnection connection, string family)
+    public static void Clear(AppDbContext context, string family)
     {
-        using var command = CreateCommand(
-            connection,
-            "DELETE FROM monitor_entries WHERE family = $family; DELETE FROM monitor_followed WHERE family = $family",
-            ("$family", family)
-        );
-        command.ExecuteNonQuery();
+        Records(context, family).ExecuteDelete();
+        context.Set<ProjectionCursorEntity>().Where(e => e.Family == family).ExecuteDelete();
     }
 
     /// <summary>Returns every row of a family, keyed by record ID.</summary>
-    public static Dictionary<string, (string Cluster, long Open, long Event, string Data)> ReadAll(
-        SqliteConnection connection,
+    public static Dictionary<string, (string Cluster, bool Open, long Event, string Data)> ReadAll(
+        AppDbContext context,
         string family
-    )
-    {
-        using var command = CreateCommand(
-            connection,
-            "SELECT id, cluster, open, event, data FROM monitor_entries WHERE family = $family",
-            ("$family", family)
-        );
-        using var reader = command.ExecuteReader();
-        var results = new Dictionary<string, (string, long, long, string)>(StringComparer.Ordinal);
-        while (reader.Read())
-        {
-            results[reader.GetString(0)] = (
-                reader.GetString(1),
-                reader.GetInt64(2),
-                reader.GetInt64(3),
-                reader.GetString(4)
-            );
-        }
+    ) =>
+        Records(context, family).ToDictionary(e => e.Id, e => (e.Cluster, e.IsOpen, e.EventId, e.Json), StringComparer.Ordinal);
 
-        return results;
-    }
-
-    public static string? Find(SqliteConnection connection, string family, string id)
-    {
-        using var command = CreateCommand(
-            connection,
-            "SELECT data FROM monitor_entries WHERE family = $family AND id = $id",
-            ("$family", family),
-            ("$id", id)
-        );
-        return command.ExecuteScalar() as string;
-    }
+    public static string? Find(AppDbContext context, string family, string id) =>
+        context.Find<ProjectedRecordEntity>(family, id)?.Json;
 
     /// <summary>Returns records newest first. IDs start with a timestamp, so they sort by time.</summary>
     public static List<string> List(
-        SqliteConnection connection,
+        AppDbContext context,
         string family,
         string? cluster,
         bool? open,
@@ -152,43 +63,25 @@ internal static class ProjectionTable
         int limit
     )
     {
-        var sql =
-            "SELECT data FROM monitor_entries WHERE family = $family"
-            + (open is { } isOpen ? $" AND open = {(isOpen ? 1 : 0)}" : "")
-            + (cluster is null ? "" : " AND cluster = $cluster")
-            + (before is null ? "" : " AND id < $before")
-            + " ORDER BY id DESC LIMIT $most";
-        using var command = CreateCommand(
-            connection,
-            sql,
-            ("$family", family),
-            ("$cluster", cluster ?? ""),
-            ("$before", before ?? ""),
-            ("$most", limit)
-        );
-        using var reader = command.ExecuteReader();
-        var results = new List<string>();
-        while (reader.Read())
+        var records = Records(context, family);
+        if (open is { } isOpen)
         {
-            results.Add(reader.GetString(0));
+            records = isOpen ? records.Where(e => e.IsOpen) : records.Where(e => !e.IsOpen);
         }
 
-        return results;
-    }
-
-    private static SqliteCommand CreateCommand(
-        SqliteConnection connection,
-        string sql,
-        params ReadOnlySpan<(string Name, object Value)> values
-    )
-    {
-        var command = connection.CreateCommand();
-        command.CommandText = sql;
-        foreach (var (name, value) in values)
+        if (cluster is not null)
         {
-            command.Parameters.AddWithValue(name, value);
+            records = records.Where(e => e.Cluster == cluster);
         }
 
-        return command;
+        if (before is not null)
+        {
+            records = records.Where(e => e.Id.CompareTo(before) < 0);
+        }
+
+        return [.. records.OrderByDescending(e => e.Id).Take(limit).Select(e => e.Json)];
     }
+
+    private static IQueryable<ProjectedRecordEntity> Records(AppDbContext context, string family) =>
+        context.Set<ProjectedRecordEntity>().Where(e => e.Family == family);
 }

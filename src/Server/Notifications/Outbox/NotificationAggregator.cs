@@ -3,7 +3,6 @@ using System.Text.Json;
 using Jarvis.Server.Notifications.Channels;
 using Jarvis.Server.Notifications.Routing;
 using Jarvis.Server.Platform.Persistence;
-using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Server.Notifications.Outbox;
 
@@ -12,17 +11,18 @@ namespace Jarvis.Server.Notifications.Outbox;
 /// message, which is updated while it is pending and, if the channel supports it, after it was sent.
 /// </summary>
 internal sealed class NotificationAggregator(
-    SqliteConnection connection,
+    AppDbContext context,
     IReadOnlyList<KeyValuePair<long, MessageUpdateMode>> channels,
     Func<Notification, IReadOnlyList<string>> getTags,
     DateTimeOffset now
 )
 {
+    private const int MaxRemindersPerRun = 100;
     private static readonly TimeSpan NoReminderInterval = TimeSpan.FromDays(3650);
 
     /// <summary>How long a message that cannot be edited may wait for the result of a running fix.</summary>
     private static readonly TimeSpan MaxHold = TimeSpan.FromMinutes(5);
-    private readonly NotificationSettings _settings = ChannelStore.ReadSettings(connection);
+    private readonly NotificationSettings _settings = ChannelStore.ReadSettings(context);
 
     /// <summary>The new or more severe notifications, which voice clients speak immediately or not at all.</summary>
     public List<Notification> ToSpeak { get; } = [];
@@ -61,14 +61,13 @@ internal sealed class NotificationAggregator(
                 || previous.SilencedUntil > now
             );
         // Backdate a silenced thread, so that its reminder is due when the silence ends.
-        SaveThread(
-            notification,
-            isSilenced ? notification.SilencedUntil - ReminderInterval
-                : shouldAlert || isFirst ? now
-                : null
-        );
-        if (!isSilenced)
+        if (isSilenced)
         {
+            SaveThread(notification, notification.SilencedUntil - ReminderInterval);
+        }
+        else
+        {
+            SaveThread(notification, shouldAlert || isFirst ? now : null);
             Enqueue(notification, shouldAlert);
         }
 
@@ -85,21 +84,8 @@ internal sealed class NotificationAggregator(
     /// <summary>Queues reminders for open problems that have not been acknowledged.</summary>
     public void AddReminders()
     {
-        List<Notification> due = [];
-        using (
-            var command = connection.Command(
-                "SELECT notice FROM notification_threads WHERE open = 1 AND told_at <= $0 LIMIT 100",
-                (now - ReminderInterval).ToUnixTimeMilliseconds()
-            )
-        )
-        {
-            using var row = command.ExecuteReader();
-            while (row.Read())
-            {
-                due.Add(Deserialize(row.GetString(0)));
-            }
-        }
-
+        var cutoff = now - ReminderInterval;
+        var due = context.Set<NotificationThreadEntity>().Where(e => e.IsOpen && e.NotifiedAt <= cutoff).OrderBy(e => e.Thread).Take(MaxRemindersPerRun).Select(e => e.NotificationJson).ToList().ConvertAll(Deserialize);
         foreach (var notification in due.Where(n => !(n.SilencedUntil > now)))
         {
             SaveThread(notification, now);
@@ -133,25 +119,21 @@ internal sealed class NotificationAggregator(
                 };
             var updateMode = channels.First(c => c.Key == path.Channels[0]).Value;
             var isDecided = notification is { Kind: NotificationKind.Approval, Over: true };
-            if (FindPendingId(notification.Thread, path.Key) is { } pendingId)
+            if (FindPending(notification.Thread, path.Key) is { } pending)
             {
                 if (isDecided)
                 {
-                    connection.Run(
-                        "UPDATE notification_deliveries SET state = 'Dropped', ended_at = $1, said = 'Decided before "
-                            + "it was sent.' WHERE id = $0",
-                        pendingId,
-                        now.ToUnixTimeMilliseconds()
-                    );
+                    pending.Drop(now, "Decided before it was sent.");
+                    context.Save(pending);
                 }
                 else if (notification.Mending && updateMode is MessageUpdateMode.Stays && _settings.GroupSeconds > 0)
                 {
-                    DelayPending(pendingId, notification);
+                    DelayPending(pending, notification);
                 }
                 else
                 {
                     UpdatePending(
-                        pendingId,
+                        pending,
                         message,
                         shouldAlert,
                         path.QuietUntil
@@ -181,78 +163,45 @@ internal sealed class NotificationAggregator(
     }
 
     private void Insert(Notification notification, DeliveryPath path, bool shouldAlert, DateTimeOffset due) =>
-        connection.Run(
-            "INSERT INTO notification_deliveries (key, thread, way, channel, others, notice, severity, loud, state, created_at, due_at) VALUES ($0, $1, $2, $3, $4, $5, $6, $7, 'Waiting', $8, $9)",
-            Guid.NewGuid().ToString("N"),
-            notification.Thread,
-            path.Key,
-            path.Channels[0],
-            string.Join(',', path.Channels.Skip(1)),
-            Serialize(notification),
-            (int)notification.Severity,
-            shouldAlert ? 1 : 0,
-            now.ToUnixTimeMilliseconds(),
-            due.ToUnixTimeMilliseconds()
-        );
+        context.Insert(new DeliveryEntity { Key = Guid.NewGuid().ToString("N"), Thread = notification.Thread, PathKey = path.Key, Channel = path.Channels[0], FallbackChannels = string.Join(',', path.Channels.Skip(1)), NotificationJson = Serialize(notification), Severity = (int)notification.Severity, ShouldAlert = shouldAlert, State = DeliveryState.Waiting, CreatedAt = now, DueAt = due });
 
     // A delivery that has already failed keeps its retry backoff.
-    private void UpdatePending(long id, Notification notification, bool shouldAlert, DateTimeOffset due) =>
-        connection.Run(
-            "UPDATE notification_deliveries SET notice = $1, severity = $2, loud = max(loud, $3), due_at "
-                + "= CASE WHEN attempts = 0 THEN min(due_at, $4) ELSE due_at END WHERE id = $0",
-            id,
-            Serialize(notification),
-            (int)notification.Severity,
-            shouldAlert ? 1 : 0,
-            due.ToUnixTimeMilliseconds()
-        );
+    private void UpdatePending(DeliveryEntity pending, Notification notification, bool shouldAlert, DateTimeOffset due)
+    {
+        pending.NotificationJson = Serialize(notification);
+        pending.Severity = (int)notification.Severity;
+        pending.ShouldAlert |= shouldAlert;
+        if (pending.Attempts == 0 && due < pending.DueAt)
+        {
+            pending.DueAt = due;
+        }
 
-    private void DelayPending(long id, Notification notification) =>
-        connection.Run(
-            "UPDATE notification_deliveries SET notice = $1, severity = $2, due_at = CASE WHEN attempts = "
-                + "0 THEN max(due_at, created_at + $3) ELSE due_at END WHERE id = $0",
-            id,
-            Serialize(notification),
-            (int)notification.Severity,
-            (long)MaxHold.TotalMilliseconds
-        );
+        context.Save(pending);
+    }
+
+    private void DelayPending(DeliveryEntity pending, Notification notification)
+    {
+        pending.NotificationJson = Serialize(notification);
+        pending.Severity = (int)notification.Severity;
+        if (pending.Attempts == 0 && pending.DueAt < pending.CreatedAt + MaxHold)
+        {
+            pending.DueAt = pending.CreatedAt + MaxHold;
+        }
+
+        context.Save(pending);
+    }
 
     private void SaveThread(Notification notification, DateTimeOffset? notifiedAt) =>
-        connection.Run(
-            "INSERT INTO notification_threads VALUES ($0, $1, $2, $3) ON CONFLICT (thread) DO UPDATE SET "
-                + "notice = $1, open = $2, told_at = CASE WHEN $4 THEN $3 ELSE told_at END",
-            notification.Thread,
-            Serialize(notification),
-            notification is { Kind: NotificationKind.Problem, Over: false, Known: false } ? 1 : 0,
-            (notifiedAt ?? now).ToUnixTimeMilliseconds(),
-            notifiedAt is null ? 0 : 1
-        );
+        context.Upsert(new NotificationThreadEntity { Thread = notification.Thread, NotificationJson = Serialize(notification), IsOpen = notification is { Kind: NotificationKind.Problem, Over: false, Known: false }, NotifiedAt = notifiedAt ?? context.Find<NotificationThreadEntity>(notification.Thread)?.NotifiedAt ?? now });
 
-    private Notification? FindThread(string thread)
-    {
-        using var command = connection.Command("SELECT notice FROM notification_threads WHERE thread = $0", thread);
-        return command.ExecuteScalar() is string text ? Deserialize(text) : null;
-    }
+    private Notification? FindThread(string thread) =>
+        context.Find<NotificationThreadEntity>(thread) is { } row ? Deserialize(row.NotificationJson) : null;
 
-    private long? FindPendingId(string thread, string path)
-    {
-        using var command = connection.Command(
-            "SELECT id FROM notification_deliveries WHERE thread = $0 AND state = 'Waiting' AND way = $1",
-            thread,
-            path
-        );
-        return command.ExecuteScalar() as long?;
-    }
+    private DeliveryEntity? FindPending(string thread, string path) =>
+        context.Set<DeliveryEntity>().OrderBy(e => e.Id).FirstOrDefault(e => e.Thread == thread && e.State == DeliveryState.Waiting && e.PathKey == path);
 
-    private bool WasSent(string thread, string path)
-    {
-        using var command = connection.Command(
-            "SELECT 1 FROM notification_deliveries WHERE thread = $0 AND state IN ('Sent', 'Sending') AND way = $1",
-            thread,
-            path
-        );
-        return command.ExecuteScalar() is not null;
-    }
+    private bool WasSent(string thread, string path) =>
+        context.Set<DeliveryEntity>().Any(e => e.Thread == thread && (e.State == DeliveryState.Sent || e.State == DeliveryState.Sending) && e.PathKey == path);
 
     private static string Serialize(Notification notification) =>
         JsonSerializer.Serialize(notification, NotificationsJson.Default.Notification);

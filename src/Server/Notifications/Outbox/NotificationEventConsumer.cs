@@ -41,9 +41,9 @@ internal sealed partial class NotificationEventConsumer(
             .ToList();
         IReadOnlyList<Notification> toSpeak = [];
         await outbox.WriteAsync(
-            connection =>
+            context =>
             {
-                var aggregator = new NotificationAggregator(connection, channels, GetGuestTags, time.GetUtcNow());
+                var aggregator = new NotificationAggregator(context, channels, GetGuestTags, time.GetUtcNow());
                 addNotifications(aggregator);
                 toSpeak = aggregator.ToSpeak;
             },

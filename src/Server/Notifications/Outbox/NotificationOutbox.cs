@@ -1,8 +1,9 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Jarvis.Server.Events;
+using Jarvis.Server.Notifications.Channels;
 using Jarvis.Server.Platform.Persistence;
-using Microsoft.Data.Sqlite;
+using Microsoft.EntityFrameworkCore;
 
 namespace Jarvis.Server.Notifications.Outbox;
 
@@ -51,17 +52,6 @@ public sealed record DeliveryView(
 /// </summary>
 internal sealed class NotificationOutbox(AppDb db, TimeProvider time) : IDisposable
 {
-    internal const string Tables = """
-        CREATE TABLE notification_cursor (id INTEGER PRIMARY KEY CHECK (id = 1), event INTEGER NOT NULL);
-        CREATE TABLE notification_threads (thread TEXT PRIMARY KEY, notice TEXT NOT NULL, open INTEGER NOT NULL, told_at INTEGER NOT NULL) WITHOUT ROWID;
-        CREATE TABLE notification_deliveries (
-            id INTEGER PRIMARY KEY AUTOINCREMENT, key TEXT NOT NULL, thread TEXT NOT NULL, way TEXT NOT NULL, channel INTEGER NOT NULL, others TEXT NOT NULL, notice TEXT NOT NULL,
-            severity INTEGER NOT NULL, loud INTEGER NOT NULL, state TEXT NOT NULL, attempts INTEGER NOT NULL DEFAULT 0, again INTEGER NOT NULL DEFAULT 0,
-            created_at INTEGER NOT NULL, due_at INTEGER NOT NULL, ended_at INTEGER, said TEXT, handle TEXT);
-        CREATE INDEX notification_deliveries_due ON notification_deliveries (state, due_at);
-        CREATE INDEX notification_deliveries_thread ON notification_deliveries (thread, state);
-        """;
-
     private const int MaxPendingPerChannel = 1_000;
     private const int MaxHistory = 5_000;
     private static readonly TimeSpan MaxRetryDuration = TimeSpan.FromDays(1);
@@ -72,47 +62,33 @@ internal sealed class NotificationOutbox(AppDb db, TimeProvider time) : IDisposa
     ];
     private readonly SemaphoreSlim _changed = new(0, 1);
 
-    private long Now => time.GetUtcNow().ToUnixTimeMilliseconds();
+    /// <summary>The current time at the precision of the stored times.</summary>
+    private DateTimeOffset Now => DateTimeOffset.FromUnixTimeMilliseconds(time.GetUtcNow().ToUnixTimeMilliseconds());
 
     /// <summary>Returns the ID of the last processed event, or null before the first start.</summary>
     public Task<long?> GetCursorAsync(CancellationToken cancellationToken) =>
         db.ReadAsync(
-            connection =>
-            {
-                using var command = connection.Command("SELECT event FROM notification_cursor");
-                return command.ExecuteScalar() as long?;
-            },
+            context =>
+                context.Set<NotificationCursorEntity>().SingleOrDefault()?.EventId,
             cancellationToken
         );
 
     /// <summary>Queues notifications and saves the event log cursor in one transaction.</summary>
-    public async Task WriteAsync(Action<SqliteConnection>? enqueue, long? cursor, CancellationToken cancellationToken)
+    public async Task WriteAsync(Action<AppDbContext>? enqueue, long? cursor, CancellationToken cancellationToken)
     {
         await db.WriteAsync(
-            connection =>
+            context =>
             {
-                enqueue?.Invoke(connection);
+                if (enqueue is not null)
+                {
+                    enqueue(context);
+                    DropOverflow(context);
+                }
+
                 if (cursor is { } eventId)
                 {
-                    connection.Run(
-                        "INSERT INTO notification_cursor VALUES (1, $0) ON CONFLICT (id) DO UPDATE SET event = $0",
-                        eventId
-                    );
+                    context.Upsert(new NotificationCursorEntity { EventId = eventId });
                 }
-
-                if (enqueue is null)
-                {
-                    return;
-                }
-
-                connection.Run(
-                    """
-                    UPDATE notification_deliveries SET state = 'Dropped', ended_at = $0, said = 'Too many messages were pending, so the oldest and least severe were dropped.' WHERE id IN (
-                        SELECT id FROM (SELECT id, row_number() OVER (PARTITION BY channel ORDER BY severity DESC, id DESC) AS place FROM notification_deliveries WHERE state = 'Waiting') WHERE place > $1)
-                    """,
-                    Now,
-                    MaxPendingPerChannel
-                );
             },
             cancellationToken
         );
@@ -125,25 +101,19 @@ internal sealed class NotificationOutbox(AppDb db, TimeProvider time) : IDisposa
     /// <summary>Returns the deliveries that are due now or within <paramref name="ahead"/>.</summary>
     public Task<IReadOnlyList<Delivery>> GetDueAsync(TimeSpan ahead, CancellationToken cancellationToken) =>
         db.ReadAsync<IReadOnlyList<Delivery>>(
-            connection =>
-                Query(
-                    connection,
-                    "state = 'Waiting' AND due_at <= $0 ORDER BY attempts, id",
-                    Now + (long)ahead.TotalMilliseconds
-                ),
+            context =>
+            {
+                var limit = Now + ahead;
+                return Load(context, Waiting(context).Where(e => e.DueAt <= limit).OrderBy(e => e.Attempts).ThenBy(e => e.Id));
+            },
             cancellationToken
         );
 
     /// <summary>Returns the time until the next delivery is due, or null if none is pending.</summary>
     public Task<TimeSpan?> GetTimeUntilNextAsync(CancellationToken cancellationToken) =>
         db.ReadAsync(
-            connection =>
-            {
-                using var command = connection.Command(
-                    "SELECT min(due_at) FROM notification_deliveries WHERE state = 'Waiting'"
-                );
-                return command.ExecuteScalar() is long due ? TimeSpan.FromMilliseconds(due - Now) : (TimeSpan?)null;
-            },
+            context =>
+                Waiting(context).Min(e => (DateTimeOffset?)e.DueAt) - Now,
             cancellationToken
         );
 
@@ -174,12 +144,8 @@ internal sealed class NotificationOutbox(AppDb db, TimeProvider time) : IDisposa
     /// <param name="cancellationToken">Cancels waiting for the database.</param>
     public Task RecoverAsync(IReadOnlyList<long> busyChannels, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            connection =>
-                connection.Run(
-                    "UPDATE notification_deliveries SET state = 'Waiting', again = 1 WHERE state = 'Sending' AND "
-                        + "channel NOT IN (SELECT value FROM json_each($0))",
-                    $"[{string.Join(',', busyChannels)}]"
-                ),
+            context =>
+                context.Set<DeliveryEntity>().Where(e => e.State == DeliveryState.Sending && !busyChannels.Contains(e.Channel)).ExecuteUpdate(s => s.SetProperty(e => e.State, DeliveryState.Waiting).SetProperty(e => e.IsPossibleDuplicate, true)),
             cancellationToken
         );
 
@@ -187,28 +153,25 @@ internal sealed class NotificationOutbox(AppDb db, TimeProvider time) : IDisposa
     /// Must be called before sending. Returns the current versions of the deliveries that are still pending, because
     /// some may have been updated or dropped.
     /// </summary>
-    public async Task<IReadOnlyList<Delivery>> MarkSendingAsync(
+    public Task<IReadOnlyList<Delivery>> MarkSendingAsync(
         IReadOnlyList<Delivery> deliveries,
         CancellationToken cancellationToken
-    )
-    {
-        List<Delivery> pending = [];
-        await db.WriteAsync(
-            connection =>
+    ) =>
+        db.WriteAsync<IReadOnlyList<Delivery>>(
+            context =>
             {
-                pending.AddRange(
-                    deliveries.SelectMany(delivery => Query(connection, "state = 'Waiting' AND id = $0", delivery.Id))
-                );
-                ExecuteForEach(
-                    connection,
-                    pending,
-                    "UPDATE notification_deliveries SET state = 'Sending', attempts = attempts + 1 WHERE id = $0"
-                );
+                List<Delivery> pending = [];
+                foreach (var id in deliveries.Select(delivery => delivery.Id))
+                {
+                    var row = Waiting(context).Where(e => e.Id == id);
+                    pending.AddRange(Load(context, row));
+                    row.ExecuteUpdate(s => s.SetProperty(e => e.State, DeliveryState.Sending).SetProperty(e => e.Attempts, e => e.Attempts + 1));
+                }
+
+                return pending;
             },
             cancellationToken
         );
-        return pending;
-    }
 
     public Task MarkSentAsync(
         IReadOnlyList<Delivery> deliveries,
@@ -217,15 +180,13 @@ internal sealed class NotificationOutbox(AppDb db, TimeProvider time) : IDisposa
         CancellationToken cancellationToken
     ) =>
         db.WriteAsync(
-            connection =>
-                ExecuteForEach(
-                    connection,
-                    deliveries,
-                    "UPDATE notification_deliveries SET state = 'Sent', ended_at = $1, said = $2, handle = $3 WHERE id = $0",
-                    Now,
-                    response,
-                    messageId
-                ),
+            context =>
+            {
+                foreach (var id in deliveries.Select(delivery => delivery.Id))
+                {
+                    context.Set<DeliveryEntity>().Where(e => e.Id == id).ExecuteUpdate(s => s.SetProperty(e => e.State, DeliveryState.Sent).SetProperty(e => e.EndedAt, Now).SetProperty(e => e.Response, response).SetProperty(e => e.MessageId, messageId));
+                }
+            },
             cancellationToken
         );
 
@@ -240,43 +201,11 @@ internal sealed class NotificationOutbox(AppDb db, TimeProvider time) : IDisposa
     )
     {
         await db.WriteAsync(
-            connection =>
+            context =>
             {
                 foreach (var delivery in deliveries)
                 {
-                    var channelCount = delivery.FallbackChannels.Count + 1;
-                    var attempts = delivery.Attempts + 1;
-                    var hasExpired = time.GetUtcNow() - delivery.CreatedAt >= MaxRetryDuration;
-                    var delay =
-                        attempts % channelCount != 0
-                            ? TimeSpan.Zero
-                            : RetryDelays[Math.Min(attempts / channelCount - 1, RetryDelays.Length - 1)];
-                    if (attempts % channelCount == 0 && retryAfter > delay)
-                    {
-                        delay = retryAfter > MaxRetryDelay ? MaxRetryDelay : retryAfter.Value;
-                    }
-
-                    IReadOnlyList<long> next = [.. delivery.FallbackChannels, delivery.Channel];
-                    connection.Run(
-                        "UPDATE notification_deliveries SET state = $1, said = $2, due_at = $3, channel = $4, others "
-                            + "= $5, ended_at = $6 WHERE id = $0",
-                        delivery.Id,
-                        hasExpired ? "Failed" : "Waiting",
-                        reason,
-                        Now + (long)delay.TotalMilliseconds,
-                        hasExpired ? delivery.Channel : next[0],
-                        string.Join(',', hasExpired ? delivery.FallbackChannels : next.Skip(1)),
-                        hasExpired ? Now : null
-                    );
-                    // Drop a superseded message: an alert that arrives after its resolution would be misleading.
-                    connection.Run(
-                        """
-                        UPDATE notification_deliveries AS old SET state = 'Dropped', ended_at = $1, said = 'Replaced by a newer message.' WHERE id = $0 AND state = 'Waiting'
-                            AND EXISTS (SELECT 1 FROM notification_deliveries AS newer WHERE newer.thread = old.thread AND newer.way = old.way AND newer.id > old.id AND newer.state IN ('Waiting', 'Sending', 'Sent'))
-                        """,
-                        delivery.Id,
-                        Now
-                    );
+                    RecordFailure(context, delivery, reason, retryAfter);
                 }
             },
             cancellationToken
@@ -290,12 +219,8 @@ internal sealed class NotificationOutbox(AppDb db, TimeProvider time) : IDisposa
     public async Task RetryNowAsync(long channel, CancellationToken cancellationToken)
     {
         await db.WriteAsync(
-            connection =>
-                connection.Run(
-                    "UPDATE notification_deliveries SET due_at = $1 WHERE state = 'Waiting' AND channel = $0 AND attempts > 0",
-                    channel,
-                    Now
-                ),
+            context =>
+                Waiting(context).Where(e => e.Channel == channel && e.Attempts > 0).ExecuteUpdate(s => s.SetProperty(e => e.DueAt, Now)),
             cancellationToken
         );
         Wake();
@@ -306,20 +231,22 @@ internal sealed class NotificationOutbox(AppDb db, TimeProvider time) : IDisposa
     /// </summary>
     public Task RemoveChannelAsync(long channel, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            connection =>
+            context =>
             {
-                connection.Run(
-                    "UPDATE notification_deliveries SET state = 'Dropped', ended_at = $1, said = 'Its channel was "
-                        + "removed.' WHERE state = 'Waiting' AND channel = $0 AND others = ''",
-                    channel,
-                    Now
-                );
-                connection.Run(
-                    "UPDATE notification_deliveries SET channel = CAST(others AS INTEGER), others = "
-                        + "ltrim(substr(others, length(CAST(CAST(others AS INTEGER) AS TEXT)) + 1), ',') WHERE state = "
-                        + "'Waiting' AND channel = $0",
-                    channel
-                );
+                foreach (var row in Waiting(context).Where(e => e.Channel == channel).ToList())
+                {
+                    if (row.GetFallbackChannels() is [var next, .. var rest])
+                    {
+                        row.Channel = next;
+                        row.FallbackChannels = string.Join(',', rest);
+                    }
+                    else
+                    {
+                        row.Drop(Now, "Its channel was removed.");
+                    }
+
+                    context.Save(row);
+                }
             },
             cancellationToken
         );
@@ -327,16 +254,13 @@ internal sealed class NotificationOutbox(AppDb db, TimeProvider time) : IDisposa
     /// <summary>Deletes old finished deliveries and closed threads.</summary>
     public Task ApplyRetentionAsync(TimeSpan retention, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            connection =>
+            context =>
             {
-                var cutoff = Now - (long)retention.TotalMilliseconds;
-                connection.Run(
-                    "DELETE FROM notification_deliveries WHERE ended_at < $0 OR ended_at IS NOT NULL AND id <= "
-                        + "(SELECT max(id) FROM notification_deliveries) - $1",
-                    cutoff,
-                    MaxHistory
-                );
-                connection.Run("DELETE FROM notification_threads WHERE told_at < $0 AND open = 0", cutoff);
+                var cutoff = Now - retention;
+                var deliveries = context.Set<DeliveryEntity>();
+                var lastExcessId = (deliveries.Max(e => (long?)e.Id) ?? 0) - MaxHistory;
+                deliveries.Where(e => e.EndedAt < cutoff || (e.EndedAt != null && e.Id <= lastExcessId)).ExecuteDelete();
+                context.Set<NotificationThreadEntity>().Where(e => e.NotifiedAt < cutoff && !e.IsOpen).ExecuteDelete();
             },
             cancellationToken
         );
@@ -348,98 +272,92 @@ internal sealed class NotificationOutbox(AppDb db, TimeProvider time) : IDisposa
         string? thread,
         CancellationToken cancellationToken
     ) =>
-        db.ReadAsync(
-            connection =>
+        db.ReadAsync<IReadOnlyList<DeliveryView>>(
+            context =>
             {
-                using var command = connection.Command(
-                    """
-                    SELECT d.id, notice, c.name, state, attempts, created_at, due_at, ended_at, said FROM notification_deliveries d LEFT JOIN notification_channels c ON c.id = d.channel
-                    WHERE ($0 IS NULL OR d.id < $0) AND ($2 IS NULL OR thread = $2) ORDER BY d.id DESC LIMIT $1
-                    """,
-                    before,
-                    limit,
-                    thread
-                );
-                using var row = command.ExecuteReader();
-                List<DeliveryView> page = [];
-                while (row.Read())
-                {
-                    var notification = JsonSerializer.Deserialize(
-                        row.GetString(1),
-                        NotificationsJson.Default.Notification
-                    )!;
-                    var state = Enum.Parse<DeliveryState>(row.GetString(3));
-                    page.Add(
-                        new(
-                            row.GetInt64(0),
-                            notification.Headline,
-                            notification.Path,
-                            row.IsDBNull(2) ? null : row.GetString(2),
-                            state,
-                            row.GetInt32(4),
-                            DateTimeOffset.FromUnixTimeMilliseconds(
-                                row.IsDBNull(7) ? row.GetInt64(5) : row.GetInt64(7)
-                            ),
-                            state is DeliveryState.Waiting
-                                ? DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(6))
-                                : null,
-                            row.IsDBNull(8) ? null : row.GetString(8)
-                        )
-                    );
-                }
-
-                return (IReadOnlyList<DeliveryView>)page;
+                var channelNames = context.Set<ChannelEntity>().ToDictionary(e => e.Id, e => e.Name);
+                return context.Set<DeliveryEntity>().Where(e => (before == null || e.Id < before) && (thread == null || e.Thread == thread)).OrderByDescending(e => e.Id).Take(limit).ToList().ConvertAll(row => ToView(row, channelNames.GetValueOrDefault(row.Channel)));
             },
             cancellationToken
         );
 
+    /// <summary>Counts the problems that are open and not acknowledged.</summary>
+    public Task<int> CountOpenThreadsAsync(CancellationToken cancellationToken) =>
+        db.ReadAsync(context => context.Set<NotificationThreadEntity>().Count(e => e.IsOpen), cancellationToken);
+
+    /// <summary>Returns the problems that are open and not acknowledged, least recently notified first.</summary>
+    public Task<List<Notification>> ListOpenThreadsAsync(int limit, CancellationToken cancellationToken) =>
+        db.ReadAsync(context => context.Set<NotificationThreadEntity>().Where(e => e.IsOpen).OrderBy(e => e.NotifiedAt).Take(limit).Select(e => e.NotificationJson).ToList().ConvertAll(Deserialize), cancellationToken);
+
     public void Dispose() => _changed.Dispose();
 
-    private static List<Delivery> Query(SqliteConnection connection, string where, long value)
+    private void DropOverflow(AppDbContext context)
     {
-        using var command = connection.Command(
-            $"""
-            SELECT id, key, thread, channel, others, notice, loud, attempts, again, created_at, due_at,
-                (SELECT handle FROM notification_deliveries b WHERE b.thread = d.thread AND b.channel = d.channel AND b.state = 'Sent' AND b.handle IS NOT NULL ORDER BY id DESC LIMIT 1)
-            FROM notification_deliveries d WHERE {where}
-            """,
-            value
-        );
-        using var row = command.ExecuteReader();
-        List<Delivery> results = [];
-        while (row.Read())
+        var fullChannels = Waiting(context).GroupBy(e => e.Channel).Where(rows => rows.Count() > MaxPendingPerChannel).Select(rows => rows.Key).ToList();
+        foreach (var channel in fullChannels)
         {
-            results.Add(
-                new(
-                    row.GetInt64(0),
-                    row.GetString(1),
-                    row.GetString(2),
-                    row.GetInt64(3),
-                    [.. row.GetString(4).Split(',', StringSplitOptions.RemoveEmptyEntries).Select(long.Parse)],
-                    JsonSerializer.Deserialize(row.GetString(5), NotificationsJson.Default.Notification)!,
-                    row.GetBoolean(6),
-                    row.GetInt32(7),
-                    row.GetBoolean(8),
-                    DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(9)),
-                    DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(10)),
-                    row.IsDBNull(11) ? null : row.GetString(11)
-                )
-            );
-        }
-
-        return results;
-    }
-
-    private static void ExecuteForEach(
-        SqliteConnection connection,
-        IReadOnlyList<Delivery> deliveries,
-        string sql,
-        params ReadOnlySpan<object?> values
-    )
-    {
-        foreach (var delivery in deliveries)
-        {
-            connection.Run(sql, [delivery.Id, .. values]);
+            Waiting(context).Where(e => e.Channel == channel).OrderByDescending(e => e.Severity).ThenByDescending(e => e.Id).Skip(MaxPendingPerChannel).ExecuteUpdate(s => s.SetProperty(e => e.State, DeliveryState.Dropped).SetProperty(e => e.EndedAt, Now).SetProperty(e => e.Response, "Too many messages were pending, so the oldest and least severe were dropped."));
         }
     }
+
+    private void RecordFailure(AppDbContext context, Delivery delivery, string reason, TimeSpan? retryAfter)
+    {
+        if (context.Find<DeliveryEntity>(delivery.Id) is not { } row)
+        {
+            return;
+        }
+
+        var hasExpired = time.GetUtcNow() - delivery.CreatedAt >= MaxRetryDuration;
+        List<long> channels = hasExpired ? [delivery.Channel, .. delivery.FallbackChannels] : [.. delivery.FallbackChannels, delivery.Channel];
+        row.State = hasExpired ? DeliveryState.Failed : DeliveryState.Waiting;
+        row.Response = reason;
+        row.DueAt = Now + GetRetryDelay(delivery.Attempts + 1, channels.Count, retryAfter);
+        row.Channel = channels[0];
+        row.FallbackChannels = string.Join(',', channels.Skip(1));
+        row.EndedAt = hasExpired ? Now : null;
+        // Drop a superseded message: an alert that arrives after its resolution would be misleading.
+        if (!hasExpired && IsSuperseded(context, row))
+        {
+            row.Drop(Now, "Replaced by a newer message.");
+        }
+
+        context.Save(row);
+    }
+
+    private static TimeSpan GetRetryDelay(int attempts, int channelCount, TimeSpan? retryAfter)
+    {
+        if (attempts % channelCount != 0)
+        {
+            return TimeSpan.Zero;
+        }
+
+        var backoff = RetryDelays[Math.Min(attempts / channelCount - 1, RetryDelays.Length - 1)];
+        if (retryAfter is not { } requested || requested <= backoff)
+        {
+            return backoff;
+        }
+
+        return requested > MaxRetryDelay ? MaxRetryDelay : requested;
+    }
+
+    private static bool IsSuperseded(AppDbContext context, DeliveryEntity row) =>
+        context.Set<DeliveryEntity>().Any(e => e.Thread == row.Thread && e.PathKey == row.PathKey && e.Id > row.Id && (e.State == DeliveryState.Waiting || e.State == DeliveryState.Sending || e.State == DeliveryState.Sent));
+
+    private static IQueryable<DeliveryEntity> Waiting(AppDbContext context) =>
+        context.Set<DeliveryEntity>().Where(e => e.State == DeliveryState.Waiting);
+
+    private static List<Delivery> Load(AppDbContext context, IQueryable<DeliveryEntity> rows) =>
+        rows.Select(row => new { Row = row, PreviousMessageId = context.Set<DeliveryEntity>().Where(e => e.Thread == row.Thread && e.Channel == row.Channel && e.State == DeliveryState.Sent && e.MessageId != null).OrderByDescending(e => e.Id).Select(e => e.MessageId).FirstOrDefault() }).ToList().ConvertAll(result => ToDelivery(result.Row, result.PreviousMessageId));
+
+    private static Delivery ToDelivery(DeliveryEntity row, string? previousMessageId) =>
+        new(row.Id, row.Key, row.Thread, row.Channel, row.GetFallbackChannels(), Deserialize(row.NotificationJson), row.ShouldAlert, row.Attempts, row.IsPossibleDuplicate, row.CreatedAt, row.DueAt, previousMessageId);
+
+    private static DeliveryView ToView(DeliveryEntity row, string? channelName)
+    {
+        var notification = Deserialize(row.NotificationJson);
+        return new(row.Id, notification.Headline, notification.Path, channelName, row.State, row.Attempts, row.EndedAt ?? row.CreatedAt, row.State is DeliveryState.Waiting ? row.DueAt : null, row.Response);
+    }
+
+    private static Notification Deserialize(string json) =>
+        JsonSerializer.Deserialize(json, NotificationsJson.Default.Notification)!;
 }

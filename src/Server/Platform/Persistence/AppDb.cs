@@ -1,15 +1,15 @@
 using System.Collections.Concurrent;
+using System.Data.Common;
 using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Server.Platform.Persistence;
 
 /// <summary>
-/// <c>jarvis.db</c>, with the tables of every <see cref="Schema"/>. It is created and migrated before any feature
-/// starts. If that fails, it is retried periodically.
+/// <c>jarvis.db</c>, with the tables of every feature. It is created and migrated before any feature starts. If that
+/// fails, it is retried periodically.
 /// </summary>
 public sealed partial class AppDb(
     DataFolder folder,
-    IEnumerable<Schema> schemas,
     TimeProvider time,
     ILogger<AppDb> log,
     StorageGuard? guard = null
@@ -19,61 +19,83 @@ public sealed partial class AppDb(
     private const int SqliteCantOpen = 14;
     private const long CheckpointThresholdBytes = 1024 * 1024;
     private static readonly TimeSpan MaintenanceInterval = TimeSpan.FromSeconds(5);
-    private readonly SqliteFile _file = new(folder.File(Name), time, [.. schemas]) { Guard = guard };
+    private readonly SqliteFile _file = new(folder.File(Name), time)
+    {
+        Guard = guard,
+        Migrate = connection => AppDbMigrator.Migrate(connection, AppDbMigrator.Migrations, time),
+    };
     private readonly SemaphoreSlim _writeLock = new(1, 1);
 
-    /// <summary>Idle read connections. Opening a connection takes longer than most reads.</summary>
-    private readonly ConcurrentBag<SqliteConnection> _readers = [];
+    /// <summary>Idle contexts with read-only connections. Creating one takes longer than most reads.</summary>
+    private readonly ConcurrentBag<AppDbContext> _readers = [];
     private IDisposable? _folderLock;
     private DateTime _checkpointedWriteTime;
     private bool _disposed;
     private SqliteConnection? _writer;
+    private AppDbContext? _writeContext;
     private volatile string? _unavailableReason = "The database has not been opened yet.";
 
     /// <summary>Why the database is unavailable; null if it is available.</summary>
     public string? UnavailableReason => _unavailableReason;
 
     /// <summary>Reads synchronously on the calling thread, as SQLite always does. Never waits for a write.</summary>
-    /// <exception cref="SqliteException">The file cannot be read.</exception>
-    public Task<T> ReadAsync<T>(Func<SqliteConnection, T> read, CancellationToken cancellationToken)
+    /// <exception cref="DbException">The file cannot be read.</exception>
+    public Task<T> ReadAsync<T>(Func<AppDbContext, T> read, CancellationToken cancellationToken)
     {
         cancellationToken.ThrowIfCancellationRequested();
         ThrowIfUnusable();
-        if (!_readers.TryTake(out var connection))
+        if (!_readers.TryTake(out var context))
         {
-            connection = _file.OpenReader();
+            context = new(_file.OpenReader(), ownsConnection: true);
         }
 
         try
         {
-            var result = read(connection);
-            _readers.Add(connection);
+            var result = read(context);
+            _readers.Add(context);
             return Task.FromResult(result);
         }
         catch
         {
-            connection.Dispose();
+            context.Dispose();
             throw;
         }
     }
 
     /// <summary>Runs a write in a transaction, one caller at a time. An exception rolls it back.</summary>
-    /// <exception cref="SqliteException">The file cannot be written, or a row violates a constraint.</exception>
-    public async Task WriteAsync(Action<SqliteConnection> write, CancellationToken cancellationToken)
+    /// <exception cref="DbException">The file cannot be written, or a row violates a constraint.</exception>
+    public async Task<T> WriteAsync<T>(Func<AppDbContext, T> write, CancellationToken cancellationToken)
     {
         await _writeLock.WaitAsync(cancellationToken);
         try
         {
             ThrowIfUnusable();
-            using var transaction = _writer!.BeginTransaction(deferred: false);
-            write(_writer);
-            transaction.Commit();
+            _writeContext ??= new(_writer!);
+            return _writeContext.RunInTransaction(write);
+        }
+        catch
+        {
+            // The context may still refer to a transaction that SQLite has already rolled back.
+            _writeContext?.Dispose();
+            _writeContext = null;
+            throw;
         }
         finally
         {
             _writeLock.Release();
         }
     }
+
+    /// <inheritdoc cref="WriteAsync{T}"/>
+    public Task WriteAsync(Action<AppDbContext> write, CancellationToken cancellationToken) =>
+        WriteAsync(
+            context =>
+            {
+                write(context);
+                return true;
+            },
+            cancellationToken
+        );
 
     public Task StartingAsync(CancellationToken cancellationToken)
     {
@@ -92,6 +114,7 @@ public sealed partial class AppDb(
         _file.ClearReaderPool();
         if (!_disposed && _writer is not null)
         {
+            _writeContext?.Dispose();
             _writer.Dispose();
             _file.Checkpoint();
         }

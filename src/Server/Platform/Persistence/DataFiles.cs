@@ -1,3 +1,4 @@
+using System.Data.Common;
 using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Server.Platform.Persistence;
@@ -119,7 +120,7 @@ internal sealed record DatabaseState
     /// <summary>Why the file holds no data, such as "is empty". Null if it holds data or cannot be read.</summary>
     public string? Absence { get; init; }
 
-    public SqliteException? Error { get; init; }
+    public DbException? Error { get; init; }
 }
 
 /// <summary>A database or key that this data folder once had.</summary>

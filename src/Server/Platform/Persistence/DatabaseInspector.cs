@@ -64,25 +64,16 @@ public static class DatabaseInspector
     public static IReadOnlyDictionary<string, long> ReadVersions(string file, bool recover = false)
     {
         using var connection = Open(file, recover ? SqliteOpenMode.ReadWrite : SqliteOpenMode.ReadOnly);
-        using var command = connection.CreateCommand();
-        command.CommandText = "SELECT EXISTS (SELECT 1 FROM sqlite_master WHERE name = 'schema_versions')";
-        var versions = new SortedDictionary<string, long>(StringComparer.Ordinal);
+        var versions = SchemaMigrator.ReadVersions(connection);
         // A database with a single feature stores its version in user_version and is named after the feature.
         if (ReadUserVersion(connection) is > 0 and var version)
         {
-            versions[Path.GetFileNameWithoutExtension(file)] = version;
+            versions.TryAdd(Path.GetFileNameWithoutExtension(file), version);
         }
 
-        if (command.ExecuteScalar() is not 1L)
+        if (AppDbMigrator.ReadApplied(connection) is { Count: > 0 } migrations)
         {
-            return versions;
-        }
-
-        command.CommandText = "SELECT owner, version FROM schema_versions";
-        using var reader = command.ExecuteReader();
-        while (reader.Read())
-        {
-            versions[reader.GetString(0)] = reader.GetInt64(1);
+            versions[AppDbMigrator.VersionName] = migrations.Count;
         }
 
         return versions;

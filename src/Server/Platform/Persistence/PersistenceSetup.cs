@@ -17,6 +17,11 @@ public static class PersistenceSetup
         builder.Services.AddSingleton(services => new DataFolder(
             services.GetRequiredService<IOptions<DataOptions>>().Value.Folder
         ));
+        foreach (var schema in AppDbMigrator.Versions)
+        {
+            builder.Services.AddSingleton(new SchemaTarget(AppDb.Name, schema.Owner, schema.Steps.Count));
+        }
+
         builder.Services.AddSingleton<UpgradeBackup>().AddSingleton<StorageGuard>();
         builder.Services.AddSingleton<AppDb>().AddHostedService(services => services.GetRequiredService<AppDb>());
         return builder;
@@ -31,26 +36,11 @@ public static class PersistenceSetup
             : null;
     }
 
-    /// <summary>Registers a feature's tables in <c>jarvis.db</c>.</summary>
-    /// <param name="builder">The host.</param>
-    /// <param name="owner">The feature, lower case.</param>
-    /// <param name="steps">SQL, in order; each is run once and never edited after release.</param>
-    public static IHostApplicationBuilder AddSchema(
-        this IHostApplicationBuilder builder,
-        string owner,
-        params IReadOnlyList<string> steps
-    )
+    /// <summary>Registers a table whose rows are deleted together with the account that owns them.</summary>
+    public static IHostApplicationBuilder AddPersonalTable<TEntity>(this IHostApplicationBuilder builder)
+        where TEntity : class, IUserOwned
     {
-        builder.Services.AddSingleton(new Schema(owner, steps));
-        return builder;
-    }
-
-    /// <summary>
-    /// Registers a table whose rows are deleted together with the account in their <c>person</c> column.
-    /// </summary>
-    public static IHostApplicationBuilder AddPersonalTable(this IHostApplicationBuilder builder, string name)
-    {
-        builder.Services.AddSingleton(new PersonalTable(name));
+        builder.Services.AddSingleton<IPersonalTable>(new PersonalTable<TEntity>());
         return builder;
     }
 }

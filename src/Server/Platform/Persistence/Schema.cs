@@ -3,25 +3,23 @@ using Microsoft.Data.Sqlite;
 namespace Jarvis.Server.Platform.Persistence;
 
 /// <summary>
-/// The database schema of one feature, as migration steps that each run once. Never edit a released step; add a new
-/// one.
+/// A hand-written database schema, as migration steps that each run once. Never edit a released step; add a new one.
 /// </summary>
-/// <param name="Owner">The feature's name in lower case, such as <c>auth</c>.</param>
+/// <param name="Owner">The schema's name in lower case.</param>
 /// <param name="Steps">SQL scripts. Step n migrates from version n to n + 1.</param>
 public sealed record Schema(string Owner, params IReadOnlyList<string> Steps);
 
-/// <summary>
-/// A table whose rows belong to the account in their <c>person</c> column. They are deleted with the account, so that a
-/// later account with the same name does not inherit them.
-/// </summary>
-public sealed record PersonalTable(string Name);
-
 /// <summary>The database was created by a newer release.</summary>
-public sealed class SchemaTooNewException(string owner, long found, int supported)
-    : Exception(
-        $"Schema '{owner}' is at version {found}, but this release supports only up to {supported}. "
-            + $"Reinstall the newer release, or restore a backup."
-    );
+public sealed class SchemaTooNewException : Exception
+{
+    private const string Advice = "Reinstall the newer release, or restore a backup.";
+
+    public SchemaTooNewException(string owner, long found, int supported)
+        : base($"Schema '{owner}' is at version {found}, but this release supports only up to {supported}. {Advice}") { }
+
+    public SchemaTooNewException(string migration)
+        : base($"The database has the migration '{migration}', which this release does not know. {Advice}") { }
+}
 
 internal static class SchemaMigrator
 {
@@ -36,71 +34,64 @@ internal static class SchemaMigrator
             );
         }
 
-        if (all.All(schema => ReadVersion(connection, schema.Owner) == schema.Steps.Count))
+        ThrowIfTooNew(connection, all);
+        var versions = ReadVersions(connection);
+        if (all.All(schema => versions.GetValueOrDefault(schema.Owner) == schema.Steps.Count))
         {
             return;
         }
 
         using var transaction = connection.BeginTransaction(deferred: false);
-        Execute(
-            connection,
-            "CREATE TABLE IF NOT EXISTS schema_versions (owner TEXT PRIMARY KEY, version INTEGER NOT "
-                + "NULL, at INTEGER NOT NULL) WITHOUT ROWID"
-        );
-        foreach (var schema in all)
-        {
-            var version = ReadVersion(connection, schema.Owner);
-            if (version > schema.Steps.Count)
-            {
-                throw new SchemaTooNewException(schema.Owner, version, schema.Steps.Count);
-            }
-
-            foreach (var step in schema.Steps.Skip((int)version))
-            {
-                Execute(connection, step);
-            }
-
-            Execute(
-                connection,
-                "INSERT INTO schema_versions VALUES ($owner, $version, $at) ON CONFLICT (owner) DO UPDATE SET "
-                    + "version = $version, at = $at",
-                ("$owner", schema.Owner),
-                ("$version", schema.Steps.Count),
-                ("$at", time.GetUtcNow().ToUnixTimeMilliseconds())
-            );
-        }
-
+        RunMissingSteps(connection, all, time);
         transaction.Commit();
     }
 
-    private static long ReadVersion(SqliteConnection connection, string owner)
+    public static void ThrowIfTooNew(SqliteConnection connection, IReadOnlyList<Schema> schemas)
     {
-        using var exists = connection.CreateCommand();
-        exists.CommandText = "SELECT 1 FROM sqlite_master WHERE name = 'schema_versions'";
-        if (exists.ExecuteScalar() is null)
+        var versions = ReadVersions(connection);
+        if (schemas.FirstOrDefault(s => versions.GetValueOrDefault(s.Owner) > s.Steps.Count) is { } newer)
         {
-            return 0;
+            throw new SchemaTooNewException(newer.Owner, versions[newer.Owner], newer.Steps.Count);
         }
-
-        using var command = connection.CreateCommand();
-        command.CommandText = "SELECT version FROM schema_versions WHERE owner = $owner";
-        command.Parameters.AddWithValue("$owner", owner);
-        return command.ExecuteScalar() as long? ?? 0;
     }
 
-    private static void Execute(
-        SqliteConnection connection,
-        string sql,
-        params ReadOnlySpan<(string Name, object Value)> values
-    )
+    /// <summary>Runs and records the steps that the database lacks, in the caller's transaction.</summary>
+    public static void RunMissingSteps(SqliteConnection connection, IReadOnlyList<Schema> schemas, TimeProvider time)
     {
-        using var command = connection.CreateCommand();
-        command.CommandText = sql;
-        foreach (var (name, value) in values)
+        connection.Run(
+            "CREATE TABLE IF NOT EXISTS schema_versions (owner TEXT PRIMARY KEY, version INTEGER NOT NULL, "
+                + "at INTEGER NOT NULL) WITHOUT ROWID"
+        );
+        var versions = ReadVersions(connection);
+        foreach (var schema in schemas)
         {
-            command.Parameters.AddWithValue(name, value);
+            foreach (var step in schema.Steps.Skip((int)versions.GetValueOrDefault(schema.Owner)))
+            {
+                connection.Run(step);
+            }
+
+            connection.Run(
+                "INSERT INTO schema_versions VALUES ($0, $1, $2) ON CONFLICT (owner) DO UPDATE SET version = $1, at = $2",
+                schema.Owner,
+                schema.Steps.Count,
+                time.GetUtcNow().ToUnixTimeMilliseconds()
+            );
+        }
+    }
+
+    public static SortedDictionary<string, long> ReadVersions(SqliteConnection connection)
+    {
+        var versions = new SortedDictionary<string, long>(StringComparer.Ordinal);
+        if (connection.HasTable("schema_versions"))
+        {
+            using var command = connection.Command("SELECT owner, version FROM schema_versions");
+            using var reader = command.ExecuteReader();
+            while (reader.Read())
+            {
+                versions[reader.GetString(0)] = reader.GetInt64(1);
+            }
         }
 
-        command.ExecuteNonQuery();
+        return versions;
     }
 }

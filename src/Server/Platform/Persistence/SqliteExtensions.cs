@@ -30,6 +30,12 @@ internal static class SqliteExtensions
     public static ReadOnlySpan<byte> GetSpan(this SqliteDataReader reader, int column) =>
         SQLitePCL.raw.sqlite3_column_blob(reader.Handle, column);
 
+    public static bool HasTable(this SqliteConnection connection, string name)
+    {
+        using var command = connection.Command("SELECT 1 FROM sqlite_master WHERE name = $0", name);
+        return command.ExecuteScalar() is not null;
+    }
+
     public static void Run(this SqliteConnection connection, string sql, params ReadOnlySpan<object?> values)
     {
         using var command = connection.Command(sql, values);

@@ -12,6 +12,9 @@ public sealed class SqliteFile(string path, TimeProvider time, params IReadOnlyL
     /// <summary>Checks for a lost file and takes the pre-upgrade backup before a writer opens.</summary>
     public StorageGuard? Guard { get; init; }
 
+    /// <summary>Migrates a database that is not described by schemas.</summary>
+    public Action<SqliteConnection>? Migrate { get; init; }
+
     private string Name => System.IO.Path.GetFileName(path);
 
     /// <summary>Opens the database for writing, and creates or migrates it if necessary.</summary>
@@ -47,6 +50,7 @@ public sealed class SqliteFile(string path, TimeProvider time, params IReadOnlyL
             );
             // The tables are synced to disk: after a power cut, a database without them would count as lost.
             SchemaMigrator.Apply(connection, schemas, time);
+            Migrate?.Invoke(connection);
             Pragma(connection, "PRAGMA synchronous = NORMAL");
             return connection;
         }

@@ -3,15 +3,14 @@ using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Platform.Persistence;
 
-/// <summary>The schema version that this release writes to a database other than <c>jarvis.db</c>.</summary>
+/// <summary>The schema version that this release writes to a database.</summary>
 public sealed record SchemaTarget(string Database, string Owner, int Version);
 
 /// <summary>Backs up the data folder before the first migration of an upgrade. Not thread-safe: <see cref="StorageGuard"/>
 /// serializes the calls.</summary>
 public sealed partial class UpgradeBackup(
     DataFolder folder,
-    IEnumerable<Schema> schemas,
-    IEnumerable<SchemaTarget> otherTargets,
+    IEnumerable<SchemaTarget> allTargets,
     IOptions<DataOptions> options,
     TimeProvider time,
     ILogger<UpgradeBackup> log
@@ -25,11 +24,7 @@ public sealed partial class UpgradeBackup(
 
     private const string Prefix = "jarvis-pre-upgrade-";
     private static readonly TimeSpan RetryInterval = TimeSpan.FromMinutes(1);
-    private readonly List<SchemaTarget> _targets =
-    [
-        .. schemas.Select(schema => new SchemaTarget(AppDb.Name, schema.Owner, schema.Steps.Count)),
-        .. otherTargets,
-    ];
+    private readonly List<SchemaTarget> _targets = [.. allTargets];
     private bool _backedUp;
     private string? _failure;
     private long _failedAt;

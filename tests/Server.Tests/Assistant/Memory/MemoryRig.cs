@@ -16,19 +16,7 @@ internal sealed class MemoryRig : IDisposable
     private MemoryRig(MemoryOptions options)
     {
         Data = new(_folder.File("data"));
-        _db = new(
-            Data,
-            [
-                new(
-                    "memory",
-                    MemoryStore.CreateTablesSql,
-                    MemoryStore.CreateChangeCounterSql,
-                    MemoryStore.ConfigureIndexMergeSql
-                ),
-            ],
-            Time,
-            NullLogger<AppDb>.Instance
-        );
+        _db = new(Data, Time, NullLogger<AppDb>.Instance);
         _embeddings = new(Options.Create(options), NullLogger<EmbeddingGenerator>.Instance);
         Store = new(_db, Options.Create(options), Time);
         Search = new(Store, _embeddings, Time);

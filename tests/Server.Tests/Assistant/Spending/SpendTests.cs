@@ -166,7 +166,7 @@ public sealed class SpendTests
     {
         await using var rig = await ProviderRig.StartAsync();
         rig.Llm.Add(Hello);
-        await rig.Db.WriteAsync(
+        await rig.Db.WriteSqlAsync(
             connection =>
             {
                 using var command = connection.CreateCommand();

@@ -322,7 +322,7 @@ public sealed class TokenSecretsTests
         Task ExecuteSqlAsync(string sql) =>
             rig
                 .Server.Services.GetRequiredService<AppDb>()
-                .WriteAsync(
+                .WriteSqlAsync(
                     connection =>
                     {
                         using var command = connection.CreateCommand();

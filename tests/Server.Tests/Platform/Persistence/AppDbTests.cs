@@ -1,6 +1,8 @@
+using Jarvis.Server.Assistant.Providers.Pseudonymization;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Tests.Compatibility;
 using Microsoft.Data.Sqlite;
+using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -11,75 +13,31 @@ namespace Jarvis.Server.Tests.Platform.Persistence;
 
 public sealed class AppDbTests : IDisposable
 {
-    private const string Pets = "CREATE TABLE pets (id INTEGER PRIMARY KEY, name TEXT NOT NULL UNIQUE)";
     private readonly TestFolder _folder = new();
     private readonly FakeTimeProvider _time = new();
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task A_feature_registers_its_own_table()
+    public async Task A_row_survives_a_restart()
     {
-        using (var host = await StartHostAsync(Pets))
+        using (var host = await StartHostAsync())
         {
-            await Db(host).WriteAsync(InsertPet("Rex"), Cancellation);
+            await Db(host).WriteAsync(InsertAlias("Rex"), Cancellation);
             await host.StopAsync(Cancellation);
         }
 
-        using var restarted = await StartHostAsync(Pets);
-        Assert.Equal("Rex", await QueryScalarAsync(restarted, "SELECT name FROM pets"));
+        using var restarted = await StartHostAsync();
+        Assert.Equal("Rex", await QueryScalarAsync(restarted, "SELECT name FROM pseudonyms"));
         Assert.Null(Db(restarted).UnavailableReason);
         await restarted.StopAsync(Cancellation);
-    }
-
-    [Fact]
-    public async Task A_later_migration_step_alters_the_existing_table()
-    {
-        using (var host = await StartHostAsync(Pets))
-        {
-            await Db(host).WriteAsync(InsertPet("Rex"), Cancellation);
-            await host.StopAsync(Cancellation);
-        }
-
-        using var later = await StartHostAsync(Pets, "ALTER TABLE pets ADD COLUMN age INTEGER NOT NULL DEFAULT 7");
-        Assert.Equal(7L, await QueryScalarAsync(later, "SELECT age FROM pets WHERE name = 'Rex'"));
-        await later.StopAsync(Cancellation);
-    }
-
-    [Fact]
-    public async Task A_failed_migration_changes_nothing_and_the_server_keeps_running()
-    {
-        using (var broken = await StartHostAsync(Pets, "CREATE TABLE toys (id INTEGER PRIMARY KEY)", "NONSENSE"))
-        {
-            Assert.Contains("NONSENSE", Db(broken).UnavailableReason, StringComparison.Ordinal);
-            await broken.StopAsync(Cancellation);
-        }
-
-        using var good = await StartHostAsync(Pets);
-        Assert.Equal(0L, await QueryScalarAsync(good, "SELECT count(*) FROM sqlite_master WHERE name = 'toys'"));
-        Assert.Null(Db(good).UnavailableReason);
-        await good.StopAsync(Cancellation);
-    }
-
-    [Fact]
-    public async Task A_database_from_a_newer_release_is_not_opened()
-    {
-        using (var newer = await StartHostAsync(Pets, "CREATE TABLE toys (id INTEGER PRIMARY KEY)"))
-        {
-            await newer.StopAsync(Cancellation);
-        }
-
-        using var older = await StartHostAsync(Pets);
-
-        Assert.Contains("newer release", Db(older).UnavailableReason, StringComparison.Ordinal);
-        await older.StopAsync(Cancellation);
     }
 
     [Fact]
     public async Task An_invalid_database_file_is_reported_and_recreated_once_it_is_deleted()
     {
         await File.WriteAllTextAsync(_folder.File("jarvis.db"), new string('x', 5000), Cancellation);
-        using var host = await StartHostAsync(Pets);
+        using var host = await StartHostAsync();
         var db = Db(host);
         Assert.Contains("not a database", db.UnavailableReason, StringComparison.Ordinal);
         Assert.Contains(
@@ -87,7 +45,7 @@ public sealed class AppDbTests : IDisposable
             (await Assert.ThrowsAsync<SqliteException>(() => QueryScalarAsync(host, "SELECT 1"))).Message,
             StringComparison.Ordinal
         );
-        await Assert.ThrowsAsync<SqliteException>(() => db.WriteAsync(InsertPet("Rex"), Cancellation));
+        await Assert.ThrowsAsync<SqliteException>(() => db.WriteAsync(InsertAlias("Rex"), Cancellation));
 
         File.Delete(_folder.File("jarvis.db"));
         await Polling.UntilAsync("the database to open", _time, TimeSpan.FromSeconds(5), () =>
@@ -95,70 +53,60 @@ public sealed class AppDbTests : IDisposable
         );
 
         Assert.Null(db.UnavailableReason);
-        await db.WriteAsync(InsertPet("Rex"), Cancellation);
-        Assert.Equal(1L, await QueryScalarAsync(host, "SELECT count(*) FROM pets"));
+        await db.WriteAsync(InsertAlias("Rex"), Cancellation);
+        Assert.Equal(1L, await QueryScalarAsync(host, "SELECT count(*) FROM pseudonyms"));
         await host.StopAsync(Cancellation);
     }
 
     [Fact]
     public async Task A_write_that_fails_changes_nothing_and_the_next_one_works()
     {
-        using var host = await StartHostAsync(Pets);
+        using var host = await StartHostAsync();
         await Assert.ThrowsAsync<SqliteException>(() =>
             Db(host)
                 .WriteAsync(
-                    connection =>
+                    context =>
                     {
-                        InsertPet("Rex")(connection);
-                        InsertPet("Rex")(connection);
+                        InsertAlias("Rex")(context);
+                        InsertAlias("Rex")(context);
                     },
                     Cancellation
                 )
         );
-        Assert.Equal(0L, await QueryScalarAsync(host, "SELECT count(*) FROM pets"));
+        Assert.Equal(0L, await QueryScalarAsync(host, "SELECT count(*) FROM pseudonyms"));
 
-        await Db(host).WriteAsync(InsertPet("Rex"), Cancellation);
-        Assert.Equal(1L, await QueryScalarAsync(host, "SELECT count(*) FROM pets"));
+        await Db(host).WriteAsync(InsertAlias("Rex"), Cancellation);
+        Assert.Equal(1L, await QueryScalarAsync(host, "SELECT count(*) FROM pseudonyms"));
         await host.StopAsync(Cancellation);
     }
 
     [Fact]
     public async Task Concurrent_writes_are_serialized()
     {
-        using var host = await StartHostAsync(Pets);
+        using var host = await StartHostAsync();
         await Task.WhenAll(
             Enumerable
                 .Range(0, 50)
-                .Select(i => Task.Run(() => Db(host).WriteAsync(InsertPet($"pet {i}"), Cancellation), Cancellation))
+                .Select(i => Task.Run(() => Db(host).WriteAsync(InsertAlias($"guest {i}"), Cancellation), Cancellation))
         );
-        Assert.Equal(50L, await QueryScalarAsync(host, "SELECT count(*) FROM pets"));
+        Assert.Equal(50L, await QueryScalarAsync(host, "SELECT count(*) FROM pseudonyms"));
         await host.StopAsync(Cancellation);
     }
 
     [Fact]
     public async Task A_reader_cannot_write()
     {
-        using var host = await StartHostAsync(Pets);
+        using var host = await StartHostAsync();
         await Assert.ThrowsAsync<SqliteException>(() =>
-            QueryScalarAsync(host, "INSERT INTO pets (name) VALUES ('Rex')")
+            QueryScalarAsync(host, "INSERT INTO pseudonyms (name, alias) VALUES ('Rex', 'Rex')")
         );
         await host.StopAsync(Cancellation);
     }
 
     [Fact]
-    public async Task Two_schemas_with_the_same_owner_are_rejected()
-    {
-        var builder = CreateBuilder(Pets);
-        builder.AddSchema("pets", "CREATE TABLE others (id INTEGER PRIMARY KEY)");
-        using var host = builder.Build();
-        var error = await Assert.ThrowsAsync<InvalidOperationException>(() => host.StartAsync(Cancellation));
-        Assert.Contains("pets", error.Message, StringComparison.Ordinal);
-    }
-
-    [Fact]
     public async Task Only_the_owner_can_access_the_database_file()
     {
-        using var host = await StartHostAsync(Pets);
+        using var host = await StartHostAsync();
         await host.StopAsync(Cancellation);
         Assert.True(
             OperatingSystem.IsWindows()
@@ -171,7 +119,7 @@ public sealed class AppDbTests : IDisposable
     [InlineData("  ")]
     public async Task An_empty_folder_setting_is_rejected(string folder)
     {
-        var builder = CreateBuilder(Pets);
+        var builder = CreateBuilder();
         builder.Configuration["Data:Folder"] = folder;
         using var host = builder.Build();
         var error = await Assert.ThrowsAsync<OptionsValidationException>(() => host.StartAsync(Cancellation));
@@ -181,13 +129,13 @@ public sealed class AppDbTests : IDisposable
     [Fact]
     public async Task Two_servers_do_not_share_a_folder()
     {
-        using var first = await StartHostAsync(Pets);
-        using var second = CreateBuilder(Pets).Build();
+        using var first = await StartHostAsync();
+        using var second = CreateBuilder().Build();
         var error = await Assert.ThrowsAsync<OptionsValidationException>(() => second.StartAsync(Cancellation));
         Assert.Contains(_folder.Path, error.Message, StringComparison.Ordinal);
         await first.StopAsync(Cancellation);
         first.Dispose();
-        using var third = await StartHostAsync(Pets);
+        using var third = await StartHostAsync();
         await third.StopAsync(Cancellation);
     }
 
@@ -198,38 +146,31 @@ public sealed class AppDbTests : IDisposable
     private static async Task<object?> QueryScalarAsync(IHost host, string sql) =>
         await Db(host)
             .ReadAsync(
-                connection =>
+                context =>
                 {
-                    using var command = connection.CreateCommand();
+                    using var command = context.Database.GetDbConnection().CreateCommand();
                     command.CommandText = sql;
                     return command.ExecuteScalar();
                 },
                 Cancellation
             );
 
-    private static Action<SqliteConnection> InsertPet(string name) =>
-        connection =>
-        {
-            using var command = connection.CreateCommand();
-            command.CommandText = "INSERT INTO pets (name) VALUES ($name)";
-            command.Parameters.AddWithValue("$name", name);
-            command.ExecuteNonQuery();
-        };
+    private static Action<AppDbContext> InsertAlias(string name) =>
+        context => context.Insert(new PseudonymEntity { Name = name, Alias = name });
 
-    private HostApplicationBuilder CreateBuilder(params string[] steps)
+    private HostApplicationBuilder CreateBuilder()
     {
         var builder = Host.CreateEmptyApplicationBuilder(new HostApplicationBuilderSettings());
         builder.Services.AddLogging();
         builder.Services.AddSingleton<TimeProvider>(_time);
         builder.Configuration.AddInMemoryCollection([new("Data:Folder", _folder.Path)]);
         builder.AddPersistence();
-        builder.AddSchema("pets", steps);
         return builder;
     }
 
-    private async Task<IHost> StartHostAsync(params string[] steps)
+    private async Task<IHost> StartHostAsync()
     {
-        var host = CreateBuilder(steps).Build();
+        var host = CreateBuilder().Build();
         await host.StartAsync(Cancellation);
         return host;
     }

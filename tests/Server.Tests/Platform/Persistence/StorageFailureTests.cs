@@ -5,6 +5,7 @@ using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Tests.Cli;
 using Jarvis.Server.Tests.Compatibility;
 using Microsoft.Data.Sqlite;
+using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 
@@ -76,12 +77,11 @@ public sealed class StorageFailureTests : IDisposable
     [Fact]
     public async Task The_database_file_alone_is_complete_after_a_stop()
     {
-        Schema[] schemas = [new("notes", "CREATE TABLE notes (id INTEGER)")];
-        using (var db = new AppDb(new(_folder.Path), schemas, new FakeTimeProvider(), NullLogger<AppDb>.Instance))
+        using (var db = new AppDb(new(_folder.Path), new FakeTimeProvider(), NullLogger<AppDb>.Instance))
         {
             await db.StartingAsync(Cancellation);
-            await db.WriteAsync(connection => connection.Run("INSERT INTO notes VALUES (7)"), Cancellation);
-            Assert.Equal(7, await db.ReadAsync(ReadNote, Cancellation));
+            await db.WriteSqlAsync(connection => connection.Run("CREATE TABLE notes AS SELECT 7 AS id"), Cancellation);
+            Assert.Equal(7, await db.ReadAsync(context => ReadNote((SqliteConnection)context.Database.GetDbConnection()), Cancellation));
         }
 
         File.Copy(_folder.File("jarvis.db"), _folder.File("copy.db"));

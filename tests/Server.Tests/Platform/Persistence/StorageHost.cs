@@ -24,7 +24,6 @@ internal sealed class StorageHost(string path)
     {
         var backup = new UpgradeBackup(
             Folder,
-            [],
             StartOrder.Select(name => new SchemaTarget(name, GetSchemaOwner(name), Version)),
             Options.Create(Settings),
             Time,

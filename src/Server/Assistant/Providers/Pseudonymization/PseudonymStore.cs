@@ -1,10 +1,11 @@
+using System.Data.Common;
 using System.Net;
 using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Text.RegularExpressions;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Persistence;
-using Microsoft.Data.Sqlite;
+using Microsoft.EntityFrameworkCore;
 
 namespace Jarvis.Server.Assistant.Providers.Pseudonymization;
 
@@ -14,9 +15,6 @@ namespace Jarvis.Server.Assistant.Providers.Pseudonymization;
 /// </summary>
 internal sealed partial class PseudonymStore(AppDb db, LiveClusters clusters)
 {
-    internal const string CreateTablesSql =
-        "CREATE TABLE pseudonyms (id INTEGER PRIMARY KEY, name TEXT NOT NULL UNIQUE COLLATE NOCASE, "
-        + "alias TEXT NOT NULL UNIQUE);";
     private const int MaxEntries = 50_000;
 
     /// <summary>Default names of every Proxmox installation, which need no alias.</summary>
@@ -27,7 +25,7 @@ internal sealed partial class PseudonymStore(AppDb db, LiveClusters clusters)
     /// <summary>
     /// Returns a pseudonymizer that covers all current resource names and every address in the texts.
     /// </summary>
-    /// <exception cref="SqliteException">New aliases cannot be saved, so the texts must not be sent.</exception>
+    /// <exception cref="DbException">New aliases cannot be saved, so the texts must not be sent.</exception>
     public async Task<Pseudonymizer> GetPseudonymizerAsync(
         IEnumerable<string> texts,
         CancellationToken cancellationToken
@@ -39,7 +37,7 @@ internal sealed partial class PseudonymStore(AppDb db, LiveClusters clusters)
         for (var first = true; entries.Any(n => !known.Contains(n.Item2)); first = false)
         {
             await db.WriteAsync(
-                connection => Add(connection, entries, evictAddresses: first && known.Count > MaxEntries),
+                context => Add(context, entries, evictAddresses: first && known.Count > MaxEntries),
                 cancellationToken
             );
             _cache = known = await db.ReadAsync(Read, cancellationToken);
@@ -49,45 +47,39 @@ internal sealed partial class PseudonymStore(AppDb db, LiveClusters clusters)
     }
 
     private static void Add(
-        SqliteConnection connection,
+        AppDbContext context,
         IEnumerable<(string Kind, string Name)> entries,
         bool evictAddresses
     )
     {
-        using var command = connection.CreateCommand();
+        var pseudonyms = context.Set<PseudonymEntity>();
         if (evictAddresses)
         {
             // Evict only addresses: logs contain many of them, while names are few.
-            command.CommandText =
-                $"DELETE FROM pseudonyms WHERE id IN (SELECT id FROM pseudonyms WHERE alias LIKE 'address-%' "
-                + $"ORDER BY id LIMIT {MaxEntries / 2})";
-            command.ExecuteNonQuery();
+            pseudonyms.Where(e => EF.Functions.Like(e.Alias, "address-%")).OrderBy(e => e.Id).Take(MaxEntries / 2).ExecuteDelete();
         }
 
-        command.CommandText = "INSERT INTO pseudonyms (name, alias) VALUES ($name, $alias) ON CONFLICT DO NOTHING";
-        var (name, alias) = (
-            command.Parameters.Add("$name", SqliteType.Text),
-            command.Parameters.Add("$alias", SqliteType.Text)
-        );
-        foreach (var entry in entries)
+        var stored = pseudonyms.ToList();
+        var names = stored.Select(e => e.Name).ToHashSet(StringComparer.OrdinalIgnoreCase);
+        var aliases = stored.Select(e => e.Alias).ToHashSet(StringComparer.Ordinal);
+        foreach (var (kind, name) in entries.Where(entry => names.Add(entry.Name)))
         {
-            (name.Value, alias.Value) = (
-                entry.Name,
-                $"{entry.Kind}-{RandomNumberGenerator.GetString(Pseudonymizer.CodeAlphabet, Pseudonymizer.CodeLength)}"
-            );
-            command.ExecuteNonQuery();
+            var alias = $"{kind}-{RandomNumberGenerator.GetString(Pseudonymizer.CodeAlphabet, Pseudonymizer.CodeLength)}";
+            if (aliases.Add(alias))
+            {
+                pseudonyms.Add(new() { Name = name, Alias = alias });
+            }
         }
+
+        context.SaveChanges();
     }
 
-    private static Pseudonymizer Read(SqliteConnection connection)
+    private static Pseudonymizer Read(AppDbContext context)
     {
-        using var command = connection.CreateCommand();
-        command.CommandText = "SELECT name, alias FROM pseudonyms";
-        using var reader = command.ExecuteReader();
         var aliases = new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase);
-        while (reader.Read())
+        foreach (var row in context.Set<PseudonymEntity>())
         {
-            aliases[reader.GetString(0)] = reader.GetString(1);
+            aliases[row.Name] = row.Alias;
         }
 
         return new(aliases);

@@ -1,0 +1,10 @@
+using Jarvis.Server.Platform.Persistence;
+using Microsoft.EntityFrameworkCore.Design;
+
+namespace Jarvis.Migrations;
+
+/// <summary>Creates the context for <c>dotnet ef</c>, which needs only the model.</summary>
+public sealed class AppDbContextFactory : IDesignTimeDbContextFactory<AppDbContext>
+{
+    public AppDbContext CreateDbContext(string[] args) => AppDbContext.CreateInMemory();
+}

@@ -1,0 +1,27 @@
+using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.Metadata.Builders;
+
+namespace Jarvis.Server.Auth.Accounts;
+
+/// <summary>A user account.</summary>
+internal sealed class AccountEntity
+{
+    public required string Name { get; set; }
+    public required Role Role { get; set; }
+    public required string PasswordHash { get; set; }
+    public required DateTimeOffset CreatedAt { get; set; }
+    public required DateTimeOffset PasswordChangedAt { get; set; }
+    public DateTimeOffset? LastSeenAt { get; set; }
+
+    internal sealed class Configuration : IEntityTypeConfiguration<AccountEntity>
+    {
+        public void Configure(EntityTypeBuilder<AccountEntity> builder)
+        {
+            builder.ToTable("accounts");
+            builder.HasKey(e => e.Name);
+            builder.Property(e => e.Role).HasConversion<string>();
+            builder.Property(e => e.PasswordChangedAt).HasColumnName("password_at");
+            builder.Property(e => e.LastSeenAt).HasColumnName("seen_at");
+        }
+    }
+}

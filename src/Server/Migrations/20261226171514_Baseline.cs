@@ -1,0 +1,19 @@
+using Jarvis.Server.Platform.Persistence;
+using Microsoft.EntityFrameworkCore.Migrations;
+
+namespace Jarvis.Server.Migrations;
+
+/// <summary>
+/// Creates the tables in Baseline.sql. The server runs only the steps of that file that a database lacks, which adopts
+/// the databases of releases before EF Core.
+/// </summary>
+public partial class Baseline : Migration
+{
+    protected override void Up(MigrationBuilder migrationBuilder)
+    {
+        foreach (var step in AppDbMigrator.Baseline.SelectMany(schema => schema.Steps))
+        {
+            migrationBuilder.Sql(step);
+        }
+    }
+}

@@ -1,0 +1,35 @@
+using System.Data.Common;
+
+namespace Jarvis.Server.Platform.Persistence;
+
+/// <summary>
+/// Gives commands access to <c>jarvis.db</c> without a server. Never migrates: only the server does, after a backup.
+/// </summary>
+internal static class OfflineAppDb
+{
+    /// <exception cref="DbException">The file cannot be read.</exception>
+    public static T Read<T>(DataFolder folder, Func<AppDbContext, T> read) =>
+        DatabaseInspector.Read(folder.File(AppDb.Name), connection =>
+        {
+            using var context = new AppDbContext(connection);
+            return read(context);
+        });
+
+    /// <summary>Runs a write in a transaction.</summary>
+    /// <exception cref="DbException">The file cannot be written.</exception>
+    public static T Write<T>(DataFolder folder, Func<AppDbContext, T> write)
+    {
+        using var connection = new SqliteFile(folder.File(AppDb.Name), TimeProvider.System).OpenWriter();
+        using var context = new AppDbContext(connection);
+        return context.RunInTransaction(write);
+    }
+
+    /// <summary>Whether the file is missing or has pending migrations.</summary>
+    /// <exception cref="DbException">The file cannot be read.</exception>
+    /// <exception cref="SchemaTooNewException">A newer release has migrated the database.</exception>
+    public static bool NeedsMigration(DataFolder folder) =>
+        !File.Exists(folder.File(AppDb.Name))
+        || DatabaseInspector.Read(folder.File(AppDb.Name), connection =>
+            AppDbMigrator.GetPending(connection, AppDbMigrator.Migrations).Count > 0
+        );
+}

@@ -1,0 +1,186 @@
+using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Tests.Compatibility.Data;
+using Microsoft.Data.Sqlite;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.Infrastructure;
+using Microsoft.EntityFrameworkCore.Metadata;
+using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Time.Testing;
+
+namespace Jarvis.Server.Tests.Platform.Persistence;
+
+public sealed class AppDbMigrationTests : IDisposable
+{
+    private const string Tables = """
+        (SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT GLOB 'sqlite_*' AND name NOT GLOB '__EF*'
+            AND name NOT GLOB 'memory_words*' AND name <> 'schema_versions') AS t
+        """;
+
+    /// <summary>Lists the columns, collations, indexes and foreign keys of the mapped tables.</summary>
+    private const string Structure = $"""
+        SELECT concat_ws(' ', t.name, c.name, c.type, c."notnull" OR c.pk > 0, c.dflt_value, 'key', c.pk)
+        FROM {Tables}, pragma_table_info(t.name) AS c
+        UNION ALL
+        SELECT concat_ws(' ', t.name, iif(i.origin = 'c', i.name, i.origin), i."unique", i.partial, c.seqno, c.name, c.coll)
+        FROM {Tables}, pragma_index_list(t.name) AS i, pragma_index_xinfo(i.name) AS c WHERE c.key
+        UNION ALL
+        SELECT concat_ws(' ', t.name, k."from", k."table", k."to", k.on_delete)
+        FROM {Tables}, pragma_foreign_key_list(t.name) AS k
+        """;
+
+    private readonly TestFolder _folder = new();
+    private readonly SqliteConnection _connection = OpenInMemory();
+
+    public void Dispose()
+    {
+        _connection.Dispose();
+        _folder.Dispose();
+    }
+
+    [Fact]
+    public void The_model_has_no_pending_changes()
+    {
+        using var context = AppDbContext.CreateInMemory();
+
+        Assert.False(
+            context.Database.HasPendingModelChanges(),
+            "Run: dotnet ef migrations add NAME -p src/Server -s eng/Migrations"
+        );
+    }
+
+    [Fact]
+    public void The_migrated_tables_match_the_model()
+    {
+        Migrate(_connection);
+        using var fromModel = OpenInMemory();
+        using var context = new AppDbContext(fromModel);
+        context.Database.EnsureCreated();
+
+        Assert.Equal(Query(fromModel, Structure), Query(_connection, Structure));
+        Assert.Equal(
+            context
+                .GetService<IDesignTimeModel>()
+                .Model.GetEntityTypes()
+                .SelectMany(type => type.GetDeclaredTriggers(), (_, trigger) => trigger.ModelName)
+                .Order(StringComparer.Ordinal),
+            Query(_connection, "SELECT name FROM sqlite_master WHERE type = 'trigger'")
+        );
+    }
+
+    [Fact]
+    public void The_scripts_of_EF_Core_create_the_same_tables_and_history()
+    {
+        Migrate(_connection);
+        using var fromScripts = OpenInMemory();
+        foreach (var migration in AppDbMigrator.Migrations)
+        {
+            fromScripts.Run(migration.Script.Value);
+        }
+
+        Assert.Equal(Query(_connection, Structure), Query(fromScripts, Structure));
+        Assert.Equal(AppDbMigrator.ReadApplied(_connection), AppDbMigrator.ReadApplied(fromScripts));
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    [InlineData(3)]
+    public void A_database_with_older_and_missing_schemas_is_adopted(int version)
+    {
+        var older = AppDbMigrator.Baseline.SkipLast(1).Select(s => s with { Steps = [.. s.Steps.Take(version)] });
+        SchemaMigrator.Apply(_connection, older, TimeProvider.System);
+        using var created = OpenInMemory();
+
+        Migrate(_connection);
+        Migrate(created);
+
+        Assert.Equal(Query(created, Structure), Query(_connection, Structure));
+    }
+
+    [Fact]
+    public void A_released_database_gets_the_same_tables_as_a_new_one()
+    {
+        ReleasedData.Baseline.ExtractDataFolder(_folder.File("data"));
+        using var released = new SqliteFile(_folder.File("data/jarvis.db"), TimeProvider.System).OpenWriter();
+
+        Migrate(released);
+        Migrate(_connection);
+
+        Assert.Equal(Query(_connection, Structure), Query(released, Structure));
+    }
+
+    [Fact]
+    public void A_failed_migration_changes_nothing()
+    {
+        Assert.Throws<SqliteException>(() => Migrate(_connection, "CREATE TABLE toys (id INTEGER); NONSENSE"));
+
+        Assert.Empty(Query(_connection, "SELECT name FROM sqlite_master"));
+    }
+
+    [Fact]
+    public void Rebuilding_a_table_keeps_the_rows_that_refer_to_it()
+    {
+        Migrate(_connection);
+        _connection.Run(
+            """
+            INSERT INTO chats (id, person, title, started_at, used_at) VALUES ('a', 'mira', '', 0, 0);
+            INSERT INTO chat_lines (chat, number, role, text, at, messages) VALUES ('a', 1, 'user', 'Hello', 0, '[]')
+            """
+        );
+
+        Migrate(
+            _connection,
+            "CREATE TABLE copy AS SELECT * FROM chats; DROP TABLE chats; ALTER TABLE copy RENAME TO chats"
+        );
+
+        Assert.Equal(["Hello"], Query(_connection, "SELECT text FROM chat_lines"));
+        Assert.Equal(["1"], Query(_connection, "PRAGMA foreign_keys"));
+    }
+
+    [Theory]
+    [InlineData("INSERT INTO __EFMigrationsHistory VALUES ('29990101000000_Future', '99.0.0')")]
+    [InlineData("UPDATE schema_versions SET version = 99")]
+    public async Task A_database_from_a_newer_release_is_not_opened(string change)
+    {
+        using (var newer = new SqliteFile(_folder.File(AppDb.Name), TimeProvider.System).OpenWriter())
+        {
+            Migrate(newer);
+            newer.Run(change);
+        }
+
+        using var db = new AppDb(new(_folder.Path), new FakeTimeProvider(), NullLogger<AppDb>.Instance);
+        await db.StartingAsync(TestContext.Current.CancellationToken);
+
+        Assert.Contains("newer release", db.UnavailableReason, StringComparison.Ordinal);
+        // Doctor and restore compare these versions.
+        var versions = DatabaseInspector.ReadVersions(_folder.File(AppDb.Name));
+        Assert.Contains(AppDbMigrator.Versions, schema => versions[schema.Owner] > schema.Steps.Count);
+    }
+
+    private static SqliteConnection OpenInMemory()
+    {
+        var connection = new SqliteConnection("Data Source=:memory:");
+        connection.Open();
+        return connection;
+    }
+
+    private static void Migrate(SqliteConnection connection, params string[] laterScripts) =>
+        AppDbMigrator.Migrate(
+            connection,
+            [.. AppDbMigrator.Migrations, .. laterScripts.Select(sql => new AppDbMigration("Later", new(() => sql)))],
+            TimeProvider.System
+        );
+
+    private static List<string> Query(SqliteConnection connection, string sql)
+    {
+        using var command = connection.Command(sql);
+        using var reader = command.ExecuteReader();
+        List<string> rows = [];
+        while (reader.Read())
+        {
+            rows.Add(reader.GetString(0));
+        }
+
+        return [.. rows.Order(StringComparer.Ordinal)];
+    }
+}
