@@ -1,7 +1,6 @@
 using Jarvis.Server.Events;
 using Jarvis.Server.Home.HomeAssistant;
 using Jarvis.Server.Home.Presence;
-using Jarvis.Server.Platform.Persistence;
 
 namespace Jarvis.Server.Home;
 
@@ -10,7 +9,6 @@ internal static class HomeSetup
 {
     public static IHostApplicationBuilder AddHome(this IHostApplicationBuilder builder)
     {
-        builder.AddSchema("home", HomeSettingsStore.Tables, HomeSettingsStore.AddPresenceColumn);
         builder.Services.Configure<EventsOptions>(o => o.PersonalEventTypes.Add("home.presence"));
         HomeAssistantClient.AddHttpClient(builder.Services);
         builder

@@ -19,14 +19,7 @@ internal static class MemorySetup
             .BindConfiguration(EmbeddingServerOptions.Section)
             .ValidateDataAnnotations()
             .ValidateOnStart();
-        builder
-            .AddSchema(
-                "memory",
-                MemoryStore.CreateTablesSql,
-                MemoryStore.CreateChangeCounterSql,
-                MemoryStore.ConfigureIndexMergeSql
-            )
-            .AddPersonalTable("memories");
+        builder.AddPersonalTable<MemoryEntity>();
         builder
             .Services.AddSingleton<MemoryStore>()
             .AddSingleton<IEmbeddingGenerator<string, Embedding<float>>>(CreateEmbeddingGenerator)
